@@ -1,6 +1,6 @@
 /**
- * A cluster over Kafka's own protocol: the one `ClusterService` there is, for the embedded cluster and for
- * remote ones. It keeps no view of the cluster beyond a moment: who wants news asks again.
+ * Implements `ClusterService` over the Kafka protocol, for both embedded and remote clusters. Metadata is
+ * cached only briefly, so callers poll for changes.
  */
 import { nanoid } from 'nanoid';
 import type { RecordToSend } from '../messages/message.ts';
@@ -50,11 +50,11 @@ import { OpenCluster } from './openCluster.ts';
 
 interface ClusterClientOptions {
   readonly profile: ClusterProfile;
-  /** What brokers see in their logs; `eddy` unless told. */
+  /** The client ID that brokers log. Defaults to `eddy`. */
   readonly clientId?: string;
   /**
-   * Whether brokers can elect leaders, where somebody knows: without a majority a send fails soon, with
-   * `NO_MAJORITY`.
+   * Reports whether the cluster has a controller majority, if the caller knows. Without one, a send fails
+   * early with `NO_MAJORITY`.
    */
   readonly hasMajority?: () => boolean;
 }
@@ -69,7 +69,7 @@ export class ClusterClient implements ClusterService {
   #opened: OpenCluster | undefined;
   #closed = false;
 
-  /** Connects nowhere yet. */
+  /** Connections are opened on first use. */
   constructor(options: ClusterClientOptions) {
     this.profile = options.profile;
     this.#clientId = options.clientId ?? 'eddy';
@@ -110,7 +110,7 @@ export class ClusterClient implements ClusterService {
   }
 
   async createTopic(topic: NewTopic, options?: ValidateOption): Promise<void> {
-    // Others may see the topic before the answer is here.
+    // Recorded before the request, because the topic can appear in the metadata before the response arrives.
     if (options?.validateOnly !== true) this.#ownTopics.add(topic.name);
     await createTopic(this.#open(), topic, options);
   }
@@ -170,8 +170,8 @@ export class ClusterClient implements ClusterService {
   }
 
   /**
-   * Closed with the client, unless it was closed before or has closed itself.
-   * @throws {KafkaError} `CLOSED` when it comes too late
+   * Registers a consumption so that it is closed with the client.
+   * @throws {KafkaError} `CLOSED` if the client is already closed
    */
   #track<Tracked extends Consumption>(consumption: Tracked): Tracked {
     const close = consumption.close.bind(consumption);
@@ -212,7 +212,7 @@ function closedError(): KafkaError {
   return localError('CLOSED', 'The connection was closed.');
 }
 
-/** Offsets of just the partitions that the groups have to do with. */
+/** Adds offsets and lag. Only the partitions that the groups use are queried. */
 async function withOffsets(
   open: OpenCluster,
   groups: readonly GroupState[],
@@ -222,7 +222,7 @@ async function withOffsets(
   for (const item of groups.flatMap(listGroupPartitions)) {
     requested.set(partitionKey(item.topic, item.partition), item);
   }
-  // Where no leader answers, the groups are known all the same, and their lag is not.
+  // If no leader responds, the groups are returned without their lag.
   const ranges = await listOffsets(open.wire, cluster, [...requested.values()]).catch(() => []);
   return groups.map((group) => withLag(group, ranges));
 }

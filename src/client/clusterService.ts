@@ -1,6 +1,6 @@
 /**
- * What the views ask of a cluster, embedded and remote alike. Types only: the tree, the panel and their
- * tests depend on this and not on the client library behind it. Every rejection is a `KafkaError`.
+ * The interface to an embedded or remote cluster. The views and their tests depend on these types, not on the
+ * client that implements them. Every method rejects with a `KafkaError`.
  */
 import type { ReceivedRecord, RecordToSend, StoredRecord, Transaction } from '../messages/message.ts';
 import type { AdminService, IsolationOption, ValidateOption } from './adminService.ts';
@@ -22,57 +22,57 @@ import type {
 export interface ClusterService {
   readonly profile: ClusterProfile;
 
-  /** Configs, offsets by time, what changes topics and groups, and what lies below them. */
+  /** The admin API: configs, offsets by timestamp, changes to topics and groups, and cluster internals. */
   readonly admin: AdminService;
 
-  /** Brokers, controller and every topic, internal ones too. Never creates a topic. */
+  /** Returns the brokers, the controller and all topics, including internal ones. Never creates a topic. */
   metadata(): Promise<ClusterInfo>;
 
   /**
-   * Low and high offsets; a partition that cannot say (no leader, just deleted) is left out. For
-   * `read_committed` a partition ends where its oldest open transaction begins: a reading of committed
-   * records gets no further.
+   * Returns the start and end offsets. Partitions that have no leader or were just deleted are omitted. With
+   * `read_committed`, the end is the last stable offset.
    */
   offsets(topics: readonly string[], options?: IsolationOption): Promise<readonly PartitionOffsets[]>;
 
   /**
-   * Where records of these partitions begin that are at least as new as `timestamp` (milliseconds since the
-   * epoch). A partition that cannot say is left out; `admin.offsetsForTimes` tells why.
+   * Returns each partition's first offset at or after `timestamp` (milliseconds since the epoch). Failed
+   * partitions are omitted. Use `admin.offsetsForTimes` to get their errors.
    */
   offsetsForTime(partitions: readonly TopicPartition[], timestamp: number): Promise<readonly OffsetForTime[]>;
 
-  /** Topics that were created over this connection, and not deleted since. */
+  /** The topics that this client created and has not deleted. */
   readonly ownTopics: ReadonlySet<string>;
 
   createTopic(topic: NewTopic, options?: ValidateOption): Promise<void>;
   deleteTopics(names: readonly string[]): Promise<void>;
 
   /**
-   * Answers in the order of `records`. Records without partition go where Kafka's default
-   * partitioner sends them; an unknown topic is created if the cluster's `auto.create.topics.enable` says so.
+   * Returns the results in the order of `records`. Records without a partition use Kafka's default
+   * partitioner. An unknown topic is created if `auto.create.topics.enable` is on.
    */
   produce(records: readonly RecordToSend[], options?: ProduceOptions): Promise<readonly SentRecord[]>;
 
   groups(): Promise<readonly GroupSummary[]>;
 
   /**
-   * Members, and per partition: end, committed, lag, owner. A group nobody knows has state `Dead`.
-   * @throws {KafkaError} while its coordinator moves
+   * Returns the members, and each partition's end offset, committed offset, lag and owner. An unknown group
+   * has the state `Dead`.
+   * @throws {KafkaError} while the group's coordinator is moving
    */
   describeGroup(groupId: string): Promise<GroupDetail>;
 
-  /** All groups described at once: a handful of requests however many groups there are. */
+  /** Describes all groups with a few batched requests, regardless of their number. */
   describeGroups(): Promise<readonly GroupDetail[]>;
 
   /**
-   * Starts reading. Without `groupId` it browses: no group appears on the cluster and nothing is committed.
-   * With one it joins as a real member and commits what `onRecord` has returned from.
+   * Starts consuming. Without `groupId`, it joins no group and commits nothing. With `groupId`, it joins as a
+   * real member and commits each record after `onRecord` returns.
    */
   consume(options: ConsumeOptions, handlers: ConsumeHandlers): Promise<Consumption>;
 
   /**
-   * Reads partitions in pieces, as fast as `onRecords` takes them, and ends by itself when each has reached
-   * its `until`. No group is joined. Connections of its own, which are closed at the end.
+   * Reads ranges in batches, as fast as `onRecords` accepts them, and finishes when each range reaches its
+   * `until`. It joins no group and uses its own connections, which it closes at the end.
    */
   read(options: ReadOptions, handlers: ReadHandlers): Promise<Reading>;
 
@@ -81,92 +81,96 @@ export interface ClusterService {
 
 export interface ProduceOptions {
   /**
-   * `all` unless told, as an idempotent producer. With `1` or `0` a retry may write a record twice, as
-   * Kafka's own producer may.
+   * Defaults to `all`, which uses an idempotent producer. With `1` or `0`, a retry can duplicate a record, as
+   * in Kafka's producer.
    */
   readonly acks?: Acks | undefined;
-  /** Ends the waiting, with `CANCELLED`: what was not acknowledged until then may arrive all the same. */
+  /** Cancels the wait with `CANCELLED`. Unacknowledged records may still be written. */
   readonly signal?: AbortSignal | undefined;
-  /** Something failed that may pass: it is sent again. */
+  /** Called before records are sent again after a retriable error. */
   onRetry?(reason: KafkaError): void;
 }
 
-/** Where to start where there is no committed offset; a `Map` value wins for its partition when browsing. */
+/** The start position for partitions without a committed offset. */
 export type ConsumeFrom = 'earliest' | 'latest';
 
 export interface ConsumeOptions {
   readonly groupId?: string | undefined;
   readonly topics: readonly string[];
   readonly from: ConsumeFrom;
-  /** Browsing only: read these partitions and no others, each from this offset. */
+  /** Only without a group: the exact partitions to read, each with its start offset. */
   readonly partitions?: readonly PartitionOffset[] | undefined;
 }
 
 export interface ConsumeHandlers {
-  /** Browsing only: awaited before each record, so that whoever is slow, or pauses, is not run over. */
+  /**
+   * Only without a group: awaited before each record, so that a slow or paused caller can apply backpressure.
+   */
   turn?(): Promise<void> | undefined;
   onRecord(record: ReceivedRecord): void;
-  /** Failures that reading goes on after (`retriable`) and the one that ended it. */
+  /** Receives retriable errors, after which reading continues, and the error that ends it. */
   onError(error: KafkaError): void;
 }
 
 export interface Consumption {
-  /** Stops reading; a group member leaves its group. Resolves when no more handler will be called. */
+  /** Stops reading and leaves the group, if any. No handler is called after this resolves. */
   close(): Promise<void>;
 }
 
-/** From `offset` to before `until`; without `until`, what is there and then what comes (tail). */
+/**
+ * The offsets from `offset` up to, but not including, `until`. Without `until`, new records are followed
+ * indefinitely.
+ */
 export interface ReadRange extends PartitionOffset {
   readonly until?: number | undefined;
 }
 
-/** By partition and producer. */
+/** Open transactions, keyed by partition and producer. */
 export type OpenTransactions = Map<string, Transaction>;
 
 export interface ReadOptions extends IsolationOption {
   readonly ranges: readonly ReadRange[];
   /**
-   * Aborted records are delivered, too, and each record tells its transaction. Where `read_committed` ends,
-   * `read_uncommitted` goes on. What is open is kept here: a reading that goes on where another ended takes
-   * the same.
+   * If set, aborted records are delivered too, and each record carries its transaction. Open transactions are
+   * tracked in this map. Pass the same map to a `read_uncommitted` read that continues where a
+   * `read_committed` read ended.
    */
   readonly transactions?: OpenTransactions | undefined;
-  /**
-   * Bytes a broker may send in one answer, before decompression; 4 MB unless told. It bounds what is held.
-   */
+  /** The maximum size of a fetch response before decompression, which bounds memory use. Defaults to 4 MB. */
   readonly maxBytes?: number | undefined;
-  /** The same for one partition of an answer; 256 KB unless told. */
+  /** The maximum size per partition in a fetch response. Defaults to 256 KB. */
   readonly maxPartitionBytes?: number | undefined;
 }
 
 export interface ReadHandlers {
   /**
-   * What an answer brought: in order within each partition, partitions by turns. While its promise is
-   * pending nothing more is delivered and, beyond one answer of each broker, nothing is fetched.
+   * Receives the records of a fetch response, ordered within each partition and interleaved across
+   * partitions. While its promise is pending, nothing more is delivered and at most one response per broker
+   * is prefetched.
    */
   onRecords(records: readonly StoredRecord[]): Promise<void> | void;
   /**
-   * False while no more of a partition can be taken: the others are read on. Asked again after each
+   * Returns false to pause fetching a partition while the others continue. Checked again after each
    * `onRecords`.
    */
   wants?(partition: TopicPartition): boolean;
-  /** A partition has been read to its `until`; called after its last records. */
+  /** Called after the last records of a partition, when it has reached its `until`. */
   onEnd?(partition: TopicPartition): void;
   /**
-   * Failures that reading goes on after (`retriable`, and `OFFSET_OUT_OF_RANGE`) and those that end a
-   * partition or all.
+   * Receives errors after which reading continues (retriable errors and `OFFSET_OUT_OF_RANGE`), and errors
+   * that end a partition or the whole read.
    */
   onError(error: KafkaError): void;
-  /** After failures: everything is being read again, whether or not there is anything new. */
+  /** Called when all partitions are being fetched again after errors, even if there are no new records. */
   onRecovered?(): void;
 }
 
 export interface Reading {
-  /** Resolves when every range has ended or failed for good, or the reading was closed. Never rejects. */
+  /** Resolves when every range has ended or failed permanently, or when the read is closed. Never rejects. */
   readonly done: Promise<void>;
-  /** Nothing is delivered until `resume`. */
+  /** Stops delivery until `resume` is called. */
   pause(): void;
   resume(): void;
-  /** Resolves when no more handler will be called. */
+  /** No handler is called after this resolves. */
   close(): Promise<void>;
 }

@@ -1,7 +1,7 @@
 /**
- * Why a cluster cannot be reached, found out step by step on sockets of its own: name, connection, TLS,
- * protocol, login, and last the addresses that the brokers advertise, which every client must reach as well.
- * It says what is wrong as data; words are the views'.
+ * Diagnoses why a cluster is unreachable. On its own sockets, it checks DNS, TCP, TLS, the protocol, the
+ * login and finally the advertised broker addresses. Findings are returned as data, and the views turn them
+ * into text.
  */
 import { lookup } from 'node:dns/promises';
 import { connect, type Socket } from 'node:net';
@@ -20,13 +20,13 @@ import { KafkaError, toKafkaError } from './errors.ts';
 import type { ClusterInfo, ClusterProfile } from './model.ts';
 
 export type ConnectionFinding =
-  /** Every step went well. */
+  /** All checks passed. */
   | { readonly kind: 'well'; readonly brokers: number; readonly clusterId: string }
-  /** The host has no address; or nobody says whether it has one. */
+  /** The host name does not exist, or the DNS server does not respond. */
   | { readonly kind: 'noSuchHost' | 'dnsSilent'; readonly server: string }
   | { readonly kind: 'refused' | 'timedOut'; readonly server: string }
   | { readonly kind: 'unreachable'; readonly server: string; readonly reason: string }
-  /** A broker sends its clients to an address that cannot be reached from here. */
+  /** A broker advertises an address that is unreachable from this machine. */
   | {
       readonly kind: 'advertised';
       readonly broker: number;
@@ -37,12 +37,12 @@ export type ConnectionFinding =
   | ProtocolFinding
   | CertificateFinding;
 
-/** Somebody answers, and wants to be spoken to otherwise. */
+/** The server responds, but expects a different protocol or login. */
 export type ProtocolFinding =
-  /** TLS is spoken where plain text was tried, or the other way round. */
+  /** The server expects TLS but the client used plaintext, or the reverse. */
   | { readonly kind: 'wantsTls' | 'wantsPlaintext'; readonly server: string }
   | { readonly kind: 'notKafka'; readonly server: string; readonly saw: string }
-  /** It hangs up on the first request. */
+  /** The server closes the connection on the first request. */
   | { readonly kind: 'hangsUp'; readonly server: string }
   | {
       readonly kind: 'noSuchMechanism';
@@ -50,9 +50,12 @@ export type ProtocolFinding =
       readonly mechanism: string;
       readonly offered: readonly string[];
     }
-  /** It answers nobody who has not logged in, and none was tried. */
+  /** The server requires a login, and none is configured. */
   | { readonly kind: 'wantsLogin'; readonly server: string; readonly offered: readonly string[] }
-  /** Of a password, or of a login that says itself what to do about it. */
+  /**
+   * `loginRefused` is a rejected password. `loginFailed` covers other mechanisms, whose error already
+   * suggests a fix.
+   */
   | { readonly kind: 'loginRefused' | 'loginFailed'; readonly server: string; readonly reason: string };
 
 export type CertificateFinding =
@@ -65,18 +68,17 @@ export type CertificateFinding =
   | { readonly kind: 'badCertificate'; readonly reason: string }
   | { readonly kind: 'tlsFailed'; readonly server: string; readonly reason: string };
 
-/** Milliseconds that each step may take. */
 const defaultStepTimeoutMs = 4_000;
 
 interface DiagnoseOptions {
-  /** Of a host's name; rejects as Node's does. */
+  /** Resolves a host name. Rejects like Node's `dns.lookup`. */
   lookup(host: string): Promise<unknown>;
   readonly timeoutMs: number;
 }
 
 /**
- * The findings of each bootstrap server that does not work, then those of the cluster as a whole. One server
- * that works is enough: then the others are told as well. Ends within seconds and never throws.
+ * Returns the findings for each failing bootstrap server, followed by those for the whole cluster if at least
+ * one server works. Finishes within seconds and never throws.
  */
 export async function diagnose(
   profile: ClusterProfile,
@@ -120,7 +122,7 @@ async function probeAdvertised(
     : [{ kind: 'well', brokers: cluster.brokers.length, clusterId: cluster.clusterId }];
 }
 
-/** undefined = a Kafka broker answers there, and offers the mechanism that is wanted. */
+/** Returns undefined if a Kafka broker responds and offers the configured SASL mechanism. */
 async function probeServer(
   server: string,
   profile: ClusterProfile,
@@ -148,13 +150,13 @@ async function probeServer(
   }
 }
 
-/** Java says that a certificate is bad when there is none. */
+/** Java reports a missing client certificate as a bad certificate. */
 function lacksClientCertificate(error: unknown, { security }: ClusterProfile): boolean {
   const { code = '' } = error as NodeJS.ErrnoException;
   return security?.tls?.cert === undefined && code.includes('ALERT_BAD_CERTIFICATE');
 }
 
-/** Kafka takes the first bytes of TLS for the length of a request that is too long, and just hangs up. */
+/** A plaintext Kafka listener reads the TLS handshake as an oversized request and closes the connection. */
 async function acceptsPlaintext(host: string, port: number, timeoutMs: number): Promise<boolean> {
   const profile = { id: '', name: '', bootstrapServers: [] };
   try {
@@ -179,7 +181,7 @@ function classifyDnsError(error: NodeJS.ErrnoException, server: string): Connect
   }
 }
 
-/** Most servers of TLS just hang up on who does not speak it. */
+/** Most TLS servers close the connection without an alert when they receive plaintext. */
 async function acceptsTls(host: string, port: number, timeoutMs: number): Promise<boolean> {
   const security = { tls: { insecure: true } };
   const profile = { id: '', name: '', bootstrapServers: [], security };
@@ -212,7 +214,7 @@ function openSocket(
   });
 }
 
-/** Asks what every broker answers, and if there is a login, whether it can be done in this way. */
+/** Sends ApiVersions, then checks the configured SASL mechanism against those that the broker offers. */
 async function probeProtocol(
   socket: Socket,
   server: string,
@@ -222,7 +224,7 @@ async function probeProtocol(
   if (!('frame' in response))
     return classifyUnexpectedBytes(response.bytes, server, security?.tls !== undefined);
   const mechanism = security?.sasl?.mechanism;
-  // Where there are no logins, none is offered.
+  // A listener without SASL offers no mechanisms.
   const handshake = await sendProbe(socket, saslHandshakeRequest(mechanism ?? 'PLAIN'));
   const offered = 'frame' in handshake ? readOfferedMechanisms(handshake.frame) : [];
   if (mechanism === undefined) {
@@ -233,7 +235,7 @@ async function probeProtocol(
 
 type ProbeResponse = { readonly frame: Buffer } | { readonly bytes: Buffer };
 
-/** Resolves with a whole frame, or with what came instead of one. */
+/** Resolves with a complete frame, or with the bytes that arrived instead. */
 function sendProbe(socket: Socket, request: Buffer): Promise<ProbeResponse> {
   return new Promise((resolve, reject) => {
     let bytes: Buffer = Buffer.alloc(0);
@@ -260,7 +262,7 @@ function classifyUnexpectedBytes(bytes: Buffer, server: string, isTls: boolean):
       .replaceAll(/[^\x20-\x7e]/g, '.');
     return { kind: 'notKafka', server, saw };
   }
-  // A TLS server that was not greeted, or one that wants a certificate and says so only now (TLS 1.3).
+  // With TLS 1.3, a server that requires a client certificate closes the connection only after the handshake.
   return isTls ? { kind: 'wantsCertificate', server } : { kind: 'hangsUp', server };
 }
 
@@ -278,7 +280,7 @@ function classifyError(error: unknown, server: string): ConnectionFinding {
   const { code = '', message } = error as Error & { readonly code?: string };
   if (code === 'ECONNREFUSED') return { kind: 'refused', server };
   if (code === 'ETIMEDOUT') return { kind: 'timedOut', server };
-  // Node.js goes on with advice for its own command line.
+  // Removes the advice about Node.js command-line flags at the end of the message.
   if (unknownAuthorityCodes.has(code))
     return { kind: 'unknownAuthority', server, reason: message.replace(/;.*/s, '') };
   if (code === 'CERT_HAS_EXPIRED' || code === 'CERT_NOT_YET_VALID')

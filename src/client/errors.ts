@@ -1,16 +1,16 @@
-/** The one error of everything outside: sockets, brokers, bad answers. */
+/** Defines `KafkaError`, the error type for all external failures: sockets, brokers and invalid responses. */
 import { errorByCode, errorCodes } from '../protocol/errors.ts';
 
 export interface KafkaErrorFields {
-  /** Kafka's error code; -1 for failures that have none (network, a closed client, a bug). */
+  /** Kafka's error code, or -1 for failures that have none (network errors, a closed client, bugs). */
   readonly code: number;
-  /** Kafka's name of the error, e.g. `NOT_LEADER_OR_FOLLOWER`, or one of `LocalErrorName`. */
+  /** Kafka's error name, e.g. `NOT_LEADER_OR_FOLLOWER`, or a `LocalErrorName`. */
   readonly name: string;
   readonly retriable: boolean;
   readonly message: string;
 }
 
-/** Names of failures that are not Kafka's. */
+/** The names of client-side errors. */
 export type LocalErrorName =
   | 'NETWORK'
   | 'AUTHENTICATION'
@@ -34,16 +34,13 @@ export class KafkaError extends Error implements KafkaErrorFields {
   }
 }
 
-/** A failure that Kafka has no code for. */
+/** Creates a client-side error, which has no Kafka error code. */
 export function localError(name: LocalErrorName, message: string, cause?: unknown): KafkaError {
   const retriable = name === 'NETWORK' || name === 'NO_MAJORITY';
   return new KafkaError({ code: -1, name, retriable, message }, cause);
 }
 
-/**
- * Operations of Kafka's ACLs. The first four include `Describe`, and `AlterConfigs` includes
- * `DescribeConfigs`.
- */
+/** Kafka's ACL operations. The first four imply `Describe`, and `AlterConfigs` implies `DescribeConfigs`. */
 export type Operation =
   | 'Read'
   | 'Write'
@@ -55,8 +52,7 @@ export type Operation =
   | 'DescribeConfigs';
 
 /**
- * What a request takes to be allowed: on a topic, a group or a transactional id, or on the cluster where none
- * is what the broker protects.
+ * The permission that a request requires on a topic, group or transactional ID, or otherwise on the cluster.
  */
 export interface Permission {
   readonly operation: Operation;
@@ -66,9 +62,9 @@ export interface Permission {
 }
 
 /**
- * An error that a broker answers with.
- * @param detail what the broker says of it, where it does
- * @param permission to name what is missing: brokers say only that something is forbidden
+ * Creates an error from a broker's error code.
+ * @param detail the broker's error message, if any
+ * @param permission named in authorization errors, because brokers do not report which permission is missing
  */
 export function brokerError(code: number, detail?: string | null, permission?: Permission): KafkaError {
   const { name, retriable, message } = errorByCode(code);
@@ -91,7 +87,7 @@ function describeMissingPermission(
   return resource && `No ${operation} permission on ${resource}. Ask an administrator of the cluster for it.`;
 }
 
-/** Any thrown value as a `KafkaError`. */
+/** Converts any thrown value to a `KafkaError`. */
 export function toKafkaError(error: unknown): KafkaError {
   if (error instanceof KafkaError) {
     return error;
@@ -108,18 +104,18 @@ export function toKafkaError(error: unknown): KafkaError {
   );
 }
 
-/** Node.js says `connect ECONNREFUSED`. */
+/** Replaces Node's `connect ECONNREFUSED` with a readable message. */
 function describeConnectionRefused(error: NodeJS.ErrnoException): string | undefined {
   if (error.code !== 'ECONNREFUSED' || !('address' in error && 'port' in error)) return undefined;
   return `${error.address}:${error.port} refused the connection.`;
 }
 
-/** Where a name has several addresses, Node.js says only of each why it cannot be reached. */
+/** If a host has several addresses, Node.js reports one error per address and no overall message. */
 function joinAggregateMessages(error: Error): string {
   return error instanceof AggregateError ? error.errors.map(({ message }: Error) => message).join(', ') : '';
 }
 
-/** Of a socket or a name that was looked up. */
+/** The error codes of sockets and DNS lookups. */
 const networkCodes: ReadonlySet<string> = new Set([
   'ECONNREFUSED',
   'ECONNRESET',

@@ -1,10 +1,9 @@
 /**
- * The keys in a file, by which tokens are checked: a JWKS as identity providers publish it, or a public key
- * or certificate as PEM.
+ * Parses the keys that verify tokens: a JWKS from an identity provider, or a PEM public key or certificate.
  */
 import { createPublicKey, type JsonWebKey } from 'node:crypto';
 
-/** @throws {Error} when the text has no key that signatures can be checked with */
+/** @throws {Error} if the text contains no key that can verify signatures */
 export function parseTokenKeys(text: string): readonly JsonWebKey[] {
   const keys = text.includes('-----BEGIN') ? parsePemKeys(text) : parseJwks(text);
   if (keys.length === 0) throw new Error('it has no public key');
@@ -16,7 +15,7 @@ function parsePemKeys(text: string): readonly JsonWebKey[] {
   return blocks.map((pem) => createPublicKey(pem).export({ format: 'jwk' }));
 }
 
-/** Keys for encryption are left out. */
+/** Skips encryption keys. */
 function parseJwks(text: string): readonly JsonWebKey[] {
   const value = JSON.parse(text) as JsonWebKey & { readonly keys?: readonly JsonWebKey[] };
   const keys = (value.keys ?? [value]).filter(({ kty, use }) => kty !== undefined && use !== 'enc');

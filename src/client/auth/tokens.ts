@@ -1,4 +1,7 @@
-/** Tokens for OAUTHBEARER: one for all connections to a cluster, fetched again when it is about to end. */
+/**
+ * Provides OAUTHBEARER tokens. All connections to a cluster share one token, which is refreshed shortly
+ * before it expires.
+ */
 import type { SaslOptions } from '../model.ts';
 import { ExpiringCache } from './expiringCache.ts';
 import { fetchToken } from './tokenEndpoint.ts';
@@ -8,12 +11,15 @@ type BearerOptions = Extract<SaslOptions, { readonly mechanism: 'OAUTHBEARER' }>
 const tokenCaches = new WeakMap<BearerOptions, ExpiringCache<string>>();
 
 /**
- * Milliseconds between two questions to an endpoint that is out of order: every reading tries again and
- * again.
+ * The minimum time between requests to a failing endpoint. Readers retry constantly and would otherwise flood
+ * it.
  */
 const failureTtlMs = 1_000;
 
-/** @throws {KafkaError} `AUTHENTICATION` when the endpoint gives none; a second later it is asked again */
+/**
+ * @throws {KafkaError} `AUTHENTICATION` if the endpoint returns no token. The failure is cached for one
+ * second.
+ */
 export async function getBearerToken(sasl: BearerOptions): Promise<string> {
   if ('token' in sasl) return sasl.token;
   const token =
@@ -27,8 +33,8 @@ export async function getBearerToken(sasl: BearerOptions): Promise<string> {
 }
 
 /**
- * What a JSON Web Token says of its end (RFC 7519, `exp`), in milliseconds since 1970; other tokens say
- * nothing.
+ * Returns the `exp` claim of a JSON Web Token (RFC 7519) in milliseconds since the epoch, or undefined for
+ * other tokens.
  */
 function readExpiry(token: string): number | undefined {
   try {

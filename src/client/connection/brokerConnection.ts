@@ -1,7 +1,6 @@
 /**
- * One connection to one broker: socket, TLS, which versions it speaks, the login, and requests with their
- * answers. When it ends, whoever waits for an answer is told why. It does not come back: `wire.ts` opens
- * another.
+ * A connection to one broker: socket, TLS, version negotiation, SASL login and request correlation. When it
+ * closes, pending requests fail with the reason. It never reconnects: `wire.ts` opens a new one.
  */
 import { connect as connectPlain, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -26,23 +25,23 @@ export interface BrokerAddress {
 interface ConnectionOptions {
   readonly clientId: string;
   readonly security: ClusterSecurity | undefined;
-  /** Milliseconds a broker may take to answer before the connection is given up. */
+  /** The connection is closed if a response takes longer than this. */
   readonly requestTimeoutMs: number;
 }
 
-/** Milliseconds until the socket stands, TLS included. */
+/** The timeout for the TCP and TLS handshakes. */
 const connectTimeoutMs = 3_000;
-/** Milliseconds for each answer until requests may be sent; only those may wait for something. */
+/** The response timeout for ApiVersions and SASL. Unlike later requests, these never wait on the broker. */
 const handshakeTimeoutMs = 10_000;
-/** An answer holds at most what was asked for, and one batch that may be larger. */
+/** A response can exceed the requested size by one oversized batch, so the limit is generous. */
 const maxResponseBytes = 1024 ** 3;
-/** A login is renewed when so much of its time is over. */
+/** The client logs in again after this fraction of the session lifetime. */
 const sessionRenewalFraction = 0.8;
 
-/** Who asks is told from version 3 on. */
+/** The client software is only sent from ApiVersions v3 on, and this connection uses v0. */
 const unnamedSoftware = { clientSoftwareName: '', clientSoftwareVersion: '' };
 
-/** Stands for the connection itself among the requests that are waited for, which count from 1. */
+/** The pseudo correlation ID for the connect attempt. Real requests start at 1. */
 const connectCorrelationId = 0;
 const emptyBuffer = Buffer.alloc(0);
 
@@ -53,8 +52,8 @@ interface PendingRequest {
 
 export class BrokerConnection {
   /**
-   * Resolves when requests may be sent.
-   * @throws {KafkaError} `NETWORK`, or `AUTHENTICATION` when the login is refused
+   * Resolves when the connection is ready for requests.
+   * @throws {KafkaError} `NETWORK`, or `AUTHENTICATION` if the login is rejected
    */
   readonly opened: Promise<void>;
   readonly #socket: Socket;
@@ -63,18 +62,20 @@ export class BrokerConnection {
   readonly #frames = new FrameReader(maxResponseBytes);
   #versions: ReadonlyMap<number, readonly [lowest: number, highest: number]> = new Map();
   #correlationId = 0;
-  /** Milliseconds that an answer may take now. */
   #responseTimeoutMs: number;
   #closeReason: Error | undefined;
   /**
-   * By the broker's quota nothing is sent before (KIP-219). On a clock that nobody sets back, else it would
-   * last as long.
+   * No request is sent before this time, because of broker quotas (KIP-219). It uses the monotonic clock, so
+   * that setting the system clock back cannot extend the wait.
    */
   #throttledUntilMs = 0;
-  /** When the broker will want another login (KIP-368). */
+  /** The time at which a new login is due (KIP-368). */
   #sessionExpiresAtMs = Number.POSITIVE_INFINITY;
 
-  /** Connects at once. @throws the error of TLS settings that cannot be read */
+  /**
+   * Starts connecting immediately.
+   * @throws if the TLS settings are invalid
+   */
   constructor(address: BrokerAddress, options: ConnectionOptions) {
     this.#options = options;
     this.#responseTimeoutMs = Math.min(handshakeTimeoutMs, options.requestTimeoutMs);
@@ -86,16 +87,19 @@ export class BrokerConnection {
     this.#socket.on('error', (error) => this.#end(error));
     this.#socket.on('close', () => this.#end(localError('NETWORK', 'The broker closed the connection.')));
     this.opened = this.#open(address);
-    // Nobody may be waiting for it any more.
+    // Avoids an unhandled rejection if no caller awaits the promise.
     this.opened.catch(() => undefined);
   }
 
-  /** Whether requests may go on: it is open or about to be, and no new login is due. */
+  /** True if the connection is open or opening, and no new login is due. */
   get isUsable(): boolean {
     return this.#closeReason === undefined && Date.now() < this.#sessionExpiresAtMs;
   }
 
-  /** The highest version of an API that both sides know, or undefined. @param maxVersion that the caller knows */
+  /**
+   * Returns the highest version of an API that both sides support, or undefined if there is none.
+   * @param maxVersion the highest version that the caller supports
+   */
   version(api: Api, maxVersion = api.maxVersion): number | undefined {
     const [lowest, highest] = this.#versions.get(api.key) ?? [0, -1];
     const version = Math.min(maxVersion, highest);
@@ -103,9 +107,9 @@ export class BrokerConnection {
   }
 
   /**
-   * @param expectsResponse false for a request that brokers do not answer: then it resolves once it is written,
-   * with undefined
-   * @throws {KafkaError} `NETWORK` when no answer comes
+   * @param expectsResponse false if the broker sends no response. The call then resolves with undefined once
+   * the request is written.
+   * @throws {KafkaError} `NETWORK` if no response arrives
    */
   async request<A extends Api>(
     api: A,
@@ -126,7 +130,8 @@ export class BrokerConnection {
     );
     this.#socket.cork();
     for (const part of parts) this.#socket.write(part);
-    // Behind everything else: an error ends the connection, and with it the waiting.
+    // This empty write completes after the request's own writes. An error closes the connection, which also
+    // ends the wait.
     if (!expectsResponse)
       this.#socket.write(emptyBuffer, (error) => error || this.#settle(correlationId, emptyBuffer));
     this.#socket.uncork();
@@ -142,20 +147,20 @@ export class BrokerConnection {
     return response;
   }
 
-  /** Whoever still waits for an answer is told. */
+  /** Closes the connection and rejects all pending requests. */
   close(reason = localError('CLOSED', 'The connection was closed.')): void {
     this.#end(reason);
   }
 
-  /** Once those who wait have their answers. */
+  /** Closes the connection after all pending requests have completed. */
   async closeWhenIdle(): Promise<void> {
     while (this.#pending.size > 0) await sleep(100, undefined, { ref: false });
     this.close();
   }
 
   /**
-   * A broker answers in order, so that one answer that does not come holds up all that follow: the connection
-   * ends.
+   * A timeout closes the connection, because brokers respond in order and a missing response blocks all later
+   * ones.
    */
   #awaitResponse(correlationId: number, timeoutMs: number, timeoutMessage: string): Promise<Buffer> {
     return new Promise((resolve, reject) => {
@@ -203,7 +208,7 @@ export class BrokerConnection {
       await this.#awaitResponse(connectCorrelationId, connectTimeoutMs, `${host}:${port} did not answer`);
       await this.#fetchApiVersions();
       const { sasl, tls } = this.#options.security ?? {};
-      // Through a tunnel the broker still has the name of its certificate.
+      // Through a tunnel, the broker's real name is the TLS server name.
       if (sasl !== undefined) await this.#logIn(sasl, tls?.serverName ?? host);
       this.#responseTimeoutMs = this.#options.requestTimeoutMs;
     } catch (error) {
@@ -212,7 +217,7 @@ export class BrokerConnection {
     }
   }
 
-  /** In version 0, which every broker since 0.10 reads, whatever else it knows. */
+  /** Uses version 0, which every broker since Kafka 0.10 supports. */
   async #fetchApiVersions(): Promise<void> {
     const { errorCode, apiKeys } = await this.request(apiVersionsApi, 0, unnamedSoftware);
     if (errorCode !== errorCodes.NONE) throw brokerError(errorCode);
@@ -243,7 +248,7 @@ export class BrokerConnection {
   }
 }
 
-/** @param onOpen called when it stands, TLS included */
+/** @param onOpen called after the TCP and TLS handshakes */
 function openSocket(
   { host, port }: BrokerAddress,
   security: ClusterSecurity | undefined,

@@ -1,6 +1,7 @@
 /**
- * Which node leads the metadata quorum. Kafka's Metadata does not tell: without ZooKeeper it names any broker
- * as controller, another one each time. Asking may take long during an election, so nobody waits for it long.
+ * Tracks the leader of the metadata quorum. On KRaft clusters, the Metadata response names a random broker as
+ * the controller, so DescribeQuorum is used. That request can be slow during an election, so callers wait
+ * only briefly.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describeQuorumApi } from '../../protocol/messages/describeQuorum.ts';
@@ -8,12 +9,15 @@ import { toKafkaError } from '../errors.ts';
 import type { BrokerAddress } from './brokerConnection.ts';
 import { parseBrokerAddress, type Wire } from './wire.ts';
 
-/** Milliseconds; at first longer, since without any answer there is no controller to show. */
+/**
+ * How long a caller waits for a response. The first wait is longer, because there is no controller to show
+ * yet.
+ */
 const waitMs = 300;
 const firstWaitMs = 2_000;
-/** Milliseconds until a server that refuses is asked again: rights seldom change. */
+/** How long to wait after an authorization failure before trying again. Permissions rarely change. */
 const deniedRetryMs = 30_000;
-/** Milliseconds without an answer after which there is no leader: an election takes less. */
+/** An election takes less than this, so a longer time without a response means that there is no leader. */
 const maxElectionMs = 5_000;
 const metadataTopic = '__cluster_metadata';
 
@@ -25,34 +29,31 @@ interface QuorumLeader {
 export class ControllerWatch {
   readonly #wire: Wire;
   readonly #servers: readonly string[];
-  /**
-   * What each server said last. One that is cut off from the others may go on to believe in a controller long
-   * gone.
-   */
+  /** The last response of each server. A server in a network partition may keep reporting a stale leader. */
   readonly #leaderByServer = new Map<string, QuorumLeader | 'unsupported'>();
   readonly #pendingQueries = new Map<string, Promise<void>>();
   readonly #unreachable = new Set<string>();
   #firstQueryAtMs: number | undefined;
   #deniedAtMs = Number.NEGATIVE_INFINITY;
-  /** Since when questions have been in vain. */
+  /** The start of the current run of queries that found no leader. */
   #noLeaderSinceMs: number | undefined;
 
-  /** @param servers `host:port`, each of which is asked as long as one of them can be reached */
+  /** @param servers the `host:port` addresses to query, as long as at least one is reachable */
   constructor(wire: Wire, servers: readonly string[]) {
     this.#wire = wire;
     this.#servers = servers;
   }
 
   /**
-   * The leader's node id as far as it is known now; -1 while no server has answered. Undefined where clusters
-   * do not tell (before Kafka 3.3): there Metadata does.
-   * @param brokers those of the cluster: it goes on when every server is gone
+   * Returns the last known leader's node ID, or -1 if no server has responded. Returns `'refused'` without
+   * permission, and undefined before Kafka 3.3, where the caller uses the Metadata response.
+   * @param brokers the fallback if all bootstrap servers are down
    */
   async leader(brokers: readonly BrokerAddress[]): Promise<number | 'refused' | undefined> {
     if (!this.#isDenied) {
       const before = this.#serversToQuery(brokers);
       await this.#awaitFirstResponse(before);
-      // They may have turned out to be gone just now.
+      // This round may have shown that all bootstrap servers are down.
       const after = this.#serversToQuery(brokers);
       if (after.length > before.length) await this.#awaitFirstResponse(after);
     }
@@ -63,7 +64,8 @@ export class ControllerWatch {
   }
 
   /**
-   * Nobody has told for longer than an election takes: most likely there is no majority to elect a leader.
+   * True if no leader was reported for longer than an election takes. The quorum has probably lost its
+   * majority.
    */
   get isSilent(): boolean {
     return this.#noLeaderSinceMs !== undefined && Date.now() - this.#noLeaderSinceMs > maxElectionMs;
@@ -73,13 +75,16 @@ export class ControllerWatch {
     return Date.now() - this.#deniedAtMs < deniedRetryMs;
   }
 
-  /** Whom to ask. */
+  /** Returns the bootstrap servers, plus all brokers if none of those servers is reachable. */
   #serversToQuery(brokers: readonly BrokerAddress[]): readonly string[] {
     if (this.#servers.some((server) => !this.#unreachable.has(server))) return this.#servers;
     return [...new Set([...this.#servers, ...brokers.map(({ host, port }) => `${host}:${port}`)])];
   }
 
-  /** Returns with the first answer: a server that is cut off keeps silent until its request times out. */
+  /**
+   * Resolves on the first response, because a partitioned server does not respond until the request times
+   * out.
+   */
   async #awaitFirstResponse(servers: readonly string[]): Promise<void> {
     const pending = servers.map((server) => this.#queryOnce(server));
     this.#firstQueryAtMs ??= Date.now();
@@ -100,7 +105,7 @@ export class ControllerWatch {
     return pending;
   }
 
-  /** @throws {KafkaError} when the server says nothing of use */
+  /** @throws {KafkaError} if the server returns no usable response */
   async #query(server: string): Promise<void> {
     const topics = [{ topicName: metadataTopic, partitions: [{ partitionIndex: 0 }] }];
     this.#noLeaderSinceMs ??= Date.now();
@@ -114,7 +119,7 @@ export class ControllerWatch {
         if (partition.leaderId >= 0) this.#noLeaderSinceMs = undefined;
       }
     } catch (error) {
-      // An election is over soon: what was known last stands until then.
+      // Elections are short, so the last known leader is retained after other errors.
       const { name } = toKafkaError(error);
       const isDenied = name === 'CLUSTER_AUTHORIZATION_FAILED';
       if (isDenied) this.#deniedAtMs = Date.now();
@@ -123,13 +128,13 @@ export class ControllerWatch {
       if (name === 'NETWORK') this.#unreachable.add(server);
       else this.#unreachable.delete(server);
       if (name !== 'UNSUPPORTED') throw error;
-      // Costs no request, and another version may start there.
+      // Later checks need no request, and they notice if a newer broker starts at this address.
       this.#leaderByServer.set(server, 'unsupported');
     }
   }
 }
 
-/** Epochs only grow: of two that call themselves the leader, the one elected later is. */
+/** Epochs only increase, so the leader with the highest epoch is the current one. */
 function latestLeader(leaders: readonly QuorumLeader[]): QuorumLeader | undefined {
   return leaders.toSorted((a, b) => b.epoch - a.epoch)[0];
 }

@@ -1,7 +1,6 @@
 /**
- * The whole cluster, with every topic, page by page (DescribeTopicPartitions, KIP-966): one answer about ten
- * thousand topics would hold up whoever reads it. Clusters that do not have that API answer with one
- * Metadata.
+ * Describes all topics in pages (DescribeTopicPartitions, KIP-966), because decoding one response for 10,000
+ * topics would block the event loop. Clusters without that API get a single Metadata request.
  */
 import { describeTopicPartitionsApi } from '../../protocol/messages/describeTopicPartitions.ts';
 import { metadataApi } from '../../protocol/messages/metadata.ts';
@@ -10,15 +9,15 @@ import type { ClusterInfo, TopicInfo } from '../model.ts';
 import { describeCluster, toClusterInfo, toTopicInfo } from './metadata.ts';
 import type { Wire } from './wire.ts';
 
-/**
- * What a broker puts into one answer at most unless it is configured otherwise
- * (`max.request.partition.size.limit`).
- */
+/** The broker's default for `max.request.partition.size.limit`. */
 const partitionsPerPage = 2_000;
 
 type Page = Decoded<typeof describeTopicPartitionsApi.response>;
 
-/** Never creates a topic. @throws {KafkaError} when no broker answers */
+/**
+ * Never creates a topic.
+ * @throws {KafkaError} if no broker responds
+ */
 export async function describeAllTopics(wire: Wire): Promise<ClusterInfo> {
   if (!(await wire.supports(describeTopicPartitionsApi))) return (await describeCluster(wire, null)).cluster;
   const [response, topics] = await Promise.all([
@@ -44,7 +43,7 @@ async function fetchAllPages(wire: Wire): Promise<readonly TopicInfo[]> {
   return topics;
 }
 
-/** Pages come sorted by name; the last topic of a page may go on in the next. */
+/** Topics are sorted by name, and the last topic of a page may continue on the next page. */
 function appendTopic(topics: TopicInfo[], wire: Wire, topic: Page['topics'][number]): void {
   if (topic.errorCode !== 0 || topic.name === null) return;
   const info = toTopicInfo(wire, topic.name, topic);

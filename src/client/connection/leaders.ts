@@ -1,6 +1,6 @@
 /**
- * Asks each partition's leader, all leaders at once, and puts the answers together. A partition whose leader
- * moves meanwhile is asked again; one that fails for good does not keep the others from answering.
+ * Queries the leaders of a set of partitions in parallel and merges the results. A partition whose leader
+ * moves is retried, and a permanent failure does not affect the other partitions.
  */
 import { pollUntil } from '../../base/retry.ts';
 import type { PartitionFailure, PartitionResults } from '../adminService.ts';
@@ -14,7 +14,7 @@ const retryLimits = { maxAttempts: 4, delayMs: 250 };
 const unknownTopicOrPartition = 3;
 const leaderNotAvailable = 5;
 
-/** @param query one broker for partitions that it leads; what it throws is the failure of all of them */
+/** @param query requests the partitions that one broker leads. If it throws, all of those partitions fail. */
 export async function queryLeaders<Item extends TopicPartition, Result extends TopicPartition>(
   open: OpenCluster,
   items: readonly Item[],
@@ -43,7 +43,7 @@ export async function queryLeaders<Item extends TopicPartition, Result extends T
   return { items: results, failures };
 }
 
-/** One round: every partition is in the answers or in the failures. */
+/** Runs one attempt. Every partition ends up in either the results or the failures. */
 async function queryOnce<Item extends TopicPartition, Result extends TopicPartition>(
   open: OpenCluster,
   items: readonly Item[],
@@ -72,7 +72,7 @@ async function queryOnce<Item extends TopicPartition, Result extends TopicPartit
   };
 }
 
-/** The failure of every one of `items`. */
+/** Returns a failure with this error for each item. */
 export function failAll(items: readonly TopicPartition[], error: unknown): readonly PartitionFailure[] {
   const reason = toKafkaError(error);
   return items.map(({ topic, partition }) => ({ topic, partition, error: reason }));
@@ -88,8 +88,8 @@ interface TopicResponse<Result> {
 }
 
 /**
- * Kafka's answer by topic and partition, divided into what worked, as `item` makes it, and what did not.
- * @param operation that it takes on the topic
+ * Splits a per-partition response into results, built by `toItem`, and failures.
+ * @param operation the ACL operation that the request requires on the topic
  */
 export function toPartitionResults<Result, Item extends object>(
   wire: Wire,

@@ -1,9 +1,8 @@
 /**
- * Whether a cluster of Eddy can elect leaders, as far as it tells by its protocol: without a majority its
- * brokers answer what each of them knows, and keep silent when they are asked who leads the quorum. Silence
- * counts only while they answer what was asked later, so that a busy cluster or a slow network is not taken
- * for one without a majority. How long an election takes elsewhere nobody knows: of other clusters nothing is
- * concluded.
+ * Detects through the Kafka protocol whether an Eddy cluster has lost its majority. Such brokers still
+ * respond to Metadata, but not to DescribeQuorum. The delay counts only if a later Metadata request succeeds,
+ * so a busy cluster or slow network is not mistaken for a lost majority. Other clusters are assumed to have a
+ * majority, because their election times are unknown.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describeQuorumApi } from '../../protocol/messages/describeQuorum.ts';
@@ -11,10 +10,10 @@ import { metadataApi } from '../../protocol/messages/metadata.ts';
 import { isEddyCluster } from './metadata.ts';
 import type { Wire } from './wire.ts';
 
-/** Milliseconds that are not worth a word: whoever waits gives a new controller its time. */
+/** Shorter delays are ignored, to leave time for electing a new controller. */
 const maxSilenceMs = 200;
 const pollIntervalMs = 100;
-/** Whoever has not looked for so long does not wait any more. */
+/** Polling stops if `hasMajority` is not called for this long. */
 const idleTimeoutMs = 1_000;
 
 export class MajorityWatch {
@@ -22,18 +21,20 @@ export class MajorityWatch {
   readonly #quorumWire: Wire;
   #isWatching = false;
   #lastCheckMs = 0;
-  /** When the brokers were asked who leads; undefined once one of them has said so. */
+  /** The start of the pending DescribeQuorum requests. Undefined once a broker has reported a leader. */
   #queryStartMs: number | undefined;
-  /** What was asked by so much later (ms) has been answered. */
+  /** A Metadata request that was sent this long after the pending DescribeQuorum has already completed. */
   #silenceMs = 0;
 
-  /** @param quorumWire has connections of its own: whatever is asked there waits as well */
+  /**
+   * @param quorumWire separate connections, because a stalled DescribeQuorum blocks the requests behind it
+   */
   constructor(wire: Wire, quorumWire: Wire) {
     this.#wire = wire;
     this.#quorumWire = quorumWire;
   }
 
-  /** As far as is known by now; to be called every now and then while somebody waits for the cluster. */
+  /** Returns the latest estimate. Call it periodically while waiting for the cluster. */
   hasMajority(): boolean {
     this.#lastCheckMs = performance.now();
     if (!this.#isWatching) void this.#watch();
@@ -50,7 +51,7 @@ export class MajorityWatch {
     this.#isWatching = false;
   }
 
-  /** Every broker: one that is cut off from a majority keeps silent, too. */
+  /** Queries every broker, because a broker that is partitioned from the majority does not respond either. */
   async #queryQuorum(): Promise<void> {
     this.#queryStartMs = performance.now();
     const topics = [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }];
@@ -63,7 +64,7 @@ export class MajorityWatch {
     this.#silenceMs = 0;
   }
 
-  /** @throws {KafkaError} when nobody answers at all, which says nothing of a majority */
+  /** @throws {KafkaError} if no broker responds, which is no evidence about the majority */
   async #measureSilence(): Promise<void> {
     const queryStartMs = this.#queryStartMs;
     if (queryStartMs === undefined) return;

@@ -1,6 +1,6 @@
 /**
- * Kafka's Metadata answer as our model. A topic that cannot be described is not an error of the whole:
- * its error stands beside the cluster.
+ * Converts Metadata responses to the client's model. A topic that cannot be described is reported as a
+ * per-topic error and does not fail the call.
  */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { metadataApi } from '../../protocol/messages/metadata.ts';
@@ -13,13 +13,13 @@ type MetadataResponse = Decoded<typeof metadataApi.response>;
 
 export interface ClusterDescription {
   readonly cluster: ClusterInfo;
-  /** By topic name: those that were asked for and cannot be described now. */
+  /** The errors of the requested topics that could not be described, by topic name. */
   readonly errors: ReadonlyMap<string, KafkaError>;
 }
 
 /**
- * Asks any broker. `topics` null = all.
- * @throws {KafkaError} when no broker answers
+ * Queries any broker. If `topics` is null, all topics are described.
+ * @throws {KafkaError} if no broker responds
  */
 export async function describeCluster(
   wire: Wire,
@@ -49,8 +49,8 @@ export async function describeCluster(
 }
 
 /**
- * An error of `describeCluster` as one of a topic that is wanted for more, which it names.
- * @param operation to be done with the topic; it includes Describe
+ * Adds the topic name and the intended operation to an error from `describeCluster`.
+ * @param operation the intended operation, which implies Describe
  */
 export function topicError(error: KafkaError, topic: string, operation: Operation): KafkaError {
   return brokerError(error.code, `${topic}: ${error.message}`, { operation, topic });
@@ -67,14 +67,14 @@ export function toClusterInfo(response: MetadataResponse, topics: readonly Topic
 }
 
 /**
- * A cluster of Eddy, in another window or on the command line: its id begins as `clusterId.ts` of the server
- * makes it.
+ * Returns true for an Eddy cluster, such as one in another window or on the command line. The server's
+ * `clusterId.ts` generates the ID prefix.
  */
 export function isEddyCluster({ clusterId }: Pick<ClusterInfo, 'clusterId'>): boolean {
   return clusterId.startsWith('Eddy');
 }
 
-/** The broker that leads a partition, when the cluster lists both. */
+/** Returns undefined if the partition or its leader is not in the metadata. */
 export function findPartitionLeader(
   cluster: ClusterInfo,
   topic: string,
@@ -98,7 +98,7 @@ export function findPartitionInfo(
 
 const topicsByName = new WeakMap<ClusterInfo, ReadonlyMap<string, TopicInfo>>();
 
-/** A topic of the cluster by name, in constant time after the first question: clusters have 10,000 topics. */
+/** Finds a topic by name. The first call builds an index, because clusters can have 10,000 topics. */
 export function findTopicInfo(cluster: ClusterInfo, topic: string): TopicInfo | undefined {
   let byName = topicsByName.get(cluster);
   if (byName === undefined) {
@@ -108,12 +108,12 @@ export function findTopicInfo(cluster: ClusterInfo, topic: string): TopicInfo | 
   return byName.get(topic);
 }
 
-/** A key for maps; topic names cannot contain a slash. */
+/** Returns a map key for a partition. Topic names cannot contain a slash. */
 export function partitionKey(topic: string, partition: number): string {
   return `${topic}/${partition}`;
 }
 
-/** Groups `items` by the broker `leader` names; items without one are dropped. */
+/** Groups items by the broker that `leader` returns. Items without a broker are dropped. */
 export function groupByBroker<Item>(
   items: Iterable<Item>,
   leader: (item: Item) => BrokerInfo | undefined,
@@ -130,7 +130,7 @@ export function groupByBroker<Item>(
   return [...groups.values()];
 }
 
-/** Groups partitions (or what carries one) by topic, as Kafka's requests list them. */
+/** Groups items by topic, as Kafka requests list them. */
 export function groupByTopic<Item extends { readonly topic: string }>(
   items: Iterable<Item>,
 ): readonly { readonly topic: string; readonly items: readonly Item[] }[] {
@@ -147,7 +147,7 @@ function toBrokerInfo(broker: MetadataResponse['brokers'][number]): BrokerInfo {
   return { id: broker.nodeId, host: broker.host, port: broker.port, rack: broker.rack ?? undefined };
 }
 
-/** What both Metadata and DescribeTopicPartitions tell of a topic. */
+/** The topic fields that Metadata and DescribeTopicPartitions have in common. */
 interface DescribedTopic {
   readonly topicId: string;
   readonly isInternal: boolean;

@@ -1,14 +1,14 @@
-/** The few frames that the doctor speaks by itself, before a client could. Pure. */
+/** Encodes and decodes the few frames that `doctor.ts` exchanges on raw sockets. */
 import { Reader } from '../../protocol/bytes.ts';
 import { decodeResponseHeader, encodeRequestFrame } from '../../protocol/frames.ts';
 import { apiVersionsApi } from '../../protocol/messages/apiVersions.ts';
 import { saslHandshakeApi } from '../../protocol/messages/saslHandshake.ts';
 
-/** Every broker since 1.0 knows these versions. */
+/** Every broker since Kafka 1.0 supports these versions. */
 const apiVersionsVersion = 0;
 const saslHandshakeVersion = 1;
 const header = { correlationId: 0, clientId: 'eddy' };
-/** No answer to these is as long. */
+/** Responses to these requests are always smaller than this. */
 const maxFrameBytes = 1024 * 1024;
 
 export const apiVersionsRequest: Buffer = Buffer.concat(
@@ -22,14 +22,17 @@ export function saslHandshakeRequest(mechanism: string): Buffer {
   return Buffer.concat(encodeRequestFrame(saslHandshakeApi, saslHandshakeVersion, header, { mechanism }));
 }
 
-/** Mechanisms that the broker has, from its answer to SaslHandshake. */
+/** Returns the mechanisms in a SaslHandshake response. */
 export function readOfferedMechanisms(frame: Buffer): readonly string[] {
   const reader = new Reader(frame);
   decodeResponseHeader(reader, saslHandshakeApi, saslHandshakeVersion);
   return saslHandshakeApi.response.read(saslHandshakeVersion, reader).mechanisms;
 }
 
-/** The first frame without its length; `none` = what there is cannot be one. */
+/**
+ * Returns the first frame without its length prefix, `more` if it is incomplete, or `none` if the bytes are
+ * not a Kafka frame.
+ */
 export function readProbeFrame(bytes: Buffer): Buffer | 'more' | 'none' {
   if (bytes.length < 4) return bytes.length > 0 && bytes[0] !== 0 ? 'none' : 'more';
   const length = bytes.readInt32BE(0);

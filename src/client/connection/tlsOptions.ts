@@ -1,4 +1,4 @@
-/** A cluster's TLS settings as `node:tls` takes them. */
+/** Converts a cluster's TLS settings to `node:tls` options. */
 import { isIP } from 'node:net';
 import type { ConnectionOptions } from 'node:tls';
 import type { TlsOptions } from '../model.ts';
@@ -6,7 +6,7 @@ import type { BrokerAddress } from './brokerConnection.ts';
 
 export function toNodeTlsOptions(tls: TlsOptions, { host, port }: BrokerAddress): ConnectionOptions {
   const { ca, cert, key, passphrase, anyName, insecure } = tls;
-  // By this name servers of many names tell them apart (SNI); an IP address is none.
+  // The name is sent for SNI, which does not allow IP addresses.
   const servername = tls.serverName ?? (isIP(host) === 0 ? host : undefined);
   return {
     host,

@@ -1,7 +1,6 @@
 /**
- * Requests to brokers over one connection to each, at the highest version that both sides know. An answer
- * that carries error codes is still an answer: it is returned, and who asked reads the codes. It does not
- * retry.
+ * Sends requests over one connection per broker, using the highest version that both sides support. A
+ * response with error codes is returned for the caller to check. Requests are not retried.
  */
 import { setMaxListeners } from 'node:events';
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
@@ -11,14 +10,11 @@ import { type BrokerAddress, BrokerConnection } from './brokerConnection.ts';
 
 interface WireOptions {
   readonly clientId: string;
-  /** Milliseconds a broker may take to answer before the connection is given up; 10 s unless told. */
+  /** The connection is closed if a response takes longer than this. Defaults to 10 seconds. */
   readonly requestTimeoutMs?: number;
 }
 
-/**
- * Where later versions want what this client has no use for: topic ids instead of names, or lists instead of
- * one.
- */
+/** Later versions of these APIs require topic IDs or batched keys, which this client does not use. */
 const maxVersions: Readonly<Record<string, number>> = {
   Produce: 12,
   OffsetCommit: 9,
@@ -27,7 +23,10 @@ const maxVersions: Readonly<Record<string, number>> = {
   DeleteTopics: 5,
 };
 
-/** As each cluster told last: all its wires go on when every server that the user named is gone. */
+/**
+ * The last broker list of each cluster. All wires of a cluster fall back to it when the bootstrap servers are
+ * down.
+ */
 const knownBrokers = new WeakMap<ClusterProfile, readonly BrokerAddress[]>();
 
 export class Wire {
@@ -38,9 +37,8 @@ export class Wire {
   readonly #closing = new AbortController();
   /** Aborted with the error `CLOSED` when the wire is closed. It cancels retries. */
   readonly signal = this.#closing.signal;
-  /** Where requests to any broker go first. */
+  /** The broker to try first for requests to `'any'`. */
   preferred: BrokerAddress | undefined;
-  /** The one that was reached last. */
   #lastReached: BrokerAddress | undefined;
 
   constructor(profile: ClusterProfile, options: WireOptions) {
@@ -51,9 +49,9 @@ export class Wire {
   }
 
   /**
-   * Sends to `to`, or to the preferred broker, or to the first that can be reached.
-   * @throws {KafkaError} when there is no answer at all; `NETWORK` is retriable, `UNSUPPORTED` the broker
-   * does not know it
+   * Sends a request. For `'any'`, it uses the preferred broker or the first reachable one.
+   * @throws {KafkaError} if there is no response: `NETWORK` (retriable), or `UNSUPPORTED` if the broker lacks
+   * the API
    */
   async request<A extends Api>(
     api: A,
@@ -68,9 +66,7 @@ export class Wire {
     }
   }
 
-  /**
-   * A request that brokers do not answer. Resolves once it is written, which is all that can be known of it.
-   */
+  /** Sends a request that has no response. Resolves once the request is written. */
   async sendWithoutResponse<A extends Api>(
     api: A,
     to: BrokerAddress,
@@ -81,19 +77,22 @@ export class Wire {
   }
 
   /**
-   * In which version `request` would ask: some questions are put otherwise to older brokers.
-   * @throws as `request`
+   * Returns the version that `request` would use, so that callers can adapt the body to older brokers. Throws
+   * like `request`.
    */
   async version(api: Api, to: BrokerAddress | 'any'): Promise<number> {
     return negotiateVersion(await this.#connection(to), api);
   }
 
-  /** Whether the cluster has an API at all. @throws {KafkaError} when no broker answers */
+  /**
+   * Returns true if the cluster supports the API.
+   * @throws {KafkaError} if no broker responds
+   */
   async supports(api: Api): Promise<boolean> {
     return (await this.#connection('any')).version(api) !== undefined;
   }
 
-  /** The error of a code in an answer; undefined for 0. */
+  /** Converts a response's error code to an error. Returns undefined for 0. */
   error(code: number, detail?: string | null, permission?: Permission): KafkaError | undefined {
     return code === 0 ? undefined : brokerError(code, detail, permission);
   }
@@ -106,7 +105,7 @@ export class Wire {
     }
   }
 
-  /** Those of the cluster, as far as any of its wires has heard of them. */
+  /** The cluster's brokers, from the latest metadata that any of its wires received. */
   get brokers(): readonly BrokerAddress[] {
     return knownBrokers.get(this.#profile) ?? [];
   }
@@ -115,7 +114,10 @@ export class Wire {
     knownBrokers.set(this.#profile, brokers);
   }
 
-  /** Whether the last connection to it failed: the cluster lists a dead broker until its session ends. */
+  /**
+   * Returns true if the last connection attempt failed. The metadata lists a dead broker until its session
+   * expires.
+   */
   isUnreachable(broker: BrokerAddress): boolean {
     return this.#unreachable.has(addressKey(broker));
   }
@@ -124,14 +126,14 @@ export class Wire {
     return this.signal.aborted;
   }
 
-  /** Requests that wait for an answer fail with `CLOSED`. */
+  /** Pending requests fail with `CLOSED`. */
   async close(): Promise<void> {
     this.#closing.abort(localError('CLOSED', 'The connection to the cluster was closed.'));
     for (const connection of this.#connections.values()) connection.close();
     this.#connections.clear();
   }
 
-  /** Requests that wait for an answer fail with that reason; the next ones connect anew. */
+  /** Fails pending requests with `reason`. Later requests reconnect. */
   disconnect(reason: KafkaError): void {
     for (const connection of this.#connections.values()) connection.close(reason);
     this.#connections.clear();
@@ -147,7 +149,7 @@ export class Wire {
         return connection;
       } catch (error) {
         failure = error;
-        // Another broker would refuse the same password.
+        // Another broker would reject the same credentials.
         if (toKafkaError(error).name !== 'NETWORK') break;
       }
     }
@@ -184,7 +186,7 @@ export class Wire {
   }
 }
 
-/** @param server `host:port`; an IPv6 address stands in brackets */
+/** @param server `host:port`, with an IPv6 address in brackets */
 export function parseBrokerAddress(server: string): BrokerAddress {
   const colon = server.lastIndexOf(':');
   return { host: server.slice(0, colon).replace(/^\[|\]$/g, ''), port: Number(server.slice(colon + 1)) };

@@ -6,7 +6,7 @@ import type { TopicInfo } from '../model.ts';
 const defaultPollIntervalMs = 1_000;
 
 /**
- * Resolves as soon as each partition of the topic has a leader; with undefined when nobody wants it any more.
+ * Resolves when every partition of the topic has a leader, or with undefined once `shouldWait` returns false.
  */
 export async function awaitTopic(
   service: Pick<ClusterService, 'metadata'>,
@@ -15,7 +15,7 @@ export async function awaitTopic(
   pollIntervalMs = defaultPollIntervalMs,
 ): Promise<TopicInfo | undefined> {
   while (shouldWait()) {
-    // A cluster that does not answer now may do so later.
+    // Errors are ignored, because the cluster may recover.
     const topics = await service.metadata().then(
       (cluster) => cluster.topics,
       () => [],

@@ -1,6 +1,6 @@
 /**
- * Reading committed records without a group: nothing is joined and no offset is committed, so the cluster
- * remembers nothing of whoever looked.
+ * Reads committed records without a consumer group. Nothing is joined or committed, so the cluster keeps no
+ * state about the reader.
  */
 import type { ConsumeHandlers, ConsumeOptions, Consumption } from '../clusterService.ts';
 import { describeCluster, topicError } from '../connection/metadata.ts';
@@ -12,8 +12,8 @@ import { listOffsets } from './offsets.ts';
 const isolation = 'read_committed';
 
 /**
- * The wire is the reader's own and is closed with it.
- * @throws {KafkaError} `UNKNOWN_TOPIC_OR_PARTITION` for a topic that does not exist
+ * Takes ownership of the wire and closes it at the end.
+ * @throws {KafkaError} `UNKNOWN_TOPIC_OR_PARTITION` if a topic does not exist
  */
 export async function browse(
   wire: Wire,
@@ -42,7 +42,8 @@ async function resolveStartOffsets(wire: Wire, options: ConsumeOptions): Promise
   const ranges = await listOffsets(wire, cluster, partitions, isolation);
   return partitions.map(({ topic, partition }) => {
     const range = ranges.find((item) => item.topic === topic && item.partition === partition);
-    // A partition without a leader cannot say: an impossible offset makes its leader say it later.
+    // A leaderless partition has no known offsets. An out-of-range offset is corrected once the partition has
+    // a leader.
     const [low, high] = range === undefined ? [0, Number.MAX_SAFE_INTEGER] : [range.low, range.high];
     return { topic, partition, offset: options.from === 'earliest' ? low : high };
   });

@@ -1,6 +1,6 @@
 /**
- * Reads partitions from their leaders, one loop per broker, and follows them when they move. It joins no
- * group and commits nothing: who adds the positions decides about that.
+ * Fetches partitions from their leaders, with one loop per broker, and follows leader changes. Group
+ * membership and commits are left to the caller.
  */
 import type { StoredRecord } from '../../messages/message.ts';
 import { zeroUuid } from '../../protocol/bytes.ts';
@@ -24,66 +24,65 @@ import { isolationLevels, listOffsets } from './offsets.ts';
 import { readFetchedRecords } from './recordReader.ts';
 
 export interface FetchHandlers {
-  /** Awaited before each record, and the record is dropped if its partition was taken away meanwhile. */
+  /** Awaited before each record. The record is dropped if its partition is removed in the meantime. */
   readonly turn?: () => Promise<void> | undefined;
   onRecord(record: StoredRecord): void;
   /**
-   * Asked before each request: false while no more of a partition can be taken. Asked again once something
-   * was delivered.
+   * Returns false to pause fetching a partition. Checked before each request and again after each delivery.
    */
   wants?(partition: TopicPartition): boolean;
   /**
-   * Behind what was delivered came only what no consumer gets, such as the end of a transaction: reading goes
-   * on at `offset`.
+   * Called when the position advances to `offset` past entries that consumers never receive, such as
+   * transaction markers.
    */
   onSkipped?(position: PartitionOffset): void;
-  /** All of an answer has been delivered; awaited before the broker is asked again. */
+  /** Called after a response has been delivered. Awaited before the next fetch from that broker. */
   onFetched?(): Promise<void> | undefined;
-  /** Nothing more is read of these: they have reached their `until`, or failed for good. */
+  /** Called when a partition has reached its `until` or failed permanently. */
   onEnd?(partition: TopicPartition): void;
   onError(error: KafkaError): void;
-  /** After errors that have passed: every position is being read again. */
+  /** Called when all partitions are being fetched again after errors. */
   onRecovered?(): void;
 }
 
 interface FetchOptions {
   readonly isolation?: Isolation | undefined;
   readonly transactions?: OpenTransactions | undefined;
-  /** Bytes of an answer. */
+  /** The maximum size of a response. */
   readonly maxBytes?: number | undefined;
-  /** Bytes of one partition in an answer. */
+  /** The maximum size per partition in a response. */
   readonly maxPartitionBytes?: number | undefined;
 }
 
-/** Milliseconds a broker may hold a request when there is nothing new. */
+/** How long a broker may hold a fetch when there are no new records. */
 const maxWaitMs = 500;
 const defaultPartitionBytes = 256 * 1024;
 const defaultBytes = 4 * 1024 * 1024;
 const retryDelayMs = 250;
 const emptyBuffer = Buffer.alloc(0);
-/** So long (ms) a missing topic may be news that has not reached every broker. */
+/** A new topic may be missing for this long while its metadata propagates to all brokers. */
 const missingTopicGraceMs = 5_000;
 
 type FetchResponse = Decoded<typeof fetchApi.response>;
 
-/** The next offset to read. Replaced, never reused, when partitions are assigned anew. */
+/** The next offset to read in a partition. A reassigned partition always gets a new object. */
 interface FetchPosition {
   readonly topic: string;
   readonly partition: number;
-  /** Where to end; undefined = never. */
+  /** The end offset (exclusive). If undefined, the partition is read indefinitely. */
   readonly until?: number | undefined;
   offset: number;
-  /** The number of the answer that brought something last. */
+  /** The sequence number of the last response that had records for this partition. */
   lastServed: number;
-  /** What was told of it has not passed yet. */
+  /** True from a reported error until the next successful fetch. */
   failing?: boolean;
 }
 
-/** What an answer holds of one partition. */
+/** The records of one partition in a response. */
 interface PartitionRecords {
   readonly position: FetchPosition;
   readonly records: Iterator<StoredRecord>;
-  /** The offset behind the last record that was delivered. */
+  /** The offset after the last delivered record. */
   delivered: number;
 }
 
@@ -96,18 +95,21 @@ export class FetchLoop {
   #cluster: ClusterInfo | undefined;
   #refreshing: Promise<void> | undefined;
   #responseCount = 0;
-  /** Loops of brokers of which nothing more can be taken for now. */
+  /** Wake-up callbacks of the broker loops whose partitions are all paused. */
   #waiting: (() => void)[] = [];
   #closed = false;
 
-  /** The wire is the loop's own (its requests wait at the broker) and is closed with it. */
+  /**
+   * Takes ownership of the wire and closes it at the end. The wire cannot be shared, because fetches wait on
+   * the broker.
+   */
   constructor(wire: Wire, handlers: FetchHandlers, options: FetchOptions = {}) {
     this.#wire = wire;
     this.#options = options;
     this.#handlers = handlers;
   }
 
-  /** From now on reads these, too, each from its offset. */
+  /** Starts reading these partitions, each from its offset. */
   add(positions: readonly ReadRange[]): void {
     const all = new Map(this.#positions);
     for (const position of positions) {
@@ -117,13 +119,13 @@ export class FetchLoop {
     this.#refresh();
   }
 
-  /** Nothing more of these is delivered. @param partitions all unless told */
+  /** Stops delivering records of these partitions. By default, all are removed. */
   remove(partitions: readonly TopicPartition[] = [...this.#positions.values()]): void {
     const removed = new Set(partitions.map(({ topic, partition }) => partitionKey(topic, partition)));
     this.#positions = new Map([...this.#positions].filter(([key]) => !removed.has(key)));
   }
 
-  /** Resolves when no more handler will be called. */
+  /** No handler is called after this resolves. */
   async close(): Promise<void> {
     this.#closed = true;
     this.#positions = new Map();
@@ -140,7 +142,7 @@ export class FetchLoop {
     }
   }
 
-  /** Learns who leads what, until every position has a leader whose loop runs. */
+  /** Refreshes the metadata until every partition has a leader with a running loop. */
   async #findLeaders(): Promise<void> {
     const missingSince = new Map<string, number>();
     while (!this.#closed && this.#positions.size > 0) {
@@ -172,7 +174,7 @@ export class FetchLoop {
     }
   }
 
-  /** Starts a loop for each leader that has none; false when a position has no leader to read from. */
+  /** Starts a loop for each leader that has none. Returns false if a partition has no leader. */
   #startBrokerLoops(): boolean {
     const cluster = this.#cluster;
     if (cluster === undefined) {
@@ -196,7 +198,7 @@ export class FetchLoop {
     return leaders.reduce((count, leader) => count + leader.items.length, 0) === positions.length;
   }
 
-  /** Reads from one broker until it leads none of the positions, or something shows that leaders changed. */
+  /** Fetches from one broker until it leads none of the partitions, or an error suggests a leader change. */
   async #runBrokerLoop(broker: BrokerInfo): Promise<void> {
     while (!this.#closed) {
       const cluster = this.#cluster;
@@ -205,8 +207,8 @@ export class FetchLoop {
           cluster !== undefined &&
           findPartitionLeader(cluster, position.topic, position.partition)?.id === broker.id,
       );
-      // An answer may be full before it comes to the last ones (KIP-74): who was served last is asked for
-      // last, as Kafka's consumer does it.
+      // A response can fill up before the last partitions (KIP-74). As in Kafka's consumer, the most recently
+      // served partitions are requested last.
       const led = positions.sort((a, b) => a.lastServed - b.lastServed);
       if (cluster === undefined || led.length === 0) {
         return;
@@ -261,7 +263,7 @@ export class FetchLoop {
     });
   }
 
-  /** Delivers what came, partitions by turns; false when leaders have to be looked up again. */
+  /** Delivers the records, interleaving partitions. Returns false if the leaders must be looked up again. */
   async #handleResponse(
     response: FetchResponse,
     cluster: ClusterInfo,
@@ -272,7 +274,7 @@ export class FetchLoop {
     this.#responseCount++;
     const sources: PartitionRecords[] = [];
     for (const topic of response.responses) {
-      // Older versions tell the name, newer ones the id.
+      // Older versions return the topic name, and newer versions the topic ID.
       const name = topic.topic || cluster.topics.find((candidate) => candidate.id === topic.topicId)?.name;
       for (const result of topic.partitions) {
         const position = positions.find(
@@ -333,7 +335,7 @@ export class FetchLoop {
     return this.#positions.get(partitionKey(position.topic, position.partition)) === position;
   }
 
-  /** True when reading can go on with the leaders we know. */
+  /** Handles a partition error. Returns true if reading can continue with the known leaders. */
   async #recover(position: FetchPosition, cluster: ClusterInfo, error: KafkaError): Promise<boolean> {
     if (error.name !== 'OFFSET_OUT_OF_RANGE') {
       if (!error.retriable) {
@@ -345,7 +347,7 @@ export class FetchLoop {
     const [range] = await listOffsets(this.#wire, cluster, [position]);
     if (range === undefined) return false;
     const offset = Math.min(Math.max(position.offset, range.low), range.high);
-    // A new leader may not have had it yet: nothing is lost then, and nothing is read twice.
+    // A new leader may not have had this offset yet. Retrying it neither skips nor repeats records.
     if (offset === position.offset) return false;
     this.#report(error);
     position.offset = offset;
@@ -353,8 +355,8 @@ export class FetchLoop {
   }
 
   /**
-   * What a batch holds may be unreadable, and the next one not; what the broker refuses, it will refuse
-   * again.
+   * Reports an error. Reading continues after an unreadable batch, but ends after a non-retriable broker
+   * error.
    */
   #fail(error: unknown, positions: readonly FetchPosition[]): void {
     this.#report(error);
@@ -387,7 +389,7 @@ export class FetchLoop {
     }
   }
 
-  /** Short, so that closing does not have to cut it. */
+  /** Delays are short, so `close` does not need to interrupt them. */
   async #pause(delayMs: number): Promise<void> {
     if (!this.#closed) await new Promise((resolve) => setTimeout(resolve, delayMs));
   }

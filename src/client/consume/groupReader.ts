@@ -1,6 +1,6 @@
 /**
- * A real group member that reads: membership, a fetch loop over the partitions it owns, and commits of what
- * its owner has processed. Nothing is committed before it was processed.
+ * A consumer group member. It combines membership, a fetch loop for the assigned partitions, and periodic
+ * commits. An offset is committed only after its record was processed.
  */
 import type { StoredRecord } from '../../messages/message.ts';
 import type { IsolationOption } from '../adminService.ts';
@@ -18,25 +18,28 @@ interface GroupReaderOptions extends IsolationOption {
   readonly groupId: string;
   readonly topics: readonly string[];
   readonly clientId: string;
-  /** `classic` unless told. */
+  /** Defaults to `classic`. */
   readonly protocol?: GroupProtocol | undefined;
-  /** Of a static member. */
+  /** The instance ID of a static member. */
   readonly instanceId?: string | undefined;
-  /** Where to start in a partition that the group has committed nothing for. */
+  /** The start position for partitions without a committed offset. */
   readonly from: ConsumeFrom;
   /**
-   * Milliseconds; 10 s unless told, so that a killed member is noticed while one watches. The new protocol
-   * has it from the group.
+   * In milliseconds. The default of 10 seconds is short enough to watch a killed member expire. The consumer
+   * protocol uses the group's config instead.
    */
   readonly sessionTimeout?: number | undefined;
 }
 
 interface GroupReaderHandlers extends FetchHandlers {
-  /** All that it has after every rebalance; empty = idle, undefined = it is no member and joins again. */
+  /**
+   * Receives the full assignment after each rebalance. It is empty if the member is idle, and undefined while
+   * the member rejoins.
+   */
   onAssignment?(partitions: readonly TopicPartition[] | undefined): void;
 }
 
-/** Milliseconds after which a member that was killed is missed, unless told otherwise. */
+/** The default time after which the coordinator removes a killed member. */
 export const defaultSessionTimeoutMs = 10_000;
 const commitIntervalMs = 500;
 
@@ -47,7 +50,7 @@ export class GroupReader {
   readonly #control: Wire;
   readonly #loop: FetchLoop;
   readonly #commitTimer: NodeJS.Timeout;
-  /** The offset after the last processed one, of partitions where it is not committed yet. */
+  /** The offsets to commit next, for partitions with uncommitted progress. */
   readonly #processed = new Map<string, PartitionOffset>();
   #committing: Promise<void> | undefined;
   #stopping = false;
@@ -105,7 +108,7 @@ export class GroupReader {
     await this.#end();
   }
 
-  /** Stops like a process that crashed: nothing is committed, nobody is told. */
+  /** Stops like a crashed process, without committing or leaving the group. */
   async kill(): Promise<void> {
     this.#stopping = true;
     this.#closed = true;
@@ -148,7 +151,7 @@ export class GroupReader {
     if (!this.#stopping) this.#handlers.onAssignment?.(this.#membership.partitions);
   }
 
-  /** Committed offsets, and `from` where there are none. */
+  /** Returns the committed offsets, and falls back to `from` for partitions that have none. */
   async #resolveStartOffsets(partitions: readonly TopicPartition[]): Promise<readonly PartitionOffset[]> {
     const committed = await this.#fetchCommitted();
     const missing = partitions.filter((item) => !committed.has(partitionKey(item.topic, item.partition)));
@@ -162,7 +165,8 @@ export class GroupReader {
         committed.set(partitionKey(range.topic, range.partition), offset);
       }
     }
-    // A partition without a leader cannot say: an impossible offset makes its leader say it later.
+    // A leaderless partition has no known offsets. An out-of-range offset is corrected once the partition has
+    // a leader.
     const fallbackOffset = this.#options.from === 'earliest' ? 0 : Number.MAX_SAFE_INTEGER;
     return partitions.map((item) => {
       const offset = committed.get(partitionKey(item.topic, item.partition)) ?? fallbackOffset;
@@ -186,7 +190,7 @@ export class GroupReader {
     return committed;
   }
 
-  /** What cannot be committed now is tried again with the next. */
+  /** Offsets that fail to commit are retried with the next commit. */
   async #commit(): Promise<void> {
     const offsets = [...this.#processed];
     if (offsets.length === 0) return;
@@ -208,7 +212,9 @@ export class GroupReader {
   }
 }
 
-/** The group moves on without this commit; the next owner reads those records again. */
+/**
+ * These commit errors are expected during a rebalance. The partition's next owner reads the records again.
+ */
 const rebalanceErrors = new Set([
   'REBALANCE_IN_PROGRESS',
   'ILLEGAL_GENERATION',

@@ -1,16 +1,16 @@
 /**
- * Where to read for the newest records of some partitions. Offsets have gaps, and a partition may have
- * nothing new for years: so the plan learns from what was found, and goes back only where newer records may
- * be than those it knows. Pure.
+ * Plans which ranges to read to find the newest N records of a set of partitions. Offsets have gaps and
+ * partitions can be idle for years. So the plan adapts to the records found, and reads further back only
+ * where newer records can still exist.
  */
 import type { StoredRecord } from '../../messages/message.ts';
 
 export interface ReadablePartition {
   readonly partition: number;
-  /** Where it begins, or where nothing older is wanted. */
+  /** The log start offset, or the lowest offset to consider. */
   readonly low: number;
   readonly end: number;
-  /** Where its oldest open transaction begins: that stretch is read at once. */
+  /** The last stable offset. The range after it is read in the first round. */
   readonly stable: number;
 }
 
@@ -20,26 +20,26 @@ export interface PlannedRange {
   readonly until: number;
 }
 
-/** A record that was found; the plan needs no more of it. */
+/** The fields of a record that the plan needs. */
 export type RecordMark = Pick<StoredRecord, 'partition' | 'offset' | 'timestamp'>;
 
 interface PartitionProgress {
   readonly partition: number;
   low: number;
-  /** Everything from here to the end has been read. */
+  /** All offsets from here to the end have been read. */
   start: number;
-  /** Offsets of the last stretch, and the records that were in it. */
+  /** The number of offsets in the last range, and the number of records that it contained. */
   width: number;
   recordCount: number;
-  /** Of the first record that was found; what lies before it is older, as a rule. */
+  /** The timestamp of the lowest record found. Records before it are usually older. */
   firstTime: number;
 }
 
-/** A stretch is at most so many times as long as the one before: what lies there may be denser. */
+/** Limits how much longer a range can be than the previous one, because older offsets may have fewer gaps. */
 const maxGrowthFactor = 8;
-/** A little more than is missing, so that the last few take no stretch of their own. */
+/** Reads slightly more than is missing, so that the last few records do not need another round. */
 const overreadFactor = 1.2;
-/** Where timestamps are in no order at all, there is no end to what may be newer: then these are enough. */
+/** With unordered timestamps, any record could be newer. These limits end the search. */
 const maxRounds = 30;
 const maxExtraRecords = 10_000;
 const maxShrinks = 4;
@@ -47,7 +47,7 @@ const maxShrinks = 4;
 export class NewestPlan {
   readonly #count: number;
   readonly #partitions: readonly PartitionProgress[];
-  /** Of all that were found, the newest first. */
+  /** The timestamps of all records found, newest first. */
   readonly #times: number[] = [];
   #ranges: readonly PlannedRange[] = [];
   #rounds = 0;
@@ -59,15 +59,16 @@ export class NewestPlan {
     const share = nonEmpty.length < 2 ? count : Math.ceil((count * overreadFactor) / nonEmpty.length);
     this.#partitions = nonEmpty.map(({ partition, low, end, stable }) => {
       const width = Math.min(end - low, Math.max(share, Math.min(end - stable, count)));
-      // Behind an open transaction nobody tells what was aborted: further back there is only what is settled.
+      // Brokers do not report aborted transactions after the last stable offset, so this range cannot be
+      // extended backward.
       const lowest = end - width > stable ? end - width : low;
       return { partition, low: lowest, start: end, width, found: 0, firstTime: Number.POSITIVE_INFINITY };
     });
   }
 
   /**
-   * What to read next, each stretch right before what was read of its partition; nothing when there is
-   * enough.
+   * Returns the next ranges to read, each just before the part of its partition that was already read.
+   * Returns an empty list when done.
    */
   next(): readonly PlannedRange[] {
     const candidates = this.#rounds++ === 0 ? this.#partitions : this.#nextCandidates();
@@ -79,7 +80,7 @@ export class NewestPlan {
     return this.#ranges;
   }
 
-  /** Tells all that the last stretches held. */
+  /** Records the contents of the last ranges. */
   addResults(records: readonly RecordMark[]): void {
     for (const { partition, offset, until } of this.#ranges) {
       const progress = this.#findProgress(partition);
@@ -92,13 +93,13 @@ export class NewestPlan {
       progress.width = until - offset;
       progress.recordCount = partitionRecords.length;
       progress.firstTime = first?.timestamp ?? progress.firstTime;
-      // Whatever its timestamp says, a record is newer than those before it in its partition.
+      // A record is newer than those before it in its partition, whatever its timestamp is.
       for (const { timestamp } of partitionRecords) this.#times.push(Math.max(timestamp, progress.firstTime));
     }
     this.#times.sort((a, b) => b - a);
   }
 
-  /** The last stretches hold more than can be kept, and count as not read: shorter ones are next. */
+  /** Discards the last ranges because they held too much data. The next ranges will be shorter. */
   shrink(): void {
     this.#shrinks++;
     for (const { partition } of this.#ranges) {
@@ -108,8 +109,8 @@ export class NewestPlan {
   }
 
   /**
-   * Partitions that may hold newer records than some of those wanted, each with the length of its next
-   * stretch.
+   * Returns the partitions that may still contain some of the newest records, each with the width of its next
+   * range.
    */
   #nextCandidates(): readonly PartitionProgress[] {
     const open = this.#partitions.filter(({ low, start }) => start > low);
@@ -118,7 +119,7 @@ export class NewestPlan {
     const certain = this.#times.filter((time) => time >= frontier).length;
     const isExhausted = this.#rounds > maxRounds || this.#shrinks > maxShrinks;
     if (isExhausted || certain >= this.#count || known >= this.#count + maxExtraRecords) return [];
-    // Those that go back furthest can wait: what the others have in between may be enough.
+    // Partitions that were read furthest back in time can wait, because the others may supply enough records.
     const near = this.#times[2 * certain + open.length] ?? Number.NEGATIVE_INFINITY;
     const late = open.filter(({ firstTime }) => firstTime === frontier || firstTime > near);
     const candidates = known < this.#count ? open : late;

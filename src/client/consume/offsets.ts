@@ -1,6 +1,6 @@
 /**
- * Low and high offsets of partitions, asked from their leaders. Partitions whose leader is missing or does
- * not answer are left out: the next look will have them.
+ * Lists the start and end offsets of partitions from their leaders. A partition is omitted if its leader is
+ * missing or does not respond. The next poll will include it.
  */
 import { listOffsetsApi } from '../../protocol/messages/listOffsets.ts';
 import type { Isolation } from '../adminService.ts';
@@ -9,23 +9,22 @@ import { findPartitionLeader, groupByBroker, groupByTopic, partitionKey } from '
 import type { Wire } from '../connection/wire.ts';
 import type { ClusterInfo, PartitionOffset, PartitionOffsets, TopicPartition } from '../model.ts';
 
-/** Kafka's special timestamps. */
+/** The special timestamps of ListOffsets. */
 const earliestTimestamp = -2;
 const latestTimestamp = -1;
 
-/** Kafka's number for who asks without being a replica. */
+/** The replica ID that identifies a client rather than a broker. */
 export const consumerReplicaId = -1;
 
-/** Kafka's numbers. */
+/** Kafka's codes for the isolation levels. */
 export const isolationLevels = { read_uncommitted: 0, read_committed: 1 } as const;
 
-/** One answer about more partitions would hold up whoever reads it. */
+/** Decoding a larger response would block the event loop. */
 const partitionsPerRequest = 1_000;
 
 /**
- * @param isolation for a reader of committed records a partition ends where its oldest open transaction
- * begins
- * @throws {KafkaError} only when every broker that was asked failed to answer
+ * @param isolation with `read_committed`, the end is the last stable offset
+ * @throws {KafkaError} only if all queried brokers fail
  */
 export async function listOffsets(
   wire: Wire,

@@ -1,15 +1,15 @@
 /**
- * Lets work through at a rate that may change at any moment, also while somebody waits. Time is handed in,
- * so that it can be tested without waiting.
+ * A rate limiter whose rate can change at any time, even while callers are waiting. The clock is injected, so
+ * tests do not have to wait.
  */
 
 export interface PacerClock {
   now(): number;
-  /** Calls back once after so many milliseconds; returns how to cancel. */
+  /** Calls `callback` once after the delay. Returns a function that cancels the timer. */
   after(delayMs: number, callback: () => void): () => void;
 }
 
-/** Work that could not be let through in time is caught up for at most so long (ms), not forever. */
+/** After a stall, at most this much missed time is caught up. */
 const maxCatchUpMs = 100;
 
 export class Pacer {
@@ -20,7 +20,7 @@ export class Pacer {
   #cancel: (() => void) | undefined;
   #stopped = false;
 
-  /** `perSecond` 0 = nothing passes until the rate is set. */
+  /** A rate of 0 blocks all work until `setRate` is called. */
   constructor(perSecond: number, clock: PacerClock = systemClock) {
     this.#clock = clock;
     this.#perSecond = perSecond;
@@ -33,13 +33,15 @@ export class Pacer {
     this.#release();
   }
 
-  /** From now on everything passes at once: whoever waits should find out that the work is over. */
+  /** Releases all current and future callers immediately, so that they can notice that the work has ended. */
   stop(): void {
     this.#stopped = true;
     this.#release();
   }
 
-  /** Resolves when the next piece of work may start; undefined when it may start now. */
+  /**
+   * Returns a promise that resolves when the next unit of work may start, or undefined if it may start now.
+   */
   acquire(): Promise<void> | undefined {
     if (this.#waiting.length === 0 && this.#tryAcquire()) {
       return undefined;
@@ -62,7 +64,7 @@ export class Pacer {
     return true;
   }
 
-  /** Lets through whom it may, and comes back for the others. */
+  /** Releases as many waiting callers as the rate allows, and sets a timer for the rest. */
   #release(): void {
     this.#cancel?.();
     this.#cancel = undefined;

@@ -1,6 +1,6 @@
 /**
- * A consumer to watch: a real member of a real group over the wire that does nothing with a record but take
- * its time, so that lag, rebalances and idle members can be seen without writing an application.
+ * A practice consumer is a real group member that only spends time on each record. It lets users watch lag,
+ * rebalances and idle members without writing an application.
  */
 
 import { Emitter, type Event } from '../../base/emitter.ts';
@@ -11,7 +11,7 @@ import type { ClusterProfile, PartitionOffset, TopicPartition } from '../model.t
 import { GroupReader } from './groupReader.ts';
 import { Pacer } from './pacer.ts';
 
-/** The client id of a practice consumer: by it every window knows that a member is one. */
+/** Returns the client ID of a practice consumer. Every window recognizes practice consumers by this ID. */
 export function practiceClientId(number: number): string {
   return `practice-${number}`;
 }
@@ -24,37 +24,31 @@ export interface PracticeConsumerOptions {
   readonly profile: ClusterProfile;
   readonly groupId: string;
   readonly topics: readonly string[];
-  /** Shown as the member's; a `practiceClientId`. */
+  /** An ID from `practiceClientId`. */
   readonly clientId: string;
-  /** How fast it works; 0 = it owns its partitions and does nothing. */
+  /** The processing rate. At 0, the consumer keeps its partitions but processes nothing. */
   readonly messagesPerSecond: number;
-  /** `classic` unless told. */
+  /** Defaults to `classic`. */
   readonly protocol?: GroupProtocol | undefined;
-  /** Of a static member. */
+  /** The instance ID of a static member. */
   readonly instanceId?: string | undefined;
-  /**
-   * Milliseconds after which a killed one is noticed; 10 s unless told. In the new protocol the group's
-   * config says it.
-   */
+  /** In milliseconds. Defaults to 10 seconds. The consumer protocol uses the group's config instead. */
   readonly sessionTimeout?: number | undefined;
 }
 
-/** `idle` = a member without partitions: there are more members than partitions. */
+/** A member is `idle` if it has no partitions, because the group has more members than partitions. */
 export type PracticePhase = 'joining' | 'consuming' | 'idle' | 'closed' | 'killed' | 'failed';
 
 export interface PracticeState {
   readonly phase: PracticePhase;
   readonly memberId: string | undefined;
   readonly assignment: readonly { readonly topic: string; readonly partitions: readonly number[] }[];
-  /** Records processed since it was started. */
+  /** The number of records processed since the start. */
   readonly processed: number;
-  /**
-   * Of each partition that it has processed anything of: from the first of these offsets to before the
-   * second.
-   */
+  /** The processed offsets of each partition, from `first` up to, but not including, `next`. */
   readonly ranges: readonly ProcessedRange[];
   readonly messagesPerSecond: number;
-  /** The last failure; it goes on unless `phase` is `failed`. */
+  /** The last error. The consumer keeps running unless `phase` is `failed`. */
   readonly error: KafkaError | undefined;
 }
 
@@ -66,11 +60,12 @@ export interface ProcessedRange extends TopicPartition {
 export interface PracticeConsumer {
   readonly options: PracticeConsumerOptions;
   readonly state: PracticeState;
-  /** Called after every change of `state` (many times a second while consuming). Returns how to stop that. */
+  /** Fires after every change of `state`, which is many times per second while consuming. */
   readonly onChange: Event<PracticeState>;
   setMessagesPerSecond(rate: number): void;
   /**
-   * Stops like a crash: no LeaveGroup, nothing more committed; the coordinator notices by session timeout.
+   * Simulates a crash: no LeaveGroup and no final commit. The coordinator removes the member after the
+   * session timeout.
    */
   kill(): Promise<void>;
   /** Commits and leaves the group. */
@@ -79,7 +74,7 @@ export interface PracticeConsumer {
 
 export type StartPracticeConsumer = (options: PracticeConsumerOptions) => PracticeConsumer;
 
-/** Returns at once, `joining`; what goes wrong is told by `state`. */
+/** Returns immediately in the `joining` phase. Errors are reported in `state`. */
 export const startPracticeConsumer: StartPracticeConsumer = (options) => new RunningPracticeConsumer(options);
 
 class RunningPracticeConsumer implements PracticeConsumer {

@@ -1,6 +1,6 @@
 /**
- * Record batches of a Fetch answer, turned into our records. Control batches (the marks of transactions) and
- * what lies before the asked offset are skipped, as every consumer must.
+ * Decodes the record batches of a Fetch response. Like every consumer, it skips control batches (transaction
+ * markers) and records before the requested offset.
  */
 import { codecs } from '../../compression/codecs.ts';
 import type { StoredBatch, StoredRecord, Transaction } from '../../messages/message.ts';
@@ -24,12 +24,12 @@ import { type DecodedRecord, decodeRecords } from '../../protocol/records.ts';
 import { createTransactionLookup, type TransactionOptions } from './transactionReader.ts';
 
 /**
- * Yields the records at and after `position.offset`, and before `position.until`, in order. At the end of
- * each batch the position moves behind it, also past offsets that compaction or control batches left empty.
- * @param batches whole batches, and perhaps the beginning of one more
- * @param transactions aborted records are left out, unless `open` ones are asked for: then each record tells
- * its transaction
- * @throws {RecordError} for a batch that cannot be read; the position stands behind it then
+ * Yields the records from `position.offset` up to, but not including, `position.until`. After each batch, the
+ * position moves to the batch's end, past any gaps from compaction or control batches.
+ * @param batches complete batches, possibly followed by a partial one
+ * @param transactions aborted records are skipped unless `open` is set. In that case, each record carries its
+ * transaction.
+ * @throws {RecordError} if a batch is unreadable. The position is then after that batch.
  */
 export function* readFetchedRecords(
   position: {
@@ -64,7 +64,7 @@ export function* readFetchedRecords(
   }
 }
 
-/** Formats before Kafka 0.11 have no last offset in front: there the first one is the last. */
+/** Message formats before Kafka 0.11 have no last offset field. Their offset field holds the last offset. */
 function batchEndOffset(batch: Buffer): number {
   return (readMagic(batch, 0) < 2 ? readBaseOffset(batch, 0) : readLastOffset(batch, 0)) + 1;
 }

@@ -1,6 +1,6 @@
 /**
- * Reads ranges of partitions in pieces, at the pace of whoever takes them, and ends by itself. Nothing is
- * joined and nothing is committed.
+ * Reads partition ranges in batches at the caller's pace, and finishes by itself. It joins no group and
+ * commits nothing.
  */
 import type { StoredRecord } from '../../messages/message.ts';
 import type { ReadHandlers, Reading, ReadOptions } from '../clusterService.ts';
@@ -21,7 +21,7 @@ export class TopicReader implements Reading {
   #paused: Deferred | undefined;
   #closing: Promise<void> | undefined;
 
-  /** The wire is the reader's own and is closed with it. */
+  /** Takes ownership of the wire and closes it at the end. */
   constructor(wire: Wire, options: ReadOptions, handlers: ReadHandlers) {
     const done = deferred();
     this.done = done.promise;
@@ -43,7 +43,7 @@ export class TopicReader implements Reading {
     const ranges = options.ranges.filter((range) => !empty.includes(range));
     for (const { topic, partition } of ranges) this.#unfinished.add(partitionKey(topic, partition));
     this.#loop.add(ranges);
-    // Whoever called has the reading in hand before it hears of an end.
+    // Deferred, so that the caller has the reader before `onEnd` is called.
     setImmediate(() => {
       for (const { topic, partition } of empty) this.#handlers.onEnd?.({ topic, partition });
       this.#endIfDone();
@@ -70,7 +70,7 @@ export class TopicReader implements Reading {
     this.#finish();
   }
 
-  /** Answers of several brokers are delivered one after another. */
+  /** Delivers the responses of different brokers one at a time. */
   #deliver(): Promise<void> {
     this.#delivery = this.#delivery.then(async () => {
       while (this.#paused !== undefined) await this.#paused.promise;
@@ -80,7 +80,7 @@ export class TopicReader implements Reading {
         await this.#handlers.onRecords(records);
       }
     });
-    // Who cannot take records is told so once, and gets no more.
+    // If `onRecords` throws, the error is reported once and reading stops.
     this.#delivery = this.#delivery.catch((error: unknown) => {
       this.#handlers.onError(toKafkaError(error));
       void this.close();
@@ -94,7 +94,7 @@ export class TopicReader implements Reading {
     this.#endIfDone();
   }
 
-  /** A loop cannot be waited for from within itself: it is closed behind its own turn. */
+  /** The close is deferred, because the fetch loop cannot be awaited from its own callback. */
   #endIfDone(): void {
     if (this.#unfinished.size === 0) void Promise.resolve().then(() => this.close());
   }

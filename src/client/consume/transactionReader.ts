@@ -1,7 +1,4 @@
-/**
- * Which transaction a batch belongs to, as far as a reader must know: one that was aborted, or one that has
- * not ended yet.
- */
+/** Determines whether a batch belongs to an aborted or open transaction. */
 import type { Transaction } from '../../messages/message.ts';
 import { readEndTransactionMarker } from '../../protocol/controlRecords.ts';
 import { isControl, isTransactional, readLastOffset, readProducerId } from '../../protocol/recordBatch.ts';
@@ -10,20 +7,23 @@ import type { OpenTransactions } from '../clusterService.ts';
 import { partitionKey } from '../connection/metadata.ts';
 import type { TopicPartition } from '../model.ts';
 
-/** A transaction of a producer that was aborted; its records begin at or after `firstOffset`. */
+/** An aborted transaction. Its records start at or after `firstOffset`. */
 export interface AbortedTransaction {
   readonly producerId: number;
   readonly firstOffset: number;
 }
 
 export interface TransactionOptions extends IsolationOption {
-  /** What Kafka says was aborted, for a reader of committed records only. */
+  /** The aborted transactions from the Fetch response. Brokers return them only for `read_committed`. */
   readonly aborted?: readonly AbortedTransaction[];
-  /** Kept up as transactions begin and end; without it nobody asks for open ones. */
+  /** Updated as transactions start and end. If omitted, open transactions are not tracked. */
   readonly open?: OpenTransactions | undefined;
 }
 
-/** To be asked of every batch of an answer, in order; undefined = committed, or of no transaction. */
+/**
+ * Must be called for every batch of a response, in order. Returns undefined for committed and
+ * non-transactional batches.
+ */
 export type TransactionLookup = (batch: Buffer) => Transaction | undefined;
 
 const abortedTransaction: Transaction = { outcome: 'aborted' };
@@ -42,7 +42,7 @@ export function createTransactionLookup(
   };
 }
 
-/** Whether a batch belongs to an aborted transaction. */
+/** Returns a function that tests whether a batch belongs to an aborted transaction. */
 function createAbortedFilter(transactions: readonly AbortedTransaction[]): (batch: Buffer) => boolean {
   if (transactions.length === 0) return () => false;
   const sorted = transactions.toSorted((a, b) => a.firstOffset - b.firstOffset);
@@ -61,7 +61,7 @@ function createAbortedFilter(transactions: readonly AbortedTransaction[]): (batc
   };
 }
 
-/** A producer has one transaction at a time: its records share it until the marker that ends it. */
+/** A producer has one transaction at a time, so its records share one object until the end marker. */
 function trackOpenTransactions(
   { topic, partition }: TopicPartition,
   open: OpenTransactions,

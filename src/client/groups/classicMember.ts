@@ -1,6 +1,6 @@
 /**
- * A member of a classic group: JoinGroup, SyncGroup and Heartbeat. The members assign the partitions among
- * themselves, and all of them stop for that.
+ * A member of a classic group, which uses JoinGroup, SyncGroup and Heartbeat. The group leader assigns the
+ * partitions, and all members stop during a rebalance.
  */
 import { pause } from '../../base/retry.ts';
 import { errorCodes } from '../../protocol/errors.ts';
@@ -20,18 +20,21 @@ import {
 import { Heartbeats, type MemberContext, type MemberProtocol } from './memberProtocol.ts';
 import { rangeAssign } from './rangeAssignor.ts';
 
-/** Only `range`: every client that lets its users choose has it, so it can share a group with them. */
+/**
+ * Only `range` is offered. Every client with a choice of assignors supports it, so they can share a group
+ * with this member.
+ */
 const assignor = 'range';
 const protocolType = 'consumer';
-/** The first version in which members leave together (KIP-345). */
+/** The first LeaveGroup version that takes a list of members (KIP-345). */
 const minBatchLeaveVersion = 3;
-/** Milliseconds between a leader's looks for added partitions. */
+/** How often the group leader checks for new partitions. */
 const partitionCheckIntervalMs = 5_000;
 
 interface Generation {
   readonly id: number;
   readonly leader: boolean;
-  /** Partition counts that the leader assigned by. */
+  /** The partition counts that the leader used for the assignment. */
   readonly counts: ReadonlyMap<string, number>;
 }
 
@@ -58,8 +61,8 @@ export class ClassicMember implements MemberProtocol {
   }
 
   /**
-   * Brokers before 2.4 let members leave one by one. A static member goes without a word, and its place is
-   * kept.
+   * Brokers before Kafka 2.4 take a single member ID. A static member sends no LeaveGroup, so that it keeps
+   * its partitions.
    */
   async leave(): Promise<void> {
     const { coordinator, options } = this.#context;
@@ -83,7 +86,7 @@ export class ClassicMember implements MemberProtocol {
       protocols: [{ name: assignor, metadata: encodeSubscription(topics) }],
     };
     const joined = await coordinator.request(joinGroupApi, joinRequest, joinWire);
-    // KIP-394: a new member is given its id first and joins with it.
+    // A new member first receives its ID and then joins again with it (KIP-394).
     if (joined.errorCode === errorCodes.MEMBER_ID_REQUIRED) {
       this.#memberId = joined.memberId;
       return await this.#joinAndSync();
@@ -110,7 +113,7 @@ export class ClassicMember implements MemberProtocol {
     return { id: joined.generationId, leader, counts };
   }
 
-  /** The leader's part: divides the partitions among all members. */
+  /** Assigns the partitions to all members. Runs only on the group leader. */
   async #assign(joined: Decoded<typeof joinGroupApi.response>): Promise<{
     readonly counts: ReadonlyMap<string, number>;
     readonly assignments: { readonly memberId: string; readonly assignment: Buffer }[];
@@ -138,7 +141,7 @@ export class ClassicMember implements MemberProtocol {
     return new Map(cluster.topics.map((topic) => [topic.name, topic.partitions.length]));
   }
 
-  /** Returns or throws when the member has to join again. */
+  /** Returns or throws when the member must rejoin. */
   async #runHeartbeats(generation: Generation): Promise<void> {
     const { coordinator, options, signal } = this.#context;
     const heartbeats = new Heartbeats(options);

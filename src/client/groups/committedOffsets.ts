@@ -1,19 +1,19 @@
-/**
- * What groups have committed, in one question for all of them, or in one for each where brokers are older
- * (before 3.0).
- */
+/** Fetches the committed offsets of groups in one request, or in one request per group before Kafka 3.0. */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { offsetFetchApi } from '../../protocol/messages/offsetFetch.ts';
 import type { Decoded } from '../../protocol/schema.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
 import type { Wire } from '../connection/wire.ts';
 
-/** The first version that asks for several groups (KIP-709). */
+/** The first OffsetFetch version that takes several groups (KIP-709). */
 const minBatchedGroupsVersion = 8;
 
 export type CommittedOffsets = Decoded<typeof offsetFetchApi.response>['groups'][number];
 
-/** @param broker the groups' coordinator @returns each group with its own error code */
+/**
+ * @param broker the groups' coordinator
+ * @returns one entry per group, each with its own error code
+ */
 export async function fetchCommittedOffsets(
   wire: Wire,
   broker: BrokerAddress,

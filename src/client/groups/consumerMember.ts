@@ -1,7 +1,7 @@
 /**
- * A member of a group of the new protocol (KIP-848): one request, ConsumerGroupHeartbeat, says what it has
- * and hears what it shall have. The coordinator assigns, and gives a partition to its next owner when the one
- * before has said that it is free.
+ * A member of a group that uses the consumer protocol (KIP-848). Each ConsumerGroupHeartbeat reports the
+ * owned partitions and returns the target assignment. The coordinator reassigns a partition after its
+ * previous owner has released it.
  */
 
 import { randomUUID } from 'node:crypto';
@@ -15,17 +15,17 @@ import { Heartbeats, type MemberContext, type MemberProtocol } from './memberPro
 type HeartbeatResponse = Decoded<typeof consumerGroupHeartbeatApi.response>;
 type TopicAssignments = NonNullable<HeartbeatResponse['assignment']>['topicPartitions'];
 
-/** Member epochs that mean something else. */
+/** Member epochs with a special meaning. */
 const joinEpoch = 0;
 const leaveEpoch = -1;
-/** A static member that will be back: its partitions are kept for it until its session ends. */
+/** A static member that will return. It keeps its partitions until its session expires. */
 const staticLeaveEpoch = -2;
 
 export class ConsumerMember implements MemberProtocol {
-  /** Members make up their ids (KIP-1082), and keep them when they are fenced. */
+  /** Members generate their own IDs (KIP-1082) and keep them when they are fenced. */
   readonly memberId: string = randomUUID();
   readonly #context: MemberContext;
-  /** By topic id. */
+  /** Keyed by topic ID. */
   readonly #topicNames = new Map<string, string>();
   #epoch = joinEpoch;
   #owned: TopicAssignments = [];
@@ -42,7 +42,7 @@ export class ConsumerMember implements MemberProtocol {
     let target: TopicAssignments = [];
     let intervalMs = options.heartbeatIntervalMs;
     while (!signal.aborted) {
-      // What nobody has answered at the beginning is an error to tell, and later one to wait for.
+      // A failure of the first heartbeat is reported. Later failures are retried until the session expires.
       const response =
         this.#epoch === joinEpoch
           ? await this.#sendHeartbeat()
@@ -54,7 +54,8 @@ export class ConsumerMember implements MemberProtocol {
         const { known, partitions } = await this.#resolveTopicNames(target);
         const hasChanged = await applyAssignment(this.#epoch, partitions);
         this.#owned = known;
-        // Others wait for what it has given up: the coordinator is told at once.
+        // Acknowledges the change immediately, because other members may be waiting for the released
+        // partitions.
         if (hasChanged) continue;
       }
       await pause(intervalMs, signal);
@@ -72,7 +73,7 @@ export class ConsumerMember implements MemberProtocol {
     });
   }
 
-  /** Says all of itself each time: what is the same as before means nothing to the coordinator. */
+  /** Sends all fields every time. The coordinator ignores those that are unchanged. */
   async #sendHeartbeat(): Promise<HeartbeatResponse> {
     const { coordinator, options } = this.#context;
     const response = await coordinator.request(consumerGroupHeartbeatApi, {
@@ -89,8 +90,8 @@ export class ConsumerMember implements MemberProtocol {
   }
 
   /**
-   * The coordinator speaks of topic ids. One that no broker knows yet is asked for again with the next
-   * heartbeat.
+   * Maps the coordinator's topic IDs to names. An ID that is not in the metadata yet is looked up again after
+   * the next heartbeat.
    */
   async #resolveTopicNames(
     assigned: TopicAssignments,

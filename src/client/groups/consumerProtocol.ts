@@ -1,6 +1,6 @@
 /**
- * What consumers tell each other through the coordinator: who wants which topics, and who gets which
- * partitions. In front stands the version, and what newer ones add comes last.
+ * Encodes and decodes the subscriptions and assignments that consumers exchange through the coordinator. Each
+ * starts with a version, and newer versions only append fields.
  */
 import { Reader } from '../../protocol/bytes.ts';
 import {
@@ -11,14 +11,17 @@ import { type Decoded, decodeMessage, encodeMessage } from '../../protocol/schem
 
 type Assignment = Decoded<typeof consumerProtocolAssignment>['assignedPartitions'];
 
-/** Empty when the bytes are none: they are the clients' own affair, and not every client writes Kafka's. */
+/**
+ * Returns an empty list if the bytes are invalid. They are opaque to brokers, and some clients use other
+ * formats.
+ */
 export function decodeAssignment(bytes: Buffer): Assignment {
   return (
     tryDecode(() => decodeMessage(consumerProtocolAssignment, 0, skipVersion(bytes)).assignedPartitions) ?? []
   );
 }
 
-/** The topics, sorted; undefined when the bytes do not say. */
+/** Returns the sorted topics, or undefined if the bytes are invalid. */
 export function decodeSubscription(bytes: Buffer): readonly string[] | undefined {
   return tryDecode(() =>
     decodeMessage(consumerProtocolSubscription, 0, skipVersion(bytes)).topics.toSorted(),

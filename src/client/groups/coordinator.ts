@@ -1,6 +1,6 @@
 /**
- * Requests to the coordinator of one group. It remembers where the coordinator is and forgets it when an
- * answer or a dead connection says that it moved; it does not retry.
+ * Sends requests to the coordinator of one group. The address is cached until an error or a failed connection
+ * shows that the coordinator moved. Requests are not retried.
  */
 import { findCoordinatorApi } from '../../protocol/messages/findCoordinator.ts';
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
@@ -9,7 +9,7 @@ import type { Wire } from '../connection/wire.ts';
 import { type KafkaError, type Operation, type Permission, toKafkaError } from '../errors.ts';
 import { type CommittedOffsets, fetchCommittedOffsets } from './committedOffsets.ts';
 
-/** The coordinator moved, is loading, or is not there yet. */
+/** Errors that mean that the coordinator moved, is loading or does not exist yet. */
 export const coordinatorErrors: ReadonlySet<string> = new Set([
   'NOT_COORDINATOR',
   'COORDINATOR_NOT_AVAILABLE',
@@ -26,7 +26,7 @@ export class Coordinator {
   readonly #operation: Operation;
   #address: CoordinatorAddress | undefined;
 
-  /** @param operation that the requests are allowed by */
+  /** @param operation the ACL operation that the requests require */
   constructor(wire: Wire, groupId: string, operation: Operation = 'Read') {
     this.#wire = wire;
     this.#groupId = groupId;
@@ -44,7 +44,7 @@ export class Coordinator {
   }
 
   /**
-   * @param wire for a request that waits at the coordinator: whatever follows on its connection waits, too
+   * @param wire a separate wire for a request that waits on the coordinator, because it blocks its connection
    */
   async request<A extends Api>(
     api: A,
@@ -54,12 +54,12 @@ export class Coordinator {
     return await this.#withAddress((address) => wire.request(api, address, body));
   }
 
-  /** In which version `request` would ask. */
+  /** Returns the version that `request` would use. */
   async version(api: Api): Promise<number> {
     return await this.#withAddress((address) => this.#wire.version(api, address));
   }
 
-  /** What the group has committed, whoever its members are. */
+  /** Returns all committed offsets of the group. */
   async fetchCommitted(): Promise<CommittedOffsets | undefined> {
     const [committed] = await this.#withAddress((address) =>
       fetchCommittedOffsets(this.#wire, address, [this.#groupId]),
@@ -67,7 +67,10 @@ export class Coordinator {
     return committed;
   }
 
-  /** The error of a code in the coordinator's answer; undefined for 0. @param topic that it is about */
+  /**
+   * Converts an error code from the coordinator to an error. Returns undefined for 0.
+   * @param topic the topic that the code refers to
+   */
   error(code: number, topic?: string): KafkaError | undefined {
     const error = this.#wire.error(code, undefined, this.#permission(topic));
     if (error !== undefined && coordinatorErrors.has(error.name)) {

@@ -1,5 +1,5 @@
 /**
- * What changes groups from outside: their offsets, their members, their existence. It acts as nobody's
+ * Admin calls that change a group's offsets, remove its members or delete it. The caller is not a group
  * member.
  */
 import { retry } from '../../base/retry.ts';
@@ -19,7 +19,7 @@ import { Coordinator, coordinatorErrors } from './coordinator.ts';
 
 const retryLimits = { maxAttempts: 8, delayMs: 300 };
 
-/** Somebody who is no member: Kafka then wants the group to have none at all. */
+/** Identifies a commit from a non-member. Kafka accepts it only if the group is empty. */
 const noMember = { generationIdOrMemberEpoch: -1, memberId: '' };
 
 export async function alterGroupOffsets(
@@ -39,7 +39,7 @@ export async function alterGroupOffsets(
   const { items, failures } = await withCoordinator(wire, groupId, 'Read', async (coordinator) => {
     const response = await coordinator.request(offsetCommitApi, { groupId, ...noMember, topics });
     const results = toPartitionResults(wire, response.topics, 'Read', () => ({}));
-    // The coordinator answers for the whole group: where it has moved, every partition says so.
+    // A coordinator error applies to the whole group, although it is reported for each partition.
     const moved = results.failures.find(({ error }) => coordinatorErrors.has(error.name));
     if (moved !== undefined) coordinator.check(moved.error.code);
     return results;
@@ -66,7 +66,7 @@ export async function deleteGroupOffsets(
   });
 }
 
-/** Groups are deleted one by one: each has a coordinator of its own. */
+/** Sends one request per group, because each group has its own coordinator. */
 export async function deleteGroups(
   wire: Wire,
   groupIds: readonly string[],
@@ -110,8 +110,9 @@ export async function removeMembers(
 }
 
 /**
- * Asks again while the coordinator moves, loads, or comes into being.
- * @param send is told whether it has asked before and only the answer may have been lost
+ * Retries while the coordinator is moving, loading or being created.
+ * @param send its `mayBeDone` argument is true if an earlier attempt may have succeeded but its response was
+ * lost
  */
 export async function withCoordinator<Result>(
   wire: Wire,
@@ -133,7 +134,7 @@ export async function withCoordinator<Result>(
   }).catch((error: unknown) => Promise.reject(toKafkaError(error)));
 }
 
-/** Kafka speaks of a member id that nobody gave: it means that the group is in use. */
+/** For a commit from a non-member, UNKNOWN_MEMBER_ID means that the group has active members. */
 function explainActiveGroup(error: KafkaError): KafkaError {
   if (error.name !== 'UNKNOWN_MEMBER_ID') return error;
   const message = 'The group has active members. Stop its consumers or remove its members, then try again.';

@@ -1,4 +1,4 @@
-/** Groups by the protocol that they speak, each described by a question of its own. */
+/** Describes groups of each type. Every group protocol has its own describe request. */
 import { consumerGroupDescribeApi } from '../../protocol/messages/consumerGroupDescribe.ts';
 import { describeGroupsApi } from '../../protocol/messages/describeGroups.ts';
 import { shareGroupDescribeApi } from '../../protocol/messages/shareGroupDescribe.ts';
@@ -13,7 +13,7 @@ export type GroupKind = NonNullable<GroupDetail['type']>;
 
 export const groupKinds: readonly GroupKind[] = ['classic', 'consumer', 'share', 'streams'];
 
-/** Of a name in ListGroups, which brokers before 3.8 do not tell. */
+/** Parses the group type in a ListGroups response. Brokers before Kafka 3.8 omit it. */
 export function parseGroupKind(name: string): GroupKind {
   return groupKinds.find((kind) => kind === name.toLowerCase()) ?? 'classic';
 }
@@ -24,8 +24,8 @@ const classicMemberType = 0;
 type GroupDescription = Omit<GroupDetail, 'partitions'>;
 
 /**
- * Whether a broker answers for a group. A group that is gone is described as `Dead` by some versions and by
- * an error in others.
+ * Returns true if a group in a response has no error. Depending on the version, a deleted group has the state
+ * `Dead` or an error.
  */
 export type GroupErrorCheck = (group: { readonly errorCode: number; readonly groupId: string }) => boolean;
 
@@ -134,7 +134,7 @@ async function describeStreams({
   }));
 }
 
-/** What a member of every newer protocol tells of itself. */
+/** The member fields that the consumer, share and streams protocols have in common. */
 interface ModernMember {
   readonly memberId: string;
   readonly clientId: string;
@@ -186,7 +186,7 @@ function toAssignment({
   return topicPartitions.map(({ topicName: topic, partitions }) => ({ topic, partitions }));
 }
 
-/** What is in the first and not in the second. */
+/** Returns the partitions that are in `assignment` but not in `target`. */
 function subtractAssignment(
   assignment: GroupMember['assignment'],
   target: GroupMember['assignment'],
@@ -223,7 +223,7 @@ function taskNames(tasks: StreamsMember['assignment']['activeTasks']): readonly 
   );
 }
 
-/** A task reads one partition of each topic that its part of the topology begins with. */
+/** A task reads one partition of each source topic of its subtopology. */
 function partitionsOfTasks(
   { topology }: StreamsGroup,
   tasks: StreamsMember['assignment']['activeTasks'],
@@ -240,7 +240,7 @@ function partitionsOfTasks(
   });
 }
 
-/** Brokers print Java's `/127.0.0.1`. */
+/** Brokers return hosts in Java's format, such as `/127.0.0.1`. */
 function stripHostSlash(host: string): string {
   return host.startsWith('/') ? host.slice(1) : host;
 }

@@ -1,6 +1,6 @@
 /**
- * Consumer groups as the cluster sees them: who is a member, who owns what, what is committed. Each group is
- * asked from its coordinator, which is the broker that lists it; end offsets come from the caller.
+ * Lists and describes groups: members, assignments and committed offsets. Each group is described by its
+ * coordinator, which is the broker that listed it. The caller provides the end offsets.
  */
 import { listGroupsApi } from '../../protocol/messages/listGroups.ts';
 import type { BrokerAddress } from '../connection/brokerConnection.ts';
@@ -27,10 +27,10 @@ import {
 import { computeLag, countRemoved } from './lag.ts';
 import { describeShareOffsets, type ShareProgress } from './shareOffsets.ts';
 
-/** A group before the ends of its partitions are known. */
+/** A described group, before the end offsets are added. */
 export type GroupState = Omit<GroupDetail, 'partitions'> & {
   readonly committed: readonly PartitionOffset[];
-  /** Of a share group. */
+  /** The progress of a share group. */
   readonly shared?: readonly ShareProgress[];
 };
 
@@ -39,7 +39,7 @@ interface ListedGroup extends GroupSummary {
   readonly type: GroupKind;
 }
 
-/** @throws {KafkaError} only when no broker answered */
+/** @throws {KafkaError} only if no broker responds */
 export async function listGroups(
   wire: Wire,
   brokers: readonly BrokerInfo[],
@@ -54,8 +54,8 @@ export async function listGroups(
 }
 
 /**
- * A group that cannot be described is there as it is listed, with its `failure`; one that is gone is left
- * out.
+ * A group that cannot be described is returned with its listed fields and a `failure`. Deleted groups are
+ * omitted.
  */
 export async function describeListedGroups(
   wire: Wire,
@@ -90,8 +90,8 @@ function toFailedGroup(
 }
 
 /**
- * Describes groups at their coordinator. Those that the broker may not speak for are left out and their
- * errors told; a group that is gone is left out, too, and is no error.
+ * Describes groups on their coordinator. Groups with an error are omitted and passed to `onError`. Deleted
+ * groups are omitted without an error.
  */
 export async function describeAtCoordinator(
   wire: Wire,
@@ -110,8 +110,7 @@ export async function describeAtCoordinator(
   const described = groupKinds.map(async (kind) => {
     const groupIds = groupIdsOfKind(kind);
     if (groupIds.length === 0) return [];
-    // A broker that lists groups of a kind may still be unable to describe them: the others are no worse for
-    // it.
+    // A broker may list a group type that it cannot describe. That must not affect the other types.
     return await groupDescribers[kind]({ wire, broker, coordinator, groupIds, isDescribed }).catch(
       (error: unknown) => {
         for (const groupId of groupIds) onError(toKafkaError(error), groupId);
@@ -122,7 +121,7 @@ export async function describeAtCoordinator(
   const [descriptions, committed, shared] = await Promise.all([
     Promise.all(described),
     fetchCommitted(wire, broker, groupIdsOfKind('classic', 'consumer', 'streams'), isDescribed),
-    // Early brokers with share groups cannot say how far they are.
+    // The first brokers with share groups cannot describe their offsets.
     describeShareOffsets(wire, broker, groupIdsOfKind('share'), isDescribed).catch(
       () => new Map<string, never>(),
     ),
@@ -134,7 +133,7 @@ export async function describeAtCoordinator(
   }));
 }
 
-/** The partitions a group has to do with: owned, or committed once. */
+/** Returns the partitions that are assigned in a group or have a committed offset. */
 export function listGroupPartitions(group: GroupState): readonly TopicPartition[] {
   const byKey = new Map<string, TopicPartition>();
   for (const { topic, partition } of [...group.committed, ...(group.shared ?? [])]) {
@@ -151,8 +150,8 @@ export function listGroupPartitions(group: GroupState): readonly TopicPartition[
 }
 
 /**
- * Joins what the coordinator knows with the offsets that the leaders know.
- * @param ranges asked for after the commits
+ * Combines the coordinator's data with the leaders' offsets to compute the lag.
+ * @param ranges must be fetched after the committed offsets
  */
 export function withLag(group: GroupState, ranges: readonly PartitionOffsets[]): GroupDetail {
   const { committed, shared = [], ...rest } = group;

@@ -1,4 +1,4 @@
-/** Which groups have to do with a topic, from what is known of the groups already. Pure: it asks nobody. */
+/** Finds the groups that consume each topic, using already described groups. It sends no requests. */
 
 import { groupByTopic } from '../connection/metadata.ts';
 import type { GroupDetail, GroupMember, GroupPartition } from '../model.ts';
@@ -6,13 +6,16 @@ import { type TotalLag, totalLag } from './lag.ts';
 
 export interface GroupOfTopic extends TotalLag {
   readonly group: GroupDetail;
-  /** The group's partitions of this topic: committed once, or owned now. */
+  /** The partitions of this topic that are assigned in the group or have a committed offset. */
   readonly partitions: readonly GroupPartition[];
-  /** Members that read it, those that wait for a partition among them: in a group of one topic, all. */
+  /** The number of members that consume the topic, including idle ones. */
   readonly members: number;
 }
 
-/** By topic name, groups in the order given; one pass over all, for clusters with many topics. */
+/**
+ * Returns the groups by topic name, in their original order. It makes a single pass, because clusters can
+ * have many topics.
+ */
 export function groupsByTopic(groups: readonly GroupDetail[]): ReadonlyMap<string, readonly GroupOfTopic[]> {
   const result = new Map<string, GroupOfTopic[]>();
   for (const group of groups) {
@@ -34,7 +37,9 @@ function toGroupOfTopic(
   return { group, partitions, ...totalLag(partitions), members };
 }
 
-/** During a rebalance a coordinator tells neither who has what nor who asked for what: then each may. */
+/**
+ * During a rebalance, the coordinator reports neither assignments nor subscriptions, so every member counts.
+ */
 function consumesTopic({ assignment, subscribedTopics }: GroupMember, topic: string): boolean {
   if (assignment.some((assigned) => assigned.topic === topic)) return true;
   return subscribedTopics?.includes(topic) ?? assignment.length === 0;

@@ -1,36 +1,35 @@
 /**
- * How far a group is behind, out of the offsets that Kafka tells. Pure: everybody who shows lag counts it
- * here. What retention or DeleteRecords took away before the group had read it does not wait for anybody any
- * more: it is a number of its own.
+ * Computes consumer lag from offsets. All views use these functions. Records that retention or DeleteRecords
+ * removed before the group read them are counted separately, not as lag.
  */
 import type { GroupPartition } from '../model.ts';
 
 export interface ConsumerProgress {
-  /** The log start offset; undefined where nobody asked. */
+  /** The log start offset, if it was fetched. */
   readonly start: number | undefined;
   readonly end: number | undefined;
-  /** undefined when the group has committed nothing. */
+  /** Undefined if the group has no committed offset. */
   readonly committed: number | undefined;
 }
 
 /**
- * Where the group goes on: what lies between its commit and the log's start is gone. undefined without a
- * commit.
+ * Returns the offset that the group reads next, which is at least the log start offset. Undefined without a
+ * committed offset.
  */
 export function nextOffset({ start = 0, committed }: ConsumerProgress): number | undefined {
   return committed === undefined ? undefined : Math.max(committed, start);
 }
 
 /**
- * The log was truncated, or its topic made again, after the group had committed. Kafka's consumers then do as
- * after a commit that was removed: `auto.offset.reset` decides, and only a commit with a leader epoch that
- * the log knows takes them to its end.
+ * Returns true if the log was truncated, or the topic recreated, after the commit. Kafka's consumers then
+ * apply `auto.offset.reset`. They continue at the log end only if the commit has a leader epoch that the log
+ * knows.
  */
 export function isBeyondEnd({ end, committed }: ConsumerProgress): boolean {
   return end !== undefined && committed !== undefined && committed > end;
 }
 
-/** undefined without a commit or an end, and beyond the end, where nobody can say what will be read. */
+/** Returns undefined if the committed or end offset is unknown, or if the commit is beyond the end. */
 export function computeLag(progress: ConsumerProgress): number | undefined {
   const { end } = progress;
   const next = nextOffset(progress);
@@ -44,14 +43,17 @@ export function countRemoved(progress: ConsumerProgress): number {
 }
 
 export interface TotalLag {
-  /** Over the partitions whose lag is known; undefined when none is. */
+  /** The sum over the partitions with a known lag. Undefined if there are none. */
   readonly lag: number | undefined;
-  /** Partitions whose lag is known. */
+  /** The number of partitions with a known lag. */
   readonly counted: number;
-  /** Partitions whose end nobody tells, since their leader is gone: their lag is missing in the sum. */
+  /**
+   * The number of partitions without an end offset, because their leader is down. They are missing from the
+   * sum.
+   */
   readonly withoutEnd: number;
   readonly removed: number;
-  /** Partitions whose committed offset is beyond their end. */
+  /** The number of partitions whose committed offset is beyond their end. */
   readonly beyondEnd: number;
 }
 

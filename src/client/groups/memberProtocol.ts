@@ -1,6 +1,6 @@
 /**
- * The seam between the two protocols of consumer groups: what a member says to its coordinator is in
- * `classicMember.ts` and `consumerMember.ts`, and what it does in both, `membership.ts` does.
+ * The interface between `membership.ts`, which has the shared member logic, and the two group protocols in
+ * `classicMember.ts` and `consumerMember.ts`.
  */
 import type { Wire } from '../connection/wire.ts';
 import { toKafkaError } from '../errors.ts';
@@ -10,43 +10,47 @@ import type { Coordinator } from './coordinator.ts';
 export interface MembershipOptions {
   readonly groupId: string;
   readonly topics: readonly string[];
-  /** `group.instance.id`: the group keeps its partitions for it while it is away (KIP-345). */
+  /** The `group.instance.id`. A static member keeps its partitions while it restarts (KIP-345). */
   readonly instanceId?: string | undefined;
   /**
-   * Milliseconds, as Kafka's settings of these names. The new protocol has both timings from the coordinator.
+   * As in Kafka's consumer configs. In the consumer protocol, the coordinator sets the session timeout and
+   * the heartbeat interval.
    */
   readonly sessionTimeoutMs: number;
   readonly rebalanceTimeoutMs: number;
   readonly heartbeatIntervalMs: number;
 }
 
-/** What `membership.ts` lends to a protocol. */
+/** The services that `membership.ts` provides to a protocol. */
 export interface MemberContext {
   readonly options: MembershipOptions;
   readonly coordinator: Coordinator;
   readonly wire: Wire;
-  /** For requests that wait for the other members: whatever follows on a connection waits with them. */
+  /** A separate wire for requests that wait for the other members, because they block their connection. */
   readonly joinWire: Wire;
-  /** Aborted when the member leaves or falls silent. */
+  /** Aborted when the member leaves or is killed. */
   readonly signal: AbortSignal;
   /**
-   * From now on the member has these partitions and no others, and commits in this generation or member
-   * epoch. Resolves when it has given up what it lost and taken what it gained.
-   * @returns whether that was anything
+   * Sets the member's full assignment, and the generation or member epoch for its commits. Resolves after the
+   * revoke and assign handlers have run.
+   * @returns true if the assignment changed
    */
   applyAssignment(epoch: number, partitions: readonly TopicPartition[]): Promise<boolean>;
 }
 
 export interface MemberProtocol {
-  /** Empty until there is one. */
+  /** Empty until the member has an ID. */
   readonly memberId: string;
-  /** Joins, and stays in. Returns or throws when the member has to join again. */
+  /** Joins the group and sends heartbeats. Returns or throws when the member must rejoin. */
   join(): Promise<void>;
-  /** Tells the coordinator, once. */
+  /** Sends one leave request, without retrying. */
   leave(): Promise<void>;
 }
 
-/** Asks for as long as a session lasts: a coordinator that moves does not make a member join again. */
+/**
+ * Tolerates retriable heartbeat errors until the session expires, so a coordinator change does not cause a
+ * rejoin.
+ */
 export class Heartbeats {
   readonly #sessionTimeoutMs: number;
   #lastResponseMs = Date.now();
@@ -55,7 +59,7 @@ export class Heartbeats {
     this.#sessionTimeoutMs = sessionTimeoutMs;
   }
 
-  /** @returns undefined when nobody has answered this time */
+  /** Returns undefined after a tolerated error. */
   async beat<Response>(send: () => Promise<Response>): Promise<Response | undefined> {
     try {
       const response = await send();

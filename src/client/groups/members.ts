@@ -1,4 +1,4 @@
-/** Facts about a single group member that several views show. */
+/** Helpers for group members that several views share. */
 import type { GroupDetail, GroupMember } from '../model.ts';
 
 /**

@@ -1,6 +1,6 @@
 /**
- * One member of a consumer group, in either of Kafka's protocols: it joins, stays, and joins again when it
- * has to. It reads no records; it tells its owner which partitions it gains, and which it is about to lose.
+ * Maintains the membership in a consumer group, with either group protocol, and rejoins when necessary. It
+ * reads no records. It notifies its owner when partitions are assigned or about to be revoked.
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -20,11 +20,14 @@ import type { MemberContext, MemberProtocol, MembershipOptions } from './memberP
 export type GroupProtocol = 'classic' | 'consumer';
 
 interface MembershipHandlers {
-  /** Possibly nothing: without any partition the member is idle. */
+  /** The list can be empty if the member is idle. */
   onAssigned(gained: readonly TopicPartition[]): Promise<void>;
-  /** They can still be committed, and their next owner waits until this has resolved. */
+  /** The partitions can still be committed. Their next owner waits until this resolves. */
   onRevoked(lost: readonly TopicPartition[]): Promise<void>;
-  /** Every failure but a rebalance; membership goes on after a retriable one and ends with the others. */
+  /**
+   * Receives all errors except rebalances. The membership continues after a retriable error and ends after
+   * any other.
+   */
   onError(error: KafkaError): void;
 }
 
@@ -34,12 +37,14 @@ const protocols: Readonly<Record<GroupProtocol, new (context: MemberContext) => 
 };
 
 const retryDelayMs = 500;
-/** Joining waits (ms) until the other members have joined, too. */
+/** JoinGroup waits until the other members have joined too. */
 const joinTimeoutMs = 60_000;
-/** A coordinator that does not answer this soon (ms) learns by the session timeout. */
+/**
+ * If the leave request takes longer, the coordinator removes the member after the session timeout instead.
+ */
 const leaveTimeoutMs = 2_000;
 
-/** Answers of the coordinator that mean: join again. */
+/** Errors that require the member to rejoin. */
 const rejoinErrors = new Set([
   'REBALANCE_IN_PROGRESS',
   'ILLEGAL_GENERATION',
@@ -55,7 +60,7 @@ export class Membership {
   readonly #coordinator: Coordinator;
   readonly #protocol: MemberProtocol;
   readonly #abort = new AbortController();
-  /** A generation, or a member epoch; undefined while it is no member. */
+  /** The generation or member epoch. Undefined while not in the group. */
   #epoch: number | undefined;
   #partitions: readonly TopicPartition[] | undefined;
   #running: Promise<void> = Promise.resolve();
@@ -66,7 +71,7 @@ export class Membership {
     options: MembershipOptions,
     handlers: MembershipHandlers,
   ) {
-    // A coordinator that has been silent for longer knows the member no more, or is none.
+    // After the session timeout, the coordinator has either removed the member or moved.
     this.#wire = openWire(options.sessionTimeoutMs);
     this.#joinWire = openWire(joinTimeoutMs);
     this.#options = options;
@@ -90,7 +95,7 @@ export class Membership {
     return this.#coordinator;
   }
 
-  /** Empty = idle; undefined while it is no member. */
+  /** Empty if the member is idle, and undefined while it is not in the group. */
   get partitions(): readonly TopicPartition[] | undefined {
     return this.#partitions;
   }
@@ -99,7 +104,7 @@ export class Membership {
     this.#running = this.#run();
   }
 
-  /** @throws {KafkaError} when the coordinator refuses: then nothing of it counts */
+  /** @throws {KafkaError} if the coordinator rejects the commit. Treat all offsets as uncommitted. */
   async commit(offsets: readonly PartitionOffset[]): Promise<void> {
     if (this.#epoch === undefined || offsets.length === 0) return;
     const topics = groupByTopic(offsets).map(({ topic, items }) => ({
@@ -124,7 +129,7 @@ export class Membership {
     }
   }
 
-  /** Tells the coordinator, so that the others get its partitions at once. `onRevoked` comes before. */
+  /** Calls `onRevoked` and then leaves the group, so that the partitions are reassigned immediately. */
   async leave(): Promise<void> {
     const joined = this.#epoch !== undefined;
     this.#abort.abort();
@@ -136,7 +141,7 @@ export class Membership {
     await this.#close();
   }
 
-  /** Falls silent, as a process that crashed: the coordinator finds out by the session timeout. */
+  /** Stops like a crashed process. The coordinator removes the member after the session timeout. */
   async abandon(): Promise<void> {
     this.#epoch = undefined;
     this.#abort.abort();
@@ -184,7 +189,7 @@ export class Membership {
   async #revokeAll(): Promise<void> {
     const lost = this.#partitions;
     this.#partitions = undefined;
-    // What was silenced by `abandon` commits nothing more.
+    // After `abandon`, the member must not commit.
     if (lost !== undefined && this.#epoch !== undefined) {
       await this.#handlers.onRevoked(lost).catch(() => undefined);
     }

@@ -1,12 +1,12 @@
-/** Where a group's offsets would go, partition by partition, before anything is changed. Pure. */
+/** Computes the new offset of each partition for a group offset reset, without changing anything. */
 
-/** `kafka-consumer-groups.sh --reset-offsets` has the same. */
+/** The same targets as in `kafka-consumer-groups.sh --reset-offsets`. */
 export type ResetTarget =
   | { readonly kind: 'earliest' | 'latest' }
   | { readonly kind: 'offset'; readonly offset: number }
   /** Milliseconds since the epoch. */
   | { readonly kind: 'time'; readonly timestamp: number }
-  /** Forward, or back when negative. */
+  /** A negative value shifts backward. */
   | { readonly kind: 'shift'; readonly by: number };
 
 export interface ResetPartition {
@@ -14,9 +14,9 @@ export interface ResetPartition {
   readonly partition: number;
   readonly low: number;
   readonly high: number;
-  /** undefined = nothing committed yet. */
+  /** Undefined if the group has no committed offset. */
   readonly committed: number | undefined;
-  /** Of the first record at or after the time that was asked for; undefined = there is none. */
+  /** The first offset at or after the requested time, if there is one. */
   readonly atTime?: number | undefined;
 }
 
@@ -25,13 +25,15 @@ export interface ResetRow {
   readonly partition: number;
   readonly from: number | undefined;
   readonly to: number;
-  /** What there is to read from there on. */
+  /** The lag after the reset. */
   readonly lag: number;
-  /** It was asked for a place outside of what the partition holds. */
+  /** True if the requested offset was outside the partition's range. */
   readonly clamped: boolean;
 }
 
-/** In order of topic and partition. A shift of what was never committed begins at the end. */
+/**
+ * Returns the rows sorted by topic and partition. Without a committed offset, a shift starts from the end.
+ */
 export function planReset(partitions: readonly ResetPartition[], target: ResetTarget): readonly ResetRow[] {
   return partitions
     .map((item) => {

@@ -1,6 +1,6 @@
 /**
- * Kafka's `range` assignor, the one every client knows: per topic, members in order of their ids get
- * consecutive partitions, the first ones one more when it does not divide evenly. Pure.
+ * Kafka's `range` assignor, which every client supports. For each topic, members are sorted by ID and get
+ * consecutive partitions. The first members get one more if the division is uneven.
  */
 import type { TopicPartition } from '../model.ts';
 
@@ -9,7 +9,7 @@ export interface Subscription {
   readonly topics: readonly string[];
 }
 
-/** Every member is in the answer, with nothing when there are more members than partitions. */
+/** The result contains every member. Surplus members get an empty assignment. */
 export function rangeAssign(
   members: readonly Subscription[],
   partitionCounts: ReadonlyMap<string, number>,
