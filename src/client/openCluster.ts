@@ -5,7 +5,7 @@
 import { pollUntil, retry } from '../base/retry.ts';
 import type { BrokerAddress } from './connection/brokerConnection.ts';
 import { ControllerWatch } from './connection/controllerWatch.ts';
-import { describeAllTopics } from './connection/everyTopic.ts';
+import { describeAllTopics } from './connection/describeAllTopics.ts';
 import { MajorityWatch } from './connection/majorityWatch.ts';
 import { Wire } from './connection/wire.ts';
 import { KafkaError, toKafkaError } from './errors.ts';
