@@ -101,7 +101,7 @@ export function activate(context: vscode.ExtensionContext): void {
     serveClusterRequests(local, () => vscode.commands.executeCommand('setContext', 'eddy.isSeen', true)),
     startOnOpen(explorer, () => local.start()),
   );
-  const shared = { clusters, live, practice, activities, shown: dashboardState };
+  const shared = { clusters, live, practice, activities, dashboardState };
   const autoCreatesTopics = () => clusters.autoCreatesTopics;
   const onClusterChanged = () => void topicsChanged();
   // Each feature returns its command handlers. The compiler reports any command in the table that has no

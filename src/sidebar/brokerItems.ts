@@ -70,8 +70,8 @@ function brokerNode(
     id,
     address,
     isController,
-    drill: combinedFaultView(networkFault, faults, l10n),
-    isCutOff: networkFault !== undefined,
+    faultView: combinedFaultView(networkFault, faults, l10n),
+    hasNetworkFault: networkFault !== undefined,
   };
   const view =
     state === 'running' ? runningView(row, cluster, listed === undefined, l10n) : downView(row, state, l10n);

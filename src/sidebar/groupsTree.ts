@@ -18,7 +18,7 @@ export interface GroupsTree {
 
 /** Returns no rows if there are no groups, so that VS Code shows the welcome view. */
 export function groupsTree(
-  { reading, failure, viewOptions }: Pick<ExplorerState, 'reading' | 'failure' | 'arrangement'>,
+  { reading, failure, viewOptions }: Pick<ExplorerState, 'reading' | 'failure' | 'viewOptions'>,
   l10n: FormattingLocalizer,
 ): GroupsTree {
   if (reading === undefined) {

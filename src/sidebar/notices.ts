@@ -20,7 +20,7 @@ export function dimNode(node: TreeNode, age?: string): TreeNode {
       ? {}
       : {
           description: joinLabels([age, view.description]),
-          spoken: joinLabels([view.accessibilityLabel, age]),
+          accessibilityLabel: joinLabels([view.accessibilityLabel, age]),
         };
   return {
     ...node,

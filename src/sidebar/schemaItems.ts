@@ -212,7 +212,7 @@ function failureNode(parent: string, { message }: Error, l10n: FormattingLocaliz
 function createNode(
   id: string,
   target: Target,
-  view: Omit<ItemView, 'collapsible' | 'spoken'>,
+  view: Omit<ItemView, 'collapsible' | 'accessibilityLabel'>,
   children: readonly TreeNode[] = [],
 ): TreeNode {
   const collapsible = children.length === 0 ? 'none' : 'collapsed';

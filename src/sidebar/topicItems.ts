@@ -125,7 +125,10 @@ function moreNode(omittedCount: number, l10n: FormattingLocalizer): TreeNode {
 }
 
 interface TopicContext
-  extends Pick<TopicsInput, 'arrangement' | 'unreachable' | 'held' | 'configs' | 'schemas' | 'mark'> {
+  extends Pick<
+    TopicsInput,
+    'viewOptions' | 'unreachable' | 'blockedPartitions' | 'configs' | 'schemas' | 'namingWarning'
+  > {
   readonly offsets: ReadonlyMap<string, PartitionOffsets>;
   readonly groups: ReadonlyMap<string, readonly GroupOfTopic[]>;
   readonly moves: ReadonlyMap<string, PartitionReassignmentInfo>;
@@ -150,7 +153,7 @@ function topicNode(topic: TopicInfo, input: TopicContext, l10n: FormattingLocali
   const naming = topic.internal ? undefined : warning;
   const size = (text: string) => sizeText(text, knownRanges.length, partitions.length, l10n);
   const [short, exact] = [size(shortMessagesText(messages, l10n)), size(messagesText(messages, l10n))];
-  const spoken = [
+  const accessibilityParts = [
     isPinned ? l10n.t('pinned') : undefined,
     topic.internal ? l10n.t('internal') : undefined,
     health?.label,
@@ -170,7 +173,7 @@ function topicNode(topic: TopicInfo, input: TopicContext, l10n: FormattingLocali
       ...topicIcon(topic, health, wait !== undefined, isPinned),
       context: topic.internal ? 'topic.internal' : isPinned ? 'topic.user.pinned' : 'topic.user',
       collapsible: 'collapsed',
-      accessibilityLabel: joinLabels([name, ...spoken]),
+      accessibilityLabel: joinLabels([name, ...accessibilityParts]),
     },
     children: [
       ...partitions.map((partition, index) =>

@@ -28,7 +28,7 @@ export function summarizeTopics({
 }: ClusterReading): ReadonlyMap<string, TopicSummary> {
   const topicGroups = groupsByTopic(groups);
   const messages = messagesByTopic(offsets);
-  const mayHaveMore = groups.some(({ failure }) => failure !== undefined);
+  const mayHaveMoreGroups = groups.some(({ failure }) => failure !== undefined);
   return new Map(
     cluster.topics.map(({ name, partitions }) => [
       name,
@@ -36,7 +36,7 @@ export function summarizeTopics({
         partitions: partitions.length,
         messages: messages.get(name),
         groups: topicGroups.get(name) ?? [],
-        mayHaveMore,
+        mayHaveMoreGroups,
       },
     ]),
   );

@@ -38,7 +38,7 @@ export function registrySteps(l10n: Localizer): readonly ClusterStep[] {
     idLengthStep(l10n),
   ].map((step) => ({
     ...step,
-    ask: (draft, position) =>
+    run: (draft, position) =>
       step.run(draft, { ...position, title: l10n.t('{0}: Schema Registry', position.title) }),
   }));
 }

@@ -37,7 +37,7 @@ async function pickLocation(topic: string, locations: readonly NamedPlace[]): Pr
     return {
       label: `${path.slice(lastSlash + 1)}:${location.range.start.line + 1}`,
       description: path.slice(0, Math.max(lastSlash, 0)),
-      place: location,
+      location,
     };
   });
   picker.onDidChangeActive(([item]) => {

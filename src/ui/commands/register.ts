@@ -33,7 +33,7 @@ export interface CommandHost {
   readonly clusters: {
     readonly current: Connection | undefined;
     readonly remote: SavedCluster | undefined;
-    ensure(): Promise<Connection | undefined>;
+    ensureConnection(): Promise<Connection | undefined>;
   };
   readonly remotes: { readonly list: readonly SavedCluster[] };
   readonly explorer: { refresh(): Promise<unknown>; readonly registry: { refresh(): Promise<unknown> } };
@@ -53,7 +53,7 @@ export function registerCommands(host: CommandHost, handlers: Required<Handlers>
 
 async function invoke(host: CommandHost, entry: CommandEntry, handler: Handler, args: readonly unknown[]) {
   const { target: type, writes, refreshes = writes } = entry;
-  const connection = isConnected(type) ? await host.clusters.ensure() : host.clusters.current;
+  const connection = isConnected(type) ? await host.clusters.ensureConnection() : host.clusters.current;
   if (writes && connection !== undefined && !checkWritable(connection.service)) return undefined;
   let target: unknown;
   if (type !== undefined) {

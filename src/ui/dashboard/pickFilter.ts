@@ -103,7 +103,7 @@ function filterItems(all: readonly SavedFilter[], current: RecordsFilter): reado
             label: vscode.l10n.t('$(save) Save the Current Filter…'),
             description: current.text,
             saved: { name: null, filter: current },
-            wish: 'save' as const,
+            action: 'save' as const,
           },
         ]),
     ...(named.length === 0 ? [] : [heading(vscode.l10n.t('Saved'))]),

@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { diffTrees, indexTree, type TreeNode } from '../../../src/sidebar/tree.ts';
 
 function node(id: string, children: readonly TreeNode[] = [], label = id): TreeNode {
-  const view = { label, icon: 'x', context: 'x', collapsible: 'none', spoken: label } as const;
+  const view = { label, icon: 'x', context: 'x', collapsible: 'none', accessibilityLabel: label } as const;
   return { id, target: {}, view, children };
 }
 
