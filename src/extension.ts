@@ -35,7 +35,7 @@ import { registerKafkaFiles } from './ui/editor/kafkaFiles.ts';
 import { aclActions } from './ui/explorer/aclActions.ts';
 import { Explorer } from './ui/explorer/explorer.ts';
 import { groupActions } from './ui/explorer/groupActions.ts';
-import { ReturnNotice } from './ui/explorer/returnNotice.ts';
+import { TopicRecreationNotice } from './ui/explorer/returnNotice.ts';
 import { topicActions } from './ui/explorer/topicActions.ts';
 import { topicCommands } from './ui/explorer/topicCommands.ts';
 import { registerLearning } from './ui/learn/register.ts';
@@ -68,7 +68,7 @@ export function activate(context: vscode.ExtensionContext): void {
   const naming = new TopicNaming(conventions);
   const activities = new Activities();
   const explorer = new Explorer(live, clusters, remotes, naming, activities, context.globalState);
-  const recreationNotice = new ReturnNotice(live, clusters);
+  const recreationNotice = new TopicRecreationNotice(live, clusters);
   const templates = new Templates();
   const topicsChanged = () => live.now();
   const practice = new PracticePool(activities, live);
@@ -121,7 +121,7 @@ export function activate(context: vscode.ExtensionContext): void {
       memory: workspaceState,
     }),
     ...registerSubjectCommands(context, clusters, explorer.registry),
-    ...topicCommands({ clusters, explorer, returns: recreationNotice, nameRules: () => naming.rules() }),
+    ...topicCommands({ clusters, explorer, recreationNotice, nameRules: () => naming.rules() }),
     ...topicActions(clusters),
     ...groupActions,
     ...exampleCommands(example, clusters),

@@ -27,7 +27,7 @@ import { fileAccessOf } from '../schemas/encoders.ts';
 import type { ConsumerOutput, ConsumerOutputs } from './consumerOutput.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 import type { WorkspaceEnvironments } from './environments.ts';
-import type { Failures } from './failures.ts';
+import type { FailureNotifier } from './failures.ts';
 import type { ConsumerState } from './lenses.ts';
 
 interface RunningConsumer {
@@ -43,7 +43,7 @@ export class Consumers implements vscode.Disposable {
   readonly #clusters: ClusterAccess;
   readonly #topics: KnownTopics;
   readonly #environments: WorkspaceEnvironments;
-  readonly #failures: Failures;
+  readonly #failures: FailureNotifier;
   readonly #activities: Activities;
   readonly #changed = new vscode.EventEmitter<void>();
   readonly #running = new Map<string, RunningConsumer>();
@@ -57,7 +57,7 @@ export class Consumers implements vscode.Disposable {
   constructor(
     { clusters, topics, activities }: KafkaFileDependencies,
     environments: WorkspaceEnvironments,
-    failures: Failures,
+    failures: FailureNotifier,
     outputs: ConsumerOutputs,
   ) {
     this.#outputs = outputs;
@@ -78,7 +78,7 @@ export class Consumers implements vscode.Disposable {
     const located = await openBlock(reference, 'consumer');
     if (located === undefined || (await this.#createPlan(located)) === undefined) return;
     const connection = await this.#clusters.ensureConnection();
-    const scope = connection && (await this.#environments.scope(located, connection.service.profile));
+    const scope = connection && (await this.#environments.createScope(located, connection.service.profile));
     const plan = scope && (await this.#createPlan(located, scope));
     if (plan === undefined || connection === undefined || this.#running.has(blockId(reference))) {
       return;
@@ -199,7 +199,7 @@ export class Consumers implements vscode.Disposable {
       name,
     );
     output.appendLine(message);
-    void this.#failures.offerTopic(message, name);
+    void this.#failures.offerToCreateTopic(message, name);
     const isStillWaiting = (): boolean => this.#running.get(blockId(reference)) === waiting;
     const topic = await awaitTopic(connection.service, name, isStillWaiting);
     if (topic === undefined) return undefined;

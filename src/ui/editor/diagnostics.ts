@@ -78,11 +78,11 @@ export class KafkaFileDiagnostics implements vscode.CodeActionProvider, vscode.D
   }
 
   async #check(document: vscode.TextDocument): Promise<void> {
-    if (!this.#owner.isOurs) {
+    if (!this.#owner.isEddy) {
       this.#collection.delete(document.uri);
       return;
     }
-    void this.#owner.askOnce();
+    void this.#owner.promptOnce();
     void this.#dependencies.topics.refresh();
     const file = parseDocument(document);
     if (this.#templates.loaded === undefined && callsFunctions(file)) {

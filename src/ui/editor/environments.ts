@@ -69,10 +69,10 @@ export class WorkspaceEnvironments implements vscode.Disposable {
   }
 
   /** As saved now, without the values of secrets. */
-  async of(document: vscode.Uri, cluster = this.#selected()): Promise<ClusterEnvironment> {
+  async load(document: vscode.Uri, cluster = this.#selectedCluster()): Promise<ClusterEnvironment> {
     const { folder, root, l10n } = fileAccessOf(document);
-    const all = await readEnvironments(folder, l10n, root);
-    return { ...all, ...environmentOf(all, cluster.name, cluster.id), cluster };
+    const environments = await readEnvironments(folder, l10n, root);
+    return { ...environments, ...environmentOf(environments, cluster.name, cluster.id), cluster };
   }
 
   /**
@@ -80,26 +80,26 @@ export class WorkspaceEnvironments implements vscode.Disposable {
    * before. undefined when a secret was not entered, or the environments file has a mistake, which has been
    * shown.
    */
-  async variables(
+  async createVariables(
     document: vscode.TextDocument,
     profile: ClusterProfile,
     block?: PositionedBlock,
   ): Promise<RunVariables | undefined> {
     const file = parseDocument(document);
-    const environment = await this.of(document.uri, profile);
+    const environment = await this.load(document.uri, profile);
     if (environment.problems.length > 0 && mayHaveVariables(file.text)) {
-      void showMistake(environment);
+      void showEnvironmentsError(environment);
       return undefined;
     }
     const declared = newVariables({ environment });
-    const needed = (block === undefined ? file.blocks : [block]).flatMap((one) =>
-      referencedSecrets(file.text.slice(one.start, one.end), scopeAt(file, one, declared)),
+    const requiredSecrets = (block === undefined ? file.blocks : [block]).flatMap((entry) =>
+      referencedSecrets(file.text.slice(entry.start, entry.end), scopeAt(file, entry, declared)),
     );
     const storedSecrets = new Map<string, string>();
     for (const name of environment.secrets) {
-      const isNeeded = needed.includes(name);
+      const isNeeded = requiredSecrets.includes(name);
       const stored = await this.#secrets.get(secretKey(environment, name));
-      const value = stored ?? (isNeeded ? await this.askSecret(environment, name) : undefined);
+      const value = stored ?? (isNeeded ? await this.promptForSecret(environment, name) : undefined);
       if (value !== undefined) storedSecrets.set(name, value);
       else if (isNeeded) return undefined;
     }
@@ -108,23 +108,26 @@ export class WorkspaceEnvironments implements vscode.Disposable {
       storedSecrets,
       processEnvironment: vscode.workspace.isTrusted ? process.env : undefined,
       functions: callsFunctions(file) ? await this.#dependencies.templates.load() : undefined,
-      results: block === undefined ? new Map() : this.#resultsOf(document.uri),
+      results: block === undefined ? new Map() : this.#getResults(document.uri),
     });
   }
 
   /** For a block that is run by itself. undefined when it cannot run on this cluster; why has been shown. */
-  async scope(found: OpenBlock<KafkaFileBlock>, profile: ClusterProfile): Promise<VariableScope | undefined> {
-    const refusal = insistsOnAnother(clusterAt(found.file, found), profile, vscode.l10n);
-    if (refusal !== undefined) {
-      void vscode.window.showErrorMessage(refusal);
+  async createScope(
+    located: OpenBlock<KafkaFileBlock>,
+    profile: ClusterProfile,
+  ): Promise<VariableScope | undefined> {
+    const clusterError = insistsOnAnother(clusterAt(located.file, located), profile, vscode.l10n);
+    if (clusterError !== undefined) {
+      void vscode.window.showErrorMessage(clusterError);
       return undefined;
     }
-    const variables = await this.variables(found.document, profile, found);
-    return variables && scopeAt(found.file, found, variables);
+    const variables = await this.createVariables(located.document, profile, located);
+    return variables && scopeAt(located.file, located, variables);
   }
 
   /** Stores the answer; an empty one removes what was stored. */
-  async askSecret(environment: ClusterEnvironment, name: string): Promise<string | undefined> {
+  async promptForSecret(environment: ClusterEnvironment, name: string): Promise<string | undefined> {
     const value = await vscode.window.showInputBox({
       title: vscode.l10n.t('Secret "{0}" for {1}', name, environment.cluster.name),
       prompt: vscode.l10n.t('Saved in the secret storage of VS Code. An empty value removes it.'),
@@ -140,15 +143,16 @@ export class WorkspaceEnvironments implements vscode.Disposable {
     this.#disposables.dispose();
   }
 
-  #selected(): ClusterName {
+  #selectedCluster(): ClusterName {
     const { current, choices } = this.#dependencies.clusters;
-    const { selected, all } = choices;
+    const { selected, all: environments } = choices;
     return (
-      current?.service.profile ?? all.find(({ id }) => id === selected) ?? { id: selected, name: selected }
+      current?.service.profile ??
+      environments.find(({ id }) => id === selected) ?? { id: selected, name: selected }
     );
   }
 
-  #resultsOf(document: vscode.Uri): Map<string, BlockResult> {
+  #getResults(document: vscode.Uri): Map<string, BlockResult> {
     const results = this.#results.get(document.toString()) ?? new Map<string, BlockResult>();
     this.#results.set(document.toString(), results);
     return results;
@@ -159,7 +163,7 @@ function secretKey({ path, cluster }: ClusterEnvironment, name: string): string 
   return `eddy.variable ${JSON.stringify([path, cluster.id, name])}`;
 }
 
-async function showMistake({ path = '', problems: [first = ''] }: Environments): Promise<void> {
+async function showEnvironmentsError({ path = '', problems: [first = ''] }: Environments): Promise<void> {
   if (await vscode.window.showErrorMessage(first, vscode.l10n.t('Open File'))) {
     await vscode.window.showTextDocument(vscode.Uri.file(path));
   }

@@ -17,7 +17,7 @@ import type { Conventions } from '../naming/conventions.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
 import { registerCommand, registerTitle } from '../schemas/encoders.ts';
 
-export class Failures {
+export class FailureNotifier {
   readonly #clusters: ClusterAccess;
   readonly #topics: KnownTopics;
   readonly #conventions: Conventions;
@@ -43,8 +43,8 @@ export class Failures {
       }
       case 'createTopic': {
         const create = vscode.l10n.t('Create Topic');
-        const chosen = await vscode.window.showErrorMessage(failure.message, create);
-        if (chosen === create && (await this.createTopic(topic))) {
+        const choice = await vscode.window.showErrorMessage(failure.message, create);
+        if (choice === create && (await this.createTopic(topic))) {
           retry();
         }
       }
@@ -52,7 +52,7 @@ export class Failures {
   }
 
   /** Nothing has failed yet: somebody waits for the topic. */
-  async offerTopic(message: string, topic: string): Promise<void> {
+  async offerToCreateTopic(message: string, topic: string): Promise<void> {
     const create = vscode.l10n.t('Create Topic');
     if ((await vscode.window.showInformationMessage(message, create)) === create) {
       await this.createTopic(topic);
@@ -60,23 +60,24 @@ export class Failures {
   }
 
   async showError(error: unknown, topic: string, retry: () => void): Promise<void> {
-    const reason = toKafkaError(error);
-    const failure = failureOf(reason, topic, vscode.l10n);
-    if (reason.name === 'CANCELLED') await vscode.window.showInformationMessage(failure.message);
+    const kafkaError = toKafkaError(error);
+    const failure = failureOf(kafkaError, topic, vscode.l10n);
+    if (kafkaError.name === 'CANCELLED') await vscode.window.showInformationMessage(failure.message);
     else await this.show(failure, topic, retry);
   }
 
   /** A mistake in the file: its sentence, and the way to it. */
   async showProblem(problem: KafkaFileProblem, block: OpenBlock<KafkaFileBlock>): Promise<void> {
-    const go = vscode.l10n.t('Go to Line');
+    const goToLine = vscode.l10n.t('Go to Line');
     const message = problemText(problem, vscode.l10n);
-    if ((await vscode.window.showErrorMessage(message, go)) === go) await revealProblem(problem, block);
+    if ((await vscode.window.showErrorMessage(message, goToLine)) === goToLine)
+      await revealProblem(problem, block);
   }
 
   /** A block has no schema to write with; registering one sends nothing yet. */
   async showSchemaFailure({ message, toRegister }: EncoderFailure): Promise<void> {
-    const presses = toRegister === undefined ? [] : [registerTitle(toRegister)];
-    if (await vscode.window.showErrorMessage(message, ...presses))
+    const actions = toRegister === undefined ? [] : [registerTitle(toRegister)];
+    if (await vscode.window.showErrorMessage(message, ...actions))
       await runCommand(registerCommand, toRegister);
   }
 
@@ -87,9 +88,9 @@ export class Failures {
       return false;
     }
     await this.#topics.refresh(true);
-    const refusal = this.#conventions.refusalOf(name, this.#topics.current);
-    if (refusal !== undefined) {
-      await vscode.window.showErrorMessage(refusal);
+    const nameError = this.#conventions.refusalOf(name, this.#topics.current);
+    if (nameError !== undefined) {
+      await vscode.window.showErrorMessage(nameError);
       return false;
     }
     try {

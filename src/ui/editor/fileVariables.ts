@@ -11,23 +11,26 @@ import { type Environment, environmentsPath } from '../../run/environments.ts';
 import type { ClusterEnvironment } from './environments.ts';
 import type { Lens } from './lenses.ts';
 
-export interface ShownVariable {
+export interface VariableListItem {
   readonly name: string;
   readonly value: string;
   /** A span is its place in the file. */
   readonly origin: 'environment' | 'secret' | Span;
 }
 
-const mostInLens = 3;
+const maxVariablesInLens = 3;
 
 /** Those of the environment first: the file shows its own anyway. */
-export function fileVariables(file: KafkaFile, { values, secrets }: Environment): readonly ShownVariable[] {
-  const all: readonly ShownVariable[] = [
+export function fileVariables(
+  file: KafkaFile,
+  { values, secrets }: Environment,
+): readonly VariableListItem[] {
+  const all: readonly VariableListItem[] = [
     ...[...values].map(([name, value]) => ({ name, value, origin: 'environment' as const })),
     ...secrets.map((name) => ({ name, value: secretMask, origin: 'secret' as const })),
     ...definitionsAt(file).map(({ name, value }) => ({ name: name.text, value: value.text, origin: value })),
   ];
-  return [...new Map(all.map((one) => [one.name, one])).values()];
+  return [...new Map(all.map((variable) => [variable.name, variable])).values()];
 }
 
 /** None for a file without variables. */
@@ -38,16 +41,16 @@ export function variablesLens(
   l10n: Localizer,
 ): readonly Lens[] {
   if (!mayHaveVariables(file.text)) return [];
-  const [mistake] = environment.problems;
-  if (mistake !== undefined) {
+  const [error] = environment.problems;
+  if (error !== undefined) {
     const title = `$(warning) ${l10n.t('{0} has an error', environmentsPath)}`;
-    return [{ title, tooltip: mistake, command: 'eddy.kafkaFile.editEnvironments', arguments: [uri] }];
+    return [{ title, tooltip: error, command: 'eddy.kafkaFile.editEnvironments', arguments: [uri] }];
   }
   const all = fileVariables(file, environment).map(
     ({ name, value }) => `${name} = ${truncateText(value.replace(/\s+/g, ' '))}`,
   );
-  const more = all.length > mostInLens ? [`+${all.length - mostInLens}`] : [];
-  const listed = [...all.slice(0, mostInLens), ...more].join(', ') || l10n.t('no variables');
+  const more = all.length > maxVariablesInLens ? [`+${all.length - maxVariablesInLens}`] : [];
+  const listed = [...all.slice(0, maxVariablesInLens), ...more].join(', ') || l10n.t('no variables');
   const title = `$(symbol-variable) ${environment.cluster.name}: ${listed}`;
   return [{ title, tooltip: all.join('\n'), command: 'eddy.kafkaFile.showVariables', arguments: [uri] }];
 }

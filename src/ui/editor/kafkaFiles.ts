@@ -12,18 +12,18 @@ import { Consumers } from './consumers.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 import { KafkaFileDiagnostics } from './diagnostics.ts';
 import type { WorkspaceEnvironments } from './environments.ts';
-import { Failures } from './failures.ts';
+import { FailureNotifier } from './failures.ts';
 import { registerLanguage } from './language/providers.ts';
 import { LensOwner } from './lensOwner.ts';
 import { LensProvider } from './lensProvider.ts';
 import { Producers } from './producers.ts';
 import { produceSelection } from './produceSelection.ts';
-import { RowFiles } from './rowFiles.ts';
+import { RowFileCache } from './rowFiles.ts';
 import { SchemaChecks } from './schemaChecks.ts';
 import { registerVariableChecks } from './variableChecks.ts';
 import { variableCommands } from './variableCommands.ts';
 
-const mostRecordsAtOnce = 100_000;
+const maxMessageCount = 100_000;
 
 /** Registers the editor features of `.kafka` files. Running blocks stop when the extension is deactivated. */
 export function registerKafkaFiles(
@@ -32,9 +32,9 @@ export function registerKafkaFiles(
   environments: WorkspaceEnvironments,
 ) {
   const { clusters, topics, conventions, templates } = dependencies;
-  const failures = new Failures(clusters, topics, conventions);
+  const failures = new FailureNotifier(clusters, topics, conventions);
   const owner = new LensOwner(context.globalState);
-  const files = { environments, rowFiles: new RowFiles() };
+  const files = { environments, rowFiles: new RowFileCache() };
   const outputs = new ConsumerOutputs();
   const producers = new Producers(dependencies, environments, failures, outputs);
   const consumers = new Consumers(dependencies, environments, failures, outputs);
@@ -60,19 +60,19 @@ export function registerKafkaFiles(
   return {
     ...variableCommands(environments),
     ...schemaChecks.commands,
-    'eddy.kafkaFile.produce': (block, _reference, count) => producers.produce(block, countOf(count)),
+    'eddy.kafkaFile.produce': (block, _reference, count) => producers.produce(block, toMessageCount(count)),
     'eddy.kafkaFile.produceMany': (block) => producers.produce(block, promptForCount),
-    'eddy.kafkaFile.showMistake': (block) => producers.showMistake(block),
+    'eddy.kafkaFile.showMistake': (block) => producers.revealStrayText(block),
     'eddy.kafkaFile.startSchedule': (block) => producers.startSchedule(block),
     'eddy.kafkaFile.stopSchedule': (block) => producers.stopSchedule(block),
     'eddy.kafkaFile.startConsumer': (block) => consumers.start(block),
     'eddy.kafkaFile.stopConsumer': (block) => consumers.stop(block),
     'eddy.kafkaFile.showConsumer': (block) => consumers.show(block),
-    'eddy.kafkaFile.runBlock': (found) => runBlock(producers, consumers, found),
+    'eddy.kafkaFile.runBlock': (target) => runBlock(producers, consumers, target),
     'eddy.kafkaFile.stopAll': async () =>
       void (await Promise.all([producers.stopAll(), consumers.stopAll()])),
     'eddy.kafkaFile.showProducerLog': () => producers.showLog(),
-    'eddy.kafkaFile.chooseLenses': () => owner.choose(),
+    'eddy.kafkaFile.chooseLenses': () => owner.prompt(),
     async 'eddy.kafkaFile.createTopic'(name) {
       if (typeof name === 'string') await failures.createTopic(name);
     },
@@ -96,20 +96,22 @@ async function runBlock(
 }
 
 async function promptForCount(): Promise<number | undefined> {
-  const answer = await vscode.window.showInputBox({
+  const input = await vscode.window.showInputBox({
     title: vscode.l10n.t('Publish messages'),
     prompt: vscode.l10n.t('Number of messages. Template values are generated for each message.'),
     value: '100',
     validateInput: (text) =>
-      isCount(Number(text)) ? undefined : vscode.l10n.t('Enter a number from 1 to {0}.', mostRecordsAtOnce),
+      isValidCount(Number(text))
+        ? undefined
+        : vscode.l10n.t('Enter a number from 1 to {0}.', maxMessageCount),
   });
-  return answer === undefined ? undefined : countOf(Number(answer));
+  return input === undefined ? undefined : toMessageCount(Number(input));
 }
 
-function isCount(count: number): boolean {
-  return Number.isInteger(count) && count >= 1 && count <= mostRecordsAtOnce;
+function isValidCount(count: number): boolean {
+  return Number.isInteger(count) && count >= 1 && count <= maxMessageCount;
 }
 
-function countOf(count: unknown): number {
-  return typeof count === 'number' && isCount(count) ? count : 1;
+function toMessageCount(count: unknown): number {
+  return typeof count === 'number' && isValidCount(count) ? count : 1;
 }

@@ -13,28 +13,28 @@ import { isKafkaFile, type KeyedBlock, keyedBlocks, parseDocument } from '../com
 import { spanToRange } from '../common/openBlock.ts';
 import type { Consumers } from './consumers.ts';
 import { variablesLens } from './fileVariables.ts';
-import { type Lens, lensesOf } from './lenses.ts';
+import { createBlockLenses, type Lens } from './lenses.ts';
 import type { LensOwner } from './lensOwner.ts';
-import { blocksAround, mostBlocks } from './lensWindow.ts';
+import { blocksAround, maxBlocksWithLenses } from './lensWindow.ts';
 import type { Producers } from './producers.ts';
-import type { OtherFiles } from './variableChecks.ts';
+import type { ExternalFiles } from './variableChecks.ts';
 
 /**
  * A file that was open before activation draws no lenses until it is told to: a little after registration.
  */
-const settleMilliseconds = 500;
-const scrollPause = 150;
+const initialRefreshDelayMs = 500;
+const scrollDebounceMs = 150;
 
 export class LensProvider implements vscode.CodeLensProvider, vscode.Disposable {
   readonly #clusters: ClusterAccess;
   readonly #producers: Producers;
   readonly #consumers: Consumers;
   readonly #owner: LensOwner;
-  readonly #files: OtherFiles;
+  readonly #files: ExternalFiles;
   readonly #changed = new vscode.EventEmitter<void>();
   readonly #timer: NodeJS.Timeout;
   readonly #disposables = new DisposableStore();
-  #scrolling: NodeJS.Timeout | undefined;
+  #scrollTimer: NodeJS.Timeout | undefined;
 
   readonly onDidChangeCodeLenses = this.#changed.event;
 
@@ -43,7 +43,7 @@ export class LensProvider implements vscode.CodeLensProvider, vscode.Disposable 
     producers: Producers,
     consumers: Consumers,
     owner: LensOwner,
-    files: OtherFiles,
+    files: ExternalFiles,
   ) {
     this.#files = files;
     this.#clusters = clusters;
@@ -51,7 +51,7 @@ export class LensProvider implements vscode.CodeLensProvider, vscode.Disposable 
     this.#consumers = consumers;
     this.#owner = owner;
     const fire = () => this.#changed.fire();
-    this.#timer = setTimeout(fire, settleMilliseconds);
+    this.#timer = setTimeout(fire, initialRefreshDelayMs);
     this.#disposables.addAll(
       clusters.onDidChange(fire),
       producers.onDidChange(fire),
@@ -60,48 +60,57 @@ export class LensProvider implements vscode.CodeLensProvider, vscode.Disposable 
       files.environments.onDidChange(fire),
       files.rowFiles.onDidChange(fire),
       vscode.window.onDidChangeTextEditorVisibleRanges(({ textEditor }) =>
-        this.#scrolled(textEditor.document),
+        this.#onScroll(textEditor.document),
       ),
       vscode.window.onDidChangeVisibleTextEditors((editors) => {
-        for (const { document } of editors) this.#scrolled(document);
+        for (const { document } of editors) this.#onScroll(document);
       }),
       this.#changed,
     );
   }
 
   async provideCodeLenses(document: vscode.TextDocument): Promise<vscode.CodeLens[]> {
-    if (!this.#owner.isOurs) {
+    if (!this.#owner.isEddy) {
       return [];
     }
     const file = parseDocument(document);
-    const ofBlocks = this.#inSight(document).map((block) => this.#ofBlock(document, file, block));
-    const environment = await this.#files.environments.of(document.uri);
-    const above = variablesLens(file, document.uri.toString(), environment, vscode.l10n);
-    return [...codeLenses(new vscode.Range(0, 0, 0, 0), above), ...(await Promise.all(ofBlocks)).flat()];
+    const blockLenses = this.#visibleBlocks(document).map((block) =>
+      this.#blockLenses(document, file, block),
+    );
+    const environment = await this.#files.environments.load(document.uri);
+    const fileLenses = variablesLens(file, document.uri.toString(), environment, vscode.l10n);
+    return [
+      ...toCodeLenses(new vscode.Range(0, 0, 0, 0), fileLenses),
+      ...(await Promise.all(blockLenses)).flat(),
+    ];
   }
 
-  async #ofBlock(document: vscode.TextDocument, file: KafkaFile, at: KeyedBlock): Promise<vscode.CodeLens[]> {
-    const { key, start, block } = at;
+  async #blockLenses(
+    document: vscode.TextDocument,
+    file: KafkaFile,
+    entry: KeyedBlock,
+  ): Promise<vscode.CodeLens[]> {
+    const { key, start, block } = entry;
     const range = spanToRange(document, shiftSpan(block.keyword, start));
     const path = findRowFile(block);
-    const rows = path && (await this.#files.rowFiles.summary(document.uri, path.text));
+    const rows = path && (await this.#files.rowFiles.getSummary(document.uri, path.text));
     const reference = { uri: document.uri.toString(), key };
     const profile = this.#clusters.current?.service.profile;
-    const wanted = clusterAt(file, at);
+    const requiredCluster = clusterAt(file, entry);
     const state = {
       producer: this.#producers.state(reference),
       consumer: this.#consumers.state(reference),
       cluster: profile?.name,
-      otherCluster: profile && insistsOnAnother(wanted, profile, vscode.l10n) && wanted,
+      otherCluster: profile && insistsOnAnother(requiredCluster, profile, vscode.l10n) && requiredCluster,
       rowsInFile: rows && 'count' in rows ? rows.count : undefined,
     };
-    return codeLenses(range, lensesOf(block, reference, state, vscode.l10n));
+    return toCodeLenses(range, createBlockLenses(block, reference, state, vscode.l10n));
   }
 
   /** Of a large file, the blocks about what its editors show. */
-  #inSight(document: vscode.TextDocument): readonly KeyedBlock[] {
+  #visibleBlocks(document: vscode.TextDocument): readonly KeyedBlock[] {
     const blocks = keyedBlocks(parseDocument(document));
-    if (blocks.length <= mostBlocks) return blocks;
+    if (blocks.length <= maxBlocksWithLenses) return blocks;
     const visible = vscode.window.visibleTextEditors
       .filter((editor) => editor.document === document)
       .flatMap(({ visibleRanges }) => visibleRanges.map(({ start }) => document.offsetAt(start)));
@@ -110,19 +119,19 @@ export class LensProvider implements vscode.CodeLensProvider, vscode.Disposable 
   }
 
   /** Scrolling a large file brings other blocks into sight. */
-  #scrolled(document: vscode.TextDocument): void {
-    if (!isKafkaFile(document) || keyedBlocks(parseDocument(document)).length <= mostBlocks) return;
-    clearTimeout(this.#scrolling);
-    this.#scrolling = setTimeout(() => this.#changed.fire(), scrollPause);
+  #onScroll(document: vscode.TextDocument): void {
+    if (!isKafkaFile(document) || keyedBlocks(parseDocument(document)).length <= maxBlocksWithLenses) return;
+    clearTimeout(this.#scrollTimer);
+    this.#scrollTimer = setTimeout(() => this.#changed.fire(), scrollDebounceMs);
   }
 
   dispose(): void {
-    clearTimeout(this.#scrolling);
+    clearTimeout(this.#scrollTimer);
     clearTimeout(this.#timer);
     this.#disposables.dispose();
   }
 }
 
-function codeLenses(range: vscode.Range, lenses: readonly Lens[]): vscode.CodeLens[] {
+function toCodeLenses(range: vscode.Range, lenses: readonly Lens[]): vscode.CodeLens[] {
   return lenses.map((lens) => new vscode.CodeLens(range, { ...lens, arguments: [...lens.arguments] }));
 }

@@ -5,24 +5,24 @@
 import type { PositionedBlock } from '../../kafkaFile/syntax.ts';
 
 /** Of files with more blocks only those about what is on the screen have links. */
-export const mostBlocks = 500;
+export const maxBlocksWithLenses = 500;
 /**
  * So many have them then: more than the tallest screen shows, since the editor draws all anew at every pause
  * of scrolling.
  */
-export const blocksInSight = 200;
+export const lensWindowSize = 200;
 
 /** The blocks about each of the offsets, in their order. */
 export function blocksAround<Block extends PositionedBlock>(
   blocks: readonly Block[],
   offsets: readonly number[],
 ): readonly Block[] {
-  const reach = Math.floor(blocksInSight / Math.max(offsets.length, 1) / 2);
-  const middles = offsets.map((offset) => {
-    const found = blocks.findIndex(({ end }) => end >= offset);
-    return found === -1 ? blocks.length : found;
+  const radius = Math.floor(lensWindowSize / Math.max(offsets.length, 1) / 2);
+  const centers = offsets.map((offset) => {
+    const index = blocks.findIndex(({ end }) => end >= offset);
+    return index === -1 ? blocks.length : index;
   });
   return blocks.filter((_, index) =>
-    middles.some((middle) => index >= middle - reach && index < middle + reach),
+    centers.some((center) => index >= center - radius && index < center + radius),
   );
 }

@@ -18,13 +18,17 @@ export type ConsumerState = 'stopped' | 'starting' | 'running' | 'stopping';
 export interface ProducerState {
   readonly sending: boolean;
   /** Records sent by the running schedule; undefined when none runs. */
-  readonly scheduled: number | undefined;
+  readonly scheduledCount: number | undefined;
   /** Where the last records went. */
-  readonly last: string | undefined;
-  readonly place?: (MessagesStart & { readonly topic: string }) | undefined;
+  readonly lastResult: string | undefined;
+  readonly messagesLocation?: (MessagesStart & { readonly topic: string }) | undefined;
 }
 
-export const idleProducer: ProducerState = { sending: false, scheduled: undefined, last: undefined };
+export const idleProducerState: ProducerState = {
+  sending: false,
+  scheduledCount: undefined,
+  lastResult: undefined,
+};
 
 export interface BlockState {
   readonly producer: ProducerState;
@@ -45,17 +49,17 @@ export interface Lens {
   readonly arguments: readonly unknown[];
 }
 
-export function lensesOf(
+export function createBlockLenses(
   block: KafkaFileBlock,
   reference: BlockReference,
   state: BlockState,
   l10n: Localizer,
 ): readonly Lens[] {
-  const own =
+  const actionLenses =
     block.kind === 'producer'
       ? producerLenses(block, reference, state, l10n)
       : consumerLenses(block, reference, state, l10n);
-  return [...own, clusterLens(state, l10n)];
+  return [...actionLenses, clusterLens(state, l10n)];
 }
 
 function producerLenses(
@@ -67,11 +71,11 @@ function producerLenses(
   if (producer.sending) {
     return [lens(`$(sync~spin) ${l10n.t('Publishing…')}`, '', '')];
   }
-  const topic = topicOf(block, l10n);
+  const topic = topicLabel(block, l10n);
   const target = cluster === undefined ? topic : l10n.t('{0} on {1}', topic, cluster);
   const produce = (icon: string, title: string, count: number) =>
     lens(`$(${icon}) ${title}`, l10n.t('Publish to {0}', target), 'eddy.kafkaFile.produce', reference, count);
-  const copies = [
+  const publishLenses = [
     produce('run', l10n.t('Publish message'), 1),
     produce('run-all', l10n.t('Publish 10 messages'), 10),
     lens(
@@ -82,9 +86,9 @@ function producerLenses(
     ),
   ];
   return [
-    ...mistakeLens(block, reference, l10n),
+    ...strayTextLens(block, reference, l10n),
     ...(findPragma(block, 'messages') === undefined
-      ? copies
+      ? publishLenses
       : [produce('run-all', rowsTitle(rowsInFile ?? inlineRows(block)?.length, l10n), 1)]),
     ...scheduleLens(block, reference, producer, l10n),
     ...resultLens(producer, l10n),
@@ -92,7 +96,7 @@ function producerLenses(
 }
 
 /** Before anything is sent: what the message includes by mistake. */
-function mistakeLens(block: KafkaFileBlock, reference: BlockReference, l10n: Localizer): readonly Lens[] {
+function strayTextLens(block: KafkaFileBlock, reference: BlockReference, l10n: Localizer): readonly Lens[] {
   const text = findAccidentalContent(block)[0]?.values[0];
   if (text === undefined) return [];
   const title = `$(warning) ${l10n.t('Message includes "{0}"', text)}`;
@@ -105,30 +109,33 @@ function rowsTitle(count: number | undefined, l10n: Localizer): string {
   return count === 1 ? l10n.t('Publish message') : l10n.t('Publish {0} messages', count.toLocaleString('en'));
 }
 
-function resultLens({ last, place }: ProducerState, l10n: Localizer): readonly Lens[] {
-  if (last === undefined) return [];
-  const listed = lens(
-    `$(check) ${last}`,
+function resultLens({ lastResult, messagesLocation }: ProducerState, l10n: Localizer): readonly Lens[] {
+  if (lastResult === undefined) return [];
+  const logLens = lens(
+    `$(check) ${lastResult}`,
     l10n.t('Show published messages'),
     'eddy.kafkaFile.showProducerLog',
   );
-  return place === undefined
-    ? [listed]
+  return messagesLocation === undefined
+    ? [logLens]
     : [
-        listed,
-        lens(l10n.t('Open in Messages'), place.topic, 'eddy.panel.open', { view: 'messages', ...place }),
+        logLens,
+        lens(l10n.t('Open in Messages'), messagesLocation.topic, 'eddy.panel.open', {
+          view: 'messages',
+          ...messagesLocation,
+        }),
       ];
 }
 
 function scheduleLens(
   block: KafkaFileBlock,
   reference: BlockReference,
-  { scheduled }: ProducerState,
+  { scheduledCount }: ProducerState,
   l10n: Localizer,
 ): readonly Lens[] {
   const every = findProperty(block, 'every')?.value.text;
-  if (scheduled !== undefined) {
-    const title = l10n.t('Stop scheduled producer (every {0}, {1} sent)', every ?? '?', scheduled);
+  if (scheduledCount !== undefined) {
+    const title = l10n.t('Stop scheduled producer (every {0}, {1} sent)', every ?? '?', scheduledCount);
     return [lens(`$(debug-stop) ${title}`, '', 'eddy.kafkaFile.stopSchedule', reference)];
   }
   if (every === undefined) {
@@ -165,7 +172,7 @@ function consumerLenses(
         lens(l10n.t('Show messages'), '', 'eddy.kafkaFile.showConsumer', reference),
       ];
     case 'stopped': {
-      const topic = topicOf(block, l10n);
+      const topic = topicLabel(block, l10n);
       const target = cluster === undefined ? topic : l10n.t('{0} on {1}', topic, cluster);
       const tooltip = l10n.t('Show messages from {0} in an editor to the side', target);
       const title = `$(debug-start) ${l10n.t('Start consumer')}`;
@@ -191,7 +198,7 @@ function clusterLens({ cluster, otherCluster }: BlockState, l10n: Localizer): Le
     : lens(`$(server) ${cluster}`, l10n.t('Cluster used by this block'), 'eddy.cluster.menu');
 }
 
-function topicOf(block: KafkaFileBlock, l10n: Localizer): string {
+function topicLabel(block: KafkaFileBlock, l10n: Localizer): string {
   const topic = findProperty(block, 'topic')?.value.text ?? '';
   return topic === '' ? l10n.t('the topic') : topic;
 }

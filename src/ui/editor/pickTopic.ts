@@ -25,43 +25,43 @@ export async function pickTopic(
   conventions: Conventions,
   title: string,
 ): Promise<PickedTopic | undefined> {
-  const picked = await pickOrType(topics, conventions, title);
+  const picked = await showPicker(topics, conventions, title);
   if (picked === undefined || findPlaceholder(picked.topic) === undefined) return picked;
-  const answer = await completeName(picked.topic, { title, step: 1, total: 1 }, (name) =>
+  const result = await completeName(picked.topic, { title, step: 1, total: 1 }, (name) =>
     conventions.refusalOf(name, topics.current),
   );
-  if (answer.kind !== 'next') return undefined;
-  return { topic: answer.value, isNew: !topics.current.includes(answer.value) };
+  if (result.kind !== 'next') return undefined;
+  return { topic: result.value, isNew: !topics.current.includes(result.value) };
 }
 
-async function pickOrType(
+async function showPicker(
   topics: KnownTopics,
   conventions: Conventions,
   title: string,
 ): Promise<PickedTopic | undefined> {
   await topics.refresh(true);
-  const pick = vscode.window.createQuickPick<TopicItem>();
-  pick.title = title;
-  pick.placeholder = vscode.l10n.t('Select a topic or enter a new topic name');
-  pick.matchOnDescription = true;
+  const picker = vscode.window.createQuickPick<TopicItem>();
+  picker.title = title;
+  picker.placeholder = vscode.l10n.t('Select a topic or enter a new topic name');
+  picker.matchOnDescription = true;
   const existing = existingItems(topics);
-  pick.items = existing;
+  picker.items = existing;
   return await new Promise((resolve) => {
-    pick.onDidChangeValue((value) => {
-      pick.items = [...existing, ...newItems(value.trim(), topics, conventions)];
+    picker.onDidChangeValue((value) => {
+      picker.items = [...existing, ...newItems(value.trim(), topics, conventions)];
     });
-    pick.onDidAccept(() => {
-      const choice = pick.selectedItems[0]?.choice;
+    picker.onDidAccept(() => {
+      const choice = picker.selectedItems[0]?.choice;
       if (choice !== undefined) {
         resolve(choice);
-        pick.hide();
+        picker.hide();
       }
     });
-    pick.onDidHide(() => {
+    picker.onDidHide(() => {
       resolve(undefined);
-      pick.dispose();
+      picker.dispose();
     });
-    pick.show();
+    picker.show();
   });
 }
 
@@ -86,23 +86,23 @@ function newItems(name: string, topics: KnownTopics, conventions: Conventions): 
     return [];
   }
   const findings = conventions.check(name, topics.current);
-  const refusal = conventions.refusalOf(name, topics.current);
+  const nameError = conventions.refusalOf(name, topics.current);
   const [finding] = findings;
-  const remark = refusal ?? (finding === undefined ? undefined : findingText(finding));
-  const typed: TopicItem = {
-    label: refusal === undefined ? `$(add) ${vscode.l10n.t('Create topic {0}', name)}` : `$(error) ${name}`,
-    ...(remark === undefined ? {} : { detail: remark }),
+  const detail = nameError ?? (finding === undefined ? undefined : findingText(finding));
+  const typedItem: TopicItem = {
+    label: nameError === undefined ? `$(add) ${vscode.l10n.t('Create topic {0}', name)}` : `$(error) ${name}`,
+    ...(detail === undefined ? {} : { detail }),
     alwaysShow: true,
-    choice: refusal === undefined ? { topic: name, isNew: true } : undefined,
+    choice: nameError === undefined ? { topic: name, isNew: true } : undefined,
   };
   const suggestion = finding?.suggestion;
   if (suggestion === undefined) {
-    return [typed];
+    return [typedItem];
   }
   const isNew = !topics.current.includes(suggestion);
   const label = isNew
     ? `$(lightbulb) ${vscode.l10n.t('Create topic {0}', suggestion)}`
     : `$(lightbulb) ${vscode.l10n.t('Use {0}', suggestion)}`;
   const description = vscode.l10n.t('follows the naming convention');
-  return [{ label, description, alwaysShow: true, choice: { topic: suggestion, isNew } }, typed];
+  return [{ label, description, alwaysShow: true, choice: { topic: suggestion, isNew } }, typedItem];
 }

@@ -11,12 +11,12 @@ import { sentSummary } from '../../run/sentSummary.ts';
 import type { ClusterConnection } from '../clusters/clusterAccess.ts';
 import { withDelayedProgress } from '../common/progress.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
-import type { Failures } from './failures.ts';
+import type { FailureNotifier } from './failures.ts';
 import { pickTopic } from './pickTopic.ts';
 
 export async function produceSelection(
   dependencies: KafkaFileDependencies,
-  failures: Failures,
+  failures: FailureNotifier,
 ): Promise<void> {
   const editor = vscode.window.activeTextEditor;
   if (editor === undefined) {
@@ -25,7 +25,7 @@ export async function produceSelection(
     );
     return;
   }
-  const values = await askLines(valuesOf(editor));
+  const values = await promptToSplitLines(getSelectedTexts(editor));
   if (values === undefined) return;
   const connection = await dependencies.clusters.ensureConnection();
   if (connection === undefined) {
@@ -34,7 +34,7 @@ export async function produceSelection(
   const picked = await pickTopic(
     dependencies.topics,
     dependencies.conventions,
-    titleOf(editor, values.length, connection),
+    pickerTitle(editor, values.length, connection),
   );
   if (picked === undefined || (picked.isNew && !(await failures.createTopic(picked.topic)))) {
     return;
@@ -57,7 +57,7 @@ async function send(
   connection: ClusterConnection,
   topic: string,
   pending: Set<RecordToSend>,
-  failures: Failures,
+  failures: FailureNotifier,
 ): Promise<void> {
   const sent: SentRecord[] = [];
   const onAcknowledged = (record: RecordToSend, result: SentRecord): void => {
@@ -81,7 +81,7 @@ async function send(
 }
 
 /** The selected texts; the whole document when nothing is selected. */
-function valuesOf({ document, selections }: vscode.TextEditor): readonly string[] {
+function getSelectedTexts({ document, selections }: vscode.TextEditor): readonly string[] {
   const selected = selections
     .filter((selection) => !selection.isEmpty)
     .map((selection) => document.getText(selection));
@@ -89,7 +89,7 @@ function valuesOf({ document, selections }: vscode.TextEditor): readonly string[
 }
 
 /** JSON with an object a line is as often one message a line as it is one. */
-async function askLines(values: readonly string[]): Promise<readonly string[] | undefined> {
+async function promptToSplitLines(values: readonly string[]): Promise<readonly string[] | undefined> {
   const [value, ...others] = values;
   const lines = value === undefined || others.length > 0 ? undefined : jsonLinesOf(value);
   if (lines === undefined) return values;
@@ -103,7 +103,11 @@ async function askLines(values: readonly string[]): Promise<readonly string[] | 
   return choice?.values;
 }
 
-function titleOf({ selections }: vscode.TextEditor, count: number, { service }: ClusterConnection): string {
+function pickerTitle(
+  { selections }: vscode.TextEditor,
+  count: number,
+  { service }: ClusterConnection,
+): string {
   const { name } = service.profile;
   if (selections.every((selection) => selection.isEmpty)) {
     return vscode.l10n.t('Publish the whole file to a topic on {0}', name);

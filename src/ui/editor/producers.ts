@@ -35,20 +35,20 @@ import { producingContext } from '../schemas/encoders.ts';
 import type { ConsumerOutput, ConsumerOutputs } from './consumerOutput.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 import type { WorkspaceEnvironments } from './environments.ts';
-import type { Failures } from './failures.ts';
-import { idleProducer, type ProducerState } from './lenses.ts';
-import { sentList, startOf } from './sentList.ts';
+import type { FailureNotifier } from './failures.ts';
+import { idleProducerState, type ProducerState } from './lenses.ts';
+import { formatPublishedMessages, messagesStartFor } from './sentList.ts';
 
-interface Schedule {
+interface RunningSchedule {
   readonly reference: BlockReference;
-  readonly runs: PublishSchedule;
+  readonly scheduler: PublishSchedule;
   readonly connection: ClusterConnection;
   readonly topic: string;
 }
 
 /** A block that may run: checked, on a connected cluster. */
-interface Ready extends ReadyProducer {
-  readonly found: OpenBlock<ProducerBlock>;
+interface PreparedBlock extends ReadyProducer {
+  readonly located: OpenBlock<ProducerBlock>;
   readonly connection: ClusterConnection;
 }
 
@@ -58,10 +58,10 @@ export class Producers implements vscode.Disposable {
   readonly #autoCreatesTopics: () => boolean | undefined;
   readonly #environments: WorkspaceEnvironments;
   readonly #activities: Activities;
-  readonly #failures: Failures;
+  readonly #failures: FailureNotifier;
   readonly #changed = new vscode.EventEmitter<void>();
   readonly #states = new Map<string, ProducerState>();
-  readonly #schedules = new Map<string, Schedule>();
+  readonly #schedules = new Map<string, RunningSchedule>();
   readonly #subscription: vscode.Disposable;
   /** In memory: an output channel would write the messages to a file. */
   readonly #log: ConsumerOutput;
@@ -72,7 +72,7 @@ export class Producers implements vscode.Disposable {
   constructor(
     dependencies: KafkaFileDependencies,
     environments: WorkspaceEnvironments,
-    failures: Failures,
+    failures: FailureNotifier,
     outputs: ConsumerOutputs,
   ) {
     const { clusters, topics } = dependencies;
@@ -89,11 +89,11 @@ export class Producers implements vscode.Disposable {
     this.#log.appendLine(
       vscode.l10n.t('Messages published from .kafka files in this window are listed here.'),
     );
-    this.#subscription = clusters.onDidChange((current) => this.#endSchedulesExceptOn(current));
+    this.#subscription = clusters.onDidChange((current) => this.#endSchedulesOnOtherConnections(current));
   }
 
   state(reference: BlockReference): ProducerState {
-    return this.#states.get(blockId(reference)) ?? idleProducer;
+    return this.#states.get(blockId(reference)) ?? idleProducerState;
   }
 
   /**
@@ -109,28 +109,28 @@ export class Producers implements vscode.Disposable {
     const count = typeof times === 'number' ? times : await times();
     if (count === undefined || this.state(reference).sending) return;
     const topic = ready.plan.topic.text;
-    this.#set(reference, { sending: true, last: undefined, place: undefined });
+    this.#updateState(reference, { sending: true, lastResult: undefined, messagesLocation: undefined });
     try {
       const { failure } = await withDelayedProgress(
         vscode.l10n.t('Publishing to {0}', topic),
         (signal, progress) => {
-          const all = count * (ready.rows?.length ?? 1);
+          const total = count * (ready.rows?.length ?? 1);
           const onProgress = createCountReporter(
             progress,
-            all,
+            total,
             createFormattingLocalizer(vscode.l10n, vscode.env.language),
           );
           return this.#send(reference, ready, { count, signal, onProgress });
         },
       );
       if (failure !== undefined) {
-        void this.#showFailure(failure, ready.found, topic, () => void this.produce(reference, count));
+        void this.#showFailure(failure, ready.located, topic, () => void this.produce(reference, count));
         return;
       }
-      for (const mistake of findAccidentalContent(ready.found.block))
-        this.#line(`${topic}: ${problemText(mistake, vscode.l10n)}`);
+      for (const problem of findAccidentalContent(ready.located.block))
+        this.#appendLog(`${topic}: ${problemText(problem, vscode.l10n)}`);
     } finally {
-      this.#set(reference, { sending: false });
+      this.#updateState(reference, { sending: false });
     }
   }
 
@@ -141,7 +141,7 @@ export class Producers implements vscode.Disposable {
     if (ready === undefined || interval === undefined || this.#schedules.has(blockId(reference))) {
       return;
     }
-    const runs = new PublishSchedule({
+    const scheduler = new PublishSchedule({
       intervalMs: interval,
       // The schedule continues while a broker is down. The log shows the gap.
       maxFailures: Number.POSITIVE_INFINITY,
@@ -151,25 +151,25 @@ export class Producers implements vscode.Disposable {
     });
     const topic = ready.plan.topic.text;
     const { connection } = ready;
-    const schedule: Schedule = { reference, runs, connection, topic };
+    const schedule: RunningSchedule = { reference, scheduler, connection, topic };
     this.#schedules.set(blockId(reference), schedule);
     const activity = { kind: 'schedule', topic, interval } as const;
-    this.#activities.begin(activityOf(reference), activity, () => void this.stopSchedule(reference));
-    this.#set(reference, { scheduled: 0 });
-    this.#line(
+    this.#activities.begin(activityId(reference), activity, () => void this.stopSchedule(reference));
+    this.#updateState(reference, { scheduledCount: 0 });
+    this.#appendLog(
       ready.rows === undefined
         ? vscode.l10n.t('{0}: started, one message every {1} s', topic, interval / 1000)
         : vscode.l10n.t('{0}: started, all rows every {1} s', topic, interval / 1000),
     );
-    runs.start();
-    await runs.idle();
+    scheduler.start();
+    await scheduler.idle();
   }
 
   /** Nothing more is sent; what is under way is finished first. */
   async stopSchedule(reference: BlockReference): Promise<void> {
     const schedule = this.#schedules.get(blockId(reference));
-    schedule?.runs.stop();
-    await schedule?.runs.idle();
+    schedule?.scheduler.stop();
+    await schedule?.scheduler.idle();
   }
 
   async stopAll(): Promise<void> {
@@ -177,10 +177,10 @@ export class Producers implements vscode.Disposable {
   }
 
   /** Goes to the first line that the block's message includes by mistake. */
-  async showMistake(reference: BlockReference): Promise<void> {
-    const found = await openBlock(reference, 'producer');
-    const mistake = found === undefined ? undefined : findAccidentalContent(found.block)[0];
-    if (found !== undefined && mistake !== undefined) await revealProblem(mistake, found);
+  async revealStrayText(reference: BlockReference): Promise<void> {
+    const located = await openBlock(reference, 'producer');
+    const problem = located === undefined ? undefined : findAccidentalContent(located.block)[0];
+    if (located !== undefined && problem !== undefined) await revealProblem(problem, located);
   }
 
   /** The log of what was sent in this session. */
@@ -194,16 +194,16 @@ export class Producers implements vscode.Disposable {
     this.#changed.dispose();
   }
 
-  async #sendScheduled(reference: BlockReference, ready: Ready): Promise<ScheduledSend | undefined> {
+  async #sendScheduled(reference: BlockReference, ready: PreparedBlock): Promise<ScheduledSend | undefined> {
     const { sent, failure } = await this.#send(reference, ready);
-    const { scheduled } = this.state(reference);
-    if (scheduled === undefined) return undefined;
-    this.#set(reference, { scheduled: scheduled + sent.length });
+    const { scheduledCount } = this.state(reference);
+    if (scheduledCount === undefined) return undefined;
+    this.#updateState(reference, { scheduledCount: scheduledCount + sent.length });
     if (failure === undefined) return { error: null };
     if (failure.error?.retriable) return { error: failure.error };
     void this.#showFailure(
       failure,
-      ready.found,
+      ready.located,
       ready.plan.topic.text,
       () => void this.startSchedule(reference),
     );
@@ -211,45 +211,45 @@ export class Producers implements vscode.Disposable {
   }
 
   /** Everything that must hold before a record is made; what does not is shown and gives undefined. */
-  async #prepare(reference: BlockReference, retry: () => void): Promise<Ready | undefined> {
-    const found = await openBlock(reference, 'producer');
-    if (found === undefined) return undefined;
+  async #prepare(reference: BlockReference, retry: () => void): Promise<PreparedBlock | undefined> {
+    const located = await openBlock(reference, 'producer');
+    if (located === undefined) return undefined;
     // A mistake in the text is said before a cluster is started for it.
-    const checked = planProducer(found.block);
+    const checked = planProducer(located.block);
     if ('error' in checked) {
-      await this.#failures.showProblem(checked.error, found);
+      await this.#failures.showProblem(checked.error, located);
       return undefined;
     }
     const connection = await this.#clusters.ensureConnection();
     if (connection === undefined) return undefined;
     const { profile } = connection.service;
     // For a block of another cluster, `scope` reports that. Making this cluster writable would not help.
-    const isForThisCluster = !insistsOnAnother(clusterAt(found.file, found), profile, vscode.l10n);
+    const isForThisCluster = !insistsOnAnother(clusterAt(located.file, located), profile, vscode.l10n);
     if (isForThisCluster && !checkWritable({ profile })) return undefined;
-    const scope = await this.#environments.scope(found, profile);
+    const scope = await this.#environments.createScope(located, profile);
     if (scope === undefined) return undefined;
     const loading = prepareProducer(
-      found.block,
+      located.block,
       scope,
-      await producingContext(connection, found.document.uri),
+      await producingContext(connection, located.document.uri),
     );
     vscode.window.setStatusBarMessage(`$(sync~spin) ${vscode.l10n.t('Publishing…')}`, loading);
     const ready = await loading;
     if ('failure' in ready) {
-      void this.#showFailure(ready.failure, found, checked.plan.topic.text, retry);
+      void this.#showFailure(ready.failure, located, checked.plan.topic.text, retry);
       return undefined;
     }
-    return (await this.#isAllowed(ready.plan, retry)) ? { ...ready, found, connection } : undefined;
+    return (await this.#checkTopic(ready.plan, retry)) ? { ...ready, located, connection } : undefined;
   }
 
   /** What the cluster would refuse is said at once: the client would try for seconds first. */
-  async #isAllowed(plan: ProducerPlan, retry: () => void): Promise<boolean> {
+  async #checkTopic(plan: ProducerPlan, retry: () => void): Promise<boolean> {
     const name = plan.topic.text;
     await this.#topics.refresh(!this.#topics.current.includes(name));
     const topic = this.#topics.topic(name);
-    const refusal = missingPartitions(plan.partition, topic, vscode.l10n);
-    if (refusal !== undefined) {
-      await vscode.window.showErrorMessage(refusal);
+    const partitionError = missingPartitions(plan.partition, topic, vscode.l10n);
+    if (partitionError !== undefined) {
+      await vscode.window.showErrorMessage(partitionError);
       return false;
     }
     if (topic === undefined && this.#topics.known && this.#autoCreatesTopics() === false) {
@@ -261,13 +261,13 @@ export class Producers implements vscode.Disposable {
 
   async #showFailure(
     failure: PublishFailure,
-    found: OpenBlock<ProducerBlock>,
+    located: OpenBlock<ProducerBlock>,
     topic: string,
     retry: () => void,
   ): Promise<void> {
     const { message, problem, schema, error } = failure;
     if (problem !== undefined)
-      await this.#failures.showProblem({ ...problem, template: '{0}', values: [message] }, found);
+      await this.#failures.showProblem({ ...problem, template: '{0}', values: [message] }, located);
     else if (schema !== undefined) await this.#failures.showSchemaFailure(schema);
     else if (error !== undefined) await this.#failures.showError(error, topic, retry);
     else if (failure.isCancelled) await vscode.window.showInformationMessage(message);
@@ -275,40 +275,48 @@ export class Producers implements vscode.Disposable {
   }
 
   /** Publishes, and tells the log and the lens what was sent, also before a failure. */
-  async #send(reference: BlockReference, ready: Ready, options?: PublishOptions): Promise<Published> {
+  async #send(reference: BlockReference, ready: PreparedBlock, options?: PublishOptions): Promise<Published> {
     const topic = ready.plan.topic.text;
     const time = ready.plan.timestamp ?? Date.now();
     const published = await publish(ready, options);
     const { sent, failure } = published;
     if (sent.length > 0) {
-      const last = sentSummary(sent, vscode.l10n);
+      const lastResult = sentSummary(sent, vscode.l10n);
       if (ready.connection === this.#clusters.current)
-        this.#set(reference, { last, place: { topic, ...startOf(sent, time) } });
-      const heading = vscode.l10n.t('{0} on {1}: {2}', topic, ready.connection.service.profile.name, last);
-      this.#line(`${heading}\n${sentList(published, showsUtc(), vscode.l10n)}`);
+        this.#updateState(reference, {
+          lastResult,
+          messagesLocation: { topic, ...messagesStartFor(sent, time) },
+        });
+      const heading = vscode.l10n.t(
+        '{0} on {1}: {2}',
+        topic,
+        ready.connection.service.profile.name,
+        lastResult,
+      );
+      this.#appendLog(`${heading}\n${formatPublishedMessages(published, showsUtc(), vscode.l10n)}`);
       vscode.window.setStatusBarMessage(
-        `$(check) ${vscode.l10n.t('Published to {0}: {1}', topic, last)}`,
+        `$(check) ${vscode.l10n.t('Published to {0}: {1}', topic, lastResult)}`,
         5000,
       );
       if (!this.#topics.current.includes(topic)) void this.#topics.refresh(true);
     }
-    if (failure !== undefined) this.#line(vscode.l10n.t('{0} failed: {1}', topic, failure.message));
+    if (failure !== undefined) this.#appendLog(vscode.l10n.t('{0} failed: {1}', topic, failure.message));
     return published;
   }
 
-  #endSchedule(schedule: Schedule): void {
-    const { reference, runs, topic } = schedule;
+  #endSchedule(schedule: RunningSchedule): void {
+    const { reference, scheduler, topic } = schedule;
     // The last send of an ended schedule can finish after the same block was started again.
     if (this.#schedules.get(blockId(reference)) !== schedule) return;
     this.#schedules.delete(blockId(reference));
-    runs.stop();
-    this.#activities.end(activityOf(reference));
-    const { scheduled } = this.state(reference);
-    this.#set(reference, { scheduled: undefined });
-    this.#line(vscode.l10n.t('{0}: stopped, {1} sent', topic, scheduled ?? 0));
+    scheduler.stop();
+    this.#activities.end(activityId(reference));
+    const { scheduledCount } = this.state(reference);
+    this.#updateState(reference, { scheduledCount: undefined });
+    this.#appendLog(vscode.l10n.t('{0}: stopped, {1} sent', topic, scheduledCount ?? 0));
   }
 
-  #endSchedulesExceptOn(current: ClusterConnection | undefined): void {
+  #endSchedulesOnOtherConnections(current: ClusterConnection | undefined): void {
     for (const schedule of [...this.#schedules.values()]) {
       if (schedule.connection !== current) this.#endSchedule(schedule);
     }
@@ -316,16 +324,16 @@ export class Producers implements vscode.Disposable {
     this.#changed.fire();
   }
 
-  #set(reference: BlockReference, change: Partial<ProducerState>): void {
+  #updateState(reference: BlockReference, change: Partial<ProducerState>): void {
     this.#states.set(blockId(reference), { ...this.state(reference), ...change });
     this.#changed.fire();
   }
 
-  #line(text: string): void {
+  #appendLog(text: string): void {
     this.#log.appendLine(`${new Date().toLocaleTimeString(undefined, timeZoneOptions())}  ${text}`);
   }
 }
 
-function activityOf(reference: BlockReference): string {
+function activityId(reference: BlockReference): string {
   return `producer ${blockId(reference)}`;
 }

@@ -14,8 +14,8 @@ type RowSummary =
   | { readonly count: number; readonly columns: readonly string[] }
   | { readonly failure: string };
 
-export class RowFiles implements vscode.Disposable {
-  readonly #known = new Map<string, { readonly stamp: string; readonly summary: Promise<RowSummary> }>();
+export class RowFileCache implements vscode.Disposable {
+  readonly #cache = new Map<string, { readonly stamp: string; readonly getSummary: Promise<RowSummary> }>();
   readonly #changed = new vscode.EventEmitter<void>();
   readonly #disposables = new DisposableStore();
 
@@ -24,28 +24,28 @@ export class RowFiles implements vscode.Disposable {
 
   constructor() {
     const watcher = vscode.workspace.createFileSystemWatcher('**/*.{csv,tsv,jsonl,ndjson,json}');
-    const changed = ({ fsPath }: vscode.Uri) => this.#known.has(fsPath) && this.#changed.fire();
+    const onFileChange = ({ fsPath }: vscode.Uri) => this.#cache.has(fsPath) && this.#changed.fire();
     this.#disposables.addAll(
       watcher,
-      ...[watcher.onDidChange, watcher.onDidCreate, watcher.onDidDelete].map((event) => event(changed)),
-      vscode.workspace.onDidSaveTextDocument(({ uri }) => changed(uri)),
+      ...[watcher.onDidChange, watcher.onDidCreate, watcher.onDidDelete].map((event) => event(onFileChange)),
+      vscode.workspace.onDidSaveTextDocument(({ uri }) => onFileChange(uri)),
       this.#changed,
     );
   }
 
   /** @param path as the document has it */
-  async summary(document: vscode.Uri, path: string): Promise<RowSummary> {
+  async getSummary(document: vscode.Uri, path: string): Promise<RowSummary> {
     const access = fileAccessOf(document);
-    const whole = resolve(access.folder, path);
-    const found = await stat(whole).catch(() => undefined);
-    const stamp = [found?.mtimeMs, found?.size, access.root].join();
-    const known = this.#known.get(whole);
-    if (known?.stamp === stamp) return await known.summary;
-    const summary = readRowFile(path, access).then((read) =>
+    const absolutePath = resolve(access.folder, path);
+    const stats = await stat(absolutePath).catch(() => undefined);
+    const stamp = [stats?.mtimeMs, stats?.size, access.root].join();
+    const cached = this.#cache.get(absolutePath);
+    if (cached?.stamp === stamp) return await cached.getSummary;
+    const getSummary = readRowFile(path, access).then((read) =>
       'failure' in read ? read : { count: read.rows.length, columns: read.columns },
     );
-    this.#known.set(whole, { stamp, summary });
-    return await summary;
+    this.#cache.set(absolutePath, { stamp, getSummary });
+    return await getSummary;
   }
 
   dispose(): void {

@@ -34,11 +34,11 @@ import type { KafkaFileDependencies } from './dependencies.ts';
 import type { LensOwner } from './lensOwner.ts';
 
 /** Those below are checked when they are run. */
-const mostBlocks = 1000;
+const maxCheckedBlocks = 1000;
 const openCommand = 'eddy.kafkaFile.openSchema';
 
-interface Found {
-  readonly at: PositionedBlock;
+interface LoadedSchemaUse {
+  readonly entry: PositionedBlock;
   readonly use: SchemaUse;
   readonly encoder: TopicEncoder | undefined;
   readonly failure: EncoderFailure | undefined;
@@ -50,9 +50,9 @@ export class SchemaChecks
   readonly #dependencies: KafkaFileDependencies;
   readonly #owner: LensOwner;
   readonly #collection = vscode.languages.createDiagnosticCollection('eddy.kafkaFile.schemas');
-  readonly #recent = new RecentEncoders();
+  readonly #encoderCache = new RecentEncoders();
   /** The last look at each document: an earlier one may end after it. */
-  readonly #looks = new WeakMap<vscode.TextDocument, symbol>();
+  readonly #latestChecks = new WeakMap<vscode.TextDocument, symbol>();
   readonly #disposables = new DisposableStore();
 
   readonly commands: Required<Pick<Handlers, typeof registerCommand | typeof openCommand>>;
@@ -62,33 +62,33 @@ export class SchemaChecks
     this.#owner = owner;
     const watch = new DocumentWatch({
       appliesTo: isKafkaFile,
-      check: (document) => void this.#look(document),
+      check: (document) => void this.#check(document),
       onClose: (document) => this.#collection.delete(document.uri),
     });
-    const lookAnew = (): void => {
-      this.#recent.clear();
+    const recheckAll = (): void => {
+      this.#encoderCache.clear();
       watch.checkAll();
     };
     this.commands = {
-      [registerCommand]: (schema) => register(schema as ToRegister).finally(lookAnew),
+      [registerCommand]: (schema) => register(schema as ToRegister).finally(recheckAll),
       [openCommand]: (start, side) => this.#open(start, side),
     };
     const language = { language: languageId };
     this.#disposables.addAll(
       watch,
       this.#collection,
-      owner.onDidChange(lookAnew),
-      dependencies.clusters.onDidChange(lookAnew),
+      owner.onDidChange(recheckAll),
+      dependencies.clusters.onDidChange(recheckAll),
       vscode.workspace.onDidSaveTextDocument(
-        ({ fileName }) => /\.(avsc|proto|json)$/i.test(fileName) && lookAnew(),
+        ({ fileName }) => /\.(avsc|proto|json)$/i.test(fileName) && recheckAll(),
       ),
       // A registry does not announce new schemas: it is asked again when one comes back to the file.
       vscode.window.onDidChangeActiveTextEditor(
-        (editor) => editor && isKafkaFile(editor.document) && lookAnew(),
+        (editor) => editor && isKafkaFile(editor.document) && recheckAll(),
       ),
       vscode.window.onDidChangeTextEditorSelection(({ kind, textEditor: { document } }) => {
         const hasProblems = Boolean(this.#collection.get(document.uri)?.length);
-        if (hasProblems && kind === vscode.TextEditorSelectionChangeKind.Mouse) void this.#look(document);
+        if (hasProblems && kind === vscode.TextEditorSelectionChangeKind.Mouse) void this.#check(document);
       }),
       vscode.languages.registerDocumentLinkProvider(language, this),
       vscode.languages.registerCodeActionsProvider(language, this, {
@@ -100,8 +100,11 @@ export class SchemaChecks
   async provideCodeActions(document: vscode.TextDocument, range: vscode.Range): Promise<vscode.CodeAction[]> {
     const offset = document.offsetAt(range.start);
     const blocks = this.#blocks(document).filter(({ start, end }) => start <= offset && offset <= end);
-    const found = await this.#find(document, blocks);
-    return found.flatMap((one) => [...registerActions(one), ...exampleActions(document, one, offset)]);
+    const uses = await this.#loadAll(document, blocks);
+    return uses.flatMap((loaded) => [
+      ...registerActions(loaded),
+      ...exampleActions(document, loaded, offset),
+    ]);
   }
 
   /**
@@ -125,116 +128,134 @@ export class SchemaChecks
 
   async #open(start: unknown, side: unknown): Promise<void> {
     const document = vscode.window.activeTextEditor?.document;
-    const at = document && this.#blocks(document).find((one) => one.start === start);
-    const use = at && findSchemaUses(at.block).find((one) => one.side === side);
-    if (document === undefined || at === undefined || use === undefined) return;
+    const entry = document && this.#blocks(document).find((candidate) => candidate.start === start);
+    const use = entry && findSchemaUses(entry.block).find((candidate) => candidate.side === side);
+    if (document === undefined || entry === undefined || use === undefined) return;
     const { origin } = use.format;
     // Also a file with mistakes.
     if (origin.type !== 'subject')
       return await openSchema({ file: resolve(folderOf(document.uri), origin.path) });
     if ((await this.#dependencies.clusters.ensureConnection()) === undefined) return;
-    const { encoder, failure } = await this.#load(document, at, use, Date.now());
+    const { encoder, failure } = await this.#load(document, entry, use, Date.now());
     if (encoder !== undefined) await openSchemaOf(encoder);
     else if (failure !== undefined) void vscode.window.showErrorMessage(failure.message);
   }
 
-  async #look(document: vscode.TextDocument): Promise<void> {
-    const look = Symbol();
-    this.#looks.set(document, look);
+  async #check(document: vscode.TextDocument): Promise<void> {
+    const token = Symbol();
+    this.#latestChecks.set(document, token);
     const { version } = document;
-    const found = await this.#find(document, this.#blocks(document));
-    const needsFunctions = found.length > 0 && callsFunctions(parseDocument(document));
+    const uses = await this.#loadAll(document, this.#blocks(document));
+    const needsFunctions = uses.length > 0 && callsFunctions(parseDocument(document));
     const functions = needsFunctions ? await this.#dependencies.templates.load() : undefined;
-    if (document.isClosed || document.version !== version || this.#looks.get(document) !== look) return;
+    if (document.isClosed || document.version !== version || this.#latestChecks.get(document) !== token)
+      return;
     this.#collection.set(
       document.uri,
-      found.flatMap((one) => diagnosticsOf(document, one, functions)),
+      uses.flatMap((loaded) => toDiagnostics(document, loaded, functions)),
     );
   }
 
   #blocks(document: vscode.TextDocument): readonly PositionedBlock[] {
     const file = parseDocument(document);
-    return this.#owner.isOurs && usesSchemas(file) ? file.blocks.slice(0, mostBlocks) : [];
+    return this.#owner.isEddy && usesSchemas(file) ? file.blocks.slice(0, maxCheckedBlocks) : [];
   }
 
   /** One request at a time, and none for a text that has changed since. */
-  async #find(document: vscode.TextDocument, blocks: readonly PositionedBlock[]): Promise<readonly Found[]> {
+  async #loadAll(
+    document: vscode.TextDocument,
+    blocks: readonly PositionedBlock[],
+  ): Promise<readonly LoadedSchemaUse[]> {
     const { version } = document;
     const now = Date.now();
-    const found: Found[] = [];
-    for (const at of blocks) {
-      for (const use of findSchemaUses(at.block)) {
+    const uses: LoadedSchemaUse[] = [];
+    for (const entry of blocks) {
+      for (const use of findSchemaUses(entry.block)) {
         if (document.isClosed || document.version !== version) return [];
-        const one = await this.#load(document, at, use, now);
-        found.push(this.#matters(document, one) ? one : { ...one, failure: undefined });
+        const loaded = await this.#load(document, entry, use, now);
+        uses.push(this.#shouldReportFailure(document, loaded) ? loaded : { ...loaded, failure: undefined });
       }
     }
-    return found;
+    return uses;
   }
 
   async #load(
     document: vscode.TextDocument,
-    at: PositionedBlock,
+    entry: PositionedBlock,
     use: SchemaUse,
     now: number,
-  ): Promise<Found> {
+  ): Promise<LoadedSchemaUse> {
     const { uri } = document;
-    const registry = this.#connection(document, at)?.registry;
+    const registry = this.#connection(document, entry)?.registry;
     const request = { ...use.format, topic: use.topic, side: use.side };
     const key = [request, registry?.url, uri.toString()];
-    const loaded = await this.#recent.get(key, now, () => workspaceEncoder(request, registry, uri));
-    return { at, use, failure: loaded.failure, encoder: loaded.failure ? loaded.local : loaded.encoder };
+    const loaded = await this.#encoderCache.get(key, now, () => workspaceEncoder(request, registry, uri));
+    return { entry, use, failure: loaded.failure, encoder: loaded.failure ? loaded.local : loaded.encoder };
   }
 
   /**
    * A consumer does with a file, or with the schema that each message names. A cluster that is not connected
    * may have a registry.
    */
-  #matters(document: vscode.TextDocument, { at, use, failure, encoder }: Found): boolean {
+  #shouldReportFailure(
+    document: vscode.TextDocument,
+    { entry, use, failure, encoder }: LoadedSchemaUse,
+  ): boolean {
     const { origin } = use.format;
-    const isOfMessages = origin.type === 'subject' && origin.subject === undefined;
+    const usesSchemaIds = origin.type === 'subject' && origin.subject === undefined;
     // The subject of a topic with variables is known only when the block runs.
-    const needsNoSubject = at.block.kind === 'consumer' || use.topic.includes('{{');
-    if (needsNoSubject && (isOfMessages || encoder !== undefined)) return false;
-    return failure?.cause !== 'noRegistry' || this.#connection(document, at) !== undefined;
+    const needsNoSubject = entry.block.kind === 'consumer' || use.topic.includes('{{');
+    if (needsNoSubject && (usesSchemaIds || encoder !== undefined)) return false;
+    return failure?.cause !== 'noRegistry' || this.#connection(document, entry) !== undefined;
   }
 
-  #connection(document: vscode.TextDocument, at: PositionedBlock): ClusterConnection | undefined {
+  #connection(document: vscode.TextDocument, entry: PositionedBlock): ClusterConnection | undefined {
     const { current } = this.#dependencies.clusters;
-    const wanted = clusterAt(parseDocument(document), at);
-    return current && insistsOnAnother(wanted, current.service.profile, vscode.l10n) === undefined
+    const requiredCluster = clusterAt(parseDocument(document), entry);
+    return current && insistsOnAnother(requiredCluster, current.service.profile, vscode.l10n) === undefined
       ? current
       : undefined;
   }
 }
 
-function diagnosticsOf(
+function toDiagnostics(
   document: vscode.TextDocument,
-  { at, use, encoder, failure }: Found,
+  { entry, use, encoder, failure }: LoadedSchemaUse,
   functions: TemplateFunctions | undefined,
 ): readonly vscode.Diagnostic[] {
-  const said = (span: Span, message: string, code: string, isCertain = true): vscode.Diagnostic => {
+  const createDiagnostic = (
+    span: Span,
+    message: string,
+    code: string,
+    isCertain = true,
+  ): vscode.Diagnostic => {
     const severity = isCertain ? vscode.DiagnosticSeverity.Error : vscode.DiagnosticSeverity.Warning;
     const diagnostic = new vscode.Diagnostic(
-      spanToRange(document, shiftSpan(span, at.start)),
+      spanToRange(document, shiftSpan(span, entry.start)),
       message,
       severity,
     );
     return Object.assign(diagnostic, { source: 'Eddy', code });
   };
-  const ofSchema = failure ? [said(use.span, failure.message, 'schema', failure.cause !== 'registry')] : [];
+  const schemaDiagnostics = failure
+    ? [createDiagnostic(use.span, failure.message, 'schema', failure.cause !== 'registry')]
+    : [];
   const { text } = use;
-  if (text === undefined || encoder === undefined) return ofSchema;
-  const texts = (use.side === 'value' ? inlineRows(at.block) : undefined) ?? [text];
-  const ofTexts = texts.flatMap((each) =>
-    (tryEncoding(each.text, encoder, Date.now(), functions)?.problems ?? []).map((one) =>
-      said(isVerbatim(each) ? shiftSpan(one, each.start) : each, one.message, 'schema-value'),
+  if (text === undefined || encoder === undefined) return schemaDiagnostics;
+  const texts = (use.side === 'value' ? inlineRows(entry.block) : undefined) ?? [text];
+  const valueDiagnostics = texts.flatMap((source) =>
+    (tryEncoding(source.text, encoder, Date.now(), functions)?.problems ?? []).map((problem) =>
+      createDiagnostic(
+        isVerbatim(source) ? shiftSpan(problem, source.start) : source,
+        problem.message,
+        'schema-value',
+      ),
     ),
   );
-  return [...ofSchema, ...ofTexts];
+  return [...schemaDiagnostics, ...valueDiagnostics];
 }
 
-function registerActions({ failure }: Found): readonly vscode.CodeAction[] {
+function registerActions({ failure }: LoadedSchemaUse): readonly vscode.CodeAction[] {
   if (failure?.toRegister === undefined) return [];
   const title = registerTitle(failure.toRegister);
   const action = new vscode.CodeAction(title, vscode.CodeActionKind.QuickFix);
@@ -245,16 +266,17 @@ function registerActions({ failure }: Found): readonly vscode.CodeAction[] {
 /** Anywhere in a block that lacks the key or value; else on that text. */
 function exampleActions(
   document: vscode.TextDocument,
-  { at, use, encoder }: Found,
+  { entry, use, encoder }: LoadedSchemaUse,
   offset: number,
 ): readonly vscode.CodeAction[] {
   const { side } = use;
-  const text = use.text && shiftSpan(use.text, at.start);
-  if (encoder === undefined || at.block.kind === 'consumer') return [];
+  const text = use.text && shiftSpan(use.text, entry.start);
+  if (encoder === undefined || entry.block.kind === 'consumer') return [];
   if (text !== undefined && (offset < text.start || offset > text.end || !isVerbatim(text))) return [];
-  const above = side === 'key' ? use.span.end : document.getText(spanToRange(document, at)).trimEnd().length;
-  const span = text ?? shiftSpan({ start: above, end: above }, at.start);
-  const before = text !== undefined ? '' : side === 'key' ? '\nkey: ' : '\n';
+  const insertOffset =
+    side === 'key' ? use.span.end : document.getText(spanToRange(document, entry)).trimEnd().length;
+  const span = text ?? shiftSpan({ start: insertOffset, end: insertOffset }, entry.start);
+  const prefix = text !== undefined ? '' : side === 'key' ? '\nkey: ' : '\n';
   const titles =
     side === 'key'
       ? [vscode.l10n.t('Use an example key'), vscode.l10n.t('Use an example key with random data')]
@@ -263,7 +285,7 @@ function exampleActions(
   return [...examples].map((example, index) => {
     const action = new vscode.CodeAction(titles[index] ?? '', vscode.CodeActionKind.QuickFix);
     action.edit = new vscode.WorkspaceEdit();
-    action.edit.replace(document.uri, spanToRange(document, span), before + example);
+    action.edit.replace(document.uri, spanToRange(document, span), prefix + example);
     return action;
   });
 }

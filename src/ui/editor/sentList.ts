@@ -9,11 +9,15 @@ import { plainText } from '../../kafkaFile/formats.ts';
 import type { Published } from '../../run/producing.ts';
 import { recordText } from '../../run/recordText.ts';
 
-export function sentList({ sent, messages }: Published, utc: boolean, l10n: Localizer): string {
-  const bytes = (text: string | null) => (text === null ? null : Buffer.from(text));
+export function formatPublishedMessages(
+  { sent, messages }: Published,
+  utc: boolean,
+  l10n: Localizer,
+): string {
+  const toBytes = (text: string | null) => (text === null ? null : Buffer.from(text));
   const entries = messages.map((message) => {
-    const headers = message.headers.map(({ key, value }) => ({ key, value: bytes(value) }));
-    const record = { ...message, key: bytes(message.key), value: bytes(message.value), headers };
+    const headers = message.headers.map(({ key, value }) => ({ key, value: toBytes(value) }));
+    const record = { ...message, key: toBytes(message.key), value: toBytes(message.value), headers };
     return recordText(record, { keyFormat: plainText, valueFormat: plainText, utc }, l10n);
   });
   const note = `— ${l10n.t('Only the last {0} messages are listed.', messages.length)}`;
@@ -21,11 +25,11 @@ export function sentList({ sent, messages }: Published, utc: boolean, l10n: Loca
 }
 
 /** The first offset where all are in one partition; else the time when publishing began. */
-export function startOf(sent: readonly SentRecord[], time: number): MessagesStart {
+export function messagesStartFor(sent: readonly SentRecord[], startMs: number): MessagesStart {
   const [first] = sent;
   return first !== undefined &&
     first.offset >= 0 &&
     sent.every(({ partition }) => partition === first.partition)
     ? { partition: first.partition, offset: first.offset }
-    : { time };
+    : { time: startMs };
 }

@@ -13,38 +13,38 @@ import { DocumentWatch } from '../common/documentWatch.ts';
 import { spanToRange } from '../common/openBlock.ts';
 import type { WorkspaceEnvironments } from './environments.ts';
 import type { LensOwner } from './lensOwner.ts';
-import type { RowFiles } from './rowFiles.ts';
+import type { RowFileCache } from './rowFiles.ts';
 
-export interface OtherFiles {
+export interface ExternalFiles {
   readonly environments: WorkspaceEnvironments;
-  readonly rowFiles: RowFiles;
+  readonly rowFiles: RowFileCache;
 }
 
 /** The editor shows no more of one file. */
-const mostShown = 1000;
+const maxDiagnostics = 1000;
 
-export function registerVariableChecks(files: OtherFiles, owner: LensOwner): vscode.Disposable {
+export function registerVariableChecks(files: ExternalFiles, owner: LensOwner): vscode.Disposable {
   const collection = vscode.languages.createDiagnosticCollection('eddy.kafkaFile.variables');
-  const problemsOf = async (document: vscode.TextDocument): Promise<readonly KafkaFileProblem[]> =>
-    owner.isOurs ? await problemsWithOtherFiles(parseDocument(document), document.uri, files) : [];
-  const look = async (document: vscode.TextDocument): Promise<void> => {
+  const findProblems = async (document: vscode.TextDocument): Promise<readonly KafkaFileProblem[]> =>
+    owner.isEddy ? await findExternalProblems(parseDocument(document), document.uri, files) : [];
+  const check = async (document: vscode.TextDocument): Promise<void> => {
     const { version, uri } = document;
-    const problems = await problemsOf(document);
+    const problems = await findProblems(document);
     if (!document.isClosed && document.version === version)
       collection.set(
         uri,
-        problems.map((one) => diagnosticOf(document, one)),
+        problems.map((item) => toDiagnostic(document, item)),
       );
   };
   const watch = new DocumentWatch({
     appliesTo: isKafkaFile,
-    check: (document) => void look(document),
+    check: (document) => void check(document),
     onClose: ({ uri }) => collection.delete(uri),
   });
   const fixes: vscode.CodeActionProvider = {
     provideCodeActions: async (document, range, { diagnostics }) =>
       diagnostics.some(({ code }) => code === 'variable')
-        ? (await problemsOf(document)).flatMap((one) => fixesAt(document, range, one))
+        ? (await findProblems(document)).flatMap((item) => fixesAt(document, range, item))
         : [],
   };
   return vscode.Disposable.from(
@@ -57,14 +57,14 @@ export function registerVariableChecks(files: OtherFiles, owner: LensOwner): vsc
   );
 }
 
-function diagnosticOf(document: vscode.TextDocument, found: KafkaFileProblem): vscode.Diagnostic {
-  const severity = vscode.DiagnosticSeverity[found.severity === 'error' ? 'Error' : 'Warning'];
+function toDiagnostic(document: vscode.TextDocument, item: KafkaFileProblem): vscode.Diagnostic {
+  const severity = vscode.DiagnosticSeverity[item.severity === 'error' ? 'Error' : 'Warning'];
   const diagnostic = new vscode.Diagnostic(
-    spanToRange(document, found),
-    problemText(found, vscode.l10n),
+    spanToRange(document, item),
+    problemText(item, vscode.l10n),
     severity,
   );
-  return Object.assign(diagnostic, { source: 'Eddy', code: found.code });
+  return Object.assign(diagnostic, { source: 'Eddy', code: item.code });
 }
 
 function fixesAt(
@@ -78,25 +78,25 @@ function fixesAt(
   return [{ title: vscode.l10n.t(fix.title, ...fix.values), kind: vscode.CodeActionKind.QuickFix, edit }];
 }
 
-async function problemsWithOtherFiles(
+async function findExternalProblems(
   file: KafkaFile,
   uri: vscode.Uri,
-  { environments, rowFiles }: OtherFiles,
+  { environments, rowFiles }: ExternalFiles,
 ): Promise<readonly KafkaFileProblem[]> {
-  const found: (readonly KafkaFileProblem[])[] = [];
+  const problems: (readonly KafkaFileProblem[])[] = [];
   if (mayHaveVariables(file.text)) {
-    const { values, secrets } = await environments.of(uri);
-    found.push(undefinedVariableProblems(file, [...values.keys(), ...secrets]));
+    const { values, secrets } = await environments.load(uri);
+    problems.push(undefinedVariableProblems(file, [...values.keys(), ...secrets]));
   }
-  for (const at of file.text.includes('@messages') ? file.blocks : []) {
-    const path = findRowFile(at.block);
+  for (const entry of file.text.includes('@messages') ? file.blocks : []) {
+    const path = findRowFile(entry.block);
     if (path === undefined) continue;
-    const rows = await rowFiles.summary(uri, path.text);
-    found.push(
+    const rows = await rowFiles.getSummary(uri, path.text);
+    problems.push(
       'failure' in rows
-        ? [createProblem('messages', 'error', shiftSpan(path, at.start), '{0}', rows.failure)]
-        : unknownColumnProblems(at, rows.columns),
+        ? [createProblem('messages', 'error', shiftSpan(path, entry.start), '{0}', rows.failure)]
+        : unknownColumnProblems(entry, rows.columns),
     );
   }
-  return found.flat().slice(0, mostShown);
+  return problems.flat().slice(0, maxDiagnostics);
 }

@@ -11,7 +11,7 @@ import { parseDocument } from '../common/blocks.ts';
 import { spanToRange } from '../common/openBlock.ts';
 import { folderOf } from '../schemas/encoders.ts';
 import type { WorkspaceEnvironments } from './environments.ts';
-import { fileVariables, type ShownVariable } from './fileVariables.ts';
+import { fileVariables, type VariableListItem } from './fileVariables.ts';
 
 export function variableCommands(environments: WorkspaceEnvironments) {
   return {
@@ -22,39 +22,42 @@ export function variableCommands(environments: WorkspaceEnvironments) {
 
 async function showVariables(uri: vscode.Uri, environments: WorkspaceEnvironments): Promise<void> {
   const document = await vscode.workspace.openTextDocument(uri);
-  const environment = await environments.of(uri);
+  const environment = await environments.load(uri);
   const items = fileVariables(parseDocument(document), environment).map(({ name, value, origin }) => ({
     label: name,
     description: value,
     detail: originText(origin),
     origin,
   }));
-  const edit = {
+  const editItem = {
     label: `$(edit) ${vscode.l10n.t('Edit {0}', environmentsPath)}`,
     origin: 'environment' as const,
   };
-  const chosen = await vscode.window.showQuickPick([...items, edit], {
+  const selected = await vscode.window.showQuickPick([...items, editItem], {
     title: vscode.l10n.t('Variables for {0}', environment.cluster.name),
     placeHolder: vscode.l10n.t('Select a variable to change it'),
   });
-  if (chosen === undefined) return;
-  if (chosen.origin === 'secret') await environments.askSecret(environment, chosen.label);
-  else if (chosen.origin === 'environment') await editEnvironments(uri, environments);
-  else await vscode.window.showTextDocument(document, { selection: spanToRange(document, chosen.origin) });
+  if (selected === undefined) return;
+  if (selected.origin === 'secret') await environments.promptForSecret(environment, selected.label);
+  else if (selected.origin === 'environment') await editEnvironments(uri, environments);
+  else await vscode.window.showTextDocument(document, { selection: spanToRange(document, selected.origin) });
 }
 
-function originText(origin: ShownVariable['origin']): string {
+function originText(origin: VariableListItem['origin']): string {
   if (origin === 'environment') return environmentsPath;
   return origin === 'secret' ? vscode.l10n.t('Secret storage') : vscode.l10n.t('Defined in this file');
 }
 
 async function editEnvironments(uri: vscode.Uri, environments: WorkspaceEnvironments): Promise<void> {
-  const { path, cluster } = await environments.of(uri);
+  const { path, cluster } = await environments.load(uri);
   const folder = vscode.workspace.getWorkspaceFolder(uri)?.uri.fsPath ?? folderOf(uri);
   const file = vscode.Uri.file(path ?? join(folder, environmentsPath));
   if (path === undefined) {
-    const sets = { $shared: {}, [cluster.id === 'embedded' ? cluster.id : cluster.name]: {} };
-    await vscode.workspace.fs.writeFile(file, Buffer.from(`${JSON.stringify(sets, undefined, 2)}\n`));
+    const initialContent = { $shared: {}, [cluster.id === 'embedded' ? cluster.id : cluster.name]: {} };
+    await vscode.workspace.fs.writeFile(
+      file,
+      Buffer.from(`${JSON.stringify(initialContent, undefined, 2)}\n`),
+    );
   }
   await vscode.window.showTextDocument(file);
 }

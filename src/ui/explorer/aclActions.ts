@@ -4,32 +4,32 @@ import * as vscode from 'vscode';
 import type { AclTarget } from '../../client/adminService.ts';
 import type { Clusters } from '../clusters/clusters.ts';
 import type { Handlers } from '../commands/register.ts';
-import { askAcl } from './askAcl.ts';
+import { promptForAcl } from './askAcl.ts';
 
 export function aclActions(clusters: Clusters) {
   return {
     async 'eddy.acl.create'({ service: { admin } }) {
-      const isOwn = clusters.remote === undefined;
-      if ((await admin.describeAcls()) === undefined) return await sayDisabled(isOwn);
-      const [user = ''] = isOwn ? clusters.local.security.settings.users : [];
-      const acl = await askAcl(user);
+      const isEmbedded = clusters.remote === undefined;
+      if ((await admin.describeAcls()) === undefined) return await notifyAclsDisabled(isEmbedded);
+      const [user = ''] = isEmbedded ? clusters.local.security.settings.users : [];
+      const acl = await promptForAcl(user);
       if (acl !== undefined) await admin.createAcls(acl, acl.operations);
     },
     async 'eddy.acl.delete'({ service, acl }) {
-      if (acl !== undefined && (await isSure(acl))) await service.admin.deleteAcls(acl);
+      if (acl !== undefined && (await confirmDelete(acl))) await service.admin.deleteAcls(acl);
     },
   } satisfies Handlers;
 }
 
-async function sayDisabled(isOwn: boolean): Promise<void> {
+async function notifyAclsDisabled(isEmbedded: boolean): Promise<void> {
   const message = vscode.l10n.t('This cluster does not check ACLs.');
-  if (!isOwn) return void vscode.window.showInformationMessage(message);
+  if (!isEmbedded) return void vscode.window.showInformationMessage(message);
   const open = vscode.l10n.t('Open Settings');
   if ((await vscode.window.showInformationMessage(message, open)) === open)
     await vscode.commands.executeCommand('workbench.action.openSettings', 'eddy.cluster.authorizer');
 }
 
-async function isSure({ principal, name, isPrefix }: AclTarget): Promise<boolean> {
+async function confirmDelete({ principal, name, isPrefix }: AclTarget): Promise<boolean> {
   const action = vscode.l10n.t('Delete');
   const question = vscode.l10n.t('Delete the ACL of {0} on {1}?', principal, `${name}${isPrefix ? '*' : ''}`);
   return (await vscode.window.showWarningMessage(question, { modal: true }, action)) === action;

@@ -17,10 +17,10 @@ export interface NewAcl extends AclTarget {
   readonly operations: readonly string[];
 }
 
-type Type = AclTarget['type'];
+type ResourceType = AclTarget['type'];
 
 /** What there is to allow, as Kafka has it for each type. */
-const operationsOf: Partial<Readonly<Record<Type, readonly string[]>>> = {
+const operationsByType: Partial<Readonly<Record<ResourceType, readonly string[]>>> = {
   topic: ['Read', 'Write', 'Create', 'Describe', 'Delete', 'Alter', 'DescribeConfigs', 'AlterConfigs'],
   group: ['Read', 'Describe', 'Delete', 'DescribeConfigs', 'AlterConfigs'],
   'transactional-id': ['Write', 'Describe', 'TwoPhaseCommit'],
@@ -36,11 +36,11 @@ const operationsOf: Partial<Readonly<Record<Type, readonly string[]>>> = {
 };
 
 /** Kafka's name for the only resource of its kind. */
-const clusterName = 'kafka-cluster';
+const clusterResourceName = 'kafka-cluster';
 
 /** @param user whose name stands there first */
-export async function askAcl(user: string): Promise<NewAcl | undefined> {
-  const start: NewAcl = {
+export async function promptForAcl(user: string): Promise<NewAcl | undefined> {
+  const initialAcl: NewAcl = {
     principal: user,
     isDenied: false,
     host: '*',
@@ -52,19 +52,19 @@ export async function askAcl(user: string): Promise<NewAcl | undefined> {
   return await runWizard(
     vscode.l10n.t('Create ACL'),
     [userStep, ...resourceSteps, effectStep, operationStep],
-    start,
+    initialAcl,
   );
 }
 
 const userStep: WizardStep<NewAcl> = {
-  run: async ({ principal }, place) => {
-    const empty = vscode.l10n.t('Enter a user name.');
-    const question = {
+  run: async ({ principal }, position) => {
+    const requiredMessage = vscode.l10n.t('Enter a user name.');
+    const options = {
       prompt: vscode.l10n.t('User name, or * for all users'),
       value: principal.replace(/^User:/, ''),
-      problem: (text: string) => (text === '' ? empty : undefined),
+      problem: (text: string) => (text === '' ? requiredMessage : undefined),
     };
-    return mapStepResult(await promptText(question, place), (name) => ({
+    return mapStepResult(await promptText(options, position), (name) => ({
       principal: name.startsWith('User:') ? name : `User:${name}`,
     }));
   },
@@ -72,31 +72,31 @@ const userStep: WizardStep<NewAcl> = {
 
 const resourceSteps: readonly WizardStep<NewAcl>[] = [
   {
-    run: async ({ type }, place) => {
-      const choices: readonly { readonly label: string; readonly value: Type }[] = [
+    run: async ({ type }, position) => {
+      const choices: readonly { readonly label: string; readonly value: ResourceType }[] = [
         { label: vscode.l10n.t('Topic'), value: 'topic' },
         { label: vscode.l10n.t('Consumer group'), value: 'group' },
         { label: vscode.l10n.t('Transactional ID'), value: 'transactional-id' },
         { label: vscode.l10n.t('Cluster'), value: 'cluster' },
       ];
-      const answer = await promptChoice(vscode.l10n.t('Resource'), choices, type, place);
-      return mapStepResult(answer, (value) =>
-        value === 'cluster' ? { type: value, name: clusterName, isPrefix: false } : { type: value },
+      const result = await promptChoice(vscode.l10n.t('Resource'), choices, type, position);
+      return mapStepResult(result, (value) =>
+        value === 'cluster' ? { type: value, name: clusterResourceName, isPrefix: false } : { type: value },
       );
     },
   },
   {
     isNeeded: ({ type }) => type !== 'cluster',
-    run: async ({ name, isPrefix }, place) => {
-      const empty = vscode.l10n.t('Enter a name.');
-      const question = {
+    run: async ({ name, isPrefix }, position) => {
+      const requiredMessage = vscode.l10n.t('Enter a name.');
+      const options = {
         prompt: vscode.l10n.t(
           'Name. shop.* stands for all names that start with "shop.", and * for all names.',
         ),
-        value: name === clusterName ? '' : `${name}${isPrefix ? '*' : ''}`,
-        problem: (text: string) => (text === '' ? empty : undefined),
+        value: name === clusterResourceName ? '' : `${name}${isPrefix ? '*' : ''}`,
+        problem: (text: string) => (text === '' ? requiredMessage : undefined),
       };
-      return mapStepResult(await promptText(question, place), (text) =>
+      return mapStepResult(await promptText(options, position), (text) =>
         text !== '*' && text.endsWith('*')
           ? { name: text.slice(0, -1), isPrefix: true }
           : { name: text, isPrefix: false },
@@ -106,7 +106,7 @@ const resourceSteps: readonly WizardStep<NewAcl>[] = [
 ];
 
 const effectStep: WizardStep<NewAcl> = {
-  run: async ({ isDenied }, place) => {
+  run: async ({ isDenied }, position) => {
     const choices = [
       { label: vscode.l10n.t('Allow'), value: false },
       {
@@ -115,30 +115,32 @@ const effectStep: WizardStep<NewAcl> = {
         value: true,
       },
     ];
-    const answer = await promptChoice(vscode.l10n.t('Permission'), choices, isDenied, place);
-    return mapStepResult(answer, (value) => ({ isDenied: value }));
+    const result = await promptChoice(vscode.l10n.t('Permission'), choices, isDenied, position);
+    return mapStepResult(result, (value) => ({ isDenied: value }));
   },
 };
 
 const operationStep: WizardStep<NewAcl> = {
-  run: async ({ type, operations }, place) => {
-    const answer = await askMany(['All', ...(operationsOf[type] ?? [])], operations, place);
-    return mapStepResult(answer, (chosen) => ({ operations: chosen.includes('All') ? ['All'] : chosen }));
+  run: async ({ type, operations }, position) => {
+    const result = await promptMultiple(['All', ...(operationsByType[type] ?? [])], operations, position);
+    return mapStepResult(result, (selected) => ({
+      operations: selected.includes('All') ? ['All'] : selected,
+    }));
   },
 };
 
 /** At least one of them. */
-function askMany(
+function promptMultiple(
   labels: readonly string[],
-  chosen: readonly string[],
-  place: StepPosition,
+  selected: readonly string[],
+  position: StepPosition,
 ): Promise<StepResult<readonly string[]>> {
   const picker = vscode.window.createQuickPick();
-  configureInput(picker, place);
+  configureInput(picker, position);
   picker.placeholder = vscode.l10n.t('Operations');
   picker.canSelectMany = true;
   picker.items = labels.map((label) => ({ label }));
-  picker.selectedItems = picker.items.filter(({ label }) => chosen.includes(label));
+  picker.selectedItems = picker.items.filter(({ label }) => selected.includes(label));
   return showInput(picker, (resolve) => {
     picker.onDidAccept(() => {
       const value = picker.selectedItems.map(({ label }) => label);

@@ -9,14 +9,14 @@ import type { TargetOf } from '../commands/targets.ts';
 
 export async function cancelMoves(target: TargetOf<'cluster'>): Promise<void> {
   const { admin } = target.service;
-  const chosen = await choose(await admin.listReassignments(), target);
-  if (chosen.length === 0) return;
-  const { failures } = await admin.cancelReassignments(chosen);
+  const selected = await pickMoves(await admin.listReassignments(), target);
+  if (selected.length === 0) return;
+  const { failures } = await admin.cancelReassignments(selected);
   if (failures[0] !== undefined) throw failures[0].error;
 }
 
 /** The move of the clicked partition comes first, and is preselected. A read-only cluster only lists them. */
-async function choose(
+async function pickMoves(
   moves: readonly PartitionReassignmentInfo[],
   { service, topic, partition, l10n }: TargetOf<'cluster'>,
 ): Promise<readonly PartitionReassignmentInfo[]> {
@@ -26,7 +26,7 @@ async function choose(
   }
   const items = moves.map((move) => ({
     label: `${move.topic} · ${l10n.t('Partition {0}', move.partition)}`,
-    description: routeText(move, l10n),
+    description: describeMove(move, l10n),
     picked: move.topic === topic && move.partition === partition,
     move,
   }));
@@ -38,12 +38,12 @@ async function choose(
     return [];
   }
   const placeHolder = l10n.t('Select the moves to cancel');
-  const chosen = await vscode.window.showQuickPick(items, { title, placeHolder, canPickMany: true });
-  return chosen?.map(({ move }) => move) ?? [];
+  const selected = await vscode.window.showQuickPick(items, { title, placeHolder, canPickMany: true });
+  return selected?.map(({ move }) => move) ?? [];
 }
 
 /** The number of replicas may change with a move: then brokers only get them, or only lose them. */
-function routeText({ from, to }: PartitionReassignmentInfo, l10n: FormattingLocalizer): string {
+function describeMove({ from, to }: PartitionReassignmentInfo, l10n: FormattingLocalizer): string {
   if (from.length === 0) return l10n.t('new replica on broker {0}', commaList(to));
   return to.length === 0
     ? l10n.t('no longer on broker {0}', commaList(from))

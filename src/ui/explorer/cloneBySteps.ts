@@ -10,7 +10,7 @@ import { messagesText } from '../../sidebar/labels.ts';
 import type { BorrowedService, ClusterAccess } from '../clusters/clusterAccess.ts';
 import { promptChoice, promptText } from '../common/wizard.ts';
 
-interface Source {
+interface CloneSource {
   readonly service: ClusterService;
   readonly topic: string;
   readonly l10n: FormattingLocalizer;
@@ -20,76 +20,79 @@ interface Source {
  * @throws {KafkaError} what keeps the topic from being created, read or written; what was copied until then
  * stays
  */
-export async function cloneBySteps(clusters: ClusterAccess, source: Source): Promise<void> {
+export async function runCloneWizard(clusters: ClusterAccess, source: CloneSource): Promise<void> {
   const { l10n, topic } = source;
-  const id = await askCluster(clusters, source);
+  const id = await pickTargetCluster(clusters, source);
   if (id === undefined) return;
-  const target = await targetOf(clusters, source, id);
+  const target = await connectToTarget(clusters, source, id);
   if (target === undefined) {
     void vscode.window.showWarningMessage(l10n.t('The embedded cluster is not running. Start it first.'));
     return;
   }
   try {
-    const name = await askName(target.service, source, id === clusters.choices.selected);
+    const name = await promptForName(target.service, source, id === clusters.choices.selected);
     if (name === undefined) return;
     const { records, cancelled } = await copyWithProgress(source, { service: target.service, topic: name });
-    const said = cancelled
+    const message = cancelled
       ? l10n.t('Stopped. Copied {0} messages from {1} to {2}.', l10n.count(records), topic, name)
       : l10n.t('Copied {0} messages to {1}.', l10n.count(records), name);
-    void vscode.window.showInformationMessage(said);
+    void vscode.window.showInformationMessage(message);
   } finally {
     await target.close();
   }
 }
 
 /** Only asks where there is a choice; a cluster that is read-only is none. */
-async function askCluster({ choices }: ClusterAccess, { topic, l10n }: Source): Promise<string | undefined> {
-  const open = choices.all.filter(({ readOnly }) => !readOnly);
-  if (open.length < 2 && open[0]?.id === choices.selected) return choices.selected;
-  const items = open.map(({ id, name }) => ({
+async function pickTargetCluster(
+  { choices }: ClusterAccess,
+  { topic, l10n }: CloneSource,
+): Promise<string | undefined> {
+  const writable = choices.all.filter(({ readOnly }) => !readOnly);
+  if (writable.length < 2 && writable[0]?.id === choices.selected) return choices.selected;
+  const items = writable.map(({ id, name }) => ({
     label: name,
     value: id,
     ...(id === choices.selected ? { description: l10n.t('same cluster') } : {}),
   }));
-  const place = { title: l10n.t('Clone {0}', topic), step: 1, total: 2 };
-  const answer = await promptChoice(l10n.t('Select the target cluster'), items, choices.selected, place);
-  return answer.kind === 'next' ? answer.value : undefined;
+  const position = { title: l10n.t('Clone {0}', topic), step: 1, total: 2 };
+  const result = await promptChoice(l10n.t('Select the target cluster'), items, choices.selected, position);
+  return result.kind === 'next' ? result.value : undefined;
 }
 
-async function targetOf(
+async function connectToTarget(
   clusters: ClusterAccess,
-  { service }: Source,
+  { service }: CloneSource,
   id: string,
 ): Promise<BorrowedService | undefined> {
   // The selected one stays open.
   return id === clusters.choices.selected ? { service, close: async () => {} } : await clusters.borrow(id);
 }
 
-async function askName(
+async function promptForName(
   target: ClusterService,
-  { service, topic, l10n }: Source,
-  isSame: boolean,
+  { service, topic, l10n }: CloneSource,
+  isSameCluster: boolean,
 ): Promise<string | undefined> {
   const existing = new Set((await target.metadata()).topics.map(({ name }) => name));
   const ranges = await service.offsets([topic], { isolation: 'read_committed' });
   const messages = ranges.reduce((sum, { low, high }) => sum + high - low, 0);
-  const answer = await promptText(
+  const result = await promptText(
     {
       prompt: l10n.t(
         'Name of the copy. It gets the same partitions and changed configs, and {0}.',
         messagesText(messages, l10n),
       ),
-      value: isSame ? `${topic}.copy` : topic,
+      value: isSameCluster ? `${topic}.copy` : topic,
       problem: (text) =>
         text === '' || existing.has(text) ? l10n.t('Enter a topic name that does not exist yet.') : undefined,
     },
-    { title: l10n.t('Clone {0}', topic), step: isSame ? 1 : 2, total: isSame ? 1 : 2 },
+    { title: l10n.t('Clone {0}', topic), step: isSameCluster ? 1 : 2, total: isSameCluster ? 1 : 2 },
   );
-  return answer.kind === 'next' ? answer.value : undefined;
+  return result.kind === 'next' ? result.value : undefined;
 }
 
 async function copyWithProgress(
-  { service, topic, l10n }: Source,
+  { service, topic, l10n }: CloneSource,
   target: { readonly service: ClusterService; readonly topic: string },
 ): Promise<CloneResult> {
   const options = {
@@ -98,20 +101,20 @@ async function copyWithProgress(
     cancellable: true,
   };
   return await vscode.window.withProgress(options, (progress, token) => {
-    const stop = new AbortController();
-    token.onCancellationRequested(() => stop.abort());
-    let reported = 0;
+    const controller = new AbortController();
+    token.onCancellationRequested(() => controller.abort());
+    let reportedPercent = 0;
     return cloneTopic({
       source: { service, topic },
       target,
-      signal: stop.signal,
+      signal: controller.signal,
       onProgress: ({ records, total }) => {
         const percent = total === 0 ? 100 : (records / total) * 100;
         progress.report({
           message: l10n.t('{0} of {1}', l10n.count(records), messagesText(total, l10n)),
-          increment: percent - reported,
+          increment: percent - reportedPercent,
         });
-        reported = percent;
+        reportedPercent = percent;
       },
     });
   });

@@ -28,13 +28,13 @@ export interface CreateTopicOptions {
   /** What stands in the field at first. */
   readonly name: string;
   /** Why the cluster would not create the topic. */
-  refusal(topic: NewTopic): Promise<string | undefined>;
+  validateOnCluster(topic: NewTopic): Promise<string | undefined>;
 }
 
-const mostPartitions = 1_000;
+const maxPartitions = 1_000;
 
 /** undefined = the user changed their mind. */
-export async function askForTopic(options: CreateTopicOptions): Promise<NewTopic | undefined> {
+export async function promptForTopic(options: CreateTopicOptions): Promise<NewTopic | undefined> {
   const { brokers, defaults, name, l10n } = options;
   const { partitions } = defaults;
   const replicationFactor = Math.min(defaults.replicationFactor, brokers);
@@ -44,8 +44,8 @@ export async function askForTopic(options: CreateTopicOptions): Promise<NewTopic
 
 function nameStep(options: CreateTopicOptions): WizardStep<NewTopic> {
   return {
-    run: async ({ name }, place) =>
-      mapStepResult(await askName(name, options, place), (chosen) => ({ name: chosen })),
+    run: async ({ name }, position) =>
+      mapStepResult(await promptForName(name, options, position), (result) => ({ name: result })),
   };
 }
 
@@ -54,10 +54,13 @@ function partitionsStep(l10n: FormattingLocalizer): WizardStep<NewTopic> {
     'Number of partitions. This is the maximum number of consumers per group that can read at the same time.',
   );
   return {
-    run: async ({ partitions: value }, place) =>
-      mapStepResult(await askNumber({ prompt, value, most: mostPartitions }, l10n, place), (partitions) => ({
-        partitions,
-      })),
+    run: async ({ partitions: value }, position) =>
+      mapStepResult(
+        await promptNumber({ prompt, value, max: maxPartitions }, l10n, position),
+        (partitions) => ({
+          partitions,
+        }),
+      ),
   };
 }
 
@@ -67,10 +70,13 @@ function replicasStep(brokers: number, l10n: FormattingLocalizer): WizardStep<Ne
     brokers,
   );
   return {
-    run: async ({ replicationFactor: value }, place) =>
-      mapStepResult(await askNumber({ prompt, value, most: brokers }, l10n, place), (replicationFactor) => ({
-        replicationFactor,
-      })),
+    run: async ({ replicationFactor: value }, position) =>
+      mapStepResult(
+        await promptNumber({ prompt, value, max: brokers }, l10n, position),
+        (replicationFactor) => ({
+          replicationFactor,
+        }),
+      ),
   };
 }
 
@@ -78,10 +84,10 @@ function replicasStep(brokers: number, l10n: FormattingLocalizer): WizardStep<Ne
  * The cluster knows best which configs there are and what they take: what it refuses stays in the field, with
  * its reason.
  */
-function configsStep({ l10n, refusal }: CreateTopicOptions): WizardStep<NewTopic> {
+function configsStep({ l10n, validateOnCluster }: CreateTopicOptions): WizardStep<NewTopic> {
   return {
-    run: async (topic, place) => {
-      const answer = await promptText(
+    run: async (topic, position) => {
+      const result = await promptText(
         {
           prompt: l10n.t('Topic configs to change. Leave it empty to use the defaults.'),
           placeholder: 'cleanup.policy=compact, retention.ms=3600000',
@@ -90,11 +96,11 @@ function configsStep({ l10n, refusal }: CreateTopicOptions): WizardStep<NewTopic
             parseConfigs(text) === undefined
               ? l10n.t('Enter configs as name=value, separated by commas.')
               : undefined,
-          refusal: (text) => refusal({ ...topic, configs: parseConfigs(text) ?? {} }),
+          refusal: (text) => validateOnCluster({ ...topic, configs: parseConfigs(text) ?? {} }),
         },
-        place,
+        position,
       );
-      return mapStepResult(answer, (text) => ({ configs: parseConfigs(text) ?? {} }));
+      return mapStepResult(result, (text) => ({ configs: parseConfigs(text) ?? {} }));
     },
   };
 }
@@ -105,37 +111,39 @@ type ChoiceItem = vscode.QuickPickItem & { readonly choice: NameChoice };
  * A name with a part that only the person knows is completed in a field of its own, where that part is
  * selected.
  */
-async function askName(
-  start: string,
+async function promptForName(
+  initialName: string,
   options: CreateTopicOptions,
-  place: StepPosition,
+  position: StepPosition,
 ): Promise<StepResult<string>> {
-  const chosen: StepResult<string> =
-    findPlaceholder(start) === undefined
-      ? await pickName(start, options, place)
-      : { kind: 'next', value: start };
-  if (chosen.kind !== 'next' || findPlaceholder(chosen.value) === undefined) return chosen;
-  return await completeName(chosen.value, place, (name) => {
-    const choice = nameChoices(name, options.rules, options.l10n).find((one) => one.name === name);
+  const result: StepResult<string> =
+    findPlaceholder(initialName) === undefined
+      ? await pickName(initialName, options, position)
+      : { kind: 'next', value: initialName };
+  if (result.kind !== 'next' || findPlaceholder(result.value) === undefined) return result;
+  return await completeName(result.value, position, (name) => {
+    const choice = nameChoices(name, options.rules, options.l10n).find(
+      (candidate) => candidate.name === name,
+    );
     return choice?.action === 'refuse' ? (choice.detail ?? choice.description) : undefined;
   });
 }
 
 function pickName(
-  start: string,
+  initialName: string,
   { rules, l10n }: CreateTopicOptions,
-  place: StepPosition,
+  position: StepPosition,
 ): Promise<StepResult<string>> {
   const picker = vscode.window.createQuickPick<ChoiceItem>();
-  configureInput(picker, place);
+  configureInput(picker, position);
   picker.placeholder = l10n.t('Topic name, for example ecommerce.order.event.created.v1');
-  const offer = (typed: string): void => {
-    picker.items = nameChoices(typed, rules, l10n).map(toItem);
+  const updateItems = (input: string): void => {
+    picker.items = nameChoices(input, rules, l10n).map(toItem);
   };
-  picker.value = start;
-  offer(start);
+  picker.value = initialName;
+  updateItems(initialName);
   return showInput(picker, (resolve) => {
-    picker.onDidChangeValue(offer);
+    picker.onDidChangeValue(updateItems);
     picker.onDidAccept(() => {
       const choice = picker.selectedItems[0]?.choice;
       if (choice !== undefined && choice.action !== 'refuse') resolve({ kind: 'next', value: choice.name });
@@ -153,14 +161,17 @@ function toItem(choice: NameChoice): ChoiceItem {
   return choice.detail === undefined ? item : { ...item, detail: choice.detail };
 }
 
-async function askNumber(
-  { prompt, value, most }: { readonly prompt: string; readonly value: number; readonly most: number },
+async function promptNumber(
+  { prompt, value, max }: { readonly prompt: string; readonly value: number; readonly max: number },
   l10n: FormattingLocalizer,
-  place: StepPosition,
+  position: StepPosition,
 ): Promise<StepResult<number>> {
-  const problem = (text: string): string | undefined =>
-    /^\d+$/.test(text) && Number(text) >= 1 && Number(text) <= most
+  const validate = (text: string): string | undefined =>
+    /^\d+$/.test(text) && Number(text) >= 1 && Number(text) <= max
       ? undefined
-      : l10n.t('Enter a whole number from 1 to {0}.', most);
-  return mapStepResult(await promptText({ prompt, value: String(value), problem }, place), Number);
+      : l10n.t('Enter a whole number from 1 to {0}.', max);
+  return mapStepResult(
+    await promptText({ prompt, value: String(value), problem: validate }, position),
+    Number,
+  );
 }

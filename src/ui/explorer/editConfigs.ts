@@ -9,7 +9,7 @@ import { toKafkaError } from '../../client/errors.ts';
 import type { ConfigOwner } from '../../sidebar/configOwner.ts';
 import { promptChoice, promptText } from '../common/wizard.ts';
 
-type Item = vscode.QuickPickItem & { readonly entry: ConfigEntry };
+type ConfigItem = vscode.QuickPickItem & { readonly entry: ConfigEntry };
 
 /** Goes on until the user closes the list. */
 export async function editConfigs(
@@ -18,12 +18,12 @@ export async function editConfigs(
   title: string,
   l10n: FormattingLocalizer,
 ): Promise<void> {
-  for (let last: string | undefined; ; ) {
+  for (let lastName: string | undefined; ; ) {
     const entries = await owner.read(admin, { documentation: true });
-    const chosen = await pickConfig(entries, owner, { title, last }, l10n);
-    if (chosen === undefined) return;
-    last = chosen.name;
-    await changeConfig(admin, owner, chosen, l10n);
+    const selected = await pickConfig(entries, owner, { title, last: lastName }, l10n);
+    if (selected === undefined) return;
+    lastName = selected.name;
+    await changeConfig(admin, owner, selected, l10n);
   }
 }
 
@@ -34,15 +34,15 @@ function pickConfig(
   l10n: FormattingLocalizer,
 ): Promise<ConfigEntry | undefined> {
   const changed = entries.filter(({ source }) => owner.overrideSources.includes(source));
-  const others = entries.filter(({ source }) => !owner.overrideSources.includes(source));
-  const separator = (label: string) => ({ label, kind: vscode.QuickPickItemKind.Separator }) as Item;
-  const items: readonly Item[] = [
+  const unchanged = entries.filter(({ source }) => !owner.overrideSources.includes(source));
+  const separator = (label: string) => ({ label, kind: vscode.QuickPickItemKind.Separator }) as ConfigItem;
+  const items: readonly ConfigItem[] = [
     ...(changed.length === 0 ? [] : [separator(l10n.t('changed from default'))]),
     ...changed.map((entry) => toItem(entry, owner, l10n)),
     separator(l10n.t('default')),
-    ...others.map((entry) => toItem(entry, owner, l10n)),
+    ...unchanged.map((entry) => toItem(entry, owner, l10n)),
   ];
-  const picker = vscode.window.createQuickPick<Item>();
+  const picker = vscode.window.createQuickPick<ConfigItem>();
   picker.title = title;
   picker.placeholder = l10n.t('Select a config to change');
   picker.matchOnDetail = true;
@@ -62,26 +62,26 @@ function pickConfig(
   });
 }
 
-function toItem(entry: ConfigEntry, owner: ConfigOwner, l10n: FormattingLocalizer): Item {
+function toItem(entry: ConfigEntry, owner: ConfigOwner, l10n: FormattingLocalizer): ConfigItem {
   const isChanged = owner.overrideSources.includes(entry.source);
   const icon = entry.readOnly ? 'lock' : isChanged ? 'circle-filled' : 'circle-outline';
   const value = entry.sensitive ? l10n.t('hidden') : (entry.value ?? '');
   return {
     label: `$(${icon}) ${entry.name}`,
     description: isChanged
-      ? l10n.t('{0} (default: {1})', value, defaultOf(entry, owner) ?? l10n.t('none'))
+      ? l10n.t('{0} (default: {1})', value, defaultValue(entry, owner) ?? l10n.t('none'))
       : value,
     detail: firstSentence(entry),
     entry,
   };
 }
 
-function defaultOf(entry: ConfigEntry, owner: ConfigOwner): string | undefined {
+function defaultValue(entry: ConfigEntry, owner: ConfigOwner): string | undefined {
   return entry.synonyms.find(({ source }) => !owner.overrideSources.includes(source))?.value;
 }
 
 /** What holds once the owner's own value is taken back. */
-function below(entry: ConfigEntry, owner: ConfigOwner): string | undefined {
+function valueAfterReset(entry: ConfigEntry, owner: ConfigOwner): string | undefined {
   return entry.synonyms.find(({ source }) => source !== owner.writableSource)?.value;
 }
 
@@ -92,44 +92,47 @@ async function changeConfig(
   l10n: FormattingLocalizer,
 ): Promise<void> {
   if (entry.readOnly) {
-    const why = l10n.t('{0} cannot be changed while the broker runs.', entry.name);
-    return void (await vscode.window.showInformationMessage(why, { modal: true }));
+    const message = l10n.t('{0} cannot be changed while the broker runs.', entry.name);
+    return void (await vscode.window.showInformationMessage(message, { modal: true }));
   }
-  const place = { title: entry.name, step: 1, total: 1 };
+  const position = { title: entry.name, step: 1, total: 1 };
   if (entry.source === owner.writableSource) {
     const choices = [
       { label: l10n.t('Change value…'), value: false },
-      { label: l10n.t('Reset to default: {0}', below(entry, owner) ?? ''), value: true },
+      { label: l10n.t('Reset to default: {0}', valueAfterReset(entry, owner) ?? ''), value: true },
     ];
-    const reset = await promptChoice(entry.value ?? '', choices, false, place);
+    const reset = await promptChoice(entry.value ?? '', choices, false, position);
     if (reset.kind !== 'next') return;
-    if (reset.value) return await attempt(() => owner.alter(admin, { delete: [entry.name] }));
+    if (reset.value) return await runAndShowError(() => owner.alter(admin, { delete: [entry.name] }));
   }
-  const value = await askValue(admin, owner, entry, l10n);
+  const value = await promptForValue(admin, owner, entry, l10n);
   if (value !== undefined) {
-    await attempt(() => owner.alter(admin, { set: { [entry.name]: value } }));
+    await runAndShowError(() => owner.alter(admin, { set: { [entry.name]: value } }));
   }
 }
 
-async function askValue(
+async function promptForValue(
   admin: AdminService,
   owner: ConfigOwner,
   entry: ConfigEntry,
   l10n: FormattingLocalizer,
 ): Promise<string | undefined> {
-  const place = { title: entry.name, step: 1, total: 1 };
-  const before = entry.value ?? '';
-  const boolean = ['true', 'false'].map((one) => ({ label: one, value: one }));
-  const answer =
+  const position = { title: entry.name, step: 1, total: 1 };
+  const currentValue = entry.value ?? '';
+  const booleanChoices = ['true', 'false'].map((text) => ({ label: text, value: text }));
+  const result =
     entry.type === 'boolean'
-      ? await promptChoice(l10n.t('Value of {0}', entry.name), boolean, before, place)
-      : await promptText({ prompt: firstSentence(entry), value: before, refusal }, place);
-  return answer.kind === 'next' ? answer.value : undefined;
+      ? await promptChoice(l10n.t('Value of {0}', entry.name), booleanChoices, currentValue, position)
+      : await promptText(
+          { prompt: firstSentence(entry), value: currentValue, refusal: validateAsync },
+          position,
+        );
+  return result.kind === 'next' ? result.value : undefined;
 
   /** Kafka knows best what it takes: what it refuses stays in the field, with its reason. */
-  function refusal(value: string): Promise<string | undefined> {
-    const asked = owner.alter(admin, { set: { [entry.name]: value } }, { validateOnly: true });
-    return asked.then(
+  function validateAsync(value: string): Promise<string | undefined> {
+    const validation = owner.alter(admin, { set: { [entry.name]: value } }, { validateOnly: true });
+    return validation.then(
       () => undefined,
       (error: unknown) => toKafkaError(error).message,
     );
@@ -140,7 +143,7 @@ function firstSentence({ documentation = '' }: ConfigEntry): string {
   return documentation.replaceAll(/<[^>]*>/g, '').split('. ')[0] ?? '';
 }
 
-async function attempt(work: () => Promise<void>): Promise<void> {
+async function runAndShowError(work: () => Promise<void>): Promise<void> {
   await work().catch((error: unknown) => {
     const { name, message } = toKafkaError(error);
     void vscode.window.showErrorMessage(`${name}: ${message}`);

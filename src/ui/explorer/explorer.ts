@@ -30,24 +30,24 @@ import type { Clusters } from '../clusters/clusters.ts';
 import type { RemoteClusters } from '../clusters/remoteClusters.ts';
 import { timeZoneOptions } from '../common/timeZone.ts';
 import type { TopicNaming } from '../naming/topicNaming.ts';
-import { type Handle, TreePane } from './treePane.ts';
+import { type RowHandle, TreePane } from './treePane.ts';
 
-const nothingKnown = { of: undefined, known: undefined };
+const noAclsLoaded = { of: undefined, known: undefined };
 const viewId = 'eddy.explorer';
 const groupsViewId = 'eddy.groups';
-const internalKey = 'eddy.explorer.showInternal';
-const filterKey = 'eddy.explorer.isFiltered';
+const showInternalKey = 'eddy.explorer.showInternal';
+const isFilteredKey = 'eddy.explorer.isFiltered';
 const sortKey = 'eddy.explorer.sort';
 const pinnedKey = 'eddy.explorer.pinned';
 
 export class Explorer implements vscode.Disposable {
-  readonly registry = new RegistryWatch(() => this.#draw());
+  readonly registry = new RegistryWatch(() => this.#render());
   readonly #clusters: Clusters;
   readonly #live: LiveCluster;
   readonly #remotes: RemoteClusters;
   readonly #naming: TopicNaming;
   readonly #activities: Activities;
-  readonly #memory: vscode.Memento;
+  readonly #globalState: vscode.Memento;
   readonly #l10n: FormattingLocalizer = createFormattingLocalizer(
     vscode.l10n,
     vscode.env.language,
@@ -58,12 +58,12 @@ export class Explorer implements vscode.Disposable {
   readonly #disposed = new AbortController();
   readonly #disposables = new DisposableStore();
   /** While one of the views is visible. */
-  #watching: Disposable | undefined;
+  #polling: Disposable | undefined;
   #showInternal: boolean;
-  #arrangement: TreeViewOptions;
+  #viewOptions: TreeViewOptions;
   /** By the row they are below. */
   readonly #configs = new Map<string, ConfigsResult>();
-  #acls: { readonly of: ClusterConnection | undefined; readonly known: AclsState } = nothingKnown;
+  #acls: { readonly connection: ClusterConnection | undefined; readonly result: AclsState } = noAclsLoaded;
 
   constructor(
     live: LiveCluster,
@@ -71,45 +71,45 @@ export class Explorer implements vscode.Disposable {
     remotes: RemoteClusters,
     naming: TopicNaming,
     activities: Activities,
-    memory: vscode.Memento,
+    globalState: vscode.Memento,
   ) {
     this.#live = live;
     this.#clusters = clusters;
     this.#remotes = remotes;
     this.#naming = naming;
     this.#activities = activities;
-    this.#memory = memory;
-    this.#showInternal = memory.get(internalKey, false);
-    this.#arrangement = {
+    this.#globalState = globalState;
+    this.#showInternal = globalState.get(showInternalKey, false);
+    this.#viewOptions = {
       ...defaultViewOptions,
-      sort: memory.get(sortKey, 'name'),
-      pinned: new Set(memory.get<readonly string[]>(pinnedKey, [])),
+      sort: globalState.get(sortKey, 'name'),
+      pinned: new Set(globalState.get<readonly string[]>(pinnedKey, [])),
     };
     this.#disposables.addAll(
       this.#clusterPane,
       this.#groupPane,
-      this.#clusterPane.view.onDidChangeVisibility(() => this.#watch()),
-      this.#groupPane.view.onDidChangeVisibility(() => this.#watch()),
+      this.#clusterPane.view.onDidChangeVisibility(() => this.#updatePolling()),
+      this.#groupPane.view.onDidChangeVisibility(() => this.#updatePolling()),
       clusters.onDidChange(() => {
         this.#configs.clear();
-        this.#acls = nothingKnown;
+        this.#acls = noAclsLoaded;
       }),
       live.onDidChange(() => {
-        this.#lookAtRegistry();
-        this.#draw();
+        this.#pollRegistry();
+        this.#render();
         void this.#readAcls();
       }),
-      naming.onDidChange(() => this.#draw()),
-      remotes.onDidChange(() => this.#draw()),
-      activities.onDidChange(() => this.#draw()),
+      naming.onDidChange(() => this.#render()),
+      remotes.onDidChange(() => this.#render()),
+      activities.onDidChange(() => this.#render()),
       this.#clusterPane.view.onDidExpandElement(({ element }) => void this.#readConfigs(element)),
-      this.#clusterPane.onDidList(({ id, subject }) => {
+      this.#clusterPane.onDidRequestChildren(({ id, subject }) => {
         if (id === schemasNodeId || id === `subject ${subject}`) void this.registry.open(subject);
       }),
     );
-    void vscode.commands.executeCommand('setContext', internalKey, this.#showInternal);
-    this.#draw();
-    this.#watch();
+    void vscode.commands.executeCommand('setContext', showInternalKey, this.#showInternal);
+    this.#render();
+    this.#updatePolling();
   }
 
   get isVisible(): boolean {
@@ -122,7 +122,7 @@ export class Explorer implements vscode.Disposable {
 
   /** Reads the cluster at once, with the configs that were looked at, and draws what changed. */
   async refresh(): Promise<void> {
-    this.#acls = { ...this.#acls, of: undefined };
+    this.#acls = { ...this.#acls, connection: undefined };
     // Nobody waits for it: a registry that does not answer would hold up what is done with topics.
     void this.registry.refresh();
     const rows = this.#clusterPane.handles.filter(({ id }) => this.#configs.has(id));
@@ -147,49 +147,49 @@ export class Explorer implements vscode.Disposable {
 
   async setShowInternal(show: boolean): Promise<void> {
     this.#showInternal = show;
-    await this.#memory.update(internalKey, show);
-    await vscode.commands.executeCommand('setContext', internalKey, show);
+    await this.#globalState.update(showInternalKey, show);
+    await vscode.commands.executeCommand('setContext', showInternalKey, show);
     await this.refresh();
   }
 
   get filter(): string {
-    return this.#arrangement.filter;
+    return this.#viewOptions.filter;
   }
 
   /** Shows only the topics and groups whose names contain these words; empty shows all. */
   async setFilter(filter: string): Promise<void> {
     this.#clusterPane.view.message = filter === '' ? '' : vscode.l10n.t('Filter: {0}', filter);
-    await vscode.commands.executeCommand('setContext', filterKey, filter !== '');
-    await this.#arrange({ filter, maxRows: topicPageSize });
+    await vscode.commands.executeCommand('setContext', isFilteredKey, filter !== '');
+    await this.#updateViewOptions({ filter, maxRows: topicPageSize });
   }
 
   async setSort(sort: TreeViewOptions['sort']): Promise<void> {
-    await this.#memory.update(sortKey, sort);
-    await this.#arrange({ sort });
+    await this.#globalState.update(sortKey, sort);
+    await this.#updateViewOptions({ sort });
   }
 
   /** Pinned topics come first. */
   async setPinned(topics: readonly string[], pinned: boolean): Promise<void> {
-    const before = this.#arrangement.pinned;
-    const kept = [...before].filter((topic) => !topics.includes(topic));
-    const next = new Set(pinned ? [...kept, ...topics] : kept);
-    await this.#memory.update(pinnedKey, [...next]);
-    await this.#arrange({ pinned: next });
+    const previous = this.#viewOptions.pinned;
+    const others = [...previous].filter((topic) => !topics.includes(topic));
+    const next = new Set(pinned ? [...others, ...topics] : others);
+    await this.#globalState.update(pinnedKey, [...next]);
+    await this.#updateViewOptions({ pinned: next });
   }
 
   async showMore(): Promise<void> {
-    await this.#arrange({ maxRows: this.#arrangement.maxRows + topicPageSize });
+    await this.#updateViewOptions({ maxRows: this.#viewOptions.maxRows + topicPageSize });
   }
 
   dispose(): void {
     this.#disposed.abort();
-    this.#watching?.dispose();
+    this.#polling?.dispose();
     this.#disposables.dispose();
   }
 
-  async #arrange(change: Partial<TreeViewOptions>): Promise<void> {
-    this.#arrangement = { ...this.#arrangement, ...change };
-    this.#draw();
+  async #updateViewOptions(change: Partial<TreeViewOptions>): Promise<void> {
+    this.#viewOptions = { ...this.#viewOptions, ...change };
+    this.#render();
     await this.#live.now();
   }
 
@@ -197,30 +197,30 @@ export class Explorer implements vscode.Disposable {
    * Configs are many and change seldom: they are read when somebody opens the row, and when the view is
    * refreshed.
    */
-  async #readConfigs({ id, topic, broker }: Handle): Promise<void> {
+  async #readConfigs({ id, topic, broker }: RowHandle): Promise<void> {
     const { current } = this.#clusters;
     const owner = topic === undefined ? brokerConfigOwner(broker ?? -1) : topicConfigOwner(topic);
     if (current === undefined || id !== configsNodeId(owner)) return;
-    const known = await owner.read(current.service.admin).catch(toKafkaError);
+    const result = await owner.read(current.service.admin).catch(toKafkaError);
     // Another cluster may have a topic of this name, too.
     if (current !== this.#clusters.current) return;
-    this.#configs.set(id, known);
-    this.#draw();
+    this.#configs.set(id, result);
+    this.#render();
   }
 
   /** Rights change seldom: they are read once for each connection, and when the view is refreshed. */
   async #readAcls(): Promise<void> {
     const { current } = this.#clusters;
-    if (current === this.#acls.of || this.#live.reading === undefined || !this.isVisible) return;
-    this.#acls = { of: current, known: this.#acls.known };
-    const known = await current?.service.admin.describeAcls().catch(toKafkaError);
+    if (current === this.#acls.connection || this.#live.reading === undefined || !this.isVisible) return;
+    this.#acls = { connection: current, result: this.#acls.result };
+    const result = await current?.service.admin.describeAcls().catch(toKafkaError);
     if (current !== this.#clusters.current) return;
-    const isLost = known instanceof KafkaError && known.retriable;
-    this.#acls = isLost ? nothingKnown : { of: current, known };
-    this.#draw();
+    const isRetriable = result instanceof KafkaError && result.retriable;
+    this.#acls = isRetriable ? noAclsLoaded : { connection: current, result };
+    this.#render();
   }
 
-  #lookAtRegistry(): void {
+  #pollRegistry(): void {
     const { reading } = this.#live;
     this.registry.connect(this.#clusters.current?.registry);
     if (reading === undefined || !this.isVisible) return;
@@ -233,23 +233,25 @@ export class Explorer implements vscode.Disposable {
     await pollUntil(() => this.#clusterPane.reveal(`topic ${topic}`), options);
   }
 
-  #watch(): void {
-    const isSeen = this.isVisible || this.#groupPane.view.visible;
-    if (isSeen === (this.#watching !== undefined)) return;
-    this.#watching?.dispose();
-    this.#watching = isSeen ? this.#live.watch((topics) => this.#shown(topics)) : undefined;
+  #updatePolling(): void {
+    const isAnyViewVisible = this.isVisible || this.#groupPane.view.visible;
+    if (isAnyViewVisible === (this.#polling !== undefined)) return;
+    this.#polling?.dispose();
+    this.#polling = isAnyViewVisible
+      ? this.#live.watch((topics) => this.#topicsNeedingOffsets(topics))
+      : undefined;
   }
 
   /** Those whose offsets are worth asking for; all of them where they are sorted by their records. */
-  #shown(topics: readonly TopicInfo[]): readonly TopicInfo[] {
-    const wanted = topics.filter((topic) => this.#showInternal || !topic.internal);
-    const ofRegistry =
+  #topicsNeedingOffsets(topics: readonly TopicInfo[]): readonly TopicInfo[] {
+    const visibleTopics = topics.filter((topic) => this.#showInternal || !topic.internal);
+    const registryTopics =
       this.registry.known === undefined ? [] : topics.filter(({ name }) => name === schemasTopic);
-    if (this.#arrangement.sort === 'records') return [...wanted, ...ofRegistry];
-    return [...arrangeTopics(wanted, this.#arrangement, () => undefined).shown, ...ofRegistry];
+    if (this.#viewOptions.sort === 'records') return [...visibleTopics, ...registryTopics];
+    return [...arrangeTopics(visibleTopics, this.#viewOptions, () => undefined).shown, ...registryTopics];
   }
 
-  #draw(): void {
+  #render(): void {
     const state: ExplorerState = {
       status: this.#clusters.local.status,
       remotes: this.#remotes.list,
@@ -258,9 +260,9 @@ export class Explorer implements vscode.Disposable {
       reading: this.#live.reading,
       failure: this.#live.failure,
       showInternal: this.#showInternal,
-      viewOptions: this.#arrangement,
+      viewOptions: this.#viewOptions,
       activities: this.#activities.running,
-      acls: this.#acls.known,
+      acls: this.#acls.result,
       registry: this.registry.known,
       security: this.#clusters.local.security.settings,
       configs: (owner) => this.#configs.get(configsNodeId(owner)),

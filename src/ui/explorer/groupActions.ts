@@ -19,7 +19,7 @@ import type { Handlers } from '../commands/register.ts';
 import type { TargetOf } from '../commands/targets.ts';
 import { promptChoice, promptText, type StepResult } from '../common/wizard.ts';
 
-type Chosen = TargetOf<'group'>;
+type GroupTarget = TargetOf<'group'>;
 
 export const groupActions = {
   'eddy.group.resetOffsets': resetOffsets,
@@ -28,36 +28,41 @@ export const groupActions = {
   'eddy.group.delete': deleteGroup,
 } satisfies Handlers;
 
-async function resetOffsets({ service, group, topic: given, l10n }: Chosen): Promise<void> {
+async function resetOffsets({ service, group, topic: requestedTopic, l10n }: GroupTarget): Promise<void> {
   const detail = await service.describeGroup(group);
   if (detail.members.length > 0) {
-    const why = l10n.t(
+    const message = l10n.t(
       '{0} has {1} active members. Stop its consumers before you reset offsets.',
       group,
       detail.members.length,
     );
-    await vscode.window.showWarningMessage(why, { modal: true });
+    await vscode.window.showWarningMessage(message, { modal: true });
     return;
   }
   const title = l10n.t('Reset Offsets of {0}', group);
-  const topic = given ?? (await topicOf(detail, title, l10n));
+  const topic = requestedTopic ?? (await pickGroupTopic(detail, title, l10n));
   if (topic === undefined) return;
-  const target = await askTarget(title, l10n);
+  const target = await promptForResetTarget(title, l10n);
   if (target === undefined) return;
-  const rows = await previewOf(service, detail, topic, target);
-  const chosen = await confirm(rows, title, l10n);
-  if (chosen === undefined || chosen.length === 0) return;
-  const offsets = chosen.map(({ partition, to }) => ({ topic, partition, offset: to }));
+  const rows = await previewReset(service, detail, topic, target);
+  const selected = await confirmReset(rows, title, l10n);
+  if (selected === undefined || selected.length === 0) return;
+  const offsets = selected.map(({ partition, to }) => ({ topic, partition, offset: to }));
   const { admin } = service;
   const { failures } =
     detail.type === 'share'
       ? await admin.alterShareOffsets(group, offsets)
       : await admin.alterGroupOffsets(group, offsets);
   if (failures[0] !== undefined) throw failures[0].error;
-  void vscode.window.showInformationMessage(l10n.t('Offsets were reset for {0} partitions.', chosen.length));
+  void vscode.window.showInformationMessage(
+    l10n.t('Offsets were reset for {0} partitions.', selected.length),
+  );
 }
 
-async function askTarget(title: string, l10n: FormattingLocalizer): Promise<ResetTarget | undefined> {
+async function promptForResetTarget(
+  title: string,
+  l10n: FormattingLocalizer,
+): Promise<ResetTarget | undefined> {
   const kinds = [
     {
       label: l10n.t('Earliest'),
@@ -88,46 +93,52 @@ async function askTarget(title: string, l10n: FormattingLocalizer): Promise<Rese
     },
   );
   if (kind.kind !== 'next') return undefined;
-  const place = { title, step: 2, total: 3 };
+  const position = { title, step: 2, total: 3 };
   switch (kind.value) {
     case 'earliest':
     case 'latest':
       return { kind: kind.value };
     case 'time': {
       const prompt = l10n.t('Date and time, for example {0}', new Date().toISOString());
-      const problem = (text: string) =>
+      const validate = (text: string) =>
         Number.isNaN(Date.parse(text)) ? l10n.t('Enter a valid date and time.') : undefined;
-      const answer = await promptText({ prompt, value: new Date().toISOString(), problem }, place);
-      return targetOf(answer, (text) => ({ kind: 'time', timestamp: Date.parse(text) }));
+      const result = await promptText(
+        { prompt, value: new Date().toISOString(), problem: validate },
+        position,
+      );
+      return toResetTarget(result, (text) => ({ kind: 'time', timestamp: Date.parse(text) }));
     }
     case 'offset': {
-      const problem = whole(/^\d+$/, l10n.t('Enter 0 or a higher whole number.'));
-      const answer = await promptText({ prompt: l10n.t('Offset'), value: '0', problem }, place);
-      return targetOf(answer, (text) => ({ kind: 'offset', offset: Number(text) }));
+      const validate = integerValidator(/^\d+$/, l10n.t('Enter 0 or a higher whole number.'));
+      const result = await promptText({ prompt: l10n.t('Offset'), value: '0', problem: validate }, position);
+      return toResetTarget(result, (text) => ({ kind: 'offset', offset: Number(text) }));
     }
     case 'shift': {
-      const problem = whole(
+      const validate = integerValidator(
         /^[+-]?\d+$/,
         l10n.t('Enter a whole number. Use a negative number to move back.'),
       );
-      const answer = await promptText(
-        { prompt: l10n.t('Number of messages to move by'), value: '-10', problem },
-        place,
+      const result = await promptText(
+        { prompt: l10n.t('Number of messages to move by'), value: '-10', problem: validate },
+        position,
       );
-      return targetOf(answer, (text) => ({ kind: 'shift', by: Number(text) }));
+      return toResetTarget(result, (text) => ({ kind: 'shift', by: Number(text) }));
     }
   }
 }
 
-function whole(pattern: RegExp, sentence: string): (text: string) => string | undefined {
-  return (text) => (pattern.test(text) && Number.isSafeInteger(Number(text)) ? undefined : sentence);
+function integerValidator(pattern: RegExp, message: string): (text: string) => string | undefined {
+  return (text) => (pattern.test(text) && Number.isSafeInteger(Number(text)) ? undefined : message);
 }
 
-function targetOf(answer: StepResult<string>, make: (text: string) => ResetTarget): ResetTarget | undefined {
-  return answer.kind === 'next' ? make(answer.value) : undefined;
+function toResetTarget(
+  result: StepResult<string>,
+  convert: (text: string) => ResetTarget,
+): ResetTarget | undefined {
+  return result.kind === 'next' ? convert(result.value) : undefined;
 }
 
-async function previewOf(
+async function previewReset(
   service: ClusterService,
   detail: GroupDetail,
   topic: string,
@@ -141,17 +152,17 @@ async function previewOf(
       partition,
       low,
       high,
-      committed: positionOf(
-        detail.partitions.find((one) => one.topic === topic && one.partition === partition),
+      committed: currentOffset(
+        detail.partitions.find((candidate) => candidate.topic === topic && candidate.partition === partition),
       ),
-      atTime: times.find((one) => one.partition === partition)?.offset,
+      atTime: times.find((candidate) => candidate.partition === partition)?.offset,
     }),
   );
   return planReset(partitions, target);
 }
 
 /** What changes, to look at and to choose from. @returns undefined when the user changes their mind */
-async function confirm(
+async function confirmReset(
   rows: readonly ResetRow[],
   title: string,
   l10n: FormattingLocalizer,
@@ -170,27 +181,28 @@ async function confirm(
     };
   });
   const placeHolder = l10n.t('Review the changes. Select OK to reset the selected partitions.');
-  const chosen = await vscode.window.showQuickPick(items, { title, placeHolder, canPickMany: true });
-  return chosen?.map(({ row }) => row);
+  const selected = await vscode.window.showQuickPick(items, { title, placeHolder, canPickMany: true });
+  return selected?.map(({ row }) => row);
 }
 
 /** The group forgets one topic, and keeps what it has committed for the others. */
-async function deleteOffsets({ service, group, topic: given, l10n }: Chosen): Promise<void> {
+async function deleteOffsets({ service, group, topic: requestedTopic, l10n }: GroupTarget): Promise<void> {
   const detail = await service.describeGroup(group);
   const isShare = detail.type === 'share';
-  const committed = detail.partitions.filter((partition) => positionOf(partition) !== undefined);
+  const committed = detail.partitions.filter((partition) => currentOffset(partition) !== undefined);
   const title = l10n.t('Delete Offsets of {0}', group);
-  const topic = given ?? (await topicOf({ ...detail, partitions: committed }, title, l10n));
+  const topic = requestedTopic ?? (await pickGroupTopic({ ...detail, partitions: committed }, title, l10n));
   if (topic === undefined) return;
   const action = l10n.t('Delete');
   const question = isShare
     ? l10n.t('Delete the start offsets of {0} for topic {1}?', group, topic)
     : l10n.t('Delete the committed offsets of {0} for topic {1}?', group, topic);
-  const explained = isShare
+  const consequence = isShare
     ? l10n.t('When its consumers start again, share.auto.offset.reset determines where they start.')
     : l10n.t('When its consumers start again, auto.offset.reset determines where they start.');
   if (
-    (await vscode.window.showWarningMessage(question, { modal: true, detail: explained }, action)) !== action
+    (await vscode.window.showWarningMessage(question, { modal: true, detail: consequence }, action)) !==
+    action
   )
     return;
   if (isShare) return await deleteShareOffsets(service, group, topic, l10n);
@@ -198,8 +210,8 @@ async function deleteOffsets({ service, group, topic: given, l10n }: Chosen): Pr
   const { failures } = await service.admin.deleteGroupOffsets(group, partitions);
   const error = failures[0]?.error;
   if (error?.name === 'GROUP_SUBSCRIBED_TO_TOPIC') {
-    const why = l10n.t('Consumers of {0} still read {1}. Stop them first.', group, topic);
-    await vscode.window.showWarningMessage(why, { modal: true });
+    const message = l10n.t('Consumers of {0} still read {1}. Stop them first.', group, topic);
+    await vscode.window.showWarningMessage(message, { modal: true });
   } else if (error !== undefined) throw error;
 }
 
@@ -213,16 +225,18 @@ async function deleteShareOffsets(
     await admin.deleteShareOffsets(group, [topic]);
   } catch (error) {
     if (toKafkaError(error).name !== 'NON_EMPTY_GROUP') throw error;
-    await sayInUse(group, l10n);
+    await warnGroupInUse(group, l10n);
   }
 }
 
-async function removeMember({ service, group, member, l10n }: Chosen): Promise<void> {
+async function removeMember({ service, group, member, l10n }: GroupTarget): Promise<void> {
   const detail = await service.describeGroup(group);
-  const members = detail.members.filter((one) => isRemovable(detail, one));
+  const members = detail.members.filter((candidate) => isRemovable(detail, candidate));
   if (members.length === 0 && detail.members.length > 0) {
-    const why = l10n.t('Kafka does not remove members of this kind of group. Stop the application instead.');
-    await vscode.window.showWarningMessage(why, { modal: true });
+    const message = l10n.t(
+      'Kafka does not remove members of this kind of group. Stop the application instead.',
+    );
+    await vscode.window.showWarningMessage(message, { modal: true });
     return;
   }
   const items = members.map(({ memberId, clientId, host, groupInstanceId }) => ({
@@ -232,24 +246,25 @@ async function removeMember({ service, group, member, l10n }: Chosen): Promise<v
     groupInstanceId,
   }));
   const title = l10n.t('Remove Member from {0}', group);
-  const chosen =
+  const selected =
     items.find(({ memberId }) => memberId === member) ??
     (await vscode.window.showQuickPick(items, { title }));
-  if (chosen === undefined) return;
+  if (selected === undefined) return;
   const action = l10n.t('Remove');
-  const question = l10n.t('Remove {0} from {1}?', chosen.label, group);
-  const explained = l10n.t(
+  const question = l10n.t('Remove {0} from {1}?', selected.label, group);
+  const consequence = l10n.t(
     'Its partitions are assigned to the other members. If the consumer is still running, it rejoins the group automatically.',
   );
   if (
-    (await vscode.window.showWarningMessage(question, { modal: true, detail: explained }, action)) !== action
+    (await vscode.window.showWarningMessage(question, { modal: true, detail: consequence }, action)) !==
+    action
   )
     return;
-  const [failed] = await service.admin.removeMembers(group, [chosen]);
+  const [failed] = await service.admin.removeMembers(group, [selected]);
   if (failed !== undefined) throw failed.error;
 }
 
-async function deleteGroup({ service, group, l10n }: Chosen): Promise<void> {
+async function deleteGroup({ service, group, l10n }: GroupTarget): Promise<void> {
   const { type } = await service.describeGroup(group);
   const action = l10n.t('Delete');
   const question = l10n.t('Delete consumer group {0}?', group);
@@ -263,33 +278,33 @@ async function deleteGroup({ service, group, l10n }: Chosen): Promise<void> {
         );
   if ((await vscode.window.showWarningMessage(question, { modal: true, detail }, action)) !== action) return;
   const error = (await service.admin.deleteGroups([group])).get(group);
-  if (error?.name === 'NON_EMPTY_GROUP') await sayInUse(group, l10n);
+  if (error?.name === 'NON_EMPTY_GROUP') await warnGroupInUse(group, l10n);
   else if (error !== undefined) throw error;
 }
 
-async function sayInUse(group: string, l10n: FormattingLocalizer): Promise<void> {
-  const why = l10n.t('{0} has active members. Stop its consumers first.', group);
-  await vscode.window.showWarningMessage(why, { modal: true });
+async function warnGroupInUse(group: string, l10n: FormattingLocalizer): Promise<void> {
+  const message = l10n.t('{0} has active members. Stop its consumers first.', group);
+  await vscode.window.showWarningMessage(message, { modal: true });
 }
 
 /** Where the group goes on: a share group has a start offset and commits nothing. */
-function positionOf(partition: GroupPartition | undefined): number | undefined {
+function currentOffset(partition: GroupPartition | undefined): number | undefined {
   return partition?.committed ?? partition?.startOffset;
 }
 
 /** The one topic that the group has to do with, or the one that is picked. */
-async function topicOf(
+async function pickGroupTopic(
   { groupId, partitions, type }: Pick<GroupDetail, 'groupId' | 'partitions' | 'type'>,
   title: string,
   l10n: FormattingLocalizer,
 ): Promise<string | undefined> {
   const topics = [...new Set(partitions.map(({ topic }) => topic))];
   if (topics.length === 0) {
-    const why =
+    const message =
       type === 'share'
         ? l10n.t('{0} has no start offsets.', groupId)
         : l10n.t('{0} has no committed offsets.', groupId);
-    void vscode.window.showInformationMessage(why);
+    void vscode.window.showInformationMessage(message);
   }
   if (topics.length <= 1) return topics[0];
   return await vscode.window.showQuickPick(topics, { title, placeHolder: l10n.t('Select a topic') });

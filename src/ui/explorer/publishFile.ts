@@ -15,15 +15,15 @@ import { runCommand } from '../commands/runCommand.ts';
 import { createCountReporter, withProgress } from '../common/progress.ts';
 
 /** MB: a text of 512 is more than the editor can hold. */
-const largest = 256;
+const maxFileSizeMb = 256;
 
-interface Target {
+interface PublishTarget {
   readonly service: ClusterService;
   readonly topic: string;
   readonly l10n: FormattingLocalizer;
 }
 
-export async function publishFile(target: Target): Promise<void> {
+export async function publishFile(target: PublishTarget): Promise<void> {
   const { topic, l10n } = target;
   const [uri] =
     (await vscode.window.showOpenDialog({
@@ -33,54 +33,56 @@ export async function publishFile(target: Target): Promise<void> {
     })) ?? [];
   if (uri === undefined) return;
   const name = basename(uri.path);
-  if ((await vscode.workspace.fs.stat(uri)).size > largest * 1024 * 1024) {
-    return say(l10n.t('{0} is larger than {1} MB. Split it first.', name, largest));
+  if ((await vscode.workspace.fs.stat(uri)).size > maxFileSizeMb * 1024 * 1024) {
+    return showInfo(l10n.t('{0} is larger than {1} MB. Split it first.', name, maxFileSizeMb));
   }
   const decoded = decodeText(await vscode.workspace.fs.readFile(uri));
-  if (decoded === undefined) return say(l10n.t('{0} is not a text file.', name));
-  const read = await withProgress(l10n.t('Reading {0}', name), (signal) =>
+  if (decoded === undefined) return showInfo(l10n.t('{0} is not a text file.', name));
+  const parsed = await withProgress(l10n.t('Reading {0}', name), (signal) =>
     readMessages(decoded.text, signal),
   );
-  if (read === undefined) return;
-  if ('refusal' in read) return await sayWhere(uri, name, read, l10n);
-  const { messages } = read;
-  if (messages.length === 0) return say(l10n.t('{0} has no messages.', name));
-  const keepsPartitions = await confirm(target, name, decoded, messages);
+  if (parsed === undefined) return;
+  if ('refusal' in parsed) return await showParseError(uri, name, parsed, l10n);
+  const { messages } = parsed;
+  if (messages.length === 0) return showInfo(l10n.t('{0} has no messages.', name));
+  const keepsPartitions = await confirmPublish(target, name, decoded, messages);
   if (keepsPartitions === undefined) return;
-  sayOutcome(await send(target, messages, keepsPartitions), messages.length, target);
+  notifyResult(await send(target, messages, keepsPartitions), messages.length, target);
 }
 
-async function sayWhere(
+async function showParseError(
   uri: vscode.Uri,
   name: string,
   { line, refusal }: { readonly line: number; readonly refusal: Refusal },
   l10n: FormattingLocalizer,
 ): Promise<void> {
-  const why = l10n.t(refusal.template, ...refusal.values);
+  const reason = l10n.t(refusal.template, ...refusal.values);
   const open = l10n.t('Open the File');
-  const text = l10n.t('{0}, line {1}: {2} Nothing was sent.', name, line, sentence(why));
+  const text = l10n.t('{0}, line {1}: {2} Nothing was sent.', name, line, ensurePeriod(reason));
   if ((await vscode.window.showErrorMessage(text, open)) !== open) return;
   const start = new vscode.Position(line - 1, 0);
   await vscode.window.showTextDocument(uri, { selection: new vscode.Range(start, start) });
 }
 
-function sentence(text: string): string {
+function ensurePeriod(text: string): string {
   return /[.!?。]$/.test(text) ? text : `${text}.`;
 }
 
 /** Whether messages go to the partitions that the file names; undefined = nowhere. */
-async function confirm(
-  { service, topic, l10n }: Target,
+async function confirmPublish(
+  { service, topic, l10n }: PublishTarget,
   name: string,
   { encoding, isGuessed }: DecodedText,
   messages: readonly MessageToSend[],
 ): Promise<boolean | undefined> {
   const partitions =
-    (await service.metadata()).topics.find((one) => one.name === topic)?.partitions.length ?? 0;
-  const canKeep = messages.every(({ partition }) => partition !== undefined && partition < partitions);
+    (await service.metadata()).topics.find((candidate) => candidate.name === topic)?.partitions.length ?? 0;
+  const canKeepPartitions = messages.every(
+    ({ partition }) => partition !== undefined && partition < partitions,
+  );
   const publish = l10n.t('Publish');
   const keep = l10n.t('Publish, Keep Partitions');
-  const guess = l10n.t(
+  const encodingNote = l10n.t(
     '{0} was read as {1}. If letters are wrong, save it as UTF-8 first.',
     name,
     encodingNames[encoding],
@@ -94,14 +96,14 @@ async function confirm(
           topic,
           service.profile.name,
         );
-  const detail = [firstRows(messages, l10n), ...(isGuessed ? [guess] : [])].join('\n\n');
-  const actions = canKeep && partitions > 1 ? [publish, keep] : [publish];
-  const answer = await vscode.window.showInformationMessage(question, { modal: true, detail }, ...actions);
-  return answer === undefined ? undefined : answer === keep;
+  const detail = [firstRows(messages, l10n), ...(isGuessed ? [encodingNote] : [])].join('\n\n');
+  const actions = canKeepPartitions && partitions > 1 ? [publish, keep] : [publish];
+  const choice = await vscode.window.showInformationMessage(question, { modal: true, detail }, ...actions);
+  return choice === undefined ? undefined : choice === keep;
 }
 
 async function send(
-  { service, topic, l10n }: Target,
+  { service, topic, l10n }: PublishTarget,
   messages: readonly MessageToSend[],
   keepsPartitions: boolean,
 ): Promise<Outcome> {
@@ -111,15 +113,19 @@ async function send(
   });
 }
 
-function sayOutcome({ sent, failure }: Outcome, all: number, { topic, l10n }: Target): void {
-  const [done, total] = [l10n.count(sent), l10n.count(all)];
+function notifyResult(
+  { sent, failure }: Outcome,
+  messageCount: number,
+  { topic, l10n }: PublishTarget,
+): void {
+  const [done, total] = [l10n.count(sent), l10n.count(messageCount)];
   if (failure !== undefined) {
     const text = l10n.t(
       'Sent {0} of {1} messages to {2}, then it failed: {3}',
       done,
       total,
       topic,
-      sentence(failure.message),
+      ensurePeriod(failure.message),
     );
     // The acknowledged messages of a failed batch are not contiguous, so report the range of the batch.
     const [first, last] = [sent - failure.acknowledged + 1, sent + failure.unsure];
@@ -132,20 +138,20 @@ function sayOutcome({ sent, failure }: Outcome, all: number, { topic, l10n }: Ta
             l10n.count(last),
           );
     void vscode.window.showErrorMessage(`${text} ${unsure}`);
-  } else if (sent < all) {
-    say(l10n.t('Cancelled. Sent {0} of {1} messages to {2}.', done, total, topic));
+  } else if (sent < messageCount) {
+    showInfo(l10n.t('Cancelled. Sent {0} of {1} messages to {2}.', done, total, topic));
   } else {
-    void offerToLook(l10n.t('Messages sent to {0}: {1}', topic, done), topic, l10n);
+    void offerToViewMessages(l10n.t('Messages sent to {0}: {1}', topic, done), topic, l10n);
   }
 }
 
-async function offerToLook(text: string, topic: string, l10n: FormattingLocalizer): Promise<void> {
-  const look = l10n.t('View Messages');
-  if ((await vscode.window.showInformationMessage(text, look)) === look) {
+async function offerToViewMessages(text: string, topic: string, l10n: FormattingLocalizer): Promise<void> {
+  const viewLabel = l10n.t('View Messages');
+  if ((await vscode.window.showInformationMessage(text, viewLabel)) === viewLabel) {
     await runCommand('eddy.topic.messages', { topic });
   }
 }
 
-function say(text: string): void {
+function showInfo(text: string): void {
   void vscode.window.showInformationMessage(text);
 }

@@ -6,20 +6,20 @@ import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import { ReturnedTopics } from '../../clusters/live/returnedTopics.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 
-export class ReturnNotice implements vscode.Disposable {
+export class TopicRecreationNotice implements vscode.Disposable {
   readonly #live: LiveCluster;
-  readonly #returned = new ReturnedTopics();
+  readonly #tracker = new ReturnedTopics();
   readonly #disposables = new DisposableStore();
 
   constructor(live: LiveCluster, clusters: ClusterAccess) {
     this.#live = live;
     this.#disposables.addAll(
-      clusters.onDidChange(() => this.#returned.clear()),
+      clusters.onDidChange(() => this.#tracker.clear()),
       live.onDidChange(() => {
-        const own = clusters.current?.service.ownTopics;
-        if (live.cluster === undefined || own === undefined) return;
+        const ownTopics = clusters.current?.service.ownTopics;
+        if (live.cluster === undefined || ownTopics === undefined) return;
         const events = clusters.embedded?.events.events;
-        for (const { topic, client } of this.#returned.look(live.cluster.topics, own, events)) {
+        for (const { topic, client } of this.#tracker.look(live.cluster.topics, ownTopics, events)) {
           void vscode.window.showWarningMessage(
             client === undefined
               ? vscode.l10n.t('The topic {0} exists again, with another topic ID.', topic)
@@ -35,8 +35,8 @@ export class ReturnNotice implements vscode.Disposable {
   }
 
   /** To be called before they are gone. */
-  deleted(names: readonly string[]): void {
-    this.#returned.deleted(names, this.#live.cluster?.topics ?? []);
+  trackDeletion(names: readonly string[]): void {
+    this.#tracker.deleted(names, this.#live.cluster?.topics ?? []);
   }
 
   dispose(): void {

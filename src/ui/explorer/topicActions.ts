@@ -23,11 +23,11 @@ import { withViewProgress } from '../common/progress.ts';
 import { promptChoice, promptText } from '../common/wizard.ts';
 import { editBrokerConfigs } from './brokerConfigs.ts';
 import { cancelMoves } from './cancelMoves.ts';
-import { cloneBySteps } from './cloneBySteps.ts';
+import { runCloneWizard } from './cloneBySteps.ts';
 import { editConfigs } from './editConfigs.ts';
 import { publishFile } from './publishFile.ts';
 
-type Chosen = TargetOf<'topic'>;
+type TopicTarget = TargetOf<'topic'>;
 
 export function topicActions(clusters: ClusterAccess) {
   return {
@@ -36,17 +36,17 @@ export function topicActions(clusters: ClusterAccess) {
     'eddy.topic.addPartitions': addPartitions,
     'eddy.topic.deleteRecords': deleteRecords,
     'eddy.topic.publishFile': publishFile,
-    'eddy.topic.clone': (chosen) => cloneBySteps(clusters, chosen),
-    async 'eddy.topic.copyAsCommand'(chosen) {
-      const { profile } = chosen.service;
-      const shape = await shapeOf(chosen);
-      await copyText(kafkaTopicsCommand(shape, profile), chosen.l10n);
-      sayWhatIsMissing(shape, clientProperties(profile.security ?? {}), chosen.l10n);
+    'eddy.topic.clone': (target) => runCloneWizard(clusters, target),
+    async 'eddy.topic.copyAsCommand'(target) {
+      const { profile } = target.service;
+      const definition = await readDefinition(target);
+      await copyText(kafkaTopicsCommand(definition, profile), target.l10n);
+      notifyCommandLimitations(definition, clientProperties(profile.security ?? {}), target.l10n);
     },
-    'eddy.topic.copyAsStrimzi': async (chosen) =>
-      copyText(strimziTopic(await shapeOf(chosen), chosen.service.profile.name), chosen.l10n),
-    'eddy.topic.copyAsTerraform': async (chosen) =>
-      copyText(terraformTopic(await shapeOf(chosen)), chosen.l10n),
+    'eddy.topic.copyAsStrimzi': async (target) =>
+      copyText(strimziTopic(await readDefinition(target), target.service.profile.name), target.l10n),
+    'eddy.topic.copyAsTerraform': async (target) =>
+      copyText(terraformTopic(await readDefinition(target)), target.l10n),
     'eddy.topic.cancelMoves': cancelMoves,
     'eddy.broker.editConfigs': editBrokerConfigs,
     'eddy.cluster.electLeaders': electLeaders,
@@ -61,9 +61,9 @@ async function electLeaders({ service, topic, l10n }: TargetOf<'cluster'>): Prom
   else void vscode.window.showInformationMessage(text);
 }
 
-async function addPartitions({ service, topic, l10n }: Chosen): Promise<void> {
-  const count = (await partitionsOf(service, topic)).length;
-  const answer = await promptText(
+async function addPartitions({ service, topic, l10n }: TopicTarget): Promise<void> {
+  const count = (await readPartitions(service, topic)).length;
+  const result = await promptText(
     {
       prompt: l10n.t(
         'New number of partitions (now {0}). Existing keys may go to other partitions, and you cannot reduce the number later.',
@@ -77,17 +77,17 @@ async function addPartitions({ service, topic, l10n }: Chosen): Promise<void> {
     },
     { title: l10n.t('Add Partitions to {0}', topic), step: 1, total: 1 },
   );
-  if (answer.kind === 'next') await service.admin.createPartitions(topic, Number(answer.value));
+  if (result.kind === 'next') await service.admin.createPartitions(topic, Number(result.value));
 }
 
-async function deleteRecords({ service, topic, partition: clicked, l10n }: Chosen): Promise<void> {
-  const ranges = (await service.offsets([topic])).toSorted((one, other) => one.partition - other.partition);
+async function deleteRecords({ service, topic, partition: clicked, l10n }: TopicTarget): Promise<void> {
+  const ranges = (await service.offsets([topic])).toSorted((a, b) => a.partition - b.partition);
   const title = l10n.t('Delete Messages from {0}', topic);
-  const all = ranges.reduce((sum, { low, high }) => sum + high - low, 0);
-  const which = await promptChoice<number | 'all'>(
+  const messageCount = ranges.reduce((sum, { low, high }) => sum + high - low, 0);
+  const selection = await promptChoice<number | 'all'>(
     l10n.t('Select a partition. The oldest messages are deleted first.'),
     [
-      { label: l10n.t('All partitions: {0}', messagesText(all, l10n)), value: 'all' as const },
+      { label: l10n.t('All partitions: {0}', messagesText(messageCount, l10n)), value: 'all' as const },
       ...ranges.map(({ partition, low, high }) => ({
         label: l10n.t('Partition {0}', partition),
         description: l10n.t('offsets {0} to {1}', String(low), String(high)),
@@ -97,28 +97,33 @@ async function deleteRecords({ service, topic, partition: clicked, l10n }: Chose
     clicked ?? 'all',
     { title, step: 1, total: 2 },
   );
-  if (which.kind !== 'next') return;
-  const range = ranges.find(({ partition }) => partition === which.value);
-  const before = range === undefined ? -1 : await askOffset(range.low, range.high, title, l10n);
-  if (before === undefined) return;
-  const chosen = ranges.filter(({ partition }) => which.value === 'all' || partition === which.value);
-  const gone = chosen.reduce((sum, { low, high }) => sum + (before < 0 ? high : before) - low, 0);
+  if (selection.kind !== 'next') return;
+  const range = ranges.find(({ partition }) => partition === selection.value);
+  const beforeOffset = range === undefined ? -1 : await promptForOffset(range.low, range.high, title, l10n);
+  if (beforeOffset === undefined) return;
+  const selectedRanges = ranges.filter(
+    ({ partition }) => selection.value === 'all' || partition === selection.value,
+  );
+  const deletedCount = selectedRanges.reduce(
+    (sum, { low, high }) => sum + (beforeOffset < 0 ? high : beforeOffset) - low,
+    0,
+  );
   const action = l10n.t('Delete');
-  const question = l10n.t('Delete {0} of {1}?', messagesText(gone, l10n), topic);
+  const question = l10n.t('Delete {0} of {1}?', messagesText(deletedCount, l10n), topic);
   const detail = l10n.t('No consumer can read them afterwards. This cannot be undone.');
   if ((await vscode.window.showWarningMessage(question, { modal: true, detail }, action)) !== action) return;
-  const offsets = chosen.map(({ partition }) => ({ topic, partition, offset: before }));
+  const offsets = selectedRanges.map(({ partition }) => ({ topic, partition, offset: beforeOffset }));
   const { failures } = await service.admin.deleteRecords(offsets);
   if (failures[0] !== undefined) throw failures[0].error;
 }
 
-async function askOffset(
+async function promptForOffset(
   low: number,
   high: number,
   title: string,
   l10n: FormattingLocalizer,
 ): Promise<number | undefined> {
-  const answer = await promptText(
+  const result = await promptText(
     {
       prompt: l10n.t('Delete all messages before this offset ({0} to {1})', String(low), String(high)),
       value: String(high),
@@ -129,24 +134,24 @@ async function askOffset(
     },
     { title, step: 2, total: 2 },
   );
-  return answer.kind === 'next' ? Number(answer.value) : undefined;
+  return result.kind === 'next' ? Number(result.value) : undefined;
 }
 
-async function shapeOf({ service, topic }: Chosen): Promise<TopicDefinition> {
+async function readDefinition({ service, topic }: TopicTarget): Promise<TopicDefinition> {
   const [partitions, { values }] = await Promise.all([
-    partitionsOf(service, topic),
+    readPartitions(service, topic),
     service.admin.describeTopicConfigs([topic]),
   ]);
-  const set = (values.get(topic) ?? []).filter(({ source }) => source === 'dynamic-topic');
+  const overrides = (values.get(topic) ?? []).filter(({ source }) => source === 'dynamic-topic');
   return {
     name: topic,
     partitions: partitions.length,
     replicationFactor: partitions[0]?.replicas.length ?? 1,
-    configs: Object.fromEntries(set.map(({ name, value }) => [name, value ?? ''])),
+    configs: Object.fromEntries(overrides.map(({ name, value }) => [name, value ?? ''])),
   };
 }
 
-async function partitionsOf(service: ClusterService, topic: string) {
+async function readPartitions(service: ClusterService, topic: string) {
   return (await service.metadata()).topics.find(({ name }) => name === topic)?.partitions ?? [];
 }
 
@@ -156,13 +161,13 @@ async function copyText(text: string, l10n: FormattingLocalizer): Promise<void> 
 }
 
 /** What a copied command leaves to the one who runs it. */
-function sayWhatIsMissing(
+function notifyCommandLimitations(
   topic: TopicDefinition,
   settings: readonly string[],
   l10n: FormattingLocalizer,
 ): void {
   const empty = Object.keys(topic.configs).filter((name) => topic.configs[name] === '');
-  const sentences = [
+  const messages = [
     ...(settings.length === 0
       ? []
       : [l10n.t('The command reads client.properties. Put these settings there: {0}', settings.join(', '))]),
@@ -170,5 +175,5 @@ function sayWhatIsMissing(
       ? []
       : [l10n.t('kafka-topics.sh accepts no empty values. Left out: {0}', empty.join(', '))]),
   ];
-  for (const sentence of sentences) void vscode.window.showInformationMessage(sentence);
+  for (const message of messages) void vscode.window.showInformationMessage(message);
 }

@@ -13,15 +13,15 @@ import { runCommand } from '../commands/runCommand.ts';
 import type { TargetOf } from '../commands/targets.ts';
 import { withViewProgress } from '../common/progress.ts';
 import { promptText } from '../common/wizard.ts';
-import { askForTopic } from './createTopic.ts';
+import { promptForTopic } from './createTopic.ts';
 import type { Explorer } from './explorer.ts';
-import type { ReturnNotice } from './returnNotice.ts';
+import type { TopicRecreationNotice } from './returnNotice.ts';
 
 export interface TopicCommandDependencies {
   readonly clusters: ClusterAccess;
   readonly explorer: Explorer;
   /** Hears what is deleted here. */
-  readonly returns: Pick<ReturnNotice, 'deleted'>;
+  readonly recreationNotice: Pick<TopicRecreationNotice, 'deleted'>;
   /** The linter's rules for new names, as the settings are now. */
   nameRules(): Omit<NameRules, 'existing'>;
 }
@@ -33,7 +33,7 @@ export function topicCommands(dependencies: TopicCommandDependencies) {
     'eddy.refresh': () => explorer.refresh(),
     'eddy.explorer.showInternal': () => explorer.setShowInternal(true),
     'eddy.explorer.hideInternal': () => explorer.setShowInternal(false),
-    'eddy.explorer.filter': () => askFilter(explorer, l10n),
+    'eddy.explorer.filter': () => promptForFilter(explorer, l10n),
     'eddy.explorer.clearFilter': () => explorer.setFilter(''),
     'eddy.explorer.sortByName': () => explorer.setSort('name'),
     'eddy.explorer.sortByRecords': () => explorer.setSort('records'),
@@ -52,21 +52,21 @@ export function topicCommands(dependencies: TopicCommandDependencies) {
 }
 
 /** The tree follows each letter; Escape brings back what was there before. */
-async function askFilter(explorer: Explorer, l10n: FormattingLocalizer): Promise<void> {
-  const before = explorer.filter;
+async function promptForFilter(explorer: Explorer, l10n: FormattingLocalizer): Promise<void> {
+  const previousFilter = explorer.filter;
   const input = vscode.window.createInputBox();
   input.title = l10n.t('Filter Topics and Groups');
   input.prompt = l10n.t('Enter parts of names, separated by spaces. Leave it empty to show all.');
-  input.value = before;
+  input.value = previousFilter;
   await new Promise<void>((resolve) => {
-    let isKept = false;
+    let isAccepted = false;
     input.onDidChangeValue((text) => void explorer.setFilter(text.trim()));
     input.onDidAccept(() => {
-      isKept = true;
+      isAccepted = true;
       input.hide();
     });
     input.onDidHide(() => {
-      if (!isKept) void explorer.setFilter(before);
+      if (!isAccepted) void explorer.setFilter(previousFilter);
       resolve();
     });
     input.show();
@@ -82,13 +82,13 @@ async function createTopic(
 ): Promise<string | undefined> {
   const cluster = await service.metadata();
   const { defaultPartitions, defaultReplicationFactor } = readClusterSettings();
-  const topic = await askForTopic({
+  const topic = await promptForTopic({
     rules: { ...nameRules(), existing: cluster.topics.map(({ name }) => name) },
     brokers: cluster.brokers.length,
     defaults: { partitions: defaultPartitions, replicationFactor: defaultReplicationFactor },
     l10n,
     name,
-    refusal: (topic) =>
+    validateOnCluster: (topic) =>
       service.createTopic(topic, { validateOnly: true }).then(
         () => undefined,
         (error: unknown) => toKafkaError(error).message,
@@ -103,7 +103,7 @@ async function createTopic(
 }
 
 async function deleteTopics(
-  { clusters, returns }: TopicCommandDependencies,
+  { clusters, recreationNotice }: TopicCommandDependencies,
   names: readonly string[],
   l10n: FormattingLocalizer,
 ): Promise<void> {
@@ -117,25 +117,33 @@ async function deleteTopics(
     ...(others.length === 0 ? [] : [names.join('\n')]),
     l10n.t('All messages are deleted as well. You cannot undo this action.'),
   ].join('\n\n');
-  const isSure =
+  const isConfirmed =
     clusters.choices.selected === 'embedded'
       ? (await vscode.window.showWarningMessage(question, { modal: true, detail }, action)) === action
-      : await typesIt(question, others.length === 0 ? first : String(names.length), l10n);
-  if (isSure) {
-    returns.deleted(names);
+      : await confirmByTyping(question, others.length === 0 ? first : String(names.length), l10n);
+  if (isConfirmed) {
+    recreationNotice.trackDeletion(names);
     await withViewProgress(() => connection.service.deleteTopics(names));
   }
 }
 
 /** On a cluster that others use, too, a press of a button is not enough. */
-async function typesIt(question: string, wanted: string, l10n: FormattingLocalizer): Promise<boolean> {
+async function confirmByTyping(
+  question: string,
+  expected: string,
+  l10n: FormattingLocalizer,
+): Promise<boolean> {
   const prompt = l10n.t(
     'All messages are deleted for everyone who uses this cluster. Type {0} to confirm.',
-    wanted,
+    expected,
   );
-  const problem = (text: string) => (text === wanted ? undefined : l10n.t('Type {0} to confirm.', wanted));
-  const answer = await promptText({ prompt, value: '', problem }, { title: question, step: 1, total: 1 });
-  return answer.kind === 'next';
+  const validate = (text: string) =>
+    text === expected ? undefined : l10n.t('Type {0} to confirm.', expected);
+  const result = await promptText(
+    { prompt, value: '', problem: validate },
+    { title: question, step: 1, total: 1 },
+  );
+  return result.kind === 'next';
 }
 
 async function copyNames(names: readonly string[]): Promise<void> {

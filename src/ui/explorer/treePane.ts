@@ -6,15 +6,15 @@ import * as vscode from 'vscode';
 import { diffTrees, indexTree, type Target, type TreeNode } from '../../sidebar/tree.ts';
 
 /** What VS Code holds of a row, and what commands get: the same object as long as the row is there. */
-export interface Handle extends Target {
+export interface RowHandle extends Target {
   readonly id: string;
 }
 
-export class TreePane implements vscode.TreeDataProvider<Handle>, vscode.Disposable {
-  readonly view: vscode.TreeView<Handle>;
-  readonly #changed = new vscode.EventEmitter<Handle | undefined>();
-  readonly #listed = new vscode.EventEmitter<Handle>();
-  readonly #handles = new Map<string, Handle>();
+export class TreePane implements vscode.TreeDataProvider<RowHandle>, vscode.Disposable {
+  readonly view: vscode.TreeView<RowHandle>;
+  readonly #changed = new vscode.EventEmitter<RowHandle | undefined>();
+  readonly #childrenRequested = new vscode.EventEmitter<RowHandle>();
+  readonly #handles = new Map<string, RowHandle>();
   #roots: readonly TreeNode[] = [];
   #nodes: ReadonlyMap<string, TreeNode> = new Map();
   #parents: ReadonlyMap<string, string> = new Map();
@@ -24,7 +24,7 @@ export class TreePane implements vscode.TreeDataProvider<Handle>, vscode.Disposa
    * The children of a row are drawn, so it is open. The view's own event can miss a row that opens while it
    * is drawn again.
    */
-  readonly onDidList = this.#listed.event;
+  readonly onDidRequestChildren = this.#childrenRequested.event;
 
   constructor(viewId: string) {
     this.view = vscode.window.createTreeView(viewId, {
@@ -34,24 +34,24 @@ export class TreePane implements vscode.TreeDataProvider<Handle>, vscode.Disposa
     });
   }
 
-  getTreeItem(handle: Handle): vscode.TreeItem {
+  getTreeItem(handle: RowHandle): vscode.TreeItem {
     const node = this.#nodes.get(handle.id);
     return node === undefined ? new vscode.TreeItem('') : toTreeItem(node);
   }
 
-  getChildren(handle?: Handle): Handle[] {
-    if (handle !== undefined) this.#listed.fire(handle);
+  getChildren(handle?: RowHandle): RowHandle[] {
+    if (handle !== undefined) this.#childrenRequested.fire(handle);
     const nodes = handle === undefined ? this.#roots : (this.#nodes.get(handle.id)?.children ?? []);
-    return nodes.map((node) => this.#handleOf(node));
+    return nodes.map((node) => this.#getHandle(node));
   }
 
-  getParent(handle: Handle): Handle | undefined {
+  getParent(handle: RowHandle): RowHandle | undefined {
     const parent = this.#nodes.get(this.#parents.get(handle.id) ?? '');
-    return parent === undefined ? undefined : this.#handleOf(parent);
+    return parent === undefined ? undefined : this.#getHandle(parent);
   }
 
   /** The rows that VS Code knows. */
-  get handles(): readonly Handle[] {
+  get handles(): readonly RowHandle[] {
     return [...this.#handles.values()];
   }
 
@@ -60,14 +60,14 @@ export class TreePane implements vscode.TreeDataProvider<Handle>, vscode.Disposa
   }
 
   show(roots: readonly TreeNode[]): void {
-    const before = this.#roots;
+    const previousRoots = this.#roots;
     this.#roots = roots;
     this.#nodes = indexTree(roots);
-    this.#parents = parentsIn(roots);
+    this.#parents = indexParents(roots);
     for (const id of this.#handles.keys()) {
       if (!this.#nodes.has(id)) this.#handles.delete(id);
     }
-    const { root, ids } = diffTrees(before, roots);
+    const { root, ids } = diffTrees(previousRoots, roots);
     if (root) this.#changed.fire(undefined);
     for (const id of ids) {
       const handle = this.#handles.get(id);
@@ -79,7 +79,7 @@ export class TreePane implements vscode.TreeDataProvider<Handle>, vscode.Disposa
   async reveal(id: string): Promise<boolean> {
     const node = this.#nodes.get(id);
     if (node === undefined) return false;
-    const revealed = this.view.reveal(this.#handleOf(node), { select: true, focus: false });
+    const revealed = this.view.reveal(this.#getHandle(node), { select: true, focus: false });
     return await Promise.resolve(revealed).then(
       () => true,
       () => false,
@@ -89,19 +89,19 @@ export class TreePane implements vscode.TreeDataProvider<Handle>, vscode.Disposa
   dispose(): void {
     this.view.dispose();
     this.#changed.dispose();
-    this.#listed.dispose();
+    this.#childrenRequested.dispose();
   }
 
-  #handleOf(node: TreeNode): Handle {
-    const known = this.#handles.get(node.id);
-    if (known !== undefined) return known;
+  #getHandle(node: TreeNode): RowHandle {
+    const existing = this.#handles.get(node.id);
+    if (existing !== undefined) return existing;
     const handle = { id: node.id, ...node.target };
     this.#handles.set(node.id, handle);
     return handle;
   }
 }
 
-function parentsIn(roots: readonly TreeNode[]): ReadonlyMap<string, string> {
+function indexParents(roots: readonly TreeNode[]): ReadonlyMap<string, string> {
   const parents = new Map<string, string>();
   const visit = (node: TreeNode): void => {
     for (const child of node.children) {
@@ -130,8 +130,8 @@ function toTreeItem({ id, target, view }: TreeNode): vscode.TreeItem {
   }
   if (view.command !== undefined) {
     const argument = view.passesTarget ? target : view.argument;
-    const given = argument === undefined ? {} : { arguments: [argument] };
-    item.command = { command: view.command, title: view.label, ...given };
+    const commandArguments = argument === undefined ? {} : { arguments: [argument] };
+    item.command = { command: view.command, title: view.label, ...commandArguments };
   }
   return item;
 }

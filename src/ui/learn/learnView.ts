@@ -31,7 +31,7 @@ export function registerLearnView(
 }
 
 async function openLesson(learning: Learning, id: unknown): Promise<void> {
-  const lesson = learning.lessons.find((one) => one.id === id);
+  const lesson = learning.lessons.find((candidate) => candidate.id === id);
   if (lesson !== undefined) await learning.open(lesson);
 }
 
@@ -40,14 +40,14 @@ class LearnView implements vscode.WebviewViewProvider {
   readonly #learning: Learning;
   #webview: vscode.Webview | undefined;
   /** As it was posted last. */
-  #posted = '';
+  #lastPostedJson = '';
   /** What the workbench was told last, by key. */
-  readonly #told = new Map<string, boolean>();
+  readonly #contextValues = new Map<string, boolean>();
 
   constructor(extensionUri: vscode.Uri, learning: Learning) {
     this.#extensionUri = extensionUri;
     this.#learning = learning;
-    this.#tellWorkbench();
+    this.#updateContextKeys();
   }
 
   resolveWebviewView(view: vscode.WebviewView): void {
@@ -78,19 +78,19 @@ class LearnView implements vscode.WebviewViewProvider {
   }
 
   update(): void {
-    this.#tellWorkbench();
+    this.#updateContextKeys();
     const page = learnPage(this.#learning, vscode.l10n);
     const text = JSON.stringify(page);
-    if (text === this.#posted) return;
-    this.#posted = text;
+    if (text === this.#lastPostedJson) return;
+    this.#lastPostedJson = text;
     void this.#webview?.postMessage({ type: 'page', page } satisfies LearnNews);
   }
 
-  async #receive(arrived: unknown): Promise<void> {
-    const request = learnRequest.safeParse(arrived).data;
+  async #receive(message: unknown): Promise<void> {
+    const request = learnRequest.safeParse(message).data;
     switch (request?.type) {
       case 'ready':
-        this.#posted = '';
+        this.#lastPostedJson = '';
         return this.update();
       case 'open':
         return await openLesson(this.#learning, request.lesson);
@@ -102,11 +102,11 @@ class LearnView implements vscode.WebviewViewProvider {
   }
 
   /** Menus ask whether a lesson is open, the walkthrough which ones are done. */
-  #tellWorkbench(): void {
+  #updateContextKeys(): void {
     const { run, lessons } = this.#learning;
     const set = (key: string, value: boolean): void => {
-      if (this.#told.get(key) === value) return;
-      this.#told.set(key, value);
+      if (this.#contextValues.get(key) === value) return;
+      this.#contextValues.set(key, value);
       void vscode.commands.executeCommand('setContext', key, value);
     };
     set('eddy.learn.isOpen', run !== undefined);

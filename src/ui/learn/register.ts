@@ -13,18 +13,18 @@ import type { Clusters } from '../clusters/clusters.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { registerLearnView } from './learnView.ts';
 
-export interface LearningParts {
+export interface LearnDependencies {
   readonly clusters: Clusters;
   readonly live: LiveCluster;
   readonly practice: PracticePool;
   readonly activities: Activities;
-  readonly shown: DashboardViewState;
+  readonly dashboardState: DashboardViewState;
   readonly rules: TopicNameRules;
   topicsChanged(): Promise<unknown>;
 }
 
-export function registerLearning(context: vscode.ExtensionContext, parts: LearningParts) {
-  const { clusters, live, practice, activities, shown, rules, topicsChanged } = parts;
+export function registerLearning(context: vscode.ExtensionContext, dependencies: LearnDependencies) {
+  const { clusters, live, practice, activities, dashboardState, rules, topicsChanged } = dependencies;
   const learning = new Learning({
     live,
     practice,
@@ -38,7 +38,7 @@ export function registerLearning(context: vscode.ExtensionContext, parts: Learni
     connection: () => (clusters.embedded === undefined ? undefined : clusters.current),
     own: () => clusters.embedded,
     startCluster: () => clusters.local.start(),
-    shown,
+    shown: dashboardState,
     show: async (target) => await runCommand('eddy.panel.open', target),
     runCommand: async (command, argument) => await vscode.commands.executeCommand(command, argument),
     now: () => Date.now(),

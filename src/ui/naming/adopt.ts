@@ -18,30 +18,35 @@ import { namingSection, readConvention } from './settings.ts';
 /** `resource` is a file of the folder that is meant; without one it is asked for. */
 export async function adoptConvention({ names, conventions }: NameSources, resource: unknown): Promise<void> {
   const folder =
-    resource instanceof vscode.Uri ? vscode.workspace.getWorkspaceFolder(resource) : await askFolder();
+    resource instanceof vscode.Uri ? vscode.workspace.getWorkspaceFolder(resource) : await pickFolder();
   if (folder === undefined || !(await scanWithProgress(names, folder))) return;
-  const departing = names
+  const violations = names
     .filesOf(folder)
-    .flatMap((file) => file.names.filter((one) => names.judge(file.uri, one).verdict === 'convention'));
+    .flatMap((file) =>
+      file.names.filter((occurrence) => names.judge(file.uri, occurrence).verdict === 'convention'),
+    );
   const file = vscode.Uri.joinPath(folder.uri, teamConfigPath);
-  const before = await textOf(file);
-  if (before !== undefined && 'problems' in readTeamConfig(before, readConvention(folder.uri))) {
+  const existingText = await textOf(file);
+  if (existingText !== undefined && 'problems' in readTeamConfig(existingText, readConvention(folder.uri))) {
     await vscode.window.showTextDocument(file);
     void vscode.window.showWarningMessage(
       vscode.l10n.t('Cannot read {0}. Fix the errors shown in the Problems panel first.', teamConfigPath),
     );
     return;
   }
-  const old = [...new Set(departing.map(({ name }) => name))];
-  await write(file, addToBaseline(before ?? formatTeamConfig(readConvention(folder.uri)), old));
+  const existingNames = [...new Set(violations.map(({ name }) => name))];
+  await writeTextFile(
+    file,
+    addToBaseline(existingText ?? formatTeamConfig(readConvention(folder.uri)), existingNames),
+  );
   await conventions.refresh(file);
   await vscode.window.showTextDocument(file);
   void vscode.window.showInformationMessage(
-    old.length === 0
+    existingNames.length === 0
       ? vscode.l10n.t('Naming convention adopted. Commit {0} to share it with your team.', teamConfigPath)
       : vscode.l10n.t(
           'Naming convention adopted. It applies to new names only; {0} existing names are excluded. Commit {1} to share it with your team.',
-          old.length,
+          existingNames.length,
           teamConfigPath,
         ),
   );
@@ -61,18 +66,18 @@ export async function ignoreName(
     const file = vscode.Uri.joinPath(folder.uri, teamConfigPath);
     const text = await textOf(file);
     if (text === undefined) return;
-    await write(file, addToIgnoreList(text, name));
+    await writeTextFile(file, addToIgnoreList(text, name));
     await conventions.refresh(file);
     return;
   }
-  const known = readConvention(uri).ignore;
-  if (known.includes(name)) return;
+  const ignored = readConvention(uri).ignore;
+  if (ignored.includes(name)) return;
   const section = vscode.workspace.getConfiguration(namingSection, uri);
-  await section.update('ignore', [...known, name], targetOf(section, folder));
+  await section.update('ignore', [...ignored, name], configurationTarget(section, folder));
 }
 
 /** A folder's own list stands above that of the workspace. */
-function targetOf(
+function configurationTarget(
   section: vscode.WorkspaceConfiguration,
   folder: vscode.WorkspaceFolder | undefined,
 ): vscode.ConfigurationTarget {
@@ -82,7 +87,7 @@ function targetOf(
     : vscode.ConfigurationTarget.WorkspaceFolder;
 }
 
-async function askFolder(): Promise<vscode.WorkspaceFolder | undefined> {
+async function pickFolder(): Promise<vscode.WorkspaceFolder | undefined> {
   const folders = vscode.workspace.workspaceFolders ?? [];
   if (folders.length === 0) {
     void vscode.window.showInformationMessage(
@@ -93,15 +98,15 @@ async function askFolder(): Promise<vscode.WorkspaceFolder | undefined> {
 }
 
 /** Through the editor where there is such a file, so that nothing unsaved is lost and its encoding stays. */
-async function write(file: vscode.Uri, text: string): Promise<void> {
-  const open = await openAsSaved(file);
-  if (open === undefined) {
+async function writeTextFile(file: vscode.Uri, text: string): Promise<void> {
+  const document = await openAsSaved(file);
+  if (document === undefined) {
     await vscode.workspace.fs.writeFile(file, new TextEncoder().encode(text));
     return;
   }
   const edit = new vscode.WorkspaceEdit();
-  const whole = new vscode.Range(open.positionAt(0), open.positionAt(open.getText().length));
-  edit.replace(file, whole, text);
+  const fullRange = new vscode.Range(document.positionAt(0), document.positionAt(document.getText().length));
+  edit.replace(file, fullRange, text);
   await vscode.workspace.applyEdit(edit);
-  await open.save();
+  await document.save();
 }

@@ -20,7 +20,7 @@ const scheme = 'eddy-audit';
 /** How long the editor's other work waits at most for a slice. */
 const sliceMs = 8;
 
-interface Report {
+interface StoredAudit {
   readonly audit: NamingAudit;
   readonly source: AuditSource;
 }
@@ -29,7 +29,7 @@ interface Report {
 export class TopicAudits implements vscode.TextDocumentContentProvider, vscode.Disposable {
   readonly #conventions: Conventions;
   /** By the document's path: the last one of each cluster. */
-  readonly #reports = new Map<string, Report>();
+  readonly #reports = new Map<string, StoredAudit>();
   readonly #changed = new vscode.EventEmitter<vscode.Uri>();
   readonly #disposables = new DisposableStore();
 
@@ -58,12 +58,12 @@ export class TopicAudits implements vscode.TextDocumentContentProvider, vscode.D
       timeStyle: showsUtc() ? 'long' : 'short', // The long one names the zone.
       ...timeZoneOptions(),
     });
-    const head = {
+    const header = {
       cluster: source.cluster,
       time: time.format(new Date(source.at)),
       template: source.convention.template,
     };
-    return formatAuditReport(audit, head, createFormattingLocalizer(vscode.l10n, language));
+    return formatAuditReport(audit, header, createFormattingLocalizer(vscode.l10n, language));
   }
 
   dispose(): void {
@@ -83,7 +83,7 @@ export class TopicAudits implements vscode.TextDocumentContentProvider, vscode.D
     await this.#show({ audit, source: { cluster, at: new Date().toISOString(), convention } });
   }
 
-  async #show(report: Report): Promise<void> {
+  async #show(report: StoredAudit): Promise<void> {
     const title = vscode.l10n.t('Topic Names on {0}', report.source.cluster).replaceAll('/', '∕');
     const uri = vscode.Uri.from({ scheme, path: `/${title}.md` });
     this.#reports.set(uri.path, report);
@@ -91,8 +91,8 @@ export class TopicAudits implements vscode.TextDocumentContentProvider, vscode.D
     await vscode.window.showTextDocument(await vscode.workspace.openTextDocument(uri), { preview: false });
   }
 
-  async #export(given: unknown): Promise<void> {
-    const uri = given instanceof vscode.Uri ? given : vscode.window.activeTextEditor?.document.uri;
+  async #export(argument: unknown): Promise<void> {
+    const uri = argument instanceof vscode.Uri ? argument : vscode.window.activeTextEditor?.document.uri;
     const report = uri === undefined ? undefined : this.#reports.get(uri.path);
     if (report === undefined) {
       void vscode.window.showInformationMessage(
@@ -125,14 +125,14 @@ function auditWithProgress(
   const title = vscode.l10n.t('Checking {0} topic names on {1}', names.length, cluster);
   const options = { location: vscode.ProgressLocation.Notification, title, cancellable: true };
   return vscode.window.withProgress(options, async (progress, token) => {
-    const work = auditNames(names, rules);
+    const task = auditNames(names, rules);
     // Every name takes two steps.
     const increment = 100 / (2 * Math.max(1, names.length));
     while (!token.isCancellationRequested) {
-      const end = performance.now() + sliceMs;
+      const deadline = performance.now() + sliceMs;
       let steps = 0;
-      while (performance.now() < end) {
-        const step = work.next();
+      while (performance.now() < deadline) {
+        const step = task.next();
         if (step.done === true) return step.value;
         steps += 1;
       }
@@ -154,7 +154,7 @@ async function save(text: string, format: AuditFormat, cluster: string): Promise
   await vscode.workspace.fs.writeFile(uri, new TextEncoder().encode(text));
 }
 
-async function copy(text: string, names: number): Promise<void> {
+async function copy(text: string, nameCount: number): Promise<void> {
   await vscode.env.clipboard.writeText(text);
-  vscode.window.setStatusBarMessage(vscode.l10n.t('Copied {0} topic names', names), 3_000);
+  vscode.window.setStatusBarMessage(vscode.l10n.t('Copied {0} topic names', nameCount), 3_000);
 }

@@ -6,12 +6,12 @@ import * as vscode from 'vscode';
 import { findPlaceholder } from '../../naming/validity.ts';
 import { promptText, type StepPosition, type StepResult } from '../common/wizard.ts';
 
-/** @param refusal why a complete name cannot be used; undefined when it can */
+/** @param validate why a complete name cannot be used; undefined when it can */
 export function completeName(
   name: string,
-  place: StepPosition,
-  refusal: (name: string) => string | undefined,
+  position: StepPosition,
+  validate: (name: string) => string | undefined,
 ): Promise<StepResult<string>> {
   const prompt = vscode.l10n.t('Replace the text in angle brackets.');
-  return promptText({ prompt, value: name, gap: findPlaceholder, problem: refusal }, place);
+  return promptText({ prompt, value: name, gap: findPlaceholder, problem: validate }, position);
 }

@@ -130,7 +130,7 @@ export class TestRuns {
     { connection, brokers, stop }: Session,
   ): Promise<RunContext | undefined> {
     const { service, registry } = connection;
-    const variables = await this.#dependencies.environments.variables(document, service.profile);
+    const variables = await this.#dependencies.environments.createVariables(document, service.profile);
     const choices = await readWorkspaceSchemaChoices();
     if (choices.problems[0] !== undefined) throw new Error(choices.problems[0]);
     return (

@@ -18,7 +18,7 @@ import {
   publishBlock,
 } from '../../../src/run/producing.ts';
 import { newVariables, type VariableSources } from '../../../src/run/variables.ts';
-import { sentList, startOf } from '../../../src/ui/editor/sentList.ts';
+import { formatPublishedMessages, messagesStartFor } from '../../../src/ui/editor/sentList.ts';
 import { countingFunctions } from '../kafkaFile/functions.ts';
 
 const head = 'PRODUCER\ntopic: t\n';
@@ -147,7 +147,7 @@ describe('publishing a block', () => {
     } = await run(text, { processEnvironment: { token } });
     assert.deepEqual(values, [JSON.stringify([token])]);
     assert.equal(
-      first && sentList(first, true, englishLocalizer),
+      first && formatPublishedMessages(first, true, englishLocalizer),
       'partition 0  offset 0  1970-01-01 00:00:00.000 UTC\n    headers: a=••••\n    value: ["••••"]',
     );
     assert.match(failure, /••••/);
@@ -233,6 +233,6 @@ describe('publishing a block', () => {
     } = await run(`${head}v`, options);
     assert.ok(first?.failure?.isCancelled);
     assert.deepEqual([records.length, first.sent.length, first.messages.length], [500, 500, 200]);
-    assert.deepEqual(startOf(first.sent, 5), { partition: 0, offset: 0 });
+    assert.deepEqual(messagesStartFor(first.sent, 5), { partition: 0, offset: 0 });
   });
 });

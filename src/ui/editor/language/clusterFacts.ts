@@ -10,7 +10,7 @@ import { messagesText } from '../../../sidebar/labels.ts';
 import { messagesByTopic, topicGroupText } from '../../../sidebar/topicItems.ts';
 
 /** By name, Kafka's own last. */
-export async function topicShapes(service: ClusterService): Promise<readonly TopicLayout[]> {
+export async function listTopics(service: ClusterService): Promise<readonly TopicLayout[]> {
   const { topics } = await service.metadata();
   const rank = (name: string): number => Number(name.startsWith('_'));
   return topics
@@ -19,11 +19,11 @@ export async function topicShapes(service: ClusterService): Promise<readonly Top
       partitions: partitions.length,
       replicas: partitions[0]?.replicas.length ?? 0,
     }))
-    .sort((one, other) => rank(one.name) - rank(other.name) || one.name.localeCompare(other.name));
+    .sort((a, b) => rank(a.name) - rank(b.name) || a.name.localeCompare(b.name));
 }
 
 /** How many messages it has and which groups read it. What the cluster refuses to tell is left out. */
-export async function topicLines(
+export async function describeTopicUsage(
   service: ClusterService,
   topic: string,
   l10n: FormattingLocalizer,
@@ -33,31 +33,31 @@ export async function topicLines(
     service.describeGroups().catch(() => []),
   ]);
   const messages = messagesByTopic(offsets).get(topic);
-  const readers = groupsByTopic(groups).get(topic) ?? [];
+  const topicGroups = groupsByTopic(groups).get(topic) ?? [];
   return [
     ...(messages === undefined ? [] : [messagesText(messages, l10n)]),
-    ...readers.map((reader) => l10n.t('{0}: {1}', reader.group.groupId, topicGroupText(reader, l10n))),
+    ...topicGroups.map((usage) => l10n.t('{0}: {1}', usage.group.groupId, topicGroupText(usage, l10n))),
   ];
 }
 
-const mostMessages = 20;
-const mostPartitions = 10;
-const mostBytes = 20_000;
-const readingMilliseconds = 3000;
+const maxMessages = 20;
+const maxPartitions = 10;
+const maxValueBytes = 20_000;
+const readTimeoutMs = 3000;
 
 /** The newest first. */
-export async function lastMessages(
+export async function readLatestMessages(
   service: ClusterService,
   topic: string,
   decoder: RecordDecoder,
 ): Promise<readonly SampleMessage[]> {
   const ranges = (await service.offsets([topic], { isolation: 'read_committed' }))
     .filter(({ low, high }) => high > low)
-    .slice(0, mostPartitions)
+    .slice(0, maxPartitions)
     .map(({ partition, low, high }) => ({
       topic,
       partition,
-      offset: Math.max(low, high - mostMessages),
+      offset: Math.max(low, high - maxMessages),
       until: high,
     }));
   if (ranges.length === 0) return [];
@@ -65,19 +65,19 @@ export async function lastMessages(
   // A partition that cannot be read only makes the list shorter.
   const reading = await service.read(
     { ranges },
-    { onRecords: (more) => void records.push(...more), onError: () => undefined },
+    { onRecords: (batch) => void records.push(...batch), onError: () => undefined },
   );
-  const timer = setTimeout(() => void reading.close(), readingMilliseconds);
+  const timer = setTimeout(() => void reading.close(), readTimeoutMs);
   await reading.done;
   clearTimeout(timer);
-  records.sort((one, other) => other.timestamp - one.timestamp || other.offset - one.offset);
-  return (await decoder.decode(records.slice(0, mostMessages))).map(({ key, value, headers, decoded }) => ({
-    key: decoded?.key?.json ?? textOf(key),
-    value: decoded?.value?.json ?? textOf(value),
-    headers: headers.map((header) => [header.key, textOf(header.value)]),
+  records.sort((a, b) => b.timestamp - a.timestamp || b.offset - a.offset);
+  return (await decoder.decode(records.slice(0, maxMessages))).map(({ key, value, headers, decoded }) => ({
+    key: decoded?.key?.json ?? decodePrefix(key),
+    value: decoded?.value?.json ?? decodePrefix(value),
+    headers: headers.map((header) => [header.key, decodePrefix(header.value)]),
   }));
 }
 
-function textOf(bytes: Uint8Array | null): string {
-  return new TextDecoder().decode(bytes?.subarray(0, mostBytes));
+function decodePrefix(bytes: Uint8Array | null): string {
+  return new TextDecoder().decode(bytes?.subarray(0, maxValueBytes));
 }

@@ -27,9 +27,9 @@ import { timeZoneOptions } from '../../common/timeZone.ts';
 import { fileAccessOf, workspaceEncoder } from '../../schemas/encoders.ts';
 import type { KafkaFileDependencies } from '../dependencies.ts';
 import type { ClusterName, WorkspaceEnvironments } from '../environments.ts';
-import { lastMessages, topicLines, topicShapes } from './clusterFacts.ts';
+import { describeTopicUsage, listTopics, readLatestMessages } from './clusterFacts.ts';
 
-interface Question {
+interface LookupRequest {
   readonly uri: vscode.Uri;
   readonly context: CursorContext;
   /** The one that the block names, else the selected one. */
@@ -38,39 +38,39 @@ interface Question {
   readonly registry: RegistryService | undefined;
 }
 
-type Finders = {
+type Loaders = {
   readonly [Name in keyof FullServiceData]: (
-    question: Question,
+    request0: LookupRequest,
   ) => ServiceData[Name] | Promise<ServiceData[Name]>;
 };
 
-const freshMilliseconds = 5000;
-const mostFiles = 500;
+const cacheTtlMs = 5000;
+const maxFiles = 500;
 
-export class FactFinder implements vscode.Disposable {
+export class LanguageDataLoader implements vscode.Disposable {
   readonly #dependencies: KafkaFileDependencies;
   readonly #environments: WorkspaceEnvironments;
-  readonly #recent = new Map<string, Promise<unknown>>();
+  readonly #cache = new Map<string, Promise<unknown>>();
   readonly #disposables = new DisposableStore();
 
-  readonly #finders: Finders = {
+  readonly #loaders: Loaders = {
     now: () => Date.now(),
     functions: () => this.#dependencies.templates.load(),
     clusters: () =>
       this.#dependencies.clusters.choices.all.map(({ id, name }) => (id === 'embedded' ? id : name)),
-    topics: (question) => this.#ask(question, 'topics', topicShapes),
-    groups: (question) =>
-      this.#ask(question, 'groups', async (service) =>
+    topics: (request0) => this.#queryCluster(request0, 'topics', listTopics),
+    groups: (request0) =>
+      this.#queryCluster(request0, 'groups', async (service) =>
         (await service.groups()).map(({ groupId }) => groupId).sort(),
       ),
-    subjects: ({ registry }) => registry && this.#once('subjects', () => registry.subjects()),
-    topic: (question) => this.#topic(question),
-    messages: (question) => this.#messages(question),
-    schema: (question) => this.#schema(question),
-    files: ({ uri }) => this.#once(['files', uri.path], () => filesAround(uri)),
-    columns: (question) => this.#columns(question),
+    subjects: ({ registry }) => registry && this.#cached('subjects', () => registry.subjects()),
+    topic: (request0) => this.#loadTopic(request0),
+    messages: (request0) => this.#loadMessages(request0),
+    schema: (request0) => this.#loadSchema(request0),
+    files: ({ uri }) => this.#cached(['files', uri.path], () => findNearbyFiles(uri)),
+    columns: (request0) => this.#loadColumns(request0),
     environment: async ({ uri, cluster }) => {
-      const { values, secrets } = await this.#environments.of(uri, cluster);
+      const { values, secrets } = await this.#environments.load(uri, cluster);
       return new Map<string, string | undefined>([
         ...values,
         ...secrets.map((name) => [name, undefined] as const),
@@ -81,144 +81,152 @@ export class FactFinder implements vscode.Disposable {
   constructor(dependencies: KafkaFileDependencies, environments: WorkspaceEnvironments) {
     this.#dependencies = dependencies;
     this.#environments = environments;
-    const forget = () => this.#recent.clear();
+    const clearCache = () => this.#cache.clear();
     this.#disposables.addAll(
-      dependencies.clusters.onDidChange(forget),
-      dependencies.topics.onDidChange(forget),
+      dependencies.clusters.onDidChange(clearCache),
+      dependencies.topics.onDidChange(clearCache),
     );
   }
 
   /**
-   * @param patience in milliseconds; `isLate` when something took longer, so that asking again brings more
+   * @param timeoutMs in milliseconds; `timedOut` when something took longer, so that asking again brings more
    */
-  async find(
+  async load(
     uri: vscode.Uri,
     context: CursorContext,
     needed: readonly (keyof ServiceData)[],
-    patience = 2000,
-  ): Promise<{ readonly facts: ServiceData; readonly isLate: boolean }> {
-    const question = this.#question(uri, context);
+    timeoutMs = 2000,
+  ): Promise<{ readonly facts: ServiceData; readonly timedOut: boolean }> {
+    const request0 = this.#createRequest(uri, context);
     const facts: ServiceData = {};
     const all = Promise.allSettled(
-      needed.map(async (name) => Object.assign(facts, { [name]: await this.#finders[name](question) })),
+      needed.map(async (name) => Object.assign(facts, { [name]: await this.#loaders[name](request0) })),
     );
-    const isLate = await new Promise<boolean>((resolve) => {
-      const timer = setTimeout(resolve, patience, true);
+    const timedOut = await new Promise<boolean>((resolve) => {
+      const timer = setTimeout(resolve, timeoutMs, true);
       void all.then(() => resolve(false)).finally(() => clearTimeout(timer));
     });
-    return { facts, isLate };
+    return { facts, timedOut };
   }
 
   dispose(): void {
     this.#disposables.dispose();
   }
 
-  #question(uri: vscode.Uri, context: CursorContext): Question {
+  #createRequest(uri: vscode.Uri, context: CursorContext): LookupRequest {
     const { choices, current } = this.#dependencies.clusters;
-    const wanted = clusterAt(context.file, context.file.blocks[context.index]) ?? choices.selected;
-    const isWanted = (text: string): boolean => text.toLowerCase() === wanted.toLowerCase();
-    const known = [...(current ? [current.service.profile] : []), ...choices.all];
-    const cluster = known.find(({ id, name }) => isWanted(id) || isWanted(name)) ?? {
-      id: wanted,
-      name: wanted,
+    const clusterName = clusterAt(context.file, context.file.blocks[context.index]) ?? choices.selected;
+    const matches = (text: string): boolean => text.toLowerCase() === clusterName.toLowerCase();
+    const candidates = [...(current ? [current.service.profile] : []), ...choices.all];
+    const cluster = candidates.find(({ id, name }) => matches(id) || matches(name)) ?? {
+      id: clusterName,
+      name: clusterName,
     };
     const isSelected = cluster === current?.service.profile || cluster.id === choices.selected;
     return { uri, context, cluster, isSelected, registry: isSelected ? current?.registry : undefined };
   }
 
-  async #topic(question: Question): Promise<ServiceData['topic']> {
-    const name = await this.#topicName(question);
-    const topics = await this.#finders.topics(question);
+  async #loadTopic(request0: LookupRequest): Promise<ServiceData['topic']> {
+    const name = await this.#topicName(request0);
+    const topics = await this.#loaders.topics(request0);
     if (name === undefined || topics === undefined) return undefined;
-    const layout = topics.find((one) => one.name === name);
+    const layout = topics.find((topic) => topic.name === name);
     const l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language, timeZoneOptions);
     const lines =
-      layout && (await this.#ask(question, `topic ${name}`, (service) => topicLines(service, name, l10n)));
+      layout &&
+      (await this.#queryCluster(request0, `topic ${name}`, (service) =>
+        describeTopicUsage(service, name, l10n),
+      ));
     return {
       name,
-      cluster: question.cluster.name,
-      isSelected: question.isSelected,
+      cluster: request0.cluster.name,
+      isSelected: request0.isSelected,
       layout,
       lines: lines ?? [],
     };
   }
 
-  async #messages(question: Question): Promise<ServiceData['messages']> {
-    const topic = await this.#topicName(question);
+  async #loadMessages(request0: LookupRequest): Promise<ServiceData['messages']> {
+    const topic = await this.#topicName(request0);
     if (topic === undefined) return undefined;
-    return await this.#ask(question, `messages ${topic}`, async (service) => {
-      const team = await readWorkspaceSchemaChoices();
-      const choices = { key: choiceFor(team, topic, 'key'), value: choiceFor(team, topic, 'value') };
+    return await this.#queryCluster(request0, `messages ${topic}`, async (service) => {
+      const workspaceChoices = await readWorkspaceSchemaChoices();
+      const choices = {
+        key: choiceFor(workspaceChoices, topic, 'key'),
+        value: choiceFor(workspaceChoices, topic, 'value'),
+      };
       const decoder = new RecordDecoder({
-        registry: question.registry,
+        registry: request0.registry,
         l10n: vscode.l10n,
         choices,
         skipsLarge: true,
       });
-      return await lastMessages(service, topic, decoder);
+      return await readLatestMessages(service, topic, decoder);
     });
   }
 
-  async #schema(question: Question): Promise<ServiceData['schema']> {
-    const { uri, context, registry, cluster } = question;
+  async #loadSchema(request0: LookupRequest): Promise<ServiceData['schema']> {
+    const { uri, context, registry, cluster } = request0;
     const side = context.owner === 'key' ? 'key' : 'value';
-    const use = context.block && findSchemaUses(context.block).find((one) => one.side === side);
+    const use = context.block && findSchemaUses(context.block).find((candidate) => candidate.side === side);
     if (use === undefined) return undefined;
-    const request = { ...use.format, topic: (await this.#topicName(question)) ?? use.topic, side: use.side };
-    const loaded = await this.#once([request, cluster.id, uri.path], () =>
-      workspaceEncoder(request, registry, uri),
+    const encoderRequest = {
+      ...use.format,
+      topic: (await this.#topicName(request0)) ?? use.topic,
+      side: use.side,
+    };
+    const loaded = await this.#cached([encoderRequest, cluster.id, uri.path], () =>
+      workspaceEncoder(encoderRequest, registry, uri),
     );
     return loaded.failure ? loaded.local : loaded.encoder;
   }
 
-  async #columns({ uri, context: { block } }: Question): Promise<ServiceData['columns']> {
+  async #loadColumns({ uri, context: { block } }: LookupRequest): Promise<ServiceData['columns']> {
     const path = block && findRowFile(block)?.text;
     if (path === undefined) return undefined;
-    const read = await this.#once(['rows', uri.path, path], () => readRowFile(path, fileAccessOf(uri)));
+    const read = await this.#cached(['rows', uri.path, path], () => readRowFile(path, fileAccessOf(uri)));
     return 'columns' in read ? read.columns : undefined;
   }
 
   /** undefined where it is known only in a run. */
-  async #topicName({ uri, context: { file, index }, cluster }: Question): Promise<string | undefined> {
-    const at = file.blocks[index];
-    const written = at && findProperty(at.block, 'topic')?.value.text;
-    if (at === undefined || !written) return undefined;
-    const variables = newVariables({ environment: await this.#environments.of(uri, cluster) });
-    const filled = substituteText(written, scopeAt(file, at, variables));
+  async #topicName({ uri, context: { file, index }, cluster }: LookupRequest): Promise<string | undefined> {
+    const entry = file.blocks[index];
+    const rawTopic = entry && findProperty(entry.block, 'topic')?.value.text;
+    if (entry === undefined || !rawTopic) return undefined;
+    const variables = newVariables({ environment: await this.#environments.load(uri, cluster) });
+    const filled = substituteText(rawTopic, scopeAt(file, entry, variables));
     return 'value' in filled ? filled.value : undefined;
   }
 
   /** In Restricted Mode, a file does not make Eddy connect to a cluster that is not selected. */
-  #ask<T>(
-    { cluster, isSelected }: Question,
-    what: string,
-    ask: (service: ClusterService) => Promise<T>,
+  #queryCluster<T>(
+    { cluster, isSelected }: LookupRequest,
+    cacheKey: string,
+    query: (service: ClusterService) => Promise<T>,
   ): Promise<T | undefined> {
     const { clusters } = this.#dependencies;
-    return this.#once([cluster.id, what], async () => {
-      if (isSelected) return clusters.current && (await ask(clusters.current.service));
+    return this.#cached([cluster.id, cacheKey], async () => {
+      if (isSelected) return clusters.current && (await query(clusters.current.service));
       const mayConnect =
         vscode.workspace.isTrusted && clusters.choices.all.some(({ id }) => id === cluster.id);
       const borrowed = mayConnect ? await clusters.borrow(cluster.id) : undefined;
-      return borrowed && (await ask(borrowed.service).finally(() => borrowed.close()));
+      return borrowed && (await query(borrowed.service).finally(() => borrowed.close()));
     });
   }
 
   /** @param key all that the answer depends on, as plain data */
-  #once<T>(key: unknown, load: () => Promise<T>): Promise<T> {
+  #cached<T>(key: unknown, load: () => Promise<T>): Promise<T> {
     const name = JSON.stringify(key);
-    const known = this.#recent.get(name);
-    if (known !== undefined) return known as Promise<T>;
-    const loaded = load().finally(() =>
-      setTimeout(() => this.#recent.delete(name), freshMilliseconds).unref(),
-    );
-    this.#recent.set(name, loaded);
+    const cached = this.#cache.get(name);
+    if (cached !== undefined) return cached as Promise<T>;
+    const loaded = load().finally(() => setTimeout(() => this.#cache.delete(name), cacheTtlMs).unref());
+    this.#cache.set(name, loaded);
     return loaded;
   }
 }
 
 /** Schemas and rows of the workspace folder, the nearest first. */
-async function filesAround(document: vscode.Uri): Promise<readonly string[]> {
+async function findNearbyFiles(document: vscode.Uri): Promise<readonly string[]> {
   const { folder } = fileAccessOf(document);
   const workspace = vscode.workspace.getWorkspaceFolder(document);
   // Searched apart, so that many JSON files do not crowd out the others.
@@ -226,12 +234,12 @@ async function filesAround(document: vscode.Uri): Promise<readonly string[]> {
     vscode.workspace.findFiles(
       new vscode.RelativePattern(workspace ?? folder, workspace ? `**/${names}` : names),
       '**/{node_modules,target,build,dist,.*}/**',
-      mostFiles,
+      maxFiles,
     ),
   );
   return (await Promise.all(searches))
     .flat()
     .map(({ fsPath }) => relative(folder, fsPath).split(sep))
-    .sort((one, other) => one.length - other.length)
-    .map((steps) => steps.join('/'));
+    .sort((a, b) => a.length - b.length)
+    .map((segments) => segments.join('/'));
 }

@@ -20,27 +20,28 @@ import { spanToRange } from '../../common/openBlock.ts';
 import type { KafkaFileDependencies } from '../dependencies.ts';
 import type { WorkspaceEnvironments } from '../environments.ts';
 import type { LensOwner } from '../lensOwner.ts';
-import { FactFinder } from './factFinder.ts';
+import { LanguageDataLoader } from './factFinder.ts';
 
 export function registerLanguage(
   dependencies: KafkaFileDependencies,
   environments: WorkspaceEnvironments,
   owner: LensOwner,
 ): vscode.Disposable {
-  const finder = new FactFinder(dependencies, environments);
+  const loader = new LanguageDataLoader(dependencies, environments);
   const { languages } = vscode;
   return vscode.Disposable.from(
-    finder,
+    loader,
     languages.registerCompletionItemProvider(
       languageId,
       {
         provideCompletionItems: (document, position, _token, { triggerCharacter }) =>
-          owner.isOurs ? completionAt(document, position, triggerCharacter, finder) : undefined,
+          owner.isEddy ? provideCompletions(document, position, triggerCharacter, loader) : undefined,
       },
       ...triggerCharacters,
     ),
     languages.registerHoverProvider(languageId, {
-      provideHover: (document, position) => (owner.isOurs ? hoverAt(document, position, finder) : undefined),
+      provideHover: (document, position) =>
+        owner.isEddy ? provideHover(document, position, loader) : undefined,
     }),
     languages.registerFoldingRangeProvider(languageId, {
       provideFoldingRanges: (document) =>
@@ -51,26 +52,30 @@ export function registerLanguage(
     }),
     languages.registerDocumentSymbolProvider(languageId, {
       provideDocumentSymbols: (document) =>
-        getOutline(parseDocument(document)).map((item) => symbolOf(document, item)),
+        getOutline(parseDocument(document)).map((item) => toDocumentSymbol(document, item)),
     }),
   );
 }
 
-async function completionAt(
+async function provideCompletions(
   document: vscode.TextDocument,
   position: vscode.Position,
   trigger: string | undefined,
-  finder: FactFinder,
+  loader: LanguageDataLoader,
 ): Promise<vscode.CompletionList | undefined> {
   const context = contextAt(parseDocument(document), document.offsetAt(position));
   if (trigger !== undefined && !shouldTriggerCompletion(context, trigger)) return undefined;
-  const { facts, isLate } = await finder.find(document.uri, context, dataNeededForCompletion(context));
+  const { facts, timedOut } = await loader.load(document.uri, context, dataNeededForCompletion(context));
   // The document may have changed meanwhile, and the editor expects ranges in the text that it asked about.
-  const at = (offset: number) => position.translate(0, offset - context.offset);
+  const toPosition = (offset: number) => position.translate(0, offset - context.offset);
   const items = complete(context, facts).map((suggestion, index) =>
-    itemOf(suggestion, new vscode.Range(at(suggestion.span.start), at(suggestion.span.end)), index),
+    toCompletionItem(
+      suggestion,
+      new vscode.Range(toPosition(suggestion.span.start), toPosition(suggestion.span.end)),
+      index,
+    ),
   );
-  return new vscode.CompletionList(items, isLate);
+  return new vscode.CompletionList(items, timedOut);
 }
 
 const itemKinds: Readonly<Record<CompletionSuggestion['kind'], keyof typeof vscode.CompletionItemKind>> = {
@@ -84,7 +89,11 @@ const itemKinds: Readonly<Record<CompletionSuggestion['kind'], keyof typeof vsco
   field: 'Field',
 };
 
-function itemOf(suggestion: CompletionSuggestion, range: vscode.Range, index: number): vscode.CompletionItem {
+function toCompletionItem(
+  suggestion: CompletionSuggestion,
+  range: vscode.Range,
+  index: number,
+): vscode.CompletionItem {
   const {
     label,
     kind,
@@ -101,33 +110,33 @@ function itemOf(suggestion: CompletionSuggestion, range: vscode.Range, index: nu
     insertText,
     filterText,
     sortText: String(index).padStart(6, '0'),
-    ...(documentation && { documentation: translated(documentation) }),
+    ...(documentation && { documentation: localize(documentation) }),
     ...(retriggers && { command: { title: '', command: 'editor.action.triggerSuggest' } }),
   };
 }
 
-async function hoverAt(
+async function provideHover(
   document: vscode.TextDocument,
   position: vscode.Position,
-  finder: FactFinder,
+  loader: LanguageDataLoader,
 ): Promise<vscode.Hover | undefined> {
   const context = contextAt(parseDocument(document), document.offsetAt(position));
-  const { facts } = await finder.find(document.uri, context, dataNeededForHover(context), hoverPatience);
-  const found = getHover(context, facts);
-  if (found === undefined) return undefined;
+  const { facts } = await loader.load(document.uri, context, dataNeededForHover(context), hoverTimeoutMs);
+  const result = getHover(context, facts);
+  if (result === undefined) return undefined;
   const text = new vscode.MarkdownString();
-  for (const sentence of found.sentences) {
+  for (const sentence of result.sentences) {
     // `appendText` makes each blank a no-break space, so that a sentence would not wrap.
-    text.appendMarkdown(`${translated(sentence).replace(/[!-/:-@[-`{-~]/g, '\\$&')}\n\n`);
+    text.appendMarkdown(`${localize(sentence).replace(/[!-/:-@[-`{-~]/g, '\\$&')}\n\n`);
   }
-  if (found.code !== undefined) text.appendCodeblock(found.code, 'text');
+  if (result.code !== undefined) text.appendCodeblock(result.code, 'text');
   const { topic } = facts;
   const links = topic?.layout !== undefined && topic.isSelected ? [topicLinks(topic.name)] : [];
-  return new vscode.Hover([text, ...links], spanToRange(document, found.span));
+  return new vscode.Hover([text, ...links], spanToRange(document, result.span));
 }
 
 /** In milliseconds. A hover says that it is loading, and holds up nothing. */
-const hoverPatience = 5000;
+const hoverTimeoutMs = 5000;
 
 const symbolKinds: Readonly<Record<OutlineItem['kind'], keyof typeof vscode.SymbolKind>> = {
   producer: 'Event',
@@ -136,12 +145,12 @@ const symbolKinds: Readonly<Record<OutlineItem['kind'], keyof typeof vscode.Symb
   step: 'Function',
 };
 
-function symbolOf(document: vscode.TextDocument, item: OutlineItem): vscode.DocumentSymbol {
+function toDocumentSymbol(document: vscode.TextDocument, item: OutlineItem): vscode.DocumentSymbol {
   const range = spanToRange(document, item);
   const kind = vscode.SymbolKind[symbolKinds[item.kind]];
   return new vscode.DocumentSymbol(item.name, item.detail, kind, range, range.with({ end: range.start }));
 }
 
-function translated([template, ...values]: LocalizableText): string {
+function localize([template, ...values]: LocalizableText): string {
   return vscode.l10n.t(template, ...values);
 }

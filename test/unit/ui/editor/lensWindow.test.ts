@@ -1,7 +1,7 @@
 /** Links of a file with thousands of blocks: about what is on the screen. */
 import assert from 'node:assert/strict';
 import { parseKafkaFile } from '../../../../src/kafkaFile/parse.ts';
-import { blocksAround, blocksInSight } from '../../../../src/ui/editor/lensWindow.ts';
+import { blocksAround, lensWindowSize } from '../../../../src/ui/editor/lensWindow.ts';
 
 describe('links of a large file', () => {
   const { blocks } = parseKafkaFile('CONSUMER g\n'.repeat(2000));
@@ -13,7 +13,7 @@ describe('links of a large file', () => {
 
   it('are those before and after the first visible line', () => {
     const shown = around(1000);
-    assert.deepEqual([shown.length, shown[0], shown.at(-1)], [blocksInSight, 900, 1099]);
+    assert.deepEqual([shown.length, shown[0], shown.at(-1)], [lensWindowSize, 900, 1099]);
   });
 
   it('are shared among several editors, and end with the file', () => {

@@ -4,14 +4,14 @@ import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { parseKafkaFile } from '../../../../src/kafkaFile/parse.ts';
 import { blockId, keyedBlocks, toBlockReference } from '../../../../src/ui/common/blocks.ts';
-import { type BlockState, idleProducer, lensesOf } from '../../../../src/ui/editor/lenses.ts';
+import { type BlockState, createBlockLenses, idleProducerState } from '../../../../src/ui/editor/lenses.ts';
 
-const idle: BlockState = { producer: idleProducer, consumer: 'stopped', cluster: 'Embedded cluster' };
+const idle: BlockState = { producer: idleProducerState, consumer: 'stopped', cluster: 'Embedded cluster' };
 
 function lenses(text: string, state: Partial<BlockState> = {}) {
   const [keyed] = keyedBlocks(parseKafkaFile(text));
   assert.ok(keyed);
-  return lensesOf(
+  return createBlockLenses(
     keyed.block,
     { uri: 'file:///a.kafka', key: keyed.key },
     { ...idle, ...state },
@@ -68,9 +68,14 @@ describe('lenses of a producer', () => {
   });
 
   it('open what was sent in Messages', () => {
-    const place = { topic: 'orders', partition: 1, offset: 7 };
-    const open = lenses(producer, { producer: { ...idleProducer, last: 'sent', place } }).at(-2);
-    assert.deepEqual([open?.command, open?.arguments], ['eddy.panel.open', [{ view: 'messages', ...place }]]);
+    const messagesLocation = { topic: 'orders', partition: 1, offset: 7 };
+    const open = lenses(producer, {
+      producer: { ...idleProducerState, lastResult: 'sent', messagesLocation },
+    }).at(-2);
+    assert.deepEqual(
+      [open?.command, open?.arguments],
+      ['eddy.panel.open', [{ view: 'messages', ...messagesLocation }]],
+    );
   });
 
   it('name another cluster that the block insists on', () => {
@@ -79,7 +84,7 @@ describe('lenses of a producer', () => {
 
   it('start and stop a schedule', () => {
     assert.ok(titles(scheduled).includes('Start scheduled producer (every 3s)'));
-    const running = { producer: { ...idleProducer, scheduled: 12 } };
+    const running = { producer: { ...idleProducerState, scheduled: 12 } };
     const found = lenses(scheduled, running);
     assert.deepEqual(
       found
@@ -91,9 +96,9 @@ describe('lenses of a producer', () => {
   });
 
   it('say where the last records went, and nothing to press while sending', () => {
-    const sent = { producer: { ...idleProducer, last: 'partition 0, offset 12' } };
+    const sent = { producer: { ...idleProducerState, last: 'partition 0, offset 12' } };
     assert.equal(titles(producer, sent).at(-2), 'partition 0, offset 12');
-    assert.deepEqual(titles(producer, { producer: { ...idleProducer, sending: true } }), [
+    assert.deepEqual(titles(producer, { producer: { ...idleProducerState, sending: true } }), [
       'Publishing…',
       'Embedded cluster',
     ]);
