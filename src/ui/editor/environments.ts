@@ -1,6 +1,6 @@
 /**
- * The variables of the selected cluster in the editor. A secret is asked for when a block first needs it, and
- * is stored for that environments file and that cluster alone.
+ * Provides the variables of the selected cluster to the editor. The user is prompted for a secret when a
+ * block first needs it. A secret is stored separately for each environments file and cluster.
  */
 
 import * as vscode from 'vscode';
@@ -40,12 +40,12 @@ export interface ClusterEnvironment extends Environment, Environments {
 export class WorkspaceEnvironments implements vscode.Disposable {
   readonly #secrets: vscode.SecretStorage;
   readonly #dependencies: KafkaFileDependencies;
-  /** Of blocks that were run one by one, by document. */
+  /** The results of blocks that were run individually, by document URI. */
   readonly #results = new Map<string, Map<string, BlockResult>>();
   readonly #changed = new vscode.EventEmitter<void>();
   readonly #disposables = new DisposableStore();
 
-  /** Fires when an environments file or the cluster has changed. */
+  /** Fires when an environments file or the connection changes. */
   readonly onDidChange = this.#changed.event;
 
   constructor(secrets: vscode.SecretStorage, dependencies: KafkaFileDependencies) {
@@ -68,7 +68,7 @@ export class WorkspaceEnvironments implements vscode.Disposable {
     );
   }
 
-  /** As saved now, without the values of secrets. */
+  /** Reads the environment from disk. The values of secrets are not included. */
   async load(document: vscode.Uri, cluster = this.#selectedCluster()): Promise<ClusterEnvironment> {
     const { folder, root, l10n } = fileAccessOf(document);
     const environments = await readEnvironments(folder, l10n, root);
@@ -76,9 +76,9 @@ export class WorkspaceEnvironments implements vscode.Disposable {
   }
 
   /**
-   * The variables for a run of a whole file, or of one block, which sees the results of the blocks run
-   * before. undefined when a secret was not entered, or the environments file has a mistake, which has been
-   * shown.
+   * Creates the variables for running a whole file, or one block. A single block also gets the results of
+   * blocks that ran earlier. Returns undefined if the user does not enter a required secret, or after showing
+   * an error in the environments file.
    */
   async createVariables(
     document: vscode.TextDocument,
@@ -112,7 +112,10 @@ export class WorkspaceEnvironments implements vscode.Disposable {
     });
   }
 
-  /** For a block that is run by itself. undefined when it cannot run on this cluster; why has been shown. */
+  /**
+   * Creates the scope for running a single block. Returns undefined, after showing the reason, if the block
+   * cannot run on this cluster.
+   */
   async createScope(
     located: OpenBlock<KafkaFileBlock>,
     profile: ClusterProfile,
@@ -126,7 +129,7 @@ export class WorkspaceEnvironments implements vscode.Disposable {
     return variables && scopeAt(located.file, located, variables);
   }
 
-  /** Stores the answer; an empty one removes what was stored. */
+  /** Prompts for a secret and stores it. Empty input deletes the stored value. */
   async promptForSecret(environment: ClusterEnvironment, name: string): Promise<string | undefined> {
     const value = await vscode.window.showInputBox({
       title: vscode.l10n.t('Secret "{0}" for {1}', name, environment.cluster.name),

@@ -1,6 +1,6 @@
 /**
- * Shows failures of `.kafka` files with the one press that helps: create the topic, see the cluster, go to
- * the line. It decides no wording of errors; `failure.ts` does.
+ * Shows errors from `.kafka` files with a button that helps to fix them, such as Create Topic or Go to Line.
+ * The messages for Kafka errors are defined elsewhere.
  */
 
 import * as vscode from 'vscode';
@@ -28,7 +28,7 @@ export class FailureNotifier {
     this.#conventions = conventions;
   }
 
-  /** Says what failed; `retry` runs again once its cause is gone, e.g. the topic has been created. */
+  /** Shows a failure. Calls `retry` if the user removes its cause, for example by creating the topic. */
   async show(failure: Failure, topic: string, retry: () => void): Promise<void> {
     switch (failure.remedy) {
       case 'none':
@@ -51,7 +51,7 @@ export class FailureNotifier {
     }
   }
 
-  /** Nothing has failed yet: somebody waits for the topic. */
+  /** Offers to create a topic that a consumer is waiting for. This is not an error. */
   async offerToCreateTopic(message: string, topic: string): Promise<void> {
     const create = vscode.l10n.t('Create Topic');
     if ((await vscode.window.showInformationMessage(message, create)) === create) {
@@ -66,7 +66,7 @@ export class FailureNotifier {
     else await this.show(failure, topic, retry);
   }
 
-  /** A mistake in the file: its sentence, and the way to it. */
+  /** Shows a problem in the file, with a button that goes to its line. */
   async showProblem(problem: KafkaFileProblem, block: OpenBlock<KafkaFileBlock>): Promise<void> {
     const goToLine = vscode.l10n.t('Go to Line');
     const message = problemText(problem, vscode.l10n);
@@ -74,14 +74,20 @@ export class FailureNotifier {
       await revealProblem(problem, block);
   }
 
-  /** A block has no schema to write with; registering one sends nothing yet. */
+  /**
+   * Shows that a block's schema cannot be loaded, and offers to register it. Registering does not publish the
+   * block.
+   */
   async showSchemaFailure({ message, toRegister }: EncoderFailure): Promise<void> {
     const actions = toRegister === undefined ? [] : [registerTitle(toRegister)];
     if (await vscode.window.showErrorMessage(message, ...actions))
       await runCommand(registerCommand, toRegister);
   }
 
-  /** Creates a topic with the settings' partitions and replicas; false when it was refused or failed. */
+  /**
+   * Creates a topic with the default partitions and replication factor. Returns false if the name is rejected
+   * or the request fails.
+   */
   async createTopic(name: string): Promise<boolean> {
     const connection = await this.#clusters.ensureConnection();
     if (connection === undefined) {

@@ -1,6 +1,6 @@
 /**
- * The variables that hold for a whole file, as the lens above it and its list show them. Pure; it never has
- * the value of a secret.
+ * Lists the file-level variables for the code lens at the top of a file and for Show Variables. It never has
+ * access to the values of secrets.
  */
 import type { Localizer } from '../../base/localizer.ts';
 import { type KafkaFile, type Span, truncateText } from '../../kafkaFile/syntax.ts';
@@ -14,13 +14,13 @@ import type { Lens } from './lenses.ts';
 export interface VariableListItem {
   readonly name: string;
   readonly value: string;
-  /** A span is its place in the file. */
+  /** A span is the location of a definition in the file. */
   readonly origin: 'environment' | 'secret' | Span;
 }
 
 const maxVariablesInLens = 3;
 
-/** Those of the environment first: the file shows its own anyway. */
+/** Lists the environment's variables first, because the file's own are already visible in the editor. */
 export function fileVariables(
   file: KafkaFile,
   { values, secrets }: Environment,
@@ -33,7 +33,7 @@ export function fileVariables(
   return [...new Map(all.map((variable) => [variable.name, variable])).values()];
 }
 
-/** None for a file without variables. */
+/** Returns no lens for a file without variables. */
 export function variablesLens(
   file: KafkaFile,
   uri: string,

@@ -1,6 +1,5 @@
 /**
- * `.kafka` files in the editor: lenses, diagnostics and the commands behind them. It wires the parts of this
- * folder together; what they do is in their own files.
+ * Creates and connects the editor features of `.kafka` files: code lenses, diagnostics and their commands.
  */
 
 import * as vscode from 'vscode';
@@ -80,7 +79,7 @@ export function registerKafkaFiles(
   } satisfies Handlers;
 }
 
-/** Without the mouse: produces from the producer at the cursor, starts or stops the consumer there. */
+/** Publishes the PRODUCER block at the cursor, or starts or stops the CONSUMER block there. */
 async function runBlock(
   producers: Producers,
   consumers: Consumers,

@@ -1,6 +1,7 @@
 /**
- * Which extension shows lenses in `.kafka` files when "Tools for Apache Kafka" is installed, too: asked once,
- * remembered, and changed by a command. Its own commands and settings are never touched.
+ * Tracks which extension shows code lenses in `.kafka` files if "Tools for Apache Kafka" is also installed.
+ * The user is prompted once, and can change the choice with a command. The other extension's commands and
+ * settings are never modified.
  */
 import * as vscode from 'vscode';
 
@@ -20,12 +21,15 @@ export class LensOwner implements vscode.Disposable {
     this.#subscription = vscode.extensions.onDidChange(() => this.#changed.fire());
   }
 
-  /** True when Eddy shows its lenses; until the user has chosen, the other extension keeps what it had. */
+  /**
+   * Whether Eddy shows its lenses. If both extensions are installed, this is false until the user chooses
+   * Eddy.
+   */
   get isEddy(): boolean {
     return !this.#hasOtherExtension || this.#globalState.get(storageKey) === 'eddy';
   }
 
-  /** Asks, the first time both extensions meet in a `.kafka` file. */
+  /** Prompts if both extensions are installed and the user has not chosen yet. */
   async promptOnce(): Promise<void> {
     if (this.#hasOtherExtension && this.#globalState.get(storageKey) === undefined && !this.#isPrompting) {
       this.#isPrompting = true;
@@ -41,7 +45,7 @@ export class LensOwner implements vscode.Disposable {
       'Eddy and Tools for Apache Kafka both show actions above the blocks of .kafka files. Which extension do you want to use?',
     );
     const choice = await vscode.window.showInformationMessage(question, eddyLabel, otherLabel);
-    // Dismissing is an answer, too: the question is asked once.
+    // Dismissing the prompt counts as a choice, so that it is shown only once.
     await this.#globalState.update(storageKey, choice === eddyLabel ? 'eddy' : 'other');
     this.#changed.fire();
     if (choice === eddyLabel && this.#hasOtherExtension) {

@@ -1,6 +1,4 @@
-/**
- * Hands the lenses of a `.kafka` file to the editor, and asks it to draw them anew when their state changes.
- */
+/** Provides the code lenses of `.kafka` files, and refreshes them when their state changes. */
 
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
@@ -20,7 +18,8 @@ import type { Producers } from './producers.ts';
 import type { ExternalFiles } from './variableChecks.ts';
 
 /**
- * A file that was open before activation draws no lenses until it is told to: a little after registration.
+ * A file that was open before activation shows no lenses until a refresh, so one is fired shortly after
+ * registration.
  */
 const initialRefreshDelayMs = 500;
 const scrollDebounceMs = 150;
@@ -107,18 +106,18 @@ export class LensProvider implements vscode.CodeLensProvider, vscode.Disposable 
     return toCodeLenses(range, createBlockLenses(block, reference, state, vscode.l10n));
   }
 
-  /** Of a large file, the blocks about what its editors show. */
+  /** Returns all blocks, or in a large file only those near the visible ranges. */
   #visibleBlocks(document: vscode.TextDocument): readonly KeyedBlock[] {
     const blocks = keyedBlocks(parseDocument(document));
     if (blocks.length <= maxBlocksWithLenses) return blocks;
     const visible = vscode.window.visibleTextEditors
       .filter((editor) => editor.document === document)
       .flatMap(({ visibleRanges }) => visibleRanges.map(({ start }) => document.offsetAt(start)));
-    // A document that is just being opened is asked about before its editor is known.
+    // VS Code requests the lenses of a document that is being opened before its editor is visible.
     return blocksAround(blocks, visible.length === 0 ? [0] : visible);
   }
 
-  /** Scrolling a large file brings other blocks into sight. */
+  /** Refreshes the lenses of a large file, where scrolling changes which blocks have them. */
   #onScroll(document: vscode.TextDocument): void {
     if (!isKafkaFile(document) || keyedBlocks(parseDocument(document)).length <= maxBlocksWithLenses) return;
     clearTimeout(this.#scrollTimer);

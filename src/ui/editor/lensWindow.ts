@@ -1,18 +1,18 @@
 /**
- * Which blocks of a large file get links: to draw those of thousands would stop the editor at every
- * keystroke. Pure.
+ * Selects the blocks of a large file that get code lenses. Rendering thousands of lenses would freeze the
+ * editor on every keystroke.
  */
 import type { PositionedBlock } from '../../kafkaFile/syntax.ts';
 
-/** Of files with more blocks only those about what is on the screen have links. */
+/** In a file with more blocks, only those near the visible ranges get lenses. */
 export const maxBlocksWithLenses = 500;
 /**
- * So many have them then: more than the tallest screen shows, since the editor draws all anew at every pause
- * of scrolling.
+ * The number of blocks that get lenses in a large file. It exceeds what the tallest screen shows, but stays
+ * small because VS Code renders all lenses again after each scroll.
  */
 export const lensWindowSize = 200;
 
-/** The blocks about each of the offsets, in their order. */
+/** Returns the blocks near any of the offsets, in file order. */
 export function blocksAround<Block extends PositionedBlock>(
   blocks: readonly Block[],
   offsets: readonly number[],

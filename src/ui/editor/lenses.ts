@@ -1,6 +1,6 @@
 /**
- * The lenses above a block: what they say and which command they run. A pure function of the block and of
- * what is running; the provider in `lensProvider.ts` hands them to the editor.
+ * Builds the titles and commands of the code lenses above a block, as a pure function of the block and its
+ * run state. `lensProvider.ts` passes them to VS Code.
  */
 
 import type { Localizer } from '../../base/localizer.ts';
@@ -17,9 +17,9 @@ export type ConsumerState = 'stopped' | 'starting' | 'running' | 'stopping';
 
 export interface ProducerState {
   readonly sending: boolean;
-  /** Records sent by the running schedule; undefined when none runs. */
+  /** The number of messages that the running schedule has sent. Undefined if no schedule is running. */
   readonly scheduledCount: number | undefined;
-  /** Where the last records went. */
+  /** A summary of the partitions and offsets of the last published messages. */
   readonly lastResult: string | undefined;
   readonly messagesLocation?: (MessagesStart & { readonly topic: string }) | undefined;
 }
@@ -33,18 +33,18 @@ export const idleProducerState: ProducerState = {
 export interface BlockState {
   readonly producer: ProducerState;
   readonly consumer: ConsumerState;
-  /** The cluster's name; undefined while none is connected. */
+  /** The name of the connected cluster. Undefined if there is none. */
   readonly cluster: string | undefined;
-  /** The cluster that the block insists on, if that is another one. */
+  /** The cluster that the block requires, if it differs from the connected one. */
   readonly otherCluster?: string | undefined;
-  /** Of the file that `-- @messages:` names. */
+  /** The number of rows in the file that `-- @messages:` refers to. */
   readonly rowsInFile?: number | undefined;
 }
 
 export interface Lens {
   readonly title: string;
   readonly tooltip: string;
-  /** '' for a lens that only says something. */
+  /** Empty for a lens that only shows text. */
   readonly command: CommandId | '';
   readonly arguments: readonly unknown[];
 }
@@ -95,7 +95,7 @@ function producerLenses(
   ];
 }
 
-/** Before anything is sent: what the message includes by mistake. */
+/** Warns before publishing if the message includes text that was probably not meant to be sent. */
 function strayTextLens(block: KafkaFileBlock, reference: BlockReference, l10n: Localizer): readonly Lens[] {
   const text = findAccidentalContent(block)[0]?.values[0];
   if (text === undefined) return [];
@@ -103,7 +103,7 @@ function strayTextLens(block: KafkaFileBlock, reference: BlockReference, l10n: L
   return [lens(title, l10n.t('Go to the line'), 'eddy.kafkaFile.showMistake', reference)];
 }
 
-/** Without a number when the rows cannot be read: a press says why. */
+/** Omits the count if the rows cannot be read. Clicking the lens then shows the error. */
 function rowsTitle(count: number | undefined, l10n: Localizer): string {
   if (!count) return l10n.t('Publish messages');
   return count === 1 ? l10n.t('Publish message') : l10n.t('Publish {0} messages', count.toLocaleString('en'));

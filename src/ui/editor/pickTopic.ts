@@ -1,6 +1,6 @@
 /**
- * A list of the cluster's topics that also takes a new name: checked while it is typed, with the
- * conventional name one press away. It creates nothing.
+ * A quick pick of the cluster's topics that also accepts a new name. The name is validated as the user types,
+ * and a name that follows the convention is suggested. The caller creates the topic.
  */
 import * as vscode from 'vscode';
 import { findPlaceholder } from '../../naming/validity.ts';
@@ -15,11 +15,11 @@ export interface PickedTopic {
 }
 
 interface TopicItem extends vscode.QuickPickItem {
-  /** undefined for a name that cannot be used. */
+  /** Undefined if the name is not allowed. */
   readonly choice: PickedTopic | undefined;
 }
 
-/** undefined when the user turns back. */
+/** Returns undefined if the user cancels. */
 export async function pickTopic(
   topics: KnownTopics,
   conventions: Conventions,

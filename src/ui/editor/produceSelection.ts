@@ -1,6 +1,6 @@
 /**
- * "Produce Selection to Topic…" from any editor: pick a topic or name a new one, give a key or none, send.
- * Several selections are several records.
+ * The Publish Selection to Topic command, which works in any editor. It prompts for a topic and an optional
+ * key, and sends each selection as one message.
  */
 import * as vscode from 'vscode';
 import type { SentRecord } from '../../client/model.ts';
@@ -52,7 +52,9 @@ export async function produceSelection(
   await send(connection, topic, new Set(records), failures);
 }
 
-/** @param pending loses each record that is acknowledged, so that Retry does not publish it again */
+/**
+ * @param pending Acknowledged records are removed from this set, so that a retry does not publish them again.
+ */
 async function send(
   connection: ClusterConnection,
   topic: string,
@@ -80,7 +82,7 @@ async function send(
   vscode.window.setStatusBarMessage(`$(check) ${published}`, 8000);
 }
 
-/** The selected texts; the whole document when nothing is selected. */
+/** Returns the selected texts, or the whole document if nothing is selected. */
 function getSelectedTexts({ document, selections }: vscode.TextEditor): readonly string[] {
   const selected = selections
     .filter((selection) => !selection.isEmpty)
@@ -88,7 +90,7 @@ function getSelectedTexts({ document, selections }: vscode.TextEditor): readonly
   return selected.length > 0 ? selected : [document.getText()];
 }
 
-/** JSON with an object a line is as often one message a line as it is one. */
+/** Text with one JSON object per line can mean one message or several, so the user decides. */
 async function promptToSplitLines(values: readonly string[]): Promise<readonly string[] | undefined> {
   const [value, ...others] = values;
   const lines = value === undefined || others.length > 0 ? undefined : jsonLinesOf(value);

@@ -1,6 +1,6 @@
 /**
- * Runs producer blocks: once, ten times, or on a schedule, and remembers per block what is going on. A
- * schedule ends with its cluster.
+ * Runs PRODUCER blocks once, several times or on a schedule, and tracks the state of each block. A schedule
+ * stops when its connection closes.
  */
 import * as vscode from 'vscode';
 import { every } from '../../base/every.ts';
@@ -46,7 +46,7 @@ interface RunningSchedule {
   readonly topic: string;
 }
 
-/** A block that may run: checked, on a connected cluster. */
+/** A block that has passed its checks and has a connection. */
 interface PreparedBlock extends ReadyProducer {
   readonly located: OpenBlock<ProducerBlock>;
   readonly connection: ClusterConnection;
@@ -63,10 +63,10 @@ export class Producers implements vscode.Disposable {
   readonly #states = new Map<string, ProducerState>();
   readonly #schedules = new Map<string, RunningSchedule>();
   readonly #subscription: vscode.Disposable;
-  /** In memory: an output channel would write the messages to a file. */
+  /** Kept in memory, because an output channel would write the messages to a log file. */
   readonly #log: ConsumerOutput;
 
-  /** Fires when the state of some block has changed. */
+  /** Fires when the state of any block changes. */
   readonly onDidChange = this.#changed.event;
 
   constructor(
@@ -97,8 +97,8 @@ export class Producers implements vscode.Disposable {
   }
 
   /**
-   * Publishes the block several times. A function prompts for the number after the block has passed its
-   * checks. Never rejects: failures are shown.
+   * Publishes the block `times` times. If `times` is a function, it is called to prompt for the number after
+   * the block has passed its checks. Shows errors to the user instead of rejecting.
    */
   async produce(
     reference: BlockReference,
@@ -134,7 +134,10 @@ export class Producers implements vscode.Disposable {
     }
   }
 
-  /** Sends one record now and then one per interval, until it is stopped or fails for good. */
+  /**
+   * Publishes immediately and then once per interval, until the schedule is stopped or a non-retriable error
+   * occurs.
+   */
   async startSchedule(reference: BlockReference): Promise<void> {
     const ready = await this.#prepare(reference, () => void this.startSchedule(reference));
     const interval = ready?.plan.intervalMs;
@@ -165,7 +168,7 @@ export class Producers implements vscode.Disposable {
     await scheduler.idle();
   }
 
-  /** Nothing more is sent; what is under way is finished first. */
+  /** Stops the schedule and waits for the send in progress. */
   async stopSchedule(reference: BlockReference): Promise<void> {
     const schedule = this.#schedules.get(blockId(reference));
     schedule?.scheduler.stop();
@@ -176,14 +179,14 @@ export class Producers implements vscode.Disposable {
     await Promise.all([...this.#schedules.values()].map(({ reference }) => this.stopSchedule(reference)));
   }
 
-  /** Goes to the first line that the block's message includes by mistake. */
+  /** Reveals the first line that the block's message probably includes by accident. */
   async revealStrayText(reference: BlockReference): Promise<void> {
     const located = await openBlock(reference, 'producer');
     const problem = located === undefined ? undefined : findAccidentalContent(located.block)[0];
     if (located !== undefined && problem !== undefined) await revealProblem(problem, located);
   }
 
-  /** The log of what was sent in this session. */
+  /** Shows the log of the messages published in this session. */
   async showLog(): Promise<void> {
     await this.#log.show();
   }
@@ -210,11 +213,13 @@ export class Producers implements vscode.Disposable {
     return undefined;
   }
 
-  /** Everything that must hold before a record is made; what does not is shown and gives undefined. */
+  /**
+   * Runs all checks that must pass before publishing. If one fails, shows the error and returns undefined.
+   */
   async #prepare(reference: BlockReference, retry: () => void): Promise<PreparedBlock | undefined> {
     const located = await openBlock(reference, 'producer');
     if (located === undefined) return undefined;
-    // A mistake in the text is said before a cluster is started for it.
+    // Report errors in the text before offering to start a cluster.
     const checked = planProducer(located.block);
     if ('error' in checked) {
       await this.#failures.showProblem(checked.error, located);
@@ -223,7 +228,8 @@ export class Producers implements vscode.Disposable {
     const connection = await this.#clusters.ensureConnection();
     if (connection === undefined) return undefined;
     const { profile } = connection.service;
-    // For a block of another cluster, `scope` reports that. Making this cluster writable would not help.
+    // If the block requires another cluster, `createScope` reports that. Making this cluster writable would
+    // not help.
     const isForThisCluster = !insistsOnAnother(clusterAt(located.file, located), profile, vscode.l10n);
     if (isForThisCluster && !checkWritable({ profile })) return undefined;
     const scope = await this.#environments.createScope(located, profile);
@@ -242,7 +248,10 @@ export class Producers implements vscode.Disposable {
     return (await this.#checkTopic(ready.plan, retry)) ? { ...ready, located, connection } : undefined;
   }
 
-  /** What the cluster would refuse is said at once: the client would try for seconds first. */
+  /**
+   * Reports a missing topic or partition immediately. The client would retry for several seconds before
+   * failing.
+   */
   async #checkTopic(plan: ProducerPlan, retry: () => void): Promise<boolean> {
     const name = plan.topic.text;
     await this.#topics.refresh(!this.#topics.current.includes(name));
@@ -274,7 +283,9 @@ export class Producers implements vscode.Disposable {
     else await vscode.window.showErrorMessage(message);
   }
 
-  /** Publishes, and tells the log and the lens what was sent, also before a failure. */
+  /**
+   * Publishes, and updates the log and the lens with the messages that were sent, even if a later one failed.
+   */
   async #send(reference: BlockReference, ready: PreparedBlock, options?: PublishOptions): Promise<Published> {
     const topic = ready.plan.topic.text;
     const time = ready.plan.timestamp ?? Date.now();

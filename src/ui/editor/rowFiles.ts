@@ -1,6 +1,6 @@
 /**
- * What lenses and checks say of the files that `-- @messages:` names. A file is read again only when it has
- * changed.
+ * Caches the row count and columns of the files that `-- @messages:` refers to, for lenses and diagnostics. A
+ * file is read again only if it has changed.
  */
 
 import { stat } from 'node:fs/promises';
@@ -19,7 +19,7 @@ export class RowFileCache implements vscode.Disposable {
   readonly #changed = new vscode.EventEmitter<void>();
   readonly #disposables = new DisposableStore();
 
-  /** Fires when a file that was asked about has changed. */
+  /** Fires when a cached file changes. */
   readonly onDidChange = this.#changed.event;
 
   constructor() {
@@ -33,7 +33,7 @@ export class RowFileCache implements vscode.Disposable {
     );
   }
 
-  /** @param path as the document has it */
+  /** @param path The path as written in the document. */
   async getSummary(document: vscode.Uri, path: string): Promise<RowSummary> {
     const access = fileAccessOf(document);
     const absolutePath = resolve(access.folder, path);

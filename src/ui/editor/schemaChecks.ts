@@ -1,6 +1,7 @@
 /**
- * Checks keys and values of `.kafka` files against their schemas while one types, with quick fixes and links
- * to the schemas. Its diagnostics are apart from the others, which never wait for a registry.
+ * Validates the keys and values in `.kafka` files against their schemas as the user types, and provides quick
+ * fixes and links to the schemas. It has its own diagnostic collection, so that other diagnostics never wait
+ * for a registry.
  */
 
 import { resolve } from 'node:path';
@@ -33,7 +34,7 @@ import { openSchema } from '../schemas/openSchema.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 import type { LensOwner } from './lensOwner.ts';
 
-/** Those below are checked when they are run. */
+/** Later blocks are checked only when they run. */
 const maxCheckedBlocks = 1000;
 const openCommand = 'eddy.kafkaFile.openSchema';
 
@@ -51,7 +52,10 @@ export class SchemaChecks
   readonly #owner: LensOwner;
   readonly #collection = vscode.languages.createDiagnosticCollection('eddy.kafkaFile.schemas');
   readonly #encoderCache = new RecentEncoders();
-  /** The last look at each document: an earlier one may end after it. */
+  /**
+   * A token for the latest check of each document. An earlier check can finish later, and its result is then
+   * discarded.
+   */
   readonly #latestChecks = new WeakMap<vscode.TextDocument, symbol>();
   readonly #disposables = new DisposableStore();
 
@@ -82,7 +86,7 @@ export class SchemaChecks
       vscode.workspace.onDidSaveTextDocument(
         ({ fileName }) => /\.(avsc|proto|json)$/i.test(fileName) && recheckAll(),
       ),
-      // A registry does not announce new schemas: it is asked again when one comes back to the file.
+      // A registry does not notify clients of new schemas, so check again when the user returns to the file.
       vscode.window.onDidChangeActiveTextEditor(
         (editor) => editor && isKafkaFile(editor.document) && recheckAll(),
       ),
@@ -108,7 +112,7 @@ export class SchemaChecks
   }
 
   /**
-   * Where a link leads is found at the click: that changes with the registry, and links are made only when
+   * A link's target is resolved on click. It depends on the registry, and VS Code requests links only when
    * the text changes.
    */
   provideDocumentLinks(document: vscode.TextDocument): vscode.DocumentLink[] {
@@ -132,7 +136,7 @@ export class SchemaChecks
     const use = entry && findSchemaUses(entry.block).find((candidate) => candidate.side === side);
     if (document === undefined || entry === undefined || use === undefined) return;
     const { origin } = use.format;
-    // Also a file with mistakes.
+    // Open a schema file without loading it, so that the link also works if the file has errors.
     if (origin.type !== 'subject')
       return await openSchema({ file: resolve(folderOf(document.uri), origin.path) });
     if ((await this.#dependencies.clusters.ensureConnection()) === undefined) return;
@@ -161,7 +165,7 @@ export class SchemaChecks
     return this.#owner.isEddy && usesSchemas(file) ? file.blocks.slice(0, maxCheckedBlocks) : [];
   }
 
-  /** One request at a time, and none for a text that has changed since. */
+  /** Loads the schemas one at a time, and stops if the document changes. */
   async #loadAll(
     document: vscode.TextDocument,
     blocks: readonly PositionedBlock[],
@@ -194,8 +198,8 @@ export class SchemaChecks
   }
 
   /**
-   * A consumer does with a file, or with the schema that each message names. A cluster that is not connected
-   * may have a registry.
+   * Ignores failures that do not affect the block. A consumer can use a local file or the schema ID in each
+   * message, and a cluster that is not connected may have a registry.
    */
   #shouldReportFailure(
     document: vscode.TextDocument,
@@ -263,7 +267,7 @@ function registerActions({ failure }: LoadedSchemaUse): readonly vscode.CodeActi
   return [action];
 }
 
-/** Anywhere in a block that lacks the key or value; else on that text. */
+/** Offers an example key or value: on the existing text, or anywhere in a block that has none. */
 function exampleActions(
   document: vscode.TextDocument,
   { entry, use, encoder }: LoadedSchemaUse,

@@ -1,6 +1,4 @@
-/**
- * What a block has published, listed as received messages are, and where the Messages view finds it. Pure.
- */
+/** Formats published messages like consumed ones, and locates them for the Messages view. */
 
 import type { Localizer } from '../../base/localizer.ts';
 import type { SentRecord } from '../../client/model.ts';
@@ -24,7 +22,10 @@ export function formatPublishedMessages(
   return [...(sent.length > messages.length ? [note] : []), ...entries].join('\n');
 }
 
-/** The first offset where all are in one partition; else the time when publishing began. */
+/**
+ * Returns the first offset if all messages are in one partition, and otherwise the time when publishing
+ * started.
+ */
 export function messagesStartFor(sent: readonly SentRecord[], startMs: number): MessagesStart {
   const [first] = sent;
   return first !== undefined &&

@@ -1,6 +1,6 @@
 /**
- * The problems of a `.kafka` file that depend on other files: variables that its environment lacks, and rows
- * that cannot be read.
+ * Diagnostics for `.kafka` files that depend on other files: undefined variables, and row files that cannot
+ * be read.
  */
 import * as vscode from 'vscode';
 import { createProblem, type KafkaFile, type KafkaFileProblem, shiftSpan } from '../../kafkaFile/syntax.ts';
@@ -20,7 +20,7 @@ export interface ExternalFiles {
   readonly rowFiles: RowFileCache;
 }
 
-/** The editor shows no more of one file. */
+/** VS Code shows at most this many diagnostics for one file. */
 const maxDiagnostics = 1000;
 
 export function registerVariableChecks(files: ExternalFiles, owner: LensOwner): vscode.Disposable {

@@ -1,4 +1,4 @@
-/** Create ACL and Delete ACL, on any cluster that looks at rights. */
+/** The Create ACL and Delete ACL commands, for any cluster that has an authorizer. */
 
 import * as vscode from 'vscode';
 import type { AclTarget } from '../../client/adminService.ts';

@@ -1,4 +1,4 @@
-/** The questions of Create ACL: who, on what, and which operations. */
+/** The Create ACL wizard. It prompts for the principal, the resource, the permission and the operations. */
 import * as vscode from 'vscode';
 import type { AclTarget } from '../../client/adminService.ts';
 import {
@@ -19,7 +19,7 @@ export interface NewAcl extends AclTarget {
 
 type ResourceType = AclTarget['type'];
 
-/** What there is to allow, as Kafka has it for each type. */
+/** The operations that Kafka supports for each resource type. */
 const operationsByType: Partial<Readonly<Record<ResourceType, readonly string[]>>> = {
   topic: ['Read', 'Write', 'Create', 'Describe', 'Delete', 'Alter', 'DescribeConfigs', 'AlterConfigs'],
   group: ['Read', 'Describe', 'Delete', 'DescribeConfigs', 'AlterConfigs'],
@@ -35,10 +35,10 @@ const operationsByType: Partial<Readonly<Record<ResourceType, readonly string[]>
   ],
 };
 
-/** Kafka's name for the only resource of its kind. */
+/** Kafka's fixed name for the cluster resource. */
 const clusterResourceName = 'kafka-cluster';
 
-/** @param user whose name stands there first */
+/** @param user The initial value of the user name. */
 export async function promptForAcl(user: string): Promise<NewAcl | undefined> {
   const initialAcl: NewAcl = {
     principal: user,
@@ -129,7 +129,7 @@ const operationStep: WizardStep<NewAcl> = {
   },
 };
 
-/** At least one of them. */
+/** Requires at least one selected item. */
 function promptMultiple(
   labels: readonly string[],
   selected: readonly string[],

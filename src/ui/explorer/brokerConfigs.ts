@@ -1,6 +1,6 @@
 /**
- * Edit Configs of a broker, or of all of them: those that are set for all hold wherever a broker has none of
- * its own.
+ * The Edit Broker Configs command, for one broker or for all. A cluster-wide value applies to every broker
+ * that does not override it.
  */
 
 import * as vscode from 'vscode';

@@ -15,7 +15,10 @@ export async function cancelMoves(target: TargetOf<'cluster'>): Promise<void> {
   if (failures[0] !== undefined) throw failures[0].error;
 }
 
-/** The move of the clicked partition comes first, and is preselected. A read-only cluster only lists them. */
+/**
+ * The move of the clicked partition comes first and is preselected. For a read-only cluster, the moves are
+ * only listed.
+ */
 async function pickMoves(
   moves: readonly PartitionReassignmentInfo[],
   { service, topic, partition, l10n }: TargetOf<'cluster'>,
@@ -42,7 +45,7 @@ async function pickMoves(
   return selected?.map(({ move }) => move) ?? [];
 }
 
-/** The number of replicas may change with a move: then brokers only get them, or only lose them. */
+/** A reassignment that changes the replication factor may only add replicas, or only remove them. */
 function describeMove({ from, to }: PartitionReassignmentInfo, l10n: FormattingLocalizer): string {
   if (from.length === 0) return l10n.t('new replica on broker {0}', commaList(to));
   return to.length === 0

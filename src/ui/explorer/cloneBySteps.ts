@@ -1,6 +1,6 @@
 /**
- * Clone a topic with its messages: to which cluster, under which name, and then the copying with its
- * progress.
+ * The Clone Topic command. It prompts for the target cluster and name, and then copies the topic and its
+ * messages.
  */
 import * as vscode from 'vscode';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
@@ -17,8 +17,8 @@ interface CloneSource {
 }
 
 /**
- * @throws {KafkaError} what keeps the topic from being created, read or written; what was copied until then
- * stays
+ * @throws {KafkaError} If the topic cannot be created, read or written. Messages that were already copied
+ * remain.
  */
 export async function runCloneWizard(clusters: ClusterAccess, source: CloneSource): Promise<void> {
   const { l10n, topic } = source;
@@ -42,7 +42,7 @@ export async function runCloneWizard(clusters: ClusterAccess, source: CloneSourc
   }
 }
 
-/** Only asks where there is a choice; a cluster that is read-only is none. */
+/** Read-only clusters are not offered. Skips the prompt if the selected cluster is the only option. */
 async function pickTargetCluster(
   { choices }: ClusterAccess,
   { topic, l10n }: CloneSource,
@@ -64,7 +64,7 @@ async function connectToTarget(
   { service }: CloneSource,
   id: string,
 ): Promise<BorrowedService | undefined> {
-  // The selected one stays open.
+  // The connection to the selected cluster is shared, so it stays open.
   return id === clusters.choices.selected ? { service, close: async () => {} } : await clusters.borrow(id);
 }
 

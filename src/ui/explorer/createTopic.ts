@@ -1,6 +1,6 @@
 /**
- * Create Topic as native steps: name, partitions, replication factor, configs. Each can be gone back from;
- * nothing is created before the last one. It only asks: the caller creates.
+ * The Create Topic wizard. It prompts for the name, partitions, replication factor and configs. The caller
+ * creates the topic.
  */
 import * as vscode from 'vscode';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
@@ -25,15 +25,15 @@ export interface CreateTopicOptions {
   readonly brokers: number;
   readonly defaults: Pick<NewTopic, 'partitions' | 'replicationFactor'>;
   readonly l10n: FormattingLocalizer;
-  /** What stands in the field at first. */
+  /** The initial value of the name field. */
   readonly name: string;
-  /** Why the cluster would not create the topic. */
+  /** Returns the cluster's error message if it would reject the topic. */
   validateOnCluster(topic: NewTopic): Promise<string | undefined>;
 }
 
 const maxPartitions = 1_000;
 
-/** undefined = the user changed their mind. */
+/** Returns undefined if the user cancels. */
 export async function promptForTopic(options: CreateTopicOptions): Promise<NewTopic | undefined> {
   const { brokers, defaults, name, l10n } = options;
   const { partitions } = defaults;
@@ -80,10 +80,7 @@ function replicasStep(brokers: number, l10n: FormattingLocalizer): WizardStep<Ne
   };
 }
 
-/**
- * The cluster knows best which configs there are and what they take: what it refuses stays in the field, with
- * its reason.
- */
+/** The cluster validates the configs. If it rejects them, the input stays open and shows the error. */
 function configsStep({ l10n, validateOnCluster }: CreateTopicOptions): WizardStep<NewTopic> {
   return {
     run: async (topic, position) => {
@@ -107,10 +104,7 @@ function configsStep({ l10n, validateOnCluster }: CreateTopicOptions): WizardSte
 
 type ChoiceItem = vscode.QuickPickItem & { readonly choice: NameChoice };
 
-/**
- * A name with a part that only the person knows is completed in a field of its own, where that part is
- * selected.
- */
+/** If the name contains a placeholder, a second input opens with the placeholder selected. */
 async function promptForName(
   initialName: string,
   options: CreateTopicOptions,

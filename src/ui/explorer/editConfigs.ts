@@ -1,6 +1,6 @@
 /**
- * The configs of a topic or of brokers as a list: what each is, whether it was changed from its default, and
- * a field to change it.
+ * A quick pick that lists the configs of a topic or broker, marks those that differ from the default, and
+ * lets the user edit them.
  */
 import * as vscode from 'vscode';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
@@ -11,7 +11,7 @@ import { promptChoice, promptText } from '../common/wizard.ts';
 
 type ConfigItem = vscode.QuickPickItem & { readonly entry: ConfigEntry };
 
-/** Goes on until the user closes the list. */
+/** Repeats until the user closes the list. */
 export async function editConfigs(
   admin: AdminService,
   owner: ConfigOwner,
@@ -80,7 +80,7 @@ function defaultValue(entry: ConfigEntry, owner: ConfigOwner): string | undefine
   return entry.synonyms.find(({ source }) => !owner.overrideSources.includes(source))?.value;
 }
 
-/** What holds once the owner's own value is taken back. */
+/** Returns the value that applies after the owner's override is deleted. */
 function valueAfterReset(entry: ConfigEntry, owner: ConfigOwner): string | undefined {
   return entry.synonyms.find(({ source }) => source !== owner.writableSource)?.value;
 }
@@ -129,7 +129,7 @@ async function promptForValue(
         );
   return result.kind === 'next' ? result.value : undefined;
 
-  /** Kafka knows best what it takes: what it refuses stays in the field, with its reason. */
+  /** The cluster validates the value. If it rejects it, the input stays open and shows the error. */
   function validateAsync(value: string): Promise<string | undefined> {
     const validation = owner.alter(admin, { set: { [entry.name]: value } }, { validateOnly: true });
     return validation.then(

@@ -1,7 +1,6 @@
 /**
- * The views of the side bar: watches the cluster while one of them is visible. What their rows show is
- * decided by `clusterTree` and `groupsTree`; what can be done with them by the topic, group and cluster
- * commands.
+ * The Kafka and Consumer Groups views. The cluster is polled while either view is visible. `clusterTree` and
+ * `groupsTree` build the rows.
  */
 
 import * as vscode from 'vscode';
@@ -57,11 +56,11 @@ export class Explorer implements vscode.Disposable {
   readonly #groupPane = new TreePane(groupsViewId);
   readonly #disposed = new AbortController();
   readonly #disposables = new DisposableStore();
-  /** While one of the views is visible. */
+  /** Set while either view is visible. */
   #polling: Disposable | undefined;
   #showInternal: boolean;
   #viewOptions: TreeViewOptions;
-  /** By the row they are below. */
+  /** The loaded configs, by the ID of their Configs row. */
   readonly #configs = new Map<string, ConfigsResult>();
   #acls: { readonly connection: ClusterConnection | undefined; readonly result: AclsState } = noAclsLoaded;
 
@@ -120,24 +119,21 @@ export class Explorer implements vscode.Disposable {
     return this.#clusterPane.view.onDidChangeVisibility;
   }
 
-  /** Reads the cluster at once, with the configs that were looked at, and draws what changed. */
+  /** Reloads the cluster and all configs that were loaded before, and updates the rows that changed. */
   async refresh(): Promise<void> {
     this.#acls = { ...this.#acls, connection: undefined };
-    // Nobody waits for it: a registry that does not answer would hold up what is done with topics.
+    // Not awaited, so that an unresponsive registry does not delay topic commands.
     void this.registry.refresh();
     const rows = this.#clusterPane.handles.filter(({ id }) => this.#configs.has(id));
     await Promise.all([this.#live.now(), ...rows.map((row) => this.#readConfigs(row))]);
   }
 
-  /** Shows a topic that has just come, if anybody sees the view. */
+  /** Selects a newly created topic if the view is visible. */
   async revealTopic(topic: string): Promise<void> {
     if (this.isVisible) await this.#revealTopic(topic);
   }
 
-  /**
-   * Brings the view to the front with this topic selected; whatever filter hides the topic gives way to its
-   * name.
-   */
+  /** Focuses the view and selects the topic. If the topic is hidden, the filter is replaced with its name. */
   async showTopic(topic: string): Promise<void> {
     await vscode.commands.executeCommand(`${viewId}.focus`);
     await this.refresh();
@@ -156,7 +152,7 @@ export class Explorer implements vscode.Disposable {
     return this.#viewOptions.filter;
   }
 
-  /** Shows only the topics and groups whose names contain these words; empty shows all. */
+  /** Shows only the topics and groups whose names contain these words. An empty filter shows all. */
   async setFilter(filter: string): Promise<void> {
     this.#clusterPane.view.message = filter === '' ? '' : vscode.l10n.t('Filter: {0}', filter);
     await vscode.commands.executeCommand('setContext', isFilteredKey, filter !== '');
@@ -168,7 +164,7 @@ export class Explorer implements vscode.Disposable {
     await this.#updateViewOptions({ sort });
   }
 
-  /** Pinned topics come first. */
+  /** Pinned topics are listed first. */
   async setPinned(topics: readonly string[], pinned: boolean): Promise<void> {
     const previous = this.#viewOptions.pinned;
     const others = [...previous].filter((topic) => !topics.includes(topic));
@@ -194,7 +190,7 @@ export class Explorer implements vscode.Disposable {
   }
 
   /**
-   * Configs are many and change seldom: they are read when somebody opens the row, and when the view is
+   * Configs are numerous and rarely change, so they are read only when their row is expanded or the view is
    * refreshed.
    */
   async #readConfigs({ id, topic, broker }: RowHandle): Promise<void> {
@@ -202,13 +198,13 @@ export class Explorer implements vscode.Disposable {
     const owner = topic === undefined ? brokerConfigOwner(broker ?? -1) : topicConfigOwner(topic);
     if (current === undefined || id !== configsNodeId(owner)) return;
     const result = await owner.read(current.service.admin).catch(toKafkaError);
-    // Another cluster may have a topic of this name, too.
+    // Discard the result if the connection changed. The new cluster may have a topic with the same name.
     if (current !== this.#clusters.current) return;
     this.#configs.set(id, result);
     this.#render();
   }
 
-  /** Rights change seldom: they are read once for each connection, and when the view is refreshed. */
+  /** ACLs rarely change, so they are read once for each connection and when the view is refreshed. */
   async #readAcls(): Promise<void> {
     const { current } = this.#clusters;
     if (current === this.#acls.connection || this.#live.reading === undefined || !this.isVisible) return;
@@ -242,7 +238,7 @@ export class Explorer implements vscode.Disposable {
       : undefined;
   }
 
-  /** Those whose offsets are worth asking for; all of them where they are sorted by their records. */
+  /** Returns the topics that the view shows, or all topics if they are sorted by message count. */
   #topicsNeedingOffsets(topics: readonly TopicInfo[]): readonly TopicInfo[] {
     const visibleTopics = topics.filter((topic) => this.#showInternal || !topic.internal);
     const registryTopics =

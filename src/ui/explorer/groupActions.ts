@@ -1,6 +1,5 @@
 /**
- * What can be done to a consumer group: reset its offsets, after a look at what changes; delete those of a
- * topic; remove a member; delete it.
+ * The consumer group commands: Reset Offsets with a preview, Delete Offsets, Remove Member and Delete Group.
  */
 
 import * as vscode from 'vscode';
@@ -161,7 +160,9 @@ async function previewReset(
   return planReset(partitions, target);
 }
 
-/** What changes, to look at and to choose from. @returns undefined when the user changes their mind */
+/**
+ * Shows the planned changes and lets the user select the partitions. Returns undefined if the user cancels.
+ */
 async function confirmReset(
   rows: readonly ResetRow[],
   title: string,
@@ -185,7 +186,7 @@ async function confirmReset(
   return selected?.map(({ row }) => row);
 }
 
-/** The group forgets one topic, and keeps what it has committed for the others. */
+/** Deletes the group's offsets for one topic. Its offsets for other topics remain. */
 async function deleteOffsets({ service, group, topic: requestedTopic, l10n }: GroupTarget): Promise<void> {
   const detail = await service.describeGroup(group);
   const isShare = detail.type === 'share';
@@ -287,12 +288,12 @@ async function warnGroupInUse(group: string, l10n: FormattingLocalizer): Promise
   await vscode.window.showWarningMessage(message, { modal: true });
 }
 
-/** Where the group goes on: a share group has a start offset and commits nothing. */
+/** Returns the committed offset, or the start offset for a share group. */
 function currentOffset(partition: GroupPartition | undefined): number | undefined {
   return partition?.committed ?? partition?.startOffset;
 }
 
-/** The one topic that the group has to do with, or the one that is picked. */
+/** Prompts for one of the group's topics, unless it has only one. */
 async function pickGroupTopic(
   { groupId, partitions, type }: Pick<GroupDetail, 'groupId' | 'partitions' | 'type'>,
   title: string,

@@ -1,6 +1,6 @@
 /**
- * "Publish Messages from a File…": choose a file, see what is in it, send it. Nothing is sent from a file
- * that cannot be read whole.
+ * The Publish Messages from a File command. It reads a file, shows a preview and sends the messages. Nothing
+ * is sent unless the whole file is valid.
  */
 
 import { basename } from 'node:path';
@@ -14,7 +14,7 @@ import type { MessageToSend } from '../../messages/message.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { createCountReporter, withProgress } from '../common/progress.ts';
 
-/** MB: a text of 512 is more than the editor can hold. */
+/** The file is decoded into one string, and 512 MB would exceed the maximum string length. */
 const maxFileSizeMb = 256;
 
 interface PublishTarget {
@@ -68,7 +68,7 @@ function ensurePeriod(text: string): string {
   return /[.!?。]$/.test(text) ? text : `${text}.`;
 }
 
-/** Whether messages go to the partitions that the file names; undefined = nowhere. */
+/** Returns whether to keep the partitions that the file specifies, or undefined if the user cancels. */
 async function confirmPublish(
   { service, topic, l10n }: PublishTarget,
   name: string,

@@ -1,4 +1,4 @@
-/** Says once when a topic comes back that was deleted here, and who had it created. */
+/** Warns once if a topic that the user deleted is created again, and names the client that caused it. */
 
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
@@ -34,7 +34,7 @@ export class TopicRecreationNotice implements vscode.Disposable {
     );
   }
 
-  /** To be called before they are gone. */
+  /** Must be called before the topics are deleted. */
   trackDeletion(names: readonly string[]): void {
     this.#tracker.deleted(names, this.#live.cluster?.topics ?? []);
   }

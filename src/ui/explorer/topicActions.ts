@@ -160,7 +160,7 @@ async function copyText(text: string, l10n: FormattingLocalizer): Promise<void> 
   vscode.window.setStatusBarMessage(l10n.t('Copied {0}', text.split('\n')[0] ?? ''), 3_000);
 }
 
-/** What a copied command leaves to the one who runs it. */
+/** Lists the settings that the user must add by hand to make the copied command work. */
 function notifyCommandLimitations(
   topic: TopicDefinition,
   settings: readonly string[],

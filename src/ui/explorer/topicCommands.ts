@@ -1,5 +1,6 @@
 /**
- * Commands that arrange the tree, create, delete and copy topics, and open the dashboard on a topic or group.
+ * Commands that filter and sort the tree, create, delete and copy topics, and open the dashboard for a topic
+ * or group.
  */
 
 import * as vscode from 'vscode';
@@ -20,9 +21,9 @@ import type { TopicRecreationNotice } from './returnNotice.ts';
 export interface TopicCommandDependencies {
   readonly clusters: ClusterAccess;
   readonly explorer: Explorer;
-  /** Hears what is deleted here. */
+  /** Is notified of the topics that these commands delete. */
   readonly recreationNotice: Pick<TopicRecreationNotice, 'deleted'>;
-  /** The linter's rules for new names, as the settings are now. */
+  /** Returns the current rules for new topic names. */
   nameRules(): Omit<NameRules, 'existing'>;
 }
 
@@ -51,7 +52,7 @@ export function topicCommands(dependencies: TopicCommandDependencies) {
   } satisfies Handlers;
 }
 
-/** The tree follows each letter; Escape brings back what was there before. */
+/** The tree updates on every keystroke. Escape restores the previous filter. */
 async function promptForFilter(explorer: Explorer, l10n: FormattingLocalizer): Promise<void> {
   const previousFilter = explorer.filter;
   const input = vscode.window.createInputBox();
@@ -74,7 +75,7 @@ async function promptForFilter(explorer: Explorer, l10n: FormattingLocalizer): P
   input.dispose();
 }
 
-/** Returns the name of the topic that was created; undefined when there is none. */
+/** Returns the name of the new topic, or undefined if the user cancels. */
 async function createTopic(
   { explorer, nameRules }: TopicCommandDependencies,
   { service, l10n }: TargetOf<'cluster'>,
@@ -127,7 +128,7 @@ async function deleteTopics(
   }
 }
 
-/** On a cluster that others use, too, a press of a button is not enough. */
+/** Other people may use a remote cluster, so a click is not enough to confirm a deletion. */
 async function confirmByTyping(
   question: string,
   expected: string,

@@ -1,11 +1,13 @@
 /**
- * One view of the side bar: draws rows that are plain data, and of the next ones only what differs. What they
- * say is the caller's.
+ * A tree view that renders plain `TreeNode` data. On each update, it refreshes only the rows that changed.
  */
 import * as vscode from 'vscode';
 import { diffTrees, indexTree, type Target, type TreeNode } from '../../sidebar/tree.ts';
 
-/** What VS Code holds of a row, and what commands get: the same object as long as the row is there. */
+/**
+ * The element that VS Code holds for a row and passes to commands. It stays the same object for as long as
+ * the row exists.
+ */
 export interface RowHandle extends Target {
   readonly id: string;
 }
@@ -21,8 +23,8 @@ export class TreePane implements vscode.TreeDataProvider<RowHandle>, vscode.Disp
 
   readonly onDidChangeTreeData = this.#changed.event;
   /**
-   * The children of a row are drawn, so it is open. The view's own event can miss a row that opens while it
-   * is drawn again.
+   * Fires when VS Code requests a row's children, which means that the row is expanded. `onDidExpandElement`
+   * can miss a row that expands during a refresh.
    */
   readonly onDidRequestChildren = this.#childrenRequested.event;
 
@@ -50,7 +52,7 @@ export class TreePane implements vscode.TreeDataProvider<RowHandle>, vscode.Disp
     return parent === undefined ? undefined : this.#getHandle(parent);
   }
 
-  /** The rows that VS Code knows. */
+  /** The rows that have been passed to VS Code. */
   get handles(): readonly RowHandle[] {
     return [...this.#handles.values()];
   }
@@ -75,7 +77,7 @@ export class TreePane implements vscode.TreeDataProvider<RowHandle>, vscode.Disp
     }
   }
 
-  /** Selects a row; false when the view does not know it yet. */
+  /** Selects a row. Returns false if the view does not have it yet. */
   async reveal(id: string): Promise<boolean> {
     const node = this.#nodes.get(id);
     if (node === undefined) return false;

@@ -1,4 +1,4 @@
-/** The Learn view in the side bar: its page, its commands, and what VS Code remembers of the lessons. */
+/** The Learn view in the side bar, with its webview, commands and context keys. */
 
 import { nanoid } from 'nanoid';
 import * as vscode from 'vscode';
@@ -39,9 +39,9 @@ class LearnView implements vscode.WebviewViewProvider {
   readonly #extensionUri: vscode.Uri;
   readonly #learning: Learning;
   #webview: vscode.Webview | undefined;
-  /** As it was posted last. */
+  /** Used to skip posting a page that has not changed. */
   #lastPostedJson = '';
-  /** What the workbench was told last, by key. */
+  /** The last value that was set for each context key. */
   readonly #contextValues = new Map<string, boolean>();
 
   constructor(extensionUri: vscode.Uri, learning: Learning) {
@@ -101,7 +101,7 @@ class LearnView implements vscode.WebviewViewProvider {
     }
   }
 
-  /** Menus ask whether a lesson is open, the walkthrough which ones are done. */
+  /** Menus use the key for an open lesson, and the walkthrough uses the keys for completed lessons. */
   #updateContextKeys(): void {
     const { run, lessons } = this.#learning;
     const set = (key: string, value: boolean): void => {

@@ -1,4 +1,4 @@
-/** Puts the lessons together with the window's cluster, and their view into the side bar. */
+/** Connects the lessons to this window's cluster, and registers the Learn view. */
 
 import * as vscode from 'vscode';
 import { every } from '../../base/every.ts';

@@ -1,6 +1,6 @@
 /**
- * Begins with the convention in a workspace that has names already: writes `.eddy/naming.json`, which says
- * what holds, and which names were there before and stay as they are.
+ * The Adopt Naming Convention command. It writes `.eddy/naming.json` with the convention, and exempts the
+ * existing names that violate it.
  */
 import * as vscode from 'vscode';
 import {
@@ -15,7 +15,9 @@ import { openAsSaved, textOf } from './savedText.ts';
 import { scanWithProgress } from './scanWithProgress.ts';
 import { namingSection, readConvention } from './settings.ts';
 
-/** `resource` is a file of the folder that is meant; without one it is asked for. */
+/**
+ * @param resource A file in the workspace folder to use. If it is omitted, the user is prompted for a folder.
+ */
 export async function adoptConvention({ names, conventions }: NameSources, resource: unknown): Promise<void> {
   const folder =
     resource instanceof vscode.Uri ? vscode.workspace.getWorkspaceFolder(resource) : await pickFolder();
@@ -52,7 +54,7 @@ export async function adoptConvention({ names, conventions }: NameSources, resou
   );
 }
 
-/** Excuses a name: in the team's file where there is one, else in the settings that hold for the file. */
+/** Adds a name to the ignore list in `.eddy/naming.json`, or in the settings if there is no such file. */
 export async function ignoreName(
   { conventions }: NameSources,
   name: unknown,
@@ -76,7 +78,7 @@ export async function ignoreName(
   await section.update('ignore', [...ignored, name], configurationTarget(section, folder));
 }
 
-/** A folder's own list stands above that of the workspace. */
+/** A folder's own ignore list overrides the workspace's list, so update it if it exists. */
 function configurationTarget(
   section: vscode.WorkspaceConfiguration,
   folder: vscode.WorkspaceFolder | undefined,
@@ -97,7 +99,7 @@ async function pickFolder(): Promise<vscode.WorkspaceFolder | undefined> {
   return folders.length > 1 ? vscode.window.showWorkspaceFolderPick() : folders[0];
 }
 
-/** Through the editor where there is such a file, so that nothing unsaved is lost and its encoding stays. */
+/** An existing file is changed through its text document, which preserves unsaved edits and the encoding. */
 async function writeTextFile(file: vscode.Uri, text: string): Promise<void> {
   const document = await openAsSaved(file);
   if (document === undefined) {

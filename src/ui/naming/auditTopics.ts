@@ -1,6 +1,6 @@
 /**
- * "Audit Topic Names": every topic of the cluster that is worked with, as a report in the editor that can be
- * saved and copied. The editor never waits: the judging is done in slices.
+ * The Audit Topic Names command. It checks every topic on the selected cluster and opens a report that can be
+ * saved or copied. The check runs in slices, so that the extension host stays responsive.
  */
 
 import { setImmediate as turn } from 'node:timers/promises';
@@ -17,7 +17,7 @@ import { showsUtc, timeZoneOptions } from '../common/timeZone.ts';
 import type { Conventions } from './conventions.ts';
 
 const scheme = 'eddy-audit';
-/** How long the editor's other work waits at most for a slice. */
+/** The maximum time for which one slice blocks the event loop. */
 const sliceMs = 8;
 
 interface StoredAudit {
@@ -25,10 +25,10 @@ interface StoredAudit {
   readonly source: AuditSource;
 }
 
-/** The commands and the documents; all end with the extension. */
+/** Provides the audit commands and the report documents. */
 export class TopicAudits implements vscode.TextDocumentContentProvider, vscode.Disposable {
   readonly #conventions: Conventions;
-  /** By the document's path: the last one of each cluster. */
+  /** The latest report for each cluster, by document path. */
   readonly #reports = new Map<string, StoredAudit>();
   readonly #changed = new vscode.EventEmitter<vscode.Uri>();
   readonly #disposables = new DisposableStore();
@@ -55,7 +55,7 @@ export class TopicAudits implements vscode.TextDocumentContentProvider, vscode.D
     const { language } = vscode.env;
     const time = new Intl.DateTimeFormat(language, {
       dateStyle: 'long',
-      timeStyle: showsUtc() ? 'long' : 'short', // The long one names the zone.
+      timeStyle: showsUtc() ? 'long' : 'short', // The long style includes the time zone.
       ...timeZoneOptions(),
     });
     const header = {
@@ -116,7 +116,7 @@ export class TopicAudits implements vscode.TextDocumentContentProvider, vscode.D
   }
 }
 
-/** undefined when it was cancelled. */
+/** Returns undefined if the user cancels. */
 function auditWithProgress(
   names: readonly string[],
   rules: NamingPolicy,
@@ -126,7 +126,7 @@ function auditWithProgress(
   const options = { location: vscode.ProgressLocation.Notification, title, cancellable: true };
   return vscode.window.withProgress(options, async (progress, token) => {
     const task = auditNames(names, rules);
-    // Every name takes two steps.
+    // The audit takes two steps for each name.
     const increment = 100 / (2 * Math.max(1, names.length));
     while (!token.isCancellationRequested) {
       const deadline = performance.now() + sliceMs;

@@ -1,12 +1,9 @@
-/**
- * A suggested name that is not complete: what only the person knows is selected in the field, one part after
- * the other.
- */
+/** Prompts the user to complete a suggested name. Its placeholders are selected one after another. */
 import * as vscode from 'vscode';
 import { findPlaceholder } from '../../naming/validity.ts';
 import { promptText, type StepPosition, type StepResult } from '../common/wizard.ts';
 
-/** @param validate why a complete name cannot be used; undefined when it can */
+/** @param validate Returns an error message if the completed name is not allowed. */
 export function completeName(
   name: string,
   position: StepPosition,

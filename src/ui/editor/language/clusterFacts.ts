@@ -1,4 +1,6 @@
-/** What completion and hover ask of a cluster. It only reads: no topic is created and no group is joined. */
+/**
+ * The cluster queries for completion and hover. They are read-only, and never create a topic or join a group.
+ */
 
 import type { FormattingLocalizer } from '../../../base/formattingLocalizer.ts';
 import type { ClusterService } from '../../../client/clusterService.ts';
@@ -9,7 +11,7 @@ import type { StoredRecord } from '../../../messages/message.ts';
 import { messagesText } from '../../../sidebar/labels.ts';
 import { messagesByTopic, topicGroupText } from '../../../sidebar/topicItems.ts';
 
-/** By name, Kafka's own last. */
+/** Returns the topics sorted by name, with internal topics last. */
 export async function listTopics(service: ClusterService): Promise<readonly TopicLayout[]> {
   const { topics } = await service.metadata();
   const rank = (name: string): number => Number(name.startsWith('_'));
@@ -22,7 +24,9 @@ export async function listTopics(service: ClusterService): Promise<readonly Topi
     .sort((a, b) => rank(a.name) - rank(b.name) || a.name.localeCompare(b.name));
 }
 
-/** How many messages it has and which groups read it. What the cluster refuses to tell is left out. */
+/**
+ * Returns lines with the topic's message count and consumer groups. A line is omitted if its request fails.
+ */
 export async function describeTopicUsage(
   service: ClusterService,
   topic: string,
@@ -45,7 +49,7 @@ const maxPartitions = 10;
 const maxValueBytes = 20_000;
 const readTimeoutMs = 3000;
 
-/** The newest first. */
+/** Returns the latest messages of a topic, newest first. */
 export async function readLatestMessages(
   service: ClusterService,
   topic: string,
@@ -62,7 +66,7 @@ export async function readLatestMessages(
     }));
   if (ranges.length === 0) return [];
   const records: StoredRecord[] = [];
-  // A partition that cannot be read only makes the list shorter.
+  // Partitions that cannot be read are skipped.
   const reading = await service.read(
     { ranges },
     { onRecords: (batch) => void records.push(...batch), onError: () => undefined },

@@ -1,7 +1,7 @@
 /**
- * Fetches the facts for a place in a `.kafka` file from the block's cluster and the workspace. Answers are
- * kept for a moment, and typing never waits long for one: what is late or fails is left out. The tree tells
- * when a cluster does not answer.
+ * Loads the data that completion and hover need in a `.kafka` file, from the block's cluster and the
+ * workspace. Results are cached briefly. Data that fails or times out is omitted so that typing is never
+ * blocked. The Kafka view reports connection errors.
  */
 
 import { relative, sep } from 'node:path';
@@ -32,7 +32,7 @@ import { describeTopicUsage, listTopics, readLatestMessages } from './clusterFac
 interface LookupRequest {
   readonly uri: vscode.Uri;
   readonly context: CursorContext;
-  /** The one that the block names, else the selected one. */
+  /** The cluster that the block names, or else the selected cluster. */
   readonly cluster: ClusterName;
   readonly isSelected: boolean;
   readonly registry: RegistryService | undefined;
@@ -89,7 +89,8 @@ export class LanguageDataLoader implements vscode.Disposable {
   }
 
   /**
-   * @param timeoutMs in milliseconds; `timedOut` when something took longer, so that asking again brings more
+   * Loads the requested data. If `timedOut` is true, some data is still loading and a later call may return
+   * more.
    */
   async load(
     uri: vscode.Uri,
@@ -188,7 +189,7 @@ export class LanguageDataLoader implements vscode.Disposable {
     return 'columns' in read ? read.columns : undefined;
   }
 
-  /** undefined where it is known only in a run. */
+  /** Returns undefined if the name can be resolved only when the block runs. */
   async #topicName({ uri, context: { file, index }, cluster }: LookupRequest): Promise<string | undefined> {
     const entry = file.blocks[index];
     const rawTopic = entry && findProperty(entry.block, 'topic')?.value.text;
@@ -198,7 +199,7 @@ export class LanguageDataLoader implements vscode.Disposable {
     return 'value' in filled ? filled.value : undefined;
   }
 
-  /** In Restricted Mode, a file does not make Eddy connect to a cluster that is not selected. */
+  /** In Restricted Mode, a file cannot make Eddy connect to a cluster that is not selected. */
   #queryCluster<T>(
     { cluster, isSelected }: LookupRequest,
     cacheKey: string,
@@ -214,7 +215,7 @@ export class LanguageDataLoader implements vscode.Disposable {
     });
   }
 
-  /** @param key all that the answer depends on, as plain data */
+  /** @param key JSON-serializable data that includes everything the result depends on. */
   #cached<T>(key: unknown, load: () => Promise<T>): Promise<T> {
     const name = JSON.stringify(key);
     const cached = this.#cache.get(name);
@@ -225,11 +226,11 @@ export class LanguageDataLoader implements vscode.Disposable {
   }
 }
 
-/** Schemas and rows of the workspace folder, the nearest first. */
+/** Returns the schema and data files of the workspace folder, nearest first. */
 async function findNearbyFiles(document: vscode.Uri): Promise<readonly string[]> {
   const { folder } = fileAccessOf(document);
   const workspace = vscode.workspace.getWorkspaceFolder(document);
-  // Searched apart, so that many JSON files do not crowd out the others.
+  // JSON files have their own search, so that they cannot use up the limit for the other types.
   const searches = ['*.{avsc,proto,csv,tsv,jsonl,ndjson}', '*.json'].map((names) =>
     vscode.workspace.findFiles(
       new vscode.RelativePattern(workspace ?? folder, workspace ? `**/${names}` : names),

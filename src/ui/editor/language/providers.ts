@@ -1,6 +1,5 @@
 /**
- * Completion, hover, folding and the outline of `.kafka` files: the answers of `kafkaFile/service/` in VS
- * Code's types.
+ * Adapts the `.kafka` language service to VS Code's providers for completion, hover, folding and the outline.
  */
 
 import * as vscode from 'vscode';
@@ -66,7 +65,8 @@ async function provideCompletions(
   const context = contextAt(parseDocument(document), document.offsetAt(position));
   if (trigger !== undefined && !shouldTriggerCompletion(context, trigger)) return undefined;
   const { facts, timedOut } = await loader.load(document.uri, context, dataNeededForCompletion(context));
-  // The document may have changed meanwhile, and the editor expects ranges in the text that it asked about.
+  // The document may have changed during the load, and VS Code expects ranges in the text at the time of the
+  // request.
   const toPosition = (offset: number) => position.translate(0, offset - context.offset);
   const items = complete(context, facts).map((suggestion, index) =>
     toCompletionItem(
@@ -126,7 +126,8 @@ async function provideHover(
   if (result === undefined) return undefined;
   const text = new vscode.MarkdownString();
   for (const sentence of result.sentences) {
-    // `appendText` makes each blank a no-break space, so that a sentence would not wrap.
+    // `appendText` would replace spaces with no-break spaces, which prevents wrapping. Escape the punctuation
+    // instead.
     text.appendMarkdown(`${localize(sentence).replace(/[!-/:-@[-`{-~]/g, '\\$&')}\n\n`);
   }
   if (result.code !== undefined) text.appendCodeblock(result.code, 'text');
@@ -135,7 +136,9 @@ async function provideHover(
   return new vscode.Hover([text, ...links], spanToRange(document, result.span));
 }
 
-/** In milliseconds. A hover says that it is loading, and holds up nothing. */
+/**
+ * A hover can wait longer than completion, because it shows a loading indicator and does not block typing.
+ */
 const hoverTimeoutMs = 5000;
 
 const symbolKinds: Readonly<Record<OutlineItem['kind'], keyof typeof vscode.SymbolKind>> = {
