@@ -27,7 +27,7 @@ import { fileAccessOf } from '../schemas/encoders.ts';
 import type { ConsumerOutput, ConsumerOutputs } from './consumerOutput.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 import type { WorkspaceEnvironments } from './environments.ts';
-import type { FailureNotifier } from './failures.ts';
+import type { FailureNotifier } from './failureNotifier.ts';
 import type { ConsumerState } from './lenses.ts';
 
 interface RunningConsumer {

@@ -11,7 +11,7 @@ import { sentSummary } from '../../run/sentSummary.ts';
 import type { ClusterConnection } from '../clusters/clusterAccess.ts';
 import { withDelayedProgress } from '../common/progress.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
-import type { FailureNotifier } from './failures.ts';
+import type { FailureNotifier } from './failureNotifier.ts';
 import { pickTopic } from './pickTopic.ts';
 
 export async function produceSelection(

@@ -35,9 +35,9 @@ import { producingContext } from '../schemas/encoders.ts';
 import type { ConsumerOutput, ConsumerOutputs } from './consumerOutput.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 import type { WorkspaceEnvironments } from './environments.ts';
-import type { FailureNotifier } from './failures.ts';
+import type { FailureNotifier } from './failureNotifier.ts';
 import { idleProducerState, type ProducerState } from './lenses.ts';
-import { formatPublishedMessages, messagesStartFor } from './sentList.ts';
+import { formatPublishedMessages, messagesStartFor } from './publishedMessages.ts';
 
 interface RunningSchedule {
   readonly reference: BlockReference;

@@ -13,7 +13,7 @@ import { DocumentWatch } from '../common/documentWatch.ts';
 import { spanToRange } from '../common/openBlock.ts';
 import type { WorkspaceEnvironments } from './environments.ts';
 import type { LensOwner } from './lensOwner.ts';
-import type { RowFileCache } from './rowFiles.ts';
+import type { RowFileCache } from './rowFileCache.ts';
 
 export interface ExternalFiles {
   readonly environments: WorkspaceEnvironments;

@@ -4,7 +4,7 @@ import * as vscode from 'vscode';
 import type { AclTarget } from '../../client/adminService.ts';
 import type { Clusters } from '../clusters/clusters.ts';
 import type { Handlers } from '../commands/register.ts';
-import { promptForAcl } from './askAcl.ts';
+import { promptForAcl } from './aclWizard.ts';
 
 export function aclActions(clusters: Clusters) {
   return {

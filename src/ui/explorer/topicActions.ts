@@ -23,7 +23,7 @@ import { withViewProgress } from '../common/progress.ts';
 import { promptChoice, promptText } from '../common/wizard.ts';
 import { editBrokerConfigs } from './brokerConfigs.ts';
 import { cancelMoves } from './cancelMoves.ts';
-import { runCloneWizard } from './cloneBySteps.ts';
+import { runCloneWizard } from './cloneWizard.ts';
 import { editConfigs } from './editConfigs.ts';
 import { publishFile } from './publishFile.ts';
 

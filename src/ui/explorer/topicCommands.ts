@@ -14,9 +14,9 @@ import { runCommand } from '../commands/runCommand.ts';
 import type { TargetOf } from '../commands/targets.ts';
 import { withViewProgress } from '../common/progress.ts';
 import { promptText } from '../common/wizard.ts';
-import { promptForTopic } from './createTopic.ts';
+import { promptForTopic } from './createTopicWizard.ts';
 import type { Explorer } from './explorer.ts';
-import type { TopicRecreationNotice } from './returnNotice.ts';
+import type { TopicRecreationNotice } from './topicRecreationNotice.ts';
 
 export interface TopicCommandDependencies {
   readonly clusters: ClusterAccess;

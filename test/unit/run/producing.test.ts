@@ -18,7 +18,7 @@ import {
   publishBlock,
 } from '../../../src/run/producing.ts';
 import { newVariables, type VariableSources } from '../../../src/run/variables.ts';
-import { formatPublishedMessages, messagesStartFor } from '../../../src/ui/editor/sentList.ts';
+import { formatPublishedMessages, messagesStartFor } from '../../../src/ui/editor/publishedMessages.ts';
 import { countingFunctions } from '../kafkaFile/functions.ts';
 
 const head = 'PRODUCER\ntopic: t\n';

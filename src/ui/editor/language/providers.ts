@@ -19,7 +19,7 @@ import { spanToRange } from '../../common/openBlock.ts';
 import type { KafkaFileDependencies } from '../dependencies.ts';
 import type { WorkspaceEnvironments } from '../environments.ts';
 import type { LensOwner } from '../lensOwner.ts';
-import { LanguageDataLoader } from './factFinder.ts';
+import { LanguageDataLoader } from './languageDataLoader.ts';
 
 export function registerLanguage(
   dependencies: KafkaFileDependencies,

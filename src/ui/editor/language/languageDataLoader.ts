@@ -27,7 +27,7 @@ import { timeZoneOptions } from '../../common/timeZone.ts';
 import { fileAccessOf, workspaceEncoder } from '../../schemas/encoders.ts';
 import type { KafkaFileDependencies } from '../dependencies.ts';
 import type { ClusterName, WorkspaceEnvironments } from '../environments.ts';
-import { describeTopicUsage, listTopics, readLatestMessages } from './clusterFacts.ts';
+import { describeTopicUsage, listTopics, readLatestMessages } from './clusterQueries.ts';
 
 interface LookupRequest {
   readonly uri: vscode.Uri;
