@@ -28,7 +28,7 @@ export function app(announcer: Announcer): TemplateResult | typeof nothing {
     <h1 class="vh">${view.label(strings)}</h1>
     ${strip(view, cluster, strings)}${exampleStrip(strings)}${body(view, cluster, strings)}
     ${band(state.trouble.value, strings)}
-    <div class="status">${status(view, cluster, strings)}</div>
+    <div class="status">${renderStatus(view, cluster, strings)}</div>
     <div class="vh" role="status" aria-live="polite">${announcer.text.value}</div>
   </main>`;
 }
@@ -44,7 +44,7 @@ function body(view: View, cluster: ClusterSummary, strings: PanelStrings): Templ
 }
 
 /** One line that is always there: where the numbers come from, or why something is off. */
-function status(view: View, cluster: ClusterSummary, strings: PanelStrings): TemplateResult {
+function renderStatus(view: View, cluster: ClusterSummary, strings: PanelStrings): TemplateResult {
   return cluster.status === 'running'
     ? view.status(strings)
     : html`<span>${cluster.status === 'loading' ? strings.loading : strings.stopped}</span>`;

@@ -20,7 +20,9 @@ class Place extends Directive {
   constructor(part: PartInfo) {
     super(part);
     if (part.type !== PartType.ELEMENT) {
-      throw new Error('place() stands among the attributes of an element, not inside one.');
+      throw new Error(
+        'inlineStyle() must be used in an element position, not in an attribute value or child.',
+      );
     }
   }
 

@@ -73,7 +73,7 @@ function facts({ strings, numbers, detail, selected }: DetailInput): TemplateRes
     <dt>${strings.timestamp}</dt>
     <dd>${detail.timestamp < 0 ? strings.noTimestamp : timestampText(detail.timestamp)} <span class="muted">${isUtc.value ? 'UTC ' : ''}${detail.timestampType}</span></dd>
     <dt>${strings.size}</dt>
-    <dd>${bytes(detail.size, numbers)} <span class="muted">${fillPlaceholders(strings.inBatch, numbers.count(detail.batchRecords), codec)}</span></dd>
+    <dd>${size(detail.size, numbers)} <span class="muted">${fillPlaceholders(strings.inBatch, numbers.count(detail.batchRecords), codec)}</span></dd>
     <dt>${strings.leaderEpoch}</dt>
     <dd>${detail.leaderEpoch < 0 ? '–' : detail.leaderEpoch}</dd>
     ${detail.transactional ? html`<dt>${strings.transaction}</dt><dd>${uncommittedTag(selected?.uncommitted ?? null, strings)}${strings.inTransaction}</dd>` : nothing}
@@ -120,7 +120,7 @@ function valuePart(input: DetailInput): TemplateResult {
     ${schemaLine('value', value, strings)}
     ${
       isCut
-        ? html`<div class="cut-note"><span class="muted">${fillPlaceholders(strings.firstOf, bytes(shown.bytes.length, numbers), bytes(shown.size, numbers))}</span>
+        ? html`<div class="cut-note"><span class="muted">${fillPlaceholders(strings.firstOf, size(shown.bytes.length, numbers), size(shown.size, numbers))}</span>
             ${button({ label: strings.showAll, onPress: () => showAll(detail) })}</div>`
         : nothing
     }
@@ -166,14 +166,15 @@ function formatChoice(
 }
 
 function kindWords(
-  { text, size, decoding }: RecordBytes,
+  { text, size: sizeBytes, decoding }: RecordBytes,
   json: boolean,
   strings: PanelStrings,
   numbers: Numbers,
 ): string {
-  if (decoding?.json && decoding.schema) return `${kindNames[decoding.schema.kind]}, ${bytes(size, numbers)}`;
+  if (decoding?.json && decoding.schema)
+    return `${kindNames[decoding.schema.kind]}, ${size(sizeBytes, numbers)}`;
   const words = json ? strings.ofJson : text ? strings.ofText : strings.ofBinary;
-  return fillPlaceholders(words, bytes(size, numbers));
+  return fillPlaceholders(words, size(sizeBytes, numbers));
 }
 
 function keyText({ bytes: content, text }: RecordBytes): string {
@@ -181,8 +182,4 @@ function keyText({ bytes: content, text }: RecordBytes): string {
   return text
     ? new TextDecoder().decode(part)
     : [...part].map((byte) => byte.toString(16).padStart(2, '0')).join(' ');
-}
-
-function bytes(count: number, numbers: Numbers): string {
-  return size(count, numbers);
 }

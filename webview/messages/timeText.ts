@@ -22,11 +22,12 @@ export function parseTime(text: string, now: number): number | undefined {
   return localTime(trimmed, now);
 }
 
+const datePattern = String.raw`(\d{4})-(\d{1,2})-(\d{1,2})`;
+const timePattern = String.raw`(\d{1,2}):(\d\d)(?::(\d\d)(?:\.(\d{1,3}))?)?`;
+const localTimePattern = new RegExp(String.raw`^(?:${datePattern})?(?:[T ]|^|$)\s*(?:${timePattern})?$`);
+
 function localTime(text: string, now: number): number | undefined {
-  const match =
-    /^(?:(\d{4})-(\d{1,2})-(\d{1,2}))?(?:[T ]|^|$)\s*(?:(\d{1,2}):(\d\d)(?::(\d\d)(?:\.(\d{1,3}))?)?)?$/.exec(
-      text,
-    );
+  const match = localTimePattern.exec(text);
   if (match === null || text === '') {
     return undefined;
   }

@@ -76,7 +76,14 @@ function push(line: Token[], token: Token): void {
   line.push(token.text === ':' ? { kind: 'plain', text: ': ' } : token);
 }
 
-const lexeme = /\s*(?:("[^"\\]*(?:\\.[^"\\]*)*"?)|(-?\d[\d.eE+-]*)|([{}[\],:])|([^\s"{}[\],:]+))/gsy;
+const stringPattern = String.raw`"[^"\\]*(?:\\.[^"\\]*)*"?`;
+const numberPattern = String.raw`-?\d[\d.eE+-]*`;
+const punctuationPattern = String.raw`[{}[\],:]`;
+const wordPattern = String.raw`[^\s"{}[\],:]+`;
+const lexeme = new RegExp(
+  String.raw`\s*(?:(${stringPattern})|(${numberPattern})|(${punctuationPattern})|(${wordPattern}))`,
+  'gsy',
+);
 
 /** `start` is where the text begins in the value. */
 export class Lexer {
