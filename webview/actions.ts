@@ -5,11 +5,11 @@
 import { effect } from '@preact/signals-core';
 import type { PanelView } from '../src/dashboard/dashboardProtocol.ts';
 import * as example from './example/exampleState.ts';
-import { listen, onEnd, post, readState, writeState } from './host.ts';
+import { listen, onPageHide, post, readState, writeState } from './host.ts';
 import * as state from './state.ts';
 import type { ViewModel } from './view.ts';
 
-const typingPause = 120;
+const saveDebounceMs = 120;
 
 /** Restores what was saved, then listens to the host and greets it. */
 export function connect(views: readonly ViewModel[]): void {
@@ -24,10 +24,10 @@ export function connect(views: readonly ViewModel[]): void {
     }
   });
   for (const view of views) {
-    view.begin?.();
+    view.start?.();
   }
   post({ type: 'ready', view: state.view.value });
-  keepState(views);
+  persistState(views);
 }
 
 export function openView(view: PanelView): void {
@@ -49,11 +49,11 @@ export function retry(): void {
 
 /** What was saved: the open view under `view`, and under each view's id what it keeps. */
 function restore(views: readonly ViewModel[], saved: unknown): void {
-  const parts =
+  const viewStates =
     typeof saved === 'object' && saved !== null ? (saved as Readonly<Record<string, unknown>>) : {};
-  state.view.value = views.find(({ id }) => id === parts.view)?.id ?? state.view.value;
+  state.view.value = views.find(({ id }) => id === viewStates.view)?.id ?? state.view.value;
   for (const view of views) {
-    view.restore(parts[view.id]);
+    view.restore(viewStates[view.id]);
   }
 }
 
@@ -61,21 +61,24 @@ function restore(views: readonly ViewModel[], saved: unknown): void {
  * Choices are written as they are made, as the page ends without warning when its tab is hidden; only what is
  * typed waits for a pause, or for the page's end if it hears of it.
  */
-function keepState(views: readonly ViewModel[]): void {
+function persistState(views: readonly ViewModel[]): void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const write = (): void => {
     clearTimeout(timer);
-    const parts = views.map((view) => [view.id, view.saved.peek()] as const);
-    writeState({ view: state.view.peek(), ...Object.fromEntries(parts) });
+    const viewStates = views.map((view) => [view.id, view.saved.peek()] as const);
+    writeState({ view: state.view.peek(), ...Object.fromEntries(viewStates) });
   };
   effect(() => {
-    void [state.view.value, ...views.filter((view) => view.typed !== true).map((view) => view.saved.value)];
+    void [
+      state.view.value,
+      ...views.filter((view) => view.debouncesSave !== true).map((view) => view.saved.value),
+    ];
     write();
   });
   effect(() => {
-    void views.filter((view) => view.typed === true).map((view) => view.saved.value);
+    void views.filter((view) => view.debouncesSave === true).map((view) => view.saved.value);
     clearTimeout(timer);
-    timer = setTimeout(write, typingPause);
+    timer = setTimeout(write, saveDebounceMs);
   });
-  onEnd(write);
+  onPageHide(write);
 }

@@ -4,11 +4,11 @@
  */
 import { type ReadonlySignal, signal } from '@preact/signals-core';
 
-const pause = 5_000;
+const minIntervalMs = 5_000;
 
 export class Announcer {
   readonly #text = signal('');
-  #waiting: string | undefined;
+  #pending: string | undefined;
   #quietUntil = 0;
   readonly #now: () => number;
 
@@ -21,29 +21,29 @@ export class Announcer {
     return this.#text;
   }
 
-  say(text: string): void {
-    const wait = this.#quietUntil - this.#now();
-    if (wait <= 0) {
-      this.#speak(text);
+  announce(text: string): void {
+    const waitMs = this.#quietUntil - this.#now();
+    if (waitMs <= 0) {
+      this.#publish(text);
       return;
     }
-    const isFirst = this.#waiting === undefined;
-    this.#waiting = text;
+    const isFirst = this.#pending === undefined;
+    this.#pending = text;
     if (isFirst) {
-      setTimeout(() => this.#speakWaiting(), wait);
+      setTimeout(() => this.#publishPending(), waitMs);
     }
   }
 
-  #speakWaiting(): void {
-    const waiting = this.#waiting;
-    this.#waiting = undefined;
-    if (waiting !== undefined) {
-      this.#speak(waiting);
+  #publishPending(): void {
+    const pending = this.#pending;
+    this.#pending = undefined;
+    if (pending !== undefined) {
+      this.#publish(pending);
     }
   }
 
-  #speak(text: string): void {
-    this.#quietUntil = this.#now() + pause;
+  #publish(text: string): void {
+    this.#quietUntil = this.#now() + minIntervalMs;
     this.#text.value = text;
   }
 }

@@ -8,38 +8,38 @@ import type { ClusterSummary, DashboardError, PanelStrings } from '../src/dashbo
 import { openView, retry, selectCluster, startCluster } from './actions.ts';
 import type { Announcer } from './announcer.ts';
 import { button, dropdown, iconButton } from './controls.ts';
-import { emptyState } from './emptyState.ts';
-import { exampleStrip } from './example/exampleStrip.ts';
+import { renderEmptyState } from './emptyState.ts';
+import { renderExampleStrip } from './example/exampleStrip.ts';
 import { icon } from './icons.ts';
 import * as state from './state.ts';
 import type { View } from './view.ts';
 import { views } from './views.ts';
-import { clock } from './words.ts';
+import { formatClock } from './words.ts';
 
 /** The whole panel; nothing until the host has said its words. */
-export function app(announcer: Announcer): TemplateResult | typeof nothing {
+export function renderApp(announcer: Announcer): TemplateResult | typeof nothing {
   const strings = state.strings.value;
   const view = views.find(({ id }) => id === state.view.value);
   if (strings === undefined || view === undefined) {
     return nothing;
   }
   const cluster = state.cluster.value;
-  return html`<main class="panel ${state.trouble.value?.source === 'poll' ? 'old' : ''}">
+  return html`<main class="panel ${state.error.value?.source === 'poll' ? 'old' : ''}">
     <h1 class="vh">${view.label(strings)}</h1>
-    ${strip(view, cluster, strings)}${exampleStrip(strings)}${body(view, cluster, strings)}
-    ${band(state.trouble.value, strings)}
+    ${renderTabStrip(view, cluster, strings)}${renderExampleStrip(strings)}${renderBody(view, cluster, strings)}
+    ${renderErrorBanner(state.error.value, strings)}
     <div class="status">${renderStatus(view, cluster, strings)}</div>
     <div class="vh" role="status" aria-live="polite">${announcer.text.value}</div>
   </main>`;
 }
 
-function body(view: View, cluster: ClusterSummary, strings: PanelStrings): TemplateResult {
-  if (cluster.status === 'running' || (cluster.status === 'stopped' && view.staysOffline === true)) {
+function renderBody(view: View, cluster: ClusterSummary, strings: PanelStrings): TemplateResult {
+  if (cluster.status === 'running' || (cluster.status === 'stopped' && view.rendersOffline === true)) {
     return view.template(strings);
   }
   const start = { label: strings.startCluster, icon: 'play' as const, onPress: startCluster };
   return html`<div class="main" id="view" role="tabpanel" aria-labelledby="tab-${view.id}">
-    ${cluster.status === 'loading' ? nothing : emptyState({ sentence: strings.notStarted, action: start })}
+    ${cluster.status === 'loading' ? nothing : renderEmptyState({ message: strings.notStarted, action: start })}
   </div>`;
 }
 
@@ -50,11 +50,11 @@ function renderStatus(view: View, cluster: ClusterSummary, strings: PanelStrings
     : html`<span>${cluster.status === 'loading' ? strings.loading : strings.stopped}</span>`;
 }
 
-function strip(open: View, cluster: ClusterSummary, strings: PanelStrings): TemplateResult {
-  const focus = (event: KeyboardEvent, index: number): void => {
+function renderTabStrip(activeView: View, cluster: ClusterSummary, strings: PanelStrings): TemplateResult {
+  const moveFocus = (event: KeyboardEvent, index: number): void => {
     const last = views.length - 1;
-    const steps = { ArrowLeft: index - 1, ArrowRight: index + 1, Home: 0, End: last };
-    const next = steps[event.key as keyof typeof steps];
+    const targets = { ArrowLeft: index - 1, ArrowRight: index + 1, Home: 0, End: last };
+    const next = targets[event.key as keyof typeof targets];
     if (next !== undefined) {
       event.preventDefault();
       document.getElementById(`tab-${views.at(next % views.length)?.id}`)?.focus();
@@ -68,37 +68,37 @@ function strip(open: View, cluster: ClusterSummary, strings: PanelStrings): Temp
           class="tab"
           role="tab"
           type="button"
-          aria-selected=${view === open ? 'true' : 'false'}
+          aria-selected=${view === activeView ? 'true' : 'false'}
           aria-controls="view"
-          tabindex=${view === open ? 0 : -1}
+          tabindex=${view === activeView ? 0 : -1}
           @click=${() => openView(view.id)}
-          @keydown=${(event: KeyboardEvent) => focus(event, index)}
+          @keydown=${(event: KeyboardEvent) => moveFocus(event, index)}
         >${view.label(strings)}</button>`,
       )}
     </div>
     <span class="grow"></span>
-    ${clusterWords(cluster, strings)}
+    ${renderClusterInfo(cluster, strings)}
   </div>`;
 }
 
-function clusterWords(cluster: ClusterSummary, strings: PanelStrings): TemplateResult {
+function renderClusterInfo(cluster: ClusterSummary, strings: PanelStrings): TemplateResult {
   const { brokers, expectedBrokers, withoutMajority } = cluster;
-  const isWhole = brokers >= expectedBrokers;
-  return html`<span class="cluster">${clusterChoice(cluster, strings)}${
+  const allBrokersUp = brokers >= expectedBrokers;
+  return html`<span class="cluster">${renderClusterPicker(cluster, strings)}${
     cluster.status !== 'running'
       ? nothing
       : withoutMajority
         ? html`<span class="bad fact">${icon('error')}<span class="cut" title=${strings.noMajority}>${strings.noMajority}</span></span>`
-        : !isWhole
+        : !allBrokersUp
           ? html`<span class="warn fact">${icon('warning')}${fillPlaceholders(strings.someBrokers, brokers, expectedBrokers)}</span>`
           : html`<span class="muted">${brokers === 1 ? strings.oneBroker : fillPlaceholders(strings.allBrokers, brokers)}</span>`
   }</span>`;
 }
 
 /** Its name, and as soon as there is another one, the choice between them. */
-function clusterChoice({ name }: ClusterSummary, strings: PanelStrings): TemplateResult {
+function renderClusterPicker({ name }: ClusterSummary, strings: PanelStrings): TemplateResult {
   const { selected, all } = state.clusters.value;
-  const lock = all.some((one) => one.id === selected && one.readOnly)
+  const lock = all.some((entry) => entry.id === selected && entry.readOnly)
     ? html`<span class="tag">${icon('lock')}${strings.readOnly}</span>`
     : nothing;
   if (all.length < 2)
@@ -108,21 +108,24 @@ function clusterChoice({ name }: ClusterSummary, strings: PanelStrings): Templat
   return html`${dropdown({
     label: strings.chooseCluster,
     value: selected,
-    options: all.map((one) => ({ value: one.id, label: one.name })),
+    options: all.map((entry) => ({ value: entry.id, label: entry.name })),
     onChoose: selectCluster,
   })}${lock}`;
 }
 
-function band(trouble: DashboardError | null, strings: PanelStrings): TemplateResult | typeof nothing {
-  if (trouble === null) {
+function renderErrorBanner(
+  error: DashboardError | null,
+  strings: PanelStrings,
+): TemplateResult | typeof nothing {
+  if (error === null) {
     return nothing;
   }
   return html`<div class="band" role="group" aria-label=${strings.trouble}>
     ${icon('error', 'bad')}
-    <span class="cut grow" title=${trouble.message}><b>${trouble.name}</b> ${trouble.message}
-      <span class="muted">${fillPlaceholders(strings.since, clock(trouble.since))}</span></span>
+    <span class="cut grow" title=${error.message}><b>${error.name}</b> ${error.message}
+      <span class="muted">${fillPlaceholders(strings.since, formatClock(error.since))}</span></span>
     ${
-      trouble.source === 'poll'
+      error.source === 'poll'
         ? button({ label: strings.tryAgain, onPress: retry })
         : iconButton({ icon: 'close', label: strings.dismiss, onPress: retry })
     }

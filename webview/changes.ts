@@ -5,16 +5,16 @@
 import { effect } from '@preact/signals-core';
 import { fillPlaceholders } from '../src/base/localizer.ts';
 import type { Announcer } from './announcer.ts';
-import { stateOf } from './groups/groupState.ts';
+import { describeGroupState } from './groups/groupState.ts';
 import { result as recordsResult } from './messages/recordsState.ts';
-import { resultWords } from './messages/statusLine.ts';
+import { describeActionResult } from './messages/statusLine.ts';
 import { live } from './practice/watchedGroup.ts';
 import { result } from './publish/publishState.ts';
-import { resultLine } from './publish/sendWords.ts';
+import { describePublishResult } from './publish/sendWords.ts';
 import * as state from './state.ts';
 
 export function announceChanges(announcer: Announcer): void {
-  announceEach(announcer, false, () => {
+  announceOnChange(announcer, false, () => {
     const strings = state.strings.value;
     const { status, name, brokers, expectedBrokers, withoutMajority } = state.cluster.value;
     if (strings === undefined || status === 'loading') {
@@ -25,45 +25,49 @@ export function announceChanges(announcer: Announcer): void {
       ? strings.noMajority
       : fillPlaceholders(strings.sayBrokers, name, brokers, expectedBrokers);
   });
-  announceEach(announcer, false, () => {
+  announceOnChange(announcer, false, () => {
     const strings = state.strings.value;
     const snapshot = live.value?.snapshot;
     return strings === undefined || snapshot === undefined
       ? undefined
-      : fillPlaceholders(strings.sayGroup, snapshot.group, stateOf(snapshot.state, strings).words);
+      : fillPlaceholders(strings.sayGroup, snapshot.group, describeGroupState(snapshot.state, strings).label);
   });
-  announceEach(announcer, true, () => {
+  announceOnChange(announcer, true, () => {
     const strings = state.strings.value;
     const send = result.value;
     return strings === undefined || send === null
       ? undefined
-      : resultLine(send, strings, state.numbers.value);
+      : describePublishResult(send, strings, state.numbers.value);
   });
-  announceEach(announcer, true, () => {
+  announceOnChange(announcer, true, () => {
     const strings = state.strings.value;
-    const done = recordsResult.value;
-    return strings === undefined || done === null || done.kind === 'exporting'
+    const actionResult = recordsResult.value;
+    return strings === undefined || actionResult === null || actionResult.kind === 'exporting'
       ? undefined
-      : resultWords(done, strings, state.numbers.value);
+      : describeActionResult(actionResult, strings, state.numbers.value);
   });
 }
 
 /**
  * Says the words when they change; `alsoFirst` = even the first ones, which else are what was just opened.
  */
-function announceEach(announcer: Announcer, alsoFirst: boolean, words: () => string | undefined): void {
-  let before: string | undefined;
-  let first = !alsoFirst;
+function announceOnChange(
+  announcer: Announcer,
+  announceFirst: boolean,
+  getText: () => string | undefined,
+): void {
+  let previous: string | undefined;
+  let skipNext = !announceFirst;
   effect(() => {
-    const now = words();
-    if (now === undefined || now === before) {
+    const text = getText();
+    if (text === undefined || text === previous) {
       return;
     }
-    before = now;
-    if (first) {
-      first = false;
+    previous = text;
+    if (skipNext) {
+      skipNext = false;
       return;
     }
-    announcer.say(now);
+    announcer.announce(text);
   });
 }

@@ -4,20 +4,20 @@
  */
 
 /** The value of the first `--vscode-*` variable that the theme defines; the text colour when it has none. */
-export function colourOf(variables: readonly string[]): string {
+export function resolveColour(variables: readonly string[]): string {
   const style = getComputedStyle(document.body);
   const values = variables.map((variable) => style.getPropertyValue(variable).trim());
   return values.find((value) => value !== '') ?? style.color;
 }
 
 /** The same colour, mostly transparent. */
-export function tintOf(variables: readonly string[], percent: number): string {
-  return `color-mix(in srgb, ${colourOf(variables)} ${percent}%, transparent)`;
+export function resolveTint(variables: readonly string[], percent: number): string {
+  return `color-mix(in srgb, ${resolveColour(variables)} ${percent}%, transparent)`;
 }
 
 /** Calls back when VS Code changes the theme: it rewrites the variables on <html> and the class on <body>. */
-export function watchTheme(changed: () => void): void {
-  const observer = new MutationObserver(changed);
+export function watchTheme(onChange: () => void): void {
+  const observer = new MutationObserver(onChange);
   observer.observe(document.documentElement, { attributes: true, attributeFilter: ['style', 'class'] });
   observer.observe(document.body, { attributes: true, attributeFilter: ['class', 'data-vscode-theme-id'] });
 }

@@ -20,16 +20,16 @@ interface ComboboxOptions {
   readonly more: (count: number) => string;
   readonly invalid?: boolean;
   /** Enter takes the first match, and what is typed only where nothing matches. */
-  readonly takesMatch?: boolean;
+  readonly selectsFirstMatch?: boolean;
   /** An option was chosen, or Enter pressed on a text. */
   readonly onChoose: (value: string) => void;
   /** Each keystroke; absent = the text only filters until one is chosen. */
   readonly onInput?: (value: string) => void;
 }
 
-interface Open {
+interface OpenState {
   /** The value when the list opened. */
-  readonly before: string;
+  readonly initialValue: string;
   /** What is typed since the list opened; undefined = nothing, so that all options show. */
   readonly typed: string | undefined;
   readonly active: number;
@@ -37,7 +37,7 @@ interface Open {
 
 export class Combobox {
   readonly #id: string;
-  readonly #open: Signal<Open | undefined> = signal(undefined);
+  readonly #open: Signal<OpenState | undefined> = signal(undefined);
 
   /** `id` is unique in the page. */
   constructor(id: string) {
@@ -45,12 +45,12 @@ export class Combobox {
   }
 
   template(options: ComboboxOptions): TemplateResult {
-    const open = saysNothing(this.#open.value, options) ? undefined : this.#open.value;
+    const open = isListRedundant(this.#open.value, options) ? undefined : this.#open.value;
     const text = this.#open.value?.typed ?? options.value;
     const active = open === undefined ? -1 : open.active;
     return html`<span
       class="combo"
-      @focusout=${(event: FocusEvent) => this.#leave(event, options)}
+      @focusout=${(event: FocusEvent) => this.#onFocusOut(event, options)}
     >
       <span class="field ${options.invalid === true ? 'warning' : ''}">
         ${icon(options.icon)}
@@ -68,10 +68,10 @@ export class Combobox {
           placeholder=${options.placeholder}
           title=${options.value}
           .value=${live(text)}
-          @input=${(event: Event) => this.#type((event.target as HTMLInputElement).value, options)}
-          @keydown=${(event: KeyboardEvent) => this.#key(event, options)}
+          @input=${(event: Event) => this.#onInput((event.target as HTMLInputElement).value, options)}
+          @keydown=${(event: KeyboardEvent) => this.#onKeyDown(event, options)}
           @focus=${(event: FocusEvent) => (event.currentTarget as HTMLInputElement).select()}
-          @mousedown=${(event: MouseEvent) => this.#press(event, options)}
+          @mousedown=${(event: MouseEvent) => this.#onMouseDown(event, options)}
           @click=${() => this.#show(options)}
         />
         <button
@@ -82,11 +82,11 @@ export class Combobox {
           @mousedown=${(event: MouseEvent) => this.#toggle(event, options)}
         >${icon('chevron-down')}</button>
       </span>
-      ${this.#list(open, options)}
+      ${this.#renderList(open, options)}
     </span>`;
   }
 
-  #list(open: Open | undefined, options: ComboboxOptions): TemplateResult {
+  #renderList(open: OpenState | undefined, options: ComboboxOptions): TemplateResult {
     const { shown, more } = filterOptions(options.options, open?.typed ?? '');
     return html`<ul id="${this.#id}-list" class="options" role="listbox" aria-label=${options.label} ?hidden=${open === undefined}>
       ${
@@ -110,39 +110,39 @@ export class Combobox {
   }
 
   /** The first press marks the whole text, so that typing replaces it; the next one places the caret. */
-  #press(event: MouseEvent, options: ComboboxOptions): void {
+  #onMouseDown(event: MouseEvent, options: ComboboxOptions): void {
     if (this.#open.value === undefined && event.button === 0) {
       event.preventDefault();
-      this.#mark();
+      this.#selectText();
       this.#show(options);
     }
   }
 
-  #mark(): void {
+  #selectText(): void {
     const field = document.getElementById(this.#id) as HTMLInputElement | null;
     field?.focus();
     field?.select();
   }
 
   #show({ value }: ComboboxOptions): void {
-    this.#open.value ??= { before: value, typed: undefined, active: -1 };
+    this.#open.value ??= { initialValue: value, typed: undefined, active: -1 };
   }
 
   #toggle(event: MouseEvent, options: ComboboxOptions): void {
     event.preventDefault(); // The focus stays in, or goes to, the field.
     if (this.#open.value === undefined) {
-      this.#mark();
+      this.#selectText();
       this.#show(options);
     } else {
       this.#open.value = undefined;
     }
   }
 
-  #type(text: string, options: ComboboxOptions): void {
+  #onInput(text: string, options: ComboboxOptions): void {
     const { shown } = filterOptions(options.options, text);
-    const match = options.takesMatch === true && text !== '' && shown.length > 0;
+    const match = options.selectsFirstMatch === true && text !== '' && shown.length > 0;
     this.#open.value = {
-      before: this.#open.value?.before ?? options.value,
+      initialValue: this.#open.value?.initialValue ?? options.value,
       typed: text,
       active: match ? Math.max(0, shown.indexOf(text)) : -1,
     };
@@ -153,24 +153,24 @@ export class Combobox {
     this.#open.value = undefined;
     options.onChoose(value);
     requestAnimationFrame(() => {
-      if (document.activeElement?.id === this.#id) this.#mark();
+      if (document.activeElement?.id === this.#id) this.#selectText();
     });
   }
 
   /** Who emptied the field to see all options, and took none, wanted to look. */
-  #leave(event: FocusEvent, options: ComboboxOptions): void {
-    const inside = event.currentTarget as HTMLElement;
-    if (inside.contains(event.relatedTarget as Node | null)) {
+  #onFocusOut(event: FocusEvent, options: ComboboxOptions): void {
+    const container = event.currentTarget as HTMLElement;
+    if (container.contains(event.relatedTarget as Node | null)) {
       return;
     }
     const open = this.#open.value;
     this.#open.value = undefined;
     if (open?.typed?.trim() === '') {
-      options.onInput?.(open.before);
+      options.onInput?.(open.initialValue);
     }
   }
 
-  #key(event: KeyboardEvent, options: ComboboxOptions): void {
+  #onKeyDown(event: KeyboardEvent, options: ComboboxOptions): void {
     const open = this.#open.value;
     const { shown } = filterOptions(options.options, open?.typed ?? '');
     switch (event.key) {
@@ -182,7 +182,7 @@ export class Combobox {
         if (open === undefined || event.ctrlKey || event.metaKey) {
           return; // Ctrl+Enter publishes.
         }
-        this.#choose(shown[open.active] ?? (open.typed || open.before), options);
+        this.#choose(shown[open.active] ?? (open.typed || open.initialValue), options);
         break;
       case 'Escape':
         if (open === undefined) {
@@ -200,7 +200,7 @@ export class Combobox {
   #move(step: number, count: number, { value }: ComboboxOptions): void {
     const open = this.#open.value;
     if (open === undefined) {
-      this.#open.value = { before: value, typed: undefined, active: count > 0 ? 0 : -1 };
+      this.#open.value = { initialValue: value, typed: undefined, active: count > 0 ? 0 : -1 };
     } else if (count > 0) {
       const from = open.active < 0 && step < 0 ? 0 : open.active;
       this.#open.value = { ...open, active: (from + step + count) % count };
@@ -214,7 +214,7 @@ export class Combobox {
 }
 
 /** In a field that takes any text, a list without a match, or with just what is typed, is only in the way. */
-function saysNothing(open: Open | undefined, { options, onInput }: ComboboxOptions): boolean {
+function isListRedundant(open: OpenState | undefined, { options, onInput }: ComboboxOptions): boolean {
   if (open?.typed === undefined || onInput === undefined) {
     return false;
   }

@@ -85,7 +85,7 @@ export function textField(options: TextOptions): TemplateResult {
     spellcheck="false"
     ?disabled=${options.disabled ?? false}
     .value=${live(options.value)}
-    @input=${(event: Event) => options.onInput(textOf(event))}
+    @input=${(event: Event) => options.onInput(getTargetValue(event))}
     >${options.label}</vscode-text-field
   >`;
 }
@@ -108,13 +108,13 @@ export function dropdown(options: DropdownOptions): TemplateResult {
     title=${options.label}
     ?disabled=${options.disabled ?? false}
     .value=${live(options.value)}
-    @change=${(event: Event) => options.onChoose(textOf(event))}
+    @change=${(event: Event) => options.onChoose(getTargetValue(event))}
   >
-    ${options.options.map((one) => html`<vscode-option value=${one.value} ?disabled=${one.disabled ?? false}>${one.label}</vscode-option>`)}
+    ${options.options.map((option) => html`<vscode-option value=${option.value} ?disabled=${option.disabled ?? false}>${option.label}</vscode-option>`)}
   </vscode-dropdown>`;
 }
 
-export interface ChoiceOptions<Value extends string> {
+export interface RadioGroupOptions<Value extends string> {
   readonly label: string;
   /** `name` says more than the label to those who point at it or do not see it. */
   readonly options: readonly { readonly value: Value; readonly label: string; readonly name?: string }[];
@@ -124,19 +124,19 @@ export interface ChoiceOptions<Value extends string> {
 }
 
 /** A few that exclude each other, all in view; arrows go from one to the next. */
-export function choice<Value extends string>(options: ChoiceOptions<Value>): TemplateResult {
+export function radioGroup<Value extends string>(options: RadioGroupOptions<Value>): TemplateResult {
   const values = options.options.map(({ value }) => value);
-  const step = (event: KeyboardEvent): void => {
-    const by = { ArrowLeft: -1, ArrowUp: -1, ArrowRight: 1, ArrowDown: 1 }[event.key];
-    if (by === undefined) return;
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const direction = { ArrowLeft: -1, ArrowUp: -1, ArrowRight: 1, ArrowDown: 1 }[event.key];
+    if (direction === undefined) return;
     event.preventDefault();
-    const next = values.at((values.indexOf(options.value) + by) % values.length);
+    const next = values.at((values.indexOf(options.value) + direction) % values.length);
     if (next === undefined) return;
     options.onChoose(next);
     const group = event.currentTarget as HTMLElement;
     requestAnimationFrame(() => group.querySelector<HTMLElement>('[aria-checked="true"]')?.focus());
   };
-  return html`<span class="choice" role="radiogroup" aria-label=${options.label} @keydown=${step}>${options.options.map(
+  return html`<span class="choice" role="radiogroup" aria-label=${options.label} @keydown=${onKeyDown}>${options.options.map(
     ({ value, label, name }) => html`<button
       type="button"
       class="option"
@@ -167,6 +167,6 @@ export function checkbox(options: CheckboxOptions): TemplateResult {
   >`;
 }
 
-function textOf(event: Event): string {
+function getTargetValue(event: Event): string {
   return (event.target as EventTarget & { readonly value: string }).value;
 }

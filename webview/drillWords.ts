@@ -3,9 +3,9 @@
 import { fillPlaceholders } from '../src/base/localizer.ts';
 import type { ClusterEvent, PanelStrings } from '../src/dashboard/dashboardProtocol.ts';
 
-type Drill = Extract<ClusterEvent, { readonly type: 'drill' }>['request'];
+type FaultRequest = Extract<ClusterEvent, { readonly type: 'drill' }>['request'];
 
-export function drillWords(request: Drill, strings: PanelStrings): string {
+export function describeFaultRequest(request: FaultRequest, strings: PanelStrings): string {
   switch (request.type) {
     case 'killNode':
       return fillPlaceholders(strings.eventKill, request.nodeId);
@@ -18,7 +18,7 @@ export function drillWords(request: Drill, strings: PanelStrings): string {
     case 'slowNode':
       return fillPlaceholders(strings.eventSlow, request.nodeId, request.delayMs);
     case 'injectFault':
-      return fillPlaceholders(strings.eventFault, request.nodeId, faultWords(request.fault, strings));
+      return fillPlaceholders(strings.eventFault, request.nodeId, describeFault(request.fault, strings));
     case 'healNode':
       return fillPlaceholders(strings.eventHeal, request.nodeId);
     case 'healAll':
@@ -26,14 +26,14 @@ export function drillWords(request: Drill, strings: PanelStrings): string {
   }
 }
 
-type Fault = Extract<Drill, { readonly type: 'injectFault' }>['fault'];
+type Fault = Extract<FaultRequest, { readonly type: 'injectFault' }>['fault'];
 
-function faultWords({ api, effect, times }: Fault, strings: PanelStrings): string {
-  const what = effectWords(api, effect, strings);
-  return times === undefined ? what : `${what}, ${fillPlaceholders(strings.faultTimes, times)}`;
+function describeFault({ api, effect, times }: Fault, strings: PanelStrings): string {
+  const description = describeEffect(api, effect, strings);
+  return times === undefined ? description : `${description}, ${fillPlaceholders(strings.faultTimes, times)}`;
 }
 
-function effectWords(api: string, effect: Fault['effect'], strings: PanelStrings): string {
+function describeEffect(api: string, effect: Fault['effect'], strings: PanelStrings): string {
   switch (effect.kind) {
     case 'error':
       return fillPlaceholders(strings.faultError, api, effect.error);

@@ -5,16 +5,16 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { button } from './controls.ts';
 import type { IconName } from './icons.ts';
 
-export interface EmptyOptions {
-  readonly sentence: string;
-  readonly why?: string;
+export interface EmptyStateOptions {
+  readonly message: string;
+  readonly detail?: string;
   readonly action?: { readonly label: string; readonly icon: IconName; readonly onPress: () => void };
 }
 
-export function emptyState(options: EmptyOptions): TemplateResult {
+export function renderEmptyState(options: EmptyStateOptions): TemplateResult {
   return html`<div class="empty">
-    <p>${options.sentence}</p>
-    ${options.why === undefined ? nothing : html`<p class="muted">${options.why}</p>`}
+    <p>${options.message}</p>
+    ${options.detail === undefined ? nothing : html`<p class="muted">${options.detail}</p>`}
     ${options.action === undefined ? nothing : button({ ...options.action, appearance: 'primary' })}
   </div>`;
 }

@@ -43,8 +43,8 @@ export function listen(receive: (message: DashboardUpdate) => void): void {
 }
 
 /** Calls when the page goes away; there is no promise that it is always told. */
-export function onEnd(leave: () => void): void {
-  window.addEventListener('pagehide', leave);
+export function onPageHide(listener: () => void): void {
+  window.addEventListener('pagehide', listener);
 }
 
 /** What each message must carry; anything else on the page's message channel is not for us. */

@@ -49,8 +49,8 @@ export type IconName =
   | 'zoom-in'
   | 'zoom-out';
 
-export function icon(name: IconName, extra = ''): TemplateResult {
-  return html`<span class="icon codicon codicon-${name} ${extra}" aria-hidden="true"></span>`;
+export function icon(name: IconName, extraClasses = ''): TemplateResult {
+  return html`<span class="icon codicon codicon-${name} ${extraClasses}" aria-hidden="true"></span>`;
 }
 
 /** The same in the slot before a toolkit button's label. */

@@ -9,32 +9,32 @@ import { type DirectiveResult, directive } from 'lit-html/directive.js';
 
 class Island extends AsyncDirective {
   #template: (() => unknown) | undefined;
-  #end: (() => void) | undefined;
+  #disposeEffect: (() => void) | undefined;
 
   /** Another function is another island; the same one sees to itself. */
   override render(template: () => unknown): unknown {
     if (template === this.#template) {
       return noChange;
     }
-    this.#end?.();
+    this.#disposeEffect?.();
     this.#template = template;
     let isFirst = true;
-    let first: unknown;
-    this.#end = effect(() => {
+    let initialValue: unknown;
+    this.#disposeEffect = effect(() => {
       const value = template();
       if (isFirst) {
-        first = value;
+        initialValue = value;
       } else {
         this.setValue(value);
       }
     });
     isFirst = false;
-    return first;
+    return initialValue;
   }
 
   override disconnected(): void {
-    this.#end?.();
-    this.#end = undefined;
+    this.#disposeEffect?.();
+    this.#disposeEffect = undefined;
     this.#template = undefined;
   }
 }

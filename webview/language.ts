@@ -3,9 +3,9 @@
  * does not take. The library that draws charts hands that on while it loads: this is to be imported before
  * it.
  */
-import { knownLanguage } from './words.ts';
+import { normalizeLanguage } from './words.ts';
 
 const { language } = navigator;
-if (knownLanguage(language) !== language) {
-  Object.defineProperty(navigator, 'language', { value: knownLanguage(language) });
+if (normalizeLanguage(language) !== language) {
+  Object.defineProperty(navigator, 'language', { value: normalizeLanguage(language) });
 }

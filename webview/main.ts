@@ -9,7 +9,7 @@ import { effect } from '@preact/signals-core';
 import { render } from 'lit-html';
 import { connect } from './actions.ts';
 import { Announcer } from './announcer.ts';
-import { app } from './app.ts';
+import { renderApp } from './app.ts';
 import { announceChanges } from './changes.ts';
 import { watchTheme } from './colours.ts';
 import { registerControls } from './controls.ts';
@@ -25,7 +25,7 @@ function start(root: HTMLElement): void {
   });
   announceChanges(announcer);
   effect(() => {
-    render(app(announcer), root);
+    render(renderApp(announcer), root);
   });
   document.addEventListener('keydown', (event) => onKey(event));
 }

@@ -4,7 +4,7 @@
  */
 import { html, type SVGTemplateResult, svg, type TemplateResult } from 'lit-html';
 
-export interface PartitionLook {
+export interface PartitionStyle {
   /** A `--vscode-*` variable, and what to take where a theme does not define it. */
   readonly hue: readonly string[];
   /** Lengths of line and gap in px; empty = solid. */
@@ -14,7 +14,7 @@ export interface PartitionLook {
 }
 
 /** charts.orange is translucent in VS Code's default themes, so the orange of class symbols comes first. */
-const looks: readonly PartitionLook[] = [
+const styles: readonly PartitionStyle[] = [
   { hue: ['--vscode-charts-blue'], dash: [], width: 1.5 },
   { hue: ['--vscode-symbolIcon-classForeground', '--vscode-charts-orange'], dash: [6, 3], width: 1.5 },
   { hue: ['--vscode-charts-purple'], dash: [1.5, 3], width: 2 },
@@ -32,18 +32,18 @@ const shapes: readonly SVGTemplateResult[] = [
   svg`<path d="M3.4 .6h3.2v2.8h2.8v3.2h-2.8v2.8h-3.2v-2.8h-2.8v-3.2h2.8z"></path>`,
 ];
 
-export function lookOf(partition: number): PartitionLook {
-  return looks[partition % looks.length] ?? { hue: ['--vscode-charts-foreground'], dash: [], width: 1.5 };
+export function getPartitionStyle(partition: number): PartitionStyle {
+  return styles[partition % styles.length] ?? { hue: ['--vscode-charts-foreground'], dash: [], width: 1.5 };
 }
 
 /** The class that carries hue and dash of a partition in the stylesheet. */
-export function lookClass(partition: number): string {
-  return `p${partition % looks.length}`;
+export function getPartitionClass(partition: number): string {
+  return `p${partition % styles.length}`;
 }
 
 /** The marker of a partition, 10 px; decoration, the number beside it is the name. */
-export function mark(partition: number): TemplateResult {
-  return html`<svg class="mark ${lookClass(partition)}" viewBox="0 0 10 10" aria-hidden="true">
+export function renderPartitionMarker(partition: number): TemplateResult {
+  return html`<svg class="mark ${getPartitionClass(partition)}" viewBox="0 0 10 10" aria-hidden="true">
     ${shapes[partition % shapes.length]}
   </svg>`;
 }

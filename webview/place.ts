@@ -14,8 +14,8 @@ import {
 
 type Styles = Readonly<Record<string, string>>;
 
-class Place extends Directive {
-  #before: Styles = {};
+class InlineStyleDirective extends Directive {
+  #previous: Styles = {};
 
   constructor(part: PartInfo) {
     super(part);
@@ -32,20 +32,21 @@ class Place extends Directive {
 
   override update(part: ElementPart, [styles]: [Styles]): typeof noChange {
     const { style } = part.element as HTMLElement;
-    for (const name of Object.keys(this.#before)) {
+    for (const name of Object.keys(this.#previous)) {
       if (!(name in styles)) {
         style.removeProperty(name);
       }
     }
     for (const [name, value] of Object.entries(styles)) {
-      if (this.#before[name] !== value) {
+      if (this.#previous[name] !== value) {
         style.setProperty(name, value);
       }
     }
-    this.#before = styles;
+    this.#previous = styles;
     return noChange;
   }
 }
 
 /** `<div ${place({ left: '10%', '--x': '1' })}>`: CSS property names as CSS writes them. */
-export const place: (styles: Styles) => DirectiveResult<typeof Place> = directive(Place);
+export const inlineStyle: (styles: Styles) => DirectiveResult<typeof InlineStyleDirective> =
+  directive(InlineStyleDirective);

@@ -6,20 +6,20 @@ import type { ClusterEvent, PanelStrings } from '../src/dashboard/dashboardProto
 type GroupEvent = Extract<ClusterEvent, { readonly type: 'group' }>['event'];
 type Reason = Extract<GroupEvent, { readonly type: 'rebalance' }>['reason'];
 
-export function reasonWords(reason: Reason, strings: PanelStrings): string {
+export function describeRebalanceReason(reason: Reason, strings: PanelStrings): string {
   switch (reason.type) {
     case 'memberJoined':
-      return fillPlaceholders(strings.whyJoined, memberName(reason.memberId));
+      return fillPlaceholders(strings.whyJoined, toClientId(reason.memberId));
     case 'memberLeft':
-      return fillPlaceholders(strings.whyLeft, reason.memberIds.map(memberName).join(', '));
+      return fillPlaceholders(strings.whyLeft, reason.memberIds.map(toClientId).join(', '));
     case 'sessionTimeout':
-      return fillPlaceholders(strings.whySessionTimeout, memberName(reason.memberId));
+      return fillPlaceholders(strings.whySessionTimeout, toClientId(reason.memberId));
     case 'syncTimeout':
-      return fillPlaceholders(strings.whySyncTimeout, reason.memberIds.map(memberName).join(', '));
+      return fillPlaceholders(strings.whySyncTimeout, reason.memberIds.map(toClientId).join(', '));
     case 'metadataChanged':
-      return fillPlaceholders(strings.whyMetadata, memberName(reason.memberId));
+      return fillPlaceholders(strings.whyMetadata, toClientId(reason.memberId));
     case 'leaderRejoined':
-      return fillPlaceholders(strings.whyLeader, memberName(reason.memberId));
+      return fillPlaceholders(strings.whyLeader, toClientId(reason.memberId));
     case 'staticMemberReplaced':
       return fillPlaceholders(strings.whyReplaced, reason.groupInstanceId);
     case 'assignmentNotStored':
@@ -27,13 +27,13 @@ export function reasonWords(reason: Reason, strings: PanelStrings): string {
     case 'topicsChanged':
       return strings.whyTopics;
     case 'revocationTimeout':
-      return fillPlaceholders(strings.whyRevocation, memberName(reason.memberId));
+      return fillPlaceholders(strings.whyRevocation, toClientId(reason.memberId));
     case 'overCapacity':
       return strings.whyCapacity;
   }
 }
 
 /** A member id is the client id and a UUID. */
-function memberName(memberId: string): string {
+function toClientId(memberId: string): string {
   return memberId.replace(/-[0-9a-f]{8}-[0-9a-f-]{27}$|-[A-Za-z0-9_-]{22}$/, '');
 }

@@ -2,12 +2,12 @@
 
 export type Fields = Readonly<Record<string, unknown>>;
 
-export function fields(value: unknown): Fields {
+export function asFields(value: unknown): Fields {
   return typeof value === 'object' && value !== null ? (value as Fields) : {};
 }
 
-export function text(value: unknown, otherwise: string): string {
-  return typeof value === 'string' ? value : otherwise;
+export function stringOr(value: unknown, fallback: string): string {
+  return typeof value === 'string' ? value : fallback;
 }
 
 export function isCount(value: unknown, minimum: number): value is number {

@@ -12,10 +12,10 @@ import type {
   PanelView,
 } from '../src/dashboard/dashboardProtocol.ts';
 import { isUtc } from './timeZone.ts';
-import { Numbers } from './words.ts';
+import { NumberFormatter } from './words.ts';
 
 export const strings = signal<PanelStrings | undefined>(undefined);
-export const numbers = signal(new Numbers('en'));
+export const numbers = signal(new NumberFormatter('en'));
 export const view = signal<PanelView>('publish');
 export const cluster = signal<ClusterSummary>({
   status: 'loading',
@@ -32,7 +32,7 @@ export const clusters = signal<ClusterChoices>({ selected: 'embedded', all: [] }
 export const isReadOnly = computed(() =>
   clusters.value.all.some(({ id, readOnly }) => readOnly && id === clusters.value.selected),
 );
-export const trouble = signal<DashboardError | null>(null);
+export const error = signal<DashboardError | null>(null);
 /** Grows when the theme changes: what reads colours into a canvas depends on it. */
 export const theme = signal(0);
 
@@ -41,7 +41,7 @@ export function receive(message: DashboardUpdate): void {
   switch (message.type) {
     case 'init':
       strings.value = message.strings;
-      numbers.value = new Numbers(message.language);
+      numbers.value = new NumberFormatter(message.language);
       break;
     case 'timeZone':
       isUtc.value = message.utc;
@@ -56,7 +56,7 @@ export function receive(message: DashboardUpdate): void {
       clusters.value = message.clusters;
       break;
     case 'trouble':
-      trouble.value = message.trouble;
+      error.value = message.trouble;
       break;
     default:
       break; // A view's.

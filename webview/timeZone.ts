@@ -14,7 +14,7 @@ export interface TimeParts {
   readonly millisecond: number;
 }
 
-export function partsOf(at: number): TimeParts {
+export function toTimeParts(at: number): TimeParts {
   const time = new Date(at);
   const millisecond = time.getUTCMilliseconds();
   return isUtc.value
@@ -39,13 +39,13 @@ export function partsOf(at: number): TimeParts {
 }
 
 /** The moment that has these parts; undefined when there is none, such as on 30 February. */
-export function momentOf(parts: TimeParts): number | undefined {
+export function fromTimeParts(parts: TimeParts): number | undefined {
   const { year, month, day, hour, minute, second, millisecond } = parts;
   const at = isUtc.value
     ? Date.UTC(year, month - 1, day, hour, minute, second, millisecond)
     : new Date(year, month - 1, day, hour, minute, second, millisecond).getTime();
-  const made = partsOf(at);
-  return (Object.keys(parts) as (keyof TimeParts)[]).every((name) => made[name] === parts[name])
+  const actual = toTimeParts(at);
+  return (Object.keys(parts) as (keyof TimeParts)[]).every((name) => actual[name] === parts[name])
     ? at
     : undefined;
 }

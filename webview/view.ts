@@ -9,11 +9,11 @@ export interface ViewModel {
   /** Every message of the host, after the frame has taken it. */
   receive(message: DashboardUpdate): void;
   /** The page has been restored and is about to greet the host: what the view wants to know may be asked. */
-  begin?(): void;
+  start?(): void;
   /** What is kept while the page is hidden or VS Code restarts. */
   readonly saved: ReadonlySignal<unknown>;
   /** True when `saved` changes with every letter typed: then it is written when the typing pauses. */
-  readonly typed?: boolean;
+  readonly debouncesSave?: boolean;
   /** Takes back what was kept; an older version may have written it, so each part is checked. */
   restore(saved: unknown): void;
 }
@@ -26,7 +26,7 @@ export interface View extends ViewModel {
    * Drawn without a cluster, too: what is typed stays in sight, and the view says why nothing can be done
    * with it.
    */
-  readonly staysOffline?: boolean;
+  readonly rendersOffline?: boolean;
   /** The status line. */
   status(strings: PanelStrings): TemplateResult;
   /** A key that nothing in the view has used; true when it was the view's. */

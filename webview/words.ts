@@ -2,35 +2,38 @@
  * Numbers, times and sentences as a person reads them. The words come from the host's table; here only the
  * placeholders are filled. Pure.
  */
-import { partsOf } from './timeZone.ts';
+import { toTimeParts } from './timeZone.ts';
 
 /** Formats of one language; counts get separators, offsets never do (they are identifiers). */
-export class Numbers {
+export class NumberFormatter {
   readonly #locale: string;
-  readonly #whole: Intl.NumberFormat;
-  readonly #tenth: Intl.NumberFormat;
+  readonly #integerFormat: Intl.NumberFormat;
+  readonly #decimalFormat: Intl.NumberFormat;
 
   constructor(language: string) {
-    const locale = knownLanguage(language);
+    const locale = normalizeLanguage(language);
     this.#locale = locale;
-    this.#whole = new Intl.NumberFormat(locale, { maximumFractionDigits: 0 });
-    this.#tenth = new Intl.NumberFormat(locale, { minimumFractionDigits: 1, maximumFractionDigits: 1 });
+    this.#integerFormat = new Intl.NumberFormat(locale, { maximumFractionDigits: 0 });
+    this.#decimalFormat = new Intl.NumberFormat(locale, {
+      minimumFractionDigits: 1,
+      maximumFractionDigits: 1,
+    });
   }
 
   /** `1,204` */
   count(value: number): string {
-    return this.#whole.format(value);
+    return this.#integerFormat.format(value);
   }
 
   /** `32.0`, and from a hundred on `150`. */
   rate(value: number): string {
-    return value < 99.95 ? this.#tenth.format(value) : this.#whole.format(value);
+    return value < 99.95 ? this.#decimalFormat.format(value) : this.#integerFormat.format(value);
   }
 
   /** `0.4 s`, `37.6 s`, `2 min 5 s`: the units are SI and min, the same in every language. */
   duration(milliseconds: number): string {
     const seconds = milliseconds / 1_000;
-    return seconds < 99.95 ? `${this.#tenth.format(seconds)} s` : this.seconds(seconds);
+    return seconds < 99.95 ? `${this.#decimalFormat.format(seconds)} s` : this.seconds(seconds);
   }
 
   /** What is over soon: `475 ms`, and from a second on `1.7 s`. */
@@ -42,7 +45,7 @@ export class Numbers {
   age(milliseconds: number): string {
     return milliseconds < 99_950
       ? this.duration(milliseconds)
-      : `${this.#tenth.format(milliseconds / 60_000)} min`;
+      : `${this.#decimalFormat.format(milliseconds / 60_000)} min`;
   }
 
   /** `7 days`, `36 hours`, `90 minutes`, in the language's own words. */
@@ -58,29 +61,29 @@ export class Numbers {
 
   /** `40 s`, `2 min 5 s`. */
   seconds(value: number): string {
-    const whole = Math.round(value);
-    return whole < 100 ? `${whole} s` : `${Math.floor(whole / 60)} min ${whole % 60} s`;
+    const rounded = Math.round(value);
+    return rounded < 100 ? `${rounded} s` : `${Math.floor(rounded / 60)} min ${rounded % 60} s`;
   }
 }
 
 /** `233 B`, `2.1 KB`, `4.0 MB`: by 1024, as file managers and brokers count. */
-export function size(bytes: number, numbers: Numbers): string {
+export function formatSize(bytes: number, numbers: NumberFormatter): string {
   if (bytes < 1_024) return `${bytes} B`;
   const kilobytes = bytes / 1_024;
   return kilobytes < 1_024 ? `${numbers.rate(kilobytes)} KB` : `${numbers.rate(kilobytes / 1_024)} MB`;
 }
 
 /** `2026-11-22 14:07:21.047`; what is no time of any calendar stays a number. */
-export function timestampText(at: number): string {
-  const { year, month, day, millisecond } = partsOf(at);
+export function formatTimestamp(at: number): string {
+  const { year, month, day, millisecond } = toTimeParts(at);
   if (Number.isNaN(year)) return String(at);
   const pad = (value: number, length: number): string => String(value).padStart(length, '0');
-  return `${pad(year, 4)}-${pad(month, 2)}-${pad(day, 2)} ${clock(at)}.${pad(millisecond, 3)}`;
+  return `${pad(year, 4)}-${pad(month, 2)}-${pad(day, 2)} ${formatClock(at)}.${pad(millisecond, 3)}`;
 }
 
 /** Time of day, `14:07:31`. */
-export function clock(at: number): string {
-  const { hour, minute, second } = partsOf(at);
+export function formatClock(at: number): string {
+  const { hour, minute, second } = toTimeParts(at);
   return [hour, minute, second].map((part) => String(part).padStart(2, '0')).join(':');
 }
 
@@ -93,7 +96,7 @@ export function byteLength(text: string): number {
  * A language as `Intl` takes it. VS Code's can be a pack's name, and a browser's can have the name of an
  * encoding behind it.
  */
-export function knownLanguage(language: string): string {
+export function normalizeLanguage(language: string): string {
   try {
     return Intl.getCanonicalLocales(language.replace(/[.@].*/, ''))[0] ?? 'en';
   } catch {

@@ -11,67 +11,70 @@ import type {
 import { button } from '../controls.ts';
 import { type IconName, icon } from '../icons.ts';
 import * as frame from '../state.ts';
-import { chooseFault, drill } from './clusterActions.ts';
+import { chooseFault, runBrokerAction } from './clusterActions.ts';
 import * as state from './clusterState.ts';
 
-const delays = [200, 1_000];
+const latencyOptionsMs = [200, 1_000];
 /** Between a menu and the edge of the panel, in px. */
-const menuMargin = 4;
+const menuMarginPx = 4;
 
-export function brokerCard(
+export function renderBrokerCard(
   card: BrokerCard,
   { embedded, hasQuorum }: Pick<ClusterView, 'embedded' | 'hasQuorum'>,
   strings: PanelStrings,
 ): TemplateResult {
-  const runs = card.state === 'running';
-  return html`<article class="broker ${runs ? '' : 'down'}" aria-label=${fillPlaceholders(strings.brokerName, card.id)}>
+  const isRunning = card.state === 'running';
+  return html`<article class="broker ${isRunning ? '' : 'down'}" aria-label=${fillPlaceholders(strings.brokerName, card.id)}>
     <header>
-      ${icon('server')}<h2>${fillPlaceholders(strings.brokerName, card.id)}</h2>${stateWord(card, strings)}
+      ${icon('server')}<h2>${fillPlaceholders(strings.brokerName, card.id)}</h2>${renderState(card, strings)}
       ${card.controller ? html`<span class="fact">${icon('star-full')}${strings.controllerTag}</span>` : nothing}
       <span class="grow"></span>
       ${
-        embedded && !runs
+        embedded && !isRunning
           ? button({
               label: strings.startBroker,
               icon: 'play',
               appearance: 'primary',
-              onPress: () => drill({ type: 'startNode', nodeId: card.id }),
+              onPress: () => runBrokerAction({ type: 'startNode', nodeId: card.id }),
             })
           : nothing
       }
-      ${embedded && runs ? menu(card, strings) : nothing}
+      ${embedded && isRunning ? renderMenu(card, strings) : nothing}
     </header>
-    <p class="where"><span class="muted cut">${card.address}</span>${drillTags(card, strings)}</p>
+    <p class="where"><span class="muted cut">${card.address}</span>${renderFaultTags(card, strings)}</p>
     <dl>
-      ${hasQuorum ? html`<div><dt>${strings.cardQuorum}</dt><dd>${quorumWords(card, strings)}</dd></div>` : nothing}
+      ${hasQuorum ? html`<div><dt>${strings.cardQuorum}</dt><dd>${formatQuorumRole(card, strings)}</dd></div>` : nothing}
       <div><dt>${strings.cardLeads}</dt><dd>${fillPlaceholders(strings.ofReplicas, card.leads, card.replicas)}</dd></div>
       <div><dt>${strings.cardInSync}</dt><dd>${fillPlaceholders(strings.ofReplicas, card.inSync, card.replicas)}</dd></div>
-      ${embedded ? html`<div><dt>${strings.cardRequests}</dt><dd>${rate(card)}</dd></div>` : nothing}
+      ${embedded ? html`<div><dt>${strings.cardRequests}</dt><dd>${formatRequestRate(card)}</dd></div>` : nothing}
     </dl>
     <div class="topics" tabindex="0" role="group" aria-label=${fillPlaceholders(strings.brokerName, card.id)}>
-      ${card.topics.length === 0 ? html`<p class="muted">${strings.noReplicas}</p>` : card.topics.map((topic) => topicRow(topic, strings))}
+      ${card.topics.length === 0 ? html`<p class="muted">${strings.noReplicas}</p>` : card.topics.map((topic) => renderTopicRow(topic, strings))}
     </div>
   </article>`;
 }
 
-function stateWord(card: BrokerCard, strings: PanelStrings): TemplateResult {
-  const words = {
+function renderState(card: BrokerCard, strings: PanelStrings): TemplateResult {
+  const labels = {
     running: strings.stateRunning,
     stopped: strings.stateStopped,
     killed: strings.stateKilled,
     unreachable: strings.stateUnreachable,
   };
   if (card.state !== 'running') {
-    return html`<span class="fact bad">${icon('error')}${words[card.state]}</span>`;
+    return html`<span class="fact bad">${icon('error')}${labels[card.state]}</span>`;
   }
   return card.networkFault?.kind === 'isolated'
     ? html`<span class="fact warn">${icon('warning')}${strings.isolatedTag}</span>`
-    : html`<span class="fact ok">${icon('pass')}${words.running}</span>`;
+    : html`<span class="fact ok">${icon('pass')}${labels.running}</span>`;
 }
 
-function drillTags({ networkFault: active, faults }: BrokerCard, strings: PanelStrings): TemplateResult {
-  const tag = (words: string, title: string): TemplateResult =>
-    html`<span class="tag" title=${title}>${icon('zap')}<span class="cut">${words}</span></span>`;
+function renderFaultTags(
+  { networkFault: active, faults }: BrokerCard,
+  strings: PanelStrings,
+): TemplateResult {
+  const tag = (text: string, title: string): TemplateResult =>
+    html`<span class="tag" title=${title}>${icon('zap')}<span class="cut">${text}</span></span>`;
   const network =
     active?.kind === 'slow'
       ? fillPlaceholders(strings.slowTag, active.delayMs)
@@ -88,16 +91,16 @@ function drillTags({ networkFault: active, faults }: BrokerCard, strings: PanelS
 }
 
 /** Whether anything is done to it that can be ended. */
-export function isDrilled({ networkFault: active, faults }: BrokerCard): boolean {
+export function hasFault({ networkFault: active, faults }: BrokerCard): boolean {
   return active !== null || faults.length > 0;
 }
 
-function rate({ state: is, requestsPerSecond }: BrokerCard): string {
-  if (is !== 'running') return '–';
+function formatRequestRate({ state: brokerState, requestsPerSecond }: BrokerCard): string {
+  if (brokerState !== 'running') return '–';
   return requestsPerSecond === null ? '…' : frame.numbers.value.rate(requestsPerSecond);
 }
 
-function quorumWords(card: BrokerCard, strings: PanelStrings): string {
+function formatQuorumRole(card: BrokerCard, strings: PanelStrings): string {
   if (card.state !== 'running') return strings.quorumDown;
   if (card.controller) return strings.quorumIsLeader;
   return card.quorumLag === null
@@ -105,23 +108,23 @@ function quorumWords(card: BrokerCard, strings: PanelStrings): string {
     : fillPlaceholders(strings.quorumBehind, card.quorumLag);
 }
 
-function topicRow(topic: TopicChips, strings: PanelStrings): TemplateResult {
+function renderTopicRow(topic: TopicChips, strings: PanelStrings): TemplateResult {
   return html`<div class="trow"><span class="cut" title=${topic.name}><bdi>${topic.name}</bdi></span><span class="chips">${
     topic.partitions.length === 0
-      ? html`<span class="muted">${countWords(topic, strings)}</span>`
-      : topic.partitions.map(({ partition, role }) => chip(partition, role, strings))
+      ? html`<span class="muted">${formatReplicaCounts(topic, strings)}</span>`
+      : topic.partitions.map(({ partition, role }) => renderChip(partition, role, strings))
   }</span></div>`;
 }
 
 /** Of a topic with too many partitions for a chip each. */
-function countWords({ counts: { leads, follows, out } }: TopicChips, strings: PanelStrings): string {
+function formatReplicaCounts({ counts: { leads, follows, out } }: TopicChips, strings: PanelStrings): string {
   return [
     { words: strings.countLeads, count: leads },
     { words: strings.countFollows, count: follows },
     { words: strings.countOut, count: out },
   ]
     .filter(({ count }) => count > 0)
-    .map(({ words, count }) => fillPlaceholders(words, count))
+    .map(({ words: text, count }) => fillPlaceholders(text, count))
     .join(', ');
 }
 
@@ -129,43 +132,43 @@ function countWords({ counts: { leads, follows, out } }: TopicChips, strings: Pa
  * Never by colour alone: the leader is filled and says so, who is out of sync is dashed, who is off is
  * dotted.
  */
-export function chip(partition: number, role: ReplicaRole, strings: PanelStrings): TemplateResult {
-  const words = {
+export function renderChip(partition: number, role: ReplicaRole, strings: PanelStrings): TemplateResult {
+  const labels = {
     leads: strings.legendLeader,
     follows: strings.legendFollower,
     out: strings.legendOut,
     off: strings.legendOff,
   };
-  const shown = { leads: strings.legendLead, follows: '', out: '!', off: '–' }[role];
-  const label = fillPlaceholders(strings.chipLabel, partition, words[role]);
-  return html`<span class="chip ${role}" title=${label}><span aria-hidden="true">${partition} ${shown}</span><span class="vh">${label}</span></span>`;
+  const suffix = { leads: strings.legendLead, follows: '', out: '!', off: '–' }[role];
+  const label = fillPlaceholders(strings.chipLabel, partition, labels[role]);
+  return html`<span class="chip ${role}" title=${label}><span aria-hidden="true">${partition} ${suffix}</span><span class="vh">${label}</span></span>`;
 }
 
 interface MenuItem {
   readonly icon: IconName;
   readonly label: string;
-  readonly means: string;
+  readonly description: string;
   onPress(): void;
 }
 
-function menu(card: BrokerCard, strings: PanelStrings): TemplateResult {
-  const isOpen = state.menuOf.value === card.id;
+function renderMenu(card: BrokerCard, strings: PanelStrings): TemplateResult {
+  const isOpen = state.openMenuBroker.value === card.id;
   const label = fillPlaceholders(strings.drillMenu, card.id);
   const toggle = ({ currentTarget }: MouseEvent): void => {
     const { right, bottom } = (currentTarget as HTMLElement).getBoundingClientRect();
-    state.menuOf.value = isOpen ? null : card.id;
+    state.openMenuBroker.value = isOpen ? null : card.id;
     if (!isOpen) requestAnimationFrame(() => showMenu(right, bottom));
   };
-  return html`<span class="menu" @focusout=${leave} @keydown=${onKey}>
+  return html`<span class="menu" @focusout=${onFocusOut} @keydown=${onKey}>
     <button class="option" type="button" aria-haspopup="menu" aria-expanded=${isOpen ? 'true' : 'false'} aria-label=${label} title=${label} @click=${toggle}>${icon('ellipsis')}</button>
     ${
       isOpen
-        ? html`<div class="drills" role="menu" popover="manual" aria-label=${label}>${itemsFor(
+        ? html`<div class="drills" role="menu" popover="manual" aria-label=${label}>${buildMenuItems(
             card,
             strings,
           ).map(
             (item) => html`<button type="button" role="menuitem" @click=${item.onPress}>
-              ${icon(item.icon)}<span>${item.label}</span><span class="muted">${item.means}</span></button>`,
+              ${icon(item.icon)}<span>${item.label}</span><span class="muted">${item.description}</span></button>`,
           )}</div>`
         : nothing
     }
@@ -174,72 +177,72 @@ function menu(card: BrokerCard, strings: PanelStrings): TemplateResult {
 
 /** Above everything, as the cards would cut it off, and inside the panel. */
 function showMenu(right: number, top: number): void {
-  const menu = document.querySelector<HTMLElement>('.drills');
-  if (menu === null) return;
-  menu.showPopover();
-  menu.style.left = `${Math.max(menuMargin, right - menu.offsetWidth)}px`;
-  menu.style.top = `${Math.max(menuMargin, Math.min(top, innerHeight - menuMargin - menu.offsetHeight))}px`;
-  menu.querySelector('button')?.focus();
+  const element = document.querySelector<HTMLElement>('.drills');
+  if (element === null) return;
+  element.showPopover();
+  element.style.left = `${Math.max(menuMarginPx, right - element.offsetWidth)}px`;
+  element.style.top = `${Math.max(menuMarginPx, Math.min(top, innerHeight - menuMarginPx - element.offsetHeight))}px`;
+  element.querySelector('button')?.focus();
 }
 
-function itemsFor(card: BrokerCard, strings: PanelStrings): readonly MenuItem[] {
+function buildMenuItems(card: BrokerCard, strings: PanelStrings): readonly MenuItem[] {
   const { id: nodeId } = card;
-  const heal: MenuItem = {
+  const clearFaults: MenuItem = {
     icon: 'pass',
     label: strings.drillHeal,
-    means: strings.drillHealMeans,
-    onPress: () => drill({ type: 'healNode', nodeId }),
+    description: strings.drillHealMeans,
+    onPress: () => runBrokerAction({ type: 'healNode', nodeId }),
   };
   return [
-    ...(isDrilled(card) ? [heal] : []),
+    ...(hasFault(card) ? [clearFaults] : []),
     {
       icon: 'zap',
       label: strings.drillKill,
-      means: strings.drillKillMeans,
-      onPress: () => drill({ type: 'killNode', nodeId }),
+      description: strings.drillKillMeans,
+      onPress: () => runBrokerAction({ type: 'killNode', nodeId }),
     },
     {
       icon: 'debug-stop',
       label: strings.drillStop,
-      means: strings.drillStopMeans,
-      onPress: () => drill({ type: 'stopNode', nodeId }),
+      description: strings.drillStopMeans,
+      onPress: () => runBrokerAction({ type: 'stopNode', nodeId }),
     },
     {
       icon: 'debug-disconnect',
       label: strings.drillIsolate,
-      means: strings.drillIsolateMeans,
-      onPress: () => drill({ type: 'isolateNode', nodeId }),
+      description: strings.drillIsolateMeans,
+      onPress: () => runBrokerAction({ type: 'isolateNode', nodeId }),
     },
-    ...delays.map(
+    ...latencyOptionsMs.map(
       (delayMs): MenuItem => ({
         icon: 'history',
         label: fillPlaceholders(strings.drillSlow, delayMs),
-        means: strings.drillSlowMeans,
-        onPress: () => drill({ type: 'slowNode', nodeId, delayMs }),
+        description: strings.drillSlowMeans,
+        onPress: () => runBrokerAction({ type: 'slowNode', nodeId, delayMs }),
       }),
     ),
     {
       icon: 'warning',
       label: strings.drillFault,
-      means: strings.drillFaultMeans,
+      description: strings.drillFaultMeans,
       onPress: () => chooseFault(nodeId),
     },
   ];
 }
 
-function leave(event: FocusEvent): void {
-  const inside = event.currentTarget as HTMLElement;
-  if (!inside.contains(event.relatedTarget as Node | null)) state.menuOf.value = null;
+function onFocusOut(event: FocusEvent): void {
+  const container = event.currentTarget as HTMLElement;
+  if (!container.contains(event.relatedTarget as Node | null)) state.openMenuBroker.value = null;
 }
 
 function onKey(event: KeyboardEvent): void {
-  const all = [...(event.currentTarget as HTMLElement).querySelectorAll<HTMLElement>('.drills button')];
-  const at = all.indexOf(document.activeElement as HTMLElement);
+  const items = [...(event.currentTarget as HTMLElement).querySelectorAll<HTMLElement>('.drills button')];
+  const index = items.indexOf(document.activeElement as HTMLElement);
   const step = { ArrowDown: 1, ArrowUp: -1 }[event.key];
   if (event.key === 'Escape') {
-    state.menuOf.value = null;
+    state.openMenuBroker.value = null;
     (event.currentTarget as HTMLElement).querySelector<HTMLElement>('button')?.focus();
-  } else if (step !== undefined && all.length > 0) all.at((at + step) % all.length)?.focus();
+  } else if (step !== undefined && items.length > 0) items.at((index + step) % items.length)?.focus();
   else return;
   event.preventDefault();
   event.stopPropagation();

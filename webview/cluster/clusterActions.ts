@@ -6,11 +6,11 @@ import type { BrokerAction } from '../../src/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import * as comparison from '../comparison/comparisonState.ts';
 import { post } from '../host.ts';
-import { read } from '../messages/recordsActions.ts';
+import { changeQuery } from '../messages/recordsActions.ts';
 import { watchGroup } from '../practice/watchedGroup.ts';
 import type { ViewModel } from '../view.ts';
 import * as state from './clusterState.ts';
-import type { EventTarget } from './eventTarget.ts';
+import type { EventLinkTarget } from './eventTarget.ts';
 
 export const clusterModel: ViewModel = {
   id: 'cluster',
@@ -24,14 +24,14 @@ export const clusterModel: ViewModel = {
   },
 };
 
-export function drill(request: BrokerAction): void {
-  state.menuOf.value = null;
+export function runBrokerAction(request: BrokerAction): void {
+  state.openMenuBroker.value = null;
   post({ type: 'drill', request });
 }
 
 /** The host asks what is to fail, and how. */
 export function chooseFault(broker: number): void {
-  state.menuOf.value = null;
+  state.openMenuBroker.value = null;
   post({ type: 'chooseFault', broker });
 }
 
@@ -45,22 +45,22 @@ export function exportEvents(what: 'timeline' | 'requests'): void {
 }
 
 /** Shows the topic or the group that an event is about. */
-export function goTo(target: EventTarget): void {
+export function openEventTarget(target: EventLinkTarget): void {
   if (target.view === 'groups') watchGroup({ group: target.group, topic: '' });
-  else read({ topic: target.topic });
+  else changeQuery({ topic: target.topic });
   openView(target.view);
 }
 
 /** Requests are told, and faults compared, only while somebody looks at that. */
-export function show(what: typeof state.shows.value): void {
-  state.shows.value = what;
-  state.held.value = null;
-  post({ type: 'traceRequests', on: what === 'requests' });
-  comparison.attend(what === 'zookeeper');
+export function showSection(section: typeof state.section.value): void {
+  state.section.value = section;
+  state.pausedLists.value = null;
+  post({ type: 'traceRequests', on: section === 'requests' });
+  comparison.setVisible(section === 'zookeeper');
 }
 
 /** Holds the list still, or lets it go on. */
-export function toggleHold(): void {
-  state.held.value =
-    state.held.value === null ? { events: state.events.value, requests: state.requests.value } : null;
+export function togglePause(): void {
+  state.pausedLists.value =
+    state.pausedLists.value === null ? { events: state.events.value, requests: state.requests.value } : null;
 }

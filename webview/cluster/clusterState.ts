@@ -8,27 +8,27 @@ import type {
   TransactionList,
 } from '../../src/dashboard/dashboardProtocol.ts';
 
-const mostEvents = 2_000;
-const mostRequests = 5_000;
+const maxEvents = 2_000;
+const maxRequests = 5_000;
 
 export const view = signal<ClusterView | null>(null);
 export const transactions = signal<TransactionList>({ rows: [], unavailableReason: null });
 /** Oldest first. */
 export const events = signal<readonly ClusterEvent[]>([]);
 export const requests = signal<readonly RequestTrace[]>([]);
-export const shows = signal<'timeline' | 'requests' | 'zookeeper'>('timeline');
+export const section = signal<'timeline' | 'requests' | 'zookeeper'>('timeline');
 export const filter = signal('');
 export const hidesRoutine = signal(true);
 /** What is held still while it is read; null = it follows. */
-export const held = signal<{
+export const pausedLists = signal<{
   readonly events: readonly ClusterEvent[];
   readonly requests: readonly RequestTrace[];
 } | null>(null);
 /** The broker whose menu is open. */
-export const menuOf = signal<number | null>(null);
+export const openMenuBroker = signal<number | null>(null);
 
-export const shownEvents = computed(() => held.value?.events ?? events.value);
-export const shownRequests = computed(() => held.value?.requests ?? requests.value);
+export const shownEvents = computed(() => pausedLists.value?.events ?? events.value);
+export const shownRequests = computed(() => pausedLists.value?.requests ?? requests.value);
 
 /** Takes one message of the host. */
 export function receive(message: DashboardUpdate): void {
@@ -40,11 +40,11 @@ export function receive(message: DashboardUpdate): void {
       transactions.value = message.transactions;
       break;
     case 'clusterEvents':
-      events.value = [...(message.reset ? [] : events.value), ...message.events].slice(-mostEvents);
-      if (message.reset) held.value = null;
+      events.value = [...(message.reset ? [] : events.value), ...message.events].slice(-maxEvents);
+      if (message.reset) pausedLists.value = null;
       break;
     case 'requests':
-      requests.value = [...(message.reset ? [] : requests.value), ...message.requests].slice(-mostRequests);
+      requests.value = [...(message.reset ? [] : requests.value), ...message.requests].slice(-maxRequests);
       break;
     default:
       break;

@@ -2,11 +2,11 @@
 
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { ClusterEvent, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
-import { drillWords } from '../drillWords.ts';
+import { describeFaultRequest } from '../drillWords.ts';
 import type { IconName } from '../icons.ts';
-import { reasonWords } from '../reasonWords.ts';
+import { describeRebalanceReason } from '../reasonWords.ts';
 
-export interface EventWords {
+export interface EventDescription {
   readonly icon: IconName;
   readonly kind: string;
   readonly what: string;
@@ -14,10 +14,15 @@ export interface EventWords {
   readonly why: string;
 }
 
-export function eventWords(event: ClusterEvent, strings: PanelStrings): EventWords {
+export function describeEvent(event: ClusterEvent, strings: PanelStrings): EventDescription {
   switch (event.type) {
     case 'drill':
-      return { icon: 'zap', kind: strings.kindDrill, what: drillWords(event.request, strings), why: '' };
+      return {
+        icon: 'zap',
+        kind: strings.kindDrill,
+        what: describeFaultRequest(event.request, strings),
+        why: '',
+      };
     case 'controller': {
       const why = event.before < 0 ? '' : fillPlaceholders(strings.eventControllerBefore, event.before);
       return {
@@ -32,7 +37,7 @@ export function eventWords(event: ClusterEvent, strings: PanelStrings): EventWor
         icon: 'error',
         kind: strings.kindBroker,
         what: fillPlaceholders(strings.eventFenced, event.nodeId),
-        why: absenceWords(event.why, event.nodeId, strings),
+        why: describeFenceReason(event.why, event.nodeId, strings),
       };
     case 'unfenced':
       return {
@@ -42,35 +47,40 @@ export function eventWords(event: ClusterEvent, strings: PanelStrings): EventWor
         why: strings.unfencedWhy,
       };
     case 'leader': {
-      const names = partitionNames(event.partitions, strings);
+      const names = formatPartitionNames(event.partitions, strings);
       const what =
         event.leader < 0
           ? fillPlaceholders(strings.eventNoLeader, names)
           : fillPlaceholders(strings.eventLeader, names, event.leader);
-      const why = event.before < 0 ? '' : leaderReasonWords(event, strings);
+      const why = event.before < 0 ? '' : describeLeaderChange(event, strings);
       return { icon: 'arrow-up', kind: strings.kindLeader, what, why };
     }
     case 'isr': {
       const template = event.change === 'shrinks' ? strings.eventIsrShrinks : strings.eventIsrGrows;
       const what = fillPlaceholders(
         template,
-        partitionNames(event.partitions, strings),
+        formatPartitionNames(event.partitions, strings),
         event.replicas.join(', '),
       );
       return { icon: event.change === 'shrinks' ? 'fold' : 'unfold', kind: strings.kindIsr, what, why: '' };
     }
     case 'topic':
-      return { icon: 'list-flat', kind: strings.kindTopic, what: topicWords(event, strings), why: '' };
+      return {
+        icon: 'list-flat',
+        kind: strings.kindTopic,
+        what: describeTopicEvent(event, strings),
+        why: '',
+      };
     case 'healthy':
       return { icon: 'pass', kind: strings.kindHealthy, what: strings.eventHealthy, why: '' };
     case 'group':
-      return { icon: 'arrow-swap', kind: strings.kindRebalance, ...groupWords(event.event, strings) };
+      return { icon: 'arrow-swap', kind: strings.kindRebalance, ...describeGroupEvent(event.event, strings) };
   }
 }
 
 type TopicEvent = Extract<ClusterEvent, { readonly type: 'topic' }>;
 
-function topicWords({ change, topic, again, client }: TopicEvent, strings: PanelStrings): string {
+function describeTopicEvent({ change, topic, again, client }: TopicEvent, strings: PanelStrings): string {
   if (change === 'deleted') return fillPlaceholders(strings.eventTopicDeleted, topic);
   if (client === undefined)
     return fillPlaceholders(again ? strings.eventTopicAgain : strings.eventTopicCreated, topic);
@@ -79,15 +89,15 @@ function topicWords({ change, topic, again, client }: TopicEvent, strings: Panel
 
 type LeaderEvent = Extract<ClusterEvent, { readonly type: 'leader' }>;
 
-function leaderReasonWords({ why, before, leader }: LeaderEvent, strings: PanelStrings): string {
+function describeLeaderChange({ why, before, leader }: LeaderEvent, strings: PanelStrings): string {
   return why === 'preferred'
     ? fillPlaceholders(strings.leaderPreferred, leader)
-    : absenceWords(why, before, strings);
+    : describeFenceReason(why, before, strings);
 }
 
-type Absence = Extract<ClusterEvent, { readonly type: 'fenced' }>['why'];
+type FenceReason = Extract<ClusterEvent, { readonly type: 'fenced' }>['why'];
 
-function absenceWords(why: Absence, broker: number, strings: PanelStrings): string {
+function describeFenceReason(why: FenceReason, broker: number, strings: PanelStrings): string {
   const templates = {
     stops: strings.absenceStops,
     notHeard: strings.absenceNotHeard,
@@ -98,19 +108,22 @@ function absenceWords(why: Absence, broker: number, strings: PanelStrings): stri
   return fillPlaceholders(templates[why], broker);
 }
 
-function partitionNames(partitions: readonly string[], strings: PanelStrings): string {
+function formatPartitionNames(partitions: readonly string[], strings: PanelStrings): string {
   const [first = '', ...others] = partitions;
   return others.length === 0 ? first : fillPlaceholders(strings.partitionsAndMore, first, others.length);
 }
 
 type GroupEvent = Extract<ClusterEvent, { readonly type: 'group' }>['event'];
 
-function groupWords(event: GroupEvent, strings: PanelStrings): Pick<EventWords, 'what' | 'why'> {
+function describeGroupEvent(
+  event: GroupEvent,
+  strings: PanelStrings,
+): Pick<EventDescription, 'what' | 'why'> {
   switch (event.type) {
     case 'rebalance':
       return {
         what: fillPlaceholders(strings.eventRebalance, event.groupId, event.generation),
-        why: reasonWords(event.reason, strings),
+        why: describeRebalanceReason(event.reason, strings),
       };
     case 'generation':
       return {

@@ -7,33 +7,38 @@ import * as frame from '../state.ts';
 import { abortTransaction } from './clusterActions.ts';
 import * as state from './clusterState.ts';
 
-export function transactions(strings: PanelStrings): TemplateResult | typeof nothing {
+export function renderTransactions(strings: PanelStrings): TemplateResult | typeof nothing {
   const { rows, unavailableReason } = state.transactions.value;
   if (unavailableReason !== null) {
-    const words = { unsupported: strings.transactionsUnsupported, forbidden: strings.transactionsForbidden };
-    return html`<p class="transactions muted">${words[unavailableReason]}</p>`;
+    const messages = {
+      unsupported: strings.transactionsUnsupported,
+      forbidden: strings.transactionsForbidden,
+    };
+    return html`<p class="transactions muted">${messages[unavailableReason]}</p>`;
   }
   if (rows.length === 0) return nothing;
   return html`<section class="transactions" aria-label=${strings.openTransactions} data-region>
     <h2>${strings.openTransactions}</h2>
-    <div role="list" tabindex="0" aria-label=${strings.openTransactions}>${rows.map((row) => transaction(row, strings))}</div>
+    <div role="list" tabindex="0" aria-label=${strings.openTransactions}>${rows.map((row) => renderTransaction(row, strings))}</div>
   </section>`;
 }
 
-function transaction(row: TransactionRow, strings: PanelStrings): TemplateResult {
-  const { transactionalId, state: stands, seconds, topics } = row;
-  const sentences = {
+function renderTransaction(row: TransactionRow, strings: PanelStrings): TemplateResult {
+  const { transactionalId, state: status, seconds, topics } = row;
+  const templates = {
     open: strings.transactionOpen,
     committing: strings.transactionCommitting,
     aborting: strings.transactionAborting,
   };
-  const written = topics.map(({ topic, partitions }) => `${topic}: ${partitions.join(', ')}`).join(' · ');
+  const partitionList = topics
+    .map(({ topic, partitions }) => `${topic}: ${partitions.join(', ')}`)
+    .join(' · ');
   return html`<div class="transaction" role="listitem">
     <b class="cut" title=${transactionalId}>${transactionalId}</b>
-    <span>${fillPlaceholders(sentences[stands], frame.numbers.value.seconds(seconds))}</span>
-    <span class="muted cut" title=${written}>${written}</span>
+    <span>${fillPlaceholders(templates[status], frame.numbers.value.seconds(seconds))}</span>
+    <span class="muted cut" title=${partitionList}>${partitionList}</span>
     ${
-      stands !== 'open' || frame.isReadOnly.value
+      status !== 'open' || frame.isReadOnly.value
         ? nothing
         : button({
             label: strings.abort,

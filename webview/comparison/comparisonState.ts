@@ -8,18 +8,18 @@ import type {
 import { post } from '../host.ts';
 
 export const comparison = signal<Comparison | null>(null);
-export const wish = signal<ComparisonSelection>({ fault: 'latest', partitions: 1_000 });
+export const selection = signal<ComparisonSelection>({ fault: 'latest', partitions: 1_000 });
 
 export function receive(message: DashboardUpdate): void {
   if (message.type === 'comparison') comparison.value = message.comparison;
 }
 
 /** The host compares only while somebody looks. */
-export function attend(isShown: boolean): void {
-  post({ type: 'compare', selection: isShown ? wish.value : null });
+export function setVisible(isShown: boolean): void {
+  post({ type: 'compare', selection: isShown ? selection.value : null });
 }
 
-export function choose(change: Partial<ComparisonSelection>): void {
-  wish.value = { ...wish.value, ...change };
-  attend(true);
+export function changeSelection(change: Partial<ComparisonSelection>): void {
+  selection.value = { ...selection.value, ...change };
+  setVisible(true);
 }

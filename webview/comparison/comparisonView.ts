@@ -14,84 +14,91 @@ import type {
   PanelStrings,
 } from '../../src/dashboard/dashboardProtocol.ts';
 import { dropdown } from '../controls.ts';
-import { emptyState } from '../emptyState.ts';
+import { renderEmptyState } from '../emptyState.ts';
 import * as frame from '../state.ts';
-import { clock } from '../words.ts';
+import { formatClock } from '../words.ts';
 import * as state from './comparisonState.ts';
-import { faultRows, outageRows, type Row } from './comparisonWords.ts';
-import { axis, lane, legend } from './lanes.ts';
+import { buildFaultRows, buildOutageRows, type ComparisonRow } from './comparisonWords.ts';
+import { renderAxis, renderLane, renderLegend } from './lanes.ts';
 
 type InjectFault = (request: BrokerAction) => void;
 
-export function comparisonView(
+export function renderComparison(
   cluster: ClusterView,
   strings: PanelStrings,
-  drill: InjectFault,
+  injectFault: InjectFault,
 ): TemplateResult {
   const comparison = state.comparison.value;
   if (comparison === null) return html`<p class="muted nothing">${strings.loading}</p>`;
   const { scenario, sessionMs } = comparison;
-  if (scenario === null) return noFault(cluster, strings, drill);
+  if (scenario === null) return renderNoFault(cluster, strings, injectFault);
   const numbers = frame.numbers.value;
-  const rows = scenario.kind === 'fault' ? faultRows(scenario, strings, numbers) : outageRows(strings);
+  const rows =
+    scenario.kind === 'fault' ? buildFaultRows(scenario, strings, numbers) : buildOutageRows(strings);
   return html`<div class="comparison" tabindex="0" role="group" aria-label=${strings.zookeeper}>
-    ${axis(scenario.endMs, numbers)}
-    ${scenario.kind === 'fault' ? lane(strings.kraft, strings.tagMeasured, scenario.kraft, scenario.endMs, strings) : nothing}
-    ${lane(strings.zookeeper, strings.tagModel, scenario.kind === 'fault' ? scenario.zookeeper : scenario, scenario.endMs, strings)}
-    ${scenario.kind === 'fault' ? legend(strings) : nothing}
-    ${table(rows, strings)}
+    ${renderAxis(scenario.endMs, numbers)}
+    ${scenario.kind === 'fault' ? renderLane(strings.kraft, strings.tagMeasured, scenario.kraft, scenario.endMs, strings) : nothing}
+    ${renderLane(strings.zookeeper, strings.tagModel, scenario.kind === 'fault' ? scenario.zookeeper : scenario, scenario.endMs, strings)}
+    ${scenario.kind === 'fault' ? renderLegend(strings) : nothing}
+    ${renderTable(rows, strings)}
     <p class="muted">${strings.notMeasured} ${scenario.kind === 'fault' ? fillPlaceholders(strings.modelAssumes, numbers.elapsed(sessionMs)) : nothing}</p>
     <p class="muted">${strings.whyNoZookeeper}</p>
   </div>`;
 }
 
-function noFault(
+function renderNoFault(
   { brokers, leader }: ClusterView,
   strings: PanelStrings,
-  drill: InjectFault,
+  injectFault: InjectFault,
 ): TemplateResult {
-  if (brokers.length < 2) return emptyState({ sentence: strings.compareNeedsBrokers });
-  const kill = () => drill({ type: 'killNode', nodeId: leader });
+  if (brokers.length < 2) return renderEmptyState({ message: strings.compareNeedsBrokers });
+  const kill = () => injectFault({ type: 'killNode', nodeId: leader });
   const action = { label: strings.killController, icon: 'zap' as const, onPress: kill };
-  return emptyState({ sentence: strings.compareNothing, ...(leader < 0 ? {} : { action }) });
+  return renderEmptyState({ message: strings.compareNothing, ...(leader < 0 ? {} : { action }) });
 }
 
 /** Which fault is compared: the latest, until somebody chooses another one. */
-export function faultChoice(strings: PanelStrings): TemplateResult {
+export function renderFaultPicker(strings: PanelStrings): TemplateResult {
   const { faults = [], scenario = null } = state.comparison.value ?? {};
   const [latest, ...earlier] = faults;
-  const newest = { value: 'latest', label: latest ? faultWords(latest, strings) : strings.noFault };
-  const choice = dropdown({
+  const newest = { value: 'latest', label: latest ? formatFaultOption(latest, strings) : strings.noFault };
+  const picker = dropdown({
     label: strings.comparedFault,
-    value: chosen(faults, scenario),
+    value: getSelectedValue(faults, scenario),
     options: [
       newest,
-      ...earlier.map((fault) => ({ value: `${fault.at}`, label: faultWords(fault, strings) })),
+      ...earlier.map((fault) => ({ value: `${fault.at}`, label: formatFaultOption(fault, strings) })),
       { value: 'zookeeper', label: strings.zookeeperGone },
     ],
     onChoose: (value) =>
-      state.choose({ fault: value === 'latest' || value === 'zookeeper' ? value : Number(value) }),
+      state.changeSelection({ fault: value === 'latest' || value === 'zookeeper' ? value : Number(value) }),
   });
   // The toolkit's goes on showing what an option was called before.
-  return html`${keyed(latest?.at, choice)}`;
+  return html`${keyed(latest?.at, picker)}`;
 }
 
-function chosen(faults: Comparison['faults'], played: Comparison['scenario']): string {
+function getSelectedValue(faults: Comparison['faults'], played: Comparison['scenario']): string {
   if (played?.kind === 'outage') return 'zookeeper';
   return played === null || played.fault.at === faults[0]?.at ? 'latest' : `${played.fault.at}`;
 }
 
-function faultWords({ at, kind, broker, wasController }: ComparedFault, strings: PanelStrings): string {
-  const what = fillPlaceholders(kind === 'killNode' ? strings.eventKill : strings.eventIsolate, broker);
-  return `${what}${wasController ? ` (${strings.controllerTag})` : ''}, ${clock(at)}`;
+function formatFaultOption(
+  { at, kind, broker, wasController }: ComparedFault,
+  strings: PanelStrings,
+): string {
+  const description = fillPlaceholders(
+    kind === 'killNode' ? strings.eventKill : strings.eventIsolate,
+    broker,
+  );
+  return `${description}${wasController ? ` (${strings.controllerTag})` : ''}, ${formatClock(at)}`;
 }
 
-function table(rows: readonly Row[], strings: PanelStrings): TemplateResult {
+function renderTable(rows: readonly ComparisonRow[], strings: PanelStrings): TemplateResult {
   return html`<div class="compared" role="table" aria-label=${strings.zookeeper}>
     <div class="row head" role="row"><span role="columnheader"></span><span role="columnheader">${strings.kraft}</span><span role="columnheader">${strings.zookeeper}</span></div>
     ${rows.map(
-      ({ name, kraft, zookeeper, large }) => html`<div class="row" role="row">
-        <span role="rowheader" class="muted">${name}${large === undefined ? nothing : partitionChoice(large, strings)}</span>
+      ({ name, kraft, zookeeper, partitionCount }) => html`<div class="row" role="row">
+        <span role="rowheader" class="muted">${name}${partitionCount === undefined ? nothing : renderPartitionPicker(partitionCount, strings)}</span>
         <span role="cell"><span class="of" aria-hidden="true">${strings.kraft}</span><span>${kraft}</span></span>
         <span role="cell"><span class="of" aria-hidden="true">${strings.zookeeper}</span><span>${zookeeper}</span></span>
       </div>`,
@@ -99,17 +106,17 @@ function table(rows: readonly Row[], strings: PanelStrings): TemplateResult {
   </div>`;
 }
 
-function partitionChoice(
-  chosenCount: FaultComparison['largeCluster']['partitions'],
+function renderPartitionPicker(
+  selectedCount: FaultComparison['largeCluster']['partitions'],
   strings: PanelStrings,
 ): TemplateResult {
   return dropdown({
     label: strings.rowLarge,
-    value: `${chosenCount}`,
+    value: `${selectedCount}`,
     options: [1_000, 10_000, 100_000].map((count) => ({
       value: `${count}`,
       label: fillPlaceholders(strings.largePartitions, frame.numbers.value.count(count)),
     })),
-    onChoose: (value) => state.choose({ partitions: Number(value) }),
+    onChoose: (value) => state.changeSelection({ partitions: Number(value) }),
   });
 }

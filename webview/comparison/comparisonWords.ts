@@ -2,34 +2,42 @@
 
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { FaultComparison, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
-import type { Numbers } from '../words.ts';
+import type { NumberFormatter } from '../words.ts';
 
-export interface Row {
+export interface ComparisonRow {
   readonly name: string;
   readonly kraft: string;
   readonly zookeeper: string;
   /** The size of the cluster that the row is about, where a person chooses it. */
-  readonly large?: number;
+  readonly partitionCount?: number;
 }
 
-export function faultRows(played: FaultComparison, strings: PanelStrings, numbers: Numbers): readonly Row[] {
-  const { fault, kraft, zookeeper, largeCluster, withoutLeader } = played;
+export function buildFaultRows(
+  comparison: FaultComparison,
+  strings: PanelStrings,
+  numbers: NumberFormatter,
+): readonly ComparisonRow[] {
+  const { fault, kraft, zookeeper, largeCluster, withoutLeader } = comparison;
   const { broker, wasController } = fault;
   const pending = kraft.isOver ? fillPlaceholders(strings.notBefore, broker) : strings.notYet;
-  const after = (template: string, ms: number | null, ...values: readonly (string | number)[]): string =>
-    ms === null ? pending : fillPlaceholders(template, numbers.elapsed(ms), ...values);
-  const left = withoutLeader === 0 ? '' : `, ${fillPlaceholders(strings.withoutLeader, withoutLeader)}`;
+  const formatAfter = (
+    template: string,
+    ms: number | null,
+    ...values: readonly (string | number)[]
+  ): string => (ms === null ? pending : fillPlaceholders(template, numbers.elapsed(ms), ...values));
+  const leaderlessSuffix =
+    withoutLeader === 0 ? '' : `, ${fillPlaceholders(strings.withoutLeader, withoutLeader)}`;
   const reads = wasController ? strings.zookeeperReadsAll : strings.zookeeperReads;
-  const controller: Row = {
+  const controller: ComparisonRow = {
     name: strings.rowController,
-    kraft: after(strings.kraftElects, kraft.controllerMs, kraft.controller),
-    zookeeper: after(strings.zookeeperElects, zookeeper.controllerMs),
+    kraft: formatAfter(strings.kraftElects, kraft.controllerMs, kraft.controller),
+    zookeeper: formatAfter(strings.zookeeperElects, zookeeper.controllerMs),
   };
   return [
     {
       name: strings.rowDetection,
-      kraft: after(strings.kraftDetects, kraft.detectedMs, broker),
-      zookeeper: after(strings.zookeeperDetects, zookeeper.detectedMs, broker),
+      kraft: formatAfter(strings.kraftDetects, kraft.detectedMs, broker),
+      zookeeper: formatAfter(strings.zookeeperDetects, zookeeper.detectedMs, broker),
     },
     ...(wasController ? [controller] : []),
     {
@@ -48,8 +56,8 @@ export function faultRows(played: FaultComparison, strings: PanelStrings, number
     },
     {
       name: strings.rowLeaders,
-      kraft: after(strings.leadersAfter, kraft.leadersMs) + left,
-      zookeeper: after(strings.leadersAfter, zookeeper.leadersMs) + left,
+      kraft: formatAfter(strings.leadersAfter, kraft.leadersMs) + leaderlessSuffix,
+      zookeeper: formatAfter(strings.leadersAfter, zookeeper.leadersMs) + leaderlessSuffix,
     },
     {
       name: strings.rowLarge,
@@ -57,14 +65,14 @@ export function faultRows(played: FaultComparison, strings: PanelStrings, number
       zookeeper: fillPlaceholders(
         strings.zookeeperLarge,
         numbers.count(largeCluster.reads),
-        about(largeCluster.ms, numbers),
+        formatApproximateDuration(largeCluster.ms, numbers),
       ),
-      large: largeCluster.partitions,
+      partitionCount: largeCluster.partitions,
     },
   ];
 }
 
-export function outageRows(strings: PanelStrings): readonly Row[] {
+export function buildOutageRows(strings: PanelStrings): readonly ComparisonRow[] {
   return [
     { name: strings.rowMessages, kraft: strings.kraftWithoutZookeeper, zookeeper: strings.goneMessages },
     { name: strings.rowElections, kraft: strings.kraftStops, zookeeper: strings.goneElections },
@@ -72,6 +80,6 @@ export function outageRows(strings: PanelStrings): readonly Row[] {
 }
 
 /** No tenths where they would say more than a model can, and no line between a number and its unit. */
-function about(ms: number, numbers: Numbers): string {
+function formatApproximateDuration(ms: number, numbers: NumberFormatter): string {
   return (ms < 10_000 ? numbers.elapsed(ms) : numbers.seconds(ms / 1_000)).replaceAll(' ', '\u00a0');
 }

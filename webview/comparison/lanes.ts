@@ -3,35 +3,35 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { Lane, LaneSegment, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import * as frame from '../state.ts';
-import type { Numbers } from '../words.ts';
+import type { NumberFormatter } from '../words.ts';
 
-export function axis(endMs: number, numbers: Numbers): TemplateResult {
-  const ticks = [0, 1, 2, 3].map((part) => (endMs * part) / 4);
+export function renderAxis(endMs: number, numbers: NumberFormatter): TemplateResult {
+  const ticks = [0, 1, 2, 3].map((index) => (endMs * index) / 4);
   return html`<div class="lane axis" aria-hidden="true"><span></span><div class="ticks">${ticks.map(
     (ms) => html`<span>${ms === 0 ? '0' : numbers.elapsed(ms)}</span>`,
   )}</div></div>`;
 }
 
-export function lane(
+export function renderLane(
   name: string,
   tag: string,
   { segments, controllerMs = null, leadersMs = null }: Pick<Lane, 'stretches'> & Partial<Lane>,
   endMs: number,
   strings: PanelStrings,
 ): TemplateResult {
-  const share = (ms: number): string => `${(100 * ms) / endMs}%`;
-  const pin = (words: string, ms: number | null): TemplateResult =>
-    html`<span>${ms === null ? nothing : fillPlaceholders(words, frame.numbers.value.elapsed(ms))}</span>`;
+  const toPercent = (ms: number): string => `${(100 * ms) / endMs}%`;
+  const pin = (template: string, ms: number | null): TemplateResult =>
+    html`<span>${ms === null ? nothing : fillPlaceholders(template, frame.numbers.value.elapsed(ms))}</span>`;
   const first = controllerMs ?? leadersMs ?? 0;
-  const columns = `minmax(0, ${share(first)}) minmax(max-content, ${share((leadersMs ?? first) - first)}) max-content`;
+  const columns = `minmax(0, ${toPercent(first)}) minmax(max-content, ${toPercent((leadersMs ?? first) - first)}) max-content`;
   return html`<div class="lane">
     <h2>${name} <span class="tag">${tag}</span></h2>
     <div class="track">
       ${segments.map(
         ({ kind, fromMs, toMs }) => html`<span
           class="stretch ${kind}"
-          .style=${`left: ${share(fromMs)}; width: ${share(toMs - fromMs)}`}
-          ><span>${stretchWords(kind, strings)}</span></span
+          .style=${`left: ${toPercent(fromMs)}; width: ${toPercent(toMs - fromMs)}`}
+          ><span>${getSegmentLabel(kind, strings)}</span></span
         >`,
       )}
       <div class="pins" .style=${`grid-template-columns: ${columns}`}>
@@ -41,8 +41,8 @@ export function lane(
   </div>`;
 }
 
-function stretchWords(kind: LaneSegment['kind'], strings: PanelStrings): string {
-  const words = {
+function getSegmentLabel(kind: LaneSegment['kind'], strings: PanelStrings): string {
+  const labels = {
     election: strings.waitsElection,
     session: strings.waitsSession,
     majority: strings.waitsMajority,
@@ -50,10 +50,10 @@ function stretchWords(kind: LaneSegment['kind'], strings: PanelStrings): string 
     requests: '',
     leaders: '',
   };
-  return words[kind];
+  return labels[kind];
 }
 
-export function legend(strings: PanelStrings): TemplateResult {
+export function renderLegend(strings: PanelStrings): TemplateResult {
   return html`<div class="lane key"><span></span><div>
     <span class="fact"><span class="stretch session"></span>${strings.legendWaits}</span>
     <span class="fact"><span class="stretch requests"></span>${strings.legendRequests}</span>

@@ -6,46 +6,46 @@ import { openView } from '../actions.ts';
 import { button } from '../controls.ts';
 import { post } from '../host.ts';
 import { icon } from '../icons.ts';
-import { mostConsumers } from '../practice/practice.ts';
-import { practiceCount, practise } from '../practice/practiceActions.ts';
+import { maxConsumers } from '../practice/practice.ts';
+import { getPracticeCount, setPracticeConsumers } from '../practice/practiceActions.ts';
 import { example } from './exampleState.ts';
 
-export function exampleStrip(strings: PanelStrings): TemplateResult | typeof nothing {
-  const shown = example.value;
-  if (shown === null) return nothing;
+export function renderExampleStrip(strings: PanelStrings): TemplateResult | typeof nothing {
+  const status = example.value;
+  if (status === null) return nothing;
   return html`<section class="example" aria-label=${strings.example} data-region tabindex="-1">
-    ${shown.isRunning ? running(shown, strings) : stopped(strings)}
+    ${status.isRunning ? renderRunning(status, strings) : renderStopped(strings)}
   </section>`;
 }
 
-function running(shown: ExampleView, strings: PanelStrings): TemplateResult {
-  return html`<span class="fact">${icon('play')}${fillPlaceholders(strings.exampleRuns, shown.messagesPerSecond)}</span>
-    ${action('stop', strings.exampleStop)}
+function renderRunning(status: ExampleView, strings: PanelStrings): TemplateResult {
+  return html`<span class="fact">${icon('play')}${fillPlaceholders(strings.exampleRuns, status.messagesPerSecond)}</span>
+    ${renderActionButton('stop', strings.exampleStop)}
     <span class="next"><span class="muted">${strings.tryNext}</span>
-      ${link(strings.tryConsumer, strings.tryConsumerWhy, () => addConsumer(shown))}
-      ${link(strings.tryKill, strings.tryKillWhy, () => openView('cluster'))}
-      ${link(strings.tryConnect, strings.tryConnectWhy, () => act('connect'))}</span>`;
+      ${renderLink(strings.tryConsumer, strings.tryConsumerWhy, () => addConsumer(status))}
+      ${renderLink(strings.tryKill, strings.tryKillWhy, () => openView('cluster'))}
+      ${renderLink(strings.tryConnect, strings.tryConnectWhy, () => postAction('connect'))}</span>`;
 }
 
-function stopped(strings: PanelStrings): TemplateResult {
+function renderStopped(strings: PanelStrings): TemplateResult {
   return html`<span class="fact">${icon('debug-pause')}${strings.exampleStopped}</span>
-    ${action('start', strings.exampleStart)}${action('remove', strings.exampleRemove)}`;
+    ${renderActionButton('start', strings.exampleStart)}${renderActionButton('remove', strings.exampleRemove)}`;
 }
 
 function addConsumer({ group, topic }: ExampleView): void {
   const target = { group, topic };
-  practise(target, Math.min(practiceCount(target) + 1, mostConsumers));
+  setPracticeConsumers(target, Math.min(getPracticeCount(target) + 1, maxConsumers));
   openView('groups');
 }
 
-function action(what: ExampleAction, label: string): TemplateResult {
-  return button({ label, onPress: () => act(what) });
+function renderActionButton(actionId: ExampleAction, label: string): TemplateResult {
+  return button({ label, onPress: () => postAction(actionId) });
 }
 
-function act(what: ExampleAction): void {
-  post({ type: 'example', action: what });
+function postAction(actionId: ExampleAction): void {
+  post({ type: 'example', action: actionId });
 }
 
-function link(label: string, why: string, onPress: () => void): TemplateResult {
-  return html`<button type="button" class="link" title=${why} @click=${onPress}>${label}</button>`;
+function renderLink(label: string, tooltip: string, onPress: () => void): TemplateResult {
+  return html`<button type="button" class="link" title=${tooltip} @click=${onPress}>${label}</button>`;
 }

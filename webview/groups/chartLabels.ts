@@ -3,14 +3,14 @@
  * Placed in percent of the plot, so that a resize moves nothing that is wrong.
  */
 import { html, type TemplateResult } from 'lit-html';
-import { mark } from '../marks.ts';
-import { place } from '../place.ts';
-import { clock } from '../words.ts';
-import { type Scale, ticksOf } from './scale.ts';
+import { renderPartitionMarker } from '../marks.ts';
+import { inlineStyle } from '../place.ts';
+import { formatClock } from '../words.ts';
+import { listTicks, type Scale } from './scale.ts';
 import type { LagColumns } from './series.ts';
 
 /** What the labels are placed by: the time axis in ms, and the scales of both plots. */
-export interface Frame {
+export interface ChartFrame {
   readonly from: number;
   readonly to: number;
   readonly span: number;
@@ -20,27 +20,27 @@ export interface Frame {
 
 const divisions = 5;
 
-export function percent(part: number): string {
-  return `${(part * 100).toFixed(3)}%`;
+export function toPercent(fraction: number): string {
+  return `${(fraction * 100).toFixed(3)}%`;
 }
 
-export function gridlines(scale: Scale): readonly TemplateResult[] {
-  return ticksOf(scale).map(
+export function renderGridlines(scale: Scale): readonly TemplateResult[] {
+  return listTicks(scale).map(
     (tick) =>
-      html`<i class="gridline ${tick === 0 ? 'axis' : ''}" ${place({ top: percent(1 - tick / scale.top) })}></i>`,
+      html`<i class="gridline ${tick === 0 ? 'axis' : ''}" ${inlineStyle({ top: toPercent(1 - tick / scale.top) })}></i>`,
   );
 }
 
-export function yLabel(text: string, part: number): TemplateResult {
-  return html`<span class="lb y" ${place({ top: percent(1 - part) })}>${text}</span>`;
+export function renderYLabel(text: string, fraction: number): TemplateResult {
+  return html`<span class="lb y" ${inlineStyle({ top: toPercent(1 - fraction) })}>${text}</span>`;
 }
 
-export function timeLabels(frame: Frame): readonly TemplateResult[] {
+export function renderTimeLabels(frame: ChartFrame): readonly TemplateResult[] {
   return Array.from({ length: divisions + 1 }, (_, index) => {
     const side = index === 0 ? 'first' : index === divisions ? 'r' : 'c';
-    const spare = index % divisions === 0 || index === 2 ? '' : 'spare';
-    return html`<span class="lb x ${side} ${spare}" ${place({ left: percent(index / divisions) })}
-      >${clock(frame.from + (index * frame.span) / divisions)}</span
+    const optionalClass = index % divisions === 0 || index === 2 ? '' : 'spare';
+    return html`<span class="lb x ${side} ${optionalClass}" ${inlineStyle({ left: toPercent(index / divisions) })}
+      >${formatClock(frame.from + (index * frame.span) / divisions)}</span
     >`;
   });
 }
@@ -49,21 +49,22 @@ export function timeLabels(frame: Frame): readonly TemplateResult[] {
  * Five markers along each line, so that a line is known without its colour. They stand at fixed times and so
  * travel with the line.
  */
-export function markers(columns: LagColumns, frame: Frame): readonly TemplateResult[] {
-  const every = frame.span / 1_000 / divisions;
+export function renderMarkers(columns: LagColumns, frame: ChartFrame): readonly TemplateResult[] {
+  const intervalSeconds = frame.span / 1_000 / divisions;
   return columns.lines.flatMap(({ partition, values }) => {
-    const offset = every * (0.17 + (partition % 6) * 0.07);
+    const offset = intervalSeconds * (0.17 + (partition % 6) * 0.07);
     return values.flatMap((value, index) => {
       const x = columns.x[index] ?? 0;
-      const before = columns.x[index - 1];
-      const due =
-        before !== undefined && Math.floor((x - offset) / every) > Math.floor((before - offset) / every);
-      if (!due || value === null || x * 1_000 < frame.from) {
+      const previousX = columns.x[index - 1];
+      const isDue =
+        previousX !== undefined &&
+        Math.floor((x - offset) / intervalSeconds) > Math.floor((previousX - offset) / intervalSeconds);
+      if (!isDue || value === null || x * 1_000 < frame.from) {
         return [];
       }
-      const left = percent((x * 1_000 - frame.from) / frame.span);
+      const left = toPercent((x * 1_000 - frame.from) / frame.span);
       return [
-        html`<span class="onLine" ${place({ left, top: percent(1 - value / frame.lag.top) })}>${mark(partition)}</span>`,
+        html`<span class="onLine" ${inlineStyle({ left, top: toPercent(1 - value / frame.lag.top) })}>${renderPartitionMarker(partition)}</span>`,
       ];
     });
   });

@@ -7,22 +7,22 @@ import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { ConsumerRow, GroupSnapshot, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import { button, iconButton } from '../controls.ts';
 import { icon } from '../icons.ts';
-import { mark } from '../marks.ts';
-import { failuresOf } from '../practice/failures.ts';
-import { type PracticeInput, rateDropdown } from '../practice/practice.ts';
+import { renderPartitionMarker } from '../marks.ts';
+import { groupPracticeFailures } from '../practice/failures.ts';
+import { type PracticeInput, renderRateDropdown } from '../practice/practice.ts';
 import { killPractice } from '../practice/practiceActions.ts';
 import { isIdle, splitConsumers } from './links.ts';
 
 type StreamsTasks = NonNullable<ConsumerRow['tasks']>;
 
 /** Marks in front of a name; the words beside it say all of them. */
-const shownMarks = 1;
+const maxMarks = 1;
 
 export interface ConsumersInput extends PracticeInput {
   readonly snapshot: GroupSnapshot;
 }
 
-export function consumerList(input: ConsumersInput): TemplateResult {
+export function renderConsumerList(input: ConsumersInput): TemplateResult {
   const { strings, snapshot } = input;
   const { consumers, generation, epoch, assignor } = snapshot;
   const { active, idle } = splitConsumers(consumers);
@@ -36,68 +36,74 @@ export function consumerList(input: ConsumersInput): TemplateResult {
       ${assignor === '' ? nothing : html`<span>${strings.assignor} ${assignor}</span>`}</div>
     ${
       consumers.length === 0
-        ? nobody(input)
+        ? renderNoConsumers(input)
         : html`<div role="table" aria-label=${strings.consumers}>
-            ${active.map((one) => consumerRow(one, input))}
+            ${active.map((consumer) => renderConsumerRow(consumer, input))}
             ${
               idle.length === 0
                 ? nothing
-                : html`<div class="idlehead warn" role="row"><span role="cell">${icon('warning')} ${idleSentence(input, idle.length)}</span></div>`
+                : html`<div class="idlehead warn" role="row"><span role="cell">${icon('warning')} ${explainIdle(input, idle.length)}</span></div>`
             }
-            ${idle.map((one) => consumerRow(one, input))}
+            ${idle.map((consumer) => renderConsumerRow(consumer, input))}
           </div>`
     }
-    ${failuresOf(input.running, strings).map(
+    ${groupPracticeFailures(input.running, strings).map(
       ({ names, error }) => html`<div class="failed" role="alert">${icon('error', 'bad')}
         <span><b>${names.join(', ')}</b> ${error}</span></div>`,
     )}
   </div>`;
 }
 
-function nobody({ strings, canPractise, setCount, snapshot, numbers }: ConsumersInput): TemplateResult {
+function renderNoConsumers({
+  strings,
+  canAddConsumers,
+  setCount,
+  snapshot,
+  numbers,
+}: ConsumersInput): TemplateResult {
   const { state, retentionMinutes, kind } = snapshot;
-  const words =
+  const text =
     retentionMinutes === null || kind === 'share'
       ? strings.nobodyReads
       : fillPlaceholders(strings.nobodyHere, numbers.span(retentionMinutes));
   return html`<div class="nobody">
-    <p class="muted">${state === 'Dead' ? strings.noSuchGroup : words}</p>
+    <p class="muted">${state === 'Dead' ? strings.noSuchGroup : text}</p>
     ${button({
       label: strings.addPractice,
       icon: 'add',
       appearance: 'primary',
-      disabled: !canPractise,
+      disabled: !canAddConsumers,
       onPress: () => setCount(1),
     })}
   </div>`;
 }
 
 /** Only a settled group with more members than partitions idles for that reason. */
-function idleSentence({ strings, snapshot }: ConsumersInput, idle: number): string {
+function explainIdle({ strings, snapshot }: ConsumersInput, idle: number): string {
   const { state, consumers, partitions } = snapshot;
   return state === 'Stable' && consumers.length > partitions.length
     ? fillPlaceholders(strings.idleTooMany, idle)
     : fillPlaceholders(strings.idleYet, idle);
 }
 
-function consumerRow(consumer: ConsumerRow, input: ConsumersInput): TemplateResult {
+function renderConsumerRow(consumer: ConsumerRow, input: ConsumersInput): TemplateResult {
   const { strings, numbers } = input;
   const { partitions, perSecond, messagesPerSecond } = consumer;
   const idle = isIdle(consumer);
-  const first = partitions.slice(0, shownMarks);
-  const words = assignmentWords(consumer, strings);
-  const why = consumer.killed ? strings.killedMeans : wholeWords(consumer, strings);
+  const first = partitions.slice(0, maxMarks);
+  const text = formatAssignment(consumer, strings);
+  const tooltip = consumer.killed ? strings.killedMeans : formatTooltip(consumer, strings);
   return html`<div class="crow ${idle ? 'idle' : ''}" role="row">
-    <span class="lead">${first.length === 0 ? icon('history') : first.map((partition) => mark(partition))}</span>
-    <span class="cut" role="rowheader" title=${why}><b>${consumer.name}</b>
+    <span class="lead">${first.length === 0 ? icon('history') : first.map((partition) => renderPartitionMarker(partition))}</span>
+    <span class="cut" role="rowheader" title=${tooltip}><b>${consumer.name}</b>
       <span class="tag">${consumer.practice ? strings.practiceTag : strings.applicationTag}</span>
-      <span class="muted">${about(consumer, strings, idle)}</span></span>
+      <span class="muted">${formatSubtitle(consumer, strings, idle)}</span></span>
     <span class="speed" role="cell">${
       messagesPerSecond === null || consumer.killed
         ? nothing
-        : rateDropdown(input, consumer.name, messagesPerSecond, false)
+        : renderRateDropdown(input, consumer.name, messagesPerSecond, false)
     }</span>
-    <span class="muted cut" role="cell" title=${words}>${words}</span>
+    <span class="muted cut" role="cell" title=${text}>${text}</span>
     <span class="num ${idle ? 'muted' : ''}" role="cell">${perSecond === null ? '–' : fillPlaceholders(strings.perSecond, numbers.rate(perSecond))}</span>
     <span role="cell">${
       consumer.messagesPerSecond !== null && !consumer.killed
@@ -111,7 +117,7 @@ function consumerRow(consumer: ConsumerRow, input: ConsumersInput): TemplateResu
   </div>`;
 }
 
-function about(consumer: ConsumerRow, strings: PanelStrings, idle: boolean): string {
+function formatSubtitle(consumer: ConsumerRow, strings: PanelStrings, idle: boolean): string {
   if (consumer.killed) {
     return strings.killedWaiting;
   }
@@ -119,7 +125,7 @@ function about(consumer: ConsumerRow, strings: PanelStrings, idle: boolean): str
 }
 
 /** Who it is, and what its kind of group tells of it. */
-function wholeWords(consumer: ConsumerRow, strings: PanelStrings): string {
+function formatTooltip(consumer: ConsumerRow, strings: PanelStrings): string {
   const { pattern, endpoint, isClassic } = consumer;
   return [
     `${consumer.name} ${consumer.host}`,
@@ -129,29 +135,27 @@ function wholeWords(consumer: ConsumerRow, strings: PanelStrings): string {
   ].join('\n');
 }
 
-function assignmentWords(consumer: ConsumerRow, strings: PanelStrings): string {
+function formatAssignment(consumer: ConsumerRow, strings: PanelStrings): string {
   const { revoking, tasks } = consumer;
-  if (tasks !== null) return taskWords(tasks, strings);
-  const words = partitionWords(consumer, strings);
-  return revoking.length === 0
-    ? words
-    : `${words}, ${fillPlaceholders(strings.givesUp, revoking.join(', '))}`;
+  if (tasks !== null) return formatTasks(tasks, strings);
+  const text = formatPartitions(consumer, strings);
+  return revoking.length === 0 ? text : `${text}, ${fillPlaceholders(strings.givesUp, revoking.join(', '))}`;
 }
 
 /** The parts that there are; most applications have only active tasks. */
-function taskWords({ active, standby, warmup }: StreamsTasks, strings: PanelStrings): string {
+function formatTasks({ active, standby, warmup }: StreamsTasks, strings: PanelStrings): string {
   const parts = [
     [strings.activeTasks, active],
     [strings.standbyTasks, standby],
     [strings.warmupTasks, warmup],
   ] as const;
-  const words = parts
+  const descriptions = parts
     .filter(([, tasks]) => tasks.length > 0)
     .map(([kind, tasks]) => fillPlaceholders(kind, tasks.join(', ')));
-  return words.length === 0 ? strings.hasNoTask : words.join('; ');
+  return descriptions.length === 0 ? strings.hasNoTask : descriptions.join('; ');
 }
 
-function partitionWords(consumer: ConsumerRow, strings: PanelStrings): string {
+function formatPartitions(consumer: ConsumerRow, strings: PanelStrings): string {
   const { partitions, otherTopicPartitions } = consumer;
   if (partitions.length === 1) {
     return fillPlaceholders(strings.partitionNumber, partitions[0] ?? 0);

@@ -6,49 +6,49 @@ import { html, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { GroupSnapshot, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import { type IconName, icon } from '../icons.ts';
-import type { Numbers } from '../words.ts';
+import type { NumberFormatter } from '../words.ts';
 
-export function groupState(
+export function renderGroupState(
   { state, rebalancingSince: since, at }: GroupSnapshot,
-  isSilent: boolean,
+  isStale: boolean,
   strings: PanelStrings,
-  numbers: Numbers,
+  numbers: NumberFormatter,
 ): TemplateResult {
-  const { words, look, kind } = stateOf(state, strings);
-  if (isSilent) {
-    return html`<span class="fact state warn" title=${strings.coordinatorSilent}>${icon('history')}<span>${fillPlaceholders(strings.lastKnown, words)}</span></span>`;
+  const { label, iconName, kind } = describeGroupState(state, strings);
+  if (isStale) {
+    return html`<span class="fact state warn" title=${strings.coordinatorSilent}>${icon('history')}<span>${fillPlaceholders(strings.lastKnown, label)}</span></span>`;
   }
-  const all =
-    since === null ? words : fillPlaceholders(strings.rebalancingFor, words, numbers.duration(at - since));
-  return html`<span class="fact state ${kind}">${icon(look)}<span>${all}</span></span>`;
+  const text =
+    since === null ? label : fillPlaceholders(strings.rebalancingFor, label, numbers.duration(at - since));
+  return html`<span class="fact state ${kind}">${icon(iconName)}<span>${text}</span></span>`;
 }
 
-interface StateLook {
-  readonly words: string;
-  readonly look: IconName;
+interface StateDisplay {
+  readonly label: string;
+  readonly iconName: IconName;
   readonly kind: 'ok' | 'warn' | '';
 }
 
 /** Kafka's state names in words; a name this does not know is shown as it is. */
-export function stateOf(state: string, strings: PanelStrings): StateLook {
+export function describeGroupState(state: string, strings: PanelStrings): StateDisplay {
   switch (state) {
     case 'Stable':
-      return { words: strings.stateStable, look: 'pass', kind: 'ok' };
+      return { label: strings.stateStable, iconName: 'pass', kind: 'ok' };
     case 'PreparingRebalance':
-      return { words: strings.statePreparing, look: 'sync', kind: 'warn' };
+      return { label: strings.statePreparing, iconName: 'sync', kind: 'warn' };
     case 'CompletingRebalance':
-      return { words: strings.stateCompleting, look: 'sync', kind: 'warn' };
+      return { label: strings.stateCompleting, iconName: 'sync', kind: 'warn' };
     case 'Assigning':
-      return { words: strings.stateAssigning, look: 'sync', kind: 'warn' };
+      return { label: strings.stateAssigning, iconName: 'sync', kind: 'warn' };
     case 'Reconciling':
-      return { words: strings.stateReconciling, look: 'sync', kind: 'warn' };
+      return { label: strings.stateReconciling, iconName: 'sync', kind: 'warn' };
     case 'NotReady':
-      return { words: strings.stateNotReady, look: 'warning', kind: 'warn' };
+      return { label: strings.stateNotReady, iconName: 'warning', kind: 'warn' };
     case 'Empty':
-      return { words: strings.stateEmpty, look: 'history', kind: '' };
+      return { label: strings.stateEmpty, iconName: 'history', kind: '' };
     case 'Dead':
-      return { words: strings.stateDead, look: 'circle-slash', kind: '' };
+      return { label: strings.stateDead, iconName: 'circle-slash', kind: '' };
     default:
-      return { words: state, look: 'history', kind: '' };
+      return { label: state, iconName: 'history', kind: '' };
   }
 }

@@ -4,17 +4,17 @@ import type { DashboardUpdate, GroupAction, WatchTarget } from '../../src/dashbo
 import { post } from '../host.ts';
 import { practice, protocol } from '../practice/practiceState.ts';
 import * as watched from '../practice/watchedGroup.ts';
-import { fields, text } from '../saved.ts';
+import { asFields, stringOr } from '../saved.ts';
 import * as frame from '../state.ts';
 import type { ViewModel } from '../view.ts';
 import * as state from './groupsState.ts';
 
-export const spans: readonly state.Span[] = ['auto', '1', '5', '15'];
+export const spans: readonly state.ChartSpan[] = ['auto', '1', '5', '15'];
 
 export const groupsModel: ViewModel = {
   id: 'groups',
-  receive: take,
-  begin: () => watched.watchGroup(watched.watch.value),
+  receive: handleMessage,
+  start: () => watched.watchGroup(watched.watch.value),
   saved: computed(() => ({
     ...watched.watch.value,
     unit: state.unit.value,
@@ -22,16 +22,16 @@ export const groupsModel: ViewModel = {
     protocol: protocol.value,
   })),
   restore(saved) {
-    const watch = fields(saved);
+    const watch = asFields(saved);
     state.unit.value = watch.unit === 'seconds' ? 'seconds' : 'messages';
     state.span.value = spans.find((span) => span === watch.span) ?? 'auto';
     protocol.value = watch.protocol === 'consumer' ? 'consumer' : 'classic';
-    watched.watch.value = { group: text(watch.group, ''), topic: text(watch.topic, '') };
+    watched.watch.value = { group: stringOr(watch.group, ''), topic: stringOr(watch.topic, '') };
   },
 };
 
 /** Begins the steps of a command on the watched group. */
-export function actOnGroup(action: GroupAction): void {
+export function runGroupAction(action: GroupAction): void {
   post({ type: 'groupAction', action, group: watched.watch.value.group });
 }
 
@@ -39,17 +39,17 @@ export function setUnit(unit: state.LagUnit): void {
   state.unit.value = unit;
 }
 
-export function setSpan(chosen: string): void {
-  state.span.value = spans.find((span) => span === chosen) ?? 'auto';
+export function setSpan(value: string): void {
+  state.span.value = spans.find((span) => span === value) ?? 'auto';
 }
 
 /** Holds the picture still, or lets it go on; what happens meanwhile is sampled all the same. */
 export function togglePause(): void {
-  watched.held.value = watched.held.value === null ? (watched.live.value ?? null) : null;
+  watched.pausedGroup.value = watched.pausedGroup.value === null ? (watched.live.value ?? null) : null;
 }
 
 /** Takes one message of the host, and watches what it asks for, or what there is to watch. */
-function take(message: DashboardUpdate): void {
+function handleMessage(message: DashboardUpdate): void {
   state.receive(message);
   if (message.type === 'show' && message.view === 'groups') {
     const { group, topic } = message;
@@ -58,12 +58,12 @@ function take(message: DashboardUpdate): void {
     }
   }
   if (message.type === 'cluster' || message.type === 'practice') {
-    chooseFirst();
+    selectDefaultGroup();
   }
 }
 
 /** Without a choice of the user: the running practice group, else the first group. */
-function chooseFirst(): void {
+function selectDefaultGroup(): void {
   if (isStale(watched.watch.value)) {
     watched.watchGroup({ group: '', topic: '' });
   }
@@ -80,11 +80,11 @@ function chooseFirst(): void {
 function isStale({ group, topic }: WatchTarget): boolean {
   const { status, groups, topics } = frame.cluster.value;
   // A group is not listed while its coordinator is gone.
-  const read = topic === '' ? watched.live.value?.snapshot.topic : topic;
+  const watchedTopic = topic === '' ? watched.live.value?.snapshot.topic : topic;
   return (
     status === 'running' &&
     group !== '' &&
     !groups.includes(group) &&
-    !topics.some((one) => one.name === read)
+    !topics.some((candidate) => candidate.name === watchedTopic)
   );
 }

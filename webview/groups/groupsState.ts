@@ -1,26 +1,26 @@
 /** The display options of the Groups view, and the handler of the host's messages about groups. */
 import { computed, signal } from '@preact/signals-core';
 import type { DashboardUpdate, GroupSnapshot } from '../../src/dashboard/dashboardProtocol.ts';
-import { practice, support, wantedPractice } from '../practice/practiceState.ts';
-import { failure, held, live, watch } from '../practice/watchedGroup.ts';
+import { pendingRequest, practice, support } from '../practice/practiceState.ts';
+import { failure, live, pausedGroup, watch } from '../practice/watchedGroup.ts';
 
-const keptHistory = 15 * 60_000;
+const historySpanMs = 15 * 60_000;
 
 export type LagUnit = 'messages' | 'seconds';
 /** Of the chart's time axis, in minutes. */
-export type Span = 'auto' | '1' | '5' | '15';
+export type ChartSpan = 'auto' | '1' | '5' | '15';
 
 export const unit = signal<LagUnit>('messages');
-export const span = signal<Span>('auto');
-export const shown = computed(() => held.value ?? live.value ?? undefined);
+export const span = signal<ChartSpan>('auto');
+export const shownGroup = computed(() => pausedGroup.value ?? live.value ?? undefined);
 
 /** Takes one message of the host. */
 export function receive(message: DashboardUpdate): void {
   switch (message.type) {
     case 'practice':
       practice.value = message.practice;
-      if (message.rejected || message.practice.consumers.length === wantedPractice.value?.count) {
-        wantedPractice.value = null;
+      if (message.rejected || message.practice.consumers.length === pendingRequest.value?.count) {
+        pendingRequest.value = null;
       }
       break;
     case 'newProtocol':
@@ -31,7 +31,7 @@ export function receive(message: DashboardUpdate): void {
       receiveGroup(message.group);
       break;
     case 'trouble':
-      wantedPractice.value = message.trouble === null ? wantedPractice.value : null;
+      pendingRequest.value = message.trouble === null ? pendingRequest.value : null;
       break;
     default:
       break;
@@ -47,7 +47,9 @@ function receiveGroup(snapshot: GroupSnapshot | null | undefined): void {
   if (snapshot.group !== group || (topic !== '' && snapshot.topic !== topic)) {
     return; // The answer to a question asked before the last choice.
   }
-  const before = snapshot.reset ? [] : (live.value?.points ?? []);
-  const points = [...before, ...snapshot.points].filter((point) => point.at >= snapshot.at - keptHistory);
+  const previousPoints = snapshot.reset ? [] : (live.value?.points ?? []);
+  const points = [...previousPoints, ...snapshot.points].filter(
+    (point) => point.at >= snapshot.at - historySpanMs,
+  );
   live.value = { snapshot, points };
 }

@@ -16,33 +16,33 @@ import type {
 } from '../../src/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import { Combobox } from '../combobox.ts';
-import { button, choice, dropdown, iconButton } from '../controls.ts';
-import { emptyState } from '../emptyState.ts';
-import { lookClass } from '../marks.ts';
-import { place } from '../place.ts';
+import { button, dropdown, iconButton, radioGroup } from '../controls.ts';
+import { renderEmptyState } from '../emptyState.ts';
+import { getPartitionClass } from '../marks.ts';
+import { inlineStyle } from '../place.ts';
 import {
-  isOtherKind,
+  getEffectiveProtocol,
+  getRunningConsumers,
+  isUnsupportedGroupType,
   type PracticeBarInput,
-  practiceBar,
-  protocolOf,
-  runningHere,
+  renderPracticeBar,
 } from '../practice/practice.ts';
-import { practiceCount, practiceGroup, practise } from '../practice/practiceActions.ts';
+import { getPracticeCount, practiceGroup, setPracticeConsumers } from '../practice/practiceActions.ts';
 import type { LiveGroup } from '../practice/watchedGroup.ts';
 import { watchGroup } from '../practice/watchedGroup.ts';
-import { clock, type Numbers } from '../words.ts';
-import { consumerList } from './consumerList.ts';
-import { groupState } from './groupState.ts';
-import { actOnGroup, setSpan, setUnit, spans, togglePause } from './groupsActions.ts';
-import type { LagUnit, Span } from './groupsState.ts';
-import { LagChart, spanOf } from './lagChart.ts';
-import { linksOf, rowHeight, splitConsumers } from './links.ts';
-import { partitionTable } from './partitionTable.ts';
-import { removedWords, sentenceOf } from './sentence.ts';
-import { inSeconds } from './series.ts';
-import { topology } from './topology.ts';
+import { formatClock, type NumberFormatter } from '../words.ts';
+import { renderConsumerList } from './consumerList.ts';
+import { renderGroupState } from './groupState.ts';
+import { runGroupAction, setSpan, setUnit, spans, togglePause } from './groupsActions.ts';
+import type { ChartSpan, LagUnit } from './groupsState.ts';
+import { getSpanMs, LagChart } from './lagChart.ts';
+import { buildLinks, getRowHeight, splitConsumers } from './links.ts';
+import { renderPartitionTable } from './partitionTable.ts';
+import { describeDiagnosis, describeRemovedMessages } from './sentence.ts';
+import { toTimeLagPoints } from './series.ts';
+import { renderTopology } from './topology.ts';
 
-const mostLinks = 12;
+const maxLinks = 12;
 
 const groupBox = new Combobox('group');
 const topicBox = new Combobox('group-topic');
@@ -50,7 +50,7 @@ const chart = new LagChart();
 
 export interface GroupsInput {
   readonly strings: PanelStrings;
-  readonly numbers: Numbers;
+  readonly numbers: NumberFormatter;
   readonly cluster: ClusterSummary;
   readonly watch: WatchTarget;
   readonly practice: PracticeStatus;
@@ -62,87 +62,90 @@ export interface GroupsInput {
   readonly paused: boolean;
   readonly theme: number;
   readonly unit: LagUnit;
-  readonly span: Span;
+  readonly span: ChartSpan;
   /** Its coordinator does not answer: all that is shown is from earlier. */
-  readonly isSilent: boolean;
+  readonly isStale: boolean;
   /** Where a first practice consumer would go when there is no group. */
   readonly firstTopic: string;
 }
 
-export function groupsView(input: GroupsInput): TemplateResult {
+export function renderGroupsView(input: GroupsInput): TemplateResult {
   const snapshot = input.group?.snapshot;
   return html`<div class="above">
-      <div class="bar groups-bar" role="toolbar" aria-label=${input.strings.group} data-region>${toolbar(input)}</div>
-      ${snapshot === undefined ? nothing : practiceBar(practiceInput(input, snapshot))}
+      <div class="bar groups-bar" role="toolbar" aria-label=${input.strings.group} data-region>${renderToolbar(input)}</div>
+      ${snapshot === undefined ? nothing : renderPracticeBar(buildPracticeInput(input, snapshot))}
     </div>
-    <div class="main groups" id="view" role="tabpanel" aria-labelledby="tab-groups">${content(input)}</div>`;
+    <div class="main groups" id="view" role="tabpanel" aria-labelledby="tab-groups">${renderContent(input)}</div>`;
 }
 
-function content(input: GroupsInput): TemplateResult | typeof nothing {
+function renderContent(input: GroupsInput): TemplateResult | typeof nothing {
   const { strings, group, failure, watch, cluster } = input;
   if (group !== null && group !== undefined && group.snapshot.partitions.length > 0) {
-    return live(input, group);
+    return renderGroup(input, group);
   }
   if (failure?.name === 'MISSING_SOURCE_TOPICS') {
-    return emptyState({
-      sentence: strings.missingTopicsLead,
-      why: fillPlaceholders(strings.missingTopics, failure.message),
+    return renderEmptyState({
+      message: strings.missingTopicsLead,
+      detail: fillPlaceholders(strings.missingTopics, failure.message),
     });
   }
   if (failure !== undefined) {
-    const isRefused = failure.name === 'GROUP_AUTHORIZATION_FAILED';
-    const sentence = isRefused ? strings.membersRefused : strings.membersUnknown;
-    return emptyState({ sentence, why: failure.message });
+    const isForbidden = failure.name === 'GROUP_AUTHORIZATION_FAILED';
+    const message = isForbidden ? strings.membersRefused : strings.membersUnknown;
+    return renderEmptyState({ message, detail: failure.message });
   }
   if (watch.group !== '') {
     return group === undefined
       ? nothing
-      : emptyState({ sentence: strings.chooseTopic, why: strings.chooseTopicWhy });
+      : renderEmptyState({ message: strings.chooseTopic, detail: strings.chooseTopicWhy });
   }
   if (cluster.topics.length === 0) {
-    const go = { label: strings.toPublish, icon: 'send' as const, onPress: () => openView('publish') };
-    return emptyState({ sentence: strings.noTopics, why: strings.noTopicsWhy, action: go });
+    const action = { label: strings.toPublish, icon: 'send' as const, onPress: () => openView('publish') };
+    return renderEmptyState({ message: strings.noTopics, detail: strings.noTopicsWhy, action });
   }
-  return emptyState({
-    sentence: strings.noGroups,
-    why: fillPlaceholders(strings.noGroupsWhy, input.firstTopic),
+  return renderEmptyState({
+    message: strings.noGroups,
+    detail: fillPlaceholders(strings.noGroupsWhy, input.firstTopic),
     action: {
       label: strings.addPractice,
       icon: 'add',
-      onPress: () => practise({ group: practiceGroup, topic: input.firstTopic }, 1),
+      onPress: () => setPracticeConsumers({ group: practiceGroup, topic: input.firstTopic }, 1),
     },
   });
 }
 
 /** What is to be read first stands first: the verdict, the chart, and then the numbers behind them. */
-function live(input: GroupsInput, group: LiveGroup): TemplateResult {
+function renderGroup(input: GroupsInput, group: LiveGroup): TemplateResult {
   const { strings, numbers } = input;
   const { snapshot } = group;
-  const height = rowHeight(snapshot.partitions.length);
-  const measured = input.unit === 'seconds' ? { ...group, points: inSeconds(group.points) } : group;
-  return html`${verdict(input, snapshot)}
-    <section class="chart" aria-label=${strings.chartLabel} data-region tabindex="-1">${lagOverTime(input, group)}</section>
-    <section class="assign" aria-label=${strings.assignment} data-region tabindex="-1" ${place({ '--prow': `${height}px` })}>
-      ${partitionTable({ group: measured, strings, numbers })}
-      ${links(snapshot, height, strings)}
-      ${consumerList({ ...practiceInput(input, snapshot), snapshot })}
+  const height = getRowHeight(snapshot.partitions.length);
+  const groupInUnit = input.unit === 'seconds' ? { ...group, points: toTimeLagPoints(group.points) } : group;
+  return html`${renderDiagnosis(input, snapshot)}
+    <section class="chart" aria-label=${strings.chartLabel} data-region tabindex="-1">${renderChart(input, group)}</section>
+    <section class="assign" aria-label=${strings.assignment} data-region tabindex="-1" ${inlineStyle({ '--prow': `${height}px` })}>
+      ${renderPartitionTable({ group: groupInUnit, strings, numbers })}
+      ${renderLinks(snapshot, height, strings)}
+      ${renderConsumerList({ ...buildPracticeInput(input, snapshot), snapshot })}
     </section>
-    ${topology(snapshot, strings)}`;
+    ${renderTopology(snapshot, strings)}`;
 }
 
-function verdict({ strings, numbers, isSilent }: GroupsInput, snapshot: GroupSnapshot): TemplateResult {
-  if (isSilent) {
+function renderDiagnosis(
+  { strings, numbers, isStale }: GroupsInput,
+  snapshot: GroupSnapshot,
+): TemplateResult {
+  if (isStale) {
     return html`<p class="reading">${strings.coordinatorSilent}</p>`;
   }
-  const { lead, rest } = sentenceOf(snapshot, strings, numbers);
-  return html`<p class="reading">${lead === '' ? nothing : html`<b>${lead}</b> `}${rest} ${removedWords(snapshot.partitions, strings, numbers)}</p>`;
+  const { lead, rest } = describeDiagnosis(snapshot, strings, numbers);
+  return html`<p class="reading">${lead === '' ? nothing : html`<b>${lead}</b> `}${rest} ${describeRemovedMessages(snapshot.partitions, strings, numbers)}</p>`;
 }
 
-function lagOverTime(input: GroupsInput, group: LiveGroup): TemplateResult {
+function renderChart(input: GroupsInput, group: LiveGroup): TemplateResult {
   const { strings, numbers, theme, unit, span } = input;
   const chartInput = { group, strings, numbers, theme, unit, span };
-  return html`<div class="chead"><h2>${strings.lag}</h2>${chart.readout(chartInput)}<span class="grow"></span>
-      ${choice({
+  return html`<div class="chead"><h2>${strings.lag}</h2>${chart.renderReadout(chartInput)}<span class="grow"></span>
+      ${radioGroup({
         label: strings.unit,
         options: [
           { value: 'messages', label: strings.unitMessages },
@@ -151,7 +154,7 @@ function lagOverTime(input: GroupsInput, group: LiveGroup): TemplateResult {
         value: unit,
         onChoose: setUnit,
       })}
-      <span class="muted spare" title=${strings.keptWhileOpen}>${watchedSince(group, input)}</span>
+      <span class="muted spare" title=${strings.keptWhileOpen}>${formatWatchedSince(group, input)}</span>
       <span class="span">${dropdown({
         label: strings.span,
         value: span,
@@ -170,56 +173,56 @@ function lagOverTime(input: GroupsInput, group: LiveGroup): TemplateResult {
 }
 
 /** Said while the axis shows more time than the group has been watched. */
-function watchedSince(group: LiveGroup, { span, strings }: GroupsInput): string {
+function formatWatchedSince(group: LiveGroup, { span, strings }: GroupsInput): string {
   const first = group.points[0]?.at ?? group.snapshot.at;
-  return first > group.snapshot.at - spanOf(group, span)
-    ? fillPlaceholders(strings.watchedSince, clock(first))
+  return first > group.snapshot.at - getSpanMs(group, span)
+    ? fillPlaceholders(strings.watchedSince, formatClock(first))
     : '';
 }
 
-function practiceInput(input: GroupsInput, snapshot: GroupSnapshot): PracticeBarInput {
+function buildPracticeInput(input: GroupsInput, snapshot: GroupSnapshot): PracticeBarInput {
   const target = { group: snapshot.group, topic: snapshot.topic };
-  const running = runningHere(input.practice, target);
+  const running = getRunningConsumers(input.practice, target);
   return {
     strings: input.strings,
     numbers: input.numbers,
     running,
-    count: practiceCount(target),
-    canPractise: input.cluster.status === 'running' && !isOtherKind(snapshot),
-    setCount: (count) => practise(target, count),
+    count: getPracticeCount(target),
+    canAddConsumers: input.cluster.status === 'running' && !isUnsupportedGroupType(snapshot),
+    setCount: (count) => setPracticeConsumers(target, count),
     target,
     partitions: snapshot.partitions.length,
     snapshot,
-    protocol: protocolOf(input.practice, running, input.protocol),
+    protocol: getEffectiveProtocol(input.practice, running, input.protocol),
     support: input.support,
     elsewhere: running.length === 0 && input.practice.consumers.length > 0 ? input.practice : undefined,
   };
 }
 
-function links(snapshot: GroupSnapshot, height: number, strings: PanelStrings): TemplateResult {
+function renderLinks(snapshot: GroupSnapshot, height: number, strings: PanelStrings): TemplateResult {
   const { active } = splitConsumers(snapshot.consumers);
   const partitions = snapshot.partitions.map((row) => row.partition);
   const total = Math.max(partitions.length, active.length) * height;
-  const still = snapshot.state === 'Stable' ? '' : 'moving';
-  const lines = html`<svg viewBox="0 0 100 ${total}" preserveAspectRatio="none" ${place({ height: `${total}px` })}>
-    ${linksOf(partitions, active, height).map(
-      (link) => svg`<path class="s ${lookClass(link.partition)}" d=${link.path}></path>`,
+  const stateClass = snapshot.state === 'Stable' ? '' : 'moving';
+  const lines = html`<svg viewBox="0 0 100 ${total}" preserveAspectRatio="none" ${inlineStyle({ height: `${total}px` })}>
+    ${buildLinks(partitions, active, height).map(
+      (link) => svg`<path class="s ${getPartitionClass(link.partition)}" d=${link.path}></path>`,
     )}
   </svg>`;
-  return html`<div class="links ${still}" aria-hidden="true">
+  return html`<div class="links ${stateClass}" aria-hidden="true">
     <div class="cap">${strings.isReadBy}</div>
-    ${partitions.length > mostLinks ? owners(snapshot, strings) : lines}
+    ${partitions.length > maxLinks ? renderOwnerNames(snapshot, strings) : lines}
   </div>`;
 }
 
 /** Over a dozen lines would be a tangle: then the names stand in their rows. */
-function owners(snapshot: GroupSnapshot, strings: PanelStrings): TemplateResult {
+function renderOwnerNames(snapshot: GroupSnapshot, strings: PanelStrings): TemplateResult {
   return html`<div class="names">
     ${snapshot.partitions.map((row) => html`<span class="cut ${row.consumer === null ? 'muted' : ''}">→ ${row.consumer ?? strings.nobody}</span>`)}
   </div>`;
 }
 
-function toolbar(input: GroupsInput): TemplateResult {
+function renderToolbar(input: GroupsInput): TemplateResult {
   const { strings, cluster, watch } = input;
   const snapshot = input.group?.snapshot;
   const more = (count: number): string => fillPlaceholders(strings.moreOptions, count);
@@ -238,30 +241,30 @@ function toolbar(input: GroupsInput): TemplateResult {
       label: strings.topic,
       icon: 'list-flat',
       value: watch.topic === '' ? (snapshot?.topic ?? '') : watch.topic,
-      options: topicsFor(cluster, snapshot),
+      options: sortTopicOptions(cluster, snapshot),
       placeholder: strings.chooseTopicShort,
       noMatch: strings.noMatch,
       more,
-      takesMatch: true,
+      selectsFirstMatch: true,
       onChoose: (topic) => watchGroup({ group: watch.group, topic }),
     })}</span>
     <span class="sep"></span>
     ${
       snapshot === undefined
         ? nothing
-        : html`${groupState(snapshot, input.isSilent, strings, input.numbers)}<span class="grow"></span>${actions(snapshot, strings)}`
+        : html`${renderGroupState(snapshot, input.isStale, strings, input.numbers)}<span class="grow"></span>${renderActions(snapshot, strings)}`
     }`;
 }
 
 /** Kafka removes no members of some groups. */
-function actions({ canRemove, kind }: GroupSnapshot, strings: PanelStrings): TemplateResult {
+function renderActions({ canRemove, kind }: GroupSnapshot, strings: PanelStrings): TemplateResult {
   const isRemovable = canRemove || kind === 'classic';
-  return html`<span class="end">${button({ label: strings.resetOffsets, icon: 'debug-step-back', onPress: () => actOnGroup('resetOffsets') })}${isRemovable ? iconButton({ icon: 'circle-slash', label: strings.removeMember, onPress: () => actOnGroup('removeMember') }) : nothing}${iconButton({ icon: 'trash', label: strings.deleteGroup, onPress: () => actOnGroup('delete') })}</span>`;
+  return html`<span class="end">${button({ label: strings.resetOffsets, icon: 'debug-step-back', onPress: () => runGroupAction('resetOffsets') })}${isRemovable ? iconButton({ icon: 'circle-slash', label: strings.removeMember, onPress: () => runGroupAction('removeMember') }) : nothing}${iconButton({ icon: 'trash', label: strings.deleteGroup, onPress: () => runGroupAction('delete') })}</span>`;
 }
 
 /** Topics the group reads first: they are what one looks for. */
-function topicsFor(cluster: ClusterSummary, snapshot: GroupSnapshot | undefined): readonly string[] {
+function sortTopicOptions(cluster: ClusterSummary, snapshot: GroupSnapshot | undefined): readonly string[] {
   const names = cluster.topics.map((topic) => topic.name);
-  const read = (snapshot?.topics ?? []).filter((name) => names.includes(name));
-  return [...read, ...names.filter((name) => !read.includes(name))];
+  const groupTopics = (snapshot?.topics ?? []).filter((name) => names.includes(name));
+  return [...groupTopics, ...names.filter((name) => !groupTopics.includes(name))];
 }

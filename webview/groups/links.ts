@@ -7,7 +7,7 @@ import type { ConsumerRow } from '../../src/dashboard/dashboardProtocol.ts';
 /** Width of the drawing in its own units; it is stretched to the space between the tables. */
 const width = 100;
 
-export interface Link {
+export interface AssignmentLink {
   readonly partition: number;
   readonly path: string;
 }
@@ -17,31 +17,31 @@ export function splitConsumers(consumers: readonly ConsumerRow[]): {
   readonly active: readonly ConsumerRow[];
   readonly idle: readonly ConsumerRow[];
 } {
-  return { active: consumers.filter((one) => !isIdle(one)), idle: consumers.filter(isIdle) };
+  return { active: consumers.filter((consumer) => !isIdle(consumer)), idle: consumers.filter(isIdle) };
 }
 
 /** Standby tasks are work, too. */
 export function isIdle({ partitions, otherTopicPartitions, tasks }: ConsumerRow): boolean {
-  const waiting = tasks === null ? 0 : tasks.standby.length + tasks.warmup.length;
-  return partitions.length + otherTopicPartitions + waiting === 0;
+  const passiveTasks = tasks === null ? 0 : tasks.standby.length + tasks.warmup.length;
+  return partitions.length + otherTopicPartitions + passiveTasks === 0;
 }
 
 /** Height of one row: less when there are many, so that a dozen still fits. */
-export function rowHeight(partitions: number): number {
+export function getRowHeight(partitions: number): number {
   return partitions <= 4 ? 44 : 30;
 }
 
 /** One line for each partition that an active consumer has, from row centre to row centre. */
-export function linksOf(
+export function buildLinks(
   partitions: readonly number[],
   active: readonly ConsumerRow[],
   height: number,
-): readonly Link[] {
+): readonly AssignmentLink[] {
   return active.flatMap((consumer, row) =>
-    consumer.partitions.flatMap((partition): readonly Link[] => {
+    consumer.partitions.flatMap((partition): readonly AssignmentLink[] => {
       const from = partitions.indexOf(partition);
-      const start = centre(from, height);
-      const end = centre(row, height);
+      const start = getRowCentre(from, height);
+      const end = getRowCentre(row, height);
       const bend = width / 2;
       return from < 0
         ? []
@@ -50,6 +50,6 @@ export function linksOf(
   );
 }
 
-function centre(row: number, height: number): number {
+function getRowCentre(row: number, height: number): number {
   return row * height + height / 2;
 }

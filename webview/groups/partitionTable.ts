@@ -11,24 +11,24 @@ import type {
   PartitionRow,
 } from '../../src/dashboard/dashboardProtocol.ts';
 import { icon } from '../icons.ts';
-import { lookClass, mark } from '../marks.ts';
+import { getPartitionClass, renderPartitionMarker } from '../marks.ts';
 import { openMessage } from '../messages/openMessage.ts';
 import type { LiveGroup } from '../practice/watchedGroup.ts';
-import type { Numbers } from '../words.ts';
-import { sparkHeight, sparkPath, sparkWidth } from './sparkline.ts';
+import type { NumberFormatter } from '../words.ts';
+import { buildSparklinePath, sparkHeight, sparkWidth } from './sparkline.ts';
 
 /** Rows drawn; a topic with more says so. */
-const shownRows = 200;
+const maxRows = 200;
 
-export interface TableInput {
+export interface PartitionTableInput {
   readonly group: LiveGroup;
   readonly strings: PanelStrings;
-  readonly numbers: Numbers;
+  readonly numbers: NumberFormatter;
 }
 
-export function partitionTable(input: TableInput): TemplateResult {
+export function renderPartitionTable(input: PartitionTableInput): TemplateResult {
   const { strings } = input;
-  const rows = input.group.snapshot.partitions.slice(0, shownRows);
+  const rows = input.group.snapshot.partitions.slice(0, maxRows);
   const isShare = input.group.snapshot.kind === 'share';
   const hidden = input.group.snapshot.partitions.length - rows.length;
   return html`<div class="ptable" role="table" aria-label=${strings.partitions}>
@@ -41,76 +41,79 @@ export function partitionTable(input: TableInput): TemplateResult {
       <span role="columnheader">${strings.lastMinute}</span>
       <span role="columnheader" class="only-narrow">${strings.consumer}</span>
     </div>
-    ${rows.map((row) => partitionRow(row, input))}
-    ${totalRow(input)}
+    ${rows.map((row) => renderPartitionRow(row, input))}
+    ${renderTotalRow(input)}
     ${hidden > 0 ? html`<div class="muted">${fillPlaceholders(strings.morePartitions, hidden)}</div>` : nothing}
   </div>`;
 }
 
-function partitionRow(row: PartitionRow, { group, strings, numbers }: TableInput): TemplateResult {
+function renderPartitionRow(
+  row: PartitionRow,
+  { group, strings, numbers }: PartitionTableInput,
+): TemplateResult {
   const values = group.points.map((point) => ({ at: point.at, value: point.lags[row.partition] ?? null }));
   const owner = row.consumer ?? strings.nobody;
   const position = row.committed ?? row.startOffset;
-  return html`<div class="prow" role="row" title=${rowTitle(row, group.snapshot.kind, strings, numbers)}>
-    <span class="pname" role="rowheader">${mark(row.partition)}<b>${row.partition}</b>
+  return html`<div class="prow" role="row" title=${formatRowTooltip(row, group.snapshot.kind, strings, numbers)}>
+    <span class="pname" role="rowheader">${renderPartitionMarker(row.partition)}<b>${row.partition}</b>
       <span class="muted cut">${row.leader < 0 ? strings.noLeader : fillPlaceholders(strings.broker, row.leader)}</span></span>
-    <span class="num mono" role="cell">${wayTo(row, row.end, offset(row.end, strings), group, strings)}</span>
-    <span class="num mono ${position === null ? 'muted' : ''}" role="cell">${wayTo(row, position, positionWords(row, strings), group, strings)}</span>
+    <span class="num mono" role="cell">${renderOffsetLink(row, row.end, formatOffset(row.end, strings), group, strings)}</span>
+    <span class="num mono ${position === null ? 'muted' : ''}" role="cell">${renderOffsetLink(row, position, formatPosition(row, strings), group, strings)}</span>
     <span class="num lag ${row.trend.kind === 'rising' ? 'hot' : ''}" role="cell">${row.lag === null ? '–' : numbers.count(row.lag)}</span>
-    <span class="num" role="cell">${behindText(row.timeLag, strings, numbers)}</span>
-    <span class="trend" role="cell">${spark(values, group.snapshot.at, lookClass(row.partition))}${trendWord(row.trend, strings, numbers)}</span>
+    <span class="num" role="cell">${formatTimeLag(row.timeLag, strings, numbers)}</span>
+    <span class="trend" role="cell">${renderSparkline(values, group.snapshot.at, getPartitionClass(row.partition))}${renderTrend(row.trend, strings, numbers)}</span>
     <span class="owner cut ${row.consumer === null ? 'muted' : ''}" role="cell"><span class="vh">${strings.isReadBy}</span><span class="only-narrow" aria-hidden="true">→ </span>${owner}</span>
   </div>`;
 }
 
 /** An offset leads to its message: the next that is read, or the last there is. */
-function wayTo(
+function renderOffsetLink(
   { partition, end }: PartitionRow,
-  to: number | null,
-  words: string,
+  target: number | null,
+  text: string,
   { snapshot }: LiveGroup,
   strings: PanelStrings,
 ): TemplateResult | string {
-  if (to === null || end === null || end === 0) {
-    return words;
+  if (target === null || end === null || end === 0) {
+    return text;
   }
-  const offset = Math.min(to, end - 1);
-  const label = fillPlaceholders(strings.openMessage, offset);
-  return html`<button type="button" class="link" title=${label} aria-label="${words}. ${label}" @click=${() => openMessage(snapshot.topic, { partition, offset })}>${words}</button>`;
+  const messageOffset = Math.min(target, end - 1);
+  const label = fillPlaceholders(strings.openMessage, messageOffset);
+  return html`<button type="button" class="link" title=${label} aria-label="${text}. ${label}" @click=${() => openMessage(snapshot.topic, { partition, offset: messageOffset })}>${text}</button>`;
 }
 
-function totalRow({ group, strings, numbers }: TableInput): TemplateResult {
+function renderTotalRow({ group, strings, numbers }: PartitionTableInput): TemplateResult {
   const { snapshot, points } = group;
-  const known = snapshot.partitions.map((row) => row.timeLag).filter((behind) => behind !== null);
-  const longest = known.reduce<PartitionRow['timeLag']>(
-    (most, one) => (most === null || one.milliseconds > most.milliseconds ? one : most),
+  const timeLags = snapshot.partitions.map((row) => row.timeLag).filter((timeLag) => timeLag !== null);
+  const longest = timeLags.reduce<PartitionRow['timeLag']>(
+    (max, timeLag) => (max === null || timeLag.milliseconds > max.milliseconds ? timeLag : max),
     null,
   );
   const values = points.map((point) => ({ at: point.at, value: point.total }));
   const all = snapshot.partitions.length;
-  const told = snapshot.partitions.filter(({ end }) => end !== null).length;
+  const available = snapshot.partitions.filter(({ end }) => end !== null).length;
   return html`<div class="prow sum" role="row">
-    <span class="muted" role="rowheader">${told === all ? fillPlaceholders(strings.allPartitions, all) : fillPlaceholders(strings.ofReplicas, told, all)}</span>
+    <span class="muted" role="rowheader">${available === all ? fillPlaceholders(strings.allPartitions, all) : fillPlaceholders(strings.ofReplicas, available, all)}</span>
     <span role="cell"></span>
     <span role="cell"></span>
-    <span class="num lag ${told === all ? '' : 'muted'}" role="cell">${snapshot.lag === null ? '–' : numbers.count(snapshot.lag)}</span>
-    <span class="num" role="cell">${longest === null ? '–' : behindText(longest, strings, numbers)}</span>
-    <span class="trend" role="cell">${spark(values, snapshot.at, 'tot')}${trendWord(snapshot.trend, strings, numbers)}</span>
+    <span class="num lag ${available === all ? '' : 'muted'}" role="cell">${snapshot.lag === null ? '–' : numbers.count(snapshot.lag)}</span>
+    <span class="num" role="cell">${longest === null ? '–' : formatTimeLag(longest, strings, numbers)}</span>
+    <span class="trend" role="cell">${renderSparkline(values, snapshot.at, 'tot')}${renderTrend(snapshot.trend, strings, numbers)}</span>
     <span role="cell" class="only-narrow"></span>
   </div>`;
 }
 
-function spark(
+function renderSparkline(
   values: readonly { readonly at: number; readonly value: number | null }[],
   now: number,
-  look: string,
+  className: string,
 ): TemplateResult {
   return html`<svg class="spark" viewBox="0 0 ${sparkWidth} ${sparkHeight}" aria-hidden="true">
-    <path class="s ${look}" d=${sparkPath(values, now)}></path>
+    <path class="s ${className}" d=${buildSparklinePath(values, now)}></path>
   </svg>`;
 }
 
-function trendWord(trend: LagTrend, strings: PanelStrings, numbers: Numbers): TemplateResult {
+function renderTrend(trend: LagTrend, strings: PanelStrings, numbers: NumberFormatter): TemplateResult {
   switch (trend.kind) {
     case 'unknown':
       return html`<span class="dir muted">–</span>`;
@@ -123,36 +126,40 @@ function trendWord(trend: LagTrend, strings: PanelStrings, numbers: Numbers): Te
   }
 }
 
-function behindText(behind: PartitionRow['timeLag'], strings: PanelStrings, numbers: Numbers): string {
-  if (behind === null) {
+function formatTimeLag(
+  timeLag: PartitionRow['timeLag'],
+  strings: PanelStrings,
+  numbers: NumberFormatter,
+): string {
+  if (timeLag === null) {
     return '–';
   }
-  const time = numbers.age(behind.milliseconds);
-  return behind.atLeast ? fillPlaceholders(strings.moreThan, time) : time;
+  const time = numbers.age(timeLag.milliseconds);
+  return timeLag.atLeast ? fillPlaceholders(strings.moreThan, time) : time;
 }
 
-function rowTitle(
+function formatRowTooltip(
   row: PartitionRow,
   kind: GroupSnapshot['kind'],
   strings: PanelStrings,
-  numbers: Numbers,
+  numbers: NumberFormatter,
 ): string {
-  const words = kind === 'share' ? strings.shareOffsetsOf : strings.offsetsOf;
+  const template = kind === 'share' ? strings.shareOffsetsOf : strings.offsetsOf;
   const offsets = fillPlaceholders(
-    words,
+    template,
     row.partition,
-    offset(row.end, strings),
-    positionWords(row, strings),
+    formatOffset(row.end, strings),
+    formatPosition(row, strings),
   );
   return row.removed === 0
     ? offsets
     : `${offsets}\n${fillPlaceholders(strings.removedUnread, numbers.count(row.removed))}`;
 }
 
-function offset(value: number | null, strings: PanelStrings): string {
+function formatOffset(value: number | null, strings: PanelStrings): string {
   return value === null ? strings.unknown : String(value);
 }
 
-function positionWords({ committed, startOffset }: PartitionRow, strings: PanelStrings): string {
+function formatPosition({ committed, startOffset }: PartitionRow, strings: PanelStrings): string {
   return String(committed ?? startOffset ?? strings.none);
 }

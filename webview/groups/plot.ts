@@ -3,7 +3,7 @@
  * top, so that they stay readable and follow the theme.
  */
 import uPlot from 'uplot';
-import { colourOf, tintOf } from '../colours.ts';
+import { resolveColour, resolveTint } from '../colours.ts';
 
 interface PlotLine {
   readonly values: readonly (number | null)[];
@@ -31,14 +31,14 @@ interface PlotData {
 
 export class Plot {
   readonly element: HTMLElement;
-  readonly #resized: (width: number, height: number) => void;
+  readonly #onResize: (width: number, height: number) => void;
   #chart: uPlot | undefined;
   #data: PlotData | undefined;
-  #looks = '';
+  #styleKey = '';
 
   /** `resized` is told both in px. */
-  constructor(resized: (width: number, height: number) => void) {
-    this.#resized = resized;
+  constructor(onResize: (width: number, height: number) => void) {
+    this.#onResize = onResize;
     this.element = document.createElement('div');
     this.element.className = 'canvas';
     this.element.setAttribute('aria-hidden', 'true');
@@ -48,16 +48,16 @@ export class Plot {
   /** Draws new data; the chart is made anew only when the lines or the theme look different. */
   draw(data: PlotData, theme: number): void {
     this.#data = data;
-    const looks = JSON.stringify([
+    const styleKey = JSON.stringify([
       theme,
       data.band !== undefined,
       data.lines.map((line) => [line.hue, line.dash]),
     ]);
-    if (this.#chart === undefined || looks !== this.#looks) {
-      this.#looks = looks;
+    if (this.#chart === undefined || styleKey !== this.#styleKey) {
+      this.#styleKey = styleKey;
       this.#rebuild(data);
     } else {
-      this.#chart.setData(columns(data), false);
+      this.#chart.setData(toAlignedData(data), false);
       this.#rescale(data);
     }
   }
@@ -65,7 +65,7 @@ export class Plot {
   #rebuild(data: PlotData): void {
     this.#chart?.destroy();
     const { clientWidth: width, clientHeight: height } = this.element;
-    this.#chart = new uPlot(optionsFor(data, width, height), columns(data), this.element);
+    this.#chart = new uPlot(buildOptions(data, width, height), toAlignedData(data), this.element);
     this.#rescale(data);
   }
 
@@ -83,22 +83,22 @@ export class Plot {
       if (this.#data !== undefined) {
         this.#rescale(this.#data);
       }
-      this.#resized(width, height);
+      this.#onResize(width, height);
     }
   }
 }
 
-function optionsFor(data: PlotData, width: number, height: number): uPlot.Options {
+function buildOptions(data: PlotData, width: number, height: number): uPlot.Options {
   const band: uPlot.Series[] =
     data.band === undefined ? [] : [{ points: { show: false } }, { points: { show: false } }];
   const lines = data.lines.map(
     (line): uPlot.Series => ({
-      stroke: colourOf(line.hue),
+      stroke: resolveColour(line.hue),
       width: line.width,
       dash: [...line.dash],
       spanGaps: false,
       points: { show: false },
-      ...(line.fill === undefined ? {} : { fill: tintOf(line.hue, line.fill) }),
+      ...(line.fill === undefined ? {} : { fill: resolveTint(line.hue, line.fill) }),
     }),
   );
   return {
@@ -111,11 +111,13 @@ function optionsFor(data: PlotData, width: number, height: number): uPlot.Option
     scales: { x: { time: false, auto: false }, y: { auto: false } },
     series: [{}, ...band, ...lines],
     bands:
-      data.band === undefined ? [] : [{ series: [2, 1], fill: tintOf(['--vscode-charts-foreground'], 18) }],
+      data.band === undefined
+        ? []
+        : [{ series: [2, 1], fill: resolveTint(['--vscode-charts-foreground'], 18) }],
   };
 }
 
-function columns(data: PlotData): uPlot.AlignedData {
+function toAlignedData(data: PlotData): uPlot.AlignedData {
   const band = data.band === undefined ? [] : [data.band.low, data.band.high];
   return [data.x, ...band, ...data.lines.map((line) => line.values)].map((column) => [
     ...column,

@@ -11,22 +11,22 @@ import type {
   PanelStrings,
   PartitionRow,
 } from '../../src/dashboard/dashboardProtocol.ts';
-import { reasonWords } from '../reasonWords.ts';
-import type { Numbers } from '../words.ts';
+import { describeRebalanceReason } from '../reasonWords.ts';
+import type { NumberFormatter } from '../words.ts';
 
-export interface Sentence {
+export interface DiagnosisSentence {
   /** In bold. */
   readonly lead: string;
   readonly rest: string;
 }
 
-export function sentenceOf(
+export function describeDiagnosis(
   { diagnosis, events, kind }: Pick<GroupSnapshot, 'reading' | 'events' | 'kind'>,
   strings: PanelStrings,
-  numbers: Numbers,
-): Sentence {
-  const ofQueue = kind === 'share' ? queueSentence(diagnosis, strings, numbers) : undefined;
-  if (ofQueue !== undefined) return ofQueue;
+  numbers: NumberFormatter,
+): DiagnosisSentence {
+  const shareSentence = kind === 'share' ? describeShareDiagnosis(diagnosis, strings, numbers) : undefined;
+  if (shareSentence !== undefined) return shareSentence;
   switch (diagnosis.kind) {
     case 'missingTopics':
       return {
@@ -36,7 +36,7 @@ export function sentenceOf(
     case 'unknown':
       return { lead: '', rest: strings.readingUnknown };
     case 'rebalancing':
-      return { lead: rebalancingLead(events, strings), rest: strings.readingRebalancing };
+      return { lead: formatRebalancingLead(events, strings), rest: strings.readingRebalancing };
     case 'killed':
       return {
         lead: fillPlaceholders(strings.readingKilledLead, diagnosis.consumer),
@@ -59,10 +59,10 @@ export function sentenceOf(
     case 'nobodyReads':
       return {
         lead: strings.readingNobodyLead,
-        rest: waitingWords(diagnosis.waiting, strings, numbers),
+        rest: describeBacklog(diagnosis.waiting, strings, numbers),
       };
     case 'fallsBehind':
-      return fallsBehind(diagnosis, strings, numbers);
+      return describeFallingBehind(diagnosis, strings, numbers);
     case 'waits': {
       const { partition, transactionalId, seconds } = diagnosis;
       return {
@@ -84,7 +84,7 @@ export function sentenceOf(
       return {
         lead: fillPlaceholders(
           strings.readingCatchesUpLead,
-          numbers.seconds(roundedSeconds(diagnosis.seconds)),
+          numbers.seconds(roundEstimate(diagnosis.seconds)),
         ),
         rest:
           diagnosis.producedPerSecond === 0
@@ -107,30 +107,30 @@ export function sentenceOf(
  * A share group commits nothing, and all of its consumers may read a partition. undefined where that makes no
  * difference.
  */
-function queueSentence(
-  reading: GroupDiagnosis,
+function describeShareDiagnosis(
+  diagnosis: GroupDiagnosis,
   strings: PanelStrings,
-  numbers: Numbers,
-): Sentence | undefined {
-  switch (reading.kind) {
+  numbers: NumberFormatter,
+): DiagnosisSentence | undefined {
+  switch (diagnosis.kind) {
     case 'neverCommitted':
       return { lead: strings.queueUnreadLead, rest: strings.queueUnread };
     case 'nobodyReads':
-      return reading.waiting === 0
+      return diagnosis.waiting === 0
         ? { lead: strings.readingNobodyLead, rest: strings.queueEmpty }
         : undefined;
     case 'standsStill':
       return {
-        lead: fillPlaceholders(strings.readingStillLead, reading.partition),
-        rest: fillPlaceholders(strings.queueStill, numbers.count(reading.waiting)),
+        lead: fillPlaceholders(strings.readingStillLead, diagnosis.partition),
+        rest: fillPlaceholders(strings.queueStill, numbers.count(diagnosis.waiting)),
       };
     case 'fallsBehind':
       return {
-        lead: fillPlaceholders(strings.readingBehindLead, reading.partition),
+        lead: fillPlaceholders(strings.readingBehindLead, diagnosis.partition),
         rest: fillPlaceholders(
           strings.queueBehind,
-          numbers.rate(reading.consumedPerSecond),
-          numbers.rate(reading.producedPerSecond),
+          numbers.rate(diagnosis.consumedPerSecond),
+          numbers.rate(diagnosis.producedPerSecond),
         ),
       };
     default:
@@ -138,7 +138,7 @@ function queueSentence(
   }
 }
 
-function waitingWords(waiting: number | null, strings: PanelStrings, numbers: Numbers): string {
+function describeBacklog(waiting: number | null, strings: PanelStrings, numbers: NumberFormatter): string {
   if (waiting === null) return strings.readingNobodyUnknown;
   return waiting === 0
     ? strings.readingNobodyNothing
@@ -146,18 +146,18 @@ function waitingWords(waiting: number | null, strings: PanelStrings, numbers: Nu
 }
 
 /** With the cause, where the cluster tells it. */
-function rebalancingLead(events: readonly GroupEvent[], strings: PanelStrings): string {
+function formatRebalancingLead(events: readonly GroupEvent[], strings: PanelStrings): string {
   const last = events.findLast((event) => event.kind === 'rebalance');
   return last?.to === null
-    ? fillPlaceholders(strings.readingRebalancingWhy, reasonWords(last.reason, strings))
+    ? fillPlaceholders(strings.readingRebalancingWhy, describeRebalanceReason(last.reason, strings))
     : strings.readingRebalancingLead;
 }
 
 /** What no lag shows any more; empty for most groups. */
-export function removedWords(
+export function describeRemovedMessages(
   partitions: readonly PartitionRow[],
   strings: PanelStrings,
-  numbers: Numbers,
+  numbers: NumberFormatter,
 ): string {
   const removed = partitions.reduce((sum, row) => sum + row.removed, 0);
   return removed === 0
@@ -165,25 +165,25 @@ export function removedWords(
     : `${fillPlaceholders(strings.removedUnread, numbers.count(removed))} ${strings.resetDecides}`;
 }
 
-function fallsBehind(
-  reading: Extract<GroupDiagnosis, { readonly kind: 'fallsBehind' }>,
+function describeFallingBehind(
+  diagnosis: Extract<GroupDiagnosis, { readonly kind: 'fallsBehind' }>,
   strings: PanelStrings,
-  numbers: Numbers,
-): Sentence {
-  const lead = fillPlaceholders(strings.readingBehindLead, reading.partition);
-  if (reading.consumer === null) {
+  numbers: NumberFormatter,
+): DiagnosisSentence {
+  const lead = fillPlaceholders(strings.readingBehindLead, diagnosis.partition);
+  if (diagnosis.consumer === null) {
     return { lead, rest: strings.readingBehindNobody };
   }
-  const { consumedPerSecond, producedPerSecond, consumer, ownedByConsumer, idleConsumers } = reading;
-  const what = fillPlaceholders(
+  const { consumedPerSecond, producedPerSecond, consumer, ownedByConsumer, idleConsumers } = diagnosis;
+  const rates = fillPlaceholders(
     strings.readingBehind,
     consumer,
     numbers.rate(consumedPerSecond),
     numbers.rate(producedPerSecond),
   );
-  return { lead, rest: `${what} ${nextStep()}` };
+  return { lead, rest: `${rates} ${suggestNextStep()}` };
 
-  function nextStep(): string {
+  function suggestNextStep(): string {
     if (ownedByConsumer > 1) {
       return fillPlaceholders(strings.readingBehindShare, consumer, ownedByConsumer);
     }
@@ -192,6 +192,6 @@ function fallsBehind(
 }
 
 /** Whole seconds below ten, then steps of five: an estimate must not pretend to be exact, nor tick. */
-function roundedSeconds(seconds: number): number {
+function roundEstimate(seconds: number): number {
   return seconds < 10 ? Math.max(1, Math.round(seconds)) : Math.round(seconds / 5) * 5;
 }

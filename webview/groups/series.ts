@@ -4,10 +4,10 @@
 import type { LagPoint } from '../../src/dashboard/dashboardProtocol.ts';
 
 /** Above this many partitions the chart draws the worst few; a line for each would be a tangle. */
-const allLines = 12;
-const worstLines = 5;
+const maxLines = 12;
+const topLagLines = 5;
 /** A silence longer than this (ms) is a gap, never a line. */
-const gapAfter = 3_000;
+const maxSampleGapMs = 3_000;
 
 export interface LagColumns {
   /** Seconds since the epoch, as uPlot has it. */
@@ -23,7 +23,7 @@ export interface LagColumns {
 }
 
 /** The points with ages in place of lags, in seconds: then the oldest of all stands for the total. */
-export function inSeconds(points: readonly LagPoint[]): readonly LagPoint[] {
+export function toTimeLagPoints(points: readonly LagPoint[]): readonly LagPoint[] {
   return points.map((point) => {
     const lags = point.ages.map((age) => (age === null ? null : age / 1_000));
     return {
@@ -37,14 +37,14 @@ export function inSeconds(points: readonly LagPoint[]): readonly LagPoint[] {
   });
 }
 
-export function columnsOf(points: readonly LagPoint[]): LagColumns {
+export function toLagColumns(points: readonly LagPoint[]): LagColumns {
   const rows = withBreaks(points);
-  const partitions = rows.reduce((most, row) => Math.max(most, row.lags.length), 0);
-  const drawn = drawnPartitions(points, partitions);
+  const partitions = rows.reduce((max, row) => Math.max(max, row.lags.length), 0);
+  const drawn = selectDrawnPartitions(points, partitions);
   const rest = Array.from({ length: partitions }, (_, partition) => partition).filter(
-    (one) => !drawn.includes(one),
+    (partition) => !drawn.includes(partition),
   );
-  const restOf = (row: LagPoint): readonly number[] =>
+  const getOtherLags = (row: LagPoint): readonly number[] =>
     rest.map((partition) => row.lags[partition] ?? null).filter((lag) => lag !== null);
   return {
     x: rows.map((row) => row.at / 1_000),
@@ -54,8 +54,8 @@ export function columnsOf(points: readonly LagPoint[]): LagColumns {
       rest.length === 0
         ? undefined
         : {
-            low: rows.map((row) => extreme(Math.min, restOf(row))),
-            high: rows.map((row) => extreme(Math.max, restOf(row))),
+            low: rows.map((row) => extreme(Math.min, getOtherLags(row))),
+            high: rows.map((row) => extreme(Math.max, getOtherLags(row))),
           },
     produced: rows.map((row) => row.produced),
     consumed: rows.map((row) => row.consumed),
@@ -63,18 +63,18 @@ export function columnsOf(points: readonly LagPoint[]): LagColumns {
 }
 
 /** The partitions with a line of their own, in order of number: all, or the five with the most lag now. */
-export function drawnPartitions(points: readonly LagPoint[], partitions: number): readonly number[] {
+export function selectDrawnPartitions(points: readonly LagPoint[], partitions: number): readonly number[] {
   const all = Array.from({ length: partitions }, (_, partition) => partition);
-  if (partitions <= allLines) {
+  if (partitions <= maxLines) {
     return all;
   }
   const last = points.at(-1)?.lags ?? [];
-  const byLag = [...all].sort((one, other) => (last[other] ?? -1) - (last[one] ?? -1) || one - other);
-  return byLag.slice(0, worstLines).sort((one, other) => one - other);
+  const byLag = [...all].sort((a, b) => (last[b] ?? -1) - (last[a] ?? -1) || a - b);
+  return byLag.slice(0, topLagLines).sort((a, b) => a - b);
 }
 
 /** The point nearest to a moment; undefined when none is within two seconds of it. */
-export function pointAt(points: readonly LagPoint[], at: number): LagPoint | undefined {
+export function findNearestPoint(points: readonly LagPoint[], at: number): LagPoint | undefined {
   let nearest: LagPoint | undefined;
   for (const point of points) {
     if (nearest === undefined || Math.abs(point.at - at) < Math.abs(nearest.at - at)) {
@@ -88,9 +88,9 @@ export function pointAt(points: readonly LagPoint[], at: number): LagPoint | und
 function withBreaks(points: readonly LagPoint[]): readonly LagPoint[] {
   const rows: LagPoint[] = [];
   for (const point of points) {
-    const before = rows.at(-1);
-    if (before !== undefined && point.at - before.at > gapAfter) {
-      rows.push({ at: before.at + 1, lags: [], ages: [], total: null, produced: null, consumed: null });
+    const previous = rows.at(-1);
+    if (previous !== undefined && point.at - previous.at > maxSampleGapMs) {
+      rows.push({ at: previous.at + 1, lags: [], ages: [], total: null, produced: null, consumed: null });
     }
     rows.push(point);
   }

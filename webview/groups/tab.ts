@@ -8,10 +8,10 @@ import * as watched from '../practice/watchedGroup.ts';
 import { draft } from '../publish/publishState.ts';
 import * as frame from '../state.ts';
 import type { View } from '../view.ts';
-import { clock } from '../words.ts';
+import { formatClock } from '../words.ts';
 import { groupsModel, togglePause } from './groupsActions.ts';
 import * as state from './groupsState.ts';
-import { groupsView } from './groupsView.ts';
+import { renderGroupsView } from './groupsView.ts';
 
 export const groupsTab: View = {
   ...groupsModel,
@@ -19,7 +19,7 @@ export const groupsTab: View = {
   template(strings) {
     const { topics, staleGroups } = frame.cluster.value;
     const firstTopic = topics.find((topic) => topic.name === draft.value.topic) ?? topics[0];
-    return groupsView({
+    return renderGroupsView({
       strings,
       numbers: frame.numbers.value,
       cluster: frame.cluster.value,
@@ -27,17 +27,17 @@ export const groupsTab: View = {
       practice: practice.value,
       protocol: protocol.value,
       support: support.value,
-      group: watched.held.value ?? watched.live.value,
+      group: watched.pausedGroup.value ?? watched.live.value,
       failure: watched.failure.value,
-      paused: watched.held.value !== null,
+      paused: watched.pausedGroup.value !== null,
       theme: frame.theme.value,
       unit: state.unit.value,
       span: state.span.value,
-      isSilent: staleGroups.includes(watched.watch.value.group) || frame.trouble.value?.source === 'poll',
+      isStale: staleGroups.includes(watched.watch.value.group) || frame.error.value?.source === 'poll',
       firstTopic: firstTopic?.name ?? '',
     });
   },
-  status: groupsStatus,
+  status: renderStatus,
   onKey(event) {
     if (event.key === ' ') {
       togglePause();
@@ -47,18 +47,18 @@ export const groupsTab: View = {
   },
 };
 
-function groupsStatus(strings: PanelStrings): TemplateResult {
-  const group = state.shown.value;
+function renderStatus(strings: PanelStrings): TemplateResult {
+  const group = state.shownGroup.value;
   if (group === undefined) {
     return html`<span>${strings.nothingWatched}</span>`;
   }
   const { at, coordinator, kind } = group.snapshot;
   const isShare = kind === 'share';
-  const paused = watched.held.value !== null;
-  const stale = frame.trouble.value !== null;
+  const paused = watched.pausedGroup.value !== null;
+  const stale = frame.error.value !== null;
   return html`<span
       >${icon(paused ? 'debug-pause' : stale ? 'history' : 'play')}${
-        paused || stale ? fillPlaceholders(strings.asOf, clock(at)) : strings.liveEverySecond
+        paused || stale ? fillPlaceholders(strings.asOf, formatClock(at)) : strings.liveEverySecond
       }</span
     >
     <span>${isShare ? strings.queueCoordinator : strings.fromCoordinator} <b>${coordinator < 0 ? '–' : fillPlaceholders(strings.broker, coordinator)}</b></span>

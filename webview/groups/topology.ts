@@ -6,11 +6,11 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import type { GroupSnapshot, PanelStrings, SubtopologyRow } from '../../src/dashboard/dashboardProtocol.ts';
 import { icon } from '../icons.ts';
 
-export function topology(
-  { topology: parts }: GroupSnapshot,
+export function renderTopology(
+  { topology: subtopologies }: GroupSnapshot,
   strings: PanelStrings,
 ): TemplateResult | typeof nothing {
-  if (parts.length === 0) return nothing;
+  if (subtopologies.length === 0) return nothing;
   return html`<section class="topology" aria-label=${strings.topology} data-region tabindex="-1">
     <div role="table" aria-label=${strings.topology}>
     <div class="trow h" role="row">
@@ -19,24 +19,24 @@ export function topology(
       <span role="columnheader">${strings.repartitionTopics}</span>
       <span role="columnheader">${strings.changelogTopics}</span>
     </div>
-    ${parts.map((part) => row(part, strings))}
+    ${subtopologies.map((subtopology) => renderRow(subtopology, strings))}
     </div>
   </section>`;
 }
 
-function row(part: SubtopologyRow, strings: PanelStrings): TemplateResult {
+function renderRow(subtopology: SubtopologyRow, strings: PanelStrings): TemplateResult {
   return html`<div class="trow" role="row">
-    <b role="rowheader">${part.id}</b>
-    <span role="cell" data-label=${strings.sourceTopics}>${part.sourceTopics.map((topic) =>
-      part.missing.includes(topic)
+    <b role="rowheader">${subtopology.id}</b>
+    <span role="cell" data-label=${strings.sourceTopics}>${subtopology.sourceTopics.map((topic) =>
+      subtopology.missing.includes(topic)
         ? html`<span class="warn cut" title=${strings.sourceMissing}>${icon('warning')}${topic}</span>`
-        : name(topic),
+        : renderTopicName(topic),
     )}</span>
-    <span role="cell" data-label=${strings.repartitionTopics}>${part.repartitionTopics.map(name)}</span>
-    <span role="cell" data-label=${strings.changelogTopics}>${part.changelogTopics.map(name)}</span>
+    <span role="cell" data-label=${strings.repartitionTopics}>${subtopology.repartitionTopics.map(renderTopicName)}</span>
+    <span role="cell" data-label=${strings.changelogTopics}>${subtopology.changelogTopics.map(renderTopicName)}</span>
   </div>`;
 }
 
-function name(topic: string): TemplateResult {
+function renderTopicName(topic: string): TemplateResult {
   return html`<span class="cut" title=${topic}>${topic}</span>`;
 }

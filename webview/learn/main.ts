@@ -21,16 +21,16 @@ declare function acquireVsCodeApi(): { postMessage(message: LearnRequest): void 
 const api = acquireVsCodeApi();
 const doubleClickMs = 400;
 /** When the page began to ask for something else. */
-let openedAt = Number.NEGATIVE_INFINITY;
+let taskChangedAt = Number.NEGATIVE_INFINITY;
 
-function draw(page: LearnPage): TemplateResult {
-  return page.kind === 'list' ? list(page) : lesson(page);
+function renderPage(page: LearnPage): TemplateResult {
+  return page.kind === 'list' ? renderLessonList(page) : renderLesson(page);
 }
 
-function list({ title: heading, notice, lessons, next, rest }: LessonList): TemplateResult {
+function renderLessonList({ title: heading, notice, lessons, next, rest }: LessonList): TemplateResult {
   return html`
     <h1 class="heard">${heading}</h1>
-    ${notice === null ? nothing : noticeOf(notice)}
+    ${notice === null ? nothing : renderNotice(notice)}
     <ol class="lessons">
       ${lessons.map(
         ({ id, title, state, note }) => html`<li class=${state}>
@@ -42,15 +42,24 @@ function list({ title: heading, notice, lessons, next, rest }: LessonList): Temp
         </li>`,
       )}
     </ol>
-    ${next === null ? nothing : html`<div class="foot">${button(next, 'primary')}</div>`}
-    ${rest === null ? nothing : html`<p class="rest">${rest.text} ${link(rest.button)}</p>`}
+    ${next === null ? nothing : html`<div class="foot">${renderButton(next, 'primary')}</div>`}
+    ${rest === null ? nothing : html`<p class="rest">${rest.text} ${renderLink(rest.button)}</p>`}
   `;
 }
 
-function lesson({ title, progress, notice, warning, done, step, why, next }: OpenLesson): TemplateResult {
+function renderLesson({
+  title,
+  progress,
+  notice,
+  warning,
+  done,
+  step,
+  why,
+  next,
+}: OpenLesson): TemplateResult {
   return html`
     <header><h1>${title}</h1><small>${progress}</small></header>
-    ${notice === null ? nothing : noticeOf(notice)}
+    ${notice === null ? nothing : renderNotice(notice)}
     ${warning === null ? nothing : html`<p class="rest">${warning}</p>`}
     <ol class="steps">
       ${done.map(
@@ -59,15 +68,20 @@ function lesson({ title, progress, notice, warning, done, step, why, next }: Ope
           <div><p>${task}</p><p class="result">${result}</p></div>
         </li>`,
       )}
-      ${step === null ? nothing : openStep(step)}
+      ${step === null ? nothing : renderOpenStep(step)}
     </ol>
-    <p class="why"><b>${why.question}</b> ${why.text} ${link(why.button)}</p>
-    ${next === null ? nothing : html`<div class="foot">${button(next, 'primary')}</div>`}
+    <p class="why"><b>${why.question}</b> ${why.text} ${renderLink(why.button)}</p>
+    ${next === null ? nothing : html`<div class="foot">${renderButton(next, 'primary')}</div>`}
     <p class="heard" role="status">${done.at(-1)?.result ?? ''} ${step?.hint?.text ?? ''}</p>
   `;
 }
 
-function openStep({ task, button: act, hint, meter }: NonNullable<OpenLesson['step']>): TemplateResult {
+function renderOpenStep({
+  task,
+  button: action,
+  hint,
+  meter,
+}: NonNullable<OpenLesson['step']>): TemplateResult {
   return html`<li class="open" aria-current="step">
     ${icon('record')}
     <div>
@@ -79,63 +93,63 @@ function openStep({ task, button: act, hint, meter }: NonNullable<OpenLesson['st
               <progress aria-label=${meter.text} value=${meter.passed} max=${meter.of}></progress>`
       }
       ${hint === null ? nothing : html`<p class="hint">${icon('warning', 'warn')}<span>${hint.text}</span></p>`}
-      <div class="acts">${act ? button(act, 'primary') : nothing}${hint?.button ? button(hint.button, 'secondary') : nothing}</div>
+      <div class="acts">${action ? renderButton(action, 'primary') : nothing}${hint?.button ? renderButton(hint.button, 'secondary') : nothing}</div>
     </div>
   </li>`;
 }
 
-function noticeOf({ text, button: act }: Notice): TemplateResult {
+function renderNotice({ text, button: action }: Notice): TemplateResult {
   return html`<div class="notice" role="alert">
     ${icon('warning', 'warn')}
-    <div><p>${text}</p>${act === null ? nothing : button(act, 'secondary')}</div>
+    <div><p>${text}</p>${action === null ? nothing : renderButton(action, 'secondary')}</div>
   </div>`;
 }
 
-function button({ label, request }: Button, appearance: 'primary' | 'secondary'): TemplateResult {
+function renderButton({ label, request }: Button, appearance: 'primary' | 'secondary'): TemplateResult {
   // The next step's button stands where the last one was: the second half of a double click is not meant for
   // it.
-  const press = (): void => {
-    if (performance.now() - openedAt > doubleClickMs) api.postMessage(request);
+  const onClick = (): void => {
+    if (performance.now() - taskChangedAt > doubleClickMs) api.postMessage(request);
   };
-  return html`<button type="button" class=${appearance} @click=${press}>${label}</button>`;
+  return html`<button type="button" class=${appearance} @click=${onClick}>${label}</button>`;
 }
 
 /** A button, since VS Code scrolls to the top of a page when a link without an address is selected. */
-function link(target: Button | null): TemplateResult | typeof nothing {
+function renderLink(target: Button | null): TemplateResult | typeof nothing {
   if (target === null) return nothing;
-  const press = (): void => api.postMessage(target.request);
-  return html`<button type="button" class="link" @click=${press}>${target.label}</button>`;
+  const onClick = (): void => api.postMessage(target.request);
+  return html`<button type="button" class="link" @click=${onClick}>${target.label}</button>`;
 }
 
 /** Arrows go from one button to the next, as in VS Code's lists. */
 function moveFocus(event: KeyboardEvent): void {
-  const by = { ArrowDown: 1, ArrowUp: -1 }[event.key];
-  if (by === undefined) return;
-  const all = [...document.querySelectorAll<HTMLElement>('button')];
-  const next = all.indexOf(document.activeElement as HTMLElement) + by;
-  all[Math.max(0, Math.min(next, all.length - 1))]?.focus();
+  const direction = { ArrowDown: 1, ArrowUp: -1 }[event.key];
+  if (direction === undefined) return;
+  const buttons = [...document.querySelectorAll<HTMLElement>('button')];
+  const next = buttons.indexOf(document.activeElement as HTMLElement) + direction;
+  buttons[Math.max(0, Math.min(next, buttons.length - 1))]?.focus();
   event.preventDefault();
 }
 
 /** What is to do now. */
-const openTask = '.steps .open p';
+const taskSelector = '.steps .open p';
 /** What keeps the lesson from going on, or what failed. */
-const noticeText = '.notice p';
+const noticeSelector = '.notice p';
 
-function textOf(selector: string): string | undefined {
+function readText(selector: string): string | undefined {
   return document.querySelector(selector)?.textContent ?? undefined;
 }
 
 const root = document.getElementById('panel');
 window.addEventListener('message', ({ data }: MessageEvent<LearnNews>) => {
   if (data?.type !== 'page' || root === null) return;
-  const before = { task: textOf(openTask), notice: textOf(noticeText) };
-  render(html`<main>${draw(data.page)}</main>`, root);
-  if (textOf(noticeText) !== before.notice) {
-    document.querySelector(noticeText)?.scrollIntoView({ block: 'nearest' });
+  const before = { task: readText(taskSelector), notice: readText(noticeSelector) };
+  render(html`<main>${renderPage(data.page)}</main>`, root);
+  if (readText(noticeSelector) !== before.notice) {
+    document.querySelector(noticeSelector)?.scrollIntoView({ block: 'nearest' });
   }
-  if (textOf(openTask) === before.task) return;
-  openedAt = performance.now();
+  if (readText(taskSelector) === before.task) return;
+  taskChangedAt = performance.now();
   document.querySelector('.steps .open, .foot')?.scrollIntoView({ block: 'nearest' });
 });
 document.addEventListener('keydown', moveFocus);

@@ -5,21 +5,21 @@
 import { type Signal, signal } from '@preact/signals-core';
 import { html, type TemplateResult } from 'lit-html';
 import { createRef, type Ref, ref } from 'lit-html/directives/ref.js';
-import { place } from '../place.ts';
+import { inlineStyle } from '../place.ts';
 
 const lineHeight = 18;
-const spare = 10;
+const overscanLines = 10;
 /** Milliseconds of making lines before the page has its turn. */
-const stretch = 8;
+const timeSliceMs = 8;
 
 /** Lines as they are made. */
-export class LineMaker<Line> {
+export class LineBuffer<Line> {
   readonly lines: Line[] = [];
   readonly count: Signal<number> = signal(0);
   #timer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(source: Iterator<Line>) {
-    this.#make(source);
+    this.#fill(source);
   }
 
   /** Makes no more. */
@@ -27,8 +27,8 @@ export class LineMaker<Line> {
     clearTimeout(this.#timer);
   }
 
-  #make(source: Iterator<Line>): void {
-    const until = performance.now() + stretch;
+  #fill(source: Iterator<Line>): void {
+    const deadline = performance.now() + timeSliceMs;
     do {
       const next = source.next();
       if (next.done === true) {
@@ -36,9 +36,9 @@ export class LineMaker<Line> {
         return;
       }
       this.lines.push(next.value);
-    } while (performance.now() < until);
+    } while (performance.now() < deadline);
     this.count.value = this.lines.length;
-    this.#timer = setTimeout(() => this.#make(source), 0);
+    this.#timer = setTimeout(() => this.#fill(source), 0);
   }
 }
 
@@ -50,13 +50,13 @@ interface CodeInput {
 
 export class CodeView {
   readonly #first: Signal<number> = signal(0);
-  readonly #fits: Signal<number> = signal(40);
+  readonly #visibleCount: Signal<number> = signal(40);
   readonly #element: Ref<HTMLElement> = createRef();
-  #watcher: ResizeObserver | undefined;
+  #resizeObserver: ResizeObserver | undefined;
 
   template({ label, count, line }: CodeInput): TemplateResult {
-    const first = Math.max(0, Math.min(this.#first.value, count - 1) - spare);
-    const last = Math.min(count, this.#first.value + this.#fits.value + spare);
+    const first = Math.max(0, Math.min(this.#first.value, count - 1) - overscanLines);
+    const last = Math.min(count, this.#first.value + this.#visibleCount.value + overscanLines);
     const shown = Array.from({ length: Math.max(0, last - first) }, (_, index) => line(first + index));
     return html`<div
       class="code mono"
@@ -64,30 +64,30 @@ export class CodeView {
       aria-label=${label}
       tabindex="0"
       ${ref(this.#element)}
-      ${ref((element) => this.#watch(element))}
+      ${ref((element) => this.#observe(element))}
       @scroll=${() => this.#measure()}
     >
-      <div class="all" ${place({ height: `${count * lineHeight}px` })}>
-        <div class="part" ${place({ transform: `translateY(${first * lineHeight}px)` })}>${shown}</div>
+      <div class="all" ${inlineStyle({ height: `${count * lineHeight}px` })}>
+        <div class="part" ${inlineStyle({ transform: `translateY(${first * lineHeight}px)` })}>${shown}</div>
       </div>
     </div>`;
   }
 
   /** Another value begins at its top. */
-  toTop(): void {
+  scrollToTop(): void {
     this.#first.value = 0;
     if (this.#element.value !== undefined) {
       this.#element.value.scrollTop = 0;
     }
   }
 
-  #watch(element: Element | undefined): void {
+  #observe(element: Element | undefined): void {
     if (element === undefined) {
-      this.#watcher?.disconnect();
-      this.#watcher = undefined;
-    } else if (this.#watcher === undefined) {
-      this.#watcher = new ResizeObserver(() => this.#measure());
-      this.#watcher.observe(element);
+      this.#resizeObserver?.disconnect();
+      this.#resizeObserver = undefined;
+    } else if (this.#resizeObserver === undefined) {
+      this.#resizeObserver = new ResizeObserver(() => this.#measure());
+      this.#resizeObserver.observe(element);
     }
   }
 
@@ -95,7 +95,7 @@ export class CodeView {
     const element = this.#element.value;
     if (element !== undefined) {
       this.#first.value = Math.floor(element.scrollTop / lineHeight);
-      this.#fits.value = Math.ceil(element.clientHeight / lineHeight) + 1;
+      this.#visibleCount.value = Math.ceil(element.clientHeight / lineHeight) + 1;
     }
   }
 }

@@ -4,57 +4,62 @@ import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { MessagesOrder, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import { icon } from '../icons.ts';
 import { isUtc } from '../timeZone.ts';
-import { chooseColumn, removeColumn, resize, sortBy } from './recordsActions.ts';
+import { chooseColumn, removeColumn, resizeColumn, sortBy } from './recordsActions.ts';
 import { type ColumnName, type FixedColumn, widths } from './recordsState.ts';
 
-const widest = 800;
+const maxColumnWidthPx = 800;
 /** Pixels: what the editor's font is unless somebody changes it. */
-const usualFontSize = 12;
+const defaultFontSizePx = 12;
 /** Pixels that an arrow key makes a column wider. */
-const stride = 8;
+const resizeStepPx = 8;
 
 /** Pixels of the value, with the columns behind it, and between two columns. */
-const leastValue = 150;
-const gap = 12;
+const minValueWidthPx = 150;
+const columnGapPx = 12;
 /** Of a column that was added, as below. */
-const addedSize = 9;
+const customColumnSize = 9;
 
 /**
  * As they are until a person changes them, in sizes of the editor's font; records of several days show their
  * date.
  */
-function defaults(day: boolean): Readonly<Record<FixedColumn, number>> {
-  return { time: day ? 11.4 : 7.7, partition: 2, offset: 5, key: 9, size: 5 };
+function getDefaultSizes(showsDate: boolean): Readonly<Record<FixedColumn, number>> {
+  return { time: showsDate ? 11.4 : 7.7, partition: 2, offset: 5, key: 9, size: 5 };
 }
 
-export function columnStyles(
-  chosenWidths: Partial<Readonly<Record<ColumnName, number>>>,
-  day: boolean,
-  added: readonly string[],
+export function buildColumnStyles(
+  userWidths: Partial<Readonly<Record<ColumnName, number>>>,
+  showsDate: boolean,
+  customColumns: readonly string[],
 ): Readonly<Record<string, string>> {
   const width = (name: ColumnName, size: number): string => {
-    const chosen = chosenWidths[name];
-    return chosen === undefined ? `calc(${size} * var(--vscode-editor-font-size, 12px))` : `${chosen}px`;
+    const userWidth = userWidths[name];
+    return userWidth === undefined
+      ? `calc(${size} * var(--vscode-editor-font-size, 12px))`
+      : `${userWidth}px`;
   };
-  const fixed = Object.entries(defaults(day)).map(
+  const fixed = Object.entries(getDefaultSizes(showsDate)).map(
     ([name, size]) => [`--c-${name}`, width(name as FixedColumn, size)] as const,
   );
-  const others = added.map((path) => width(`=${path}`, addedSize));
-  const sum = [...fixed.map(([, one]) => one), ...others].join(' + ');
+  const customWidths = customColumns.map((path) => width(`=${path}`, customColumnSize));
+  const sum = [...fixed.map(([, cssWidth]) => cssWidth), ...customWidths].join(' + ');
   return {
     ...Object.fromEntries(fixed),
-    '--c-added': others.join(' '),
+    '--c-added': customWidths.join(' '),
     // With columns of one's own the table is as wide as it must be, and scrolls.
-    '--c-least': added.length === 0 ? '0px' : `calc(${sum} + ${leastValue + (added.length + 7) * gap}px)`,
+    '--c-least':
+      customColumns.length === 0
+        ? '0px'
+        : `calc(${sum} + ${minValueWidthPx + (customColumns.length + 7) * columnGapPx}px)`,
   };
 }
 
-export function header(
+export function renderTableHeader(
   strings: PanelStrings,
   order: MessagesOrder,
   columns: readonly string[],
 ): TemplateResult {
-  const sizes = defaults(false);
+  const sizes = getDefaultSizes(false);
   const grip = (column: ColumnName, name: string): TemplateResult =>
     html`<i
       class="grip"
@@ -64,21 +69,26 @@ export function header(
       aria-label=${fillPlaceholders(strings.resizeColumn, name)}
       title=${fillPlaceholders(strings.resizeColumn, name)}
       aria-valuemin="24"
-      aria-valuemax=${widest}
-      aria-valuenow=${widths.value[column] ?? Math.round((column in sizes ? sizes[column as FixedColumn] : addedSize) * usualFontSize)}
-      @pointerdown=${(event: PointerEvent) => drag(event, column)}
-      @keydown=${(event: KeyboardEvent) => step(event, column)}
+      aria-valuemax=${maxColumnWidthPx}
+      aria-valuenow=${widths.value[column] ?? Math.round((column in sizes ? sizes[column as FixedColumn] : customColumnSize) * defaultFontSizePx)}
+      @pointerdown=${(event: PointerEvent) => startResize(event, column)}
+      @keydown=${(event: KeyboardEvent) => onGripKey(event, column)}
     ></i>`;
   const cell = (name: string, classes = '', column?: ColumnName, title?: string): TemplateResult =>
     html`<span role="columnheader" class=${classes} title=${title ?? nothing}>${name}${column === undefined ? nothing : grip(column, title ?? name)}</span>`;
-  const sorting = (column: MessagesOrder, name: string, classes: string, title: string): TemplateResult =>
+  const sortableCell = (
+    column: MessagesOrder,
+    name: string,
+    classes: string,
+    title: string,
+  ): TemplateResult =>
     html`<span role="columnheader" class=${classes} aria-sort=${column === order ? 'descending' : 'none'}><button
       type="button"
       class="sort"
       title=${title}
       @click=${() => sortBy(column)}
     >${name}${column === order ? icon('arrow-down') : nothing}</button>${grip(column, name)}</span>`;
-  const added = (path: string): TemplateResult => {
+  const customCell = (path: string): TemplateResult => {
     const remove = fillPlaceholders(strings.removeColumn, path);
     return html`<span role="columnheader" class="added" title=${path}><span class="cut">${path.replace(/^value\./, '')}</span><button
       type="button"
@@ -97,31 +107,31 @@ export function header(
   >${icon('add')}</button>`;
   const time = isUtc.value ? `${strings.columnTime} UTC` : strings.columnTime;
   return html`<div class="tr head" role="row" aria-rowindex="1">
-    ${sorting('time', time, '', strings.sortByTime)}${cell(strings.columnPartition, 'num', 'partition', strings.partition)}${sorting('offset', strings.columnOffset, 'num', strings.sortByOffset)}${cell(strings.columnKey, '', 'key')}${columns.map(added)}<span role="columnheader">${strings.columnValue} ${add}</span>${cell(strings.columnHeaders, 'num', undefined, strings.headers)}${cell(strings.columnSize, 'num', 'size')}
+    ${sortableCell('time', time, '', strings.sortByTime)}${cell(strings.columnPartition, 'num', 'partition', strings.partition)}${sortableCell('offset', strings.columnOffset, 'num', strings.sortByOffset)}${cell(strings.columnKey, '', 'key')}${columns.map(customCell)}<span role="columnheader">${strings.columnValue} ${add}</span>${cell(strings.columnHeaders, 'num', undefined, strings.headers)}${cell(strings.columnSize, 'num', 'size')}
   </div>`;
 }
 
-function drag(event: PointerEvent, column: ColumnName): void {
+function startResize(event: PointerEvent, column: ColumnName): void {
   const grip = event.currentTarget as HTMLElement;
-  const from = widthOf(grip) - event.clientX;
+  const from = getColumnWidth(grip) - event.clientX;
   event.preventDefault();
   grip.setPointerCapture(event.pointerId);
-  const move = (moved: PointerEvent): void => resize(column, from + moved.clientX);
+  const move = (moveEvent: PointerEvent): void => resizeColumn(column, from + moveEvent.clientX);
   grip.addEventListener('pointermove', move);
   grip.addEventListener('lostpointercapture', () => grip.removeEventListener('pointermove', move), {
     once: true,
   });
 }
 
-function step(event: KeyboardEvent, column: ColumnName): void {
-  const by = { ArrowLeft: -stride, ArrowRight: stride }[event.key];
-  if (by !== undefined) {
+function onGripKey(event: KeyboardEvent, column: ColumnName): void {
+  const delta = { ArrowLeft: -resizeStepPx, ArrowRight: resizeStepPx }[event.key];
+  if (delta !== undefined) {
     event.preventDefault();
     event.stopPropagation();
-    resize(column, widthOf(event.currentTarget as HTMLElement) + by);
+    resizeColumn(column, getColumnWidth(event.currentTarget as HTMLElement) + delta);
   }
 }
 
-function widthOf(grip: HTMLElement): number {
+function getColumnWidth(grip: HTMLElement): number {
   return grip.parentElement?.getBoundingClientRect().width ?? 0;
 }

@@ -2,12 +2,12 @@
 import { Lexer } from './valueLines.ts';
 
 /** The names from the outermost to the key that begins at `at`; a list's items by their numbers. */
-export function fieldAt(text: string, at: number): readonly (string | number)[] {
+export function findFieldPath(text: string, at: number): readonly (string | number)[] {
   const lexer = new Lexer(text);
   const names: (string | number)[] = [];
   let isKey = false;
   for (let token = lexer.next(); token !== undefined; token = lexer.next()) {
-    const inside = names.at(-1);
+    const current = names.at(-1);
     if (token.text === '{' || token.text === '[') {
       names.push(token.text === '{' ? '' : 0);
       isKey = token.text === '{';
@@ -15,10 +15,10 @@ export function fieldAt(text: string, at: number): readonly (string | number)[] 
       names.pop();
       isKey = false;
     } else if (token.text === ',') {
-      isKey = typeof inside === 'string';
-      if (typeof inside === 'number') names[names.length - 1] = inside + 1;
+      isKey = typeof current === 'string';
+      if (typeof current === 'number') names[names.length - 1] = current + 1;
     } else if (isKey && token.kind === 'string') {
-      names[names.length - 1] = nameOf(token.text);
+      names[names.length - 1] = unquote(token.text);
       isKey = false;
     }
     if (lexer.at > at) break;
@@ -26,7 +26,7 @@ export function fieldAt(text: string, at: number): readonly (string | number)[] 
   return names;
 }
 
-function nameOf(quoted: string): string {
+function unquote(quoted: string): string {
   try {
     return String(JSON.parse(quoted));
   } catch {

@@ -3,30 +3,30 @@ import { effect } from '@preact/signals-core';
 import type { MessagesPhase, RecordPosition, SelectedRecord } from '../../src/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import { post } from '../host.ts';
-import { read } from './recordsActions.ts';
+import { changeQuery } from './recordsActions.ts';
 import { query, records, rowHeight } from './recordsState.ts';
 
-const isRead: ReadonlySet<MessagesPhase> = new Set(['live', 'ended', 'full']);
+const loadedPhases: ReadonlySet<MessagesPhase> = new Set(['live', 'ended', 'full']);
 
 let stopWaiting = (): void => {};
 
 /** Reads its partition from there on, and selects it as soon as it has been read. */
-export function openMessage(topic: string, place: RecordPosition): void {
+export function openMessage(topic: string, position: RecordPosition): void {
   stopWaiting();
-  read({ topic, from: { kind: 'offset', offset: place.offset }, partitions: [place.partition] });
+  changeQuery({ topic, from: { kind: 'offset', offset: position.offset }, partitions: [position.partition] });
   openView('messages');
-  const wanted = JSON.stringify(query.value);
-  let isAsked = false;
+  const queryKey = JSON.stringify(query.value);
+  let hasRequestedSelection = false;
   stopWaiting = effect(() => {
-    const now = records.value;
-    const isWanted = now !== null && JSON.stringify(now.query) === wanted;
-    if (JSON.stringify(query.value) !== wanted) {
+    const current = records.value;
+    const isSameQuery = current !== null && JSON.stringify(current.query) === queryKey;
+    if (JSON.stringify(query.value) !== queryKey) {
       stopWaiting(); // Somebody has gone on to read something else.
-    } else if (isWanted && !isAsked && isRead.has(now.phase)) {
-      isAsked = true;
-      post({ type: 'selectRecord', place, all: false });
-    } else if (isWanted && isAsked && isAt(now.selected, place)) {
-      putInView(now.selected.index);
+    } else if (isSameQuery && !hasRequestedSelection && loadedPhases.has(current.phase)) {
+      hasRequestedSelection = true;
+      post({ type: 'selectRecord', place: position, all: false });
+    } else if (isSameQuery && hasRequestedSelection && isAt(current.selected, position)) {
+      scrollToCentre(current.selected.index);
       stopWaiting();
     }
   });
@@ -40,7 +40,7 @@ function isAt(
 }
 
 /** In the middle, with what came before and after it. */
-function putInView(index: number): void {
+function scrollToCentre(index: number): void {
   requestAnimationFrame(() => {
     const list = document.querySelector('.records .rows');
     list?.scrollTo({ top: index * rowHeight - list.clientHeight / 2 });

@@ -10,12 +10,12 @@ interface PickerOptions {
   readonly strings: PanelStrings;
   readonly partitions: number;
   /** null = all. */
-  readonly chosen: readonly number[] | null;
+  readonly selected: readonly number[] | null;
   readonly onChoose: (chosen: readonly number[] | null) => void;
 }
 
 /** More checkboxes than this are no list to choose from. */
-const mostListed = 200;
+const maxListedPartitions = 200;
 
 export class PartitionPicker {
   readonly #id: string;
@@ -27,15 +27,15 @@ export class PartitionPicker {
   }
 
   template(options: PickerOptions): TemplateResult {
-    const { strings, partitions, chosen } = options;
+    const { strings, partitions, selected } = options;
     const open = this.#open.value;
-    const words =
-      chosen === null
+    const label =
+      selected === null
         ? fillPlaceholders(strings.partitionsAll, partitions)
-        : chosen.length === 1
-          ? fillPlaceholders(strings.partitionsOne, chosen[0] ?? 0)
-          : fillPlaceholders(strings.partitionsSome, chosen.length, partitions);
-    return html`<span class="picker" @focusout=${(event: FocusEvent) => this.#leave(event)} @keydown=${(event: KeyboardEvent) => this.#key(event)}>
+        : selected.length === 1
+          ? fillPlaceholders(strings.partitionsOne, selected[0] ?? 0)
+          : fillPlaceholders(strings.partitionsSome, selected.length, partitions);
+    return html`<span class="picker" @focusout=${(event: FocusEvent) => this.#onFocusOut(event)} @keydown=${(event: KeyboardEvent) => this.#onKeyDown(event)}>
       <button
         type="button"
         class="drop"
@@ -47,37 +47,39 @@ export class PartitionPicker {
         @click=${() => {
           this.#open.value = !open;
         }}
-      ><span>${words}</span>${icon('chevron-down')}</button>
+      ><span>${label}</span>${icon('chevron-down')}</button>
       <div class="popup" id="${this.#id}-list" role="group" aria-label=${strings.choosePartitions} ?hidden=${!open}>
-        ${open ? this.#list(options) : nothing}
+        ${open ? this.#renderList(options) : nothing}
       </div>
     </span>`;
   }
 
-  #list({ strings, partitions, chosen, onChoose }: PickerOptions): TemplateResult {
+  #renderList({ strings, partitions, selected, onChoose }: PickerOptions): TemplateResult {
     const all = Array.from({ length: partitions }, (_, partition) => partition);
-    const toggle = (partition: number, on: boolean): void => {
-      const before = chosen ?? all;
-      const next = all.filter((one) => (one === partition ? on : before.includes(one)));
+    const toggle = (partition: number, checked: boolean): void => {
+      const before = selected ?? all;
+      const next = all.filter((candidate) =>
+        candidate === partition ? checked : before.includes(candidate),
+      );
       onChoose(next.length === 0 || next.length === partitions ? null : next);
     };
-    return html`${checkbox({ label: strings.everyPartition, checked: chosen === null, onChange: () => onChoose(null) })}
-      ${all.slice(0, mostListed).map((partition) =>
+    return html`${checkbox({ label: strings.everyPartition, checked: selected === null, onChange: () => onChoose(null) })}
+      ${all.slice(0, maxListedPartitions).map((partition) =>
         checkbox({
           label: fillPlaceholders(strings.partitionNumber, partition),
-          checked: chosen === null || chosen.includes(partition),
-          onChange: (on) => toggle(partition, on),
+          checked: selected === null || selected.includes(partition),
+          onChange: (checked) => toggle(partition, checked),
         }),
       )}`;
   }
 
-  #leave(event: FocusEvent): void {
+  #onFocusOut(event: FocusEvent): void {
     if (!(event.currentTarget as HTMLElement).contains(event.relatedTarget as Node | null)) {
       this.#open.value = false;
     }
   }
 
-  #key(event: KeyboardEvent): void {
+  #onKeyDown(event: KeyboardEvent): void {
     if (event.key === 'Escape' && this.#open.value) {
       event.stopPropagation();
       this.#open.value = false;

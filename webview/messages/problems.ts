@@ -7,23 +7,26 @@ import { icon } from '../icons.ts';
 import { readAgain } from './recordsActions.ts';
 
 /** The reading as a whole; partitions that are read from elsewhere are a word in the status line. */
-export function problemBand(records: MessagesState, strings: PanelStrings): TemplateResult | typeof nothing {
+export function renderProblemBanner(
+  records: MessagesState,
+  strings: PanelStrings,
+): TemplateResult | typeof nothing {
   const problem = records.problems.find(({ partition }) => partition === null);
   if (problem === undefined) {
     return nothing;
   }
   const hasFailed = records.phase === 'failed';
-  const passes = problem.name === 'NETWORK' && !hasFailed;
-  const reason = problemWords(problem, records, strings);
-  const words = passes ? `${reason} ${strings.triedAgain}` : reason;
-  return html`<div class="band in-view ${passes ? 'passing' : ''}" role="group" aria-label=${strings.trouble}>
-    ${passes ? icon('warning', 'warn') : icon('error', 'bad')}
-    <span class="cut grow" title=${words}><b>${problem.name}</b> ${words}</span>
+  const isTransient = problem.name === 'NETWORK' && !hasFailed;
+  const reason = describeProblem(problem, records, strings);
+  const text = isTransient ? `${reason} ${strings.triedAgain}` : reason;
+  return html`<div class="band in-view ${isTransient ? 'passing' : ''}" role="group" aria-label=${strings.trouble}>
+    ${isTransient ? icon('warning', 'warn') : icon('error', 'bad')}
+    <span class="cut grow" title=${text}><b>${problem.name}</b> ${text}</span>
     ${hasFailed ? button({ label: strings.readAgain, onPress: readAgain }) : nothing}
   </div>`;
 }
 
-export function problemWords(
+export function describeProblem(
   problem: MessagesProblem,
   { query }: MessagesState,
   strings: PanelStrings,

@@ -9,40 +9,40 @@ import type {
 } from '../../src/dashboard/dashboardProtocol.ts';
 import { button, iconButton } from '../controls.ts';
 import { isUtc } from '../timeZone.ts';
-import { type Numbers, size, timestampText } from '../words.ts';
+import { formatSize, formatTimestamp, type NumberFormatter } from '../words.ts';
 import {
   addColumn,
   chooseFormat,
-  copy,
+  clearSelection,
+  copySelected,
+  editAndResend,
   exportRecords,
-  resend,
   select,
   sendBack,
   showAll,
-  unselect,
 } from './recordsActions.ts';
 import type { ValueFormat } from './recordsState.ts';
-import { scrollToRow, uncommittedTag } from './recordTable.ts';
-import { kindNames, schemaLine } from './schemaLine.ts';
-import { formatOf, isJson, readable, valueView } from './valueView.ts';
+import { renderUncommittedTag, scrollToRow } from './recordTable.ts';
+import { renderSchemaLine, schemaTypeNames } from './schemaLine.ts';
+import { getDisplayBytes, isJson, renderValueView, resolveValueFormat } from './valueView.ts';
 
 export interface DetailInput {
   readonly strings: PanelStrings;
-  readonly numbers: Numbers;
+  readonly numbers: NumberFormatter;
   readonly detail: RecordDetail;
   readonly selected: SelectedRecord | null;
   readonly total: number;
   readonly format: ValueFormat | undefined;
 }
 
-const shownKey = 4_000;
+const maxKeyBytes = 4_000;
 
-export function recordDetail(input: DetailInput): TemplateResult {
+export function renderRecordDetail(input: DetailInput): TemplateResult {
   const { strings, detail, selected, total } = input;
   const index = selected?.index ?? -1;
-  const go = (to: number): void => {
-    scrollToRow(to);
-    select(to);
+  const selectRow = (rowIndex: number): void => {
+    scrollToRow(rowIndex);
+    select(rowIndex);
   };
   return html`<aside
     class="detail"
@@ -53,43 +53,43 @@ export function recordDetail(input: DetailInput): TemplateResult {
   >
     <div class="top">
       <h2 class="grow cut">${strings.partition} ${detail.partition} <span class="muted thin">${strings.columnOffset.toLowerCase()}</span> ${detail.offset}</h2>
-      ${iconButton({ icon: 'chevron-up', label: strings.previousRecord, onPress: () => go(index - 1), disabled: index < 1 })}
-      ${iconButton({ icon: 'chevron-down', label: strings.nextRecord, onPress: () => go(index + 1), disabled: index < 0 || index + 1 >= total })}
-      ${iconButton({ icon: 'close', label: strings.closeDetail, onPress: unselect })}
+      ${iconButton({ icon: 'chevron-up', label: strings.previousRecord, onPress: () => selectRow(index - 1), disabled: index < 1 })}
+      ${iconButton({ icon: 'chevron-down', label: strings.nextRecord, onPress: () => selectRow(index + 1), disabled: index < 0 || index + 1 >= total })}
+      ${iconButton({ icon: 'close', label: strings.closeDetail, onPress: clearSelection })}
     </div>
     <div class="acts">
-      ${button({ label: strings.editResend, icon: 'edit', appearance: 'primary', onPress: resend, tooltip: 'E' })}
+      ${button({ label: strings.editResend, icon: 'edit', appearance: 'primary', onPress: editAndResend, tooltip: 'E' })}
       ${detail.originalTopic === null ? nothing : button({ label: strings.sendBack, icon: 'reply', onPress: sendBack, tooltip: fillPlaceholders(strings.sendBackTo, detail.originalTopic) })}
-      ${button({ label: strings.copyKafka, icon: 'copy', onPress: () => copy('kafka'), tooltip: 'C' })}
+      ${button({ label: strings.copyKafka, icon: 'copy', onPress: () => copySelected('kafka'), tooltip: 'C' })}
       ${button({ label: strings.exportRecords, icon: 'export', onPress: exportRecords })}
     </div>
-    ${facts(input)}${keyPart(input)}${headersPart(input)}${valuePart(input)}
+    ${renderMetadata(input)}${renderKey(input)}${renderHeaders(input)}${renderValue(input)}
   </aside>`;
 }
 
-function facts({ strings, numbers, detail, selected }: DetailInput): TemplateResult {
+function renderMetadata({ strings, numbers, detail, selected }: DetailInput): TemplateResult {
   const codec = detail.codec === 'none' ? strings.notCompressed : detail.codec;
   return html`<dl>
     <dt>${strings.timestamp}</dt>
-    <dd>${detail.timestamp < 0 ? strings.noTimestamp : timestampText(detail.timestamp)} <span class="muted">${isUtc.value ? 'UTC ' : ''}${detail.timestampType}</span></dd>
+    <dd>${detail.timestamp < 0 ? strings.noTimestamp : formatTimestamp(detail.timestamp)} <span class="muted">${isUtc.value ? 'UTC ' : ''}${detail.timestampType}</span></dd>
     <dt>${strings.size}</dt>
-    <dd>${size(detail.size, numbers)} <span class="muted">${fillPlaceholders(strings.inBatch, numbers.count(detail.batchRecords), codec)}</span></dd>
+    <dd>${formatSize(detail.size, numbers)} <span class="muted">${fillPlaceholders(strings.inBatch, numbers.count(detail.batchRecords), codec)}</span></dd>
     <dt>${strings.leaderEpoch}</dt>
     <dd>${detail.leaderEpoch < 0 ? '–' : detail.leaderEpoch}</dd>
-    ${detail.transactional ? html`<dt>${strings.transaction}</dt><dd>${uncommittedTag(selected?.uncommitted ?? null, strings)}${strings.inTransaction}</dd>` : nothing}
+    ${detail.transactional ? html`<dt>${strings.transaction}</dt><dd>${renderUncommittedTag(selected?.uncommitted ?? null, strings)}${strings.inTransaction}</dd>` : nothing}
   </dl>`;
 }
 
-function keyPart({ strings, numbers, detail }: DetailInput): TemplateResult {
+function renderKey({ strings, numbers, detail }: DetailInput): TemplateResult {
   const { key } = detail;
   return html`<div class="sec">
-      <h3 class="grow cut">${strings.key} <span class="muted thin">${key === null ? strings.noKey : kindWords(key, false, strings, numbers)}</span></h3>
-      ${key === null ? nothing : iconButton({ icon: 'copy', label: strings.copyKey, onPress: () => copy('key') })}
+      <h3 class="grow cut">${strings.key} <span class="muted thin">${key === null ? strings.noKey : formatTypeAndSize(key, false, strings, numbers)}</span></h3>
+      ${key === null ? nothing : iconButton({ icon: 'copy', label: strings.copyKey, onPress: () => copySelected('key') })}
     </div>
-    ${key === null ? nothing : html`${schemaLine('key', key, strings)}<div class="mono key">${keyText(readable(key))}</div>`}`;
+    ${key === null ? nothing : html`${renderSchemaLine('key', key, strings)}<div class="mono key">${formatKey(getDisplayBytes(key))}</div>`}`;
 }
 
-function headersPart({ strings, detail }: DetailInput): TemplateResult {
+function renderHeaders({ strings, detail }: DetailInput): TemplateResult {
   const { headers, moreHeaders } = detail;
   return html`<div class="sec"><h3 class="grow">${strings.headers} <span class="badge">${headers.length + moreHeaders}</span></h3></div>
     ${
@@ -101,7 +101,7 @@ function headersPart({ strings, detail }: DetailInput): TemplateResult {
     }`;
 }
 
-function valuePart(input: DetailInput): TemplateResult {
+function renderValue(input: DetailInput): TemplateResult {
   const { strings, numbers, detail } = input;
   const { value } = detail;
   if (value === null) {
@@ -109,25 +109,25 @@ function valuePart(input: DetailInput): TemplateResult {
       <div class="muted">${strings.tombstoneRow}</div>`;
   }
   const json = isJson(detail);
-  const format = formatOf(detail, input.format);
-  const shown = format === 'hex' ? value : readable(value);
-  const isCut = shown.bytes.length < shown.size;
+  const format = resolveValueFormat(detail, input.format);
+  const shown = format === 'hex' ? value : getDisplayBytes(value);
+  const isTruncated = shown.bytes.length < shown.size;
   return html`<div class="sec">
-      <h3 class="grow cut">${strings.value} <span class="muted thin">${kindWords(value, json, strings, numbers)}</span></h3>
-      ${formatChoice(format, json, readable(value), strings)}
-      ${iconButton({ icon: 'copy', label: strings.copyValue, onPress: () => copy('value') })}
+      <h3 class="grow cut">${strings.value} <span class="muted thin">${formatTypeAndSize(value, json, strings, numbers)}</span></h3>
+      ${renderFormatPicker(format, json, getDisplayBytes(value), strings)}
+      ${iconButton({ icon: 'copy', label: strings.copyValue, onPress: () => copySelected('value') })}
     </div>
-    ${schemaLine('value', value, strings)}
+    ${renderSchemaLine('value', value, strings)}
     ${
-      isCut
-        ? html`<div class="cut-note"><span class="muted">${fillPlaceholders(strings.firstOf, size(shown.bytes.length, numbers), size(shown.size, numbers))}</span>
+      isTruncated
+        ? html`<div class="cut-note"><span class="muted">${fillPlaceholders(strings.firstOf, formatSize(shown.bytes.length, numbers), formatSize(shown.size, numbers))}</span>
             ${button({ label: strings.showAll, onPress: () => showAll(detail) })}</div>`
         : nothing
     }
-    ${valueView(detail, value, format, strings)}`;
+    ${renderValueView(detail, value, format, strings)}`;
 }
 
-function formatChoice(
+function renderFormatPicker(
   format: ValueFormat,
   json: boolean,
   value: RecordBytes,
@@ -138,47 +138,48 @@ function formatChoice(
     ['pretty', strings.asPretty, json && value.text],
     ['hex', strings.asHex, true],
   ];
-  const possible = choices.filter(([, , can]) => can).map(([name]) => name);
+  const enabledFormats = choices.filter(([, , isEnabled]) => isEnabled).map(([name]) => name);
   const onKey = (event: KeyboardEvent): void => {
-    const by = { ArrowLeft: -1, ArrowUp: -1, ArrowRight: 1, ArrowDown: 1 }[event.key];
-    if (by !== undefined) {
+    const direction = { ArrowLeft: -1, ArrowUp: -1, ArrowRight: 1, ArrowDown: 1 }[event.key];
+    if (direction !== undefined) {
       event.preventDefault();
       event.stopPropagation();
-      const next = possible.at((possible.indexOf(format) + by) % possible.length) ?? format;
+      const next =
+        enabledFormats.at((enabledFormats.indexOf(format) + direction) % enabledFormats.length) ?? format;
       chooseFormat(next);
       requestAnimationFrame(() => document.getElementById(`format-${next}`)?.focus());
     }
   };
   return html`<span class="choice" role="radiogroup" aria-label=${strings.showAs} @keydown=${onKey}>
     ${choices.map(
-      ([name, words, can]) => html`<button
+      ([name, label, isEnabled]) => html`<button
         type="button"
         role="radio"
         id="format-${name}"
         class="option"
         aria-checked=${name === format ? 'true' : 'false'}
         tabindex=${name === format ? 0 : -1}
-        ?disabled=${!can}
+        ?disabled=${!isEnabled}
         @click=${() => chooseFormat(name)}
-      >${words}</button>`,
+      >${label}</button>`,
     )}
   </span>`;
 }
 
-function kindWords(
+function formatTypeAndSize(
   { text, size: sizeBytes, decoding }: RecordBytes,
   json: boolean,
   strings: PanelStrings,
-  numbers: Numbers,
+  numbers: NumberFormatter,
 ): string {
   if (decoding?.json && decoding.schema)
-    return `${kindNames[decoding.schema.kind]}, ${size(sizeBytes, numbers)}`;
-  const words = json ? strings.ofJson : text ? strings.ofText : strings.ofBinary;
-  return fillPlaceholders(words, size(sizeBytes, numbers));
+    return `${schemaTypeNames[decoding.schema.kind]}, ${formatSize(sizeBytes, numbers)}`;
+  const template = json ? strings.ofJson : text ? strings.ofText : strings.ofBinary;
+  return fillPlaceholders(template, formatSize(sizeBytes, numbers));
 }
 
-function keyText({ bytes: content, text }: RecordBytes): string {
-  const part = content.subarray(0, shownKey);
+function formatKey({ bytes: content, text }: RecordBytes): string {
+  const part = content.subarray(0, maxKeyBytes);
   return text
     ? new TextDecoder().decode(part)
     : [...part].map((byte) => byte.toString(16).padStart(2, '0')).join(' ');

@@ -12,32 +12,32 @@ import type {
   UncommittedStatus,
 } from '../../src/dashboard/dashboardProtocol.ts';
 import { icon } from '../icons.ts';
-import { place } from '../place.ts';
-import { type Numbers, size } from '../words.ts';
-import { columnStyles, header } from './columns.ts';
-import { follow, scrolled, select } from './recordsActions.ts';
+import { inlineStyle } from '../place.ts';
+import { formatSize, type NumberFormatter } from '../words.ts';
+import { buildColumnStyles, renderTableHeader } from './columns.ts';
+import { handleScroll, resumeFollowing, select } from './recordsActions.ts';
 import * as state from './recordsState.ts';
-import { isSameDay, shortDate, timeOfDay } from './timeText.ts';
+import { formatShortDate, formatTimeOfDay, isSameDay } from './timeText.ts';
 
-export interface TableInput {
+export interface RecordTableInput {
   readonly strings: PanelStrings;
-  readonly numbers: Numbers;
+  readonly numbers: NumberFormatter;
   readonly records: MessagesState;
   readonly loading: boolean;
 }
 
 /** Rows drawn above and below those in view, so that a fast wheel meets no gap. */
-const spare = 8;
+const overscanRows = 8;
 const body = createRef<HTMLElement>();
-let watcher: ResizeObserver | undefined;
+let resizeObserver: ResizeObserver | undefined;
 
-export function recordTable(input: TableInput): TemplateResult {
+export function renderRecordTable(input: RecordTableInput): TemplateResult {
   const { strings, records, loading } = input;
   const total = state.total.value;
-  const first = Math.max(0, state.firstVisible.value - spare);
-  const last = Math.min(total, state.firstVisible.value + state.visibleCount.value + spare);
+  const first = Math.max(0, state.firstVisible.value - overscanRows);
+  const last = Math.min(total, state.firstVisible.value + state.visibleCount.value + overscanRows);
   const selected = records.selected?.index ?? -1;
-  const day = spansDays(records);
+  const showsDate = spansDays(records);
   return html`<div
     class="grid records ${loading ? 'old' : ''}"
     id="records"
@@ -49,13 +49,13 @@ export function recordTable(input: TableInput): TemplateResult {
     aria-activedescendant=${selected >= first && selected < last ? `record-${selected}` : nothing}
     tabindex="0"
     data-region
-    ${place(columnStyles(state.widths.value, day, records.columns))}
+    ${inlineStyle(buildColumnStyles(state.widths.value, showsDate, records.columns))}
   >
-    ${header(strings, state.order.value, records.columns)}
-    <div class="rows" role="rowgroup" tabindex="-1" ${ref(body)} ${ref(watch)} @scroll=${onScroll}>
-      <div class="all" role="presentation" ${place({ height: `${total * state.rowHeight}px` })}>
-        <div class="part" role="presentation" ${place({ transform: `translateY(${first * state.rowHeight}px)` })}>
-          ${range(first, last).map((index) => rowTemplate(index, selected, day, input))}
+    ${renderTableHeader(strings, state.order.value, records.columns)}
+    <div class="rows" role="rowgroup" tabindex="-1" ${ref(body)} ${ref(observeSize)} @scroll=${onScroll}>
+      <div class="all" role="presentation" ${inlineStyle({ height: `${total * state.rowHeight}px` })}>
+        <div class="part" role="presentation" ${inlineStyle({ transform: `translateY(${first * state.rowHeight}px)` })}>
+          ${range(first, last).map((index) => renderRow(index, selected, showsDate, input))}
         </div>
       </div>
     </div>
@@ -64,7 +64,7 @@ export function recordTable(input: TableInput): TemplateResult {
 
 /** Keys of the list; true when one was used. */
 export function onListKey(event: KeyboardEvent): boolean {
-  const selected = state.wantedIndex.value ?? state.selectedIndex.value;
+  const selected = state.pendingSelection.value ?? state.selectedIndex.value;
   const page = Math.max(1, state.visibleCount.value - 1);
   const last = state.total.value - 1;
   const from = selected < 0 ? state.firstVisible.value - 1 : selected;
@@ -76,7 +76,7 @@ export function onListKey(event: KeyboardEvent): boolean {
     Home: 0,
   };
   if (event.key === 'End' && !event.ctrlKey) {
-    follow();
+    resumeFollowing();
     scrollToRow(0);
     return true;
   }
@@ -104,7 +104,12 @@ export function scrollToRow(index: number): void {
   }
 }
 
-function rowTemplate(index: number, selected: number, day: boolean, input: TableInput): TemplateResult {
+function renderRow(
+  index: number,
+  selected: number,
+  showsDate: boolean,
+  input: RecordTableInput,
+): TemplateResult {
   const row = state.rowAt(index);
   const isSelected = index === selected;
   return html`<div
@@ -114,34 +119,38 @@ function rowTemplate(index: number, selected: number, day: boolean, input: Table
     aria-rowindex=${index + 2}
     aria-selected=${isSelected ? 'true' : 'false'}
     @click=${() => select(index)}
-  >${row === undefined ? nothing : cells(row, day, input)}</div>`;
+  >${row === undefined ? nothing : renderCells(row, showsDate, input)}</div>`;
 }
 
-function cells(row: RecordRow, day: boolean, { strings, numbers }: TableInput): TemplateResult {
-  const bytes = size(row.size, numbers);
-  return html`<span role="gridcell" class="mono time">${row.isNew ? html`<span class="vh">${strings.newRow} </span>` : nothing}${rowTime(row.timestamp, day, strings)}</span
+function renderCells(
+  row: RecordRow,
+  showsDate: boolean,
+  { strings, numbers }: RecordTableInput,
+): TemplateResult {
+  const bytes = formatSize(row.size, numbers);
+  return html`<span role="gridcell" class="mono time">${row.isNew ? html`<span class="vh">${strings.newRow} </span>` : nothing}${renderRowTime(row.timestamp, showsDate, strings)}</span
     ><span role="gridcell" class="num">${row.partition}</span
     ><span role="gridcell" class="num mono">${row.offset}</span
-    ><span role="gridcell" class="mono cut ${row.key === null || row.binaryKey ? 'muted' : ''}" title=${row.undecoded?.key ?? nothing}>${undecodedMark(row.undecoded?.key)}${row.key ?? strings.keyPlaceholder}</span
-    >${row.cells.map((cell) => html`<span role="gridcell" class="mono cut">${cell ?? ''}</span>`)}<span role="gridcell" class="cut" title=${row.undecoded?.value ?? nothing}>${row.sentBack ? html`<span class="tag">${strings.sentBackTag}</span> ` : nothing}${uncommittedTag(row.uncommitted, strings)}${undecodedMark(row.undecoded?.value)}${value(row, strings)}</span
+    ><span role="gridcell" class="mono cut ${row.key === null || row.binaryKey ? 'muted' : ''}" title=${row.undecoded?.key ?? nothing}>${renderUndecodedIcon(row.undecoded?.key)}${row.key ?? strings.keyPlaceholder}</span
+    >${row.cells.map((cell) => html`<span role="gridcell" class="mono cut">${cell ?? ''}</span>`)}<span role="gridcell" class="cut" title=${row.undecoded?.value ?? nothing}>${row.sentBack ? html`<span class="tag">${strings.sentBackTag}</span> ` : nothing}${renderUncommittedTag(row.uncommitted, strings)}${renderUndecodedIcon(row.undecoded?.value)}${renderValue(row, strings)}</span
     ><span role="gridcell" class="num">${row.headers}</span
     ><span role="gridcell" class="num">${bytes}</span>`;
 }
 
 /** What stands in `i` goes where there is little room. */
-export function rowTime(
+export function renderRowTime(
   at: number,
-  day: boolean,
+  showsDate: boolean,
   strings: Pick<PanelStrings, 'noTimestamp'>,
 ): TemplateResult {
   if (at < 0) return html`<span class="muted">${strings.noTimestamp}</span>`;
-  const date = shortDate(at);
-  if (day && !date.includes(' ')) return html`${date}<i> ${timeOfDay(at).slice(0, 5)}</i>`;
-  return html`${day ? html`<i>${date.slice(0, 5)} </i>` : nothing}${timeOfDay(at).slice(0, 8)}<i>${timeOfDay(at).slice(8)}</i>`;
+  const date = formatShortDate(at);
+  if (showsDate && !date.includes(' ')) return html`${date}<i> ${formatTimeOfDay(at).slice(0, 5)}</i>`;
+  return html`${showsDate ? html`<i>${date.slice(0, 5)} </i>` : nothing}${formatTimeOfDay(at).slice(0, 8)}<i>${formatTimeOfDay(at).slice(8)}</i>`;
 }
 
 /** Nothing for a record that is committed. */
-export function uncommittedTag(
+export function renderUncommittedTag(
   uncommitted: UncommittedStatus | null,
   strings: PanelStrings,
 ): TemplateResult | typeof nothing {
@@ -151,13 +160,13 @@ export function uncommittedTag(
 }
 
 /** Before the bytes in a row. */
-function undecodedMark(reason: string | undefined): TemplateResult | typeof nothing {
+function renderUndecodedIcon(reason: string | undefined): TemplateResult | typeof nothing {
   return reason === undefined
     ? nothing
     : html`<span class="undecoded" role="img" aria-label=${reason}>${icon('warning', 'warn')}</span>`;
 }
 
-function value(row: RecordRow, strings: PanelStrings): TemplateResult {
+function renderValue(row: RecordRow, strings: PanelStrings): TemplateResult {
   switch (row.kind) {
     case 'text':
       return html`<span class="mono">${row.value}</span>`;
@@ -178,16 +187,16 @@ function measure(): void {
   const element = body.value;
   if (element !== undefined) {
     const first = Math.floor(element.scrollTop / state.rowHeight);
-    scrolled(first, Math.ceil(element.clientHeight / state.rowHeight) + 1);
+    handleScroll(first, Math.ceil(element.clientHeight / state.rowHeight) + 1);
   }
 }
 
 /** A page that comes back begins at the top, and the height of the list is the window's matter. */
-function watch(element: Element | undefined): void {
-  watcher?.disconnect();
+function observeSize(element: Element | undefined): void {
+  resizeObserver?.disconnect();
   if (element !== undefined) {
-    watcher = new ResizeObserver(measure);
-    watcher.observe(element);
+    resizeObserver = new ResizeObserver(measure);
+    resizeObserver.observe(element);
   }
 }
 

@@ -19,15 +19,15 @@ import { post } from '../host.ts';
 import * as frame from '../state.ts';
 import type { ViewModel } from '../view.ts';
 import * as state from './recordsState.ts';
-import { parseSaved } from './savedRecords.ts';
+import { parseSavedState } from './savedRecords.ts';
 import { parseTime } from './timeText.ts';
 
-const typingPause = 200;
+const filterDebounceMs = 200;
 
-export const recordsModel: ViewModel = {
+export const messagesModel: ViewModel = {
   id: 'messages',
-  receive: take,
-  begin,
+  receive: handleMessage,
+  start,
   saved: computed(() => ({
     query: state.query.value,
     filter: state.filter.value,
@@ -35,9 +35,9 @@ export const recordsModel: ViewModel = {
     formats: state.formats.value,
     widths: state.widths.value,
   })),
-  typed: true,
+  debouncesSave: true,
   restore(saved) {
-    const { query, filter, order, formats, widths } = parseSaved(saved);
+    const { query, filter, order, formats, widths } = parseSavedState(saved);
     state.query.value = query ?? state.query.value;
     state.filter.value = filter ?? state.filter.value;
     state.order.value = order;
@@ -49,32 +49,32 @@ export const recordsModel: ViewModel = {
 /**
  * Reads something else; what is left out stays, but partitions, an offset and a time end with their topic.
  */
-export function read(change: Partial<MessagesQuery>): void {
-  const before = state.query.value;
-  const isOther = change.topic !== undefined && change.topic !== before.topic;
-  const isPlace = before.from.kind === 'offset' || before.from.kind === 'time';
-  const from: MessagesFrom = isPlace ? { kind: 'tail' } : before.from;
-  const query = { ...before, ...(isOther ? { partitions: null, from } : {}), ...change };
-  if (isOther) {
-    state.brushing.value = null;
+export function changeQuery(change: Partial<MessagesQuery>): void {
+  const previous = state.query.value;
+  const isOtherTopic = change.topic !== undefined && change.topic !== previous.topic;
+  const isTopicSpecific = previous.from.kind === 'offset' || previous.from.kind === 'time';
+  const from: MessagesFrom = isTopicSpecific ? { kind: 'tail' } : previous.from;
+  const query = { ...previous, ...(isOtherTopic ? { partitions: null, from } : {}), ...change };
+  if (isOtherTopic) {
+    state.pendingRange.value = null;
   }
-  state.editsTime.value = false;
+  state.isEditingTime.value = false;
   state.query.value = query;
-  state.fromMistake.value = null;
+  state.startInputError.value = null;
   state.result.value = null;
-  state.holdReason.value = null;
-  if (isKnown(query.from)) {
+  state.pauseReason.value = null;
+  if (isComplete(query.from)) {
     post({ type: 'readRecords', query });
   }
 }
 
 function showTopic(topic: string, start: MessagesStart | undefined): void {
   if (start === undefined) {
-    if (topic !== state.query.value.topic) read({ topic, from: { kind: 'tail' } });
+    if (topic !== state.query.value.topic) changeQuery({ topic, from: { kind: 'tail' } });
   } else if ('time' in start) {
-    read({ topic, partitions: null, from: { kind: 'time', at: start.time, until: null } });
+    changeQuery({ topic, partitions: null, from: { kind: 'time', at: start.time, until: null } });
   } else {
-    read({ topic, partitions: [start.partition], from: { kind: 'offset', offset: start.offset } });
+    changeQuery({ topic, partitions: [start.partition], from: { kind: 'offset', offset: start.offset } });
   }
 }
 
@@ -83,41 +83,41 @@ export function readAgain(): void {
 }
 
 /** An offset or a time before one is typed: nothing is read yet. */
-function isKnown(from: MessagesFrom): boolean {
+function isComplete(from: MessagesFrom): boolean {
   return !((from.kind === 'offset' && from.offset < 0) || (from.kind === 'time' && from.at < 0));
 }
 
 /** Starts somewhere else; an offset or a time is asked for in the field beside. */
 export function startFrom(kind: MessagesFrom['kind']): void {
   if (kind === 'offset') {
-    read({ from: { kind, offset: -1 } });
+    changeQuery({ from: { kind, offset: -1 } });
   } else if (kind === 'time') {
-    read({ from: { kind, at: -1, until: null } });
+    changeQuery({ from: { kind, at: -1, until: null } });
   } else {
-    read({ from: { kind } });
+    changeQuery({ from: { kind } });
   }
 }
 
 /** Opens the field for the time that is read from, or closes it again. */
-export function editTime(edits: boolean): void {
-  state.editsTime.value = edits;
-  state.fromMistake.value = null;
+export function setEditingTime(isEditing: boolean): void {
+  state.isEditingTime.value = isEditing;
+  state.startInputError.value = null;
 }
 
 /** What was typed in the field for an offset or a time. */
-export function startAt(text: string): void {
+export function submitStartPosition(text: string): void {
   const { from } = state.query.value;
   if (from.kind === 'offset') {
     const offset = /^\s*\d{1,15}\s*$/.test(text) ? Number(text) : undefined;
-    state.fromMistake.value = offset === undefined ? 'offset' : null;
+    state.startInputError.value = offset === undefined ? 'offset' : null;
     if (offset !== undefined) {
-      read({ from: { kind: 'offset', offset } });
+      changeQuery({ from: { kind: 'offset', offset } });
     }
   } else if (from.kind === 'time') {
     const at = parseTime(text, Date.now());
-    state.fromMistake.value = at === undefined || at < 0 ? 'time' : null;
+    state.startInputError.value = at === undefined || at < 0 ? 'time' : null;
     if (at !== undefined && at >= 0) {
-      read({ from: { kind: 'time', at, until: null } });
+      changeQuery({ from: { kind: 'time', at, until: null } });
     }
   }
 }
@@ -149,91 +149,95 @@ export function select(index: number): void {
   }
   state.result.value = null;
   if (row === undefined) {
-    state.wantedIndex.value = index;
+    state.pendingSelection.value = index;
     return;
   }
-  state.wantedIndex.value = null;
-  const place = { partition: row.partition, offset: row.offset };
-  placed = { ...place, index, uncommitted: row.uncommitted };
-  const before = state.records.value;
-  if (before !== null) {
-    state.records.value = { ...before, isPaused: true, selected: placed };
+  state.pendingSelection.value = null;
+  const position = { partition: row.partition, offset: row.offset };
+  lastSelected = { ...position, index, uncommitted: row.uncommitted };
+  const previous = state.records.value;
+  if (previous !== null) {
+    state.records.value = { ...previous, isPaused: true, selected: lastSelected };
   }
-  post({ type: 'selectRecord', place, all: false });
+  post({ type: 'selectRecord', place: position, all: false });
 }
 
-export function showAll(place: RecordPosition): void {
-  post({ type: 'selectRecord', place: { partition: place.partition, offset: place.offset }, all: true });
+export function showAll(position: RecordPosition): void {
+  post({
+    type: 'selectRecord',
+    place: { partition: position.partition, offset: position.offset },
+    all: true,
+  });
 }
 
 /** Closes the detail. The list goes on, unless it is held for another reason. */
-export function unselect(): void {
-  const before = state.records.value;
-  if (before !== null) {
-    state.records.value = { ...before, selected: null };
+export function clearSelection(): void {
+  const previous = state.records.value;
+  if (previous !== null) {
+    state.records.value = { ...previous, selected: null };
   }
   post({ type: 'selectRecord', place: null, all: false });
-  if (state.holdReason.value === null && state.firstVisible.value > 0) {
-    state.holdReason.value = 'scroll';
-  } else if (state.holdReason.value === null) {
+  if (state.pauseReason.value === null && state.firstVisible.value > 0) {
+    state.pauseReason.value = 'scroll';
+  } else if (state.pauseReason.value === null) {
     post({ type: 'holdRecords', held: false });
   }
 }
 
 /** The newest at the top again, and what comes with it. */
-export function follow(): void {
-  state.holdReason.value = null;
-  state.wantedIndex.value = null;
+export function resumeFollowing(): void {
+  state.pauseReason.value = null;
+  state.pendingSelection.value = null;
   state.result.value = null;
   state.firstVisible.value = 0;
-  const before = state.records.value;
-  if (before !== null) {
-    state.records.value = { ...before, isPaused: false, selected: null };
+  const previous = state.records.value;
+  if (previous !== null) {
+    state.records.value = { ...previous, isPaused: false, selected: null };
   }
   post({ type: 'holdRecords', held: false });
 }
 
 export function togglePause(): void {
   if (state.records.value?.isPaused === true) {
-    follow();
+    resumeFollowing();
   } else {
-    state.holdReason.value = 'pause';
+    state.pauseReason.value = 'pause';
     post({ type: 'holdRecords', held: true });
   }
 }
 
 /** The list was scrolled so that this row is the first in view: away from the top it stands still. */
-export function scrolled(first: number, count: number): void {
+export function handleScroll(first: number, count: number): void {
   state.firstVisible.value = first;
   state.visibleCount.value = count;
-  const isHeld = state.records.value?.isPaused === true;
-  if (first > 0 && !isHeld && state.holdReason.value === null) {
-    state.holdReason.value = 'scroll';
+  const isPaused = state.records.value?.isPaused === true;
+  if (first > 0 && !isPaused && state.pauseReason.value === null) {
+    state.pauseReason.value = 'scroll';
     post({ type: 'holdRecords', held: true });
-  } else if (first === 0 && state.holdReason.value === 'scroll') {
-    state.holdReason.value = null;
+  } else if (first === 0 && state.pauseReason.value === 'scroll') {
+    state.pauseReason.value = null;
     if ((state.records.value?.selected ?? null) === null) {
       post({ type: 'holdRecords', held: false });
     }
   }
 }
 
-export function cancel(): void {
+export function cancelReading(): void {
   post({ type: 'cancelRecords' });
 }
 
-export function copy(part: RecordPart): void {
-  const place = selectedPlace();
-  if (place !== undefined) {
-    post({ type: 'copyRecord', place, part });
+export function copySelected(part: RecordPart): void {
+  const position = getSelectedPosition();
+  if (position !== undefined) {
+    post({ type: 'copyRecord', place: position, part });
   }
 }
 
 /** Fills the Publish form with the record; nothing is sent. */
-export function resend(): void {
-  const place = selectedPlace();
-  if (place !== undefined) {
-    post({ type: 'resendRecord', place });
+export function editAndResend(): void {
+  const position = getSelectedPosition();
+  if (position !== undefined) {
+    post({ type: 'resendRecord', place: position });
   }
 }
 
@@ -256,9 +260,9 @@ export function exportRecords(): void {
 
 /** To its original topic; the host asks first. */
 export function sendBack(): void {
-  const place = selectedPlace();
-  if (place !== undefined) {
-    post({ type: 'sendBack', place });
+  const position = getSelectedPosition();
+  if (position !== undefined) {
+    post({ type: 'sendBack', place: position });
   }
 }
 
@@ -267,14 +271,14 @@ export function sendAllBack(): void {
   post({ type: 'sendBack', place: null });
 }
 
-export function showTime(range: TimeRange | null): void {
+export function setHistogramRange(range: TimeRange | null): void {
   post({ type: 'recordsRange', range });
 }
 
 /** Reads what the brush selects; `until` null = to the end, and what comes. */
-export function readTime(at: number, until: number | null): void {
-  state.brushing.value = null;
-  read({ from: { kind: 'time', at: Math.max(0, Math.round(at)), until: until && Math.round(until) } });
+export function readTimeRange(at: number, until: number | null): void {
+  state.pendingRange.value = null;
+  changeQuery({ from: { kind: 'time', at: Math.max(0, Math.round(at)), until: until && Math.round(until) } });
 }
 
 export function chooseFormat(format: state.ValueFormat): void {
@@ -283,19 +287,19 @@ export function chooseFormat(format: state.ValueFormat): void {
   state.formats.value = Object.fromEntries([...others.slice(-49), [topic, format]]);
 }
 
-export function resize(column: state.ColumnName, width: number): void {
+export function resizeColumn(column: state.ColumnName, width: number): void {
   state.widths.value = { ...state.widths.value, [column]: Math.min(800, Math.max(24, Math.round(width))) };
 }
 
-function selectedPlace(): RecordPosition | undefined {
+function getSelectedPosition(): RecordPosition | undefined {
   const selected = state.records.value?.selected;
   return selected ? { partition: selected.partition, offset: selected.offset } : undefined;
 }
 
 /** Takes one message of the host, and reads the topic that it asks for, or the only one there is. */
-function take(message: DashboardUpdate): void {
+function handleMessage(message: DashboardUpdate): void {
   state.receive(message);
-  keepInPlace();
+  keepSelectionInPlace();
   switch (message.type) {
     case 'show':
       if (message.view === 'messages' && message.topic !== undefined) showTopic(message.topic, message.start);
@@ -303,7 +307,7 @@ function take(message: DashboardUpdate): void {
     case 'cluster': {
       const [first, ...others] = message.cluster.topics;
       if (state.query.value.topic === '' && first !== undefined && others.length === 0) {
-        read({ topic: first.name });
+        changeQuery({ topic: first.name });
       }
       break;
     }
@@ -311,8 +315,8 @@ function take(message: DashboardUpdate): void {
       changeFilter(message.filter);
       break;
     case 'recordRows':
-      if (state.wantedIndex.value !== null && state.rowAt(state.wantedIndex.value) !== undefined) {
-        select(state.wantedIndex.value);
+      if (state.pendingSelection.value !== null && state.rowAt(state.pendingSelection.value) !== undefined) {
+        select(state.pendingSelection.value);
       }
       break;
     default:
@@ -321,22 +325,22 @@ function take(message: DashboardUpdate): void {
 }
 
 /** Where the selected record stood last; messages from before the selection know nothing of it. */
-let placed: MessagesState['selected'] = null;
+let lastSelected: MessagesState['selected'] = null;
 
 /**
  * Rows that came at the moment of the selection, or that another filter shows, move the list and not the
  * selected row.
  */
-function keepInPlace(): void {
-  const now = state.records.value?.selected ?? null;
-  if (now === null || placed === null || now.index < 0) {
+function keepSelectionInPlace(): void {
+  const selected = state.records.value?.selected ?? null;
+  if (selected === null || lastSelected === null || selected.index < 0) {
     return;
   }
-  const isSame = now.partition === placed.partition && now.offset === placed.offset;
-  const moved = isSame ? (now.index - placed.index) * state.rowHeight : 0;
-  placed = now;
-  if (moved !== 0) {
-    requestAnimationFrame(() => document.querySelector('.records .rows')?.scrollBy(0, moved));
+  const isSame = selected.partition === lastSelected.partition && selected.offset === lastSelected.offset;
+  const shiftPx = isSame ? (selected.index - lastSelected.index) * state.rowHeight : 0;
+  lastSelected = selected;
+  if (shiftPx !== 0) {
+    requestAnimationFrame(() => document.querySelector('.records .rows')?.scrollBy(0, shiftPx));
   }
 }
 
@@ -344,26 +348,26 @@ function keepInPlace(): void {
  * Says what to read and to show; from then on the filter as it is typed, and the rows as the list is
  * scrolled.
  */
-function begin(): void {
-  if (isKnown(state.query.value.from)) {
+function start(): void {
+  if (isComplete(state.query.value.from)) {
     post({ type: 'readRecords', query: state.query.value });
   }
   let timer: ReturnType<typeof setTimeout> | undefined;
-  let asked = '';
+  let lastFilterJson = '';
   effect(() => {
     const filter = state.filter.value;
-    const said = JSON.stringify(filter);
-    if (said === asked) {
+    const filterJson = JSON.stringify(filter);
+    if (filterJson === lastFilterJson) {
       return;
     }
-    const isTyping = asked !== '' && JSON.parse(asked).mode === filter.mode;
-    asked = said;
+    const isTyping = lastFilterJson !== '' && JSON.parse(lastFilterJson).mode === filter.mode;
+    lastFilterJson = filterJson;
     clearTimeout(timer);
-    timer = setTimeout(() => post({ type: 'filterRecords', filter }), isTyping ? typingPause : 0);
+    timer = setTimeout(() => post({ type: 'filterRecords', filter }), isTyping ? filterDebounceMs : 0);
   });
   effect(() => post({ type: 'orderRecords', order: state.order.value }));
   effect(() => {
-    const { first, count } = state.wantedWindow.value;
+    const { first, count } = state.requestedWindow.value;
     if (frame.view.value === 'messages') {
       post({ type: 'recordsWindow', first, count });
     }

@@ -17,14 +17,14 @@ import type {
 export type ValueFormat = 'raw' | 'pretty' | 'hex';
 
 /** Why the list stands still, besides a selection. */
-export type HoldReason = 'pause' | 'scroll' | null;
+export type PauseReason = 'pause' | 'scroll' | null;
 
 export type FixedColumn = 'time' | 'partition' | 'offset' | 'key' | 'size';
 /** Those that were added have their expression in the name. */
 export type ColumnName = FixedColumn | `=${string}`;
 
 export const rowHeight = 22;
-const around = 100;
+const prefetchRows = 100;
 
 /** What is chosen to be read. */
 export const query = signal<MessagesQuery>({
@@ -42,29 +42,29 @@ export const detail = signal<RecordDetail | null>(null);
 export const histogram = signal<Histogram | null>(null);
 export const histogramError = signal<{ readonly name: string; readonly message: string } | null>(null);
 export const result = signal<MessagesActionResult | null>(null);
-export const holdReason = signal<HoldReason>(null);
+export const pauseReason = signal<PauseReason>(null);
 /** Where the selection goes as soon as its row is known. */
-export const wantedIndex = signal<number | null>(null);
+export const pendingSelection = signal<number | null>(null);
 /** How a person wants to see values, by topic. */
 export const formats = signal<Readonly<Record<string, ValueFormat>>>({});
 /** Widths in px that a person has chosen. */
 export const widths = signal<Partial<Readonly<Record<ColumnName, number>>>>({});
 /** The brush while it is being moved. */
-export const brushing = signal<TimeRange | null>(null);
+export const pendingRange = signal<TimeRange | null>(null);
 /** What was typed as an offset or a time and is none. */
-export const fromMistake = signal<'offset' | 'time' | null>(null);
+export const startInputError = signal<'offset' | 'time' | null>(null);
 
 /** The time that is read from stands in its field, and not beside the filter. */
-export const editsTime = signal(false);
+export const isEditingTime = signal(false);
 
 /** First row in view, and how many fit. */
 export const firstVisible = signal(0);
 export const visibleCount = signal(30);
 
 /** The rows that should be known: those in view, and some around them. */
-export const wantedWindow = computed(() => {
-  const first = Math.max(0, Math.floor((firstVisible.value - around) / around) * around);
-  return { first, count: Math.ceil((visibleCount.value + 3 * around) / around) * around };
+export const requestedWindow = computed(() => {
+  const first = Math.max(0, Math.floor((firstVisible.value - prefetchRows) / prefetchRows) * prefetchRows);
+  return { first, count: Math.ceil((visibleCount.value + 3 * prefetchRows) / prefetchRows) * prefetchRows };
 });
 
 /** Rows of the whole list. */

@@ -12,28 +12,28 @@ import type {
   TimeRange,
 } from '../../src/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
-import { emptyState } from '../emptyState.ts';
+import { renderEmptyState } from '../emptyState.ts';
 import { island } from '../island.ts';
 import * as frame from '../state.ts';
-import type { Numbers } from '../words.ts';
-import { emptyList } from './emptyList.ts';
-import { histogramView } from './histogram.ts';
-import { problemBand } from './problems.ts';
-import { recordDetail } from './recordDetail.ts';
+import type { NumberFormatter } from '../words.ts';
+import { renderEmptyList } from './emptyList.ts';
+import { renderHistogram } from './histogram.ts';
+import { renderProblemBanner } from './problems.ts';
+import { renderRecordDetail } from './recordDetail.ts';
 import type { ValueFormat } from './recordsState.ts';
 import * as state from './recordsState.ts';
-import { recordTable } from './recordTable.ts';
-import { schemaBand } from './schemaLine.ts';
-import { toolbar } from './toolbar.ts';
+import { renderRecordTable } from './recordTable.ts';
+import { renderSchemaBanner } from './schemaLine.ts';
+import { renderToolbar } from './toolbar.ts';
 
-export interface RecordsInput {
+export interface MessagesInput {
   readonly strings: PanelStrings;
-  readonly numbers: Numbers;
+  readonly numbers: NumberFormatter;
   readonly cluster: ClusterSummary;
   readonly query: MessagesQuery;
   readonly filter: RecordsFilter;
-  readonly mistake: 'offset' | 'time' | null;
-  readonly editsTime: boolean;
+  readonly startInputError: 'offset' | 'time' | null;
+  readonly isEditingTime: boolean;
   readonly records: MessagesState | null;
   readonly total: number;
   readonly detail: RecordDetail | null;
@@ -43,68 +43,73 @@ export interface RecordsInput {
   readonly format: ValueFormat | undefined;
 }
 
-export function recordsView(input: RecordsInput): TemplateResult {
+export function renderMessagesView(input: MessagesInput): TemplateResult {
   const { records, query } = input;
   const loading = query.topic !== '' && records?.phase === 'loading';
   return html`<div class="above">
-      ${toolbar(input)}
+      ${renderToolbar(input)}
       <div class="progress ${loading ? 'busy' : ''}" aria-hidden="true"></div>
-      ${histogramPart(input)}
-      ${schemaBand(records, input.strings)}
+      ${renderHistogramArea(input)}
+      ${renderSchemaBanner(records, input.strings)}
     </div>
     <div class="main split ${input.detail === null ? '' : 'with-detail'}" id="view" role="tabpanel" aria-labelledby="tab-messages">
-      ${list(input, loading)}
-      ${detailPart(input)}
-      ${records === null ? nothing : problemBand(records, input.strings)}
+      ${renderList(input, loading)}
+      ${renderDetailArea(input)}
+      ${records === null ? nothing : renderProblemBanner(records, input.strings)}
     </div>`;
 }
 
-function histogramPart(input: RecordsInput): TemplateResult | typeof nothing {
+function renderHistogramArea(input: MessagesInput): TemplateResult | typeof nothing {
   const { histogram, records, histogramError, strings } = input;
   if (histogram !== null && records !== null && histogram.topic === input.query.topic) {
-    return histogramView({ ...input, histogram, records });
+    return renderHistogram({ ...input, histogram, records });
   }
   return histogramError === null || input.query.topic === ''
     ? nothing
     : html`<p class="histo-error muted">${fillPlaceholders(strings.noHistogram, histogramError.name)}</p>`;
 }
 
-function list(input: RecordsInput, loading: boolean): TemplateResult | typeof nothing {
+function renderList(input: MessagesInput, loading: boolean): TemplateResult | typeof nothing {
   const { strings, numbers, query, records, total } = input;
   if (query.topic === '' && input.cluster.topics.length === 0) {
-    const go = { label: strings.toPublish, icon: 'send' as const, onPress: () => openView('publish') };
-    return emptyState({ sentence: strings.noTopics, action: go });
+    const action = { label: strings.toPublish, icon: 'send' as const, onPress: () => openView('publish') };
+    return renderEmptyState({ message: strings.noTopics, action });
   }
   if (query.topic === '') {
-    return emptyState({ sentence: strings.recordsNone, why: strings.recordsNoneWhy });
+    return renderEmptyState({ message: strings.recordsNone, detail: strings.recordsNoneWhy });
   }
   if (records?.phase === 'waiting') {
-    return emptyState({
-      sentence: fillPlaceholders(strings.topicAwaited, query.topic),
-      why: strings.topicAwaitedWhy,
+    return renderEmptyState({
+      message: fillPlaceholders(strings.topicAwaited, query.topic),
+      detail: strings.topicAwaitedWhy,
     });
   }
   if (records === null || records.phase === 'idle' || (total === 0 && loading)) {
     return html`<div></div>`;
   }
   if (total > 0) {
-    return html`${island(table)}`;
+    return html`${island(renderTable)}`;
   }
-  return emptyList(records, strings, numbers);
+  return renderEmptyList(records, strings, numbers);
 }
 
 /** By itself, since it changes with every frame while it is scrolled. */
-function table(): TemplateResult | typeof nothing {
+function renderTable(): TemplateResult | typeof nothing {
   const strings = frame.strings.value;
   const records = state.records.value;
   return strings === undefined || records === null
     ? nothing
-    : recordTable({ strings, numbers: frame.numbers.value, records, loading: records.phase === 'loading' });
+    : renderRecordTable({
+        strings,
+        numbers: frame.numbers.value,
+        records,
+        loading: records.phase === 'loading',
+      });
 }
 
-function detailPart(input: RecordsInput): TemplateResult | typeof nothing {
+function renderDetailArea(input: MessagesInput): TemplateResult | typeof nothing {
   const { detail, records } = input;
   return detail === null || records === null
     ? nothing
-    : recordDetail({ ...input, detail, selected: records.selected });
+    : renderRecordDetail({ ...input, detail, selected: records.selected });
 }

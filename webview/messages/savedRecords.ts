@@ -5,10 +5,10 @@ import type {
   MessagesQuery,
   RecordsFilter,
 } from '../../src/dashboard/dashboardProtocol.ts';
-import { fields, isCount, text } from '../saved.ts';
+import { asFields, isCount, stringOr } from '../saved.ts';
 import type { ColumnName, ValueFormat } from './recordsState.ts';
 
-interface SavedRecords {
+interface SavedMessagesState {
   readonly query: MessagesQuery | undefined;
   readonly filter: RecordsFilter | undefined;
   readonly order: MessagesOrder;
@@ -16,17 +16,17 @@ interface SavedRecords {
   readonly widths: Partial<Readonly<Record<ColumnName, number>>>;
 }
 
-export function parseSaved(saved: unknown): SavedRecords {
-  const { query, filter, order, formats, widths } = fields(saved);
+export function parseSavedState(saved: unknown): SavedMessagesState {
+  const { query, filter, order, formats, widths } = asFields(saved);
   return {
     query: query === undefined ? undefined : parseQuery(query),
     filter: filter === undefined ? undefined : parseFilter(filter),
     order: order === 'offset' ? 'offset' : 'time',
     formats: Object.fromEntries(
-      Object.entries(fields(formats)).filter((entry): entry is [string, ValueFormat] => isFormat(entry[1])),
+      Object.entries(asFields(formats)).filter((entry): entry is [string, ValueFormat] => isFormat(entry[1])),
     ),
     widths: Object.fromEntries(
-      Object.entries(fields(widths)).filter(
+      Object.entries(asFields(widths)).filter(
         (entry): entry is [ColumnName, number] => isColumn(entry[0]) && isCount(entry[1], 24),
       ),
     ),
@@ -34,11 +34,11 @@ export function parseSaved(saved: unknown): SavedRecords {
 }
 
 function parseQuery(value: unknown): MessagesQuery {
-  const query = fields(value);
+  const query = asFields(value);
   const { partitions } = query;
-  const isList = Array.isArray(partitions) && partitions.every((one) => isCount(one, 0));
+  const isList = Array.isArray(partitions) && partitions.every((partition) => isCount(partition, 0));
   return {
-    topic: text(query.topic, ''),
+    topic: stringOr(query.topic, ''),
     from: parseFrom(query.from),
     partitions: isList ? (partitions as number[]) : null,
     uncommitted: query.uncommitted === true,
@@ -46,7 +46,7 @@ function parseQuery(value: unknown): MessagesQuery {
 }
 
 function parseFrom(value: unknown): MessagesFrom {
-  const { kind, offset, at, until } = fields(value);
+  const { kind, offset, at, until } = asFields(value);
   if (kind === 'offset' && isCount(offset, 0)) {
     return { kind, offset };
   }
@@ -57,9 +57,9 @@ function parseFrom(value: unknown): MessagesFrom {
 }
 
 function parseFilter(value: unknown): RecordsFilter {
-  const { text: said, mode, matchCase } = fields(value);
+  const { text: filterText, mode, matchCase } = asFields(value);
   return {
-    text: text(said, ''),
+    text: stringOr(filterText, ''),
     mode: mode === 'regex' || mode === 'expression' ? mode : 'text',
     matchCase: matchCase === true,
   };

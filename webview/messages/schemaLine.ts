@@ -12,10 +12,10 @@ import { button } from '../controls.ts';
 import { post } from '../host.ts';
 import { icon } from '../icons.ts';
 
-export const kindNames = { AVRO: 'Avro', PROTOBUF: 'Protobuf', JSON: 'JSON Schema' } as const;
+export const schemaTypeNames = { AVRO: 'Avro', PROTOBUF: 'Protobuf', JSON: 'JSON Schema' } as const;
 
 /** Above a key or value in the detail; nothing for plain text. */
-export function schemaLine(
+export function renderSchemaLine(
   side: Side,
   { bytes, text, decoding }: RecordBytes,
   strings: PanelStrings,
@@ -28,13 +28,13 @@ export function schemaLine(
   return html`<div class="schema-line" id="${side}-schema-line">
     <button type="button" class="mini" @click=${() => post({ type: 'decodeAs', side })}>${strings.decodeAs}</button>
     ${decoding === undefined ? html`<span class="muted">${strings.notDecoded}</span>` : nothing}
-    ${decoding?.schema ? schemaWords(side, decoding.schema, strings) : nothing}
+    ${decoding?.schema ? renderSchemaName(side, decoding.schema, strings) : nothing}
     ${warning ? html`<div>${icon('warning', 'warn')} ${warning}</div>` : nothing}
   </div>`;
 }
 
 /** Above the list. */
-export function schemaBand(
+export function renderSchemaBanner(
   records: MessagesState | null,
   strings: PanelStrings,
 ): TemplateResult | typeof nothing {
@@ -47,18 +47,18 @@ export function schemaBand(
 }
 
 /** `shop.Order · orders-value, version 3 · ID 7` */
-function schemaWords(
+function renderSchemaName(
   side: Side,
   { kind, name, file, subject, version, id }: SchemaInfo,
   strings: PanelStrings,
 ): TemplateResult {
-  const places = [
+  const sources = [
     file?.split(/[\\/]/).at(-1),
     subject && version && fillPlaceholders(strings.subjectVersion, subject, version),
     id && `ID\u00a0${id}`,
   ].filter(Boolean);
-  const label = name ?? kindNames[kind];
-  if (places.length === 0) return html`${label}`;
+  const label = name ?? schemaTypeNames[kind];
+  if (sources.length === 0) return html`${label}`;
   return html`<button type="button" class="schema-name" title=${strings.openSchema} @click=${() => post({ type: 'openSchema', side })}>${label}</button>
-    <span class="muted">· ${places.join(' · ')}</span>`;
+    <span class="muted">· ${sources.join(' · ')}</span>`;
 }

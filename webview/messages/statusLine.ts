@@ -9,104 +9,113 @@ import type {
   PanelStrings,
 } from '../../src/dashboard/dashboardProtocol.ts';
 import { icon } from '../icons.ts';
-import { type Numbers, size } from '../words.ts';
-import { problemWords } from './problems.ts';
-import { cancel, follow } from './recordsActions.ts';
-import type { HoldReason } from './recordsState.ts';
+import { formatSize, type NumberFormatter } from '../words.ts';
+import { describeProblem } from './problems.ts';
+import { cancelReading, resumeFollowing } from './recordsActions.ts';
+import type { PauseReason } from './recordsState.ts';
 import { scrollToRow } from './recordTable.ts';
-import { unjudgedPart } from './unjudged.ts';
+import { renderUnevaluated } from './unjudged.ts';
 
 export interface StatusInput {
   readonly strings: PanelStrings;
-  readonly numbers: Numbers;
+  readonly numbers: NumberFormatter;
   readonly records: MessagesState | null;
   readonly result: MessagesActionResult | null;
-  readonly reason: HoldReason;
-  readonly mistake: 'offset' | 'time' | null;
+  readonly reason: PauseReason;
+  readonly startInputError: 'offset' | 'time' | null;
 }
 
-export function statusLine(input: StatusInput): TemplateResult {
-  const { strings, records, mistake } = input;
+export function renderStatusLine(input: StatusInput): TemplateResult {
+  const { strings, records, startInputError } = input;
   if (records === null || records.query.topic === '') {
     return html`<span>${strings.recordsNone}</span><span class="grow"></span><span class="spare">${strings.joinsNothing}</span>`;
   }
-  const wrong = mistake === null ? filterWords(records, strings) : mistakeWords(mistake, strings);
-  return html`${counts(input, records)}
-    ${wrong === undefined ? nothing : html`<span class="bad" role="alert">${icon('error')}<span class="cut">${wrong}</span></span>`}
-    ${wrong === undefined ? html`${startsElsewhere(records, strings)}${unjudgedPart(records, strings, input.numbers)}${bound(input, records)}` : nothing}
-    ${held(input, records)}
+  const error =
+    startInputError === null
+      ? describeFilterError(records, strings)
+      : describeStartInputError(startInputError, strings);
+  return html`${renderCounts(input, records)}
+    ${error === undefined ? nothing : html`<span class="bad" role="alert">${icon('error')}<span class="cut">${error}</span></span>`}
+    ${error === undefined ? html`${renderPartitionProblem(records, strings)}${renderUnevaluated(records, strings, input.numbers)}${renderLimit(input, records)}` : nothing}
+    ${renderPaused(input, records)}
     <span class="grow"></span>
-    ${resultPart(input)}`;
+    ${renderResult(input)}`;
 }
 
-function counts({ strings, numbers }: StatusInput, records: MessagesState): TemplateResult {
+function renderCounts({ strings, numbers }: StatusInput, records: MessagesState): TemplateResult {
   const { phase, read, total, shown, filtering, unsearched } = records;
   if (phase === 'loading' && total > 0) {
-    return html`<span>${rich(strings.loadingRecords, numbers.count(read), numbers.count(total))}
-      <button type="button" class="mini" @click=${cancel}>${strings.cancel} <kbd aria-hidden="true">Esc</kbd></button></span>`;
+    return html`<span>${renderWithBoldValues(strings.loadingRecords, numbers.count(read), numbers.count(total))}
+      <button type="button" class="mini" @click=${cancelReading}>${strings.cancel} <kbd aria-hidden="true">Esc</kbd></button></span>`;
   }
   if (phase === 'searching') {
-    return html`<span>${rich(strings.shownOfRead, numbers.count(shown), numbers.count(read))}</span>
-      <span>${icon('loading')}${rich(strings.searchingLate, numbers.count(unsearched))}
-      <button type="button" class="mini" @click=${cancel}>${strings.cancel} <kbd aria-hidden="true">Esc</kbd></button></span>`;
+    return html`<span>${renderWithBoldValues(strings.shownOfRead, numbers.count(shown), numbers.count(read))}</span>
+      <span>${icon('loading')}${renderWithBoldValues(strings.searchingLate, numbers.count(unsearched))}
+      <button type="button" class="mini" @click=${cancelReading}>${strings.cancel} <kbd aria-hidden="true">Esc</kbd></button></span>`;
   }
-  return html`<span>${rich(strings.shownOfRead, numbers.count(shown), numbers.count(read))}</span>
+  return html`<span>${renderWithBoldValues(strings.shownOfRead, numbers.count(shown), numbers.count(read))}</span>
     ${filtering ? html`<span>${icon('loading')}${strings.filteringNow}</span>` : nothing}
     ${phase === 'cancelled' ? html`<span>${strings.cancelled}</span>` : nothing}`;
 }
 
 /** How much the list keeps, once that matters. */
-function bound({ strings, numbers }: StatusInput, records: MessagesState): TemplateResult | typeof nothing {
+function renderLimit(
+  { strings, numbers }: StatusInput,
+  records: MessagesState,
+): TemplateResult | typeof nothing {
   const { phase, limit, limitBytes, isLimitedByBytes, read, query, unsearched } = records;
-  const most = numbers.count(limit);
+  const formattedLimit = numbers.count(limit);
   if (phase === 'full') {
     return html`<span class="warn">${icon('warning')}${fillPlaceholders(strings.fullAt, numbers.count(read))}</span>`;
   }
   if (unsearched > 0 && phase !== 'searching') {
-    const words = fillPlaceholders(strings.unsearched, numbers.count(unsearched));
-    return html`<span class="warn" title=${strings.unsearchedWhy}>${icon('warning')}<span class="cut">${words}</span></span>`;
+    const text = fillPlaceholders(strings.unsearched, numbers.count(unsearched));
+    return html`<span class="warn" title=${strings.unsearchedWhy}>${icon('warning')}<span class="cut">${text}</span></span>`;
   }
   if (phase === 'ended') {
     return html`<span class="spare">${strings.readAll}</span>`;
   }
   if (isLimitedByBytes) {
-    return html`<span class="spare">${fillPlaceholders(strings.keepsBytes, size(limitBytes, numbers))}</span>`;
+    return html`<span class="spare">${fillPlaceholders(strings.keepsBytes, formatSize(limitBytes, numbers))}</span>`;
   }
   const isTail = query.from.kind === 'tail' || query.from.kind === 'latest';
   return isTail || read > limit
-    ? html`<span class="spare">${fillPlaceholders(strings.keepsNewest, most)}</span>`
+    ? html`<span class="spare">${fillPlaceholders(strings.keepsNewest, formattedLimit)}</span>`
     : nothing;
 }
 
-function held(
+function renderPaused(
   { strings, numbers, reason }: StatusInput,
   records: MessagesState,
 ): TemplateResult | typeof nothing {
   if (!records.isPaused) {
     return nothing;
   }
-  const why =
+  const reasonText =
     reason === 'pause'
       ? strings.heldPause
       : records.selected === null && reason === 'scroll'
         ? strings.heldScroll
         : strings.heldSelection;
-  const go = (): void => {
-    follow();
+  const resume = (): void => {
+    resumeFollowing();
     scrollToRow(0);
   };
-  return html`<span>${icon('debug-pause')}<span class="spare">${why}, </span>${rich(strings.newerCount, numbers.count(records.newer))}
-    <button type="button" class="mini" @click=${go}>${strings.follow} <kbd aria-hidden="true">End</kbd></button></span>`;
+  return html`<span>${icon('debug-pause')}<span class="spare">${reasonText}, </span>${renderWithBoldValues(strings.newerCount, numbers.count(records.newer))}
+    <button type="button" class="mini" @click=${resume}>${strings.follow} <kbd aria-hidden="true">End</kbd></button></span>`;
 }
 
-function startsElsewhere(records: MessagesState, strings: PanelStrings): TemplateResult | typeof nothing {
+function renderPartitionProblem(
+  records: MessagesState,
+  strings: PanelStrings,
+): TemplateResult | typeof nothing {
   const [first] = records.problems.filter(({ partition }) => partition !== null);
   return first === undefined
     ? nothing
-    : html`<span class="warn">${icon('warning')}${problemWords(first, records, strings)}</span>`;
+    : html`<span class="warn">${icon('warning')}${describeProblem(first, records, strings)}</span>`;
 }
 
-function filterWords({ filterError }: MessagesState, strings: PanelStrings): string | undefined {
+function describeFilterError({ filterError }: MessagesState, strings: PanelStrings): string | undefined {
   switch (filterError?.kind) {
     case undefined:
       return undefined;
@@ -119,17 +128,21 @@ function filterWords({ filterError }: MessagesState, strings: PanelStrings): str
   }
 }
 
-function mistakeWords(mistake: 'offset' | 'time', strings: PanelStrings): string {
-  return mistake === 'offset' ? strings.badOffset : strings.badTime;
+function describeStartInputError(error: 'offset' | 'time', strings: PanelStrings): string {
+  return error === 'offset' ? strings.badOffset : strings.badTime;
 }
 
-function resultPart({ result, strings, numbers }: StatusInput): TemplateResult {
+function renderResult({ result, strings, numbers }: StatusInput): TemplateResult {
   return result === null
     ? html`<span class="spare">${strings.joinsNothing}</span>`
-    : html`<span class=${result.kind === 'exportFailed' ? 'bad' : ''}>${resultWords(result, strings, numbers)}</span>`;
+    : html`<span class=${result.kind === 'exportFailed' ? 'bad' : ''}>${describeActionResult(result, strings, numbers)}</span>`;
 }
 
-export function resultWords(result: MessagesActionResult, strings: PanelStrings, numbers: Numbers): string {
+export function describeActionResult(
+  result: MessagesActionResult,
+  strings: PanelStrings,
+  numbers: NumberFormatter,
+): string {
   switch (result.kind) {
     case 'copied':
       return { key: strings.copiedKey, value: strings.copiedValue, kafka: strings.copiedKafka }[result.part];
@@ -145,7 +158,7 @@ export function resultWords(result: MessagesActionResult, strings: PanelStrings,
 }
 
 /** A sentence whose values stand out. */
-function rich(template: string, ...values: readonly string[]): TemplateResult {
+function renderWithBoldValues(template: string, ...values: readonly string[]): TemplateResult {
   const pieces = template.split(/(\{\d+\})/);
   return html`<span>${pieces.map((piece) => {
     const index = /^\{(\d+)\}$/.exec(piece)?.[1];

@@ -1,40 +1,47 @@
 /** The Messages view as the frame sees it: where its parts come from, its status line and keys. */
 import * as frame from '../state.ts';
 import type { View } from '../view.ts';
-import { cancel, copy, recordsModel, resend, togglePause, unselect } from './recordsActions.ts';
+import {
+  cancelReading,
+  clearSelection,
+  copySelected,
+  editAndResend,
+  messagesModel,
+  togglePause,
+} from './recordsActions.ts';
 import * as state from './recordsState.ts';
-import { recordsView } from './recordsView.ts';
+import { renderMessagesView } from './recordsView.ts';
 import { onListKey } from './recordTable.ts';
-import { statusLine } from './statusLine.ts';
+import { renderStatusLine } from './statusLine.ts';
 
-export const recordsTab: View = {
-  ...recordsModel,
+export const messagesTab: View = {
+  ...messagesModel,
   label: (strings) => strings.tabMessages,
   template: (strings) =>
-    recordsView({
+    renderMessagesView({
       strings,
       numbers: frame.numbers.value,
       cluster: frame.cluster.value,
       query: state.query.value,
       filter: state.filter.value,
-      mistake: state.fromMistake.value,
-      editsTime: state.editsTime.value,
+      startInputError: state.startInputError.value,
+      editsTime: state.isEditingTime.value,
       records: state.records.value,
       total: state.total.value,
       detail: state.detail.value,
       histogram: state.histogram.value,
       histogramError: state.histogramError.value,
-      moving: state.brushing.value,
+      moving: state.pendingRange.value,
       format: state.formats.value[state.query.value.topic],
     }),
   status: (strings) =>
-    statusLine({
+    renderStatusLine({
       strings,
       numbers: frame.numbers.value,
       records: state.records.value,
       result: state.result.value,
-      reason: state.holdReason.value,
-      mistake: state.fromMistake.value,
+      reason: state.pauseReason.value,
+      startInputError: state.startInputError.value,
     }),
   onKey,
 };
@@ -49,7 +56,7 @@ function onKey(event: KeyboardEvent): boolean {
   if (!inCode && onListKey(event)) {
     return true;
   }
-  const selected = state.records.value?.selected != null;
+  const hasSelection = state.records.value?.selected != null;
   switch (isPlain ? event.key.toLowerCase() : '') {
     case ' ':
       togglePause();
@@ -58,31 +65,31 @@ function onKey(event: KeyboardEvent): boolean {
       document
         .querySelector<HTMLElement>('#record-detail [role="radio"][tabindex="0"], #record-detail .code')
         ?.focus();
-      return selected;
+      return hasSelection;
     case 'e':
-      resend();
-      return selected;
+      editAndResend();
+      return hasSelection;
     case 'c':
-      copy('kafka');
-      return selected;
+      copySelected('kafka');
+      return hasSelection;
     case 'escape':
-      return stepOut(selected);
+      return handleEscape(hasSelection);
     default:
       return false;
   }
 }
 
 /** From the inside out: the detail closes, then the reading ends that still loads. */
-function stepOut(selected: boolean): boolean {
-  if (selected) {
-    unselect();
+function handleEscape(hasSelection: boolean): boolean {
+  if (hasSelection) {
+    clearSelection();
     document.getElementById('records')?.focus();
     return true;
   }
   const phase = state.records.value?.phase;
   const isLoading = phase === 'loading' || phase === 'searching';
   if (isLoading) {
-    cancel();
+    cancelReading();
   }
   return isLoading;
 }

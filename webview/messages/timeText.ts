@@ -1,7 +1,7 @@
 /** Times of the Messages view as a person writes and reads them. Pure. */
 import { parseTimeAgo } from '../../src/base/duration.ts';
-import { momentOf, partsOf } from '../timeZone.ts';
-import { clock } from '../words.ts';
+import { fromTimeParts, toTimeParts } from '../timeZone.ts';
+import { formatClock } from '../words.ts';
 
 /**
  * `14:05`, `14:05:30`, `2026-11-22 14:05`, `10m` (ago), or milliseconds since the epoch; undefined for
@@ -14,27 +14,27 @@ export function parseTime(text: string, now: number): number | undefined {
   if (/^\d{11,14}$/.test(trimmed)) {
     return Number(trimmed);
   }
-  const zoned = /^\d{4}-\d\d-\d\dT\d\d:\d\d(?::\d\d(?:\.\d{1,3})?)?(?:Z|[+-]\d\d:\d\d)$/.test(trimmed);
-  if (zoned) {
+  const hasZone = /^\d{4}-\d\d-\d\dT\d\d:\d\d(?::\d\d(?:\.\d{1,3})?)?(?:Z|[+-]\d\d:\d\d)$/.test(trimmed);
+  if (hasZone) {
     const time = Date.parse(trimmed);
     return Number.isNaN(time) ? undefined : time;
   }
-  return localTime(trimmed, now);
+  return parseLocalTime(trimmed, now);
 }
 
 const datePattern = String.raw`(\d{4})-(\d{1,2})-(\d{1,2})`;
 const timePattern = String.raw`(\d{1,2}):(\d\d)(?::(\d\d)(?:\.(\d{1,3}))?)?`;
 const localTimePattern = new RegExp(String.raw`^(?:${datePattern})?(?:[T ]|^|$)\s*(?:${timePattern})?$`);
 
-function localTime(text: string, now: number): number | undefined {
+function parseLocalTime(text: string, now: number): number | undefined {
   const match = localTimePattern.exec(text);
   if (match === null || text === '') {
     return undefined;
   }
   const [, year, month, day, hour = '0', minute = '0', second = '0', fraction = '0'] = match;
   const date =
-    year === undefined ? partsOf(now) : { year: Number(year), month: Number(month), day: Number(day) };
-  return momentOf({
+    year === undefined ? toTimeParts(now) : { year: Number(year), month: Number(month), day: Number(day) };
+  return fromTimeParts({
     year: date.year,
     month: date.month,
     day: date.day,
@@ -46,23 +46,23 @@ function localTime(text: string, now: number): number | undefined {
 }
 
 /** `14:07:21.047` */
-export function timeOfDay(at: number): string {
-  return `${clock(at)}.${String(partsOf(at).millisecond).padStart(3, '0')}`;
+export function formatTimeOfDay(at: number): string {
+  return `${formatClock(at)}.${String(toTimeParts(at).millisecond).padStart(3, '0')}`;
 }
 
 /** `11-22 14:07`, for an axis that spans days; `2019-11-22` for another year than that of `now`. */
-export function shortDate(at: number, now = Date.now()): string {
-  const { year, month, day } = partsOf(at);
-  const date = `${two(month)}-${two(day)}`;
-  return year === partsOf(now).year ? `${date} ${clock(at).slice(0, 5)}` : `${year}-${date}`;
+export function formatShortDate(at: number, now = Date.now()): string {
+  const { year, month, day } = toTimeParts(at);
+  const date = `${padTwoDigits(month)}-${padTwoDigits(day)}`;
+  return year === toTimeParts(now).year ? `${date} ${formatClock(at).slice(0, 5)}` : `${year}-${date}`;
 }
 
-export function isSameDay(one: number, other: number): boolean {
-  return dayOf(one) === dayOf(other);
+export function isSameDay(a: number, b: number): boolean {
+  return toDayKey(a) === toDayKey(b);
 }
 
 /** `5 s`, `2 min`, `3 h`, `7 d`. */
-export function stepText(milliseconds: number): string {
+export function formatBucketWidth(milliseconds: number): string {
   const seconds = milliseconds / 1_000;
   if (seconds < 60) {
     return `${seconds} s`;
@@ -75,22 +75,22 @@ export function stepText(milliseconds: number): string {
 }
 
 /** `0:52`, `12:04`, `3:00:00`, and from two days on `5 d`. */
-export function lengthText(milliseconds: number): string {
+export function formatRangeLength(milliseconds: number): string {
   const seconds = Math.round(milliseconds / 1_000);
   if (seconds >= 172_800) {
     return `${Math.round(seconds / 86_400)} d`;
   }
   const hours = Math.floor(seconds / 3_600);
   const minutes = Math.floor((seconds % 3_600) / 60);
-  const rest = two(seconds % 60);
-  return hours === 0 ? `${minutes}:${rest}` : `${hours}:${two(minutes)}:${rest}`;
+  const rest = padTwoDigits(seconds % 60);
+  return hours === 0 ? `${minutes}:${rest}` : `${hours}:${padTwoDigits(minutes)}:${rest}`;
 }
 
-function dayOf(at: number): string {
-  const { year, month, day } = partsOf(at);
+function toDayKey(at: number): string {
+  const { year, month, day } = toTimeParts(at);
   return `${year}-${month}-${day}`;
 }
 
-function two(value: number): string {
+function padTwoDigits(value: number): string {
   return String(value).padStart(2, '0');
 }

@@ -15,21 +15,21 @@ import type {
 import { Combobox } from '../combobox.ts';
 import { checkbox, dropdown, iconButton, textField } from '../controls.ts';
 import { icon } from '../icons.ts';
-import { clock, timestampText } from '../words.ts';
+import { formatClock, formatTimestamp } from '../words.ts';
 import { PartitionPicker } from './partitionPicker.ts';
 import {
   changeFilter,
+  changeQuery,
   chooseFilter,
-  editTime,
   exportRecords,
-  read,
   rememberFilter,
   sendAllBack,
-  startAt,
+  setEditingTime,
   startFrom,
+  submitStartPosition,
   togglePause,
 } from './recordsActions.ts';
-import { isSameDay, shortDate } from './timeText.ts';
+import { formatShortDate, isSameDay } from './timeText.ts';
 
 export interface ToolbarInput {
   readonly strings: PanelStrings;
@@ -37,16 +37,16 @@ export interface ToolbarInput {
   readonly query: MessagesQuery;
   readonly filter: RecordsFilter;
   readonly records: MessagesState | null;
-  readonly mistake: 'offset' | 'time' | null;
-  readonly editsTime: boolean;
+  readonly startInputError: 'offset' | 'time' | null;
+  readonly isEditingTime: boolean;
 }
 
 const topicBox = new Combobox('records-topic');
 const partitionPicker = new PartitionPicker('records-partitions');
 
-export function toolbar(input: ToolbarInput): TemplateResult {
+export function renderToolbar(input: ToolbarInput): TemplateResult {
   const { strings, cluster, query, records } = input;
-  const held = records?.isPaused === true;
+  const isPaused = records?.isPaused === true;
   const partitions = cluster.topics.find((topic) => topic.name === query.topic)?.partitions ?? 0;
   return html`<div class="bar records-bar" role="toolbar" aria-label=${strings.recordsToolbar} data-region>
     <span class="pick topic">${topicBox.template({
@@ -57,8 +57,8 @@ export function toolbar(input: ToolbarInput): TemplateResult {
       placeholder: strings.chooseTopicShort,
       noMatch: strings.noMatch,
       more: (count) => fillPlaceholders(strings.moreOptions, count),
-      takesMatch: true,
-      onChoose: (topic) => read({ topic }),
+      selectsFirstMatch: true,
+      onChoose: (topic) => changeQuery({ topic }),
     })}</span>
     <span class="from">${dropdown({
       label: strings.recordsFrom,
@@ -66,27 +66,27 @@ export function toolbar(input: ToolbarInput): TemplateResult {
       options: startOptions(strings),
       onChoose: (kind) => {
         startFrom(kind as MessagesFrom['kind']);
-        toStartField();
+        focusStartField();
       },
-    })}${startField(input)}</span>
+    })}${renderStartField(input)}</span>
     ${
       partitions > 1
         ? partitionPicker.template({
             strings,
             partitions,
-            chosen: query.partitions,
-            onChoose: (chosen) => read({ partitions: chosen }),
+            selected: query.partitions,
+            onChoose: (selected) => changeQuery({ partitions: selected }),
           })
         : nothing
     }
     <span class="uncommitted" title=${strings.uncommittedTip}>${checkbox({
       label: strings.uncommittedToo,
       checked: query.uncommitted,
-      onChange: (uncommitted) => read({ uncommitted }),
+      onChange: (uncommitted) => changeQuery({ uncommitted }),
     })}</span>
-    <span class="last">${filterField(input)}<span class="acts">${iconButton({
-      icon: held ? 'play' : 'debug-pause',
-      label: held ? strings.followRecords : strings.pauseRecords,
+    <span class="last">${renderFilterField(input)}<span class="acts">${iconButton({
+      icon: isPaused ? 'play' : 'debug-pause',
+      label: isPaused ? strings.followRecords : strings.pauseRecords,
       onPress: togglePause,
       disabled: query.topic === '',
     })}${iconButton({
@@ -115,27 +115,32 @@ function startOptions(
   ];
 }
 
-function toStartField(): void {
+function focusStartField(): void {
   requestAnimationFrame(() => document.querySelector<HTMLElement>('.start vscode-text-field')?.focus());
 }
 
-function startField({ strings, query, mistake, editsTime }: ToolbarInput): TemplateResult | typeof nothing {
+function renderStartField({
+  strings,
+  query,
+  startInputError,
+  isEditingTime,
+}: ToolbarInput): TemplateResult | typeof nothing {
   const { from } = query;
-  const isAsked = from.kind === 'offset' || (from.kind === 'time' && (from.at < 0 || editsTime));
-  if (!isAsked) {
+  const needsInput = from.kind === 'offset' || (from.kind === 'time' && (from.at < 0 || isEditingTime));
+  if (!needsInput) {
     return nothing;
   }
   const isOffset = from.kind === 'offset';
   const value = isOffset
-    ? shown(from.offset, String)
-    : shown(from.at, (at) => timestampText(at).replace('.000', ''));
+    ? formatIfSet(from.offset, String)
+    : formatIfSet(from.at, (at) => formatTimestamp(at).replace('.000', ''));
   return html`<span
-    class="start ${mistake === null ? '' : 'invalid'}"
+    class="start ${startInputError === null ? '' : 'invalid'}"
     @keydown=${(event: KeyboardEvent) => {
       if (event.key === 'Enter') {
-        startAt((event.target as EventTarget & { readonly value: string }).value);
-      } else if (event.key === 'Escape' && editsTime) {
-        editTime(false);
+        submitStartPosition((event.target as EventTarget & { readonly value: string }).value);
+      } else if (event.key === 'Escape' && isEditingTime) {
+        setEditingTime(false);
       } else if (event.key === 'Escape') {
         startFrom('tail');
       }
@@ -148,51 +153,58 @@ function startField({ strings, query, mistake, editsTime }: ToolbarInput): Templ
   })}</span>`;
 }
 
-function shown(value: number, words: (value: number) => string): string {
-  return value < 0 ? '' : words(value);
+function formatIfSet(value: number, format: (value: number) => string): string {
+  return value < 0 ? '' : format(value);
 }
 
 /** The time that is read is a filter, too: it stands among them until it is removed. */
-function timeChip({ strings, query: { from }, editsTime }: ToolbarInput): TemplateResult | typeof nothing {
-  if (from.kind !== 'time' || from.at < 0 || editsTime) {
+function renderTimeChip({
+  strings,
+  query: { from },
+  isEditingTime,
+}: ToolbarInput): TemplateResult | typeof nothing {
+  if (from.kind !== 'time' || from.at < 0 || isEditingTime) {
     return nothing;
   }
   const edit = (): void => {
-    editTime(true);
-    toStartField();
+    setEditingTime(true);
+    focusStartField();
   };
-  return html`<span class="range"><button type="button" title=${strings.changeTime} @click=${edit}>${rangeWords(from, strings)}</button
+  return html`<span class="range"><button type="button" title=${strings.changeTime} @click=${edit}>${formatTimeRange(from, strings)}</button
     ><button type="button" aria-label=${strings.removeTime} title=${strings.removeTime} @click=${() => startFrom('tail')}>${icon('close')}</button></span>`;
 }
 
-function rangeWords({ at, until }: Extract<MessagesFrom, { kind: 'time' }>, strings: PanelStrings): string {
-  const words = isSameDay(at, until ?? at) && isSameDay(at, Date.now()) ? clock : shortDate;
-  return until === null ? fillPlaceholders(strings.since, words(at)) : `${words(at)} – ${words(until)}`;
+function formatTimeRange(
+  { at, until }: Extract<MessagesFrom, { kind: 'time' }>,
+  strings: PanelStrings,
+): string {
+  const format = isSameDay(at, until ?? at) && isSameDay(at, Date.now()) ? formatClock : formatShortDate;
+  return until === null ? fillPlaceholders(strings.since, format(at)) : `${format(at)} – ${format(until)}`;
 }
 
-function filterField(input: ToolbarInput): TemplateResult {
+function renderFilterField(input: ToolbarInput): TemplateResult {
   const { strings, filter, records, query } = input;
   const invalid = records?.filterError != null;
   const toggle = (
     label: string,
     title: string,
-    on: boolean,
-    press: () => void,
+    isPressed: boolean,
+    onPress: () => void,
     disabled = false,
   ): TemplateResult =>
     html`<button
       type="button"
       class="option"
-      aria-pressed=${on ? 'true' : 'false'}
+      aria-pressed=${isPressed ? 'true' : 'false'}
       title=${title}
       ?disabled=${disabled}
-      @click=${press}
+      @click=${onPress}
     ><span aria-hidden="true">${label}</span><span class="vh">${title}</span></button>`;
-  const mode = (wanted: RecordsFilter['mode']): void =>
-    changeFilter({ mode: filter.mode === wanted ? 'text' : wanted });
+  const toggleMode = (target: RecordsFilter['mode']): void =>
+    changeFilter({ mode: filter.mode === target ? 'text' : target });
   const isExpression = filter.mode === 'expression';
   return html`<span class="field filter ${invalid ? 'invalid' : ''}">
-    ${icon('filter')}${timeChip(input)}
+    ${icon('filter')}${renderTimeChip(input)}
     <input
       id="records-filter"
       class="mono"
@@ -215,8 +227,8 @@ function filterField(input: ToolbarInput): TemplateResult {
     }
     <button type="button" class="option" aria-label=${strings.savedFilters} title=${strings.savedFilters} ?disabled=${query.topic === ''} @click=${chooseFilter}>${icon('history')}</button>
     ${toggle('Aa', strings.matchCase, filter.matchCase && !isExpression, () => changeFilter({ matchCase: !filter.matchCase }), isExpression)}
-    ${toggle('.*', strings.useRegex, filter.mode === 'regex', () => mode('regex'))}
-    ${toggle('expr', strings.useExpression, isExpression, () => mode('expression'))}
+    ${toggle('.*', strings.useRegex, filter.mode === 'regex', () => toggleMode('regex'))}
+    ${toggle('expr', strings.useExpression, isExpression, () => toggleMode('expression'))}
   </span>`;
 }
 

@@ -8,37 +8,37 @@ import type {
   Unjudged,
 } from '../../src/dashboard/dashboardProtocol.ts';
 import { post } from '../host.ts';
-import type { Numbers } from '../words.ts';
+import type { NumberFormatter } from '../words.ts';
 
-export function unjudgedPart(
+export function renderUnevaluated(
   { unevaluated }: MessagesState,
   strings: PanelStrings,
-  numbers: Numbers,
+  numbers: NumberFormatter,
 ): TemplateResult | typeof nothing {
   if (unevaluated === null) {
     return nothing;
   }
-  const words = unjudgedWords(unevaluated, strings, numbers);
-  return html`<span class="unjudged"><span class="cut" title=${words}>${words}</span>
-    <button type="button" class="mini" @click=${() => showUnjudged(!unevaluated.only)}>${unevaluated.only ? strings.showPassing : strings.showUnjudged}</button></span>`;
+  const text = describeUnevaluated(unevaluated, strings, numbers);
+  return html`<span class="unjudged"><span class="cut" title=${text}>${text}</span>
+    <button type="button" class="mini" @click=${() => showUnevaluated(!unevaluated.only)}>${unevaluated.only ? strings.showPassing : strings.showUnjudged}</button></span>`;
 }
 
 /** Only these, or again what the filter lets through. */
-export function showUnjudged(only: boolean): void {
+export function showUnevaluated(only: boolean): void {
   post({ type: 'showUnjudged', only });
 }
 
-export function unjudgedWords(
+export function describeUnevaluated(
   { count, reasons }: UnevaluatedRecords,
   strings: PanelStrings,
-  numbers: Numbers,
+  numbers: NumberFormatter,
 ): string {
-  const why = reasons.map((reason) => reasonWords(reason, strings)).join('; ');
-  return fillPlaceholders(strings.unjudged, numbers.count(count), why);
+  const reasonList = reasons.map((reason) => describeReason(reason, strings)).join('; ');
+  return fillPlaceholders(strings.unjudged, numbers.count(count), reasonList);
 }
 
-function reasonWords({ parts, reason }: Unjudged, strings: PanelStrings): string {
-  const words = {
+function describeReason({ parts, reason }: Unjudged, strings: PanelStrings): string {
+  const templates = {
     null: strings.partIsNull,
     text: strings.partIsText,
     number: strings.partIsNumber,
@@ -49,5 +49,5 @@ function reasonWords({ parts, reason }: Unjudged, strings: PanelStrings): string
   };
   return parts.length === 0
     ? reason
-    : parts.map(({ part, type }) => fillPlaceholders(words[type], part)).join(', ');
+    : parts.map(({ part, type }) => fillPlaceholders(templates[type], part)).join(', ');
 }

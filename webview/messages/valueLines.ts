@@ -4,24 +4,24 @@
  */
 import type { Token } from '../token.ts';
 
-export interface Line {
+export interface ValueLine {
   /** undefined = goes on from the line above. */
   readonly number: number | undefined;
   readonly tokens: readonly Token[];
 }
 
 /** Characters of a line that is shown as one. */
-const longestLine = 1_000;
+const maxLineLength = 1_000;
 /** A list or object without another in it stays on one line when it is no longer than this. */
-const shortGroup = 72;
+const maxInlineLength = 72;
 const indent = '  ';
 
-export function* rawLines(text: string): Generator<Line> {
+export function* rawLines(text: string): Generator<ValueLine> {
   let number = 1;
   for (let start = 0; start <= text.length; number++) {
-    const found = text.indexOf('\n', start);
-    const end = found === -1 ? text.length : found;
-    yield* folded(number, [{ kind: 'plain', text: text.slice(start, end).replace(/\r$/, '') }]);
+    const newline = text.indexOf('\n', start);
+    const end = newline === -1 ? text.length : newline;
+    yield* wrapLine(number, [{ kind: 'plain', text: text.slice(start, end).replace(/\r$/, '') }]);
     start = end + 1;
   }
 }
@@ -30,19 +30,19 @@ export function* rawLines(text: string): Generator<Line> {
  * JSON with a line for each item. It takes what is cut off or not quite JSON as it comes, and changes no
  * digit.
  */
-export function* prettyLines(text: string): Generator<Line> {
+export function* prettyLines(text: string): Generator<ValueLine> {
   const lexer = new Lexer(text);
   let number = 1;
   let depth = 0;
   let line: Token[] = [];
   for (let token = lexer.next(); token !== undefined; token = lexer.next()) {
-    const { text: said } = token;
-    const opens = said === '{' || said === '[';
-    const closes = said === '}' || said === ']';
-    const short = opens && depth > 0 ? shortEnd(text, lexer.at) : undefined;
+    const { text: tokenText } = token;
+    const opens = tokenText === '{' || tokenText === '[';
+    const closes = tokenText === '}' || tokenText === ']';
+    const inlineEnd = opens && depth > 0 ? findInlineEnd(text, lexer.at) : undefined;
     if (closes) {
       if (line.length > 0) {
-        yield* folded(number++, line);
+        yield* wrapLine(number++, line);
         line = [];
       }
       depth = Math.max(0, depth - 1);
@@ -50,25 +50,25 @@ export function* prettyLines(text: string): Generator<Line> {
     if (line.length === 0 && depth > 0) {
       line.push({ kind: 'plain', text: indent.repeat(Math.min(depth, 50)) });
     }
-    if (short !== undefined) {
-      line.push(...oneLine(text.slice(lexer.at - 1, short), lexer.at));
-      lexer.at = short;
+    if (inlineEnd !== undefined) {
+      line.push(...formatInline(text.slice(lexer.at - 1, inlineEnd), lexer.at));
+      lexer.at = inlineEnd;
       continue;
     }
-    push(line, token);
+    pushToken(line, token);
     depth += opens ? 1 : 0;
-    if (opens || said === ',') {
-      yield* folded(number++, line);
+    if (opens || tokenText === ',') {
+      yield* wrapLine(number++, line);
       line = [];
     }
   }
   if (line.length > 0) {
-    yield* folded(number, line);
+    yield* wrapLine(number, line);
   }
 }
 
 /** Adds a token; a string before a colon is a key. */
-function push(line: Token[], token: Token): void {
+function pushToken(line: Token[], token: Token): void {
   const last = line.at(-1);
   if (token.text === ':' && last?.kind === 'string') {
     line[line.length - 1] = { ...last, kind: 'key' };
@@ -112,23 +112,27 @@ export class Lexer {
     }
     const [, quoted] = match;
     return quoted === undefined
-      ? tokenOf(match[2], match[3], match[4])
+      ? createToken(match[2], match[3], match[4])
       : { kind: 'string', text: quoted, at: this.#start + this.at - quoted.length };
   }
 }
 
-function tokenOf(digits: string | undefined, mark: string | undefined, word: string | undefined): Token {
+function createToken(
+  digits: string | undefined,
+  punctuation: string | undefined,
+  word: string | undefined,
+): Token {
   if (digits !== undefined) {
     return { kind: 'number', text: digits };
   }
-  const isWord = word === 'true' || word === 'false' || word === 'null';
-  return { kind: isWord ? 'word' : 'plain', text: mark ?? word ?? '' };
+  const isKeyword = word === 'true' || word === 'false' || word === 'null';
+  return { kind: isKeyword ? 'word' : 'plain', text: punctuation ?? word ?? '' };
 }
 
 /** Where a group that began before `start` ends, if it is short and holds no other. */
-function shortEnd(text: string, start: number): number | undefined {
+function findInlineEnd(text: string, start: number): number | undefined {
   let inString = false;
-  for (let at = start; at < text.length && at - start < shortGroup; at++) {
+  for (let at = start; at < text.length && at - start < maxInlineLength; at++) {
     const character = text[at];
     if (inString) {
       at += character === '\\' ? 1 : 0;
@@ -145,11 +149,11 @@ function shortEnd(text: string, start: number): number | undefined {
 }
 
 /** `{ "sku": "TS-1180-M", "qty": 2 }`, `[1, 2]`. */
-function oneLine(group: string, start: number): readonly Token[] {
+function formatInline(group: string, start: number): readonly Token[] {
   const lexer = new Lexer(group.slice(1, -1), start);
   const inside: Token[] = [];
   for (let token = lexer.next(); token !== undefined; token = lexer.next()) {
-    push(inside, token.text === ',' ? { kind: 'plain', text: ', ' } : token);
+    pushToken(inside, token.text === ',' ? { kind: 'plain', text: ', ' } : token);
   }
   const space = group.startsWith('{') && inside.length > 0 ? ' ' : '';
   const open: Token = { kind: 'plain', text: `${group[0]}${space}` };
@@ -157,23 +161,23 @@ function oneLine(group: string, start: number): readonly Token[] {
 }
 
 /** A line, and as many more as it is too long for. */
-function* folded(number: number, tokens: readonly Token[]): Generator<Line> {
+function* wrapLine(number: number, tokens: readonly Token[]): Generator<ValueLine> {
   let line: Token[] = [];
   let length = 0;
-  let name: number | undefined = number;
+  let lineNumber: number | undefined = number;
   for (const token of tokens) {
     for (let at = 0; at === 0 || at < token.text.length; ) {
-      if (length >= longestLine) {
-        yield { number: name, tokens: line };
-        name = undefined;
+      if (length >= maxLineLength) {
+        yield { number: lineNumber, tokens: line };
+        lineNumber = undefined;
         line = [];
         length = 0;
       }
-      const piece = token.text.slice(at, at + longestLine - length);
+      const piece = token.text.slice(at, at + maxLineLength - length);
       line.push({ ...token, text: piece });
       length += piece.length;
       at += Math.max(1, piece.length);
     }
   }
-  yield { number: name, tokens: line };
+  yield { number: lineNumber, tokens: line };
 }

@@ -2,92 +2,94 @@
 import { html, type TemplateResult } from 'lit-html';
 import type { PanelStrings, RecordBytes, RecordDetail } from '../../src/dashboard/dashboardProtocol.ts';
 import type { Token } from '../token.ts';
-import { CodeView, LineMaker } from './codeView.ts';
-import { fieldAt } from './fieldAt.ts';
-import { hexLine, hexLineCount } from './hexLines.ts';
+import { CodeView, LineBuffer } from './codeView.ts';
+import { findFieldPath } from './fieldAt.ts';
+import { countHexLines, formatHexLine } from './hexLines.ts';
 import { addColumn } from './recordsActions.ts';
 import type { ValueFormat } from './recordsState.ts';
-import { type Line, prettyLines, rawLines } from './valueLines.ts';
+import { prettyLines, rawLines, type ValueLine } from './valueLines.ts';
 
-const code = new CodeView();
+const codeView = new CodeView();
 
-interface Prepared {
+interface PreparedValue {
   readonly detail: RecordDetail;
   readonly json: boolean;
   readonly text: string;
   format: ValueFormat | undefined;
-  maker: LineMaker<Line> | undefined;
+  lineBuffer: LineBuffer<ValueLine> | undefined;
 }
 
-let prepared: Prepared | undefined;
+let prepared: PreparedValue | undefined;
 
 /** What a schema has made of the bytes, else these. */
-export function readable(part: RecordBytes): RecordBytes {
-  return part.decoding?.json ?? part;
+export function getDisplayBytes(field: RecordBytes): RecordBytes {
+  return field.decoding?.json ?? field;
 }
 
 /** Whether the value is JSON; one that is cut may be, if it begins like it. */
 export function isJson(detail: RecordDetail): boolean {
-  return preparedFor(detail).json;
+  return prepareValue(detail).json;
 }
 
 /** The form to show when a person has chosen none that fits. */
-export function formatOf(detail: RecordDetail, chosen: ValueFormat | undefined): ValueFormat {
-  if (detail.value === null || !readable(detail.value).text) {
-    return chosen === 'raw' ? 'raw' : 'hex';
+export function resolveValueFormat(detail: RecordDetail, preferred: ValueFormat | undefined): ValueFormat {
+  if (detail.value === null || !getDisplayBytes(detail.value).text) {
+    return preferred === 'raw' ? 'raw' : 'hex';
   }
-  const fits = chosen !== undefined && (chosen !== 'pretty' || isJson(detail));
-  return fits ? chosen : isJson(detail) ? 'pretty' : 'raw';
+  const isApplicable = preferred !== undefined && (preferred !== 'pretty' || isJson(detail));
+  return isApplicable ? preferred : isJson(detail) ? 'pretty' : 'raw';
 }
 
-export function valueView(
+export function renderValueView(
   detail: RecordDetail,
   value: RecordBytes,
   format: ValueFormat,
   strings: PanelStrings,
 ): TemplateResult {
-  const now = preparedFor(detail);
-  if (now.format !== format) {
-    now.maker?.stop();
-    now.format = format;
-    now.maker =
-      format === 'hex' ? undefined : new LineMaker((format === 'raw' ? rawLines : prettyLines)(now.text));
-    code.toTop();
+  const current = prepareValue(detail);
+  if (current.format !== format) {
+    current.lineBuffer?.stop();
+    current.format = format;
+    current.lineBuffer =
+      format === 'hex'
+        ? undefined
+        : new LineBuffer((format === 'raw' ? rawLines : prettyLines)(current.text));
+    codeView.scrollToTop();
   }
-  if (now.maker === undefined) {
+  if (current.lineBuffer === undefined) {
     const { bytes } = value;
-    return code.template({
+    return codeView.template({
       label: strings.value,
-      count: hexLineCount(bytes),
-      line: (index) => hex(bytes, index),
+      count: countHexLines(bytes),
+      line: (index) => renderHexLine(bytes, index),
     });
   }
-  const { lines, count } = now.maker;
-  return code.template({
+  const { lines, count } = current.lineBuffer;
+  return codeView.template({
     label: strings.value,
     count: count.value,
-    line: (index) => lineTemplate(lines[index], now.text, strings),
+    line: (index) => renderLine(lines[index], current.text, strings),
   });
 }
 
-function preparedFor(detail: RecordDetail): Prepared {
+function prepareValue(detail: RecordDetail): PreparedValue {
   if (prepared?.detail !== detail) {
-    prepared?.maker?.stop();
-    const value = detail.value && readable(detail.value);
+    prepared?.lineBuffer?.stop();
+    const value = detail.value && getDisplayBytes(detail.value);
     const text = value === null ? '' : new TextDecoder().decode(value.bytes);
-    prepared = { detail, text, json: looksLikeJson(text, value), format: undefined, maker: undefined };
+    prepared = { detail, text, json: looksLikeJson(text, value), format: undefined, lineBuffer: undefined };
   }
   return prepared;
 }
 
 /** Longer values are not parsed to find out: that they begin like JSON is enough. */
-const parsed = 256 * 1024;
+const maxParsedLength = 256 * 1024;
 
 function looksLikeJson(text: string, value: RecordBytes | null): boolean {
   if (value === null || !value.text || !/^\s*[[{]/.test(text)) {
     return false;
   }
-  if (value.bytes.length < value.size || text.length > parsed) {
+  if (value.bytes.length < value.size || text.length > maxParsedLength) {
     return true;
   }
   try {
@@ -98,26 +100,26 @@ function looksLikeJson(text: string, value: RecordBytes | null): boolean {
   }
 }
 
-function lineTemplate(line: Line | undefined, text: string, strings: PanelStrings): TemplateResult {
+function renderLine(line: ValueLine | undefined, text: string, strings: PanelStrings): TemplateResult {
   return html`<div class="ln-row"><span class="ln" aria-hidden="true">${line?.number ?? ''}</span><span>${line?.tokens.map(
-    (token) => tokenTemplate(token, text, strings),
+    (token) => renderToken(token, text, strings),
   )}</span></div>`;
 }
 
 /** A key adds its field to the table. Those who use no mouse have the button in the table's header. */
-function tokenTemplate(
-  { kind, text: said, at }: Token,
+function renderToken(
+  { kind, text: tokenText, at }: Token,
   text: string,
   strings: PanelStrings,
 ): TemplateResult | string {
   if (kind === 'key' && at !== undefined) {
-    const add = (): void => addColumn(['value', ...fieldAt(text, at)]);
-    return html`<button type="button" class="t-key" tabindex="-1" title=${strings.addAsColumn} @click=${add}>${said}</button>`;
+    const add = (): void => addColumn(['value', ...findFieldPath(text, at)]);
+    return html`<button type="button" class="t-key" tabindex="-1" title=${strings.addAsColumn} @click=${add}>${tokenText}</button>`;
   }
-  return kind === 'plain' ? said : html`<span class="t-${kind}">${said}</span>`;
+  return kind === 'plain' ? tokenText : html`<span class="t-${kind}">${tokenText}</span>`;
 }
 
-function hex(bytes: Uint8Array, index: number): TemplateResult {
-  const line = hexLine(bytes, index);
+function renderHexLine(bytes: Uint8Array, index: number): TemplateResult {
+  const line = formatHexLine(bytes, index);
   return html`<div class="ln-row"><span class="ln wide" aria-hidden="true">${line.offset}</span><span class="hex">${line.hex}</span><span class="muted">${line.text}</span></div>`;
 }

@@ -6,15 +6,15 @@ import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
 
 /** `own` are members of the group that are no practice consumers. */
-export function consequenceOf(
-  practice: number,
-  own: number,
+export function describeConsumerCount(
+  practiceMembers: number,
+  otherMembers: number,
   partitions: number,
   strings: PanelStrings,
 ): string {
-  const members = practice + own;
-  if (practice === 0) {
-    return own === 0 ? strings.zeroNobody : strings.zeroAdded;
+  const members = practiceMembers + otherMembers;
+  if (practiceMembers === 0) {
+    return otherMembers === 0 ? strings.zeroNobody : strings.zeroAdded;
   }
   if (members > partitions) {
     return fillPlaceholders(strings.idleTooMany, members - partitions);

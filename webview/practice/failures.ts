@@ -12,17 +12,22 @@ interface PracticeFailure {
 }
 
 /** What keeps practice consumers out of their group, one entry for each error. */
-export function failuresOf(rows: readonly PracticeRow[], strings: PanelStrings): readonly PracticeFailure[] {
-  const out = rows.filter((row) => row.phase === 'failed' || (row.phase === 'joining' && row.error !== null));
-  const errors = [...new Set(out.map((row) => errorWords(row, strings)))];
+export function groupPracticeFailures(
+  rows: readonly PracticeRow[],
+  strings: PanelStrings,
+): readonly PracticeFailure[] {
+  const failed = rows.filter(
+    (row) => row.phase === 'failed' || (row.phase === 'joining' && row.error !== null),
+  );
+  const errors = [...new Set(failed.map((row) => describePracticeError(row, strings)))];
   return errors.map((error) => ({
     error,
-    names: out.filter((row) => errorWords(row, strings) === error).map((row) => row.name),
+    names: failed.filter((row) => describePracticeError(row, strings) === error).map((row) => row.name),
   }));
 }
 
 /** The error of one of them; Kafka's own words unless there is more to say about it. */
-export function errorWords({ error }: PracticeRow, strings: PanelStrings): string {
+export function describePracticeError({ error }: PracticeRow, strings: PanelStrings): string {
   if (error === null) {
     return strings.phaseFailed;
   }

@@ -8,20 +8,20 @@ import * as watched from './watchedGroup.ts';
 export const practiceGroup = 'practice';
 
 /** Runs `count` practice consumers in a group on a topic, and watches them. */
-export function practise(watch: WatchTarget, count: number): void {
+export function setPracticeConsumers(watch: WatchTarget, count: number): void {
   if (watch.group !== watched.watch.value.group || watch.topic !== watched.watch.value.topic) {
     watched.watchGroup(watch);
   }
-  state.wantedPractice.value = { watch, count };
-  const isServed = state.support.value === 'served';
-  post({ type: 'practice', watch, count, protocol: isServed ? state.protocol.value : 'classic' });
+  state.pendingRequest.value = { watch, count };
+  const isSupported = state.support.value === 'served';
+  post({ type: 'practice', watch, count, protocol: isSupported ? state.protocol.value : 'classic' });
 }
 
 /** Sets the protocol of new practice consumers. Those that run in `watch` rejoin with it. */
 export function choosePracticeProtocol(watch: WatchTarget, protocol: PracticeProtocol): void {
   state.protocol.value = protocol;
-  const count = practiceCount(watch);
-  if (count > 0) practise(watch, count);
+  const count = getPracticeCount(watch);
+  if (count > 0) setPracticeConsumers(watch, count);
 }
 
 export function setPracticeRate(name: string | null, messagesPerSecond: number): void {
@@ -33,22 +33,22 @@ export function killPractice(name: string): void {
 }
 
 /** Returns the number of practice consumers in a group on a topic, or the pending requested number. */
-export function practiceCount(target: WatchTarget): number {
-  const wanted = state.wantedPractice.value;
-  if (wanted !== null && wanted.watch.group === target.group && wanted.watch.topic === target.topic) {
-    return wanted.count;
+export function getPracticeCount(target: WatchTarget): number {
+  const pending = state.pendingRequest.value;
+  if (pending !== null && pending.watch.group === target.group && pending.watch.topic === target.topic) {
+    return pending.count;
   }
   const { group, topic, consumers } = state.practice.value;
   return group === target.group && topic === target.topic ? consumers.length : 0;
 }
 
 /** Returns the group for practice consumers of the Publish form: the watched one, if it reads the topic. */
-export function practiceTarget(topic: string): WatchTarget {
+export function getPracticeTarget(topic: string): WatchTarget {
   const practice = state.practice.value;
   const snapshot = watched.live.value?.snapshot;
   if (practice.consumers.length > 0 && practice.topic === topic) {
     return { group: practice.group, topic };
   }
-  const reads = snapshot?.group === watched.watch.value.group && snapshot.topics.includes(topic);
-  return { group: reads ? snapshot.group : practiceGroup, topic };
+  const readsTopic = snapshot?.group === watched.watch.value.group && snapshot.topics.includes(topic);
+  return { group: readsTopic ? snapshot.group : practiceGroup, topic };
 }

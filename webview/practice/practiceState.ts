@@ -13,4 +13,4 @@ export const protocol = signal<PracticeProtocol>('classic');
 /** Whether the cluster supports the new consumer group protocol. */
 export const support = signal<ProtocolSupport | undefined>(undefined);
 /** The requested number of practice consumers, until the host reports it. */
-export const wantedPractice = signal<{ readonly watch: WatchTarget; readonly count: number } | null>(null);
+export const pendingRequest = signal<{ readonly watch: WatchTarget; readonly count: number } | null>(null);

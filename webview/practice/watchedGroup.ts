@@ -19,12 +19,12 @@ export const live = signal<LiveGroup | null | undefined>(undefined);
 /** The reason why an existing group cannot be shown. */
 export const failure = signal<GroupFailure | undefined>(undefined);
 /** The snapshot that is shown while updates are paused. */
-export const held = signal<LiveGroup | null>(null);
+export const pausedGroup = signal<LiveGroup | null>(null);
 
 /** Watches another group or topic. An empty topic selects the first one that the group reads. */
 export function watchGroup(target: WatchTarget): void {
   watch.value = target;
-  held.value = null;
+  pausedGroup.value = null;
   if (live.value?.snapshot.group !== target.group) {
     live.value = undefined;
     failure.value = undefined;

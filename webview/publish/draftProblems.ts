@@ -4,14 +4,14 @@ import type { DraftProblem } from '../../src/dashboard/dashboardProtocol.ts';
 import { icon } from '../icons.ts';
 
 /** Announced, since it answers a press. */
-export function problemLines(
+export function renderFieldProblems(
   problems: readonly DraftProblem[],
   ...fields: readonly DraftProblem['field'][]
 ): TemplateResult | typeof nothing {
-  const own = problems.filter(({ field }) => fields.includes(field));
-  return own.length === 0
+  const fieldProblems = problems.filter(({ field }) => fields.includes(field));
+  return fieldProblems.length === 0
     ? nothing
-    : html`<div class="hint problem" role="alert">${own.map(
+    : html`<div class="hint problem" role="alert">${fieldProblems.map(
         ({ message }) => html`<span class="fact bad">${icon('error')}<span>${message}</span></span>`,
       )}</div>`;
 }

@@ -3,29 +3,29 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import { iconButton, textField } from '../controls.ts';
-import { problemLines } from './draftProblems.ts';
-import { formatChoice } from './formatChoice.ts';
+import { renderFieldProblems } from './draftProblems.ts';
+import { renderFormatPicker } from './formatChoice.ts';
 import { nullFormat } from './formats.ts';
-import { editRow, type HeaderRow, removeRow, shownRows } from './headerRows.ts';
+import { editRow, type HeaderRow, removeRow, withEmptyRow } from './headerRows.ts';
 import { changeDraft } from './publishActions.ts';
 import type { FormInput } from './publishForm.ts';
-import { fieldWithLiteral } from './templates.ts';
+import { findFieldWithLiteral } from './templates.ts';
 
-export function headerLines({ strings, draft, problems }: FormInput): TemplateResult {
+export function renderHeaders({ strings, draft, problems }: FormInput): TemplateResult {
   const { headers } = draft;
   return html`<div class="line"><span class="label">${strings.headers}</span>
-    <div class="headers">${shownRows(headers).map((row, index) => headerLine(headers, row, index, strings))}</div>
-    ${literalNote(fieldWithLiteral(draft) === 'headers', strings)}
-    ${problemLines(problems, 'headers')}
+    <div class="headers">${withEmptyRow(headers).map((row, index) => renderHeaderRow(headers, row, index, strings))}</div>
+    ${renderLiteralHint(findFieldWithLiteral(draft) === 'headers', strings)}
+    ${renderFieldProblems(problems, 'headers')}
   </div>`;
 }
 
 /** Says what `{{'…'}}` is, where there is one. */
-export function literalNote(isThere: boolean, strings: PanelStrings): TemplateResult | typeof nothing {
-  return isThere ? html`<div class="hint">${strings.literalMeans}</div>` : nothing;
+export function renderLiteralHint(isShown: boolean, strings: PanelStrings): TemplateResult | typeof nothing {
+  return isShown ? html`<div class="hint">${strings.literalMeans}</div>` : nothing;
 }
 
-function headerLine(
+function renderHeaderRow(
   headers: readonly HeaderRow[],
   { key, value, format = '' }: HeaderRow,
   index: number,
@@ -48,12 +48,12 @@ function headerLine(
   })}${
     isNew
       ? html`<span></span><span></span>`
-      : html`${formatChoice({
+      : html`${renderFormatPicker({
           label: fillPlaceholders(strings.headerFormat, index + 1),
           format,
           text: value,
-          more: [nullFormat],
-          onChoose: (chosen, text) => change({ format: chosen, value: text }),
+          extraFormats: [nullFormat],
+          onChoose: (selected, text) => change({ format: selected, value: text }),
         })}${iconButton({
           icon: 'close',
           label: fillPlaceholders(strings.removeHeader, key),

@@ -9,7 +9,7 @@ export interface HeaderRow {
 }
 
 /** The rows as shown: the kept ones and an empty one to type into. */
-export function shownRows(rows: readonly HeaderRow[]): readonly HeaderRow[] {
+export function withEmptyRow(rows: readonly HeaderRow[]): readonly HeaderRow[] {
   return [...rows, { key: '', value: '' }];
 }
 
@@ -19,11 +19,11 @@ export function editRow(
   index: number,
   change: Partial<HeaderRow>,
 ): readonly HeaderRow[] {
-  const next = shownRows(rows).map((row, at) => (at === index ? { ...row, ...change } : row));
+  const next = withEmptyRow(rows).map((row, rowIndex) => (rowIndex === index ? { ...row, ...change } : row));
   const last = next.findLastIndex(({ key, value, format = '' }) => `${key}${value}${format}` !== '');
   return next.slice(0, last + 1);
 }
 
 export function removeRow(rows: readonly HeaderRow[], index: number): readonly HeaderRow[] {
-  return rows.filter((_, at) => at !== index);
+  return rows.filter((_, rowIndex) => rowIndex !== index);
 }

@@ -8,27 +8,27 @@ import { isLarge } from './largeValue.ts';
 import { draft } from './publishState.ts';
 
 const partLength = 256 * 1024;
-let kept = '';
+let syncedValue = '';
 
 /** From now on, whenever there is another one. */
-export function keepLargeValues(): void {
+export function syncLargeValues(): void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const send = (from: number): void => {
-    const { length } = kept;
-    post({ type: 'keepValue', part: kept.slice(from, from + partLength), from, length });
+    const { length } = syncedValue;
+    post({ type: 'keepValue', part: syncedValue.slice(from, from + partLength), from, length });
     if (from + partLength < length) timer = setTimeout(() => send(from + partLength));
   };
   effect(() => {
     const { value } = draft.value;
     const large = isLarge(value) ? value : '';
-    if (large === kept) return;
-    kept = large;
+    if (large === syncedValue) return;
+    syncedValue = large;
     clearTimeout(timer);
     send(0);
   });
 }
 
 /** The host has it already. */
-export function isKept(value: string): void {
-  kept = value;
+export function markSynced(value: string): void {
+  syncedValue = value;
 }

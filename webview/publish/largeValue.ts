@@ -3,14 +3,14 @@
  * is kept and sent whole, and its beginning is shown. Pure.
  */
 
-const longestEdited = 64 * 1024;
-const shownLength = 4 * 1024;
+const maxEditableLength = 64 * 1024;
+const previewLength = 4 * 1024;
 
 export function isLarge(value: string): boolean {
-  return value.length > longestEdited;
+  return value.length > maxEditableLength;
 }
 
 /** What the form shows of a value, and looks at when it draws itself. */
-export function shownValue(value: string): string {
-  return isLarge(value) ? `${value.slice(0, shownLength)}…` : value;
+export function truncateForDisplay(value: string): string {
+  return isLarge(value) ? `${value.slice(0, previewLength)}…` : value;
 }

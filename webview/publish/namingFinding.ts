@@ -9,16 +9,16 @@ import { button } from '../controls.ts';
 import { icon } from '../icons.ts';
 import { changeDraft, explainNaming, keepName } from './publishActions.ts';
 
-export function namingFinding(
+export function renderNameProblem(
   name: string,
-  finding: TopicNameProblem,
+  problem: TopicNameProblem,
   strings: PanelStrings,
 ): TemplateResult {
-  const { suggestion, placeholder, blocking } = finding;
+  const { suggestion, placeholder, blocking } = problem;
   return html`<div class="finding ${blocking ? 'blocking' : ''}" role="group" aria-label=${strings.nameFinding}>
     ${icon(blocking ? 'error' : 'warning', blocking ? 'bad' : 'warn')}
-    <span>${finding.messages.map((message) => html`<span class="sentence">${message}</span> `)}</span>
-    ${finding.segments.length === 0 ? nothing : html`<span></span>${ruler(finding, strings)}`}
+    <span>${problem.messages.map((message) => html`<span class="sentence">${message}</span> `)}</span>
+    ${problem.segments.length === 0 ? nothing : html`<span></span>${renderSegments(problem, strings)}`}
     <div class="acts">
       ${
         suggestion === null
@@ -28,43 +28,43 @@ export function namingFinding(
               onPress: () => useName(suggestion, placeholder),
             })
       }
-      ${link(strings.why, explainNaming)}
-      ${blocking ? nothing : link(fillPlaceholders(strings.keepName, name), () => keepName(name))}
+      ${renderLink(strings.why, explainNaming)}
+      ${blocking ? nothing : renderLink(fillPlaceholders(strings.keepName, name), () => keepName(name))}
     </div>
   </div>`;
 }
 
 /** What only the person knows is selected, to be typed over. */
-function useName(suggestion: string, gap: TopicNameProblem['placeholder']): void {
+function useName(suggestion: string, placeholder: TopicNameProblem['placeholder']): void {
   changeDraft({ topic: suggestion });
-  if (gap === null) return;
+  if (placeholder === null) return;
   requestAnimationFrame(() => {
     const field = document.getElementById('topic') as HTMLInputElement | null;
     field?.focus();
-    field?.setSelectionRange(gap.start, gap.end);
+    field?.setSelectionRange(placeholder.start, placeholder.end);
   });
 }
 
-function ruler(finding: TopicNameProblem, strings: PanelStrings): TemplateResult {
-  const words = { kept: strings.segmentKept, added: strings.segmentAdded, wrong: strings.segmentWrong };
+function renderSegments(problem: TopicNameProblem, strings: PanelStrings): TemplateResult {
+  const labels = { kept: strings.segmentKept, added: strings.segmentAdded, wrong: strings.segmentWrong };
   const icons = { kept: 'check', added: 'add', wrong: 'edit' } as const;
   return html`<div class="ruler" role="list" aria-label=${strings.rulerLabel}>
-    ${finding.segments.map(
-      ({ segment, text, state }, index) => html`<span class=${state} role="listitem" title=${words[state]}>
-        <span class="mono">${text}${index < finding.segments.length - 1 ? '.' : ''}</span>
-        <small>${icon(icons[state])}<span class="vh">${words[state]}</span>${segment}</small>
+    ${problem.segments.map(
+      ({ segment, text, state }, index) => html`<span class=${state} role="listitem" title=${labels[state]}>
+        <span class="mono">${text}${index < problem.segments.length - 1 ? '.' : ''}</span>
+        <small>${icon(icons[state])}<span class="vh">${labels[state]}</span>${segment}</small>
       </span>`,
     )}
   </div>`;
 }
 
-function link(words: string, press: () => void): TemplateResult {
+function renderLink(label: string, onPress: () => void): TemplateResult {
   return html`<a
     href="#"
     @click=${(event: Event) => {
       event.preventDefault();
-      press();
+      onPress();
     }}
-    >${words}</a
+    >${label}</a
   >`;
 }

@@ -7,27 +7,27 @@ import { nanoid } from 'nanoid';
 import type { DashboardUpdate, Draft, PublishResult } from '../../src/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import { post } from '../host.ts';
-import { fields } from '../saved.ts';
+import { asFields } from '../saved.ts';
 import * as frame from '../state.ts';
 import type { ViewModel } from '../view.ts';
-import { isKept, keepLargeValues } from './keptValue.ts';
+import { markSynced, syncLargeValues } from './keptValue.ts';
 import { isLarge } from './largeValue.ts';
 import * as state from './publishState.ts';
 import { parseDraft } from './savedDraft.ts';
-import { checkWhileTyping, takeSchemaNews } from './schemaState.ts';
+import { checkWhileTyping, handleSchemaMessage } from './schemaState.ts';
 
-const typingPause = 120;
+const inspectDebounceMs = 120;
 /** The value before it became a large one. */
 let smallValue = '';
 
 export const publishModel: ViewModel = {
   id: 'publish',
-  receive: take,
-  begin() {
+  receive: handleMessage,
+  start() {
     inspectWhileTyping();
     checkWhileTyping('key');
     checkWhileTyping('value');
-    keepLargeValues();
+    syncLargeValues();
   },
   saved: computed(() => {
     const draft = state.draft.value;
@@ -35,10 +35,10 @@ export const publishModel: ViewModel = {
     const keptNames = [...state.keptNames.value];
     return { ...draft, value, keptNames, onlyThisTopic: state.onlyThisTopic.value };
   }),
-  typed: true,
+  debouncesSave: true,
   restore(saved) {
     state.draft.value = parseDraft(saved, state.draft.value);
-    const { keptNames, onlyThisTopic } = fields(saved);
+    const { keptNames, onlyThisTopic } = asFields(saved);
     state.keptNames.value = new Set(Array.isArray(keptNames) ? keptNames : []);
     state.onlyThisTopic.value = onlyThisTopic === true;
   },
@@ -69,7 +69,7 @@ export function publish(copies = state.draft.value.copies): void {
   state.sending.value = { id, sent: 0, total: copies };
   state.result.value = null;
   state.problems.value = [];
-  post({ type: 'publish', id, draft: toSend(draft) });
+  post({ type: 'publish', id, draft: withoutEmptyHeaders(draft) });
 }
 
 export function cancelPublish(): void {
@@ -78,13 +78,13 @@ export function cancelPublish(): void {
 }
 
 /** What the first button of the form does: one press, or the start and the end of a schedule. */
-export function pressPrimary(): void {
+export function runPrimaryAction(): void {
   if (state.schedule.value !== null) post({ type: 'stopSchedule' });
   else if (state.draft.value.every === '') publish();
   else if (canPublish()) {
     state.problems.value = [];
     state.result.value = null;
-    post({ type: 'schedule', id: nanoid(), draft: toSend(state.draft.value) });
+    post({ type: 'schedule', id: nanoid(), draft: withoutEmptyHeaders(state.draft.value) });
   }
 }
 
@@ -97,36 +97,36 @@ export function publishFile(): void {
 }
 
 export function saveKafka(): void {
-  post({ type: 'saveKafka', draft: toSend(state.draft.value) });
+  post({ type: 'saveKafka', draft: withoutEmptyHeaders(state.draft.value) });
 }
 
-function toSend(draft: Draft): Draft {
+function withoutEmptyHeaders(draft: Draft): Draft {
   return { ...draft, headers: draft.headers.filter(({ key, format = '' }) => key !== '' || format !== '') };
 }
 
 /** True when the form can be sent: everything else is said in the status line. */
 export function canPublish(): boolean {
-  const facts = state.facts.value;
+  const info = state.draftInfo.value;
   const { topic, partition } = state.draft.value;
   return (
     frame.cluster.value.status === 'running' &&
     !frame.isReadOnly.value &&
     topic !== '' &&
-    facts?.topic === topic &&
-    facts.exists &&
-    (partition === null || partition < facts.partitions)
+    info?.topic === topic &&
+    info.exists &&
+    (partition === null || partition < info.partitions)
   );
 }
 
 /** Fills the form with an earlier record; nothing is sent. */
-export function refill(send: PublishResult): void {
+export function editAgain(send: PublishResult): void {
   if (send.draft !== null) {
     fillForm(send.draft);
   }
 }
 
 export function clearForm(): void {
-  fillForm({ ...state.firstDraft, topic: state.draft.value.topic, value: '' });
+  fillForm({ ...state.initialDraft, topic: state.draft.value.topic, value: '' });
 }
 
 function fillForm(draft: Draft): void {
@@ -153,12 +153,12 @@ export function explainNaming(): void {
 }
 
 /** Takes one message of the host, and chooses the topic that it asks for, or the only one there is. */
-function take(message: DashboardUpdate): void {
+function handleMessage(message: DashboardUpdate): void {
   state.receive(message);
-  const change = takeSchemaNews(message);
+  const change = handleSchemaMessage(message);
   if (change !== undefined) changeDraft(change);
   if (message.type === 'largeValue') {
-    isKept(message.value);
+    markSynced(message.value);
     changeDraft({ value: message.value });
   }
   if (message.type === 'draft') {
@@ -180,15 +180,15 @@ function take(message: DashboardUpdate): void {
 /** Asks the host about the topic and the key when the typing pauses. */
 function inspectWhileTyping(): void {
   let timer: ReturnType<typeof setTimeout> | undefined;
-  let asked = '';
+  let lastRequestKey = '';
   effect(() => {
     const { topic, key, keyFormat } = state.draft.value;
-    const question = JSON.stringify([topic, key, keyFormat]);
-    if (question === asked) {
+    const requestKey = JSON.stringify([topic, key, keyFormat]);
+    if (requestKey === lastRequestKey) {
       return;
     }
-    asked = question;
+    lastRequestKey = requestKey;
     clearTimeout(timer);
-    timer = setTimeout(() => post({ type: 'inspect', topic, key, keyFormat }), typingPause);
+    timer = setTimeout(() => post({ type: 'inspect', topic, key, keyFormat }), inspectDebounceMs);
   });
 }

@@ -17,36 +17,36 @@ import { startCluster } from '../actions.ts';
 import { Combobox } from '../combobox.ts';
 import { button, textField } from '../controls.ts';
 import { icon } from '../icons.ts';
-import type { Numbers } from '../words.ts';
-import { problemLines } from './draftProblems.ts';
-import { formatChoice } from './formatChoice.ts';
+import type { NumberFormatter } from '../words.ts';
+import { renderFieldProblems } from './draftProblems.ts';
+import { renderFormatPicker } from './formatChoice.ts';
 import { emptyFormat, schemaFormats } from './formats.ts';
-import { headerLines, literalNote } from './headerLines.ts';
-import { shownValue } from './largeValue.ts';
-import { namingFinding } from './namingFinding.ts';
+import { renderHeaders, renderLiteralHint } from './headerLines.ts';
+import { truncateForDisplay } from './largeValue.ts';
+import { renderNameProblem } from './namingFinding.ts';
 import {
   cancelPublish,
   canPublish,
   changeDraft,
   createTopic,
-  pressPrimary,
   publish,
+  runPrimaryAction,
 } from './publishActions.ts';
-import { optionLine } from './publishOptions.ts';
-import { schemaLines } from './schemaLines.ts';
-import { formatChange } from './schemaState.ts';
-import { outcomeOf, resultLine } from './sendWords.ts';
-import { fieldWithLiteral } from './templates.ts';
-import { valueLine } from './valueLine.ts';
+import { renderOptions } from './publishOptions.ts';
+import { renderSchemaSection } from './schemaLines.ts';
+import { createFormatChange } from './schemaState.ts';
+import { describePublishResult, getResultStyle } from './sendWords.ts';
+import { findFieldWithLiteral } from './templates.ts';
+import { renderValueField } from './valueLine.ts';
 
 const topicBox = new Combobox('topic');
 
 export interface FormInput {
   readonly strings: PanelStrings;
-  readonly numbers: Numbers;
+  readonly numbers: NumberFormatter;
   readonly cluster: ClusterSummary;
   readonly draft: Draft;
-  readonly facts: DraftInfo | null;
+  readonly draftInfo: DraftInfo | null;
   readonly keptNames: ReadonlySet<string>;
   readonly sending: { readonly sent: number; readonly total: number } | null;
   readonly result: PublishResult | null;
@@ -57,9 +57,9 @@ export interface FormInput {
   readonly publishKey: string;
 }
 
-export function publishForm({ draft, ...others }: FormInput): TemplateResult {
+export function renderPublishForm({ draft, ...others }: FormInput): TemplateResult {
   const { strings } = others;
-  const input: FormInput = { ...others, draft: { ...draft, value: shownValue(draft.value) } };
+  const input: FormInput = { ...others, draft: { ...draft, value: truncateForDisplay(draft.value) } };
   return html`<form
     class="form"
     aria-label=${strings.publishForm}
@@ -68,19 +68,19 @@ export function publishForm({ draft, ...others }: FormInput): TemplateResult {
     @keydown=${(event: KeyboardEvent) => {
       if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) {
         event.preventDefault();
-        pressPrimary();
+        runPrimaryAction();
       }
     }}
   >
-    ${topicLine(input)}${keyLine(input)}${valueLine(input, draft.value)}${headerLines(input)}${optionLine(input)}${foot(input)}
+    ${renderTopicField(input)}${renderKeyField(input)}${renderValueField(input, draft.value)}${renderHeaders(input)}${renderOptions(input)}${renderFooter(input)}
   </form>`;
 }
 
-function topicLine({ strings, cluster, draft, facts, keptNames }: FormInput): TemplateResult {
-  const isKnown = cluster.status === 'running' && facts?.topic === draft.topic && draft.topic !== '';
-  const known = isKnown && facts !== null ? facts : undefined;
-  const finding = known?.nameProblem ?? null;
-  const speaks = finding !== null && (finding.blocking || !keptNames.has(draft.topic));
+function renderTopicField({ strings, cluster, draft, draftInfo, keptNames }: FormInput): TemplateResult {
+  const isKnown = cluster.status === 'running' && draftInfo?.topic === draft.topic && draft.topic !== '';
+  const currentInfo = isKnown && draftInfo !== null ? draftInfo : undefined;
+  const nameProblem = currentInfo?.nameProblem ?? null;
+  const showsProblem = nameProblem !== null && (nameProblem.blocking || !keptNames.has(draft.topic));
   return html`<div class="line"><label for="topic">${strings.topic}</label>
     <div>${topicBox.template({
       label: strings.topic,
@@ -90,39 +90,39 @@ function topicLine({ strings, cluster, draft, facts, keptNames }: FormInput): Te
       placeholder: strings.topicPlaceholder,
       noMatch: strings.noMatch,
       more: (count) => fillPlaceholders(strings.moreOptions, count),
-      invalid: speaks || known?.exists === false,
+      invalid: showsProblem || currentInfo?.exists === false,
       onInput: (topic) => changeDraft({ topic: topic.trim() }),
       onChoose: (topic) => changeDraft({ topic: topic.trim() }),
     })}</div>
-    <div class="hint topic">${known === undefined ? nothing : existence(known, strings)}</div>
-    ${speaks ? namingFinding(draft.topic, finding, strings) : nothing}
+    <div class="hint topic">${currentInfo === undefined ? nothing : renderTopicStatus(currentInfo, strings)}</div>
+    ${showsProblem ? renderNameProblem(draft.topic, nameProblem, strings) : nothing}
   </div>`;
 }
 
 /** Whether the topic is there, and when it is not, the way to make it: said before anything is sent. */
-function existence(facts: DraftInfo, strings: PanelStrings): TemplateResult {
-  if (facts.exists) {
-    return html`<span>${fillPlaceholders(strings.topicShape, facts.partitions, facts.replicas)}</span>`;
+function renderTopicStatus(info: DraftInfo, strings: PanelStrings): TemplateResult {
+  if (info.exists) {
+    return html`<span>${fillPlaceholders(strings.topicShape, info.partitions, info.replicas)}</span>`;
   }
-  if (facts.creationError !== null && /<[^<>]+>/.test(facts.topic)) {
+  if (info.creationError !== null && /<[^<>]+>/.test(info.topic)) {
     // A suggested name that the person still has to complete.
-    return html`<span class="fact">${icon('edit')}<span>${facts.creationError}</span></span>`;
+    return html`<span class="fact">${icon('edit')}<span>${info.creationError}</span></span>`;
   }
-  if (facts.creationError !== null) {
-    return html`<span class="fact bad" title=${facts.creationError}>${icon('error')}<span class="cut"
-        >${strings.topicRefused} ${facts.creationError}</span
+  if (info.creationError !== null) {
+    return html`<span class="fact bad" title=${info.creationError}>${icon('error')}<span class="cut"
+        >${strings.topicRefused} ${info.creationError}</span
       ></span>`;
   }
   return html`<span class="fact warn">${icon('warning')}<span>${strings.topicMissing}</span></span>
     ${button({
-      label: fillPlaceholders(strings.createTopic, facts.partitions),
+      label: fillPlaceholders(strings.createTopic, info.partitions),
       icon: 'add',
-      onPress: () => createTopic(facts.topic),
+      onPress: () => createTopic(info.topic),
     })}`;
 }
 
-function keyLine(input: FormInput): TemplateResult {
-  const { strings, draft, facts, problems } = input;
+function renderKeyField(input: FormInput): TemplateResult {
+  const { strings, draft, draftInfo, problems } = input;
   return html`<div class="line"><label for="key">${strings.key}</label>
     <div>
       ${textField({
@@ -133,37 +133,37 @@ function keyLine(input: FormInput): TemplateResult {
         disabled: draft.keyFormat === emptyFormat,
         onInput: (key) => changeDraft({ key }),
       })}
-      <span class="keyTo muted" title=${strings.keyToMeans}>${keyWords(draft, facts, strings)}</span>
-      ${formatChoice({
+      <span class="keyTo muted" title=${strings.keyToMeans}>${formatKeyPartition(draft, draftInfo, strings)}</span>
+      ${renderFormatPicker({
         label: strings.keyFormat,
         format: draft.keyFormat,
         text: draft.key,
-        more: [...schemaFormats, emptyFormat],
-        onChoose: (format, key) => changeDraft({ ...formatChange('key', format), key }),
+        extraFormats: [...schemaFormats, emptyFormat],
+        onChoose: (format, key) => changeDraft({ ...createFormatChange('key', format), key }),
       })}
     </div>
-    ${literalNote(fieldWithLiteral(draft) === 'key', strings)}
-    ${schemaLines('key', input)}
-    ${problemLines(problems, 'key', 'keyFormat', 'keySchema')}
+    ${renderLiteralHint(findFieldWithLiteral(draft) === 'key', strings)}
+    ${renderSchemaSection('key', input)}
+    ${renderFieldProblems(problems, 'key', 'keyFormat', 'keySchema')}
   </div>`;
 }
 
-function keyWords(draft: Draft, facts: DraftInfo | null, strings: PanelStrings): string {
+function formatKeyPartition(draft: Draft, info: DraftInfo | null, strings: PanelStrings): string {
   if (draft.partition !== null) {
     return fillPlaceholders(strings.keyTo, draft.partition);
   }
-  if (facts === null || facts.topic !== draft.topic || facts.key !== draft.key) return '';
-  if (facts.keyVaries) return strings.keyVaries;
-  return facts.keyPartition === null ? '' : fillPlaceholders(strings.keyTo, facts.keyPartition);
+  if (info === null || info.topic !== draft.topic || info.key !== draft.key) return '';
+  if (info.keyVaries) return strings.keyVaries;
+  return info.keyPartition === null ? '' : fillPlaceholders(strings.keyTo, info.keyPartition);
 }
 
-function foot(input: FormInput): TemplateResult {
+function renderFooter(input: FormInput): TemplateResult {
   const { strings, numbers, draft, sending, schedule, publishKey, problems } = input;
   const disabled = sending !== null || !canPublish();
   const isOffline = input.cluster.status !== 'running';
   const reason = isOffline ? strings.notStarted : input.isReadOnly ? strings.readOnlyReason : undefined;
   const tooltip = reason === undefined ? {} : { tooltip: reason };
-  const many = (copies: number): TemplateResult =>
+  const renderPublishMany = (copies: number): TemplateResult =>
     button({
       label: fillPlaceholders(strings.publishMany, numbers.count(copies)),
       disabled,
@@ -186,7 +186,7 @@ function foot(input: FormInput): TemplateResult {
               : fillPlaceholders(strings.publishMany, numbers.count(draft.copies)),
             'send',
           ] as const);
-  return html`${problemLines(problems, null, 'topic', 'cluster')}<div class="foot">
+  return html`${renderFieldProblems(problems, null, 'topic', 'cluster')}<div class="foot">
     ${button({
       label,
       icon: iconName,
@@ -194,16 +194,16 @@ function foot(input: FormInput): TemplateResult {
       key: publishKey,
       disabled: schedule === null ? disabled : schedule.isStopping,
       ...tooltip,
-      onPress: pressPrimary,
+      onPress: runPrimaryAction,
     })}
-    ${many(10)}${many(1_000)}
+    ${renderPublishMany(10)}${renderPublishMany(1_000)}
     ${isOffline ? button({ label: strings.startCluster, icon: 'play', onPress: startCluster }) : nothing}
-    <span class="grow cut result">${footWords(input)}</span>
+    <span class="grow cut result">${renderFooterStatus(input)}</span>
     ${sending === null && schedule?.isStopping !== true ? nothing : html`<span class="late">${button({ label: strings.cancelSending, icon: 'close', onPress: cancelPublish })}</span>`}
   </div>`;
 }
 
-function footWords({
+function renderFooterStatus({
   strings,
   numbers,
   sending,
@@ -216,19 +216,19 @@ function footWords({
   if (isReadOnly)
     return html`<span class="fact">${icon('lock')}<span class="cut">${strings.readOnlyReason}</span></span>`;
   return sending === null
-    ? resultWords(result, strings, numbers)
+    ? renderResult(result, strings, numbers)
     : fillPlaceholders(strings.sendingNow, numbers.count(sending.sent), numbers.count(sending.total));
 }
 
-function resultWords(
+function renderResult(
   result: PublishResult | null,
   strings: PanelStrings,
-  numbers: Numbers,
+  numbers: NumberFormatter,
 ): TemplateResult | typeof nothing {
   if (result === null) {
     return nothing;
   }
-  const { look, iconName } = outcomeOf(result);
-  const words = resultLine(result, strings, numbers);
-  return html`<span class="fact ${look}" title=${words}>${icon(iconName)}<span class="cut">${words}</span></span>`;
+  const { className, iconName } = getResultStyle(result);
+  const text = describePublishResult(result, strings, numbers);
+  return html`<span class="fact ${className}" title=${text}>${icon(iconName)}<span class="cut">${text}</span></span>`;
 }

@@ -3,18 +3,18 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { Draft, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import { checkbox, dropdown, textField } from '../controls.ts';
-import { problemLines } from './draftProblems.ts';
+import { renderFieldProblems } from './draftProblems.ts';
 import { emptyFormat } from './formats.ts';
 import { changeDraft } from './publishActions.ts';
 import type { FormInput } from './publishForm.ts';
 
-const mostCopies = 10_000;
-const mostSends = 1_000_000;
+const maxCopies = 10_000;
+const maxSends = 1_000_000;
 
-export function optionLine(input: FormInput): TemplateResult {
-  const { strings, draft, facts, problems } = input;
+export function renderOptions(input: FormInput): TemplateResult {
+  const { strings, draft, draftInfo, problems } = input;
   const partitions = Array.from(
-    { length: facts?.exists === true ? facts.partitions : 0 },
+    { length: draftInfo?.exists === true ? draftInfo.partitions : 0 },
     (_, index) => index,
   );
   return html`<div class="line"><span class="label">${strings.options}</span>
@@ -34,29 +34,29 @@ export function optionLine(input: FormInput): TemplateResult {
         placeholder: strings.timestampNow,
         onInput: (timestamp) => changeDraft({ timestamp: timestamp.trim() }),
       })}</div>
-      <div class="opt"><span>${strings.acks}</span>${acksChoice(draft, strings)}</div>
+      <div class="opt"><span>${strings.acks}</span>${renderAcksPicker(draft, strings)}</div>
       <div class="opt"><span>${strings.copies}</span>${textField({
         label: strings.copies,
         value: String(draft.copies),
-        onInput: (text) => changeDraft({ copies: readCount(text, mostCopies) ?? 1 }),
+        onInput: (text) => changeDraft({ copies: parseCount(text, maxCopies) ?? 1 }),
       })}</div>
-      <div class="opt"><span>${strings.schedule}</span>${scheduleChoice(draft, strings)}</div>
-      ${draft.every === '' ? nothing : stopAfter(draft, strings)}
+      <div class="opt"><span>${strings.schedule}</span>${renderSchedulePicker(draft, strings)}</div>
+      ${draft.every === '' ? nothing : renderStopAfterField(draft, strings)}
       <div class="opt"><span>${strings.tombstone}</span>${checkbox({
         label: strings.nullValue,
         checked: draft.tombstone,
         onChange: (tombstone) => changeDraft({ tombstone }),
       })}</div>
     </div>
-    <div class="hint">${optionHint(input)}</div>
-    ${problemLines(problems, 'partition', 'timestamp', 'acks', 'every')}
+    <div class="hint">${getOptionHint(input)}</div>
+    ${renderFieldProblems(problems, 'partition', 'timestamp', 'acks', 'every')}
   </div>`;
 }
 
 const intervals = ['200ms', '500ms', '1s', '3s', '10s', '1m', '5m', '1h'];
 
 /** As `every:` of a `.kafka` file; what came from a file stays among the choices. */
-function scheduleChoice({ every }: Draft, strings: PanelStrings): TemplateResult {
+function renderSchedulePicker({ every }: Draft, strings: PanelStrings): TemplateResult {
   const all = every === '' || intervals.includes(every) ? intervals : [...intervals, every];
   return dropdown({
     label: strings.schedule,
@@ -73,29 +73,29 @@ function scheduleChoice({ every }: Draft, strings: PanelStrings): TemplateResult
 }
 
 /** What a schedule is to end after; empty = when it is stopped. */
-function stopAfter(draft: Draft, strings: PanelStrings): TemplateResult {
+function renderStopAfterField(draft: Draft, strings: PanelStrings): TemplateResult {
   return html`<div class="opt"><span>${strings.stopAfter}</span>${textField({
     label: strings.stopAfter,
     value: draft.stopAfter === null ? '' : String(draft.stopAfter),
     placeholder: strings.stopAfterNever,
-    onInput: (text) => changeDraft({ stopAfter: readCount(text, mostSends) }),
+    onInput: (text) => changeDraft({ stopAfter: parseCount(text, maxSends) }),
   })}</div>`;
 }
 
 /** `all`, which may also be written `-1`, is what is not said. */
-function acksChoice({ acks }: Draft, strings: PanelStrings): TemplateResult {
+function renderAcksPicker({ acks }: Draft, strings: PanelStrings): TemplateResult {
   const known = [
     { value: '', label: strings.acksAll },
     { value: '1', label: strings.acksLeader },
     { value: '0', label: strings.acksNone },
   ];
   const value = acks === 'all' || acks === '-1' ? '' : acks;
-  const isKnown = known.some((one) => one.value === value);
+  const isKnown = known.some((option) => option.value === value);
   return dropdown({
     label: strings.acks,
     value,
     options: isKnown ? known : [...known, { value, label: value }],
-    onChoose: (chosen) => changeDraft({ acks: chosen }),
+    onChoose: (selected) => changeDraft({ acks: selected }),
   });
 }
 
@@ -103,7 +103,7 @@ function acksChoice({ acks }: Draft, strings: PanelStrings): TemplateResult {
  * What may go wrong with few acks, and where copies will go: a lesson that otherwise waits until it
  * surprises.
  */
-function optionHint({ strings, draft, facts }: FormInput): string {
+function getOptionHint({ strings, draft, draftInfo }: FormInput): string {
   if (draft.acks === '0') return strings.hintAcksNone;
   if (draft.acks === '1') return strings.hintAcksLeader;
   if (draft.topic === '') return '';
@@ -113,12 +113,12 @@ function optionHint({ strings, draft, facts }: FormInput): string {
   if (draft.key === '' && draft.keyFormat !== emptyFormat) {
     return strings.hintNoKey;
   }
-  if (facts?.keyVaries === true) return strings.hintKeyVaries;
+  if (draftInfo?.keyVaries === true) return strings.hintKeyVaries;
   return strings.hintKey;
 }
 
 /** The number typed, kept between 1 and the most there may be; null when there is none. */
-function readCount(text: string, most: number): number | null {
+function parseCount(text: string, max: number): number | null {
   const number = Number.parseInt(text.replace(/\D/g, ''), 10);
-  return Number.isNaN(number) ? null : Math.max(1, Math.min(most, number));
+  return Number.isNaN(number) ? null : Math.max(1, Math.min(max, number));
 }

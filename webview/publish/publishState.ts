@@ -10,7 +10,7 @@ import type {
 } from '../../src/dashboard/dashboardProtocol.ts';
 
 /** The form as a person meets it for the first time: a record that can be sent as it is. */
-export const firstDraft: Draft = {
+export const initialDraft: Draft = {
   topic: '',
   key: '',
   value: '{\n  "orderId": "order-1",\n  "amount": 85000,\n  "currency": "KRW"\n}',
@@ -26,8 +26,8 @@ export const firstDraft: Draft = {
   stopAfter: null,
 };
 
-export const draft = signal<Draft>(firstDraft);
-export const facts = signal<DraftInfo | null>(null);
+export const draft = signal<Draft>(initialDraft);
+export const draftInfo = signal<DraftInfo | null>(null);
 export const sends = signal<readonly PublishResult[]>([]);
 /** The publish that has not ended. */
 export const sending = signal<{ readonly id: string; readonly sent: number; readonly total: number } | null>(
@@ -48,7 +48,7 @@ export const keptNames = signal<ReadonlySet<string>>(new Set());
 export function receive(message: DashboardUpdate): void {
   switch (message.type) {
     case 'facts':
-      facts.value = message.facts;
+      draftInfo.value = message.facts;
       break;
     case 'progress':
       if (sending.value?.id === message.id) {
@@ -64,7 +64,7 @@ export function receive(message: DashboardUpdate): void {
       break;
     case 'sends':
       sends.value = message.sends;
-      if (message.finished !== null && isUnderWay(message.finished)) {
+      if (message.finished !== null && isInProgress(message.finished)) {
         sending.value = null;
         result.value = message.sends.find((send) => send.id === message.finished) ?? null;
       }
@@ -74,6 +74,6 @@ export function receive(message: DashboardUpdate): void {
   }
 }
 
-function isUnderWay(id: string): boolean {
+function isInProgress(id: string): boolean {
   return id === sending.value?.id || id === schedule.value?.id;
 }

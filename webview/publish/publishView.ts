@@ -14,11 +14,11 @@ import type {
 } from '../../src/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import { button } from '../controls.ts';
-import { practiceBar, protocolOf, runningHere } from '../practice/practice.ts';
-import { practiceCount, practise } from '../practice/practiceActions.ts';
+import { getEffectiveProtocol, getRunningConsumers, renderPracticeBar } from '../practice/practice.ts';
+import { getPracticeCount, setPracticeConsumers } from '../practice/practiceActions.ts';
 import { clearForm, pasteKafka, publishFile, saveKafka } from './publishActions.ts';
-import { type FormInput, publishForm } from './publishForm.ts';
-import { recentSends } from './recentSends.ts';
+import { type FormInput, renderPublishForm } from './publishForm.ts';
+import { renderPublishHistory } from './recentSends.ts';
 
 export interface PublishInput extends FormInput {
   readonly sends: readonly PublishResult[];
@@ -31,10 +31,10 @@ export interface PublishInput extends FormInput {
   readonly snapshot: GroupSnapshot | undefined;
 }
 
-export function publishView(input: PublishInput): TemplateResult {
+export function renderPublishView(input: PublishInput): TemplateResult {
   const { strings, numbers, cluster, draft, practice, target, snapshot } = input;
-  const topic = cluster.topics.find((one) => one.name === draft.topic);
-  const running = runningHere(practice, target);
+  const topic = cluster.topics.find((candidate) => candidate.name === draft.topic);
+  const running = getRunningConsumers(practice, target);
   const watched = snapshot?.group === target.group && snapshot.topic === target.topic ? snapshot : undefined;
   return html`<div class="above"><div class="bar" role="toolbar" aria-label=${strings.recordTools} data-region>
       <span class="muted">${strings.record}</span>
@@ -49,32 +49,35 @@ export function publishView(input: PublishInput): TemplateResult {
       <span class="grow"></span>
       ${button({ label: strings.clearForm, icon: 'trash', onPress: clearForm })}
     </div>
-    ${practiceBar(
+    ${renderPracticeBar(
       {
         strings,
         numbers,
         running,
-        count: practiceCount(target),
-        canPractise: cluster.status === 'running' && topic !== undefined,
-        setCount: (count) => practise(target, count),
+        count: getPracticeCount(target),
+        canAddConsumers: cluster.status === 'running' && topic !== undefined,
+        setCount: (count) => setPracticeConsumers(target, count),
         target,
         partitions: topic?.partitions ?? 0,
         snapshot: watched,
-        protocol: protocolOf(practice, running, input.protocol),
+        protocol: getEffectiveProtocol(practice, running, input.protocol),
         support: input.support,
         elsewhere: running.length === 0 && practice.consumers.length > 0 ? practice : undefined,
       },
-      toGroups(watched, input),
+      renderGroupsLink(watched, input),
     )}</div>
     <div class="main two" id="view" role="tabpanel" aria-labelledby="tab-publish">
-    ${publishForm(input)}
+    ${renderPublishForm(input)}
     <aside class="side">
-      ${recentSends(input)}
+      ${renderPublishHistory(input)}
     </aside>
   </div>`;
 }
 
-function toGroups(watched: GroupSnapshot | undefined, { strings, numbers }: PublishInput): TemplateResult {
+function renderGroupsLink(
+  watched: GroupSnapshot | undefined,
+  { strings, numbers }: PublishInput,
+): TemplateResult {
   const lag = watched?.lag ?? null;
   return html`${lag === null ? nothing : html`<span>${fillPlaceholders(strings.lagOf, numbers.count(lag))}</span>`}
     <button type="button" class="link" @click=${() => openView('groups')}>${strings.seeInGroups}</button>`;

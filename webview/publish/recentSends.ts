@@ -7,26 +7,26 @@ import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { PanelStrings, PublishResult } from '../../src/dashboard/dashboardProtocol.ts';
 import { checkbox, iconButton } from '../controls.ts';
 import { icon } from '../icons.ts';
-import { clock, type Numbers } from '../words.ts';
-import { clearSends, refill } from './publishActions.ts';
+import { formatClock, type NumberFormatter } from '../words.ts';
+import { clearSends, editAgain } from './publishActions.ts';
 import * as state from './publishState.ts';
-import { milliseconds, outcomeOf, placeWords, replicaWords } from './sendWords.ts';
+import { describeHistoryDetail, describeReplicas, formatSendDuration, getResultStyle } from './sendWords.ts';
 
-export interface RecentInput {
+export interface HistoryInput {
   readonly sends: readonly PublishResult[];
   readonly draft: { readonly topic: string };
   readonly onlyThisTopic: boolean;
   readonly strings: PanelStrings;
-  readonly numbers: Numbers;
+  readonly numbers: NumberFormatter;
 }
 
-export function recentSends({
+export function renderPublishHistory({
   sends: all,
   draft,
   onlyThisTopic,
   strings,
   numbers,
-}: RecentInput): TemplateResult {
+}: HistoryInput): TemplateResult {
   const sends = onlyThisTopic ? all.filter(({ topic }) => topic === draft.topic) : all;
   return html`<section class="recent" aria-label=${strings.recentSends} data-region tabindex="-1">
     <div class="sh"><h2>${strings.recentSends}</h2><span class="muted cut grow" title=${strings.thisSession}>${strings.thisSession}</span>
@@ -42,40 +42,40 @@ export function recentSends({
       sends.length === 0
         ? html`<p class="muted none">${strings.noSends}</p>`
         : html`<div class="sends" role="list" aria-label=${strings.recentSends}>
-            ${sends.map((send) => item(send, strings, numbers))}
+            ${sends.map((send) => renderEntry(send, strings, numbers))}
           </div>`
     }
   </section>`;
 }
 
-function item(send: PublishResult, strings: PanelStrings, numbers: Numbers): TemplateResult {
-  const { look, iconName } = outcomeOf(send);
-  const place = placeWords(send, strings, numbers);
-  const replicas = replicaWords(send, strings);
+function renderEntry(send: PublishResult, strings: PanelStrings, numbers: NumberFormatter): TemplateResult {
+  const { className, iconName } = getResultStyle(send);
+  const detail = describeHistoryDetail(send, strings, numbers);
+  const replicas = describeReplicas(send, strings);
   const name =
     send.copies > 1
       ? fillPlaceholders(strings.copiesOf, numbers.count(send.copies))
       : send.key || strings.noKey;
   return html`<div class="item" role="listitem">
-    ${icon(iconName, look)}
-    <span class="mono">${clock(send.at)}</span>
+    ${icon(iconName, className)}
+    <span class="mono">${formatClock(send.at)}</span>
     <span class="mono cut ${send.copies === 1 && send.key === '' ? 'muted' : ''}">${name}</span>
-    <span class="where">${where(send, strings)}</span>
+    <span class="where">${renderDestination(send, strings)}</span>
     ${iconButton({
       icon: 'edit',
       label: send.draft === null ? strings.tooLargeToKeep : strings.refill,
       disabled: send.draft === null,
-      onPress: () => refill(send),
+      onPress: () => editAgain(send),
     })}
-    <span class="l2"><span class="cut grow" title=${place}>${place}</span>${
+    <span class="l2"><span class="cut grow" title=${detail}>${detail}</span>${
       send.tombstone ? html`<span class="tag">${strings.tombstoneTag}</span>` : nothing
     }${send.acks === 'all' ? nothing : html`<span class="tag">acks=${send.acks}</span>`}${
       replicas === '' ? nothing : html`<span title=${strings.inSyncMeans}>${replicas}</span>`
-    }<span>${milliseconds(send, numbers)}</span></span>
+    }<span>${formatSendDuration(send, numbers)}</span></span>
   </div>`;
 }
 
-function where(send: PublishResult, strings: PanelStrings): TemplateResult {
+function renderDestination(send: PublishResult, strings: PanelStrings): TemplateResult {
   const [first] = send.partitions;
   if (send.error !== null) {
     return html`<span class="bad">${send.error.name}</span>`;

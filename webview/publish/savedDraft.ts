@@ -1,32 +1,32 @@
 /** The form as it comes back after the page was hidden or VS Code restarted. */
 import type { Draft } from '../../src/dashboard/dashboardProtocol.ts';
-import { fields, isCount, text } from '../saved.ts';
+import { asFields, isCount, stringOr } from '../saved.ts';
 
 /** The saved form, with `otherwise` in place of every part that is missing or not what it should be. */
-export function parseDraft(saved: unknown, otherwise: Draft): Draft {
-  const draft = fields(saved);
+export function parseDraft(saved: unknown, fallback: Draft): Draft {
+  const draft = asFields(saved);
   const { partition, copies, headers, tombstone, keySchema, valueSchema } = draft;
   return {
-    topic: text(draft.topic, otherwise.topic),
-    key: text(draft.key, otherwise.key),
-    value: text(draft.value, otherwise.value),
-    tombstone: typeof tombstone === 'boolean' ? tombstone : otherwise.tombstone,
+    topic: stringOr(draft.topic, fallback.topic),
+    key: stringOr(draft.key, fallback.key),
+    value: stringOr(draft.value, fallback.value),
+    tombstone: typeof tombstone === 'boolean' ? tombstone : fallback.tombstone,
     headers: Array.isArray(headers)
-      ? headers.map(fields).map((header) => ({
-          key: text(header.key, ''),
-          value: text(header.value, ''),
+      ? headers.map(asFields).map((header) => ({
+          key: stringOr(header.key, ''),
+          value: stringOr(header.value, ''),
           ...(typeof header.format === 'string' ? { format: header.format } : {}),
         }))
-      : otherwise.headers,
+      : fallback.headers,
     partition: isCount(partition, 0) ? partition : null,
-    copies: isCount(copies, 1) ? copies : otherwise.copies,
-    keyFormat: text(draft.keyFormat, ''),
-    valueFormat: text(draft.valueFormat, ''),
+    copies: isCount(copies, 1) ? copies : fallback.copies,
+    keyFormat: stringOr(draft.keyFormat, ''),
+    valueFormat: stringOr(draft.valueFormat, ''),
     ...(typeof keySchema === 'string' && { keySchema }),
     ...(typeof valueSchema === 'string' && { valueSchema }),
-    timestamp: text(draft.timestamp, ''),
-    acks: text(draft.acks, ''),
-    every: text(draft.every, ''),
+    timestamp: stringOr(draft.timestamp, ''),
+    acks: stringOr(draft.acks, ''),
+    every: stringOr(draft.every, ''),
     stopAfter: isCount(draft.stopAfter, 1) ? draft.stopAfter : null,
   };
 }

@@ -9,70 +9,76 @@ import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { PanelStrings, SchemaStatus } from '../../src/dashboard/dashboardProtocol.ts';
 import { button } from '../controls.ts';
 import { icon } from '../icons.ts';
-import { schemaFormatIn } from './formats.ts';
+import { parseSchemaFormat } from './formats.ts';
 import { changeDraft } from './publishActions.ts';
 import type { FormInput } from './publishForm.ts';
-import { beforeExample, formatChange, type Side, schemaAction, schemaFacts } from './schemaState.ts';
-import { selectIn } from './valueEditor.ts';
+import {
+  createFormatChange,
+  getSchemaStatus,
+  getTextBeforeExample,
+  runSchemaAction,
+  type Side,
+} from './schemaState.ts';
+import { selectRange } from './valueEditor.ts';
 
-type Shown = TemplateResult | typeof nothing;
+type Rendered = TemplateResult | typeof nothing;
 
-export function schemaLines(side: Side, { strings, draft, isReadOnly }: FormInput): Shown {
+export function renderSchemaSection(side: Side, { strings, draft, isReadOnly }: FormInput): Rendered {
   const format = draft[`${side}Format`];
-  const facts = schemaFacts(side);
+  const status = getSchemaStatus(side);
   if (side === 'value' && draft.tombstone) return nothing;
-  if (schemaFormatIn(format) === undefined) {
-    return /^(string(\(utf8\))?)?$/.test(format) ? offer(side, facts, strings) : nothing;
+  if (parseSchemaFormat(format) === undefined) {
+    return /^(string(\(utf8\))?)?$/.test(format) ? renderSuggestion(side, status, strings) : nothing;
   }
-  const { resolved, failure, problems = [] } = facts ?? {};
+  const { resolved, failure, problems = [] } = status ?? {};
   const label = resolved?.label ?? (draft[`${side}Schema`] || strings.selectSchema);
-  const typed = beforeExample(side);
+  const replacedText = getTextBeforeExample(side);
   return html`<div class="schema" role="group" aria-label=${side === 'key' ? strings.schemaOfKey : strings.schemaOfValue}>
-      <button type="button" class="picker" title=${label} aria-haspopup="listbox" @click=${() => schemaAction('pick', side)}>
+      <button type="button" class="picker" title=${label} aria-haspopup="listbox" @click=${() => runSchemaAction('pick', side)}>
         <span class="cut">${label}</span>${icon('chevron-down')}
       </button>
-      ${resolved ? link(resolved.detail, () => schemaAction('open', side), strings.openFormSchema) : nothing}
+      ${resolved ? renderLink(resolved.detail, () => runSchemaAction('open', side), strings.openFormSchema) : nothing}
       <span class="examples">
-        ${typed ? link(strings.undoExample, () => changeDraft({ [side]: typed })) : nothing}
-        ${button({ label: strings.schemaExample, disabled: !resolved, onPress: () => schemaAction('example', side) })}
-        ${button({ label: strings.randomExample, tooltip: strings.randomExampleMeans, disabled: !resolved, onPress: () => schemaAction('random', side) })}
+        ${replacedText ? renderLink(strings.undoExample, () => changeDraft({ [side]: replacedText })) : nothing}
+        ${button({ label: strings.schemaExample, disabled: !resolved, onPress: () => runSchemaAction('example', side) })}
+        ${button({ label: strings.randomExample, tooltip: strings.randomExampleMeans, disabled: !resolved, onPress: () => runSchemaAction('random', side) })}
       </span>
     </div>
     <div class="mismatches" aria-live="polite">
-      ${failure ? failureLine(side, failure.message, failure.canRegister && !isReadOnly, strings) : nothing}
-      ${problems.map((problem) => problemLine(side, problem, draft.value, strings))}
+      ${failure ? renderFailure(side, failure.message, failure.canRegister && !isReadOnly, strings) : nothing}
+      ${problems.map((problem) => renderProblem(side, problem, draft.value, strings))}
     </div>`;
 }
 
-function offer(side: Side, facts: SchemaStatus | undefined, strings: PanelStrings): Shown {
-  if (!facts?.resolved) return nothing;
-  const { label, format } = facts.resolved;
+function renderSuggestion(side: Side, status: SchemaStatus | undefined, strings: PanelStrings): Rendered {
+  if (!status?.resolved) return nothing;
+  const { label, format } = status.resolved;
   return html`<div class="schema">
     <span class="fact warn">${icon('warning')}<span>${fillPlaceholders(strings.topicHasSchema, label)}</span></span>
-    ${button({ label: fillPlaceholders(strings.useName, format), onPress: () => changeDraft(formatChange(side, format)) })}
+    ${button({ label: fillPlaceholders(strings.useName, format), onPress: () => changeDraft(createFormatChange(side, format)) })}
   </div>`;
 }
 
-function failureLine(side: Side, message: string, canRegister: boolean, strings: PanelStrings): Shown {
+function renderFailure(side: Side, message: string, canRegister: boolean, strings: PanelStrings): Rendered {
   return html`<span class="fact bad">${icon('error')}<span>${message}
-    ${canRegister ? link(strings.registerSchema, () => schemaAction('register', side)) : nothing}
-    ${link(strings.checkSchemaAgain, () => schemaAction('retry', side))}</span></span>`;
+    ${canRegister ? renderLink(strings.registerSchema, () => runSchemaAction('register', side)) : nothing}
+    ${renderLink(strings.checkSchemaAgain, () => runSchemaAction('retry', side))}</span></span>`;
 }
 
-function problemLine(
+function renderProblem(
   side: Side,
   { start, end, message }: SchemaStatus['problems'][number],
   value: string,
   strings: PanelStrings,
-): Shown {
+): Rendered {
   const line = lineNumberAt(value.replaceAll('\r\n', '\n'), start);
-  const place =
+  const lineLink =
     side === 'key'
       ? nothing
-      : link(fillPlaceholders(strings.problemLine, line), () => selectIn('value', start, end));
-  return html`<span class="fact bad">${icon('error')}<span>${place} ${message}</span></span>`;
+      : renderLink(fillPlaceholders(strings.problemLine, line), () => selectRange('value', start, end));
+  return html`<span class="fact bad">${icon('error')}<span>${lineLink} ${message}</span></span>`;
 }
 
-function link(label: string, onPress: () => void, title?: string): TemplateResult {
+function renderLink(label: string, onPress: () => void, title?: string): TemplateResult {
   return html`<button type="button" class="link" title=${title ?? nothing} @click=${onPress}>${label}</button>`;
 }

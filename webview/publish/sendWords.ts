@@ -5,44 +5,56 @@
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { PanelStrings, PublishResult } from '../../src/dashboard/dashboardProtocol.ts';
 import type { IconName } from '../icons.ts';
-import type { Numbers } from '../words.ts';
+import type { NumberFormatter } from '../words.ts';
 
 /** Nobody has confirmed what went out with acks=0; what needed a second try has arrived, but not smoothly. */
-export function outcomeOf(send: PublishResult): {
-  readonly look: 'bad' | 'warn' | 'muted' | 'ok';
+export function getResultStyle(send: PublishResult): {
+  readonly className: 'bad' | 'warn' | 'muted' | 'ok';
   readonly iconName: IconName;
 } {
-  if (send.error !== null) return { look: 'bad', iconName: 'error' };
-  if (send.retries.count > 0) return { look: 'warn', iconName: 'warning' };
-  return send.acks === '0' ? { look: 'muted', iconName: 'send' } : { look: 'ok', iconName: 'pass' };
+  if (send.error !== null) return { className: 'bad', iconName: 'error' };
+  if (send.retries.count > 0) return { className: 'warn', iconName: 'warning' };
+  return send.acks === '0' ? { className: 'muted', iconName: 'send' } : { className: 'ok', iconName: 'pass' };
 }
 
 /** The line under the form. */
-export function resultLine(send: PublishResult, strings: PanelStrings, numbers: Numbers): string {
-  const sent = sentCount(send);
+export function describePublishResult(
+  send: PublishResult,
+  strings: PanelStrings,
+  numbers: NumberFormatter,
+): string {
+  const sent = countSent(send);
   if (send.error !== null) {
-    const shortage = shortageWords(send, strings);
+    const shortage = describeIsrShortage(send, strings);
     const cause =
-      ownWords(send.error, strings) ??
+      describeClientError(send.error, strings) ??
       `${send.error.name}: ${shortage === '' ? send.error.message : shortage}`;
     return send.copies > 1
       ? fillPlaceholders(strings.sentSome, numbers.count(sent), numbers.count(send.copies), cause)
       : cause;
   }
   if (send.acks === '0') return fillPlaceholders(strings.sentUnconfirmed, numbers.count(sent));
-  const line = sentWords(send, sent, strings, numbers);
-  return send.retries.count === 0 ? line : `${line}, ${retryWords(send, strings, numbers)}`;
+  const line = describeSuccess(send, sent, strings, numbers);
+  return send.retries.count === 0 ? line : `${line}, ${describeRetries(send, strings, numbers)}`;
 }
 
 /** What is no error of Kafka's has no name that one could look up. */
-function ownWords({ name }: NonNullable<PublishResult['error']>, strings: PanelStrings): string | undefined {
+function describeClientError(
+  { name }: NonNullable<PublishResult['error']>,
+  strings: PanelStrings,
+): string | undefined {
   if (name === 'NO_MAJORITY') return strings.sendNoMajority;
   return name === 'CANCELLED' ? strings.sendCancelled : undefined;
 }
 
-function sentWords(send: PublishResult, sent: number, strings: PanelStrings, numbers: Numbers): string {
+function describeSuccess(
+  send: PublishResult,
+  sent: number,
+  strings: PanelStrings,
+  numbers: NumberFormatter,
+): string {
   const [first] = send.partitions;
-  const time = milliseconds(send, numbers);
+  const time = formatSendDuration(send, numbers);
   if (send.copies === 1 && first !== undefined) {
     return fillPlaceholders(strings.sentOne, first.partition, first.first, time);
   }
@@ -52,49 +64,57 @@ function sentWords(send: PublishResult, sent: number, strings: PanelStrings, num
 }
 
 /** The second line in the list, before its numbers: what went wrong on the way, where to, or the topic. */
-export function placeWords(send: PublishResult, strings: PanelStrings, numbers: Numbers): string {
+export function describeHistoryDetail(
+  send: PublishResult,
+  strings: PanelStrings,
+  numbers: NumberFormatter,
+): string {
   if (send.error !== null) {
-    const message = ownWords(send.error, strings) ?? send.error.message;
+    const message = describeClientError(send.error, strings) ?? send.error.message;
     return send.error.isrShortage === undefined ? `${message} (${send.topic})` : send.topic;
   }
-  if (send.retries.count > 0) return retryWords(send, strings, numbers);
-  return send.partitions.length > 1 && send.acks !== '0' ? rangeWords(send).join(', ') : send.topic;
+  if (send.retries.count > 0) return describeRetries(send, strings, numbers);
+  return send.partitions.length > 1 && send.acks !== '0' ? formatOffsetRanges(send).join(', ') : send.topic;
 }
 
 /**
  * `in sync 2 of 3`, and of what was refused for that, `in sync 1, needs 2`; nothing where nobody has
  * confirmed anything.
  */
-export function replicaWords(send: PublishResult, strings: PanelStrings): string {
-  if (send.error !== null) return shortageWords(send, strings);
+export function describeReplicas(send: PublishResult, strings: PanelStrings): string {
+  if (send.error !== null) return describeIsrShortage(send, strings);
   return send.replicas === null || send.acks === '0'
     ? ''
     : fillPlaceholders(strings.inSyncOf, send.replicas.inSync, send.replicas.all);
 }
 
-function shortageWords({ error }: PublishResult, strings: PanelStrings): string {
+function describeIsrShortage({ error }: PublishResult, strings: PanelStrings): string {
   const shortage = error?.isrShortage;
   return shortage === undefined
     ? ''
     : fillPlaceholders(strings.inSyncNeeds, shortage.inSync, shortage.needed);
 }
 
-function retryWords({ retries }: PublishResult, strings: PanelStrings, numbers: Numbers): string {
+function describeRetries(
+  { retries }: PublishResult,
+  strings: PanelStrings,
+  numbers: NumberFormatter,
+): string {
   return fillPlaceholders(strings.retriedFor, numbers.count(retries.count), retries.reasons.join(', '));
 }
 
 /** `4 ms`, `1,342 ms`. */
-export function milliseconds(send: PublishResult, numbers: Numbers): string {
+export function formatSendDuration(send: PublishResult, numbers: NumberFormatter): string {
   return `${numbers.count(send.durationMs)} ms`;
 }
 
 /** `0: 18912–18914`, one per partition. */
-export function rangeWords(send: PublishResult): readonly string[] {
+export function formatOffsetRanges(send: PublishResult): readonly string[] {
   return send.partitions.map(({ partition, first, last }) =>
     first === last ? `${partition}: ${first}` : `${partition}: ${first}–${last}`,
   );
 }
 
-function sentCount(send: PublishResult): number {
+function countSent(send: PublishResult): number {
   return send.partitions.reduce((sum, range) => sum + range.count, 0);
 }

@@ -3,28 +3,28 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import { icon } from '../icons.ts';
-import { practiceTarget } from '../practice/practiceActions.ts';
+import { getPracticeTarget } from '../practice/practiceActions.ts';
 import { practice, protocol, support } from '../practice/practiceState.ts';
 import { live } from '../practice/watchedGroup.ts';
 import * as frame from '../state.ts';
 import type { View } from '../view.ts';
 import { publishModel } from './publishActions.ts';
 import * as state from './publishState.ts';
-import { publishView } from './publishView.ts';
+import { renderPublishView } from './publishView.ts';
 
 const publishKey = globalThis.navigator?.userAgent.includes('Mac') ? '⌘ Enter' : 'Ctrl Enter';
 
 export const publishTab: View = {
   ...publishModel,
-  staysOffline: true,
+  rendersOffline: true,
   label: (strings) => strings.tabPublish,
   template: (strings) =>
-    publishView({
+    renderPublishView({
       strings,
       numbers: frame.numbers.value,
       cluster: frame.cluster.value,
       draft: state.draft.value,
-      facts: state.facts.value,
+      draftInfo: state.draftInfo.value,
       keptNames: state.keptNames.value,
       sending: state.sending.value,
       result: state.result.value,
@@ -36,35 +36,35 @@ export const publishTab: View = {
       practice: practice.value,
       protocol: protocol.value,
       support: support.value,
-      target: practiceTarget(state.draft.value.topic),
+      target: getPracticeTarget(state.draft.value.topic),
       snapshot: live.value?.snapshot,
       publishKey,
     }),
-  status: publishStatus,
+  status: renderStatus,
 };
 
-function publishStatus(strings: PanelStrings): TemplateResult {
-  const reason = reasonNotToPublish(strings);
+function renderStatus(strings: PanelStrings): TemplateResult {
+  const reason = getDisabledReason(strings);
   return html`<span>${strings.to} <b>${frame.cluster.value.name}</b></span>
     ${reason === undefined ? nothing : html`<span class="warn">${icon('warning')}${reason}</span>`}
     <span class="grow"></span><span class="spare">${strings.nothingSent}</span>`;
 }
 
 /** Why the Publish button is off; undefined when it is on, or when an answer is under way. */
-function reasonNotToPublish(strings: PanelStrings): string | undefined {
+function getDisabledReason(strings: PanelStrings): string | undefined {
   if (frame.isReadOnly.value) return strings.readOnlyReason;
   const { topic, partition } = state.draft.value;
-  const facts = state.facts.value;
+  const info = state.draftInfo.value;
   if (topic === '') {
     return strings.reasonNoTopic;
   }
-  if (facts === null || facts.topic !== topic) {
+  if (info === null || info.topic !== topic) {
     return undefined;
   }
-  if (!facts.exists) {
+  if (!info.exists) {
     return fillPlaceholders(strings.reasonMissing, topic);
   }
-  return partition !== null && partition >= facts.partitions
+  return partition !== null && partition >= info.partitions
     ? fillPlaceholders(strings.reasonPartition, topic, partition)
     : undefined;
 }

@@ -15,7 +15,7 @@ export function hasLiteral(text: string): boolean {
 }
 
 /** The first field of the form that has one: there it is explained. */
-export function fieldWithLiteral({
+export function findFieldWithLiteral({
   key,
   value,
   tombstone,
@@ -27,7 +27,7 @@ export function fieldWithLiteral({
 }
 
 /** The text without what only keeps its braces from being templates. */
-export function withoutQuotes(text: string): string {
+export function unescapeLiterals(text: string): string {
   return hasLiteral(text) ? text.replaceAll(literals, (literal) => literal.slice(3, -3)) : text;
 }
 

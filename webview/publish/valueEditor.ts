@@ -8,7 +8,7 @@ import { live } from 'lit-html/directives/live.js';
 import { ref } from 'lit-html/directives/ref.js';
 import { lineNumberAt } from '../../src/base/lineIndex.ts';
 import { isLarge } from './largeValue.ts';
-import { valueTokens } from './valueTokens.ts';
+import { tokenizeValue } from './valueTokens.ts';
 
 export interface ValueEditorOptions {
   readonly id: string;
@@ -21,18 +21,18 @@ export interface ValueEditorOptions {
   readonly onInput: (value: string) => void;
 }
 
-let numbered = { lines: 0, text: '' };
+let cachedLineNumbers = { lines: 0, text: '' };
 
 /** A textarea knows one kind of line end: what came with that of Windows keeps it. */
-export function withEndsOf(before: string, typed: string): string {
-  return before.includes('\r\n') ? typed.replaceAll('\n', '\r\n') : typed;
+export function preserveLineEndings(original: string, typed: string): string {
+  return original.includes('\r\n') ? typed.replaceAll('\n', '\r\n') : typed;
 }
 
-export function valueEditor({ value: written, ...options }: ValueEditorOptions): TemplateResult {
-  const value = written.replaceAll('\r\n', '\n');
-  const tokens = options.disabled ? undefined : valueTokens(value);
+export function renderValueEditor({ value: original, ...options }: ValueEditorOptions): TemplateResult {
+  const value = original.replaceAll('\r\n', '\n');
+  const tokens = options.disabled ? undefined : tokenizeValue(value);
   return html`<div class="editor ${tokens === undefined ? '' : 'coloured'} ${options.invalid ? 'invalid' : ''} ${options.disabled ? 'off' : ''}">
-    <div class="gutter mono" aria-hidden="true">${lineNumbers(value)}</div>
+    <div class="gutter mono" aria-hidden="true">${formatLineNumbers(value)}</div>
     <textarea
       id=${options.id}
       class="mono"
@@ -45,14 +45,14 @@ export function valueEditor({ value: written, ...options }: ValueEditorOptions):
       ?disabled=${options.disabled}
       ?readonly=${options.readOnly}
       .value=${live(value)}
-      @input=${(event: Event) => options.onInput(withEndsOf(written, (event.target as HTMLTextAreaElement).value))}
+      @input=${(event: Event) => options.onInput(preserveLineEndings(original, (event.target as HTMLTextAreaElement).value))}
       @paste=${(event: ClipboardEvent) => pasteLarge(event, options.onInput)}
-      @scroll=${(event: Event) => follow(event.target as HTMLElement)}
+      @scroll=${(event: Event) => syncScroll(event.target as HTMLElement)}
     ></textarea>
     ${
       tokens === undefined
         ? nothing
-        : html`<div class="colours mono" aria-hidden="true" ${ref(catchUp)}><div>${tokens.map(({ kind, text }) => html`<span class="t-${kind}">${text}</span>`)}</div></div>`
+        : html`<div class="colours mono" aria-hidden="true" ${ref(syncScrollAfterRender)}><div>${tokens.map(({ kind, text }) => html`<span class="t-${kind}">${text}</span>`)}</div></div>`
     }
   </div>`;
 }
@@ -78,7 +78,7 @@ export function insertAtCaret(id: string, text: string): void {
 /**
  * Selects a part of the text. The caret goes there first, since focus scrolls to it and a selection does not.
  */
-export function selectIn(id: string, start: number, end: number): void {
+export function selectRange(id: string, start: number, end: number): void {
   const area = document.getElementById(id);
   if (!(area instanceof HTMLTextAreaElement)) return;
   area.setSelectionRange(start, start);
@@ -87,16 +87,16 @@ export function selectIn(id: string, start: number, end: number): void {
 }
 
 /** `1\n2\n3`; made anew only when there are more or fewer lines. */
-function lineNumbers(value: string): string {
+function formatLineNumbers(value: string): string {
   const lines = lineNumberAt(value, value.length);
-  if (lines !== numbered.lines) {
-    numbered = { lines, text: Array.from({ length: lines }, (_, index) => index + 1).join('\n') };
+  if (lines !== cachedLineNumbers.lines) {
+    cachedLineNumbers = { lines, text: Array.from({ length: lines }, (_, index) => index + 1).join('\n') };
   }
-  return numbered.text;
+  return cachedLineNumbers.text;
 }
 
 /** The numbers and the colours go where the text goes. */
-function follow(area: Element): void {
+function syncScroll(area: Element): void {
   const gutter = area.previousElementSibling;
   if (gutter !== null) gutter.scrollTop = area.scrollTop;
   const colours = area.nextElementSibling;
@@ -107,9 +107,9 @@ function follow(area: Element): void {
  * Colours that come back, after a tombstone or a text too long for them, find the text where it was scrolled
  * to.
  */
-function catchUp(colours: Element | undefined): void {
+function syncScrollAfterRender(colours: Element | undefined): void {
   queueMicrotask(() => {
     const area = colours?.previousElementSibling;
-    if (area) follow(area);
+    if (area) syncScroll(area);
   });
 }

@@ -4,56 +4,56 @@ import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { Draft, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import { button, dropdown } from '../controls.ts';
 import { icon } from '../icons.ts';
-import { byteLength, type Numbers } from '../words.ts';
-import { problemLines } from './draftProblems.ts';
-import { formatChoice } from './formatChoice.ts';
-import { bytesIn, schemaFormatIn, schemaFormats } from './formats.ts';
-import { literalNote } from './headerLines.ts';
+import { byteLength, type NumberFormatter } from '../words.ts';
+import { renderFieldProblems } from './draftProblems.ts';
+import { renderFormatPicker } from './formatChoice.ts';
+import { countEncodedBytes, parseSchemaFormat, schemaFormats } from './formats.ts';
+import { renderLiteralHint } from './headerLines.ts';
 import { isLarge } from './largeValue.ts';
 import { changeDraft, removeLargeValue } from './publishActions.ts';
 import type { FormInput } from './publishForm.ts';
-import { schemaLines } from './schemaLines.ts';
-import { formatChange, schemaFacts } from './schemaState.ts';
-import { fieldWithLiteral, hasTemplate, withoutQuotes } from './templates.ts';
-import { insertAtCaret, valueEditor } from './valueEditor.ts';
-import { valueHint } from './valueHint.ts';
+import { renderSchemaSection } from './schemaLines.ts';
+import { createFormatChange, getSchemaStatus } from './schemaState.ts';
+import { findFieldWithLiteral, hasTemplate, unescapeLiterals } from './templates.ts';
+import { insertAtCaret, renderValueEditor } from './valueEditor.ts';
+import { classifyValue } from './valueHint.ts';
 
-/** @param whole the value, of which the form may show the beginning alone */
-export function valueLine(input: FormInput, whole: string): TemplateResult {
+/** @param fullValue the value, of which the form may show the beginning alone */
+export function renderValueField(input: FormInput, fullValue: string): TemplateResult {
   const { strings, numbers, draft, problems } = input;
-  const isWrong = problems.some(({ field }) => field === 'value' || field === 'valueFormat');
-  const isCut = isLarge(whole);
+  const isInvalid = problems.some(({ field }) => field === 'value' || field === 'valueFormat');
+  const isTruncated = isLarge(fullValue);
   return html`<div class="line vline"><label for="value">${strings.value}</label>
-    <div>${valueEditor({
+    <div>${renderValueEditor({
       id: 'value',
       label: strings.value,
       value: draft.value,
       disabled: draft.tombstone,
-      readOnly: isCut,
-      invalid: isWrong || Boolean(schemaFacts('value')?.problems.length),
+      readOnly: isTruncated,
+      invalid: isInvalid || Boolean(getSchemaStatus('value')?.problems.length),
       placeholder: strings.valuePlaceholder,
       onInput: (value) => changeDraft({ value }),
     })}</div>
     <div class="hint">
-      ${draft.tombstone ? strings.tombstoneMeans : isCut ? largeWords(whole, strings, numbers) : valueWords(draft, strings, numbers)}
+      ${draft.tombstone ? strings.tombstoneMeans : isTruncated ? renderLargeValueSize(fullValue, strings, numbers) : renderValueInfo(draft, strings, numbers)}
       <span class="grow"></span>
-      ${isCut ? button({ label: strings.removeLarge, onPress: removeLargeValue }) : templateChoice(draft, strings)}
-      ${formatChoice({
+      ${isTruncated ? button({ label: strings.removeLarge, onPress: removeLargeValue }) : renderTemplatePicker(draft, strings)}
+      ${renderFormatPicker({
         label: strings.valueFormat,
         format: draft.valueFormat,
-        text: whole,
-        more: schemaFormats,
-        onChoose: (format, value) => changeDraft({ ...formatChange('value', format), value }),
+        text: fullValue,
+        extraFormats: schemaFormats,
+        onChoose: (format, value) => changeDraft({ ...createFormatChange('value', format), value }),
       })}
     </div>
-    ${isCut ? html`<div class="hint problem">${strings.largeValue}</div>` : nothing}
-    ${literalNote(fieldWithLiteral(draft) === 'value', strings)}
-    ${problemLines(problems, 'value', 'valueFormat', 'valueSchema')}
-    ${schemaLines('value', input)}
+    ${isTruncated ? html`<div class="hint problem">${strings.largeValue}</div>` : nothing}
+    ${renderLiteralHint(findFieldWithLiteral(draft) === 'value', strings)}
+    ${renderFieldProblems(problems, 'value', 'valueFormat', 'valueSchema')}
+    ${renderSchemaSection('value', input)}
   </div>`;
 }
 
-function templateChoice({ tombstone }: Draft, strings: PanelStrings): TemplateResult {
+function renderTemplatePicker({ tombstone }: Draft, strings: PanelStrings): TemplateResult {
   return dropdown({
     label: strings.insertTemplate,
     value: '',
@@ -66,13 +66,20 @@ function templateChoice({ tombstone }: Draft, strings: PanelStrings): TemplateRe
   });
 }
 
-function largeWords(value: string, strings: PanelStrings, numbers: Numbers): TemplateResult {
+function renderLargeValueSize(
+  value: string,
+  strings: PanelStrings,
+  numbers: NumberFormatter,
+): TemplateResult {
   return html`<span>${fillPlaceholders(strings.characters, numbers.count(value.length))}</span>`;
 }
 
 /** Nothing while it is not known. */
-function schemaWords(strings: PanelStrings, numbers: Numbers): TemplateResult | typeof nothing {
-  const { bytes = null, problems = [] } = schemaFacts('value') ?? {};
+function renderSchemaStatus(
+  strings: PanelStrings,
+  numbers: NumberFormatter,
+): TemplateResult | typeof nothing {
+  const { bytes = null, problems = [] } = getSchemaStatus('value') ?? {};
   if (problems.length > 0)
     return html`<span>${fillPlaceholders(strings.schemaProblems, problems.length)}</span>`;
   if (bytes === null) return nothing;
@@ -80,26 +87,29 @@ function schemaWords(strings: PanelStrings, numbers: Numbers): TemplateResult | 
     <span>${fillPlaceholders(strings.bytes, numbers.count(bytes))}</span>`;
 }
 
-function valueWords(draft: Draft, strings: PanelStrings, numbers: Numbers): TemplateResult {
+function renderValueInfo(draft: Draft, strings: PanelStrings, numbers: NumberFormatter): TemplateResult {
   const { value, valueFormat } = draft;
-  const bytes = bytesIn(value, valueFormat);
-  const length = html`<span>${fillPlaceholders(strings.bytes, numbers.count(bytes ?? byteLength(withoutQuotes(value))))}</span>`;
+  const bytes = countEncodedBytes(value, valueFormat);
+  const length = html`<span>${fillPlaceholders(strings.bytes, numbers.count(bytes ?? byteLength(unescapeLiterals(value))))}</span>`;
   if (bytes !== undefined) return length;
-  const differs = hasTemplate(value) ? html`<span class="spare">${strings.templatesDiffer}</span>` : nothing;
-  if (schemaFormatIn(valueFormat) !== undefined) return html`${schemaWords(strings, numbers)}${differs}`;
-  const hint = valueHint(value);
+  const templateHint = hasTemplate(value)
+    ? html`<span class="spare">${strings.templatesDiffer}</span>`
+    : nothing;
+  if (parseSchemaFormat(valueFormat) !== undefined)
+    return html`${renderSchemaStatus(strings, numbers)}${templateHint}`;
+  const hint = classifyValue(value);
   switch (hint.kind) {
     case 'json':
-      return html`<span class="fact ok">${icon('check')}JSON</span>${length}${differs}`;
+      return html`<span class="fact ok">${icon('check')}JSON</span>${length}${templateHint}`;
     case 'text':
-      return html`<span>${strings.plainText}</span>${length}${differs}`;
+      return html`<span>${strings.plainText}</span>${length}${templateHint}`;
     case 'empty':
       return html`<span>${strings.emptyValue}</span>`;
     case 'brokenJson': {
       const { at } = hint;
-      const words =
+      const text =
         at === undefined ? strings.brokenJson : fillPlaceholders(strings.brokenJsonAt, at.line, at.column);
-      return html`<span class="fact warn" title=${words}>${icon('warning')}<span class="cut">${words}</span></span>${length}${differs}`;
+      return html`<span class="fact warn" title=${text}>${icon('warning')}<span class="cut">${text}</span></span>${length}${templateHint}`;
     }
   }
 }

@@ -11,34 +11,35 @@ export interface ValueToken {
 }
 
 /** Texts longer than this are not coloured: every keystroke would make them anew. */
-const colouredLength = 32 * 1024;
+const maxHighlightedLength = 32 * 1024;
 
 /** A string ends at its quote or with its line; the quotes in a template are the template's own. */
-const pieces = new RegExp(
+const jsonToken = new RegExp(
   String.raw`(${templatePattern})|("(?:${literalPattern}|${templatePattern}|\\.|[^"\\\n])*"?)|(-?\d[\d.eE+-]*)|([A-Za-z_$]+)`,
   'g',
 );
 const templates = new RegExp(`(${literalPattern})|${templatePattern}`, 'g');
-const words: ReadonlySet<string> = new Set(['true', 'false', 'null']);
+const keywords: ReadonlySet<string> = new Set(['true', 'false', 'null']);
 
 /** undefined = it is shown as it is. */
-export function valueTokens(text: string): readonly ValueToken[] | undefined {
-  if (text.length > colouredLength) return undefined;
+export function tokenizeValue(text: string): readonly ValueToken[] | undefined {
+  if (text.length > maxHighlightedLength) return undefined;
   const isJson = /^\s*[[{"]/.test(text) && !/^\s*\{\{/.test(text);
-  return isJson ? jsonTokens(text) : withTemplates(text, 'plain');
+  return isJson ? tokenizeJson(text) : tokenizeTemplates(text, 'plain');
 }
 
-function jsonTokens(text: string): readonly ValueToken[] {
+function tokenizeJson(text: string): readonly ValueToken[] {
   const tokens: ValueToken[] = [];
   let end = 0;
-  for (const match of text.matchAll(pieces)) {
-    const [whole, template, quoted, digits] = match;
+  for (const match of text.matchAll(jsonToken)) {
+    const [matched, template, quoted, digits] = match;
     if (match.index > end) tokens.push({ kind: 'plain', text: text.slice(end, match.index) });
-    end = match.index + whole.length;
-    if (template !== undefined) tokens.push({ kind: 'template', text: whole });
-    else if (quoted !== undefined) tokens.push(...withTemplates(whole, isKey(text, end) ? 'key' : 'string'));
-    else if (digits !== undefined) tokens.push({ kind: 'number', text: whole });
-    else tokens.push({ kind: words.has(whole) ? 'word' : 'plain', text: whole });
+    end = match.index + matched.length;
+    if (template !== undefined) tokens.push({ kind: 'template', text: matched });
+    else if (quoted !== undefined)
+      tokens.push(...tokenizeTemplates(matched, isKey(text, end) ? 'key' : 'string'));
+    else if (digits !== undefined) tokens.push({ kind: 'number', text: matched });
+    else tokens.push({ kind: keywords.has(matched) ? 'word' : 'plain', text: matched });
   }
   if (end < text.length) tokens.push({ kind: 'plain', text: text.slice(end) });
   return tokens;
@@ -51,7 +52,7 @@ function isKey(text: string, end: number): boolean {
   return colon.test(text);
 }
 
-function withTemplates(text: string, kind: ValueToken['kind']): readonly ValueToken[] {
+function tokenizeTemplates(text: string, kind: ValueToken['kind']): readonly ValueToken[] {
   const tokens: ValueToken[] = [];
   let end = 0;
   for (const match of text.matchAll(templates)) {

@@ -10,14 +10,18 @@ import * as groups from '../../../webview/groups/groupsActions.ts';
 import { openMessage } from '../../../webview/messages/openMessage.ts';
 import * as records from '../../../webview/messages/recordsActions.ts';
 import * as list from '../../../webview/messages/recordsState.ts';
-import { practiceCount, practiceTarget, practise } from '../../../webview/practice/practiceActions.ts';
-import { wantedPractice } from '../../../webview/practice/practiceState.ts';
-import { held, live, watch, watchGroup } from '../../../webview/practice/watchedGroup.ts';
+import {
+  getPracticeCount,
+  getPracticeTarget,
+  setPracticeConsumers,
+} from '../../../webview/practice/practiceActions.ts';
+import { pendingRequest } from '../../../webview/practice/practiceState.ts';
+import { live, pausedGroup, watch, watchGroup } from '../../../webview/practice/watchedGroup.ts';
 import * as publishing from '../../../webview/publish/publishActions.ts';
 import {
   draft,
-  facts,
-  firstDraft,
+  draftInfo,
+  initialDraft,
   keptNames,
   sending,
   sends,
@@ -79,7 +83,7 @@ describe('what a person does in the panel', () => {
   before(() => {
     page.saved = { view: 'groups', groups: { group: 'billing', topic: '' } };
     page.install();
-    connect([publishing.publishModel, groups.groupsModel, records.recordsModel]);
+    connect([publishing.publishModel, groups.groupsModel, records.messagesModel]);
   });
 
   after(() => {
@@ -90,13 +94,13 @@ describe('what a person does in the panel', () => {
   beforeEach(() => {
     page.posted = [];
     sending.value = null;
-    wantedPractice.value = null;
+    pendingRequest.value = null;
     watch.value = { group: 'billing', topic: '' };
     for (const message of storyMessages()) {
       page.hear(message);
     }
-    publishing.changeDraft({ ...firstDraft, topic: topicName });
-    facts.value = {
+    publishing.changeDraft({ ...initialDraft, topic: topicName });
+    draftInfo.value = {
       topic: topicName,
       key: '',
       exists: true,
@@ -133,7 +137,7 @@ describe('what a person does in the panel', () => {
     publishing.changeDraft({ value: 'the last word' });
     publishing.keepName('orderCreated');
     page.end();
-    const typed = { ...firstDraft, topic: topicName, value: 'the last word' };
+    const typed = { ...initialDraft, topic: topicName, value: 'the last word' };
     assert.deepEqual(page.kept.publish, { ...typed, keptNames: ['orderCreated'], onlyThisTopic: false });
     publishing.publishModel.restore(page.kept.publish);
     assert.deepEqual([draft.value, keptNames.value], [typed, new Set(['orderCreated'])]);
@@ -182,40 +186,40 @@ describe('what a person does in the panel', () => {
   it('fills the form with an earlier record and sends nothing', () => {
     const [send] = sends.value;
     assert.ok(send !== undefined);
-    publishing.refill(send);
+    publishing.editAgain(send);
     assert.equal(draft.value, send.draft);
     assert.equal(page.last('publish'), undefined);
   });
 
   it('sends practice consumers to the watched group if it reads the topic, else to a group of their own', () => {
     page.hear({ type: 'practice', practice: { group: '', topic: '', protocol: 'classic', consumers: [] } });
-    assert.deepEqual(practiceTarget(topicName), practice);
-    assert.deepEqual(practiceTarget('x.y'), { group: 'practice', topic: 'x.y' });
+    assert.deepEqual(getPracticeTarget(topicName), practice);
+    assert.deepEqual(getPracticeTarget('x.y'), { group: 'practice', topic: 'x.y' });
   });
 
   it('counts quick presses before the host has followed', () => {
-    assert.equal(practiceCount(practice), 4);
-    practise(practice, practiceCount(practice) + 1);
-    assert.equal(practiceCount(practice), 5);
+    assert.equal(getPracticeCount(practice), 4);
+    setPracticeConsumers(practice, getPracticeCount(practice) + 1);
+    assert.equal(getPracticeCount(practice), 5);
     page.hear({ type: 'practice', practice: { ...practice, protocol: 'classic', consumers: [] } });
-    assert.equal(practiceCount(practice), 5);
+    assert.equal(getPracticeCount(practice), 5);
     page.hear({ type: 'trouble', trouble: { source: 'action', name: 'NETWORK', message: '', since: 0 } });
-    assert.equal(practiceCount(practice), 0);
+    assert.equal(getPracticeCount(practice), 0);
   });
 
   it('counts no practice consumer that was not allowed to join', () => {
     const none = { group: '', topic: '', protocol: 'classic' as const, consumers: [] };
     page.hear({ type: 'practice', practice: none });
-    practise(practice, 1);
+    setPracticeConsumers(practice, 1);
     page.hear({ type: 'practice', practice: none, rejected: true });
-    assert.equal(practiceCount(practice), 0);
+    assert.equal(getPracticeCount(practice), 0);
   });
 
   it('holds the picture and lets it go on', () => {
     groups.togglePause();
-    assert.equal(held.value, live.value);
+    assert.equal(pausedGroup.value, live.value);
     groups.togglePause();
-    assert.equal(held.value, null);
+    assert.equal(pausedGroup.value, null);
   });
 
   it('forgets a choice that a new cluster knows nothing of, and takes the first group there is', () => {
@@ -284,9 +288,9 @@ describe('what a person does in the panel', () => {
     it('asks for an offset or a time before it reads from there', () => {
       page.posted = [];
       records.startFrom('offset');
-      records.startAt('many');
-      assert.deepEqual([page.posted, list.fromMistake.value], [[], 'offset']);
-      records.startAt('18000');
+      records.submitStartPosition('many');
+      assert.deepEqual([page.posted, list.startInputError.value], [[], 'offset']);
+      records.submitStartPosition('18000');
       assert.deepEqual(list.query.value.from, { kind: 'offset', offset: 18_000 });
       assert.ok(page.last('readRecords') !== undefined);
       records.startFrom('tail');
@@ -311,29 +315,29 @@ describe('what a person does in the panel', () => {
     });
 
     it('asks for the rows around those in view', () => {
-      records.scrolled(640, 30);
+      records.handleScroll(640, 30);
       assert.deepEqual(page.last('recordsWindow'), { type: 'recordsWindow', first: 500, count: 400 });
     });
 
     it('holds the list where it was scrolled, and lets it go at the top', () => {
       page.hear({ type: 'records', records: recordsState() });
-      list.holdReason.value = null;
-      records.scrolled(12, 30);
+      list.pauseReason.value = null;
+      records.handleScroll(12, 30);
       assert.deepEqual(
-        [page.last('holdRecords'), list.holdReason.value],
+        [page.last('holdRecords'), list.pauseReason.value],
         [{ type: 'holdRecords', held: true }, 'scroll'],
       );
-      records.scrolled(0, 30);
+      records.handleScroll(0, 30);
       assert.deepEqual(page.last('holdRecords'), { type: 'holdRecords', held: false });
     });
 
     it('pauses and follows', () => {
       records.togglePause();
-      assert.equal(list.holdReason.value, 'pause');
+      assert.equal(list.pauseReason.value, 'pause');
       page.hear({ type: 'records', records: { ...recordsState(), isPaused: true } });
       records.togglePause();
       assert.deepEqual(
-        [page.last('holdRecords'), list.holdReason.value],
+        [page.last('holdRecords'), list.pauseReason.value],
         [{ type: 'holdRecords', held: false }, null],
       );
     });
@@ -344,7 +348,7 @@ describe('what a person does in the panel', () => {
     });
 
     it('reads the time of the brush, to now when it reaches there', () => {
-      records.readTime(1_000.4, null);
+      records.readTimeRange(1_000.4, null);
       assert.deepEqual(list.query.value.from, { kind: 'time', at: 1_000, until: null });
     });
 
@@ -360,17 +364,17 @@ describe('what a person does in the panel', () => {
       openMessage(topicName, place);
       const { query } = list;
       const wanted = query.value;
-      records.read({ from: { kind: 'tail' } });
+      records.changeQuery({ from: { kind: 'tail' } });
       const before = selections();
-      records.read(wanted);
+      records.changeQuery(wanted);
       hearRead();
       assert.equal(selections(), before);
     });
 
     it('leaves a time and partitions behind with their topic', () => {
-      records.readTime(1_000, 2_000);
-      records.read({ partitions: [1] });
-      records.read({ topic: 'other' });
+      records.readTimeRange(1_000, 2_000);
+      records.changeQuery({ partitions: [1] });
+      records.changeQuery({ topic: 'other' });
       const query = { topic: 'other', from: { kind: 'tail' }, partitions: null, uncommitted: false };
       assert.deepEqual(page.last('readRecords'), { type: 'readRecords', query });
     });

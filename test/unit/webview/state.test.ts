@@ -44,7 +44,7 @@ describe('the state of the panel', () => {
   beforeEach(() => {
     watched.watch.value = { group: 'billing', topic: '' };
     watched.live.value = undefined;
-    watched.held.value = null;
+    watched.pausedGroup.value = null;
   });
 
   it('adds points to what it has, and starts over when told', () => {
@@ -86,10 +86,10 @@ describe('the state of the panel', () => {
 
   it('holds the picture still while paused, and samples on', () => {
     groups.receive({ type: 'group', group: storySnapshot() });
-    watched.held.value = watched.live.value ?? null;
-    const held = groups.shown.value;
+    watched.pausedGroup.value = watched.live.value ?? null;
+    const held = groups.shownGroup.value;
     groups.receive({ type: 'group', group: snapshot(storySnapshot().at + 1_000, false, []) });
-    assert.equal(groups.shown.value, held);
+    assert.equal(groups.shownGroup.value, held);
     assert.notEqual(watched.live.value, held);
   });
 
@@ -116,13 +116,13 @@ describe('the state of the panel', () => {
 
 describe('saved state', () => {
   it('comes back as it was', () => {
-    assert.deepEqual(parseDraft(JSON.parse(JSON.stringify(draft)), publishing.firstDraft), draft);
+    assert.deepEqual(parseDraft(JSON.parse(JSON.stringify(draft)), publishing.initialDraft), draft);
   });
 
   it('is replaced part by part where it is not what it should be', () => {
-    assert.deepEqual(parseDraft(undefined, publishing.firstDraft), publishing.firstDraft);
+    assert.deepEqual(parseDraft(undefined, publishing.initialDraft), publishing.initialDraft);
     const odd = { topic: 3, headers: [null, { key: 'a' }], copies: -1, partition: 'x' };
-    const parsed = parseDraft(odd, publishing.firstDraft);
+    const parsed = parseDraft(odd, publishing.initialDraft);
     assert.equal(parsed.topic, '');
     assert.equal(parsed.copies, 1);
     assert.equal(parsed.partition, null);
@@ -138,11 +138,11 @@ describe('announcements', () => {
 
   it('come at most one each five seconds, the last one wins', async () => {
     const announcer = new Announcer(() => Date.now());
-    announcer.say('first');
+    announcer.announce('first');
     assert.equal(announcer.text.value, 'first');
     await clock.advance(4_990);
-    announcer.say('second');
-    announcer.say('third');
+    announcer.announce('second');
+    announcer.announce('third');
     assert.equal(announcer.text.value, 'first');
     await clock.advance(10);
     assert.equal(announcer.text.value, 'third');

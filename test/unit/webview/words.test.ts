@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { fillPlaceholders } from '../../../src/base/localizer.ts';
-import { filterOptions, shownOptions } from '../../../webview/filter.ts';
-import { byteLength, clock, knownLanguage, Numbers } from '../../../webview/words.ts';
+import { filterOptions, maxShownOptions } from '../../../webview/filter.ts';
+import { byteLength, formatClock, NumberFormatter, normalizeLanguage } from '../../../webview/words.ts';
 
 describe('words', () => {
   it('fill placeholders, and leave those without a value', () => {
@@ -14,7 +14,7 @@ describe('words', () => {
   });
 
   it('tell a long time in the largest unit that it fills', () => {
-    const numbers = new Numbers('en');
+    const numbers = new NumberFormatter('en');
     assert.deepEqual(
       [10_080, 2_160, 90].map((minutes) => numbers.span(minutes)),
       ['7 days', '36 hours', '90 minutes'],
@@ -22,11 +22,11 @@ describe('words', () => {
   });
 
   it('are in a language that Intl takes, whatever the system calls it', () => {
-    assert.deepEqual(['en-US@posix', 'de_DE.UTF-8', 'ko'].map(knownLanguage), ['en-US', 'en', 'ko']);
+    assert.deepEqual(['en-US@posix', 'de_DE.UTF-8', 'ko'].map(normalizeLanguage), ['en-US', 'en', 'ko']);
   });
 
   it('write counts with separators and rates with one digit below a hundred', () => {
-    const numbers = new Numbers('en');
+    const numbers = new NumberFormatter('en');
     assert.equal(numbers.count(1_204.4), '1,204');
     assert.equal(numbers.rate(21.16), '21.2');
     assert.equal(numbers.rate(32), '32.0');
@@ -34,7 +34,7 @@ describe('words', () => {
   });
 
   it('write times in seconds, then in minutes', () => {
-    const numbers = new Numbers('en');
+    const numbers = new NumberFormatter('en');
     assert.equal(numbers.duration(400), '0.4 s');
     assert.equal(numbers.duration(37_640), '37.6 s');
     assert.equal(numbers.duration(125_000), '2 min 5 s');
@@ -44,12 +44,12 @@ describe('words', () => {
   });
 
   it('follow the language, and fall back when it is none', () => {
-    assert.equal(new Numbers('de').count(1_204), '1.204');
-    assert.equal(new Numbers('qps-ploc_!').count(1_204), '1,204');
+    assert.equal(new NumberFormatter('de').count(1_204), '1.204');
+    assert.equal(new NumberFormatter('qps-ploc_!').count(1_204), '1,204');
   });
 
   it('tell the local time of day', () => {
-    assert.equal(clock(new Date(2026, 0, 2, 4, 5, 6).getTime()), '04:05:06');
+    assert.equal(formatClock(new Date(2026, 0, 2, 4, 5, 6).getTime()), '04:05:06');
   });
 
   it('measure text in UTF-8', () => assert.equal(byteLength('aé값'), 6));
@@ -68,7 +68,7 @@ describe('options', () => {
   it('are cut at a hundred, and the rest is counted', () => {
     const many = Array.from({ length: 250 }, (_, index) => `topic-${index}`);
     const { shown, more } = filterOptions(many, 'topic');
-    assert.equal(shown.length, shownOptions);
+    assert.equal(shown.length, maxShownOptions);
     assert.equal(more, 150);
   });
 });

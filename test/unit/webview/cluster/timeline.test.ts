@@ -1,9 +1,9 @@
 /** The timeline: what follows from what, and every event in words. */
 import assert from 'node:assert/strict';
 import type { ClusterEvent } from '../../../../src/dashboard/dashboardProtocol.ts';
-import { eventBlocks } from '../../../../webview/cluster/eventBlocks.ts';
-import { eventTarget } from '../../../../webview/cluster/eventTarget.ts';
-import { eventWords } from '../../../../webview/cluster/eventWords.ts';
+import { groupEventsByCause } from '../../../../webview/cluster/eventBlocks.ts';
+import { findEventTarget } from '../../../../webview/cluster/eventTarget.ts';
+import { describeEvent } from '../../../../webview/cluster/eventWords.ts';
 import { strings } from '../fixtures/story.ts';
 
 const kill = { type: 'drill', at: 0, request: { type: 'killNode', nodeId: 1 } } as const;
@@ -33,7 +33,7 @@ const stable = (at: number, groupId: string, generation: number) =>
   ({ type: 'group', at, event: { type: 'stable', at, groupId, generation } }) as const;
 
 function shape(events: readonly ClusterEvent[]): unknown {
-  return eventBlocks(events).map(({ cause, consequences }) => [
+  return groupEventsByCause(events).map(({ cause, consequences }) => [
     cause.at,
     ...consequences.map(({ at }) => at),
   ]);
@@ -59,19 +59,22 @@ describe('the timeline', () => {
   });
 
   it('leads to the group or the topic that an event is about', () => {
-    assert.deepEqual(eventTarget(rebalance(0, 'billing', 1)), { view: 'groups', group: 'billing' });
-    assert.deepEqual(eventTarget({ ...leader, partitions: ['a-b-12'] }), { view: 'messages', topic: 'a-b' });
+    assert.deepEqual(findEventTarget(rebalance(0, 'billing', 1)), { view: 'groups', group: 'billing' });
+    assert.deepEqual(findEventTarget({ ...leader, partitions: ['a-b-12'] }), {
+      view: 'messages',
+      topic: 'a-b',
+    });
     const topic = { type: 'topic', at: 0, topic: 'a' } as const;
-    assert.deepEqual(eventTarget({ ...topic, change: 'created' }), { view: 'messages', topic: 'a' });
+    assert.deepEqual(findEventTarget({ ...topic, change: 'created' }), { view: 'messages', topic: 'a' });
     const nowhere = [kill, fenced, elected, { ...topic, change: 'deleted' }] as const;
     for (const event of [...nowhere, { ...leader, partitions: ['__consumer_offsets-3'] }]) {
-      assert.equal(eventTarget(event), undefined);
+      assert.equal(findEventTarget(event), undefined);
     }
   });
 
   it('says what happened and why', () => {
     const said = (event: ClusterEvent): string => {
-      const { kind, what, why } = eventWords(event, strings);
+      const { kind, what, why } = describeEvent(event, strings);
       return [`${kind}: ${what}`, ...(why === '' ? [] : [why])].join('; ');
     };
     assert.equal(said(kill), 'Action: Broker 1 killed');

@@ -1,12 +1,16 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { flagWords, layOut, wholeWords } from '../../../../webview/groups/chartFlags.ts';
+import {
+  describeGroupEvent,
+  layOutFlags,
+  summarizeGroupEvent,
+} from '../../../../webview/groups/chartFlags.ts';
 import { storySnapshot, strings } from '../fixtures/story.ts';
 
 const text = '14:07:31 practice-1 joined';
 const at = (...parts: readonly number[]) => parts.map((part) => ({ part, text, title: `at ${part}` }));
-const places = (labels: Parameters<typeof layOut>[0], width = 800) =>
-  layOut(labels, width).map((flag) => flag.place && `${flag.place.side} ${flag.place.row}`);
+const places = (labels: Parameters<typeof layOutFlags>[0], width = 800) =>
+  layOutFlags(labels, width).map((flag) => flag.slot && `${flag.slot.side} ${flag.slot.row}`);
 
 describe('the flags on the chart', () => {
   it('stand to the right of their line, near the edge to the left', () => {
@@ -20,14 +24,14 @@ describe('the flags on the chart', () => {
   });
 
   it('lose their words, never their line, where no row is free', () => {
-    const flags = layOut(at(...Array.from({ length: 9 }, (_, index) => 0.4 + index * 0.02)), 800);
+    const flags = layOutFlags(at(...Array.from({ length: 9 }, (_, index) => 0.4 + index * 0.02)), 800);
     assert.equal(flags.length, 9);
-    assert.equal(flags.filter((flag) => flag.place === undefined).length, 3);
+    assert.equal(flags.filter((flag) => flag.slot === undefined).length, 3);
     assert.ok(flags.every((flag) => flag.title !== ''));
   });
 
   it('that one could not tell apart are one, with a count and everything in its title', () => {
-    const [flag, ...others] = layOut(at(0.5, 0.505, 0.51), 800);
+    const [flag, ...others] = layOutFlags(at(0.5, 0.505, 0.51), 800);
     assert.deepEqual(others, []);
     assert.equal(flag?.more, 2);
     assert.equal(flag?.title, 'at 0.5\nat 0.505\nat 0.51');
@@ -44,15 +48,15 @@ describe('the flags on the chart', () => {
     const parts = fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { maxLength: 40 });
     fc.assert(
       fc.property(parts, fc.integer({ min: 300, max: 2_000 }), (some, width) => {
-        const flags = layOut(at(...some.toSorted((one, other) => one - other)), width);
+        const flags = layOutFlags(at(...some.toSorted((one, other) => one - other)), width);
         assert.equal(
           flags.reduce((sum, flag) => sum + 1 + flag.more, 0),
           some.length,
         );
-        const boxes = flags.flatMap(({ part, place, more }) => {
+        const boxes = flags.flatMap(({ fraction, slot, more }) => {
           const length = Math.min(text.length * 6.6 + 8, width * 0.45) + (more > 0 ? 24 : 0);
-          const from = place?.side === 'left' ? part * width - length : part * width;
-          return place === undefined ? [] : [{ row: place.row, from, to: from + length }];
+          const from = slot?.side === 'left' ? fraction * width - length : fraction * width;
+          return slot === undefined ? [] : [{ row: slot.row, from, to: from + length }];
         });
         for (const [index, box] of boxes.entries()) {
           const over = boxes
@@ -71,10 +75,10 @@ describe('the words of a flag', () => {
   it('say what was done to a broker, and a rebalance with its generations and its reason', () => {
     const [kill, rebalance] = storySnapshot().events;
     assert.ok(kill !== undefined && rebalance !== undefined);
-    assert.equal(flagWords(kill, strings), 'Broker 1 killed');
-    assert.equal(flagWords(rebalance, strings), 'rebalance 13 → 14: practice-4-id joined');
+    assert.equal(summarizeGroupEvent(kill, strings), 'Broker 1 killed');
+    assert.equal(summarizeGroupEvent(rebalance, strings), 'rebalance 13 → 14: practice-4-id joined');
     assert.equal(
-      wholeWords(rebalance, strings),
+      describeGroupEvent(rebalance, strings),
       'rebalance 13 → 14: practice-4-id joined; joined: practice-4, practice-5',
     );
   });
@@ -90,9 +94,9 @@ describe('the words of a flag', () => {
       gone: ['app'],
     } as const;
     assert.equal(
-      wholeWords(kicked, strings),
+      describeGroupEvent(kicked, strings),
       'rebalancing, generation 3: app sent no heartbeat within its session timeout; left: app',
     );
-    assert.equal(flagWords({ at: 0, kind: 'left', names: ['a', 'b'] }, strings), 'a, b left');
+    assert.equal(summarizeGroupEvent({ at: 0, kind: 'left', names: ['a', 'b'] }, strings), 'a, b left');
   });
 });

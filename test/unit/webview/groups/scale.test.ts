@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { nextScale, spread, ticksOf } from '../../../../webview/groups/scale.ts';
+import { listTicks, nextScale, spreadLabels } from '../../../../webview/groups/scale.ts';
 
 describe('the scale of a chart', () => {
   it('has two to five round ticks that hold the highest value', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 10_000_000 }), (highest) => {
         const scale = nextScale(undefined, highest, 0);
-        const ticks = ticksOf(scale);
+        const ticks = listTicks(scale);
         assert.ok(scale.top >= highest);
         assert.ok(ticks.length >= 2 && ticks.length <= 5, `${highest}: ${ticks.join(' ')}`);
         assert.ok(/^[125]0*$/.test(String(scale.step)), String(scale.step));
@@ -17,8 +17,8 @@ describe('the scale of a chart', () => {
   });
 
   it('is the one of the picture', () => {
-    assert.deepEqual(ticksOf(nextScale(undefined, 1_247, 0)), [0, 500, 1_000, 1_500]);
-    assert.deepEqual(ticksOf(nextScale(undefined, 0, 0)), [0, 5, 10]);
+    assert.deepEqual(listTicks(nextScale(undefined, 1_247, 0)), [0, 500, 1_000, 1_500]);
+    assert.deepEqual(listTicks(nextScale(undefined, 0, 0)), [0, 5, 10]);
   });
 
   it('grows at once and shrinks only after half a minute', () => {
@@ -42,7 +42,7 @@ describe('labels', () => {
     const wanted = fc.array(fc.float({ min: 0, max: 200, noNaN: true }), { maxLength: 12 });
     fc.assert(
       fc.property(wanted, (positions) => {
-        const placed = spread(positions, 16, 200);
+        const placed = spreadLabels(positions, 16, 200);
         const inOrder = positions
           .map((_, index) => index)
           .sort((a, b) => (positions[a] ?? 0) - (positions[b] ?? 0));
@@ -56,10 +56,10 @@ describe('labels', () => {
   });
 
   it('stay where they are when there is room', () => {
-    assert.deepEqual(spread([190, 20, 100], 16, 200), [190, 20, 100]);
+    assert.deepEqual(spreadLabels([190, 20, 100], 16, 200), [190, 20, 100]);
   });
 
   it('are pressed together evenly when there is none', () => {
-    assert.deepEqual(spread([0, 0, 0, 0, 0], 100, 200), [0, 50, 100, 150, 200]);
+    assert.deepEqual(spreadLabels([0, 0, 0, 0, 0], 100, 200), [0, 50, 100, 150, 200]);
   });
 });

@@ -4,8 +4,8 @@ import type {
   GroupEvent,
   GroupSnapshot,
 } from '../../../../src/dashboard/dashboardProtocol.ts';
-import { removedWords, sentenceOf } from '../../../../webview/groups/sentence.ts';
-import { Numbers } from '../../../../webview/words.ts';
+import { describeDiagnosis, describeRemovedMessages } from '../../../../webview/groups/sentence.ts';
+import { NumberFormatter } from '../../../../webview/words.ts';
 import { storySnapshot, strings } from '../fixtures/story.ts';
 
 const behind = {
@@ -23,7 +23,7 @@ function said(
   events: readonly GroupEvent[] = [],
   kind: GroupSnapshot['kind'] = 'classic',
 ): string {
-  const { lead, rest } = sentenceOf({ diagnosis, events, kind }, strings, new Numbers('en'));
+  const { lead, rest } = describeDiagnosis({ diagnosis, events, kind }, strings, new NumberFormatter('en'));
   return `${lead} ${rest}`.trim();
 }
 
@@ -64,7 +64,7 @@ describe('the sentence of a reading', () => {
     const [first, ...others] = storySnapshot().partitions;
     assert.ok(first !== undefined);
     const words = (removed: number) =>
-      removedWords([{ ...first, removed }, ...others], strings, new Numbers('en'));
+      describeRemovedMessages([{ ...first, removed }, ...others], strings, new NumberFormatter('en'));
     assert.match(words(1_050), /^1,050 removed before they were read\. auto\.offset\.reset/);
     assert.equal(words(0), '');
   });

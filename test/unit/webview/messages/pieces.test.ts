@@ -1,20 +1,26 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { brushBetween, brushOf, moveEdge, niceTop, rangeOf } from '../../../../webview/messages/brush.ts';
-import { fieldAt } from '../../../../webview/messages/fieldAt.ts';
-import { hexLine, hexLineCount } from '../../../../webview/messages/hexLines.ts';
-import { rowTime } from '../../../../webview/messages/recordTable.ts';
-import { parseSaved } from '../../../../webview/messages/savedRecords.ts';
 import {
-  lengthText,
+  brushBetween,
+  brushToRange,
+  moveEdge,
+  rangeToBrush,
+  roundUpAxisMax,
+} from '../../../../webview/messages/brush.ts';
+import { findFieldPath } from '../../../../webview/messages/fieldAt.ts';
+import { countHexLines, formatHexLine } from '../../../../webview/messages/hexLines.ts';
+import { renderRowTime } from '../../../../webview/messages/recordTable.ts';
+import { parseSavedState } from '../../../../webview/messages/savedRecords.ts';
+import {
+  formatBucketWidth,
+  formatRangeLength,
+  formatShortDate,
+  formatTimeOfDay,
   parseTime,
-  shortDate,
-  stepText,
-  timeOfDay,
 } from '../../../../webview/messages/timeText.ts';
 import { prettyLines, rawLines } from '../../../../webview/messages/valueLines.ts';
 import { isUtc } from '../../../../webview/timeZone.ts';
-import { timestampText } from '../../../../webview/words.ts';
+import { formatTimestamp } from '../../../../webview/words.ts';
 
 const textsOf = (
   lines: Iterable<{ readonly tokens: readonly { readonly text: string }[] }>,
@@ -82,15 +88,15 @@ describe('a value in lines', () => {
     const text = '{"a": 1, "b": {"c": [5, {"x": "a", "d\\n": [[], {"e": 2}]}, {"f,": 3}]}, "a": {"g": 4}}';
     const keys = [...prettyLines(text)].flatMap(({ tokens }) => tokens.filter(({ kind }) => kind === 'key'));
     assert.deepEqual(
-      keys.map(({ at }) => fieldAt(text, at ?? -1).join(' ')),
+      keys.map(({ at }) => findFieldPath(text, at ?? -1).join(' ')),
       ['a', 'b', 'b c', 'b c 1 x', 'b c 1 d\n', 'b c 1 d\n 1 e', 'b c 2 f,', 'a', 'a g'],
     );
   });
 
   it('shows bytes sixteen a line', () => {
     const bytes = new Uint8Array(18).fill(0x41).fill(0, 17);
-    assert.equal(hexLineCount(bytes), 2);
-    assert.deepEqual(hexLine(bytes, 1), { offset: '000010', hex: '41 00', text: 'A.' });
+    assert.equal(countHexLines(bytes), 2);
+    assert.deepEqual(formatHexLine(bytes, 1), { offset: '000010', hex: '41 00', text: 'A.' });
   });
 });
 
@@ -105,10 +111,10 @@ describe('the brush', () => {
   };
 
   it('covers every bucket its time touches', () => {
-    assert.deepEqual(brushOf(histogram, { from: 1_250, until: 1_400 }), { from: 2, until: 5 });
-    assert.deepEqual(brushOf(histogram, { from: 0, until: 9_999 }), { from: 0, until: 10 });
-    assert.equal(brushOf(histogram, { from: 3_000, until: 4_000 }), undefined);
-    assert.deepEqual(rangeOf(histogram, { from: 2, until: 5 }), { from: 1_200, until: 1_500 });
+    assert.deepEqual(rangeToBrush(histogram, { from: 1_250, until: 1_400 }), { from: 2, until: 5 });
+    assert.deepEqual(rangeToBrush(histogram, { from: 0, until: 9_999 }), { from: 0, until: 10 });
+    assert.equal(rangeToBrush(histogram, { from: 3_000, until: 4_000 }), undefined);
+    assert.deepEqual(brushToRange(histogram, { from: 2, until: 5 }), { from: 1_200, until: 1_500 });
   });
 
   it('is drawn between two places in any order, and holds at least one bucket', () => {
@@ -126,7 +132,7 @@ describe('the brush', () => {
   });
 
   it('has an axis that ends at a round number', () => {
-    assert.deepEqual([0, 3, 7, 120, 501, 6_100].map(niceTop), [1, 3, 8, 150, 600, 8_000]);
+    assert.deepEqual([0, 3, 7, 120, 501, 6_100].map(roundUpAxisMax), [1, 3, 8, 150, 600, 8_000]);
   });
 });
 
@@ -150,23 +156,28 @@ describe('times in words', () => {
     try {
       assert.equal(parseTime('2026-11-21 9:30', now), Date.UTC(2026, 10, 21, 9, 30));
       assert.equal(parseTime('14:05', Date.UTC(2026, 10, 22, 23)), Date.UTC(2026, 10, 22, 14, 5));
-      assert.equal(timeOfDay(Date.UTC(2026, 10, 22, 14, 7, 21, 47)), '14:07:21.047');
-      assert.equal(timestampText(Date.UTC(2026, 10, 22, 14, 7, 21, 47)), '2026-11-22 14:07:21.047');
-      assert.equal(shortDate(Date.UTC(2026, 10, 22, 23, 59), now), '11-22 23:59');
+      assert.equal(formatTimeOfDay(Date.UTC(2026, 10, 22, 14, 7, 21, 47)), '14:07:21.047');
+      assert.equal(formatTimestamp(Date.UTC(2026, 10, 22, 14, 7, 21, 47)), '2026-11-22 14:07:21.047');
+      assert.equal(formatShortDate(Date.UTC(2026, 10, 22, 23, 59), now), '11-22 23:59');
     } finally {
       isUtc.value = false;
     }
-    assert.equal(shortDate(new Date(1970, 0, 20).getTime(), now), '1970-01-20');
+    assert.equal(formatShortDate(new Date(1970, 0, 20).getTime(), now), '1970-01-20');
   });
 
   it('has none where a message has none', () => {
-    assert.deepEqual(rowTime(-1, true, { noTimestamp: 'none' }).values, ['none']);
+    assert.deepEqual(renderRowTime(-1, true, { noTimestamp: 'none' }).values, ['none']);
   });
 
   it('writes them short', () => {
-    assert.equal(timeOfDay(now + 47), '14:07:31.047');
-    assert.deepEqual([5_000, 120_000, 10_800_000, 604_800_000].map(stepText), ['5 s', '2 min', '3 h', '7 d']);
-    assert.deepEqual([52_000, 724_000, 10_800_000, 432_000_000].map(lengthText), [
+    assert.equal(formatTimeOfDay(now + 47), '14:07:31.047');
+    assert.deepEqual([5_000, 120_000, 10_800_000, 604_800_000].map(formatBucketWidth), [
+      '5 s',
+      '2 min',
+      '3 h',
+      '7 d',
+    ]);
+    assert.deepEqual([52_000, 724_000, 10_800_000, 432_000_000].map(formatRangeLength), [
       '0:52',
       '12:04',
       '3:00:00',
@@ -189,12 +200,12 @@ describe('what the Messages view keeps', () => {
       order: 'offset',
       widths: { key: 200 },
     };
-    assert.deepEqual(parseSaved(JSON.parse(JSON.stringify(kept))), kept);
+    assert.deepEqual(parseSavedState(JSON.parse(JSON.stringify(kept))), kept);
   });
 
   it('is checked part by part', () => {
-    fc.assert(fc.property(fc.anything(), (value) => void parseSaved(value)));
-    const { query, formats, widths } = parseSaved({
+    fc.assert(fc.property(fc.anything(), (value) => void parseSavedState(value)));
+    const { query, formats, widths } = parseSavedState({
       query: { topic: 1, from: { kind: 'offset', offset: -1 }, partitions: ['a'] },
       formats: { a: 'xml' },
       widths: { key: -1, other: 50 },

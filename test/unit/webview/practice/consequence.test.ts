@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
-import { consequenceOf } from '../../../../webview/practice/consequence.ts';
+import { describeConsumerCount } from '../../../../webview/practice/consequence.ts';
 import { strings } from '../fixtures/story.ts';
 
 function words(partitions: number, own = 0): readonly string[] {
-  return [0, 1, 2, 3, 4, 5].map((count) => consequenceOf(count, own, partitions, strings));
+  return [0, 1, 2, 3, 4, 5].map((count) => describeConsumerCount(count, own, partitions, strings));
 }
 
 describe('what a number of consumers means', () => {

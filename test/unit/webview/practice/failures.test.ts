@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import type { PracticeRow } from '../../../../src/dashboard/dashboardProtocol.ts';
 import { dashboardStrings } from '../../../../src/dashboard/strings.ts';
-import { failuresOf } from '../../../../webview/practice/failures.ts';
+import { groupPracticeFailures } from '../../../../webview/practice/failures.ts';
 
 const strings = dashboardStrings({ t: (message) => message });
 const refused = { name: 'INCONSISTENT_GROUP_PROTOCOL', message: 'No protocol in common.' };
@@ -14,7 +14,7 @@ describe('practice consumers that cannot join', () => {
   it('are told once for all, with why and what to do', () => {
     const rows = [row('practice-1', 'failed', refused), row('practice-2', 'failed', refused)];
     const error = `INCONSISTENT_GROUP_PROTOCOL: ${strings.otherAssignor}`;
-    assert.deepEqual(failuresOf(rows, strings), [{ names: ['practice-1', 'practice-2'], error }]);
+    assert.deepEqual(groupPracticeFailures(rows, strings), [{ names: ['practice-1', 'practice-2'], error }]);
     assert.match(error, /another group, or stop/);
   });
 
@@ -23,7 +23,7 @@ describe('practice consumers that cannot join', () => {
       row('practice-1', 'joining', { name: 'NETWORK', message: 'Nobody answers.' }),
       row('practice-2', 'failed'),
     ];
-    assert.deepEqual(failuresOf(rows, strings), [
+    assert.deepEqual(groupPracticeFailures(rows, strings), [
       { names: ['practice-1'], error: 'NETWORK: Nobody answers.' },
       { names: ['practice-2'], error: strings.phaseFailed },
     ]);
@@ -31,6 +31,6 @@ describe('practice consumers that cannot join', () => {
 
   it('are only those outside: one that works says nothing here', () => {
     const rows = [row('a', 'joining'), row('b', 'idle'), row('c', 'consuming', refused), row('d', 'killed')];
-    assert.deepEqual(failuresOf(rows, strings), []);
+    assert.deepEqual(groupPracticeFailures(rows, strings), []);
   });
 });

@@ -1,28 +1,28 @@
 import assert from 'node:assert/strict';
-import { bytesIn, rewritten } from '../../../../webview/publish/formats.ts';
-import { editRow, removeRow, shownRows } from '../../../../webview/publish/headerRows.ts';
+import { convertFormat, countEncodedBytes } from '../../../../webview/publish/formats.ts';
+import { editRow, removeRow, withEmptyRow } from '../../../../webview/publish/headerRows.ts';
 import {
-  outcomeOf,
-  placeWords,
-  rangeWords,
-  replicaWords,
-  resultLine,
+  describeHistoryDetail,
+  describePublishResult,
+  describeReplicas,
+  formatOffsetRanges,
+  getResultStyle,
 } from '../../../../webview/publish/sendWords.ts';
-import { hasLiteral, hasTemplate, withoutQuotes } from '../../../../webview/publish/templates.ts';
-import { withEndsOf } from '../../../../webview/publish/valueEditor.ts';
-import { valueHint } from '../../../../webview/publish/valueHint.ts';
-import { valueTokens } from '../../../../webview/publish/valueTokens.ts';
-import { Numbers } from '../../../../webview/words.ts';
+import { hasLiteral, hasTemplate, unescapeLiterals } from '../../../../webview/publish/templates.ts';
+import { preserveLineEndings } from '../../../../webview/publish/valueEditor.ts';
+import { classifyValue } from '../../../../webview/publish/valueHint.ts';
+import { tokenizeValue } from '../../../../webview/publish/valueTokens.ts';
+import { NumberFormatter } from '../../../../webview/words.ts';
 import { sends, strings } from '../fixtures/story.ts';
 
 describe('header rows', () => {
   const rows = [{ key: 'a', value: '1' }];
 
   it('end with an empty one, which makes the next when typed into', () => {
-    assert.deepEqual(shownRows(rows), [...rows, { key: '', value: '' }]);
+    assert.deepEqual(withEmptyRow(rows), [...rows, { key: '', value: '' }]);
     const next = editRow(rows, 1, { key: 'b' });
     assert.deepEqual(next, [...rows, { key: 'b', value: '' }]);
-    assert.equal(shownRows(next).length, 3);
+    assert.equal(withEmptyRow(next).length, 3);
   });
 
   it('keep a value typed before its name', () => {
@@ -49,16 +49,16 @@ describe('header rows', () => {
 
 describe('the hint at the value', () => {
   it('knows JSON, text and nothing', () => {
-    assert.deepEqual(valueHint('{"a":{"b":1}}'), { kind: 'json' });
-    assert.deepEqual(valueHint(' 12.5e3 '), { kind: 'json' });
-    assert.deepEqual(valueHint('hello'), { kind: 'text' });
-    assert.deepEqual(valueHint(' \n'), { kind: 'empty' });
+    assert.deepEqual(classifyValue('{"a":{"b":1}}'), { kind: 'json' });
+    assert.deepEqual(classifyValue(' 12.5e3 '), { kind: 'json' });
+    assert.deepEqual(classifyValue('hello'), { kind: 'text' });
+    assert.deepEqual(classifyValue(' \n'), { kind: 'empty' });
   });
 
   it('takes templates for what they will be', () => {
     const value = '{ "id": "{{string.uuid}}", "at": {{$timestamp}}, "n": {{number.int({"min":1})}} }';
-    assert.deepEqual(valueHint(value), { kind: 'json' });
-    assert.deepEqual(valueHint('{ "at": {{$timestamp}}\n}}'), {
+    assert.deepEqual(classifyValue(value), { kind: 'json' });
+    assert.deepEqual(classifyValue('{ "at": {{$timestamp}}\n}}'), {
       kind: 'brokenJson',
       at: { line: 2, column: 2 },
     });
@@ -66,9 +66,9 @@ describe('the hint at the value', () => {
 
   it('says where JSON breaks', () => {
     const at = (line: number, column: number) => ({ kind: 'brokenJson', at: { line, column } });
-    assert.deepEqual(valueHint('{\n  "a": 1,\n}'), at(3, 1));
-    assert.deepEqual(valueHint('{\n  "a": 1'), at(2, 9));
-    assert.deepEqual(valueHint('{\n  "a": {{number.int}} "b": 2\n}'), at(2, 23));
+    assert.deepEqual(classifyValue('{\n  "a": 1,\n}'), at(3, 1));
+    assert.deepEqual(classifyValue('{\n  "a": 1'), at(2, 9));
+    assert.deepEqual(classifyValue('{\n  "a": {{number.int}} "b": 2\n}'), at(2, 23));
   });
 });
 
@@ -77,32 +77,35 @@ describe('text that is sent as it is', () => {
     const literal = `{ "text": "Hello {{'{{person.firstName}}'}}" }`;
     assert.deepEqual([hasLiteral(literal), hasTemplate(literal)], [true, false]);
     assert.equal(hasTemplate(`${literal} {{$timestamp}}`), true);
-    assert.deepEqual(valueHint(literal), { kind: 'json' });
-    assert.ok(valueTokens(literal)?.every(({ kind }) => kind !== 'template'));
+    assert.deepEqual(classifyValue(literal), { kind: 'json' });
+    assert.ok(tokenizeValue(literal)?.every(({ kind }) => kind !== 'template'));
   });
 
   it('has the same bytes in base64 and in hex', () => {
-    assert.equal(rewritten('AP+AQQ==', 'string(base64)', 'string(hex)'), '00ff8041');
-    assert.equal(rewritten('00 ff 80 41', 'string(hex)', 'string(base64)'), 'AP+AQQ==');
-    assert.equal(rewritten('{{string.uuid}}', 'string(base64)', 'string(hex)'), '{{string.uuid}}');
-    assert.equal(rewritten('abcd', '', 'string(hex)'), 'abcd');
+    assert.equal(convertFormat('AP+AQQ==', 'string(base64)', 'string(hex)'), '00ff8041');
+    assert.equal(convertFormat('00 ff 80 41', 'string(hex)', 'string(base64)'), 'AP+AQQ==');
+    assert.equal(convertFormat('{{string.uuid}}', 'string(base64)', 'string(hex)'), '{{string.uuid}}');
+    assert.equal(convertFormat('abcd', '', 'string(hex)'), 'abcd');
   });
 
   it('counts the bytes that are sent', () => {
-    assert.equal(withoutQuotes("a {{'{{name}}'}}"), 'a {{name}}');
-    assert.deepEqual([bytesIn('AP+AQQ==', 'string(base64)'), bytesIn('00ff 8041', 'string(hex)')], [4, 4]);
-    assert.equal(bytesIn('a', ''), undefined);
+    assert.equal(unescapeLiterals("a {{'{{name}}'}}"), 'a {{name}}');
+    assert.deepEqual(
+      [countEncodedBytes('AP+AQQ==', 'string(base64)'), countEncodedBytes('00ff 8041', 'string(hex)')],
+      [4, 4],
+    );
+    assert.equal(countEncodedBytes('a', ''), undefined);
   });
 
   it('keeps the line ends that it came with', () => {
-    assert.equal(withEndsOf('a\r\nb', 'a\nbc'), 'a\r\nbc');
-    assert.equal(withEndsOf('a\nb', 'a\nbc'), 'a\nbc');
+    assert.equal(preserveLineEndings('a\r\nb', 'a\nbc'), 'a\r\nbc');
+    assert.equal(preserveLineEndings('a\nb', 'a\nbc'), 'a\nbc');
   });
 });
 
 describe('the colours of the value', () => {
   const kinds = (text: string) =>
-    (valueTokens(text) ?? []).flatMap(({ kind, text: piece }) => (kind === 'plain' ? [] : [[kind, piece]]));
+    (tokenizeValue(text) ?? []).flatMap(({ kind, text: piece }) => (kind === 'plain' ? [] : [[kind, piece]]));
 
   it('tell keys, strings, numbers, words and templates apart', () => {
     assert.deepEqual(
@@ -141,33 +144,42 @@ describe('the colours of the value', () => {
 
   it('lose no character, and give up on what is too long', () => {
     for (const text of ['', '  {"a" : [1,null , "x\\"y"]}\n', '{{x', '[tru, "\\', '{"가": {{a.b}}}\t']) {
-      assert.equal((valueTokens(text) ?? []).map((token) => token.text).join(''), text);
+      assert.equal((tokenizeValue(text) ?? []).map((token) => token.text).join(''), text);
     }
-    assert.equal(valueTokens(`["${'x'.repeat(40_000)}"]`), undefined);
+    assert.equal(tokenizeValue(`["${'x'.repeat(40_000)}"]`), undefined);
   });
 });
 
 describe('a send in words', () => {
-  const numbers = new Numbers('en');
+  const numbers = new NumberFormatter('en');
   const [one, , many, failed] = sends;
   assert.ok(one !== undefined && many !== undefined && failed !== undefined);
 
   it('names partition and offset of one record', () => {
-    assert.equal(resultLine(one, strings, numbers), 'Published to partition 0, offset 20288, in 4 ms');
+    assert.equal(
+      describePublishResult(one, strings, numbers),
+      'Published to partition 0, offset 20288, in 4 ms',
+    );
   });
 
   it('counts copies and partitions', () => {
-    assert.equal(resultLine(many, strings, numbers), 'Published 10 messages to 3 partitions in 9 ms');
+    assert.equal(
+      describePublishResult(many, strings, numbers),
+      'Published 10 messages to 3 partitions in 9 ms',
+    );
     const toOne = { ...many, copies: 3, partitions: many.partitions.slice(0, 1) };
-    assert.equal(resultLine(toOne, strings, numbers), 'Published 3 messages to partition 0 in 9 ms');
-    assert.deepEqual(rangeWords(many), ['0: 18912–18914', '1: 18818–18821', '2: 18867–18869']);
-    assert.deepEqual(rangeWords(one), ['0: 20288']);
+    assert.equal(
+      describePublishResult(toOne, strings, numbers),
+      'Published 3 messages to partition 0 in 9 ms',
+    );
+    assert.deepEqual(formatOffsetRanges(many), ['0: 18912–18914', '1: 18818–18821', '2: 18867–18869']);
+    assert.deepEqual(formatOffsetRanges(one), ['0: 20288']);
   });
 
   it('says in its own words that there is no majority, and that it was cancelled', () => {
     const error = { message: 'as the client says it', retriable: false };
     const line = (name: string) =>
-      resultLine({ ...one, partitions: [], error: { ...error, name } }, strings, numbers);
+      describePublishResult({ ...one, partitions: [], error: { ...error, name } }, strings, numbers);
     assert.equal(
       line('NO_MAJORITY'),
       'No majority: no leader can be elected. Start a stopped broker, then try again.',
@@ -177,38 +189,41 @@ describe('a send in words', () => {
   });
 
   it('says how many replicas were in sync, and what had to be sent again', () => {
-    assert.equal(replicaWords(one, strings), 'ISR 2 of 3');
+    assert.equal(describeReplicas(one, strings), 'ISR 2 of 3');
     const again = { ...one, retries: { count: 2, reasons: ['NOT_LEADER_OR_FOLLOWER'] } };
-    assert.equal(placeWords(again, strings, numbers), 'retries: 2 (NOT_LEADER_OR_FOLLOWER)');
+    assert.equal(describeHistoryDetail(again, strings, numbers), 'retries: 2 (NOT_LEADER_OR_FOLLOWER)');
     assert.equal(
-      resultLine(again, strings, numbers),
+      describePublishResult(again, strings, numbers),
       'Published to partition 0, offset 20288, in 4 ms, retries: 2 (NOT_LEADER_OR_FOLLOWER)',
     );
     assert.deepEqual(
-      [outcomeOf(one).look, outcomeOf(again).look, outcomeOf(failed).look],
+      [getResultStyle(one).className, getResultStyle(again).className, getResultStyle(failed).className],
       ['ok', 'warn', 'bad'],
     );
   });
 
   it('claims nothing of what nobody has confirmed', () => {
     const line = 'Sent 10 messages. With acks=0, delivery is not confirmed.';
-    assert.equal(resultLine({ ...many, acks: '0' }, strings, numbers), line);
-    assert.equal(outcomeOf({ ...many, acks: '0' }).look, 'muted');
-    assert.equal(placeWords({ ...many, acks: '0' }, strings, numbers), many.topic);
-    assert.equal(replicaWords({ ...one, acks: '0' }, strings), '');
+    assert.equal(describePublishResult({ ...many, acks: '0' }, strings, numbers), line);
+    assert.equal(getResultStyle({ ...many, acks: '0' }).className, 'muted');
+    assert.equal(describeHistoryDetail({ ...many, acks: '0' }, strings, numbers), many.topic);
+    assert.equal(describeReplicas({ ...one, acks: '0' }, strings), '');
   });
 
   it('says the error by name and cause, and how many got through', () => {
-    assert.equal(resultLine(failed, strings, numbers), 'NOT_ENOUGH_REPLICAS: ISR 1, min 2');
+    assert.equal(describePublishResult(failed, strings, numbers), 'NOT_ENOUGH_REPLICAS: ISR 1, min 2');
     assert.deepEqual(
-      [placeWords(failed, strings, numbers), replicaWords(failed, strings)],
+      [describeHistoryDetail(failed, strings, numbers), describeReplicas(failed, strings)],
       ['ecommerce.coupon.event.issued.v1', 'ISR 1, min 2'],
     );
     const unexplained = { ...failed, error: { name: 'NETWORK', message: 'gone', retriable: true } };
-    assert.equal(placeWords(unexplained, strings, numbers), 'gone (ecommerce.coupon.event.issued.v1)');
+    assert.equal(
+      describeHistoryDetail(unexplained, strings, numbers),
+      'gone (ecommerce.coupon.event.issued.v1)',
+    );
     const some = { ...failed, copies: 1_000, partitions: many.partitions };
     assert.equal(
-      resultLine(some, strings, numbers),
+      describePublishResult(some, strings, numbers),
       'Published 10 of 1,000, then failed: NOT_ENOUGH_REPLICAS: ISR 1, min 2',
     );
   });
