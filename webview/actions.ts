@@ -1,6 +1,6 @@
 /**
- * What a person can do in the panel's frame, and how the page begins: each function changes the state and
- * tells the host. It renders nothing.
+ * The page's startup and the user's actions in the dashboard frame. Each action updates the state and
+ * notifies the host.
  */
 import { effect } from '@preact/signals-core';
 import type { PanelView } from '../src/dashboard/dashboardProtocol.ts';
@@ -11,13 +11,13 @@ import type { ViewModel } from './view.ts';
 
 const saveDebounceMs = 120;
 
-/** Restores what was saved, then listens to the host and greets it. */
+/** Restores the saved state, subscribes to the host's messages, and sends `ready`. */
 export function connect(views: readonly ViewModel[]): void {
   restore(views, readState());
   listen((message) => {
     state.receive(message);
     example.receive(message);
-    // The greeting may have crossed it on its way, and named the view of before.
+    // Confirm the view, because an in-flight `ready` request may still name the previous one.
     if (message.type === 'show') post({ type: 'openView', view: message.view });
     for (const view of views) {
       view.receive(message);
@@ -47,7 +47,7 @@ export function retry(): void {
   post({ type: 'retry' });
 }
 
-/** What was saved: the open view under `view`, and under each view's id what it keeps. */
+/** Restores the saved state. The open view is stored under `view`, and each view's state under its ID. */
 function restore(views: readonly ViewModel[], saved: unknown): void {
   const viewStates =
     typeof saved === 'object' && saved !== null ? (saved as Readonly<Record<string, unknown>>) : {};
@@ -58,8 +58,8 @@ function restore(views: readonly ViewModel[], saved: unknown): void {
 }
 
 /**
- * Choices are written as they are made, as the page ends without warning when its tab is hidden; only what is
- * typed waits for a pause, or for the page's end if it hears of it.
+ * Saves selections immediately, because VS Code destroys the page without warning when its tab is hidden.
+ * Typed text is saved after a debounce, or when the page unloads.
  */
 function persistState(views: readonly ViewModel[]): void {
   let timer: ReturnType<typeof setTimeout> | undefined;

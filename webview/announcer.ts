@@ -1,6 +1,6 @@
 /**
- * Says state changes to a screen reader, at most one each five seconds: what comes faster replaces what
- * waits. It must never be given numbers that tick.
+ * Announces state changes to a screen reader, at most once every five seconds. A newer text replaces a
+ * pending one. Do not use it for numbers that change continuously.
  */
 import { type ReadonlySignal, signal } from '@preact/signals-core';
 
@@ -16,7 +16,7 @@ export class Announcer {
     this.#now = now;
   }
 
-  /** What the live region holds. */
+  /** The content of the ARIA live region. */
   get text(): ReadonlySignal<string> {
     return this.#text;
   }

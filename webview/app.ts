@@ -1,7 +1,4 @@
-/**
- * The panel as a whole: tab strip, the view, a band for failures, the status line. It reads all signals and
- * renders; it decides nothing.
- */
+/** Renders the dashboard frame: the tab strip, the active view, the error banner and the status line. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../src/base/localizer.ts';
 import type { ClusterSummary, DashboardError, PanelStrings } from '../src/dashboard/dashboardProtocol.ts';
@@ -16,7 +13,7 @@ import type { View } from './view.ts';
 import { views } from './views.ts';
 import { formatClock } from './words.ts';
 
-/** The whole panel; nothing until the host has said its words. */
+/** Renders the dashboard, or nothing until the host has sent the localized strings. */
 export function renderApp(announcer: Announcer): TemplateResult | typeof nothing {
   const strings = state.strings.value;
   const view = views.find(({ id }) => id === state.view.value);
@@ -43,7 +40,10 @@ function renderBody(view: View, cluster: ClusterSummary, strings: PanelStrings):
   </div>`;
 }
 
-/** One line that is always there: where the numbers come from, or why something is off. */
+/**
+ * Renders the status line, which is always visible. It shows the source of the data or the reason why
+ * something is disabled.
+ */
 function renderStatus(view: View, cluster: ClusterSummary, strings: PanelStrings): TemplateResult {
   return cluster.status === 'running'
     ? view.status(strings)
@@ -95,7 +95,7 @@ function renderClusterInfo(cluster: ClusterSummary, strings: PanelStrings): Temp
   }</span>`;
 }
 
-/** Its name, and as soon as there is another one, the choice between them. */
+/** Renders the cluster's name, or a dropdown if there are several clusters. */
 function renderClusterPicker({ name }: ClusterSummary, strings: PanelStrings): TemplateResult {
   const { selected, all } = state.clusters.value;
   const lock = all.some((entry) => entry.id === selected && entry.readOnly)

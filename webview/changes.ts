@@ -1,6 +1,6 @@
 /**
- * Which changes are worth a word to somebody who does not see the panel: the cluster, the group's state, the
- * end of a send. Never a number that ticks.
+ * Announces important changes to screen readers: the cluster's status, the group's state, and the results of
+ * actions. Continuously changing numbers are never announced.
  */
 import { effect } from '@preact/signals-core';
 import { fillPlaceholders } from '../src/base/localizer.ts';
@@ -49,7 +49,8 @@ export function announceChanges(announcer: Announcer): void {
 }
 
 /**
- * Says the words when they change; `alsoFirst` = even the first ones, which else are what was just opened.
+ * Announces the text whenever it changes. Unless `announceFirst` is true, skips the first text, which only
+ * describes the initial state.
  */
 function announceOnChange(
   announcer: Announcer,

@@ -1,6 +1,7 @@
 /**
- * A text field with a list that filters while one types (WAI-ARIA combobox, list autocomplete): the toolkit
- * has none. One object per field keeps what is typed and open; the value itself belongs to the caller.
+ * A text field with a list that is filtered as the user types (WAI-ARIA combobox with list autocomplete),
+ * which the toolkit lacks. Each instance holds the typed text and the open state of one field. The caller
+ * owns the value.
  */
 import { type Signal, signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
@@ -14,23 +15,23 @@ interface ComboboxOptions {
   readonly value: string;
   readonly options: readonly string[];
   readonly placeholder: string;
-  /** Said in the list when nothing matches. */
+  /** The text that the list shows when nothing matches. */
   readonly noMatch: string;
-  /** Said below a cut list; given the number of options left out. */
+  /** Returns the text below a truncated list, given the number of omitted options. */
   readonly more: (count: number) => string;
   readonly invalid?: boolean;
-  /** Enter takes the first match, and what is typed only where nothing matches. */
+  /** If true, Enter selects the first match, and accepts the typed text only if nothing matches. */
   readonly selectsFirstMatch?: boolean;
-  /** An option was chosen, or Enter pressed on a text. */
+  /** Called when the user selects an option or presses Enter. */
   readonly onChoose: (value: string) => void;
-  /** Each keystroke; absent = the text only filters until one is chosen. */
+  /** Called on each keystroke. Without it, typing only filters the list. */
   readonly onInput?: (value: string) => void;
 }
 
 interface OpenState {
-  /** The value when the list opened. */
+  /** The value at the time when the list opened. */
   readonly initialValue: string;
-  /** What is typed since the list opened; undefined = nothing, so that all options show. */
+  /** The text typed since the list opened. While it is undefined, all options are shown. */
   readonly typed: string | undefined;
   readonly active: number;
 }
@@ -39,7 +40,7 @@ export class Combobox {
   readonly #id: string;
   readonly #open: Signal<OpenState | undefined> = signal(undefined);
 
-  /** `id` is unique in the page. */
+  /** `id` must be unique in the page. */
   constructor(id: string) {
     this.#id = id;
   }
@@ -109,7 +110,7 @@ export class Combobox {
     </ul>`;
   }
 
-  /** The first press marks the whole text, so that typing replaces it; the next one places the caret. */
+  /** The first click selects the whole text, so that typing replaces it. The next click places the caret. */
   #onMouseDown(event: MouseEvent, options: ComboboxOptions): void {
     if (this.#open.value === undefined && event.button === 0) {
       event.preventDefault();
@@ -129,7 +130,7 @@ export class Combobox {
   }
 
   #toggle(event: MouseEvent, options: ComboboxOptions): void {
-    event.preventDefault(); // The focus stays in, or goes to, the field.
+    event.preventDefault(); // Keep the focus in the field.
     if (this.#open.value === undefined) {
       this.#selectText();
       this.#show(options);
@@ -157,7 +158,9 @@ export class Combobox {
     });
   }
 
-  /** Who emptied the field to see all options, and took none, wanted to look. */
+  /**
+   * Closes the list. Restores the value if the user cleared the field to see all options and selected none.
+   */
   #onFocusOut(event: FocusEvent, options: ComboboxOptions): void {
     const container = event.currentTarget as HTMLElement;
     if (container.contains(event.relatedTarget as Node | null)) {
@@ -213,7 +216,10 @@ export class Combobox {
   }
 }
 
-/** In a field that takes any text, a list without a match, or with just what is typed, is only in the way. */
+/**
+ * Returns true if a free-text field should hide its list, because it is empty or contains only the typed
+ * text.
+ */
 function isListRedundant(open: OpenState | undefined, { options, onInput }: ComboboxOptions): boolean {
   if (open?.typed === undefined || onInput === undefined) {
     return false;

@@ -1,6 +1,6 @@
 /**
- * The only importer of `@vscode/webview-ui-toolkit`: form controls as template functions. Whatever replaces
- * the toolkit one day replaces this file.
+ * Form controls as template functions. This is the only file that imports `@vscode/webview-ui-toolkit`, so
+ * replacing the toolkit affects no other file.
  */
 import {
   provideVSCodeDesignSystem,
@@ -29,7 +29,7 @@ export interface ButtonOptions {
   readonly onPress: () => void;
   readonly appearance?: 'primary' | 'secondary';
   readonly icon?: IconName;
-  /** The key that does the same, shown in the button. */
+  /** The keyboard shortcut, shown in the button. */
   readonly key?: string;
   readonly tooltip?: string;
   readonly disabled?: boolean;
@@ -49,7 +49,7 @@ export function button(options: ButtonOptions): TemplateResult {
 
 export interface IconButtonOptions {
   readonly icon: IconName;
-  /** Its name for a screen reader and its tooltip. */
+  /** The accessible name and the tooltip. */
   readonly label: string;
   readonly onPress: () => void;
   readonly disabled?: boolean;
@@ -68,7 +68,7 @@ export function iconButton(options: IconButtonOptions): TemplateResult {
 }
 
 export interface TextOptions {
-  /** For a screen reader; the toolkit takes it from the element's text and overwrites `aria-label`. */
+  /** The accessible name. The toolkit takes it from the element's text and overwrites `aria-label`. */
   readonly label: string;
   readonly value: string;
   readonly onInput: (value: string) => void;
@@ -116,14 +116,14 @@ export function dropdown(options: DropdownOptions): TemplateResult {
 
 export interface RadioGroupOptions<Value extends string> {
   readonly label: string;
-  /** `name` says more than the label to those who point at it or do not see it. */
+  /** `name` is a longer label for the tooltip and for screen readers. */
   readonly options: readonly { readonly value: Value; readonly label: string; readonly name?: string }[];
   readonly value: Value;
   readonly onChoose: (value: Value) => void;
   readonly disabled?: boolean;
 }
 
-/** A few that exclude each other, all in view; arrows go from one to the next. */
+/** Renders a few mutually exclusive options as buttons. Arrow keys move between them. */
 export function radioGroup<Value extends string>(options: RadioGroupOptions<Value>): TemplateResult {
   const values = options.options.map(({ value }) => value);
   const onKeyDown = (event: KeyboardEvent): void => {

@@ -1,6 +1,4 @@
-/**
- * A view that has nothing to show: what is missing, why, and at most one button.
- */
+/** Renders an empty view with a message, an optional explanation, and at most one button. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { button } from './controls.ts';
 import type { IconName } from './icons.ts';

@@ -1,17 +1,15 @@
-/**
- * Which options a typed text leaves. Pure.
- */
+/** Filters the options of a combobox by the typed text. */
 
-/** Options shown at once: more than a screen is what the filter is for. */
+/** Users narrow a longer list by typing. */
 export const maxShownOptions = 100;
 
 export interface FilteredOptions {
   readonly shown: readonly string[];
-  /** Matches beyond the shown ones. */
+  /** The number of matches that are not shown. */
   readonly more: number;
 }
 
-/** Options that contain every word of the text, whatever the case, in their own order. */
+/** Returns the options that contain every word of the text, ignoring case and preserving their order. */
 export function filterOptions(options: readonly string[], text: string): FilteredOptions {
   const words = text
     .toLowerCase()

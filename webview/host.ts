@@ -1,6 +1,6 @@
 /**
- * The one place that speaks to the extension: typed posting, checked arrival, and the state that is kept
- * while the webview is hidden or closed. It must not know what the messages are for.
+ * The webview's only channel to the extension host. It posts typed requests, validates incoming messages, and
+ * stores the page's state. It does not interpret the messages.
  */
 import type { DashboardRequest, DashboardUpdate } from '../src/dashboard/dashboardProtocol.ts';
 
@@ -15,7 +15,7 @@ declare function acquireVsCodeApi(): VsCodeApi;
 let api: VsCodeApi | undefined;
 
 function vscodeApi(): VsCodeApi {
-  api ??= acquireVsCodeApi(); // May be called once in a page's life.
+  api ??= acquireVsCodeApi(); // VS Code allows only one call per page.
   return api;
 }
 
@@ -23,7 +23,10 @@ export function post(message: DashboardRequest): void {
   vscodeApi().postMessage(message);
 }
 
-/** VS Code keeps it for a page that is hidden, the extension for a panel that was closed. */
+/**
+ * Returns the saved state. VS Code stores it while the page is hidden, and the extension after the dashboard
+ * was closed.
+ */
 export function readState(): unknown {
   return vscodeApi().getState() ?? JSON.parse(document.getElementById('panel')?.dataset.kept ?? 'null');
 }
@@ -42,12 +45,12 @@ export function listen(receive: (message: DashboardUpdate) => void): void {
   });
 }
 
-/** Calls when the page goes away; there is no promise that it is always told. */
+/** Calls the listener when the page unloads. The browser does not guarantee this event. */
 export function onPageHide(listener: () => void): void {
   window.addEventListener('pagehide', listener);
 }
 
-/** What each message must carry; anything else on the page's message channel is not for us. */
+/** The required field of each message type. Other messages on the page's channel are ignored. */
 const payloads: Readonly<Record<DashboardUpdate['type'], readonly [field: string, kind: string]>> = {
   init: ['strings', 'object'],
   timeZone: ['utc', 'boolean'],
@@ -83,8 +86,8 @@ const payloads: Readonly<Record<DashboardUpdate['type'], readonly [field: string
 };
 
 /**
- * The message if it has a known type and its payload. The host is the same build as this, so its inside is
- * taken as typed.
+ * Returns the message if it has a known type and its required field. Nested data is trusted, because the host
+ * is from the same build.
  */
 export function parseHostMessage(value: unknown): DashboardUpdate | undefined {
   if (typeof value !== 'object' || value === null) {

@@ -1,5 +1,6 @@
 /**
- * Codicons by name. An icon is decoration: the word beside it or the control's label says what it means.
+ * Renders codicons. Icons are decorative, so the adjacent text or the control's label must convey the
+ * meaning.
  */
 import { html, type TemplateResult } from 'lit-html';
 
@@ -53,7 +54,7 @@ export function icon(name: IconName, extraClasses = ''): TemplateResult {
   return html`<span class="icon codicon codicon-${name} ${extraClasses}" aria-hidden="true"></span>`;
 }
 
-/** The same in the slot before a toolkit button's label. */
+/** Renders an icon in the slot before a toolkit button's label. */
 export function startIcon(name: IconName): TemplateResult {
   return html`<span slot="start" class="icon codicon codicon-${name}" aria-hidden="true"></span>`;
 }

@@ -1,6 +1,6 @@
 /**
- * A part of the page that is drawn again by itself when a signal that it reads changes, and not with
- * everything around it: for what changes with every frame, such as a list that is scrolled.
+ * A directive that re-renders part of the page on its own when a signal that it reads changes. It is for
+ * content that changes on every frame, such as a scrolling list.
  */
 import { effect } from '@preact/signals-core';
 import { noChange } from 'lit-html';
@@ -11,7 +11,7 @@ class Island extends AsyncDirective {
   #template: (() => unknown) | undefined;
   #disposeEffect: (() => void) | undefined;
 
-  /** Another function is another island; the same one sees to itself. */
+  /** Starts an effect for a new template function. The effect of an unchanged function is already running. */
   override render(template: () => unknown): unknown {
     if (template === this.#template) {
       return noChange;
@@ -39,5 +39,8 @@ class Island extends AsyncDirective {
   }
 }
 
-/** `template` reads signals and nothing that a caller has at hand; it is the same function each time. */
+/**
+ * `template` must be the same function on every render, and must read only signals, not the caller's
+ * variables.
+ */
 export const island: (template: () => unknown) => DirectiveResult<typeof Island> = directive(Island);

@@ -1,7 +1,6 @@
 /**
- * A browser that Linux has started with `LANG=C.UTF-8` says that its language is `en-US@posix`, which `Intl`
- * does not take. The library that draws charts hands that on while it loads: this is to be imported before
- * it.
+ * Fixes `navigator.language`. With `LANG=C.UTF-8` on Linux, the browser reports `en-US@posix`, which `Intl`
+ * rejects. uPlot passes that value to `Intl` while it loads, so this module must be imported first.
  */
 import { normalizeLanguage } from './words.ts';
 

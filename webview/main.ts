@@ -1,7 +1,7 @@
 /**
- * The webview's entry: wires state to rendering and the keyboard to regions. Built as `webview.js`; the
- * stylesheet it imports becomes `webview.css` beside it, and the font that one names `codicon.ttf` (loader
- * `.ttf` = file, without a hash in its name).
+ * The entry point of the dashboard webview. It connects the state to rendering and sets up keyboard
+ * navigation. It is built as `webview.js`, with `webview.css` and `codicon.ttf` next to it. The font uses the
+ * `file` loader, without a hash in its name.
  */
 import './language.ts';
 import './main.css';
@@ -30,11 +30,11 @@ function start(root: HTMLElement): void {
   document.addEventListener('keydown', (event) => onKey(event));
 }
 
-/** F6 goes to the next region everywhere; the other keys, pressed outside a control, are the view's. */
+/** F6 always moves to the next region. Other keys go to the active view, unless a control has the focus. */
 function onKey(event: KeyboardEvent): void {
   if (event.key === 'F6') {
     event.preventDefault();
-    // The editor listens on the window, and would go to its own next part.
+    // VS Code listens on the window and would focus its own next part.
     event.stopPropagation();
     focusRegion(event.shiftKey ? -1 : 1);
   } else if (!isControl(event.target)) {
@@ -55,7 +55,7 @@ function focusRegion(step: number): void {
   (target ?? next)?.focus();
 }
 
-/** Controls use Space themselves. */
+/** Returns true if the target is a control, which handles keys such as Space itself. */
 function isControl(target: EventTarget | null): boolean {
   return (
     target instanceof HTMLElement &&

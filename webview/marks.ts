@@ -1,19 +1,22 @@
 /**
- * How a partition looks, everywhere: hue, dash and marker together, so that no reader depends on colour.
- * After six the looks repeat, and the number beside the mark tells them apart.
+ * The style of each partition in all views. It combines a colour, a dash pattern and a marker, so that colour
+ * is never the only cue. Styles repeat after six partitions, and the number next to the marker distinguishes
+ * them.
  */
 import { html, type SVGTemplateResult, svg, type TemplateResult } from 'lit-html';
 
 export interface PartitionStyle {
-  /** A `--vscode-*` variable, and what to take where a theme does not define it. */
+  /** A `--vscode-*` variable, followed by fallbacks for themes that do not define it. */
   readonly hue: readonly string[];
-  /** Lengths of line and gap in px; empty = solid. */
+  /** The dash and gap lengths in pixels. Empty for a solid line. */
   readonly dash: readonly number[];
-  /** Line width in px. */
+  /** The line width in pixels. */
   readonly width: number;
 }
 
-/** charts.orange is translucent in VS Code's default themes, so the orange of class symbols comes first. */
+/**
+ * The orange of class symbols is preferred, because charts.orange is translucent in VS Code's default themes.
+ */
 const styles: readonly PartitionStyle[] = [
   { hue: ['--vscode-charts-blue'], dash: [], width: 1.5 },
   { hue: ['--vscode-symbolIcon-classForeground', '--vscode-charts-orange'], dash: [6, 3], width: 1.5 },
@@ -36,12 +39,15 @@ export function getPartitionStyle(partition: number): PartitionStyle {
   return styles[partition % styles.length] ?? { hue: ['--vscode-charts-foreground'], dash: [], width: 1.5 };
 }
 
-/** The class that carries hue and dash of a partition in the stylesheet. */
+/** Returns the CSS class that sets a partition's colour and dash pattern. */
 export function getPartitionClass(partition: number): string {
   return `p${partition % styles.length}`;
 }
 
-/** The marker of a partition, 10 px; decoration, the number beside it is the name. */
+/**
+ * Renders a partition's 10 px marker. It is decorative, because the number next to it identifies the
+ * partition.
+ */
 export function renderPartitionMarker(partition: number): TemplateResult {
   return html`<svg class="mark ${getPartitionClass(partition)}" viewBox="0 0 10 10" aria-hidden="true">
     ${shapes[partition % shapes.length]}

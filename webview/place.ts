@@ -1,6 +1,6 @@
 /**
- * Sets style properties from a template. lit's own `styleMap` writes a style attribute on first render, which
- * the panel's content security policy forbids; this goes through the CSSOM, which it allows.
+ * A directive that sets style properties through the CSSOM. Lit's `styleMap` writes a style attribute on its
+ * first render, which the content security policy forbids.
  */
 import { noChange } from 'lit-html';
 import {
@@ -47,6 +47,6 @@ class InlineStyleDirective extends Directive {
   }
 }
 
-/** `<div ${place({ left: '10%', '--x': '1' })}>`: CSS property names as CSS writes them. */
+/** Takes CSS property names, as in `<div ${inlineStyle({ left: '10%', '--x': '1' })}>`. */
 export const inlineStyle: (styles: Styles) => DirectiveResult<typeof InlineStyleDirective> =
   directive(InlineStyleDirective);

@@ -33,7 +33,7 @@ export function describeRebalanceReason(reason: Reason, strings: PanelStrings): 
   }
 }
 
-/** A member id is the client id and a UUID. */
+/** Extracts the client ID. A member ID is the client ID followed by a UUID. */
 function toClientId(memberId: string): string {
   return memberId.replace(/-[0-9a-f]{8}-[0-9a-f-]{27}$|-[A-Za-z0-9_-]{22}$/, '');
 }

@@ -1,4 +1,4 @@
-/** The pieces that reading back what a page has kept is made of: an older version may have written it. */
+/** Helpers that validate a page's saved state, which an older version may have written. */
 
 export type Fields = Readonly<Record<string, unknown>>;
 

@@ -1,6 +1,6 @@
 /**
- * What the panel's frame shows, as signals, and how the host's messages change them; each view has its own
- * beside it. No rendering, no DOM, and no wish of the user: those are in `actions.ts`.
+ * The state of the dashboard frame, and the handler that updates it from the host's messages. Each view has
+ * its own state module. User actions are in `actions.ts`.
  */
 import { computed, signal } from '@preact/signals-core';
 import type {
@@ -28,15 +28,15 @@ export const cluster = signal<ClusterSummary>({
   staleGroups: [],
 });
 export const clusters = signal<ClusterChoices>({ selected: 'embedded', all: [] });
-/** Nothing can be changed on the cluster that is worked with. */
+/** True if the selected cluster is read-only. */
 export const isReadOnly = computed(() =>
   clusters.value.all.some(({ id, readOnly }) => readOnly && id === clusters.value.selected),
 );
 export const error = signal<DashboardError | null>(null);
-/** Grows when the theme changes: what reads colours into a canvas depends on it. */
+/** Incremented when the theme changes, so that canvases resolve their colours again. */
 export const theme = signal(0);
 
-/** Takes one message of the host. */
+/** Applies a message from the host. */
 export function receive(message: DashboardUpdate): void {
   switch (message.type) {
     case 'init':
@@ -59,6 +59,6 @@ export function receive(message: DashboardUpdate): void {
       error.value = message.trouble;
       break;
     default:
-      break; // A view's.
+      break; // The views handle all other messages.
   }
 }

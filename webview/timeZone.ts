@@ -1,11 +1,14 @@
-/** Moments in local time or in UTC: that is chosen once, for all views. */
+/**
+ * Converts between timestamps and calendar fields, in local time or UTC. One setting selects the zone for all
+ * views.
+ */
 import { signal } from '@preact/signals-core';
 
 export const isUtc = signal(false);
 
 export interface TimeParts {
   readonly year: number;
-  /** From 1. */
+  /** 1-based. */
   readonly month: number;
   readonly day: number;
   readonly hour: number;
@@ -38,7 +41,7 @@ export function toTimeParts(at: number): TimeParts {
       };
 }
 
-/** The moment that has these parts; undefined when there is none, such as on 30 February. */
+/** Returns the timestamp for these fields, or undefined for an invalid date such as 30 February. */
 export function fromTimeParts(parts: TimeParts): number | undefined {
   const { year, month, day, hour, minute, second, millisecond } = parts;
   const at = isUtc.value

@@ -1,34 +1,41 @@
-/** What each of the panel's views is to the frame around it. */
+/** The interface between the dashboard frame and each view. */
 import type { ReadonlySignal } from '@preact/signals-core';
 import type { TemplateResult } from 'lit-html';
 import type { DashboardUpdate, PanelStrings, PanelView } from '../src/dashboard/dashboardProtocol.ts';
 
-/** A view without what it looks like. */
+/** The state and behaviour of a view, without its rendering. */
 export interface ViewModel {
   readonly id: PanelView;
-  /** Every message of the host, after the frame has taken it. */
+  /** Called for every message from the host, after the frame has handled it. */
   receive(message: DashboardUpdate): void;
-  /** The page has been restored and is about to greet the host: what the view wants to know may be asked. */
+  /**
+   * Called after `restore` and before the page sends `ready`. The view can send its initial requests here.
+   */
   start?(): void;
-  /** What is kept while the page is hidden or VS Code restarts. */
+  /** The state that is saved while the page is hidden or VS Code restarts. */
   readonly saved: ReadonlySignal<unknown>;
-  /** True when `saved` changes with every letter typed: then it is written when the typing pauses. */
+  /** True if `saved` changes on every keystroke. It is then written when the user pauses typing. */
   readonly debouncesSave?: boolean;
-  /** Takes back what was kept; an older version may have written it, so each part is checked. */
+  /**
+   * Restores the saved state. Every field must be validated, because an older version may have written it.
+   */
   restore(saved: unknown): void;
 }
 
 export interface View extends ViewModel {
   label(strings: PanelStrings): string;
-  /** Toolbar and content, while a cluster runs. Reads signals: it is drawn again when one of them changes. */
+  /**
+   * Renders the toolbar and content while a cluster is running. It runs again when a signal that it reads
+   * changes.
+   */
   template(strings: PanelStrings): TemplateResult;
   /**
-   * Drawn without a cluster, too: what is typed stays in sight, and the view says why nothing can be done
-   * with it.
+   * If true, the view is also rendered without a cluster. Typed input stays visible, and the view explains
+   * why it is disabled.
    */
   readonly rendersOffline?: boolean;
-  /** The status line. */
+  /** Renders the status line. */
   status(strings: PanelStrings): TemplateResult;
-  /** A key that nothing in the view has used; true when it was the view's. */
+  /** Handles a key that no control has used. Returns true if it was handled. */
   onKey?(event: KeyboardEvent): boolean;
 }

@@ -1,4 +1,4 @@
-/** The panel's views, in the order of the tab strip. */
+/** The dashboard's views, in the order of the tab strip. */
 import { clusterTab } from './cluster/tab.ts';
 import { groupsTab } from './groups/tab.ts';
 import { messagesTab } from './messages/tab.ts';

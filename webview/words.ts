@@ -1,10 +1,10 @@
-/**
- * Numbers, times and sentences as a person reads them. The words come from the host's table; here only the
- * placeholders are filled. Pure.
- */
+/** Formats numbers, sizes and times for display. */
 import { toTimeParts } from './timeZone.ts';
 
-/** Formats of one language; counts get separators, offsets never do (they are identifiers). */
+/**
+ * Formats numbers for one language. Counts get digit separators. Offsets are identifiers, so they must not be
+ * formatted with it.
+ */
 export class NumberFormatter {
   readonly #locale: string;
   readonly #integerFormat: Intl.NumberFormat;
@@ -20,35 +20,37 @@ export class NumberFormatter {
     });
   }
 
-  /** `1,204` */
+  /** Formats an integer as `1,204`. */
   count(value: number): string {
     return this.#integerFormat.format(value);
   }
 
-  /** `32.0`, and from a hundred on `150`. */
+  /** Formats a rate as `32.0`, or as `150` if it is 100 or more. */
   rate(value: number): string {
     return value < 99.95 ? this.#decimalFormat.format(value) : this.#integerFormat.format(value);
   }
 
-  /** `0.4 s`, `37.6 s`, `2 min 5 s`: the units are SI and min, the same in every language. */
+  /**
+   * Formats a duration as `0.4 s`, `37.6 s` or `2 min 5 s`. The unit symbols are the same in every language.
+   */
   duration(milliseconds: number): string {
     const seconds = milliseconds / 1_000;
     return seconds < 99.95 ? `${this.#decimalFormat.format(seconds)} s` : this.seconds(seconds);
   }
 
-  /** What is over soon: `475 ms`, and from a second on `1.7 s`. */
+  /** Formats a short duration as `475 ms`, or as `1.7 s` if it is a second or more. */
   elapsed(milliseconds: number): string {
     return milliseconds < 1_000 ? `${Math.round(milliseconds)} ms` : this.duration(milliseconds);
   }
 
-  /** As `duration`, in a column: `37.6 s`, `2.1 min`. */
+  /** Formats a duration compactly for a table column, as `37.6 s` or `2.1 min`. */
   age(milliseconds: number): string {
     return milliseconds < 99_950
       ? this.duration(milliseconds)
       : `${this.#decimalFormat.format(milliseconds / 60_000)} min`;
   }
 
-  /** `7 days`, `36 hours`, `90 minutes`, in the language's own words. */
+  /** Formats a period with localized units, as `7 days`, `36 hours` or `90 minutes`. */
   span(minutes: number): string {
     const [value, unit] =
       minutes % 1_440 === 0
@@ -59,21 +61,26 @@ export class NumberFormatter {
     return new Intl.NumberFormat(this.#locale, { style: 'unit', unit, unitDisplay: 'long' }).format(value);
   }
 
-  /** `40 s`, `2 min 5 s`. */
+  /** Formats whole seconds as `40 s` or `2 min 5 s`. */
   seconds(value: number): string {
     const rounded = Math.round(value);
     return rounded < 100 ? `${rounded} s` : `${Math.floor(rounded / 60)} min ${rounded % 60} s`;
   }
 }
 
-/** `233 B`, `2.1 KB`, `4.0 MB`: by 1024, as file managers and brokers count. */
+/**
+ * Formats a size as `233 B`, `2.1 KB` or `4.0 MB`. Units are multiples of 1024, as in file managers and
+ * brokers.
+ */
 export function formatSize(bytes: number, numbers: NumberFormatter): string {
   if (bytes < 1_024) return `${bytes} B`;
   const kilobytes = bytes / 1_024;
   return kilobytes < 1_024 ? `${numbers.rate(kilobytes)} KB` : `${numbers.rate(kilobytes / 1_024)} MB`;
 }
 
-/** `2026-11-22 14:07:21.047`; what is no time of any calendar stays a number. */
+/**
+ * Formats a timestamp as `2026-11-22 14:07:21.047`, or as a plain number if it is outside the range of dates.
+ */
 export function formatTimestamp(at: number): string {
   const { year, month, day, millisecond } = toTimeParts(at);
   if (Number.isNaN(year)) return String(at);
@@ -81,20 +88,20 @@ export function formatTimestamp(at: number): string {
   return `${pad(year, 4)}-${pad(month, 2)}-${pad(day, 2)} ${formatClock(at)}.${pad(millisecond, 3)}`;
 }
 
-/** Time of day, `14:07:31`. */
+/** Formats the time of day as `14:07:31`. */
 export function formatClock(at: number): string {
   const { hour, minute, second } = toTimeParts(at);
   return [hour, minute, second].map((part) => String(part).padStart(2, '0')).join(':');
 }
 
-/** `5 s`, `1,204 B`, `2.1 KB`: the length of a text in UTF-8. */
+/** Returns the length of a text in UTF-8 bytes. */
 export function byteLength(text: string): number {
   return new TextEncoder().encode(text).length;
 }
 
 /**
- * A language as `Intl` takes it. VS Code's can be a pack's name, and a browser's can have the name of an
- * encoding behind it.
+ * Returns a language tag that `Intl` accepts. VS Code's language can be the name of a language pack, and a
+ * browser's can have an encoding suffix.
  */
 export function normalizeLanguage(language: string): string {
   try {

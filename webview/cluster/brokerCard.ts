@@ -1,4 +1,6 @@
-/** One broker as a card: the same rows for each, so that cards compare as columns; its menu of drills. */
+/**
+ * Renders a broker's card and its fault menu. All cards have the same rows, so that they are easy to compare.
+ */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
@@ -15,7 +17,7 @@ import { chooseFault, runBrokerAction } from './clusterActions.ts';
 import * as state from './clusterState.ts';
 
 const latencyOptionsMs = [200, 1_000];
-/** Between a menu and the edge of the panel, in px. */
+/** The minimum distance between a menu and the edge of the dashboard. */
 const menuMarginPx = 4;
 
 export function renderBrokerCard(
@@ -90,7 +92,7 @@ function renderFaultTags(
   }`;
 }
 
-/** Whether anything is done to it that can be ended. */
+/** Returns true if the broker has a fault that can be cleared. */
 export function hasFault({ networkFault: active, faults }: BrokerCard): boolean {
   return active !== null || faults.length > 0;
 }
@@ -116,7 +118,7 @@ function renderTopicRow(topic: TopicChips, strings: PanelStrings): TemplateResul
   }</span></div>`;
 }
 
-/** Of a topic with too many partitions for a chip each. */
+/** Summarizes a topic that has too many partitions to show as chips. */
 function formatReplicaCounts({ counts: { leads, follows, out } }: TopicChips, strings: PanelStrings): string {
   return [
     { words: strings.countLeads, count: leads },
@@ -129,8 +131,8 @@ function formatReplicaCounts({ counts: { leads, follows, out } }: TopicChips, st
 }
 
 /**
- * Never by colour alone: the leader is filled and says so, who is out of sync is dashed, who is off is
- * dotted.
+ * Renders a replica. The role never depends on colour alone: a leader is filled and labelled, an out-of-sync
+ * replica is dashed, and an offline one is dotted.
  */
 export function renderChip(partition: number, role: ReplicaRole, strings: PanelStrings): TemplateResult {
   const labels = {
@@ -175,7 +177,7 @@ function renderMenu(card: BrokerCard, strings: PanelStrings): TemplateResult {
   </span>`;
 }
 
-/** Above everything, as the cards would cut it off, and inside the panel. */
+/** Shows the menu within the viewport. It is a popover, because the cards would otherwise clip it. */
 function showMenu(right: number, top: number): void {
   const element = document.querySelector<HTMLElement>('.drills');
   if (element === null) return;

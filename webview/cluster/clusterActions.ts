@@ -1,7 +1,4 @@
-/**
- * What a person can do in the Cluster view: each function changes the state and tells the host. It renders
- * nothing.
- */
+/** The user's actions in the Cluster view. Each function updates the state and notifies the host. */
 import type { BrokerAction } from '../../src/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import * as comparison from '../comparison/comparisonState.ts';
@@ -29,13 +26,13 @@ export function runBrokerAction(request: BrokerAction): void {
   post({ type: 'drill', request });
 }
 
-/** The host asks what is to fail, and how. */
+/** Makes the host prompt for a request fault and inject it. */
 export function chooseFault(broker: number): void {
   state.openMenuBroker.value = null;
   post({ type: 'chooseFault', broker });
 }
 
-/** The host asks first. */
+/** The host prompts for confirmation before it aborts the transaction. */
 export function abortTransaction(transactionalId: string): void {
   post({ type: 'abortTransaction', transactionalId });
 }
@@ -44,14 +41,17 @@ export function exportEvents(what: 'timeline' | 'requests'): void {
   post({ type: 'exportEvents', what });
 }
 
-/** Shows the topic or the group that an event is about. */
+/** Opens the topic or group that an event refers to. */
 export function openEventTarget(target: EventLinkTarget): void {
   if (target.view === 'groups') watchGroup({ group: target.group, topic: '' });
   else changeQuery({ topic: target.topic });
   openView(target.view);
 }
 
-/** Requests are told, and faults compared, only while somebody looks at that. */
+/**
+ * Switches the lower section. The host traces requests and compares faults only while their section is
+ * visible.
+ */
 export function showSection(section: typeof state.section.value): void {
   state.section.value = section;
   state.pausedLists.value = null;
@@ -59,7 +59,7 @@ export function showSection(section: typeof state.section.value): void {
   comparison.setVisible(section === 'zookeeper');
 }
 
-/** Holds the list still, or lets it go on. */
+/** Pauses or resumes the list. */
 export function togglePause(): void {
   state.pausedLists.value =
     state.pausedLists.value === null ? { events: state.events.value, requests: state.requests.value } : null;

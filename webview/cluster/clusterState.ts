@@ -1,4 +1,4 @@
-/** What the Cluster view shows, as signals, and how the host's messages change them. */
+/** The state of the Cluster view, and the handler that updates it from the host's messages. */
 import { computed, signal } from '@preact/signals-core';
 import type {
   ClusterEvent,
@@ -13,24 +13,24 @@ const maxRequests = 5_000;
 
 export const view = signal<ClusterView | null>(null);
 export const transactions = signal<TransactionList>({ rows: [], unavailableReason: null });
-/** Oldest first. */
+/** Sorted oldest first. */
 export const events = signal<readonly ClusterEvent[]>([]);
 export const requests = signal<readonly RequestTrace[]>([]);
 export const section = signal<'timeline' | 'requests' | 'zookeeper'>('timeline');
 export const filter = signal('');
 export const hidesRoutine = signal(true);
-/** What is held still while it is read; null = it follows. */
+/** The lists at the time when the user paused, or null while they are live. */
 export const pausedLists = signal<{
   readonly events: readonly ClusterEvent[];
   readonly requests: readonly RequestTrace[];
 } | null>(null);
-/** The broker whose menu is open. */
+/** The ID of the broker whose menu is open. */
 export const openMenuBroker = signal<number | null>(null);
 
 export const shownEvents = computed(() => pausedLists.value?.events ?? events.value);
 export const shownRequests = computed(() => pausedLists.value?.requests ?? requests.value);
 
-/** Takes one message of the host. */
+/** Applies a message from the host. */
 export function receive(message: DashboardUpdate): void {
   switch (message.type) {
     case 'clusterView':

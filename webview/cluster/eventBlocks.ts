@@ -1,6 +1,6 @@
 /**
- * A timeline out of events: what follows from a cause stands under it, in the order in which it came; the
- * newest cause first. Pure.
+ * Groups events for the timeline. Causes are sorted newest first, and each is followed by its consequences in
+ * chronological order.
  */
 import type { ClusterEvent } from '../../src/dashboard/dashboardProtocol.ts';
 
@@ -9,11 +9,14 @@ export interface EventBlock {
   readonly consequences: readonly ClusterEvent[];
 }
 
-/** What comes so long (ms) after a cause, and after what came before it, belongs to it. */
+/**
+ * An event is a consequence if it occurs within this time of the cause, and within `maxGapMs` of the previous
+ * consequence.
+ */
 const maxBlockDurationMs = 15_000;
 const maxGapMs = 5_000;
 
-/** @param events oldest first */
+/** @param events Sorted oldest first. */
 export function groupEventsByCause(events: readonly ClusterEvent[]): readonly EventBlock[] {
   const blocks: { cause: ClusterEvent; consequences: ClusterEvent[] }[] = [];
   for (const event of events) {
@@ -31,7 +34,7 @@ function isConsequence(
 ): boolean {
   const elapsedMs = event.at - cause.at;
   if (event.type === 'drill' || event.type === 'topic') return false;
-  // A rebalance is a story of its own, of one group.
+  // Each rebalance starts its own block, which contains only events of that group.
   if (event.type === 'group') {
     const isSameGroup = cause.type === 'group' && cause.event.groupId === event.event.groupId;
     return (

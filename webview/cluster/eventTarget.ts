@@ -1,11 +1,13 @@
-/** What an event of the timeline is about, where the panel can show it. Pure. */
+/** Finds the topic or group that a timeline event links to. */
 import type { ClusterEvent } from '../../src/dashboard/dashboardProtocol.ts';
 
 export type EventLinkTarget =
   | { readonly view: 'groups'; readonly group: string }
   | { readonly view: 'messages'; readonly topic: string };
 
-/** undefined for events of brokers, whose cards are in view already, and for what is gone. */
+/**
+ * Returns undefined for deleted topics and groups, and for broker events, whose cards are already visible.
+ */
 export function findEventTarget(event: ClusterEvent): EventLinkTarget | undefined {
   switch (event.type) {
     case 'group':
@@ -21,7 +23,7 @@ export function findEventTarget(event: ClusterEvent): EventLinkTarget | undefine
   }
 }
 
-/** Kafka's own topics are nothing to read here. */
+/** Returns undefined for internal topics, which the Messages view does not list. */
 function toMessagesTarget(topic: string): EventLinkTarget | undefined {
   return topic === '' || topic.startsWith('__') ? undefined : { view: 'messages', topic };
 }

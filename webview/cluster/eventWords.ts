@@ -1,4 +1,4 @@
-/** Events in words: a kind, what happened, and why. Pure. */
+/** Describes a cluster event by its kind, what happened, and why. */
 
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { ClusterEvent, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
@@ -10,7 +10,7 @@ export interface EventDescription {
   readonly icon: IconName;
   readonly kind: string;
   readonly what: string;
-  /** Empty when there is nothing to add. */
+  /** Empty if there is no further explanation. */
   readonly why: string;
 }
 

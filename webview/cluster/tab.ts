@@ -1,6 +1,5 @@
 /**
- * The Cluster view as the frame sees it: quorum, broker cards, timeline and requests, its status line and
- * keys.
+ * The Cluster tab: its quorum toolbar, broker cards, timeline, requests, status line and keyboard shortcuts.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
@@ -68,7 +67,7 @@ function renderToolbar(view: ClusterView, strings: PanelStrings): TemplateResult
     }`;
 }
 
-/** A controller may be a node of its own, which is no broker. */
+/** Names the leader as a broker, or as a node if it is a dedicated controller. */
 function formatQuorumLeader(
   { leader, isLeaderForbidden, brokers }: ClusterView,
   strings: PanelStrings,
@@ -173,7 +172,10 @@ function getFootnote({ embedded }: ClusterView, strings: PanelStrings): string {
   return state.section.value === 'zookeeper' ? strings.defaultTimeouts : strings.keepsEvents;
 }
 
-/** Of what is old, or cannot change, nobody can say that all is well. */
+/**
+ * Renders the health summary. The cluster is never reported as healthy while the data is stale or there is no
+ * majority.
+ */
 function renderHealth(view: ClusterView, strings: PanelStrings): TemplateResult | typeof nothing {
   const error = frame.error.value;
   const majorityWarning = frame.cluster.value.withoutMajority

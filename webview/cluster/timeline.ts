@@ -1,4 +1,4 @@
-/** What happened, newest cause first; and what clients asked. */
+/** Renders the event timeline, newest cause first, and the table of client requests. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { ClusterEvent, PanelStrings, RequestTrace } from '../../src/dashboard/dashboardProtocol.ts';
 import { icon } from '../icons.ts';
@@ -10,7 +10,7 @@ import { groupEventsByCause } from './eventBlocks.ts';
 import { findEventTarget } from './eventTarget.ts';
 import { describeEvent } from './eventWords.ts';
 
-/** Rows in the page at once; the filter finds the others. */
+/** The maximum number of rendered rows. The filter searches all of them. */
 const maxRows = 300;
 
 export function renderTimeline(strings: PanelStrings): TemplateResult {
@@ -48,7 +48,7 @@ function renderEventRow(
   </div>`;
 }
 
-/** What the event is about: a way to it where there is one. */
+/** Renders the event's text, as a link if it refers to a topic or group. */
 function renderSubject(event: ClusterEvent, what: string): TemplateResult {
   const target = findEventTarget(event);
   return target === undefined

@@ -1,4 +1,4 @@
-/** Transactions that stay open, above the brokers; nothing while there are none. */
+/** Renders the open transactions above the broker cards, if there are any. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { PanelStrings, TransactionRow } from '../../src/dashboard/dashboardProtocol.ts';

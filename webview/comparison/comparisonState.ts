@@ -1,4 +1,4 @@
-/** What the comparison with ZooKeeper shows, as signals, and what a person chooses there. */
+/** The state of the ZooKeeper comparison and the user's selection in it. */
 import { signal } from '@preact/signals-core';
 import type {
   Comparison,
@@ -14,7 +14,7 @@ export function receive(message: DashboardUpdate): void {
   if (message.type === 'comparison') comparison.value = message.comparison;
 }
 
-/** The host compares only while somebody looks. */
+/** The host updates the comparison only while it is visible. */
 export function setVisible(isShown: boolean): void {
   post({ type: 'compare', selection: isShown ? selection.value : null });
 }

@@ -1,6 +1,6 @@
 /**
- * The same fault with KRaft and with ZooKeeper: two lanes on one time axis, and a table that says what
- * happens in them.
+ * Renders one fault under KRaft and under ZooKeeper, as two lanes on a time axis and a table that explains
+ * them.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { keyed } from 'lit-html/directives/keyed.js';
@@ -57,7 +57,7 @@ function renderNoFault(
   return renderEmptyState({ message: strings.compareNothing, ...(leader < 0 ? {} : { action }) });
 }
 
-/** Which fault is compared: the latest, until somebody chooses another one. */
+/** Renders the dropdown that selects the fault. The latest fault is the default. */
 export function renderFaultPicker(strings: PanelStrings): TemplateResult {
   const { faults = [], scenario = null } = state.comparison.value ?? {};
   const [latest, ...earlier] = faults;
@@ -73,7 +73,7 @@ export function renderFaultPicker(strings: PanelStrings): TemplateResult {
     onChoose: (value) =>
       state.changeSelection({ fault: value === 'latest' || value === 'zookeeper' ? value : Number(value) }),
   });
-  // The toolkit's goes on showing what an option was called before.
+  // Recreate the dropdown, because the toolkit keeps showing an option's old label.
   return html`${keyed(latest?.at, picker)}`;
 }
 

@@ -1,4 +1,4 @@
-/** What the table says of a fault: a row for each question, with KRaft's answer and ZooKeeper's. Pure. */
+/** Builds the rows of the comparison table. Each row describes one aspect under KRaft and under ZooKeeper. */
 
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { FaultComparison, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
@@ -8,7 +8,7 @@ export interface ComparisonRow {
   readonly name: string;
   readonly kraft: string;
   readonly zookeeper: string;
-  /** The size of the cluster that the row is about, where a person chooses it. */
+  /** The selected cluster size, for the row in which the user can change it. */
   readonly partitionCount?: number;
 }
 
@@ -79,7 +79,10 @@ export function buildOutageRows(strings: PanelStrings): readonly ComparisonRow[]
   ];
 }
 
-/** No tenths where they would say more than a model can, and no line between a number and its unit. */
+/**
+ * Formats a duration with a non-breaking space. Long durations have no decimals, because the model is not
+ * that precise.
+ */
 function formatApproximateDuration(ms: number, numbers: NumberFormatter): string {
   return (ms < 10_000 ? numbers.elapsed(ms) : numbers.seconds(ms / 1_000)).replaceAll(' ', '\u00a0');
 }

@@ -1,4 +1,7 @@
-/** A time axis, and lanes on it: where a cluster waits, where it works, and from when on all is led again. */
+/**
+ * Renders the time axis and its lanes, which show when a cluster waits, when it works, and when all
+ * partitions have leaders again.
+ */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { Lane, LaneSegment, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';

@@ -1,8 +1,8 @@
-/** What the example does, as the host told it last. */
+/** The status of the example, as last reported by the host. */
 import { signal } from '@preact/signals-core';
 import type { DashboardUpdate, ExampleView } from '../../src/dashboard/dashboardProtocol.ts';
 
-/** null = there is none. */
+/** null if the example has not run on the selected cluster. */
 export const example = signal<ExampleView | null>(null);
 
 export function receive(message: DashboardUpdate): void {

@@ -1,4 +1,7 @@
-/** One line above every view while there is an example: what runs, how to end it, and what to try next. */
+/**
+ * Renders the strip above every view while the example exists. It shows the status, the controls, and
+ * suggested next steps.
+ */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { ExampleAction, ExampleView, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';

@@ -1,7 +1,7 @@
 /**
- * What happened to the group and to brokers, as flags on the chart: a line each, and words where they cover
- * no others. What lies closer together than one can point at shares a flag, with a count; the title tells all
- * of it, and a list beside the chart tells it to those who do not see it.
+ * Renders group and broker events as flags on the chart: a vertical line, and a label if there is room.
+ * Events that are too close to hover over separately share one flag with a count. The tooltip and a hidden
+ * list for screen readers contain all events.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
@@ -12,24 +12,24 @@ import { describeRebalanceReason } from '../reasonWords.ts';
 import { formatClock } from '../words.ts';
 import { type ChartFrame, toPercent } from './chartLabels.ts';
 
-/** Narrower plots (px) have room for the time of an event, not for what happened. */
+/** On narrower plots, a label shows only the time of the event. */
 const minWidthForTextPx = 610;
-/** The part of the plot one label may cover, as in `chart.css`. */
+/** The largest fraction of the plot's width that one label may cover. It matches `chart.css`. */
 const maxLabelFraction = 0.45;
-/** Lines nearer than this (px) are one flag. */
+/** Lines that are closer than this are merged into one flag. */
 const mergeDistancePx = 12;
 const maxRows = 3;
 const rowHeight = 16;
 
-/** One line on the chart, with the words beside it. */
+/** One vertical line on the chart, with its label. */
 export interface ChartFlag {
-  /** Where its line stands, 0 … 1. */
+  /** The horizontal position of the line, from 0 to 1. */
   readonly fraction: number;
   readonly text: string;
-  /** Events it stands for beside the one in `text`. */
+  /** The number of merged events besides the one in `text`. */
   readonly more: number;
   readonly title: string;
-  /** undefined = there is no room for words. */
+  /** The position of the label, or undefined if there is no room for it. */
   readonly slot: { readonly row: number; readonly side: 'left' | 'right' } | undefined;
 }
 
@@ -39,7 +39,7 @@ interface Label {
   readonly title: string;
 }
 
-/** The lines with their words, and the list for a screen reader. `width` in px. */
+/** Renders the lines, their labels, and the list for screen readers. `width` is in pixels. */
 export function renderFlags(
   events: readonly GroupEvent[],
   frame: ChartFrame,
@@ -66,7 +66,7 @@ export function renderFlags(
   return html`${lines}${placed.map(renderLabel)}${labels.length === 0 ? nothing : list}`;
 }
 
-/** The lines alone, for the plot below. */
+/** Renders only the lines, for the rate plot. */
 export function renderFlagLines(events: readonly GroupEvent[], frame: ChartFrame): readonly TemplateResult[] {
   return events
     .filter((event) => event.at >= frame.from)
@@ -77,8 +77,8 @@ export function renderFlagLines(events: readonly GroupEvent[], frame: ChartFrame
 }
 
 /**
- * Where each flag and its words stand, for labels given oldest first: to the right of the line, to the left
- * where that is taken or past the edge, a row lower where neither is free. The newer ones choose first.
+ * Positions the flags. `labels` are sorted oldest first, and newer ones get priority. A label goes to the
+ * right of its line, else to the left, else to the next row.
  */
 export function layOutFlags(labels: readonly Label[], width: number): readonly ChartFlag[] {
   const taken: { readonly row: number; readonly from: number; readonly to: number }[] = [];
@@ -115,7 +115,7 @@ export function layOutFlags(labels: readonly Label[], width: number): readonly C
     .toReversed();
 }
 
-/** What happened, as short as it can be said. */
+/** Returns a short description of the event. */
 export function summarizeGroupEvent(event: GroupEvent, strings: PanelStrings): string {
   switch (event.kind) {
     case 'joined':
@@ -133,7 +133,7 @@ export function summarizeGroupEvent(event: GroupEvent, strings: PanelStrings): s
   }
 }
 
-/** The same with everybody who came and went. */
+/** Returns the description including all members that joined or left. */
 export function describeGroupEvent(event: GroupEvent, strings: PanelStrings): string {
   const summary = summarizeGroupEvent(event, strings);
   if (event.kind !== 'rebalance') return summary;
@@ -160,7 +160,7 @@ function renderLabel({
   >`;
 }
 
-/** Neighbours that would stand on each other's line, together; each begins with the oldest. */
+/** Groups the labels whose lines would overlap. Each group starts with its oldest label. */
 function mergeNeighbours(labels: readonly Label[], width: number): readonly (readonly [Label, ...Label[]])[] {
   const groups: [Label, ...Label[]][] = [];
   for (const label of labels) {
@@ -174,7 +174,10 @@ function mergeNeighbours(labels: readonly Label[], width: number): readonly (rea
   return groups;
 }
 
-/** Px a label may take in 11 px type with its padding: rather too much, as nobody knows the font. */
+/**
+ * Estimates a label's width in pixels at an 11 px font size, including padding. It overestimates, because the
+ * font is unknown.
+ */
 function estimateTextWidth(text: string): number {
   return [...text].reduce((sum, letter) => sum + (letter > '\u{2e80}' ? 11.5 : 6.6), 8);
 }

@@ -1,6 +1,6 @@
 /**
- * What is read on the chart, as HTML over the canvas: ticks, times, markers; flags are in `chartFlags.ts`.
- * Placed in percent of the plot, so that a resize moves nothing that is wrong.
+ * Renders the chart's ticks, times and markers as HTML over the canvas. Flags are in `chartFlags.ts`.
+ * Positions are percentages of the plot, so that they stay correct after a resize.
  */
 import { html, type TemplateResult } from 'lit-html';
 import { renderPartitionMarker } from '../marks.ts';
@@ -9,7 +9,7 @@ import { formatClock } from '../words.ts';
 import { listTicks, type Scale } from './scale.ts';
 import type { LagColumns } from './series.ts';
 
-/** What the labels are placed by: the time axis in ms, and the scales of both plots. */
+/** The time axis in milliseconds, and the vertical scales of both plots. */
 export interface ChartFrame {
   readonly from: number;
   readonly to: number;
@@ -46,8 +46,8 @@ export function renderTimeLabels(frame: ChartFrame): readonly TemplateResult[] {
 }
 
 /**
- * Five markers along each line, so that a line is known without its colour. They stand at fixed times and so
- * travel with the line.
+ * Renders five markers along each line, so that it can be identified without colour. They are at fixed times,
+ * so they scroll with the line.
  */
 export function renderMarkers(columns: LagColumns, frame: ChartFrame): readonly TemplateResult[] {
   const intervalSeconds = frame.span / 1_000 / divisions;

@@ -1,6 +1,6 @@
 /**
- * The consumers of the group: those with partitions first, the idle ones apart, dashed, with the sentence
- * that says why. Each keeps its place by name. Practice consumers are slowed and killed here.
+ * Renders the group's consumers, sorted by name. Active consumers come first. Idle ones follow with a dashed
+ * border and an explanation. Practice consumers have controls to change their rate or kill them.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
@@ -15,7 +15,7 @@ import { isIdle, splitConsumers } from './links.ts';
 
 type StreamsTasks = NonNullable<ConsumerRow['tasks']>;
 
-/** Marks in front of a name; the words beside it say all of them. */
+/** The number of partition markers before a name. The text in the row lists all partitions. */
 const maxMarks = 1;
 
 export interface ConsumersInput extends PracticeInput {
@@ -78,7 +78,7 @@ function renderNoConsumers({
   </div>`;
 }
 
-/** Only a settled group with more members than partitions idles for that reason. */
+/** Blames too many consumers only if the group is stable and has more members than partitions. */
 function explainIdle({ strings, snapshot }: ConsumersInput, idle: number): string {
   const { state, consumers, partitions } = snapshot;
   return state === 'Stable' && consumers.length > partitions.length
@@ -124,7 +124,7 @@ function formatSubtitle(consumer: ConsumerRow, strings: PanelStrings, idle: bool
   return consumer.practice || idle ? '' : (consumer.endpoint ?? consumer.host);
 }
 
-/** Who it is, and what its kind of group tells of it. */
+/** Returns the consumer's name and host, and the details that its group type provides. */
 function formatTooltip(consumer: ConsumerRow, strings: PanelStrings): string {
   const { pattern, endpoint, isClassic } = consumer;
   return [
@@ -142,7 +142,7 @@ function formatAssignment(consumer: ConsumerRow, strings: PanelStrings): string 
   return revoking.length === 0 ? text : `${text}, ${fillPlaceholders(strings.givesUp, revoking.join(', '))}`;
 }
 
-/** The parts that there are; most applications have only active tasks. */
+/** Lists only the non-empty task kinds. Most applications have only active tasks. */
 function formatTasks({ active, standby, warmup }: StreamsTasks, strings: PanelStrings): string {
   const parts = [
     [strings.activeTasks, active],

@@ -1,6 +1,6 @@
 /**
- * The state of a group in words: what is known of it while its coordinator is silent is from earlier, and
- * never green.
+ * Renders the state of a group. While the coordinator is not responding, the last known state is shown as a
+ * warning.
  */
 import { html, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
@@ -29,7 +29,7 @@ interface StateDisplay {
   readonly kind: 'ok' | 'warn' | '';
 }
 
-/** Kafka's state names in words; a name this does not know is shown as it is. */
+/** Returns the label and icon for one of Kafka's group states. An unknown state is shown unchanged. */
 export function describeGroupState(state: string, strings: PanelStrings): StateDisplay {
   switch (state) {
     case 'Stable':

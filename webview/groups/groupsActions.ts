@@ -30,7 +30,7 @@ export const groupsModel: ViewModel = {
   },
 };
 
-/** Begins the steps of a command on the watched group. */
+/** Starts a command on the watched group. */
 export function runGroupAction(action: GroupAction): void {
   post({ type: 'groupAction', action, group: watched.watch.value.group });
 }
@@ -43,12 +43,12 @@ export function setSpan(value: string): void {
   state.span.value = spans.find((span) => span === value) ?? 'auto';
 }
 
-/** Holds the picture still, or lets it go on; what happens meanwhile is sampled all the same. */
+/** Pauses or resumes the display. Sampling continues while it is paused. */
 export function togglePause(): void {
   watched.pausedGroup.value = watched.pausedGroup.value === null ? (watched.live.value ?? null) : null;
 }
 
-/** Takes one message of the host, and watches what it asks for, or what there is to watch. */
+/** Applies a message from the host, then watches the requested group or a default one. */
 function handleMessage(message: DashboardUpdate): void {
   state.receive(message);
   if (message.type === 'show' && message.view === 'groups') {
@@ -62,7 +62,7 @@ function handleMessage(message: DashboardUpdate): void {
   }
 }
 
-/** Without a choice of the user: the running practice group, else the first group. */
+/** If the user has not selected a group, selects the running practice group, or else the first group. */
 function selectDefaultGroup(): void {
   if (isStale(watched.watch.value)) {
     watched.watchGroup({ group: '', topic: '' });
@@ -76,10 +76,10 @@ function selectDefaultGroup(): void {
   }
 }
 
-/** True when neither the group nor the topic exists: the cluster was started anew since they were chosen. */
+/** Returns true if neither the group nor the topic exists, as happens after the cluster was recreated. */
 function isStale({ group, topic }: WatchTarget): boolean {
   const { status, groups, topics } = frame.cluster.value;
-  // A group is not listed while its coordinator is gone.
+  // Check the topic too, because a group is not listed while its coordinator is down.
   const watchedTopic = topic === '' ? watched.live.value?.snapshot.topic : topic;
   return (
     status === 'running' &&

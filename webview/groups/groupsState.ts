@@ -7,14 +7,14 @@ import { failure, live, pausedGroup, watch } from '../practice/watchedGroup.ts';
 const historySpanMs = 15 * 60_000;
 
 export type LagUnit = 'messages' | 'seconds';
-/** Of the chart's time axis, in minutes. */
+/** The length of the chart's time axis in minutes. */
 export type ChartSpan = 'auto' | '1' | '5' | '15';
 
 export const unit = signal<LagUnit>('messages');
 export const span = signal<ChartSpan>('auto');
 export const shownGroup = computed(() => pausedGroup.value ?? live.value ?? undefined);
 
-/** Takes one message of the host. */
+/** Applies a message from the host. */
 export function receive(message: DashboardUpdate): void {
   switch (message.type) {
     case 'practice':
@@ -45,7 +45,7 @@ function receiveGroup(snapshot: GroupSnapshot | null | undefined): void {
   }
   const { group, topic } = watch.value;
   if (snapshot.group !== group || (topic !== '' && snapshot.topic !== topic)) {
-    return; // The answer to a question asked before the last choice.
+    return; // The snapshot belongs to an earlier selection.
   }
   const previousPoints = snapshot.reset ? [] : (live.value?.points ?? []);
   const points = [...previousPoints, ...snapshot.points].filter(

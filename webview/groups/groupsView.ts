@@ -1,7 +1,4 @@
-/**
- * The Groups view: who reads which partition, how far behind, and how that moves. It arranges; the parts draw
- * themselves.
- */
+/** Lays out the Groups view, which shows partition assignments, lag, and its trend. */
 import { html, nothing, svg, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
@@ -54,7 +51,7 @@ export interface GroupsInput {
   readonly cluster: ClusterSummary;
   readonly watch: WatchTarget;
   readonly practice: PracticeStatus;
-  /** null = the group reads no topic that can be shown; undefined = not known yet. */
+  /** null if the group reads no topic that can be shown, and undefined until it has been described. */
   readonly group: LiveGroup | null | undefined;
   readonly protocol: PracticeProtocol;
   readonly support: ProtocolSupport | undefined;
@@ -63,9 +60,9 @@ export interface GroupsInput {
   readonly theme: number;
   readonly unit: LagUnit;
   readonly span: ChartSpan;
-  /** Its coordinator does not answer: all that is shown is from earlier. */
+  /** True if the coordinator is not responding, so that all data is the last known state. */
   readonly isStale: boolean;
-  /** Where a first practice consumer would go when there is no group. */
+  /** The topic for the first practice consumer when there is no group. */
   readonly firstTopic: string;
 }
 
@@ -114,7 +111,7 @@ function renderContent(input: GroupsInput): TemplateResult | typeof nothing {
   });
 }
 
-/** What is to be read first stands first: the verdict, the chart, and then the numbers behind them. */
+/** Renders the group in order of importance: the diagnosis, the chart, and then the detailed numbers. */
 function renderGroup(input: GroupsInput, group: LiveGroup): TemplateResult {
   const { strings, numbers } = input;
   const { snapshot } = group;
@@ -172,7 +169,7 @@ function renderChart(input: GroupsInput, group: LiveGroup): TemplateResult {
     ${chart.template(chartInput)}`;
 }
 
-/** Said while the axis shows more time than the group has been watched. */
+/** Returns the start time of the data if the axis extends further back, and otherwise an empty string. */
 function formatWatchedSince(group: LiveGroup, { span, strings }: GroupsInput): string {
   const first = group.points[0]?.at ?? group.snapshot.at;
   return first > group.snapshot.at - getSpanMs(group, span)
@@ -215,7 +212,10 @@ function renderLinks(snapshot: GroupSnapshot, height: number, strings: PanelStri
   </div>`;
 }
 
-/** Over a dozen lines would be a tangle: then the names stand in their rows. */
+/**
+ * Lists each partition's consumer by name. Used instead of links, which become unreadable for many
+ * partitions.
+ */
 function renderOwnerNames(snapshot: GroupSnapshot, strings: PanelStrings): TemplateResult {
   return html`<div class="names">
     ${snapshot.partitions.map((row) => html`<span class="cut ${row.consumer === null ? 'muted' : ''}">→ ${row.consumer ?? strings.nobody}</span>`)}
@@ -256,13 +256,13 @@ function renderToolbar(input: GroupsInput): TemplateResult {
     }`;
 }
 
-/** Kafka removes no members of some groups. */
+/** Renders the group's buttons. Kafka cannot remove members from some group types. */
 function renderActions({ canRemove, kind }: GroupSnapshot, strings: PanelStrings): TemplateResult {
   const isRemovable = canRemove || kind === 'classic';
   return html`<span class="end">${button({ label: strings.resetOffsets, icon: 'debug-step-back', onPress: () => runGroupAction('resetOffsets') })}${isRemovable ? iconButton({ icon: 'circle-slash', label: strings.removeMember, onPress: () => runGroupAction('removeMember') }) : nothing}${iconButton({ icon: 'trash', label: strings.deleteGroup, onPress: () => runGroupAction('delete') })}</span>`;
 }
 
-/** Topics the group reads first: they are what one looks for. */
+/** Returns all topic names, starting with those that the group reads. */
 function sortTopicOptions(cluster: ClusterSummary, snapshot: GroupSnapshot | undefined): readonly string[] {
   const names = cluster.topics.map((topic) => topic.name);
   const groupTopics = (snapshot?.topics ?? []).filter((name) => names.includes(name));

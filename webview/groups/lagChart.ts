@@ -1,7 +1,7 @@
 /**
- * Lag, in messages or in seconds, over the last minutes and the rates below it, on one time axis. The canvas
- * draws lines; everything that is read is HTML over it. One cursor, moved by pointer or arrow keys; its
- * values stand in the header.
+ * The chart of recent lag, in messages or seconds, above a plot of the rates on the same time axis. The
+ * canvas draws only lines, and all text is HTML on top of it. The pointer and the arrow keys move a cursor,
+ * whose values appear in the header.
  */
 import { type Signal, signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
@@ -25,7 +25,7 @@ import { Plot } from './plot.ts';
 import { listTicks, nextScale, type Scale, spreadLabels } from './scale.ts';
 import { findNearestPoint, type LagColumns, toLagColumns, toTimeLagPoints } from './series.ts';
 
-/** Lengths of the time axis (ms): the shortest that shows all there is. */
+/** The possible lengths of the time axis. In auto mode, the shortest one that fits all data is used. */
 const spansMs = [60_000, 120_000, 300_000, 900_000] as const;
 const maxSpanMs = 900_000;
 const labelSpacingPx = 16;
@@ -40,7 +40,7 @@ interface ChartInput {
 }
 
 export class LagChart {
-  /** In px. */
+  /** The plot sizes in pixels. */
   readonly #sizes = signal({ width: 800, lag: 240, rate: 84 });
   readonly #lagPlot = new Plot((width, lag) => {
     this.#sizes.value = { ...this.#sizes.value, width, lag };
@@ -51,7 +51,7 @@ export class LagChart {
   readonly #cursor: Signal<number | undefined> = signal(undefined);
   #scales = { name: '', lag: undefined as Scale | undefined, rate: undefined as Scale | undefined };
 
-  /** The header's values at the cursor; empty without one, its place stays. */
+  /** Renders the values at the cursor for the header, or a hint while there is no cursor. */
   renderReadout(input: ChartInput): TemplateResult {
     const { strings } = input;
     const points = getPoints(input);
@@ -71,7 +71,7 @@ export class LagChart {
     </span>`;
   }
 
-  /** Both plots with their labels. */
+  /** Renders both plots with their labels. */
   template(input: ChartInput): TemplateResult {
     const columns = toLagColumns(getPoints(input));
     const frame = this.#computeFrame(input, columns);
@@ -227,7 +227,7 @@ export class LagChart {
   }
 }
 
-/** How much time the axis shows, in ms: as much as was chosen, or the least that shows all there is. */
+/** Returns the length of the time axis: the selected one, or the shortest that fits all data. */
 export function getSpanMs({ snapshot, points }: LiveGroup, selectedSpan: ChartSpan): number {
   if (selectedSpan !== 'auto') return Number(selectedSpan) * 60_000;
   const age = snapshot.at - (points[0]?.at ?? snapshot.at);
@@ -238,7 +238,7 @@ function getPoints({ group, unit }: ChartInput): readonly LagPoint[] {
   return unit === 'seconds' ? toTimeLagPoints(group.points) : group.points;
 }
 
-/** Ages do not add up: the oldest of all partitions stands for them. */
+/** Time lags cannot be summed, so their maximum takes the place of the total. */
 function getTotalLabel({ unit, strings }: ChartInput): string {
   return unit === 'seconds' ? strings.oldest : strings.total;
 }

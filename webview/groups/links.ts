@@ -1,10 +1,10 @@
 /**
- * Where the lines between partitions and their consumers run. Pure geometry: the rows have fixed heights, so
- * nothing is measured. The lines are decoration; the same is written in the rows.
+ * Computes the lines between partitions and their consumers. Rows have fixed heights, so nothing is measured.
+ * The lines are decorative, because the rows contain the same information.
  */
 import type { ConsumerRow } from '../../src/dashboard/dashboardProtocol.ts';
 
-/** Width of the drawing in its own units; it is stretched to the space between the tables. */
+/** The width of the SVG view box. It is stretched to fill the space between the tables. */
 const width = 100;
 
 export interface AssignmentLink {
@@ -12,7 +12,7 @@ export interface AssignmentLink {
   readonly path: string;
 }
 
-/** Consumers with work, in order of name, and those with none, which stand apart. */
+/** Splits the consumers into active and idle ones, preserving their order. */
 export function splitConsumers(consumers: readonly ConsumerRow[]): {
   readonly active: readonly ConsumerRow[];
   readonly idle: readonly ConsumerRow[];
@@ -20,18 +20,18 @@ export function splitConsumers(consumers: readonly ConsumerRow[]): {
   return { active: consumers.filter((consumer) => !isIdle(consumer)), idle: consumers.filter(isIdle) };
 }
 
-/** Standby tasks are work, too. */
+/** Returns true if the consumer has no partitions and no standby or warm-up tasks. */
 export function isIdle({ partitions, otherTopicPartitions, tasks }: ConsumerRow): boolean {
   const passiveTasks = tasks === null ? 0 : tasks.standby.length + tasks.warmup.length;
   return partitions.length + otherTopicPartitions + passiveTasks === 0;
 }
 
-/** Height of one row: less when there are many, so that a dozen still fits. */
+/** Returns the row height in pixels. Rows are lower for more partitions, so that a dozen still fit. */
 export function getRowHeight(partitions: number): number {
   return partitions <= 4 ? 44 : 30;
 }
 
-/** One line for each partition that an active consumer has, from row centre to row centre. */
+/** Returns a line from each assigned partition's row to its consumer's row. */
 export function buildLinks(
   partitions: readonly number[],
   active: readonly ConsumerRow[],

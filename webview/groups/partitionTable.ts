@@ -1,6 +1,6 @@
 /**
- * The partitions of the watched topic: end, committed, lag, how far behind, trend. One row per partition in
- * order of number, whatever happens; the last row adds up what may be added up (offsets may not).
+ * Renders the watched topic's partitions with end offset, committed offset, lag, time lag and trend. Rows are
+ * always sorted by partition number. The last row totals the lag, but not the offsets.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
@@ -17,7 +17,7 @@ import type { LiveGroup } from '../practice/watchedGroup.ts';
 import type { NumberFormatter } from '../words.ts';
 import { buildSparklinePath, sparkHeight, sparkWidth } from './sparkline.ts';
 
-/** Rows drawn; a topic with more says so. */
+/** A note below the table counts the partitions beyond this limit. */
 const maxRows = 200;
 
 export interface PartitionTableInput {
@@ -66,7 +66,7 @@ function renderPartitionRow(
   </div>`;
 }
 
-/** An offset leads to its message: the next that is read, or the last there is. */
+/** Renders an offset as a link to its message. An offset at the end of the log links to the last message. */
 function renderOffsetLink(
   { partition, end }: PartitionRow,
   target: number | null,

@@ -1,17 +1,17 @@
 /**
- * Lines over time, drawn by uPlot on a canvas that fills its element. No axes and no text: those are HTML on
- * top, so that they stay readable and follow the theme.
+ * Draws time series with uPlot on a canvas that fills its element. Axes and text are HTML on top of it, so
+ * that they stay readable and follow the theme.
  */
 import uPlot from 'uplot';
 import { resolveColour, resolveTint } from '../colours.ts';
 
 interface PlotLine {
   readonly values: readonly (number | null)[];
-  /** `--vscode-*` variables, the first that is defined counts. */
+  /** `--vscode-*` variables. The first one that the theme defines is used. */
   readonly hue: readonly string[];
   readonly dash: readonly number[];
   readonly width: number;
-  /** Percent of the hue that fills the area below the line. */
+  /** The opacity, in percent, of the area below the line. */
   readonly fill?: number;
 }
 
@@ -19,11 +19,11 @@ interface PlotData {
   /** Seconds since the epoch. */
   readonly x: readonly number[];
   readonly lines: readonly PlotLine[];
-  /** A grey band under the lines. */
+  /** A grey band behind the lines. */
   readonly band:
     | { readonly low: readonly (number | null)[]; readonly high: readonly (number | null)[] }
     | undefined;
-  /** Ends of the time axis, in seconds. */
+  /** The ends of the time axis, in seconds. */
   readonly from: number;
   readonly to: number;
   readonly top: number;
@@ -36,7 +36,7 @@ export class Plot {
   #data: PlotData | undefined;
   #styleKey = '';
 
-  /** `resized` is told both in px. */
+  /** `onResize` receives the new size in pixels. */
   constructor(onResize: (width: number, height: number) => void) {
     this.#onResize = onResize;
     this.element = document.createElement('div');
@@ -45,7 +45,7 @@ export class Plot {
     new ResizeObserver(() => this.#fit()).observe(this.element);
   }
 
-  /** Draws new data; the chart is made anew only when the lines or the theme look different. */
+  /** Draws new data. The chart is rebuilt only if the line styles or the theme have changed. */
   draw(data: PlotData, theme: number): void {
     this.#data = data;
     const styleKey = JSON.stringify([

@@ -1,6 +1,6 @@
 /**
- * The vertical axis of a live chart: it grows in round steps as soon as it must and shrinks only after half a
- * minute, so that a line does not dance. Labels beside it are pushed apart. Pure: time is an argument.
+ * Computes the vertical axis of a live chart. The axis grows immediately in round steps, but shrinks only
+ * after 30 seconds, so that lines do not jump. This module also keeps labels from overlapping.
  */
 
 const shrinkDelayMs = 30_000;
@@ -9,13 +9,13 @@ const minTop = 10;
 
 export interface Scale {
   readonly top: number;
-  /** Distance between ticks: 1, 2 or 5 times a power of ten. */
+  /** The distance between ticks: 1, 2 or 5 times a power of ten. */
   readonly step: number;
-  /** Since when a smaller scale would have done; undefined = it is needed. */
+  /** The time since which a smaller scale would have been enough, or undefined if this one is needed. */
   readonly tooLargeSince: number | undefined;
 }
 
-/** The scale for a highest value, given the scale before. */
+/** Returns the scale for the highest value, given the previous scale. */
 export function nextScale(previous: Scale | undefined, highest: number, now: number): Scale {
   const required = fitScale(highest);
   if (previous === undefined || required.top >= previous.top) {
@@ -25,15 +25,15 @@ export function nextScale(previous: Scale | undefined, highest: number, now: num
   return now - since >= shrinkDelayMs ? required : { ...previous, tooLargeSince: since };
 }
 
-/** 0, step, 2 × step … top. */
+/** Returns the multiples of `step` from 0 to `top`. */
 export function listTicks(scale: Scale): readonly number[] {
   const count = Math.round(scale.top / scale.step);
   return Array.from({ length: count + 1 }, (_, index) => index * scale.step);
 }
 
 /**
- * Positions near the wanted ones, at least `distance` apart and within 0 … `height`; the order of the answer
- * is that of the question. What does not fit is pressed together evenly.
+ * Returns positions close to the preferred ones, in the same order. They are between 0 and `height`, and at
+ * least `distance` apart. If they do not fit, the distance is reduced evenly.
  */
 export function spreadLabels(
   preferred: readonly number[],

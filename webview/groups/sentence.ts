@@ -1,7 +1,4 @@
-/**
- * The reading of a group as a sentence: what happens, and why or what to do next. Pure: the words are the
- * host's, the numbers are formatted here.
- */
+/** Turns a group's diagnosis into a sentence that states what is happening, and why or what to do next. */
 
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
@@ -15,7 +12,7 @@ import { describeRebalanceReason } from '../reasonWords.ts';
 import type { NumberFormatter } from '../words.ts';
 
 export interface DiagnosisSentence {
-  /** In bold. */
+  /** The first part, which is shown in bold. */
   readonly lead: string;
   readonly rest: string;
 }
@@ -104,8 +101,8 @@ export function describeDiagnosis(
 }
 
 /**
- * A share group commits nothing, and all of its consumers may read a partition. undefined where that makes no
- * difference.
+ * Returns the sentence for a share group, which commits no offsets and lets several consumers read one
+ * partition. Returns undefined if the normal sentence applies.
  */
 function describeShareDiagnosis(
   diagnosis: GroupDiagnosis,
@@ -145,7 +142,7 @@ function describeBacklog(waiting: number | null, strings: PanelStrings, numbers:
     : fillPlaceholders(strings.readingNobodyWaiting, numbers.count(waiting));
 }
 
-/** With the cause, where the cluster tells it. */
+/** Includes the reason for the rebalance if the cluster reports it. */
 function formatRebalancingLead(events: readonly GroupEvent[], strings: PanelStrings): string {
   const last = events.findLast((event) => event.kind === 'rebalance');
   return last?.to === null
@@ -153,7 +150,10 @@ function formatRebalancingLead(events: readonly GroupEvent[], strings: PanelStri
     : strings.readingRebalancingLead;
 }
 
-/** What no lag shows any more; empty for most groups. */
+/**
+ * Describes messages that were deleted before the group read them, which lag does not show. Returns an empty
+ * string if there are none.
+ */
 export function describeRemovedMessages(
   partitions: readonly PartitionRow[],
   strings: PanelStrings,
@@ -191,7 +191,10 @@ function describeFallingBehind(
   }
 }
 
-/** Whole seconds below ten, then steps of five: an estimate must not pretend to be exact, nor tick. */
+/**
+ * Rounds to whole seconds below ten, and to multiples of five above, so that an estimate looks neither exact
+ * nor jittery.
+ */
 function roundEstimate(seconds: number): number {
   return seconds < 10 ? Math.max(1, Math.round(seconds)) : Math.round(seconds / 5) * 5;
 }

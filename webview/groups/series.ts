@@ -1,20 +1,18 @@
-/**
- * Sampled points as columns of a chart: which lines are drawn, and where they break. Pure.
- */
+/** Converts sampled points into chart columns, and decides which lines are drawn and where they break. */
 import type { LagPoint } from '../../src/dashboard/dashboardProtocol.ts';
 
-/** Above this many partitions the chart draws the worst few; a line for each would be a tangle. */
+/** With more partitions, the chart draws only those with the highest lag, so that it stays readable. */
 const maxLines = 12;
 const topLagLines = 5;
-/** A silence longer than this (ms) is a gap, never a line. */
+/** Lines break where two samples are further apart than this. */
 const maxSampleGapMs = 3_000;
 
 export interface LagColumns {
-  /** Seconds since the epoch, as uPlot has it. */
+  /** Seconds since the epoch, as uPlot expects. */
   readonly x: readonly number[];
   readonly total: readonly (number | null)[];
   readonly lines: readonly { readonly partition: number; readonly values: readonly (number | null)[] }[];
-  /** Lowest and highest of the partitions without a line of their own; undefined when each has one. */
+  /** The lowest and highest lag of the partitions without their own line. undefined if all have one. */
   readonly others:
     | { readonly low: readonly (number | null)[]; readonly high: readonly (number | null)[] }
     | undefined;
@@ -22,7 +20,7 @@ export interface LagColumns {
   readonly consumed: readonly (number | null)[];
 }
 
-/** The points with ages in place of lags, in seconds: then the oldest of all stands for the total. */
+/** Replaces each lag with the time lag in seconds, and the total with their maximum. */
 export function toTimeLagPoints(points: readonly LagPoint[]): readonly LagPoint[] {
   return points.map((point) => {
     const lags = point.ages.map((age) => (age === null ? null : age / 1_000));
@@ -62,7 +60,10 @@ export function toLagColumns(points: readonly LagPoint[]): LagColumns {
   };
 }
 
-/** The partitions with a line of their own, in order of number: all, or the five with the most lag now. */
+/**
+ * Returns the partitions that get their own line, in ascending order: all of them, or the five with the
+ * highest current lag.
+ */
 export function selectDrawnPartitions(points: readonly LagPoint[], partitions: number): readonly number[] {
   const all = Array.from({ length: partitions }, (_, partition) => partition);
   if (partitions <= maxLines) {
@@ -73,7 +74,7 @@ export function selectDrawnPartitions(points: readonly LagPoint[], partitions: n
   return byLag.slice(0, topLagLines).sort((a, b) => a - b);
 }
 
-/** The point nearest to a moment; undefined when none is within two seconds of it. */
+/** Returns the point nearest to a time, or undefined if none is within two seconds. */
 export function findNearestPoint(points: readonly LagPoint[], at: number): LagPoint | undefined {
   let nearest: LagPoint | undefined;
   for (const point of points) {
@@ -84,7 +85,7 @@ export function findNearestPoint(points: readonly LagPoint[], at: number): LagPo
   return nearest !== undefined && Math.abs(nearest.at - at) <= 2_000 ? nearest : undefined;
 }
 
-/** An empty row where polling was silent, so that the line breaks there. */
+/** Inserts an empty row into each gap between samples, so that the lines break there. */
 function withBreaks(points: readonly LagPoint[]): readonly LagPoint[] {
   const rows: LagPoint[] = [];
   for (const point of points) {

@@ -1,6 +1,4 @@
-/**
- * One minute of a partition's lag as an SVG path, 60 × 17. Pure.
- */
+/** Draws one minute of a partition's lag as an SVG path. */
 
 export const sparkWidth = 60;
 export const sparkHeight = 17;
@@ -9,8 +7,8 @@ const spanMs = 60_000;
 const margin = 1.7;
 
 /**
- * The path, empty without two values. A steady line stays flat: the range is never less than a tenth of the
- * value, so that noise is not blown up into mountains. Breaks where a value is missing.
+ * Returns the path, or an empty string for fewer than two values. The line breaks at missing values. The
+ * vertical range is at least a tenth of the highest value, so that noise does not look like a trend.
  */
 export function buildSparklinePath(
   values: readonly { readonly at: number; readonly value: number | null }[],

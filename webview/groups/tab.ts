@@ -1,4 +1,4 @@
-/** The Groups view as the frame sees it: where its parts come from, its status line and keys. */
+/** The Groups tab: connects the view to its state, and provides its status line and keyboard shortcuts. */
 import { html, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';

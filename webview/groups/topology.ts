@@ -1,6 +1,6 @@
 /**
- * What an application of Kafka Streams is made of: each subtopology with the topics that it reads, and the
- * internal ones behind it.
+ * Renders the topology of a Kafka Streams application: each subtopology with its source topics and internal
+ * topics.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { GroupSnapshot, PanelStrings, SubtopologyRow } from '../../src/dashboard/dashboardProtocol.ts';

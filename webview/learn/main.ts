@@ -1,6 +1,6 @@
 /**
- * The Learn view in the browser: draws the page that the host sends, and says which button was pressed. Built
- * as `learn.js`.
+ * The entry point of the Learn webview, built as `learn.js`. It renders the page that the host sends and
+ * reports button clicks.
  */
 import '../language.ts';
 import './learn.css';
@@ -20,7 +20,7 @@ declare function acquireVsCodeApi(): { postMessage(message: LearnRequest): void 
 
 const api = acquireVsCodeApi();
 const doubleClickMs = 400;
-/** When the page began to ask for something else. */
+/** The time when the current task appeared. */
 let taskChangedAt = Number.NEGATIVE_INFINITY;
 
 function renderPage(page: LearnPage): TemplateResult {
@@ -106,22 +106,21 @@ function renderNotice({ text, button: action }: Notice): TemplateResult {
 }
 
 function renderButton({ label, request }: Button, appearance: 'primary' | 'secondary'): TemplateResult {
-  // The next step's button stands where the last one was: the second half of a double click is not meant for
-  // it.
+  // Ignore the second click of a double click, because the next step's button appears in the same position.
   const onClick = (): void => {
     if (performance.now() - taskChangedAt > doubleClickMs) api.postMessage(request);
   };
   return html`<button type="button" class=${appearance} @click=${onClick}>${label}</button>`;
 }
 
-/** A button, since VS Code scrolls to the top of a page when a link without an address is selected. */
+/** Renders a link as a button, because VS Code scrolls to the top when a link without a URL is clicked. */
 function renderLink(target: Button | null): TemplateResult | typeof nothing {
   if (target === null) return nothing;
   const onClick = (): void => api.postMessage(target.request);
   return html`<button type="button" class="link" @click=${onClick}>${target.label}</button>`;
 }
 
-/** Arrows go from one button to the next, as in VS Code's lists. */
+/** Moves the focus between buttons with the arrow keys, as in VS Code's lists. */
 function moveFocus(event: KeyboardEvent): void {
   const direction = { ArrowDown: 1, ArrowUp: -1 }[event.key];
   if (direction === undefined) return;
@@ -131,9 +130,9 @@ function moveFocus(event: KeyboardEvent): void {
   event.preventDefault();
 }
 
-/** What is to do now. */
+/** Selects the text of the current task. */
 const taskSelector = '.steps .open p';
-/** What keeps the lesson from going on, or what failed. */
+/** Selects the text of the notice, which reports a failure or an unmet precondition. */
 const noticeSelector = '.notice p';
 
 function readText(selector: string): string | undefined {

@@ -1,15 +1,19 @@
 /**
- * Which buckets of a histogram a stretch of time selects, and how keys and the pointer move its edges. Pure.
+ * Converts between time ranges and the histogram's brush, which is its range of selected buckets, and moves
+ * the brush's edges.
  */
 import type { Histogram, TimeRange } from '../../src/dashboard/dashboardProtocol.ts';
 
-/** The first bucket selected, and the one after the last. */
+/** A range of bucket indexes. `from` is inclusive and `until` is exclusive. */
 export interface Brush {
   readonly from: number;
   readonly until: number;
 }
 
-/** The brush over a stretch of time; undefined when it lies outside. Every bucket it touches is in it. */
+/**
+ * Returns the brush that covers every bucket that the range touches, or undefined if the range is outside the
+ * histogram.
+ */
 export function rangeToBrush({ from, stepMs, counts }: Histogram, range: TimeRange): Brush | undefined {
   const first = Math.max(0, Math.floor((range.from - from) / stepMs));
   const last = Math.min(counts.length, Math.floor((range.until - from) / stepMs) + 1);
@@ -20,21 +24,21 @@ export function brushToRange({ from, stepMs }: Histogram, brush: Brush): TimeRan
   return { from: from + brush.from * stepMs, until: from + brush.until * stepMs };
 }
 
-/** The brush between two places of the pointer, each a share (0 to 1) of the width. */
+/** Returns the brush between two pointer positions, each a fraction (0 to 1) of the width. */
 export function brushBetween(count: number, fractionA: number, fractionB: number): Brush {
   const toBucket = (fraction: number): number => Math.min(count, Math.max(0, fraction * count));
   const from = Math.min(count - 1, Math.floor(toBucket(Math.min(fractionA, fractionB))));
   return { from, until: Math.max(from + 1, Math.ceil(toBucket(Math.max(fractionA, fractionB)))) };
 }
 
-/** Moves an edge by so many buckets; at least one stays between the edges. */
+/** Moves one edge by `delta` buckets. At least one bucket stays selected. */
 export function moveEdge(brush: Brush, edge: keyof Brush, delta: number, count: number): Brush {
   return edge === 'from'
     ? { ...brush, from: Math.min(brush.until - 1, Math.max(0, brush.from + delta)) }
     : { ...brush, until: Math.max(brush.from + 1, Math.min(count, brush.until + delta)) };
 }
 
-/** The top of the axis: 1, 2 or 5 with noughts. */
+/** Rounds the highest count up to a round number for the top of the axis. */
 export function roundUpAxisMax(max: number): number {
   if (max <= 5) {
     return Math.max(1, max);

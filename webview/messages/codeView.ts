@@ -1,6 +1,6 @@
 /**
- * Many lines of fixed height of which only those in view are in the page. Lines of a huge value are made in
- * the background, a few milliseconds at a time.
+ * A virtual list of fixed-height lines. The lines of a large value are generated in the background, in short
+ * time slices.
  */
 import { type Signal, signal } from '@preact/signals-core';
 import { html, type TemplateResult } from 'lit-html';
@@ -9,10 +9,10 @@ import { inlineStyle } from '../place.ts';
 
 const lineHeight = 18;
 const overscanLines = 10;
-/** Milliseconds of making lines before the page has its turn. */
+/** The time spent generating lines before yielding to the browser. */
 const timeSliceMs = 8;
 
-/** Lines as they are made. */
+/** Collects lines from an iterator in the background. */
 export class LineBuffer<Line> {
   readonly lines: Line[] = [];
   readonly count: Signal<number> = signal(0);
@@ -22,7 +22,7 @@ export class LineBuffer<Line> {
     this.#fill(source);
   }
 
-  /** Makes no more. */
+  /** Stops generating lines. */
   stop(): void {
     clearTimeout(this.#timer);
   }
@@ -73,7 +73,7 @@ export class CodeView {
     </div>`;
   }
 
-  /** Another value begins at its top. */
+  /** Scrolls to the top. Called when another value is shown. */
   scrollToTop(): void {
     this.#first.value = 0;
     if (this.#element.value !== undefined) {

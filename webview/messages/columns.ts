@@ -1,4 +1,4 @@
-/** The table's header: names of the columns, and between them what makes them wider. */
+/** Renders the table's header, with the column names and their resize handles. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { MessagesOrder, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
@@ -8,19 +8,19 @@ import { chooseColumn, removeColumn, resizeColumn, sortBy } from './recordsActio
 import { type ColumnName, type FixedColumn, widths } from './recordsState.ts';
 
 const maxColumnWidthPx = 800;
-/** Pixels: what the editor's font is unless somebody changes it. */
+/** The editor's default font size. */
 const defaultFontSizePx = 12;
-/** Pixels that an arrow key makes a column wider. */
+/** The amount by which an arrow key resizes a column. */
 const resizeStepPx = 8;
 
-/** Pixels of the value, with the columns behind it, and between two columns. */
+/** The minimum width of the value column together with the columns after it. */
 const minValueWidthPx = 150;
 const columnGapPx = 12;
-/** Of a column that was added, as below. */
+/** The default width of a custom column, in multiples of the editor's font size. */
 const customColumnSize = 9;
 
 /**
- * As they are until a person changes them, in sizes of the editor's font; records of several days show their
+ * Returns the default widths in multiples of the editor's font size. The time column is wider if it shows the
  * date.
  */
 function getDefaultSizes(showsDate: boolean): Readonly<Record<FixedColumn, number>> {
@@ -46,7 +46,7 @@ export function buildColumnStyles(
   return {
     ...Object.fromEntries(fixed),
     '--c-added': customWidths.join(' '),
-    // With columns of one's own the table is as wide as it must be, and scrolls.
+    // With custom columns, the table gets a minimum width and scrolls horizontally.
     '--c-least':
       customColumns.length === 0
         ? '0px'

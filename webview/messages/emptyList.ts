@@ -1,4 +1,7 @@
-/** The Messages view without a message: what hides them all, and one button that shows them again. */
+/**
+ * Renders the Messages view when no message is shown. It explains why, and offers a button that shows
+ * messages again.
+ */
 import type { TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { MessagesState, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
@@ -21,7 +24,7 @@ export function renderEmptyList(
   );
 }
 
-/** By the filter: messages have been read. */
+/** Explains the case in which messages were read but the filter hides them all. */
 function explainFilter(
   { unevaluated, retained }: MessagesState,
   strings: PanelStrings,
@@ -43,7 +46,7 @@ function explainFilter(
       };
 }
 
-/** By what was chosen to be read. */
+/** Explains the case in which the start position or the partition selection excludes all messages. */
 function explainQuery({ query }: MessagesState, strings: PanelStrings): EmptyStateOptions | undefined {
   const { from, partitions } = query;
   const resetAction = (label: string, onPress: () => void): Required<EmptyStateOptions>['action'] => ({

@@ -1,7 +1,7 @@
-/** Which field of a JSON text a key in it names. Pure. */
+/** Finds the path of the field that a key in a JSON text belongs to. */
 import { Lexer } from './valueLines.ts';
 
-/** The names from the outermost to the key that begins at `at`; a list's items by their numbers. */
+/** Returns the path from the root to the key that starts at offset `at`. Array items appear as indexes. */
 export function findFieldPath(text: string, at: number): readonly (string | number)[] {
   const lexer = new Lexer(text);
   const names: (string | number)[] = [];
@@ -30,6 +30,6 @@ function unquote(quoted: string): string {
   try {
     return String(JSON.parse(quoted));
   } catch {
-    return quoted.replaceAll('"', ''); // Cut off.
+    return quoted.replaceAll('"', ''); // The text is truncated.
   }
 }

@@ -1,12 +1,12 @@
-/** Bytes as a hex dump, sixteen a line. Pure. */
+/** Formats bytes as a hex dump with 16 bytes per line. */
 
 export const bytesPerLine = 16;
 
 export interface HexLine {
-  /** Where the line begins, in hex. */
+  /** The offset of the line's first byte, in hex. */
   readonly offset: string;
   readonly hex: string;
-  /** Bytes that are printable ASCII, a dot for any other. */
+  /** The bytes as ASCII, with a dot for each non-printable one. */
   readonly text: string;
 }
 

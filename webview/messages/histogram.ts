@@ -1,6 +1,6 @@
 /**
- * Records over time, above the list, with a brush over what the list holds. Moving the brush reads that time.
- * The numbers come from offsets: nothing is read for them.
+ * Renders the histogram of records over time above the list. A brush marks the time range of the list, and
+ * moving it reads another range. The counts come from offsets, so no records are read for them.
  */
 import { html, nothing, svg, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
@@ -25,11 +25,11 @@ export interface HistogramInput {
   readonly histogram: Histogram;
   readonly records: MessagesState;
   readonly query: MessagesQuery;
-  /** The stretch of time that is being chosen. */
+  /** The time range that the user is currently selecting. */
   readonly pendingRange: TimeRange | null;
 }
 
-/** Milliseconds after the last key before the brush is read. */
+/** The delay after the last key press before the selected range is read. */
 const keyDebounceMs = 500;
 const bucketsPerLargeStep = 5;
 let keyTimer: ReturnType<typeof setTimeout> | undefined;
@@ -77,7 +77,7 @@ function renderBar(index: number, height: number, inside: boolean): ReturnType<t
   return svg`<rect class=${inside ? 'in' : 'out'} x=${index + 0.12} y=${100 - barHeight} width="0.76" height=${barHeight}></rect>`;
 }
 
-/** What is being chosen, else what is in the list. */
+/** Returns the brush that the user is moving, or else the one that covers the listed records. */
 function getShownBrush({ histogram, records, pendingRange, query }: HistogramInput): Brush | undefined {
   if (pendingRange !== null) {
     return rangeToBrush(histogram, { from: pendingRange.from, until: pendingRange.until - 1 });
@@ -190,8 +190,8 @@ function startDrag(event: PointerEvent, histogram: Histogram): void {
 }
 
 /**
- * Where the edge that is not being moved stands, as a share of the width; a little inside, so that rounding
- * keeps it.
+ * Returns the position of the edge that is not being dragged, as a fraction of the width. It is one pixel
+ * inside the brush, so that rounding does not move it.
  */
 function getAnchorEdge(draggedEdge: Element, left: number, width: number): number {
   const brush = draggedEdge.parentElement?.getBoundingClientRect();
@@ -220,13 +220,13 @@ function onEdgeKey(event: KeyboardEvent, edge: keyof Brush, brush: Brush, histog
   event.stopPropagation();
 }
 
-/** A brush that reaches to now goes on with what comes. */
+/** Reads the selected range. If it reaches the end of the histogram, reading continues with new records. */
 function readBrush(histogram: Histogram, range: TimeRange): void {
   const end = histogram.from + histogram.counts.length * histogram.stepMs;
   readTimeRange(range.from, range.until >= end ? null : range.until);
 }
 
-/** Times of day, or dates when it is about more than one. */
+/** Returns a formatter for the time of day, or for the date if the histogram spans several days. */
 function chooseTimeFormat({ from, stepMs, counts }: Histogram): (at: number) => string {
   return isSameDay(from, from + stepMs * counts.length) ? formatClock : formatShortDate;
 }

@@ -1,4 +1,7 @@
-/** Opens one message by its place, such as the next that a group will read, in the Messages view. */
+/**
+ * Opens a message in the Messages view by partition and offset, for example the next one that a group will
+ * read.
+ */
 import { effect } from '@preact/signals-core';
 import type { MessagesPhase, RecordPosition, SelectedRecord } from '../../src/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
@@ -10,7 +13,7 @@ const loadedPhases: ReadonlySet<MessagesPhase> = new Set(['live', 'ended', 'full
 
 let stopWaiting = (): void => {};
 
-/** Reads its partition from there on, and selects it as soon as it has been read. */
+/** Reads the partition from that offset, and selects the message once it has been loaded. */
 export function openMessage(topic: string, position: RecordPosition): void {
   stopWaiting();
   changeQuery({ topic, from: { kind: 'offset', offset: position.offset }, partitions: [position.partition] });
@@ -21,7 +24,7 @@ export function openMessage(topic: string, position: RecordPosition): void {
     const current = records.value;
     const isSameQuery = current !== null && JSON.stringify(current.query) === queryKey;
     if (JSON.stringify(query.value) !== queryKey) {
-      stopWaiting(); // Somebody has gone on to read something else.
+      stopWaiting(); // The user has switched to another query.
     } else if (isSameQuery && !hasRequestedSelection && loadedPhases.has(current.phase)) {
       hasRequestedSelection = true;
       post({ type: 'selectRecord', place: position, all: false });
@@ -39,7 +42,7 @@ function isAt(
   return selected?.partition === partition && selected.offset === offset;
 }
 
-/** In the middle, with what came before and after it. */
+/** Centres the row, so that its neighbours are visible. */
 function scrollToCentre(index: number): void {
   requestAnimationFrame(() => {
     const list = document.querySelector('.records .rows');

@@ -1,4 +1,4 @@
-/** Which partitions to read: a button with a list of checkboxes. */
+/** A button with a list of checkboxes that selects the partitions to read. */
 import { type Signal, signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
@@ -9,19 +9,19 @@ import { icon } from '../icons.ts';
 interface PickerOptions {
   readonly strings: PanelStrings;
   readonly partitions: number;
-  /** null = all. */
+  /** null selects all partitions. */
   readonly selected: readonly number[] | null;
   readonly onChoose: (chosen: readonly number[] | null) => void;
 }
 
-/** More checkboxes than this are no list to choose from. */
+/** A longer list of checkboxes would be unusable. */
 const maxListedPartitions = 200;
 
 export class PartitionPicker {
   readonly #id: string;
   readonly #open: Signal<boolean> = signal(false);
 
-  /** `id` is unique in the page. */
+  /** `id` must be unique in the page. */
   constructor(id: string) {
     this.#id = id;
   }

@@ -1,4 +1,4 @@
-/** What could not be read as asked, at the foot of the view; what works goes on above it. */
+/** Renders read errors at the bottom of the Messages view, while the rest of the view keeps working. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { MessagesProblem, MessagesState, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
@@ -6,7 +6,7 @@ import { button } from '../controls.ts';
 import { icon } from '../icons.ts';
 import { readAgain } from './recordsActions.ts';
 
-/** The reading as a whole; partitions that are read from elsewhere are a word in the status line. */
+/** Renders an error that affects all partitions. Problems of single partitions appear in the status line. */
 export function renderProblemBanner(
   records: MessagesState,
   strings: PanelStrings,

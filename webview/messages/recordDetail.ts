@@ -1,4 +1,4 @@
-/** One record in full: what is known of it, its key, its headers and its value. */
+/** Renders the details of one record: its metadata, key, headers and value. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {

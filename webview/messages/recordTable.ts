@@ -1,7 +1,7 @@
 /**
- * The records as a virtual grid: only the rows in view are in the page, however many there are. The newest is
- * row 0. The host tells the rows around those in view; one that is not known yet is an empty line for a
- * moment.
+ * Renders the records as a virtual grid, in which only the visible rows are in the DOM. Row 0 is the newest
+ * record. The host sends the rows around the visible ones, and a row that has not arrived yet is briefly
+ * empty.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { createRef, ref } from 'lit-html/directives/ref.js';
@@ -26,7 +26,7 @@ export interface RecordTableInput {
   readonly loading: boolean;
 }
 
-/** Rows drawn above and below those in view, so that a fast wheel meets no gap. */
+/** The number of extra rows above and below the viewport, which prevent gaps during fast scrolling. */
 const overscanRows = 8;
 const body = createRef<HTMLElement>();
 let resizeObserver: ResizeObserver | undefined;
@@ -62,7 +62,7 @@ export function renderRecordTable(input: RecordTableInput): TemplateResult {
   </div>`;
 }
 
-/** Keys of the list; true when one was used. */
+/** Handles the list's navigation keys. Returns true if the key was handled. */
 export function onListKey(event: KeyboardEvent): boolean {
   const selected = state.pendingSelection.value ?? state.selectedIndex.value;
   const page = Math.max(1, state.visibleCount.value - 1);
@@ -89,7 +89,7 @@ export function onListKey(event: KeyboardEvent): boolean {
   return true;
 }
 
-/** Puts a row in view, with as little movement as that takes. */
+/** Scrolls as little as possible to make a row visible. */
 export function scrollToRow(index: number): void {
   const element = body.value;
   if (element === undefined) {
@@ -137,7 +137,7 @@ function renderCells(
     ><span role="gridcell" class="num">${bytes}</span>`;
 }
 
-/** What stands in `i` goes where there is little room. */
+/** Renders a row's time. The stylesheet hides the parts in `<i>` when space is short. */
 export function renderRowTime(
   at: number,
   showsDate: boolean,
@@ -149,7 +149,7 @@ export function renderRowTime(
   return html`${showsDate ? html`<i>${date.slice(0, 5)} </i>` : nothing}${formatTimeOfDay(at).slice(0, 8)}<i>${formatTimeOfDay(at).slice(8)}</i>`;
 }
 
-/** Nothing for a record that is committed. */
+/** Renders nothing for a committed record. */
 export function renderUncommittedTag(
   uncommitted: UncommittedStatus | null,
   strings: PanelStrings,
@@ -159,7 +159,7 @@ export function renderUncommittedTag(
     : html`<span class="tag">${uncommitted === 'open' ? strings.openTag : strings.abortedTag}</span> `;
 }
 
-/** Before the bytes in a row. */
+/** Renders the warning icon that precedes data that could not be decoded. */
 function renderUndecodedIcon(reason: string | undefined): TemplateResult | typeof nothing {
   return reason === undefined
     ? nothing
@@ -191,7 +191,10 @@ function measure(): void {
   }
 }
 
-/** A page that comes back begins at the top, and the height of the list is the window's matter. */
+/**
+ * Measures the list when it is attached or resized. A restored page starts at the top, and the list's height
+ * depends on the window.
+ */
 function observeSize(element: Element | undefined): void {
   resizeObserver?.disconnect();
   if (element !== undefined) {

@@ -1,7 +1,4 @@
-/**
- * What a person can do in the Messages view: each function changes the state and tells the host. It renders
- * nothing.
- */
+/** The user's actions in the Messages view. Each function updates the state and notifies the host. */
 import { computed, effect } from '@preact/signals-core';
 import type {
   DashboardUpdate,
@@ -47,7 +44,8 @@ export const messagesModel: ViewModel = {
 };
 
 /**
- * Reads something else; what is left out stays, but partitions, an offset and a time end with their topic.
+ * Changes the query and reads again. Omitted fields keep their values, except that a new topic resets the
+ * partitions and any start offset or time.
  */
 export function changeQuery(change: Partial<MessagesQuery>): void {
   const previous = state.query.value;
@@ -82,12 +80,12 @@ export function readAgain(): void {
   post({ type: 'readRecords', query: state.query.value });
 }
 
-/** An offset or a time before one is typed: nothing is read yet. */
+/** Returns false while the start offset or time has not been entered yet. */
 function isComplete(from: MessagesFrom): boolean {
   return !((from.kind === 'offset' && from.offset < 0) || (from.kind === 'time' && from.at < 0));
 }
 
-/** Starts somewhere else; an offset or a time is asked for in the field beside. */
+/** Changes the kind of start position. For an offset or a time, reading starts after the user enters it. */
 export function startFrom(kind: MessagesFrom['kind']): void {
   if (kind === 'offset') {
     changeQuery({ from: { kind, offset: -1 } });
@@ -98,13 +96,13 @@ export function startFrom(kind: MessagesFrom['kind']): void {
   }
 }
 
-/** Opens the field for the time that is read from, or closes it again. */
+/** Opens or closes the field for the start time. */
 export function setEditingTime(isEditing: boolean): void {
   state.isEditingTime.value = isEditing;
   state.startInputError.value = null;
 }
 
-/** What was typed in the field for an offset or a time. */
+/** Validates the entered start offset or time, and reads from there. */
 export function submitStartPosition(text: string): void {
   const { from } = state.query.value;
   if (from.kind === 'offset') {
@@ -126,22 +124,24 @@ export function changeFilter(change: Partial<RecordsFilter>): void {
   state.filter.value = { ...state.filter.value, ...change };
 }
 
-/** Sorts the list, the latest or the highest offset at the top. */
+/** Sorts the list with the latest time or the highest offset at the top. */
 export function sortBy(order: MessagesOrder): void {
   state.order.value = order;
 }
 
-/** It was typed to its end: the host offers it again. */
+/** Adds the current filter to the recent filters. Called when the user has finished typing. */
 export function rememberFilter(): void {
   post({ type: 'rememberFilter', topic: state.query.value.topic, filter: state.filter.value });
 }
 
-/** Has one of the topic's filters chosen, or this one saved. */
+/** Makes the host prompt for a saved filter, or save the current one. */
 export function chooseFilter(): void {
   post({ type: 'chooseFilter', topic: state.query.value.topic, filter: state.filter.value });
 }
 
-/** Shows a record in full and holds the list; a row that is not known yet is chosen when it arrives. */
+/**
+ * Shows a record's details and pauses the list. A row that has not arrived yet is selected when it arrives.
+ */
 export function select(index: number): void {
   const row = state.rowAt(index);
   if (index < 0 || index >= state.total.value) {
@@ -170,7 +170,7 @@ export function showAll(position: RecordPosition): void {
   });
 }
 
-/** Closes the detail. The list goes on, unless it is held for another reason. */
+/** Closes the details. The list resumes unless it is paused for another reason. */
 export function clearSelection(): void {
   const previous = state.records.value;
   if (previous !== null) {
@@ -184,7 +184,7 @@ export function clearSelection(): void {
   }
 }
 
-/** The newest at the top again, and what comes with it. */
+/** Resumes the list with the newest record at the top. */
 export function resumeFollowing(): void {
   state.pauseReason.value = null;
   state.pendingSelection.value = null;
@@ -206,7 +206,7 @@ export function togglePause(): void {
   }
 }
 
-/** The list was scrolled so that this row is the first in view: away from the top it stands still. */
+/** Records the visible rows. The list pauses while it is scrolled away from the top. */
 export function handleScroll(first: number, count: number): void {
   state.firstVisible.value = first;
   state.visibleCount.value = count;
@@ -233,7 +233,7 @@ export function copySelected(part: RecordPart): void {
   }
 }
 
-/** Fills the Publish form with the record; nothing is sent. */
+/** Loads the selected record into the Publish form, without sending it. */
 export function editAndResend(): void {
   const position = getSelectedPosition();
   if (position !== undefined) {
@@ -241,7 +241,7 @@ export function editAndResend(): void {
   }
 }
 
-/** `['value', 'customer', 'name']` */
+/** Adds a column for a field path, such as `['value', 'customer', 'name']`. */
 export function addColumn(names: readonly (string | number)[]): void {
   post({ type: 'addColumn', names });
 }
@@ -258,7 +258,7 @@ export function exportRecords(): void {
   post({ type: 'exportRecords' });
 }
 
-/** To its original topic; the host asks first. */
+/** Sends the selected record back to its original topic. The host prompts for confirmation. */
 export function sendBack(): void {
   const position = getSelectedPosition();
   if (position !== undefined) {
@@ -266,7 +266,7 @@ export function sendBack(): void {
   }
 }
 
-/** All that are shown. */
+/** Sends all shown records back to their original topics. */
 export function sendAllBack(): void {
   post({ type: 'sendBack', place: null });
 }
@@ -275,7 +275,7 @@ export function setHistogramRange(range: TimeRange | null): void {
   post({ type: 'recordsRange', range });
 }
 
-/** Reads what the brush selects; `until` null = to the end, and what comes. */
+/** Reads a time range. If `until` is null, reading continues with new records. */
 export function readTimeRange(at: number, until: number | null): void {
   state.pendingRange.value = null;
   changeQuery({ from: { kind: 'time', at: Math.max(0, Math.round(at)), until: until && Math.round(until) } });
@@ -296,7 +296,7 @@ function getSelectedPosition(): RecordPosition | undefined {
   return selected ? { partition: selected.partition, offset: selected.offset } : undefined;
 }
 
-/** Takes one message of the host, and reads the topic that it asks for, or the only one there is. */
+/** Applies a message from the host, then reads the requested topic, or the cluster's only topic. */
 function handleMessage(message: DashboardUpdate): void {
   state.receive(message);
   keepSelectionInPlace();
@@ -324,13 +324,13 @@ function handleMessage(message: DashboardUpdate): void {
   }
 }
 
-/** Where the selected record stood last; messages from before the selection know nothing of it. */
+/**
+ * The last known position of the selected record. Updates that were sent before the selection do not include
+ * it.
+ */
 let lastSelected: MessagesState['selected'] = null;
 
-/**
- * Rows that came at the moment of the selection, or that another filter shows, move the list and not the
- * selected row.
- */
+/** Scrolls so that the selected row stays in place when late rows or a new filter change its index. */
 function keepSelectionInPlace(): void {
   const selected = state.records.value?.selected ?? null;
   if (selected === null || lastSelected === null || selected.index < 0) {
@@ -344,10 +344,7 @@ function keepSelectionInPlace(): void {
   }
 }
 
-/**
- * Says what to read and to show; from then on the filter as it is typed, and the rows as the list is
- * scrolled.
- */
+/** Sends the initial query, then keeps the host informed of the filter, the order and the visible rows. */
 function start(): void {
   if (isComplete(state.query.value.from)) {
     post({ type: 'readRecords', query: state.query.value });

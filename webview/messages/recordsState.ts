@@ -1,4 +1,4 @@
-/** What the Messages view shows, as signals, and how the host's messages change them. */
+/** The state of the Messages view, and the handler that updates it from the host's messages. */
 import { computed, signal } from '@preact/signals-core';
 import type {
   DashboardUpdate,
@@ -16,17 +16,17 @@ import type {
 
 export type ValueFormat = 'raw' | 'pretty' | 'hex';
 
-/** Why the list stands still, besides a selection. */
+/** The reason why the list is paused, other than a selection. */
 export type PauseReason = 'pause' | 'scroll' | null;
 
 export type FixedColumn = 'time' | 'partition' | 'offset' | 'key' | 'size';
-/** Those that were added have their expression in the name. */
+/** The name of a custom column is `=` followed by its expression. */
 export type ColumnName = FixedColumn | `=${string}`;
 
 export const rowHeight = 22;
 const prefetchRows = 100;
 
-/** What is chosen to be read. */
+/** The query that the user has selected. */
 export const query = signal<MessagesQuery>({
   topic: '',
   from: { kind: 'tail' },
@@ -35,7 +35,7 @@ export const query = signal<MessagesQuery>({
 });
 export const filter = signal<RecordsFilter>({ text: '', mode: 'text', matchCase: false });
 export const order = signal<MessagesOrder>('time');
-/** The host's word on it; null before the first. */
+/** The last state from the host, or null before the first. */
 export const records = signal<MessagesState | null>(null);
 export const rows = signal<RecordRows>({ first: 0, total: 0, items: [] });
 export const detail = signal<RecordDetail | null>(null);
@@ -43,31 +43,31 @@ export const histogram = signal<Histogram | null>(null);
 export const histogramError = signal<{ readonly name: string; readonly message: string } | null>(null);
 export const result = signal<MessagesActionResult | null>(null);
 export const pauseReason = signal<PauseReason>(null);
-/** Where the selection goes as soon as its row is known. */
+/** The index of the row to select as soon as it arrives. */
 export const pendingSelection = signal<number | null>(null);
-/** How a person wants to see values, by topic. */
+/** The user's preferred value format for each topic. */
 export const formats = signal<Readonly<Record<string, ValueFormat>>>({});
-/** Widths in px that a person has chosen. */
+/** The column widths in pixels that the user has set. */
 export const widths = signal<Partial<Readonly<Record<ColumnName, number>>>>({});
-/** The brush while it is being moved. */
+/** The range of the histogram's brush while the user moves it. */
 export const pendingRange = signal<TimeRange | null>(null);
-/** What was typed as an offset or a time and is none. */
+/** Set if the entered start offset or time is invalid. */
 export const startInputError = signal<'offset' | 'time' | null>(null);
 
-/** The time that is read from stands in its field, and not beside the filter. */
+/** True while the start time is shown in its input field instead of as a chip in the filter box. */
 export const isEditingTime = signal(false);
 
-/** First row in view, and how many fit. */
+/** The index of the first visible row. */
 export const firstVisible = signal(0);
 export const visibleCount = signal(30);
 
-/** The rows that should be known: those in view, and some around them. */
+/** The rows to request from the host: the visible ones and some around them. */
 export const requestedWindow = computed(() => {
   const first = Math.max(0, Math.floor((firstVisible.value - prefetchRows) / prefetchRows) * prefetchRows);
   return { first, count: Math.ceil((visibleCount.value + 3 * prefetchRows) / prefetchRows) * prefetchRows };
 });
 
-/** Rows of the whole list. */
+/** The number of rows in the whole list. */
 export const total = computed(() => rows.value.total);
 export const selectedIndex = computed(() => records.value?.selected?.index ?? -1);
 
@@ -75,7 +75,7 @@ export function rowAt(index: number): RecordRow | undefined {
   return rows.value.items[index - rows.value.first];
 }
 
-/** Takes one message of the host. */
+/** Applies a message from the host. */
 export function receive(message: DashboardUpdate): void {
   switch (message.type) {
     case 'records':

@@ -1,4 +1,4 @@
-/** The Messages view: toolbar, histogram, table and detail. It arranges; the parts draw themselves. */
+/** Lays out the Messages view: toolbar, histogram, table and details. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
@@ -93,7 +93,7 @@ function renderList(input: MessagesInput, loading: boolean): TemplateResult | ty
   return renderEmptyList(records, strings, numbers);
 }
 
-/** By itself, since it changes with every frame while it is scrolled. */
+/** Rendered as an island, because it changes on every frame during scrolling. */
 function renderTable(): TemplateResult | typeof nothing {
   const strings = frame.strings.value;
   const records = state.records.value;

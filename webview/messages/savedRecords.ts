@@ -1,4 +1,4 @@
-/** The choices of the Messages view as they come back after the page was hidden or VS Code restarted. */
+/** Parses the saved state of the Messages view after the page was hidden or VS Code restarted. */
 import type {
   MessagesFrom,
   MessagesOrder,

@@ -1,4 +1,7 @@
-/** What is said of schemas: which one has decoded a key or value, why none has, and the way to another. */
+/**
+ * Renders schema information: the schema that decoded a key or value, the reason why decoding failed, and the
+ * button to select another schema.
+ */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
@@ -14,13 +17,13 @@ import { icon } from '../icons.ts';
 
 export const schemaTypeNames = { AVRO: 'Avro', PROTOBUF: 'Protobuf', JSON: 'JSON Schema' } as const;
 
-/** Above a key or value in the detail; nothing for plain text. */
+/** Renders the line above a key or value in the details. Plain text has none. */
 export function renderSchemaLine(
   side: Side,
   { bytes, text, decoding }: RecordBytes,
   strings: PanelStrings,
 ): TemplateResult | typeof nothing {
-  // Protobuf whose first field is a string begins with a line feed, and may pass for text.
+  // Protobuf data whose first field is a string starts with a line feed, so it can look like text.
   if (decoding === undefined && text && (bytes[0] ?? 0x20) >= 0x20) return nothing;
   const warning = decoding?.unknownFields
     ? fillPlaceholders(strings.unknownFields, decoding.unknownFields)
@@ -33,7 +36,7 @@ export function renderSchemaLine(
   </div>`;
 }
 
-/** Above the list. */
+/** Renders a registry or settings problem above the list. */
 export function renderSchemaBanner(
   records: MessagesState | null,
   strings: PanelStrings,
@@ -46,7 +49,7 @@ export function renderSchemaBanner(
     : nothing;
 }
 
-/** `shop.Order · orders-value, version 3 · ID 7` */
+/** Renders a name such as `shop.Order · orders-value, version 3 · ID 7`. */
 function renderSchemaName(
   side: Side,
   { kind, name, file, subject, version, id }: SchemaInfo,

@@ -1,5 +1,6 @@
 /**
- * The status line of the Messages view: how much is shown of what was read, and why the list stands still.
+ * Renders the status line of the Messages view: how many of the records read are shown, and why the list is
+ * paused.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
@@ -58,7 +59,7 @@ function renderCounts({ strings, numbers }: StatusInput, records: MessagesState)
     ${phase === 'cancelled' ? html`<span>${strings.cancelled}</span>` : nothing}`;
 }
 
-/** How much the list keeps, once that matters. */
+/** Renders the retention limit when it is relevant. */
 function renderLimit(
   { strings, numbers }: StatusInput,
   records: MessagesState,
@@ -157,7 +158,7 @@ export function describeActionResult(
   }
 }
 
-/** A sentence whose values stand out. */
+/** Fills in a template's placeholders in bold. */
 function renderWithBoldValues(template: string, ...values: readonly string[]): TemplateResult {
   const pieces = template.split(/(\{\d+\})/);
   return html`<span>${pieces.map((piece) => {

@@ -1,4 +1,4 @@
-/** The Messages view as the frame sees it: where its parts come from, its status line and keys. */
+/** The Messages tab: connects the view to its state, and provides its status line and keyboard shortcuts. */
 import * as frame from '../state.ts';
 import type { View } from '../view.ts';
 import {
@@ -79,7 +79,7 @@ function onKey(event: KeyboardEvent): boolean {
   }
 }
 
-/** From the inside out: the detail closes, then the reading ends that still loads. */
+/** Closes the details if they are open, and otherwise cancels loading. */
 function handleEscape(hasSelection: boolean): boolean {
   if (hasSelection) {
     clearSelection();

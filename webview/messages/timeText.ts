@@ -1,11 +1,11 @@
-/** Times of the Messages view as a person writes and reads them. Pure. */
+/** Parses and formats times for the Messages view. */
 import { parseTimeAgo } from '../../src/base/duration.ts';
 import { fromTimeParts, toTimeParts } from '../timeZone.ts';
 import { formatClock } from '../words.ts';
 
 /**
- * `14:05`, `14:05:30`, `2026-11-22 14:05`, `10m` (ago), or milliseconds since the epoch; undefined for
- * anything else.
+ * Parses `14:05`, `14:05:30`, `2026-11-22 14:05`, `10m` (ten minutes ago), or milliseconds since the epoch.
+ * Returns undefined for anything else.
  */
 export function parseTime(text: string, now: number): number | undefined {
   const trimmed = text.trim();
@@ -45,12 +45,12 @@ function parseLocalTime(text: string, now: number): number | undefined {
   });
 }
 
-/** `14:07:21.047` */
+/** Formats a time as `14:07:21.047`. */
 export function formatTimeOfDay(at: number): string {
   return `${formatClock(at)}.${String(toTimeParts(at).millisecond).padStart(3, '0')}`;
 }
 
-/** `11-22 14:07`, for an axis that spans days; `2019-11-22` for another year than that of `now`. */
+/** Formats a time as `11-22 14:07`, or as `2019-11-22` if it is in another year than `now`. */
 export function formatShortDate(at: number, now = Date.now()): string {
   const { year, month, day } = toTimeParts(at);
   const date = `${padTwoDigits(month)}-${padTwoDigits(day)}`;
@@ -61,7 +61,7 @@ export function isSameDay(a: number, b: number): boolean {
   return toDayKey(a) === toDayKey(b);
 }
 
-/** `5 s`, `2 min`, `3 h`, `7 d`. */
+/** Formats a duration as `5 s`, `2 min`, `3 h` or `7 d`. */
 export function formatBucketWidth(milliseconds: number): string {
   const seconds = milliseconds / 1_000;
   if (seconds < 60) {
@@ -74,7 +74,7 @@ export function formatBucketWidth(milliseconds: number): string {
       : `${seconds / 86_400} d`;
 }
 
-/** `0:52`, `12:04`, `3:00:00`, and from two days on `5 d`. */
+/** Formats a duration as `0:52`, `12:04` or `3:00:00`, and as `5 d` if it is two days or more. */
 export function formatRangeLength(milliseconds: number): string {
   const seconds = Math.round(milliseconds / 1_000);
   if (seconds >= 172_800) {

@@ -1,5 +1,6 @@
 /**
- * What to read and what of it to show: topic, start, partitions, filter, and beside them pause and export.
+ * Renders the toolbar of the Messages view: topic, start position, partitions, filter, and the pause and
+ * export buttons.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
@@ -157,7 +158,7 @@ function formatIfSet(value: number, format: (value: number) => string): string {
   return value < 0 ? '' : format(value);
 }
 
-/** The time that is read is a filter, too: it stands among them until it is removed. */
+/** Renders the selected time range as a removable chip in the filter box, because it also limits the list. */
 function renderTimeChip({
   strings,
   query: { from },
@@ -232,11 +233,11 @@ function renderFilterField(input: ToolbarInput): TemplateResult {
   </span>`;
 }
 
-/** From the filter to the list it leaves. */
+/** Moves the focus from the filter to the list. */
 function onFilterKey(event: KeyboardEvent): void {
   if (event.key === 'Escape' || event.key === 'ArrowDown' || event.key === 'Enter') {
     event.preventDefault();
-    rememberFilter(); // Without a list the field keeps the focus, and no change is told.
+    rememberFilter(); // Without a list, the field keeps the focus and fires no change event.
     document.getElementById('records')?.focus();
   }
 }

@@ -1,4 +1,4 @@
-/** What is said of the records that the filter could not judge, and the way to them and back. */
+/** Describes the records that the filter could not evaluate, with a button that switches to them and back. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
@@ -23,7 +23,7 @@ export function renderUnevaluated(
     <button type="button" class="mini" @click=${() => showUnevaluated(!unevaluated.only)}>${unevaluated.only ? strings.showPassing : strings.showUnjudged}</button></span>`;
 }
 
-/** Only these, or again what the filter lets through. */
+/** Shows only the unevaluated records, or the matching records again. */
 export function showUnevaluated(only: boolean): void {
   post({ type: 'showUnjudged', only });
 }

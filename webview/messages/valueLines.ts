@@ -1,18 +1,18 @@
 /**
- * A value as numbered lines: as it is, or JSON set out so that it can be read. Lines come one at a time, so
- * that who shows a huge value can stop in between. Pure.
+ * Splits a value into numbered lines, either unchanged or as pretty-printed JSON. Lines are generated lazily,
+ * so that the caller can pause while it processes a large value.
  */
 import type { Token } from '../token.ts';
 
 export interface ValueLine {
-  /** undefined = goes on from the line above. */
+  /** undefined for the continuation of a wrapped line. */
   readonly number: number | undefined;
   readonly tokens: readonly Token[];
 }
 
-/** Characters of a line that is shown as one. */
+/** Longer lines are wrapped. */
 const maxLineLength = 1_000;
-/** A list or object without another in it stays on one line when it is no longer than this. */
+/** An array or object without nested ones stays on one line up to this length. */
 const maxInlineLength = 72;
 const indent = '  ';
 
@@ -27,8 +27,8 @@ export function* rawLines(text: string): Generator<ValueLine> {
 }
 
 /**
- * JSON with a line for each item. It takes what is cut off or not quite JSON as it comes, and changes no
- * digit.
+ * Pretty-prints JSON with one item per line. It tolerates truncated and invalid JSON, and preserves the
+ * digits of numbers.
  */
 export function* prettyLines(text: string): Generator<ValueLine> {
   const lexer = new Lexer(text);
@@ -67,7 +67,7 @@ export function* prettyLines(text: string): Generator<ValueLine> {
   }
 }
 
-/** Adds a token; a string before a colon is a key. */
+/** Adds a token to the line. A colon turns the preceding string into a key. */
 function pushToken(line: Token[], token: Token): void {
   const last = line.at(-1);
   if (token.text === ':' && last?.kind === 'string') {
@@ -85,7 +85,7 @@ const lexeme = new RegExp(
   'gsy',
 );
 
-/** `start` is where the text begins in the value. */
+/** A tolerant JSON lexer. `start` is the offset of the text within the whole value. */
 export class Lexer {
   readonly #text: string;
   readonly #start: number;
@@ -96,7 +96,7 @@ export class Lexer {
     this.#start = start;
   }
 
-  /** Where the last token ends; what is set here is passed over. */
+  /** The end offset of the last token. Setting it skips text. */
   get at(): number {
     return this.#lexeme.lastIndex;
   }
@@ -129,7 +129,10 @@ function createToken(
   return { kind: isKeyword ? 'word' : 'plain', text: punctuation ?? word ?? '' };
 }
 
-/** Where a group that began before `start` ends, if it is short and holds no other. */
+/**
+ * Returns the end of the array or object that opens just before `start`, if it is short and has no nested
+ * ones.
+ */
 function findInlineEnd(text: string, start: number): number | undefined {
   let inString = false;
   for (let at = start; at < text.length && at - start < maxInlineLength; at++) {
@@ -148,7 +151,7 @@ function findInlineEnd(text: string, start: number): number | undefined {
   return undefined;
 }
 
-/** `{ "sku": "TS-1180-M", "qty": 2 }`, `[1, 2]`. */
+/** Formats an array or object on one line, such as `{ "sku": "TS-1180-M", "qty": 2 }` or `[1, 2]`. */
 function formatInline(group: string, start: number): readonly Token[] {
   const lexer = new Lexer(group.slice(1, -1), start);
   const inside: Token[] = [];
@@ -160,7 +163,7 @@ function formatInline(group: string, start: number): readonly Token[] {
   return [open, ...inside, { kind: 'plain', text: `${space}${group.at(-1)}` }];
 }
 
-/** A line, and as many more as it is too long for. */
+/** Yields the line, wrapped into several if it is too long. */
 function* wrapLine(number: number, tokens: readonly Token[]): Generator<ValueLine> {
   let line: Token[] = [];
   let length = 0;

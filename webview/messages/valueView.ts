@@ -1,4 +1,4 @@
-/** A value in the form one wants to see it in: as it is, set out, or its bytes. */
+/** Renders a value as raw text, pretty-printed JSON, or hex. */
 import { html, type TemplateResult } from 'lit-html';
 import type { PanelStrings, RecordBytes, RecordDetail } from '../../src/dashboard/dashboardProtocol.ts';
 import type { Token } from '../token.ts';
@@ -21,17 +21,17 @@ interface PreparedValue {
 
 let prepared: PreparedValue | undefined;
 
-/** What a schema has made of the bytes, else these. */
+/** Returns the JSON that a schema decoded, or else the raw bytes. */
 export function getDisplayBytes(field: RecordBytes): RecordBytes {
   return field.decoding?.json ?? field;
 }
 
-/** Whether the value is JSON; one that is cut may be, if it begins like it. */
+/** Returns true if the value is JSON. A truncated value counts if it starts like JSON. */
 export function isJson(detail: RecordDetail): boolean {
   return prepareValue(detail).json;
 }
 
-/** The form to show when a person has chosen none that fits. */
+/** Returns the preferred format if it applies to this value, and otherwise a suitable default. */
 export function resolveValueFormat(detail: RecordDetail, preferred: ValueFormat | undefined): ValueFormat {
   if (detail.value === null || !getDisplayBytes(detail.value).text) {
     return preferred === 'raw' ? 'raw' : 'hex';
@@ -82,7 +82,7 @@ function prepareValue(detail: RecordDetail): PreparedValue {
   return prepared;
 }
 
-/** Longer values are not parsed to find out: that they begin like JSON is enough. */
+/** Longer values are not parsed. They count as JSON if they start like it. */
 const maxParsedLength = 256 * 1024;
 
 function looksLikeJson(text: string, value: RecordBytes | null): boolean {
@@ -106,7 +106,10 @@ function renderLine(line: ValueLine | undefined, text: string, strings: PanelStr
   )}</span></div>`;
 }
 
-/** A key adds its field to the table. Those who use no mouse have the button in the table's header. */
+/**
+ * Renders a token. Clicking a key adds its field as a column. Keyboard users have the button in the table's
+ * header.
+ */
 function renderToken(
   { kind, text: tokenText, at }: Token,
   text: string,

@@ -1,11 +1,9 @@
-/**
- * What a number of consumers means for a number of partitions, in the few words that stand beside it. Pure.
- */
+/** Describes briefly how a number of consumers would share the partitions. */
 
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
 
-/** `own` are members of the group that are no practice consumers. */
+/** `otherMembers` is the number of group members that are not practice consumers. */
 export function describeConsumerCount(
   practiceMembers: number,
   otherMembers: number,

@@ -1,17 +1,16 @@
 /**
- * Practice consumers that could not join, in words: which, why, and what can be done. A group they never
- * joined cannot show them, so somebody has to say it. Pure.
+ * Describes the practice consumers that could not join their group. The group's member list cannot show them.
  */
 import type { PanelStrings, PracticeRow } from '../../src/dashboard/dashboardProtocol.ts';
 
 interface PracticeFailure {
-  /** Those that failed in the same way. */
+  /** The consumers that failed with this error. */
   readonly names: readonly string[];
-  /** Kafka's name and the sentence that goes with it. */
+  /** Kafka's error name and its message. */
   readonly error: string;
 }
 
-/** What keeps practice consumers out of their group, one entry for each error. */
+/** Returns one entry for each distinct error that keeps practice consumers from joining. */
 export function groupPracticeFailures(
   rows: readonly PracticeRow[],
   strings: PanelStrings,
@@ -26,7 +25,7 @@ export function groupPracticeFailures(
   }));
 }
 
-/** The error of one of them; Kafka's own words unless there is more to say about it. */
+/** Returns a consumer's error. Uses Kafka's message, unless there is a more helpful one. */
 export function describePracticeError({ error }: PracticeRow, strings: PanelStrings): string {
   if (error === null) {
     return strings.phaseFailed;

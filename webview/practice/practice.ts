@@ -1,4 +1,7 @@
-/** Practice consumers: how many and how fast. The same line stands at the top of Publish and of Groups. */
+/**
+ * Renders the bar that sets the number and rate of practice consumers, at the top of the Publish and Groups
+ * views.
+ */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
@@ -25,20 +28,20 @@ const rates = [1, 5, 10, 20, 50, 100, 200, 500, 1_000];
 export interface PracticeInput {
   readonly strings: PanelStrings;
   readonly numbers: NumberFormatter;
-  /** Those in this group on this topic. */
+  /** The practice consumers in this group on this topic. */
   readonly running: readonly PracticeRow[];
-  /** How many are wanted: what was pressed last, before the host has followed. */
+  /** The requested number of consumers. The host may not have started them yet. */
   readonly count: number;
   readonly canAddConsumers: boolean;
   readonly setCount: (count: number) => void;
 }
 
-/** Only consumer groups take practice consumers. */
+/** Returns true for share and streams groups, which practice consumers cannot join. */
 export function isUnsupportedGroupType({ kind }: GroupSnapshot): boolean {
   return kind === 'share' || kind === 'streams';
 }
 
-/** What those that run speak, and what the next would. */
+/** Returns the protocol of the running consumers, or the selected one if none is running. */
 export function getEffectiveProtocol(
   practice: PracticeStatus,
   running: readonly PracticeRow[],
@@ -47,7 +50,7 @@ export function getEffectiveProtocol(
   return running.length > 0 ? practice.protocol : selected;
 }
 
-/** The practice consumers of a group on a topic; they run in one place at a time. */
+/** Returns the practice consumers of a group on a topic. They all run on one group and topic at a time. */
 export function getRunningConsumers(practice: PracticeStatus, target: WatchTarget): readonly PracticeRow[] {
   return practice.group === target.group && practice.topic === target.topic ? practice.consumers : [];
 }
@@ -55,16 +58,16 @@ export function getRunningConsumers(practice: PracticeStatus, target: WatchTarge
 export interface PracticeBarInput extends PracticeInput {
   readonly target: WatchTarget;
   readonly partitions: number;
-  /** The watched group, when it is the one the consumers are in. */
+  /** The watched group, if it is the consumers' group. */
   readonly snapshot: GroupSnapshot | undefined;
-  /** Of those that run, or of the next. */
+  /** The protocol of the running consumers, or of the next ones. */
   readonly protocol: PracticeProtocol;
   readonly support: ProtocolSupport | undefined;
-  /** Practice consumers that run for another group or topic. */
+  /** The practice consumers, if they are running on another group or topic. */
   readonly elsewhere: PracticeStatus | undefined;
 }
 
-/** One line: 0 to 5 consumers, their speed, and what the number means; `end` stands at its end. */
+/** Renders the bar with the consumer count (0 to 5), the rate, and a hint. `end` is appended to it. */
 export function renderPracticeBar(
   input: PracticeBarInput,
   end: TemplateResult | typeof nothing = nothing,
@@ -96,7 +99,7 @@ function renderControls(input: PracticeBarInput, otherMembers: number): Template
     ${renderProtocolDropdown(input)}`;
 }
 
-/** What keeps them out of their group, else what their number means. */
+/** Renders the error that keeps the consumers from joining, or else a hint about their number. */
 function renderHint(input: PracticeBarInput, otherMembers: number): TemplateResult {
   const { strings, target, count, elsewhere, partitions, snapshot } = input;
   const [failure] = groupPracticeFailures(input.running, strings);
@@ -118,8 +121,8 @@ function renderHint(input: PracticeBarInput, otherMembers: number): TemplateResu
 }
 
 /**
- * Kafka's own words, as in `group.protocol`. Where the cluster does not serve the new one, the control says
- * why.
+ * Renders the `group.protocol` values. If the cluster does not support the consumer protocol, the tooltip
+ * explains why.
  */
 function renderProtocolDropdown({
   strings,
@@ -141,13 +144,13 @@ function renderProtocolDropdown({
   });
 }
 
-/** undefined when each has its own. */
+/** Returns the rate that all consumers share, or undefined if their rates differ. */
 function getCommonRate(running: readonly PracticeRow[]): number | undefined {
   const [rate = defaultRate, ...others] = new Set(running.map((row) => row.messagesPerSecond));
   return others.length === 0 ? rate : undefined;
 }
 
-/** The speed of one of them by name, or of all. */
+/** Renders the rate of the named consumer, or of all consumers if `name` is null. */
 export function renderRateDropdown(
   { strings, numbers }: PracticeInput,
   name: string | null,

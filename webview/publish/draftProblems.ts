@@ -1,9 +1,9 @@
-/** What is wrong with some fields of the form, under them. */
+/** Renders validation problems below the form fields that they belong to. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { DraftProblem } from '../../src/dashboard/dashboardProtocol.ts';
 import { icon } from '../icons.ts';
 
-/** Announced, since it answers a press. */
+/** The problems have the alert role, because they appear in response to a click. */
 export function renderFieldProblems(
   problems: readonly DraftProblem[],
   ...fields: readonly DraftProblem['field'][]

@@ -1,4 +1,4 @@
-/** The choice beside a key, a value or a header: in which form it is written. */
+/** Renders the format dropdown next to a key, value or header. */
 import { html, type TemplateResult } from 'lit-html';
 import { dropdown } from '../controls.ts';
 import { convertFormat, formats, parseSchemaFormat } from './formats.ts';
@@ -7,12 +7,12 @@ interface FormatPickerOptions {
   readonly label: string;
   readonly format: string;
   readonly text: string;
-  /** Formats that not every field has. */
+  /** The formats that only this kind of field supports. */
   readonly extraFormats: readonly string[];
   readonly onChoose: (format: string, text: string) => void;
 }
 
-/** A format that came from a file stays among them. */
+/** An unknown format from a `.kafka` file is added to the options. */
 export function renderFormatPicker({
   label,
   format,

@@ -1,9 +1,9 @@
 /**
- * In which form a key, a value or a header is written: the formats of `.kafka` files, and what says that
- * there are no bytes. Pure.
+ * The formats of keys, values and headers. They are the formats of `.kafka` files, plus markers for empty and
+ * null data.
  */
 
-/** As `src/kafkaFile/producerText.ts` and `jsonPragmas.ts` have them. */
+/** These match `src/kafkaFile/producerText.ts` and `jsonPragmas.ts`. */
 export const emptyFormat = 'empty';
 export const nullFormat = 'null';
 
@@ -20,22 +20,22 @@ export const formats: readonly string[] = [
   'float',
 ];
 
-/** For keys and values, whose text is JSON then. */
+/** The schema-based formats for keys and values. Their text is JSON. */
 export const schemaFormats: readonly string[] = ['avro', 'protobuf', 'json-schema'];
 
-/** `avro` of `avro(order.avsc)`; undefined for a format without a schema. */
+/** Returns `avro` for `avro(order.avsc)`, or undefined for a format without a schema. */
 export function parseSchemaFormat(format: string): string | undefined {
   return schemaFormats.find((name) => name === format.split('(')[0]?.trim());
 }
 
-/** Bytes that are written in base64 or hex; undefined in any other format. */
+/** Returns the number of bytes that Base64 or hex text encodes, or undefined for other formats. */
 export function countEncodedBytes(text: string, format: string): number | undefined {
   const { length } = text.replace(/[\s=]/g, '');
   if (format === 'string(base64)') return Math.floor((length * 3) / 4);
   return format === 'string(hex)' ? Math.floor(length / 2) : undefined;
 }
 
-/** Bytes stay the same from base64 to hex and back. Any other text stays as it is typed. */
+/** Converts text between Base64 and hex, preserving the bytes. Other text is returned unchanged. */
 export function convertFormat(text: string, from: string, to: string): string {
   const compact = text.replace(/\s/g, '');
   if (from === 'string(base64)' && to === 'string(hex)' && /^[\w+/-]*={0,2}$/.test(compact)) {

@@ -1,4 +1,4 @@
-/** The headers of the form: a row each, and an empty one to type the next into. */
+/** Renders the form's headers, one per row, followed by an empty row for a new one. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
@@ -20,7 +20,7 @@ export function renderHeaders({ strings, draft, problems }: FormInput): Template
   </div>`;
 }
 
-/** Says what `{{'…'}}` is, where there is one. */
+/** Renders the explanation of `{{'…'}}` for a field that contains it. */
 export function renderLiteralHint(isShown: boolean, strings: PanelStrings): TemplateResult | typeof nothing {
   return isShown ? html`<div class="hint">${strings.literalMeans}</div>` : nothing;
 }

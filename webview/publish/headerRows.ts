@@ -1,19 +1,19 @@
-/**
- * The header rows of the form: what they become when one is edited. Pure; the empty row at the end is shown,
- * not kept.
- */
+/** Edits the header rows of the form. The empty last row is displayed but not stored. */
 export interface HeaderRow {
   readonly key: string;
   readonly value: string;
   readonly format?: string | undefined;
 }
 
-/** The rows as shown: the kept ones and an empty one to type into. */
+/** Returns the stored rows followed by an empty one. */
 export function withEmptyRow(rows: readonly HeaderRow[]): readonly HeaderRow[] {
   return [...rows, { key: '', value: '' }];
 }
 
-/** The rows after one field of row `index` changed; typing into the empty row makes the next one. */
+/**
+ * Returns the rows after a change to row `index`. Editing the empty row adds a header, and trailing empty
+ * rows are removed.
+ */
 export function editRow(
   rows: readonly HeaderRow[],
   index: number,

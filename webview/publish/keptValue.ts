@@ -1,6 +1,6 @@
 /**
- * The host keeps a large value while the page is hidden or closed. It gets it in parts: all at once would
- * hold the page up, and so would the page's own state.
+ * Sends a large value to the host, which stores it while the page is hidden or closed. It is sent in parts,
+ * because one message or the page's own state would block the page.
  */
 import { effect } from '@preact/signals-core';
 import { post } from '../host.ts';
@@ -10,7 +10,7 @@ import { draft } from './publishState.ts';
 const partLength = 256 * 1024;
 let syncedValue = '';
 
-/** From now on, whenever there is another one. */
+/** Starts sending the large value whenever it changes. */
 export function syncLargeValues(): void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const send = (from: number): void => {
@@ -28,7 +28,7 @@ export function syncLargeValues(): void {
   });
 }
 
-/** The host has it already. */
+/** Records that the host already has this value. */
 export function markSynced(value: string): void {
   syncedValue = value;
 }

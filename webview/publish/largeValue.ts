@@ -1,6 +1,6 @@
 /**
- * Values that are too long for a text field: the browser takes its time for each of their lines. Such a value
- * is kept and sent whole, and its beginning is shown. Pure.
+ * Handles values that are too long for a textarea, where the browser lays out every line. Such a value is
+ * stored and sent in full, but only its start is shown.
  */
 
 const maxEditableLength = 64 * 1024;
@@ -10,7 +10,7 @@ export function isLarge(value: string): boolean {
   return value.length > maxEditableLength;
 }
 
-/** What the form shows of a value, and looks at when it draws itself. */
+/** Returns the part of a value that the form shows and analyzes. */
 export function truncateForDisplay(value: string): string {
   return isLarge(value) ? `${value.slice(0, previewLength)}…` : value;
 }

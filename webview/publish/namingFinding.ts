@@ -1,6 +1,6 @@
 /**
- * The linter's word on the topic in the form: what is wrong, the suggested name segment by segment, and what
- * one can do. It informs; only Kafka's own rule takes the way to send away.
+ * Renders the linter's result for the form's topic name: the problem, the suggested name by segment, and the
+ * actions. Only a name that Kafka itself rejects blocks publishing.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
@@ -34,7 +34,7 @@ export function renderNameProblem(
   </div>`;
 }
 
-/** What only the person knows is selected, to be typed over. */
+/** Applies the suggestion and selects its placeholder, so that the user can type over it. */
 function useName(suggestion: string, placeholder: TopicNameProblem['placeholder']): void {
   changeDraft({ topic: suggestion });
   if (placeholder === null) return;

@@ -1,7 +1,4 @@
-/**
- * What a person can do in the Publish view: each function changes the state and tells the host. It renders
- * nothing.
- */
+/** The user's actions in the Publish view. Each function updates the state and notifies the host. */
 import { computed, effect } from '@preact/signals-core';
 import { nanoid } from 'nanoid';
 import type { DashboardUpdate, Draft, PublishResult } from '../../src/dashboard/dashboardProtocol.ts';
@@ -17,7 +14,7 @@ import { parseDraft } from './savedDraft.ts';
 import { checkWhileTyping, handleSchemaMessage } from './schemaState.ts';
 
 const inspectDebounceMs = 120;
-/** The value before it became a large one. */
+/** The value that the form had before it became large. */
 let smallValue = '';
 
 export const publishModel: ViewModel = {
@@ -54,12 +51,14 @@ export function changeDraft(change: Partial<Draft>): void {
   }
 }
 
-/** What was there before comes back. */
+/** Removes the large value and restores the previous one. */
 export function removeLargeValue(): void {
   changeDraft({ value: smallValue });
 }
 
-/** Sends the form; `copies` instead of the form's own number. Does nothing while an earlier send runs. */
+/**
+ * Publishes the form. `copies` overrides the form's count. Does nothing while another send is in progress.
+ */
 export function publish(copies = state.draft.value.copies): void {
   const draft = { ...state.draft.value, copies };
   if (state.sending.value !== null || !canPublish()) {
@@ -77,7 +76,7 @@ export function cancelPublish(): void {
   if (id !== undefined) post({ type: 'cancelPublish', id });
 }
 
-/** What the first button of the form does: one press, or the start and the end of a schedule. */
+/** Runs the form's primary button, which publishes once or starts or stops a schedule. */
 export function runPrimaryAction(): void {
   if (state.schedule.value !== null) post({ type: 'stopSchedule' });
   else if (state.draft.value.every === '') publish();
@@ -104,7 +103,7 @@ function withoutEmptyHeaders(draft: Draft): Draft {
   return { ...draft, headers: draft.headers.filter(({ key, format = '' }) => key !== '' || format !== '') };
 }
 
-/** True when the form can be sent: everything else is said in the status line. */
+/** Returns true if the form can be published. If not, the status line shows the reason. */
 export function canPublish(): boolean {
   const info = state.draftInfo.value;
   const { topic, partition } = state.draft.value;
@@ -118,7 +117,7 @@ export function canPublish(): boolean {
   );
 }
 
-/** Fills the form with an earlier record; nothing is sent. */
+/** Loads an earlier record into the form, without sending it. */
 export function editAgain(send: PublishResult): void {
   if (send.draft !== null) {
     fillForm(send.draft);
@@ -152,7 +151,7 @@ export function explainNaming(): void {
   post({ type: 'explainNaming' });
 }
 
-/** Takes one message of the host, and chooses the topic that it asks for, or the only one there is. */
+/** Applies a message from the host, then selects the requested topic, or the cluster's only topic. */
 function handleMessage(message: DashboardUpdate): void {
   state.receive(message);
   const change = handleSchemaMessage(message);
@@ -177,7 +176,7 @@ function handleMessage(message: DashboardUpdate): void {
   }
 }
 
-/** Asks the host about the topic and the key when the typing pauses. */
+/** Requests information about the topic and the key when the user pauses typing. */
 function inspectWhileTyping(): void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   let lastRequestKey = '';

@@ -1,6 +1,6 @@
 /**
- * The form of one record. Nothing in it blocks but what Kafka itself would refuse, a failure never empties
- * it, and nothing is sent without a press.
+ * Renders the form for one record. It blocks only input that Kafka would reject, keeps its content after a
+ * failure, and sends nothing without a user action.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
@@ -53,7 +53,7 @@ export interface FormInput {
   readonly problems: readonly DraftProblem[];
   readonly schedule: ScheduleStatus | null;
   readonly isReadOnly: boolean;
-  /** `Ctrl Enter`, or as the platform writes it. */
+  /** The label of the shortcut on this platform, such as `Ctrl Enter`. */
   readonly publishKey: string;
 }
 
@@ -99,13 +99,13 @@ function renderTopicField({ strings, cluster, draft, draftInfo, keptNames }: For
   </div>`;
 }
 
-/** Whether the topic is there, and when it is not, the way to make it: said before anything is sent. */
+/** Shows whether the topic exists, and offers to create it if it does not. */
 function renderTopicStatus(info: DraftInfo, strings: PanelStrings): TemplateResult {
   if (info.exists) {
     return html`<span>${fillPlaceholders(strings.topicShape, info.partitions, info.replicas)}</span>`;
   }
   if (info.creationError !== null && /<[^<>]+>/.test(info.topic)) {
-    // A suggested name that the person still has to complete.
+    // The name is a suggestion with a placeholder that the user still has to replace.
     return html`<span class="fact">${icon('edit')}<span>${info.creationError}</span></span>`;
   }
   if (info.creationError !== null) {

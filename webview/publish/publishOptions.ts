@@ -1,4 +1,4 @@
-/** The options of the form: where a record goes, when, how often, and who has to have it. */
+/** Renders the form's options: partition, timestamp, acks, count, schedule and tombstone. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { Draft, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
@@ -55,7 +55,10 @@ export function renderOptions(input: FormInput): TemplateResult {
 
 const intervals = ['200ms', '500ms', '1s', '3s', '10s', '1m', '5m', '1h'];
 
-/** As `every:` of a `.kafka` file; what came from a file stays among the choices. */
+/**
+ * Renders the interval, as `every:` in a `.kafka` file. An unknown interval from a file is added to the
+ * options.
+ */
 function renderSchedulePicker({ every }: Draft, strings: PanelStrings): TemplateResult {
   const all = every === '' || intervals.includes(every) ? intervals : [...intervals, every];
   return dropdown({
@@ -72,7 +75,10 @@ function renderSchedulePicker({ every }: Draft, strings: PanelStrings): Template
   });
 }
 
-/** What a schedule is to end after; empty = when it is stopped. */
+/**
+ * Renders the number of sends after which a schedule ends. If it is empty, the schedule runs until it is
+ * stopped.
+ */
 function renderStopAfterField(draft: Draft, strings: PanelStrings): TemplateResult {
   return html`<div class="opt"><span>${strings.stopAfter}</span>${textField({
     label: strings.stopAfter,
@@ -82,7 +88,7 @@ function renderStopAfterField(draft: Draft, strings: PanelStrings): TemplateResu
   })}</div>`;
 }
 
-/** `all`, which may also be written `-1`, is what is not said. */
+/** The default is `all`, which can also be written as `-1`. It is stored as an empty string. */
 function renderAcksPicker({ acks }: Draft, strings: PanelStrings): TemplateResult {
   const known = [
     { value: '', label: strings.acksAll },
@@ -99,10 +105,7 @@ function renderAcksPicker({ acks }: Draft, strings: PanelStrings): TemplateResul
   });
 }
 
-/**
- * What may go wrong with few acks, and where copies will go: a lesson that otherwise waits until it
- * surprises.
- */
+/** Returns a hint about the risk of low acks, or about the partitions that the copies will go to. */
 function getOptionHint({ strings, draft, draftInfo }: FormInput): string {
   if (draft.acks === '0') return strings.hintAcksNone;
   if (draft.acks === '1') return strings.hintAcksLeader;
@@ -117,7 +120,7 @@ function getOptionHint({ strings, draft, draftInfo }: FormInput): string {
   return strings.hintKey;
 }
 
-/** The number typed, kept between 1 and the most there may be; null when there is none. */
+/** Parses a count and clamps it between 1 and `max`. Returns null if the text has no digits. */
 function parseCount(text: string, max: number): number | null {
   const number = Number.parseInt(text.replace(/\D/g, ''), 10);
   return Number.isNaN(number) ? null : Math.max(1, Math.min(max, number));

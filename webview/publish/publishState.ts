@@ -1,4 +1,4 @@
-/** What the Publish view shows, as signals, and how the host's messages change them. */
+/** The state of the Publish view, and the handler that updates it from the host's messages. */
 import { signal } from '@preact/signals-core';
 import type {
   DashboardUpdate,
@@ -9,7 +9,7 @@ import type {
   ScheduleStatus,
 } from '../../src/dashboard/dashboardProtocol.ts';
 
-/** The form as a person meets it for the first time: a record that can be sent as it is. */
+/** The initial content of the form, an example record that is ready to send. */
 export const initialDraft: Draft = {
   topic: '',
   key: '',
@@ -29,22 +29,22 @@ export const initialDraft: Draft = {
 export const draft = signal<Draft>(initialDraft);
 export const draftInfo = signal<DraftInfo | null>(null);
 export const sends = signal<readonly PublishResult[]>([]);
-/** The publish that has not ended. */
+/** The publish in progress, if any. */
 export const sending = signal<{ readonly id: string; readonly sent: number; readonly total: number } | null>(
   null,
 );
-/** What the reserved line under the form says about; it goes when the form changes topic. */
+/** The result shown below the form. It is cleared when the topic changes. */
 export const result = signal<PublishResult | null>(null);
-/** Why the form was not sent; they go when the form changes. */
+/** The problems that prevented publishing. They are cleared when the form changes. */
 export const problems = signal<readonly DraftProblem[]>([]);
-/** Publishing that repeats itself; null = none runs. */
+/** The running schedule, or null. */
 export const schedule = signal<ScheduleStatus | null>(null);
-/** Only what was sent to the topic in the form. */
+/** If true, the history shows only the form's topic. */
 export const onlyThisTopic = signal(false);
-/** Names the user has chosen to keep in spite of the convention. */
+/** The topic names that the user chose to keep although they violate the naming convention. */
 export const keptNames = signal<ReadonlySet<string>>(new Set());
 
-/** Takes one message of the host. */
+/** Applies a message from the host. */
 export function receive(message: DashboardUpdate): void {
   switch (message.type) {
     case 'facts':

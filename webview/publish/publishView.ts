@@ -1,7 +1,4 @@
-/**
- * The Publish view: the practice consumers that read the topic, the form, and what was sent. It arranges the
- * parts.
- */
+/** Lays out the Publish view: the topic's practice consumers, the form, and the publish history. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
@@ -26,7 +23,7 @@ export interface PublishInput extends FormInput {
   readonly practice: PracticeStatus;
   readonly protocol: PracticeProtocol;
   readonly support: ProtocolSupport | undefined;
-  /** Where practice consumers started here go. */
+  /** The group and topic for practice consumers that are started from this view. */
   readonly target: WatchTarget;
   readonly snapshot: GroupSnapshot | undefined;
 }

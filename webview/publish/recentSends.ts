@@ -1,6 +1,6 @@
 /**
- * The newest sends of this session: where each went, how long it took, and why one failed. The pencil fills
- * the form again and sends nothing.
+ * Renders this session's publish history: the destination, duration and error of each send. The edit button
+ * loads an entry into the form without sending it.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';

@@ -1,8 +1,8 @@
-/** The form as it comes back after the page was hidden or VS Code restarted. */
+/** Parses the saved form after the page was hidden or VS Code restarted. */
 import type { Draft } from '../../src/dashboard/dashboardProtocol.ts';
 import { asFields, isCount, stringOr } from '../saved.ts';
 
-/** The saved form, with `otherwise` in place of every part that is missing or not what it should be. */
+/** Returns the saved form. Missing or invalid fields get their value from `fallback`, or are left empty. */
 export function parseDraft(saved: unknown, fallback: Draft): Draft {
   const draft = asFields(saved);
   const { partition, copies, headers, tombstone, keySchema, valueSchema } = draft;

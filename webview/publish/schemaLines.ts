@@ -1,6 +1,6 @@
 /**
- * Under a key or value: its schema, examples of it, and what does not match it. Plain text is offered the
- * topic's schema.
+ * Renders the schema of a key or value, its example buttons, and validation problems. For plain text, it
+ * suggests the topic's schema.
  */
 
 import { html, nothing, type TemplateResult } from 'lit-html';

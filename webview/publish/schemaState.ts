@@ -1,4 +1,4 @@
-/** What the host says of the schemas of key and value, and when it is asked. */
+/** The schema status of the form's key and value, and the requests that update it. */
 import { effect, signal } from '@preact/signals-core';
 import type {
   DashboardUpdate,
@@ -20,7 +20,7 @@ const checkDebounceMs = 200;
 const responses = signal<BySide<Extract<DashboardUpdate, { readonly type: 'schemaFacts' }>>>({});
 const replacedTexts = signal<BySide<{ readonly typed: string; readonly example: string }>>({});
 
-/** undefined until the host has answered for the schema that the form has now. */
+/** Returns undefined until the host has responded for the form's current schema. */
 export function getSchemaStatus(side: Side): SchemaStatus | undefined {
   const response = responses.value[side];
   const field = getSchemaField(side);
@@ -30,7 +30,7 @@ export function getSchemaStatus(side: Side): SchemaStatus | undefined {
   return isCurrent ? response?.facts : undefined;
 }
 
-/** What an example has taken the place of, as long as that is unchanged. */
+/** Returns the text that an example replaced, as long as the example is unedited. */
 export function getTextBeforeExample(side: Side): string | undefined {
   const last = replacedTexts.value[side];
   return last?.example === state.draft.value[side] ? last.typed : undefined;
@@ -40,12 +40,15 @@ export function runSchemaAction(action: SchemaAction, side: Side): void {
   post({ type: 'schemaAction', action, field: getSchemaField(side) });
 }
 
-/** A schema that was selected belongs to its format, and goes with it. */
+/**
+ * Returns a draft change that sets the format and the schema together, because a schema belongs to its
+ * format.
+ */
 export function createFormatChange(side: Side, format: string, schema?: string): Partial<Draft> {
   return { [`${side}Format`]: format, [`${side}Schema`]: schema };
 }
 
-/** @returns how the message changes the form, if it does */
+/** Applies a schema message from the host. Returns the resulting change to the form, if any. */
 export function handleSchemaMessage(message: DashboardUpdate): Partial<Draft> | undefined {
   if (message.type === 'schemaFacts') responses.value = { ...responses.value, [message.about.side]: message };
   if (message.type === 'schemaPicked')
@@ -57,7 +60,10 @@ export function handleSchemaMessage(message: DashboardUpdate): Partial<Draft> | 
   return { [side]: example };
 }
 
-/** With plain text, it only asks whether an existing topic has a schema. */
+/**
+ * Requests validation when the user pauses typing. For plain text, it only checks whether an existing topic
+ * has a schema.
+ */
 export function checkWhileTyping(side: Side): void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   let lastRequestKey = '';
@@ -81,7 +87,7 @@ function getSchemaField(side: Side): SchemaField {
   const format = draft[`${side}Format`];
   const isNull = side === 'key' ? draft.key === '' : draft.tombstone;
   const isChecked = parseSchemaFormat(format) !== undefined && !isNull && !isLarge(draft[side]);
-  // Places count as in the textarea.
+  // Normalize line endings, so that problem offsets match the textarea.
   const text = isChecked ? draft[side].replaceAll('\r\n', '\n') : null;
   return { side, topic: draft.topic, format, schema: draft[`${side}Schema`] ?? '', text };
 }

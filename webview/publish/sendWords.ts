@@ -1,13 +1,14 @@
-/**
- * What became of a send: how it is marked, one short line under the form, two in the list. Pure.
- */
+/** Describes the result of a send, for the line below the form and for the publish history. */
 
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { PanelStrings, PublishResult } from '../../src/dashboard/dashboardProtocol.ts';
 import type { IconName } from '../icons.ts';
 import type { NumberFormatter } from '../words.ts';
 
-/** Nobody has confirmed what went out with acks=0; what needed a second try has arrived, but not smoothly. */
+/**
+ * Returns the colour and icon. A send with retries is a warning, and an acks=0 send is neutral because it is
+ * unconfirmed.
+ */
 export function getResultStyle(send: PublishResult): {
   readonly className: 'bad' | 'warn' | 'muted' | 'ok';
   readonly iconName: IconName;
@@ -17,7 +18,7 @@ export function getResultStyle(send: PublishResult): {
   return send.acks === '0' ? { className: 'muted', iconName: 'send' } : { className: 'ok', iconName: 'pass' };
 }
 
-/** The line under the form. */
+/** Returns the line below the form. */
 export function describePublishResult(
   send: PublishResult,
   strings: PanelStrings,
@@ -38,7 +39,9 @@ export function describePublishResult(
   return send.retries.count === 0 ? line : `${line}, ${describeRetries(send, strings, numbers)}`;
 }
 
-/** What is no error of Kafka's has no name that one could look up. */
+/**
+ * Describes Eddy's own errors without their names, which users could not look up in Kafka's documentation.
+ */
 function describeClientError(
   { name }: NonNullable<PublishResult['error']>,
   strings: PanelStrings,
@@ -63,7 +66,10 @@ function describeSuccess(
     : fillPlaceholders(strings.sentMany, numbers.count(sent), send.partitions.length, time);
 }
 
-/** The second line in the list, before its numbers: what went wrong on the way, where to, or the topic. */
+/**
+ * Returns the start of a history entry's second line: the error, the retries, the offset ranges, or the
+ * topic.
+ */
 export function describeHistoryDetail(
   send: PublishResult,
   strings: PanelStrings,
@@ -78,8 +84,8 @@ export function describeHistoryDetail(
 }
 
 /**
- * `in sync 2 of 3`, and of what was refused for that, `in sync 1, needs 2`; nothing where nobody has
- * confirmed anything.
+ * Returns `ISR 2 of 3`, or `ISR 1, min 2` after a rejection for too few replicas. Returns an empty string for
+ * an unconfirmed send.
  */
 export function describeReplicas(send: PublishResult, strings: PanelStrings): string {
   if (send.error !== null) return describeIsrShortage(send, strings);
@@ -103,12 +109,12 @@ function describeRetries(
   return fillPlaceholders(strings.retriedFor, numbers.count(retries.count), retries.reasons.join(', '));
 }
 
-/** `4 ms`, `1,342 ms`. */
+/** Formats the duration as `4 ms` or `1,342 ms`. */
 export function formatSendDuration(send: PublishResult, numbers: NumberFormatter): string {
   return `${numbers.count(send.durationMs)} ms`;
 }
 
-/** `0: 18912–18914`, one per partition. */
+/** Returns one range per partition, such as `0: 18912–18914`. */
 export function formatOffsetRanges(send: PublishResult): readonly string[] {
   return send.partitions.map(({ partition, first, last }) =>
     first === last ? `${partition}: ${first}` : `${partition}: ${first}–${last}`,

@@ -1,4 +1,4 @@
-/** The Publish view as the frame sees it: where its parts come from, and its status line. */
+/** The Publish tab: connects the view to its state and provides its status line. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
@@ -50,7 +50,10 @@ function renderStatus(strings: PanelStrings): TemplateResult {
     <span class="grow"></span><span class="spare">${strings.nothingSent}</span>`;
 }
 
-/** Why the Publish button is off; undefined when it is on, or when an answer is under way. */
+/**
+ * Returns the reason why the Publish button is disabled. Returns undefined if it is enabled or a response is
+ * pending.
+ */
 function getDisabledReason(strings: PanelStrings): string | undefined {
   if (frame.isReadOnly.value) return strings.readOnlyReason;
   const { topic, partition } = state.draft.value;

@@ -1,10 +1,10 @@
 /**
- * What in a text is filled in when it is sent, and what is not. Pure; as `src/kafkaFile/template.ts` has it,
- * for colours and hints.
+ * Recognizes templates and escaped literals for highlighting and hints. The syntax matches
+ * `src/kafkaFile/template.ts`.
  */
 import type { Draft } from '../../src/dashboard/dashboardProtocol.ts';
 
-/** `{{'{{name}}'}}`: sent as it stands between the quotes. */
+/** Matches an escaped literal such as `{{'{{name}}'}}`. The text between the quotes is sent unchanged. */
 export const literalPattern = String.raw`\{\{'(?:\{\{|\}\})[^\n]{0,300}?'\}\}`;
 export const templatePattern = String.raw`\{\{[a-z$](?:[^{}\n]|\{[^{}\n]*\})*\}\}`;
 
@@ -14,7 +14,7 @@ export function hasLiteral(text: string): boolean {
   return text.includes("{{'") && text.search(literals) !== -1;
 }
 
-/** The first field of the form that has one: there it is explained. */
+/** Returns the first form field that contains a literal. The explanation is shown below that field. */
 export function findFieldWithLiteral({
   key,
   value,
@@ -26,7 +26,7 @@ export function findFieldWithLiteral({
   return headers.some((header) => hasLiteral(header.value)) ? 'headers' : undefined;
 }
 
-/** The text without what only keeps its braces from being templates. */
+/** Replaces each escaped literal with its content. */
 export function unescapeLiterals(text: string): string {
   return hasLiteral(text) ? text.replaceAll(literals, (literal) => literal.slice(3, -3)) : text;
 }

@@ -1,6 +1,6 @@
 /**
- * The value as text with line numbers beside it: a textarea, since nothing but what a person types is in it.
- * Its colours lie over it in a layer of their own, which nobody can touch, focus or hear.
+ * The value editor: a plain textarea with line numbers. Syntax colours are drawn in an overlay that ignores
+ * the pointer, the focus and screen readers.
  */
 
 import { html, nothing, type TemplateResult } from 'lit-html';
@@ -23,7 +23,7 @@ export interface ValueEditorOptions {
 
 let cachedLineNumbers = { lines: 0, text: '' };
 
-/** A textarea knows one kind of line end: what came with that of Windows keeps it. */
+/** Restores CRLF line endings if the original text had them, because a textarea normalizes them to LF. */
 export function preserveLineEndings(original: string, typed: string): string {
   return original.includes('\r\n') ? typed.replaceAll('\n', '\r\n') : typed;
 }
@@ -57,7 +57,10 @@ export function renderValueEditor({ value: original, ...options }: ValueEditorOp
   </div>`;
 }
 
-/** The browser would lay all of a large text out before anybody could say that it isn't to be shown. */
+/**
+ * Handles a large paste directly. The browser would otherwise lay out the whole text before the form could
+ * truncate it.
+ */
 function pasteLarge(event: ClipboardEvent, onInput: ValueEditorOptions['onInput']): void {
   const { value, selectionStart, selectionEnd, readOnly } = event.target as HTMLTextAreaElement;
   const pasted = event.clipboardData?.getData('text/plain') ?? '';
@@ -66,7 +69,7 @@ function pasteLarge(event: ClipboardEvent, onInput: ValueEditorOptions['onInput'
   onInput(value.slice(0, selectionStart) + pasted.replaceAll('\r\n', '\n') + value.slice(selectionEnd));
 }
 
-/** Puts a text where the caret is, as if it were typed. */
+/** Inserts text at the caret, as if the user had typed it. */
 export function insertAtCaret(id: string, text: string): void {
   const area = document.getElementById(id);
   if (!(area instanceof HTMLTextAreaElement) || area.disabled) return;
@@ -76,7 +79,7 @@ export function insertAtCaret(id: string, text: string): void {
 }
 
 /**
- * Selects a part of the text. The caret goes there first, since focus scrolls to it and a selection does not.
+ * Selects a range. The caret is moved first, because focusing scrolls to the caret and selecting does not.
  */
 export function selectRange(id: string, start: number, end: number): void {
   const area = document.getElementById(id);
@@ -86,7 +89,7 @@ export function selectRange(id: string, start: number, end: number): void {
   area.setSelectionRange(start, end);
 }
 
-/** `1\n2\n3`; made anew only when there are more or fewer lines. */
+/** Returns `1\n2\n3`. The text is cached until the number of lines changes. */
 function formatLineNumbers(value: string): string {
   const lines = lineNumberAt(value, value.length);
   if (lines !== cachedLineNumbers.lines) {
@@ -95,7 +98,7 @@ function formatLineNumbers(value: string): string {
   return cachedLineNumbers.text;
 }
 
-/** The numbers and the colours go where the text goes. */
+/** Scrolls the line numbers and the overlay to the textarea's position. */
 function syncScroll(area: Element): void {
   const gutter = area.previousElementSibling;
   if (gutter !== null) gutter.scrollTop = area.scrollTop;
@@ -104,8 +107,8 @@ function syncScroll(area: Element): void {
 }
 
 /**
- * Colours that come back, after a tombstone or a text too long for them, find the text where it was scrolled
- * to.
+ * Aligns the overlay when it reappears, for example after a tombstone or a text that was too long to
+ * highlight.
  */
 function syncScrollAfterRender(colours: Element | undefined): void {
   queueMicrotask(() => {

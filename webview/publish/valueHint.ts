@@ -1,23 +1,21 @@
-/**
- * What the text in the value field is, said beside it. A hint only: any text may be sent. Pure.
- */
+/** Classifies the text in the value field. The result is only a hint, and any text can be sent. */
 import { LineIndex } from '../../src/base/lineIndex.ts';
 import { literalPattern, templatePattern } from './templates.ts';
 
 export type ValueHint =
   | { readonly kind: 'json' | 'text' | 'empty' }
-  /** It starts like JSON and is none; `at` is undefined when the engine does not say where. */
+  /** The text starts like JSON but is invalid. `at` is undefined if the parser reports no position. */
   | { readonly kind: 'brokenJson'; readonly at: TextPosition | undefined };
 
-/** Both count from 1. */
+/** Line and column are 1-based. */
 export interface TextPosition {
   readonly line: number;
   readonly column: number;
 }
 
 /**
- * Something goes out in its place: in JSON, be it in a string or for a value, digits will do; as many, so
- * that columns stay.
+ * Templates are replaced with digits before parsing. Digits are valid JSON both inside a string and as a
+ * value, and an equal number of them preserves columns.
  */
 const template = new RegExp(`${literalPattern}|${templatePattern}`, 'g');
 export function classifyValue(value: string): ValueHint {
@@ -41,7 +39,10 @@ function isJsonScalar(text: string): boolean {
   return /^(true|false|null|-?\d+(\.\d+)?([eE][+-]?\d+)?)$/.test(text);
 }
 
-/** V8 says `… at position 12 …`, or nothing when the text ends too early: then it is the end of the text. */
+/**
+ * Extracts the position from V8's message, `… at position 12 …`. An unexpected end has no position, so the
+ * end of the text is used.
+ */
 function findErrorPosition(text: string, message: string): TextPosition | undefined {
   const position = /position (\d+)/.exec(message)?.[1];
   if (position === undefined && !/end of JSON/i.test(message)) return undefined;

@@ -1,4 +1,4 @@
-/** The value with what is said of it: its size, whether it is JSON, in which form it is written. */
+/** Renders the value field with its size, its JSON status and its format. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { Draft, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
@@ -18,7 +18,7 @@ import { findFieldWithLiteral, hasTemplate, unescapeLiterals } from './templates
 import { insertAtCaret, renderValueEditor } from './valueEditor.ts';
 import { classifyValue } from './valueHint.ts';
 
-/** @param fullValue the value, of which the form may show the beginning alone */
+/** @param fullValue The complete value, of which the form may show only the start. */
 export function renderValueField(input: FormInput, fullValue: string): TemplateResult {
   const { strings, numbers, draft, problems } = input;
   const isInvalid = problems.some(({ field }) => field === 'value' || field === 'valueFormat');
@@ -74,7 +74,7 @@ function renderLargeValueSize(
   return html`<span>${fillPlaceholders(strings.characters, numbers.count(value.length))}</span>`;
 }
 
-/** Nothing while it is not known. */
+/** Renders nothing while the status is unknown. */
 function renderSchemaStatus(
   strings: PanelStrings,
   numbers: NumberFormatter,

@@ -1,6 +1,6 @@
 /**
- * A value as it is typed, cut into pieces that can be coloured: JSON, and the templates in any text. The
- * pieces joined are the text again, to the last blank, since they lie exactly over it. Pure.
+ * Splits a value into tokens for highlighting: JSON, and templates in any text. The tokens concatenate to
+ * exactly the original text, including whitespace, because they are drawn over it.
  */
 import type { Token } from '../token.ts';
 import { literalPattern, templatePattern } from './templates.ts';
@@ -10,10 +10,10 @@ export interface ValueToken {
   readonly text: string;
 }
 
-/** Texts longer than this are not coloured: every keystroke would make them anew. */
+/** Longer texts are not highlighted, because every keystroke tokenizes them again. */
 const maxHighlightedLength = 32 * 1024;
 
-/** A string ends at its quote or with its line; the quotes in a template are the template's own. */
+/** A string ends at its closing quote or at the end of the line. Quotes inside a template do not end it. */
 const jsonToken = new RegExp(
   String.raw`(${templatePattern})|("(?:${literalPattern}|${templatePattern}|\\.|[^"\\\n])*"?)|(-?\d[\d.eE+-]*)|([A-Za-z_$]+)`,
   'g',
@@ -21,7 +21,7 @@ const jsonToken = new RegExp(
 const templates = new RegExp(`(${literalPattern})|${templatePattern}`, 'g');
 const keywords: ReadonlySet<string> = new Set(['true', 'false', 'null']);
 
-/** undefined = it is shown as it is. */
+/** Returns the tokens, or undefined if the text is too long to highlight. */
 export function tokenizeValue(text: string): readonly ValueToken[] | undefined {
   if (text.length > maxHighlightedLength) return undefined;
   const isJson = /^\s*[[{"]/.test(text) && !/^\s*\{\{/.test(text);
@@ -45,7 +45,7 @@ function tokenizeJson(text: string): readonly ValueToken[] {
   return tokens;
 }
 
-/** A string before a colon. */
+/** Returns true if the string that ends at `end` is followed by a colon. */
 function isKey(text: string, end: number): boolean {
   const colon = /\s*:/y;
   colon.lastIndex = end;
