@@ -7,11 +7,11 @@ import type { Announcer } from './announcer.ts';
 import { button, dropdown, iconButton } from './controls.ts';
 import { renderEmptyState } from './emptyState.ts';
 import { renderExampleStrip } from './example/exampleStrip.ts';
+import { formatClock } from './format.ts';
 import { icon } from './icons.ts';
 import * as state from './state.ts';
 import type { View } from './view.ts';
 import { views } from './views.ts';
-import { formatClock } from './words.ts';
 
 /** Renders the dashboard, or nothing until the host has sent the localized strings. */
 export function renderApp(announcer: Announcer): TemplateResult | typeof nothing {

@@ -6,7 +6,7 @@
 import { type Signal, signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
-import { filterOptions } from './filter.ts';
+import { filterOptions } from './filterOptions.ts';
 import { type IconName, icon } from './icons.ts';
 
 interface ComboboxOptions {

@@ -11,8 +11,8 @@ import type {
   PanelStrings,
   PanelView,
 } from '../src/dashboard/dashboardProtocol.ts';
+import { NumberFormatter } from './format.ts';
 import { isUtc } from './timeZone.ts';
-import { NumberFormatter } from './words.ts';
 
 export const strings = signal<PanelStrings | undefined>(undefined);
 export const numbers = signal(new NumberFormatter('en'));

@@ -3,7 +3,7 @@ import type { BrokerAction } from '../../src/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import * as comparison from '../comparison/comparisonState.ts';
 import { post } from '../host.ts';
-import { changeQuery } from '../messages/recordsActions.ts';
+import { changeQuery } from '../messages/messagesActions.ts';
 import { watchGroup } from '../practice/watchedGroup.ts';
 import type { ViewModel } from '../view.ts';
 import * as state from './clusterState.ts';

@@ -1,14 +1,14 @@
 /** Renders the event timeline, newest cause first, and the table of client requests. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import type { ClusterEvent, PanelStrings, RequestTrace } from '../../src/dashboard/dashboardProtocol.ts';
+import { formatClock } from '../format.ts';
 import { icon } from '../icons.ts';
 import * as frame from '../state.ts';
-import { formatClock } from '../words.ts';
 import { openEventTarget } from './clusterActions.ts';
 import * as state from './clusterState.ts';
+import { describeEvent } from './describeEvent.ts';
 import { groupEventsByCause } from './eventBlocks.ts';
 import { findEventTarget } from './eventTarget.ts';
-import { describeEvent } from './eventWords.ts';
 
 /** The maximum number of rendered rows. The filter searches all of them. */
 const maxRows = 300;

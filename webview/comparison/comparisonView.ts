@@ -15,10 +15,10 @@ import type {
 } from '../../src/dashboard/dashboardProtocol.ts';
 import { dropdown } from '../controls.ts';
 import { renderEmptyState } from '../emptyState.ts';
+import { formatClock } from '../format.ts';
 import * as frame from '../state.ts';
-import { formatClock } from '../words.ts';
+import { buildFaultRows, buildOutageRows, type ComparisonRow } from './comparisonRows.ts';
 import * as state from './comparisonState.ts';
-import { buildFaultRows, buildOutageRows, type ComparisonRow } from './comparisonWords.ts';
 import { renderAxis, renderLane, renderLegend } from './lanes.ts';
 
 type InjectFault = (request: BrokerAction) => void;

@@ -5,8 +5,8 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { Lane, LaneSegment, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
+import type { NumberFormatter } from '../format.ts';
 import * as frame from '../state.ts';
-import type { NumberFormatter } from '../words.ts';
 
 export function renderAxis(endMs: number, numbers: NumberFormatter): TemplateResult {
   const ticks = [0, 1, 2, 3].map((index) => (endMs * index) / 4);

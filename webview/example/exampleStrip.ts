@@ -9,8 +9,8 @@ import { openView } from '../actions.ts';
 import { button } from '../controls.ts';
 import { post } from '../host.ts';
 import { icon } from '../icons.ts';
-import { maxConsumers } from '../practice/practice.ts';
 import { getPracticeCount, setPracticeConsumers } from '../practice/practiceActions.ts';
+import { maxConsumers } from '../practice/practiceBar.ts';
 import { example } from './exampleState.ts';
 
 export function renderExampleStrip(strings: PanelStrings): TemplateResult | typeof nothing {

@@ -6,10 +6,10 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { GroupEvent, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
-import { describeFaultRequest } from '../drillWords.ts';
-import { inlineStyle } from '../place.ts';
-import { describeRebalanceReason } from '../reasonWords.ts';
-import { formatClock } from '../words.ts';
+import { describeFaultRequest } from '../describeFault.ts';
+import { describeRebalanceReason } from '../describeRebalanceReason.ts';
+import { formatClock } from '../format.ts';
+import { inlineStyle } from '../inlineStyle.ts';
 import { type ChartFrame, toPercent } from './chartLabels.ts';
 
 /** On narrower plots, a label shows only the time of the event. */

@@ -7,10 +7,10 @@ import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { ConsumerRow, GroupSnapshot, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import { button, iconButton } from '../controls.ts';
 import { icon } from '../icons.ts';
-import { renderPartitionMarker } from '../marks.ts';
+import { renderPartitionMarker } from '../partitionStyles.ts';
 import { groupPracticeFailures } from '../practice/failures.ts';
-import { type PracticeInput, renderRateDropdown } from '../practice/practice.ts';
 import { killPractice } from '../practice/practiceActions.ts';
+import { type PracticeInput, renderRateDropdown } from '../practice/practiceBar.ts';
 import { isIdle, splitConsumers } from './links.ts';
 
 type StreamsTasks = NonNullable<ConsumerRow['tasks']>;

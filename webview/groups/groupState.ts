@@ -5,8 +5,8 @@
 import { html, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { GroupSnapshot, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
+import type { NumberFormatter } from '../format.ts';
 import { type IconName, icon } from '../icons.ts';
-import type { NumberFormatter } from '../words.ts';
 
 export function renderGroupState(
   { state, rebalancingSince: since, at }: GroupSnapshot,

@@ -15,27 +15,27 @@ import { openView } from '../actions.ts';
 import { Combobox } from '../combobox.ts';
 import { button, dropdown, iconButton, radioGroup } from '../controls.ts';
 import { renderEmptyState } from '../emptyState.ts';
-import { getPartitionClass } from '../marks.ts';
-import { inlineStyle } from '../place.ts';
+import { formatClock, type NumberFormatter } from '../format.ts';
+import { inlineStyle } from '../inlineStyle.ts';
+import { getPartitionClass } from '../partitionStyles.ts';
+import { getPracticeCount, practiceGroup, setPracticeConsumers } from '../practice/practiceActions.ts';
 import {
   getEffectiveProtocol,
   getRunningConsumers,
   isUnsupportedGroupType,
   type PracticeBarInput,
   renderPracticeBar,
-} from '../practice/practice.ts';
-import { getPracticeCount, practiceGroup, setPracticeConsumers } from '../practice/practiceActions.ts';
+} from '../practice/practiceBar.ts';
 import type { LiveGroup } from '../practice/watchedGroup.ts';
 import { watchGroup } from '../practice/watchedGroup.ts';
-import { formatClock, type NumberFormatter } from '../words.ts';
 import { renderConsumerList } from './consumerList.ts';
+import { describeDiagnosis, describeRemovedMessages } from './describeDiagnosis.ts';
 import { renderGroupState } from './groupState.ts';
 import { runGroupAction, setSpan, setUnit, spans, togglePause } from './groupsActions.ts';
 import type { ChartSpan, LagUnit } from './groupsState.ts';
 import { getSpanMs, LagChart } from './lagChart.ts';
 import { buildLinks, getRowHeight, splitConsumers } from './links.ts';
 import { renderPartitionTable } from './partitionTable.ts';
-import { describeDiagnosis, describeRemovedMessages } from './sentence.ts';
 import { toTimeLagPoints } from './series.ts';
 import { renderTopology } from './topology.ts';
 

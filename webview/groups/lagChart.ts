@@ -7,10 +7,10 @@ import { type Signal, signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { LagPoint, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
-import { getPartitionStyle, renderPartitionMarker } from '../marks.ts';
-import { inlineStyle } from '../place.ts';
+import { formatClock, type NumberFormatter } from '../format.ts';
+import { inlineStyle } from '../inlineStyle.ts';
+import { getPartitionStyle, renderPartitionMarker } from '../partitionStyles.ts';
 import type { LiveGroup } from '../practice/watchedGroup.ts';
-import { formatClock, type NumberFormatter } from '../words.ts';
 import { renderFlagLines, renderFlags } from './chartFlags.ts';
 import {
   type ChartFrame,

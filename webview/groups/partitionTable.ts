@@ -10,11 +10,11 @@ import type {
   PanelStrings,
   PartitionRow,
 } from '../../src/dashboard/dashboardProtocol.ts';
+import type { NumberFormatter } from '../format.ts';
 import { icon } from '../icons.ts';
-import { getPartitionClass, renderPartitionMarker } from '../marks.ts';
 import { openMessage } from '../messages/openMessage.ts';
+import { getPartitionClass, renderPartitionMarker } from '../partitionStyles.ts';
 import type { LiveGroup } from '../practice/watchedGroup.ts';
-import type { NumberFormatter } from '../words.ts';
 import { buildSparklinePath, sparkHeight, sparkWidth } from './sparkline.ts';
 
 /** A note below the table counts the partitions beyond this limit. */

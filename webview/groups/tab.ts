@@ -2,13 +2,13 @@
 import { html, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
+import { formatClock } from '../format.ts';
 import { icon } from '../icons.ts';
 import { practice, protocol, support } from '../practice/practiceState.ts';
 import * as watched from '../practice/watchedGroup.ts';
 import { draft } from '../publish/publishState.ts';
 import * as frame from '../state.ts';
 import type { View } from '../view.ts';
-import { formatClock } from '../words.ts';
 import { groupsModel, togglePause } from './groupsActions.ts';
 import * as state from './groupsState.ts';
 import { renderGroupsView } from './groupsView.ts';

@@ -4,8 +4,8 @@ import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { MessagesOrder, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import { icon } from '../icons.ts';
 import { isUtc } from '../timeZone.ts';
-import { chooseColumn, removeColumn, resizeColumn, sortBy } from './recordsActions.ts';
-import { type ColumnName, type FixedColumn, widths } from './recordsState.ts';
+import { chooseColumn, removeColumn, resizeColumn, sortBy } from './messagesActions.ts';
+import { type ColumnName, type FixedColumn, widths } from './messagesState.ts';
 
 const maxColumnWidthPx = 800;
 /** The editor's default font size. */

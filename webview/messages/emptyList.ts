@@ -7,10 +7,10 @@ import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { MessagesState, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import { type EmptyStateOptions, renderEmptyState } from '../emptyState.ts';
+import type { NumberFormatter } from '../format.ts';
 import { changeDraft } from '../publish/publishActions.ts';
-import type { NumberFormatter } from '../words.ts';
-import { changeFilter, changeQuery, startFrom } from './recordsActions.ts';
-import { describeUnevaluated, showUnevaluated } from './unjudged.ts';
+import { changeFilter, changeQuery, startFrom } from './messagesActions.ts';
+import { describeUnevaluated, showUnevaluated } from './unevaluated.ts';
 
 export function renderEmptyList(
   records: MessagesState,

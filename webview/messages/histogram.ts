@@ -12,12 +12,12 @@ import type {
   TimeRange,
 } from '../../src/dashboard/dashboardProtocol.ts';
 import { iconButton } from '../controls.ts';
-import { inlineStyle } from '../place.ts';
-import { formatClock, type NumberFormatter } from '../words.ts';
+import { formatClock, type NumberFormatter } from '../format.ts';
+import { inlineStyle } from '../inlineStyle.ts';
 import { type Brush, brushBetween, brushToRange, moveEdge, rangeToBrush, roundUpAxisMax } from './brush.ts';
-import { readTimeRange, setHistogramRange } from './recordsActions.ts';
-import { pendingRange } from './recordsState.ts';
-import { formatBucketWidth, formatRangeLength, formatShortDate, isSameDay } from './timeText.ts';
+import { readTimeRange, setHistogramRange } from './messagesActions.ts';
+import { pendingRange } from './messagesState.ts';
+import { formatBucketWidth, formatRangeLength, formatShortDate, isSameDay } from './timeFormat.ts';
 
 export interface HistogramInput {
   readonly strings: PanelStrings;

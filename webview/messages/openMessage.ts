@@ -6,8 +6,8 @@ import { effect } from '@preact/signals-core';
 import type { MessagesPhase, RecordPosition, SelectedRecord } from '../../src/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import { post } from '../host.ts';
-import { changeQuery } from './recordsActions.ts';
-import { query, records, rowHeight } from './recordsState.ts';
+import { changeQuery } from './messagesActions.ts';
+import { query, records, rowHeight } from './messagesState.ts';
 
 const loadedPhases: ReadonlySet<MessagesPhase> = new Set(['live', 'ended', 'full']);
 

@@ -4,7 +4,7 @@ import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { MessagesProblem, MessagesState, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import { button } from '../controls.ts';
 import { icon } from '../icons.ts';
-import { readAgain } from './recordsActions.ts';
+import { readAgain } from './messagesActions.ts';
 
 /** Renders an error that affects all partitions. Problems of single partitions appear in the status line. */
 export function renderProblemBanner(

@@ -8,8 +8,8 @@ import type {
   SelectedRecord,
 } from '../../src/dashboard/dashboardProtocol.ts';
 import { button, iconButton } from '../controls.ts';
+import { formatSize, formatTimestamp, type NumberFormatter } from '../format.ts';
 import { isUtc } from '../timeZone.ts';
-import { formatSize, formatTimestamp, type NumberFormatter } from '../words.ts';
 import {
   addColumn,
   chooseFormat,
@@ -20,8 +20,8 @@ import {
   select,
   sendBack,
   showAll,
-} from './recordsActions.ts';
-import type { ValueFormat } from './recordsState.ts';
+} from './messagesActions.ts';
+import type { ValueFormat } from './messagesState.ts';
 import { renderUncommittedTag, scrollToRow } from './recordTable.ts';
 import { renderSchemaLine, schemaTypeNames } from './schemaLine.ts';
 import { getDisplayBytes, isJson, renderValueView, resolveValueFormat } from './valueView.ts';

@@ -11,13 +11,13 @@ import type {
   RecordRow,
   UncommittedStatus,
 } from '../../src/dashboard/dashboardProtocol.ts';
+import { formatSize, type NumberFormatter } from '../format.ts';
 import { icon } from '../icons.ts';
-import { inlineStyle } from '../place.ts';
-import { formatSize, type NumberFormatter } from '../words.ts';
+import { inlineStyle } from '../inlineStyle.ts';
 import { buildColumnStyles, renderTableHeader } from './columns.ts';
-import { handleScroll, resumeFollowing, select } from './recordsActions.ts';
-import * as state from './recordsState.ts';
-import { formatShortDate, formatTimeOfDay, isSameDay } from './timeText.ts';
+import { handleScroll, resumeFollowing, select } from './messagesActions.ts';
+import * as state from './messagesState.ts';
+import { formatShortDate, formatTimeOfDay, isSameDay } from './timeFormat.ts';
 
 export interface RecordTableInput {
   readonly strings: PanelStrings;

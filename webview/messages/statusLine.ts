@@ -9,13 +9,13 @@ import type {
   MessagesState,
   PanelStrings,
 } from '../../src/dashboard/dashboardProtocol.ts';
+import { formatSize, type NumberFormatter } from '../format.ts';
 import { icon } from '../icons.ts';
-import { formatSize, type NumberFormatter } from '../words.ts';
+import { cancelReading, resumeFollowing } from './messagesActions.ts';
+import type { PauseReason } from './messagesState.ts';
 import { describeProblem } from './problems.ts';
-import { cancelReading, resumeFollowing } from './recordsActions.ts';
-import type { PauseReason } from './recordsState.ts';
 import { scrollToRow } from './recordTable.ts';
-import { renderUnevaluated } from './unjudged.ts';
+import { renderUnevaluated } from './unevaluated.ts';
 
 export interface StatusInput {
   readonly strings: PanelStrings;

@@ -8,9 +8,9 @@ import {
   editAndResend,
   messagesModel,
   togglePause,
-} from './recordsActions.ts';
-import * as state from './recordsState.ts';
-import { renderMessagesView } from './recordsView.ts';
+} from './messagesActions.ts';
+import * as state from './messagesState.ts';
+import { renderMessagesView } from './messagesView.ts';
 import { onListKey } from './recordTable.ts';
 import { renderStatusLine } from './statusLine.ts';
 

@@ -15,9 +15,8 @@ import type {
 } from '../../src/dashboard/dashboardProtocol.ts';
 import { Combobox } from '../combobox.ts';
 import { checkbox, dropdown, iconButton, textField } from '../controls.ts';
+import { formatClock, formatTimestamp } from '../format.ts';
 import { icon } from '../icons.ts';
-import { formatClock, formatTimestamp } from '../words.ts';
-import { PartitionPicker } from './partitionPicker.ts';
 import {
   changeFilter,
   changeQuery,
@@ -29,8 +28,9 @@ import {
   startFrom,
   submitStartPosition,
   togglePause,
-} from './recordsActions.ts';
-import { formatShortDate, isSameDay } from './timeText.ts';
+} from './messagesActions.ts';
+import { PartitionPicker } from './partitionPicker.ts';
+import { formatShortDate, isSameDay } from './timeFormat.ts';
 
 export interface ToolbarInput {
   readonly strings: PanelStrings;

@@ -3,10 +3,10 @@ import { html, type TemplateResult } from 'lit-html';
 import type { PanelStrings, RecordBytes, RecordDetail } from '../../src/dashboard/dashboardProtocol.ts';
 import type { Token } from '../token.ts';
 import { CodeView, LineBuffer } from './codeView.ts';
-import { findFieldPath } from './fieldAt.ts';
+import { findFieldPath } from './findFieldPath.ts';
 import { countHexLines, formatHexLine } from './hexLines.ts';
-import { addColumn } from './recordsActions.ts';
-import type { ValueFormat } from './recordsState.ts';
+import { addColumn } from './messagesActions.ts';
+import type { ValueFormat } from './messagesState.ts';
 import { prettyLines, rawLines, type ValueLine } from './valueLines.ts';
 
 const codeView = new CodeView();

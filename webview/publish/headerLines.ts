@@ -4,7 +4,7 @@ import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import { iconButton, textField } from '../controls.ts';
 import { renderFieldProblems } from './draftProblems.ts';
-import { renderFormatPicker } from './formatChoice.ts';
+import { renderFormatPicker } from './formatPicker.ts';
 import { nullFormat } from './formats.ts';
 import { editRow, type HeaderRow, removeRow, withEmptyRow } from './headerRows.ts';
 import { changeDraft } from './publishActions.ts';

@@ -7,11 +7,11 @@ import { post } from '../host.ts';
 import { asFields } from '../saved.ts';
 import * as frame from '../state.ts';
 import type { ViewModel } from '../view.ts';
-import { markSynced, syncLargeValues } from './keptValue.ts';
 import { isLarge } from './largeValue.ts';
 import * as state from './publishState.ts';
 import { parseDraft } from './savedDraft.ts';
 import { checkWhileTyping, handleSchemaMessage } from './schemaState.ts';
+import { markSynced, syncLargeValues } from './syncLargeValue.ts';
 
 const inspectDebounceMs = 120;
 /** The value that the form had before it became large. */

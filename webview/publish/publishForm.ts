@@ -16,14 +16,15 @@ import type {
 import { startCluster } from '../actions.ts';
 import { Combobox } from '../combobox.ts';
 import { button, textField } from '../controls.ts';
+import type { NumberFormatter } from '../format.ts';
 import { icon } from '../icons.ts';
-import type { NumberFormatter } from '../words.ts';
+import { describePublishResult, getResultStyle } from './describeResult.ts';
 import { renderFieldProblems } from './draftProblems.ts';
-import { renderFormatPicker } from './formatChoice.ts';
+import { renderFormatPicker } from './formatPicker.ts';
 import { emptyFormat, schemaFormats } from './formats.ts';
 import { renderHeaders, renderLiteralHint } from './headerLines.ts';
 import { truncateForDisplay } from './largeValue.ts';
-import { renderNameProblem } from './namingFinding.ts';
+import { renderNameProblem } from './nameProblem.ts';
 import {
   cancelPublish,
   canPublish,
@@ -35,9 +36,8 @@ import {
 import { renderOptions } from './publishOptions.ts';
 import { renderSchemaSection } from './schemaLines.ts';
 import { createFormatChange } from './schemaState.ts';
-import { describePublishResult, getResultStyle } from './sendWords.ts';
 import { findFieldWithLiteral } from './templates.ts';
-import { renderValueField } from './valueLine.ts';
+import { renderValueField } from './valueField.ts';
 
 const topicBox = new Combobox('topic');
 

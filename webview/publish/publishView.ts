@@ -11,11 +11,11 @@ import type {
 } from '../../src/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import { button } from '../controls.ts';
-import { getEffectiveProtocol, getRunningConsumers, renderPracticeBar } from '../practice/practice.ts';
 import { getPracticeCount, setPracticeConsumers } from '../practice/practiceActions.ts';
+import { getEffectiveProtocol, getRunningConsumers, renderPracticeBar } from '../practice/practiceBar.ts';
 import { clearForm, pasteKafka, publishFile, saveKafka } from './publishActions.ts';
 import { type FormInput, renderPublishForm } from './publishForm.ts';
-import { renderPublishHistory } from './recentSends.ts';
+import { renderPublishHistory } from './publishHistory.ts';
 
 export interface PublishInput extends FormInput {
   readonly sends: readonly PublishResult[];

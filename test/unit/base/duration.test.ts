@@ -4,7 +4,7 @@ import { parseReadPosition } from '../../../src/cli/readPosition.ts';
 import { readDuration, readStep } from '../../../src/kafkaFile/steps.ts';
 import { readInterval } from '../../../src/kafkaFile/values.ts';
 import { parseClockAdvance } from '../../../src/server/duration.ts';
-import { parseTime } from '../../../webview/messages/timeText.ts';
+import { parseTime } from '../../../webview/messages/timeFormat.ts';
 
 const now = 1_800_000_000_000;
 const durations = {

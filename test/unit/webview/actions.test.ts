@@ -7,9 +7,9 @@ import type {
 } from '../../../src/dashboard/dashboardProtocol.ts';
 import { connect, openView } from '../../../webview/actions.ts';
 import * as groups from '../../../webview/groups/groupsActions.ts';
+import * as records from '../../../webview/messages/messagesActions.ts';
+import * as list from '../../../webview/messages/messagesState.ts';
 import { openMessage } from '../../../webview/messages/openMessage.ts';
-import * as records from '../../../webview/messages/recordsActions.ts';
-import * as list from '../../../webview/messages/recordsState.ts';
 import {
   getPracticeCount,
   getPracticeTarget,

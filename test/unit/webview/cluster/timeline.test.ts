@@ -1,9 +1,9 @@
 /** The timeline: what follows from what, and every event in words. */
 import assert from 'node:assert/strict';
 import type { ClusterEvent } from '../../../../src/dashboard/dashboardProtocol.ts';
+import { describeEvent } from '../../../../webview/cluster/describeEvent.ts';
 import { groupEventsByCause } from '../../../../webview/cluster/eventBlocks.ts';
 import { findEventTarget } from '../../../../webview/cluster/eventTarget.ts';
-import { describeEvent } from '../../../../webview/cluster/eventWords.ts';
 import { strings } from '../fixtures/story.ts';
 
 const kill = { type: 'drill', at: 0, request: { type: 'killNode', nodeId: 1 } } as const;

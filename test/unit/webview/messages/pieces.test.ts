@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
+import { formatTimestamp } from '../../../../webview/format.ts';
 import {
   brushBetween,
   brushToRange,
@@ -7,20 +8,19 @@ import {
   rangeToBrush,
   roundUpAxisMax,
 } from '../../../../webview/messages/brush.ts';
-import { findFieldPath } from '../../../../webview/messages/fieldAt.ts';
+import { findFieldPath } from '../../../../webview/messages/findFieldPath.ts';
 import { countHexLines, formatHexLine } from '../../../../webview/messages/hexLines.ts';
 import { renderRowTime } from '../../../../webview/messages/recordTable.ts';
-import { parseSavedState } from '../../../../webview/messages/savedRecords.ts';
+import { parseSavedState } from '../../../../webview/messages/savedState.ts';
 import {
   formatBucketWidth,
   formatRangeLength,
   formatShortDate,
   formatTimeOfDay,
   parseTime,
-} from '../../../../webview/messages/timeText.ts';
+} from '../../../../webview/messages/timeFormat.ts';
 import { prettyLines, rawLines } from '../../../../webview/messages/valueLines.ts';
 import { isUtc } from '../../../../webview/timeZone.ts';
-import { formatTimestamp } from '../../../../webview/words.ts';
 
 const textsOf = (
   lines: Iterable<{ readonly tokens: readonly { readonly text: string }[] }>,

@@ -1,18 +1,18 @@
 import assert from 'node:assert/strict';
-import { convertFormat, countEncodedBytes } from '../../../../webview/publish/formats.ts';
-import { editRow, removeRow, withEmptyRow } from '../../../../webview/publish/headerRows.ts';
+import { NumberFormatter } from '../../../../webview/format.ts';
 import {
   describeHistoryDetail,
   describePublishResult,
   describeReplicas,
   formatOffsetRanges,
   getResultStyle,
-} from '../../../../webview/publish/sendWords.ts';
+} from '../../../../webview/publish/describeResult.ts';
+import { convertFormat, countEncodedBytes } from '../../../../webview/publish/formats.ts';
+import { editRow, removeRow, withEmptyRow } from '../../../../webview/publish/headerRows.ts';
 import { hasLiteral, hasTemplate, unescapeLiterals } from '../../../../webview/publish/templates.ts';
 import { preserveLineEndings } from '../../../../webview/publish/valueEditor.ts';
 import { classifyValue } from '../../../../webview/publish/valueHint.ts';
 import { tokenizeValue } from '../../../../webview/publish/valueTokens.ts';
-import { NumberFormatter } from '../../../../webview/words.ts';
 import { sends, strings } from '../fixtures/story.ts';
 
 describe('header rows', () => {

@@ -2,7 +2,7 @@
 
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { FaultComparison, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
-import type { NumberFormatter } from '../words.ts';
+import type { NumberFormatter } from '../format.ts';
 
 export interface ComparisonRow {
   readonly name: string;

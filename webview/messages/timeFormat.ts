@@ -1,7 +1,7 @@
 /** Parses and formats times for the Messages view. */
 import { parseTimeAgo } from '../../src/base/duration.ts';
+import { formatClock } from '../format.ts';
 import { fromTimeParts, toTimeParts } from '../timeZone.ts';
-import { formatClock } from '../words.ts';
 
 /**
  * Parses `14:05`, `14:05:30`, `2026-11-22 14:05`, `10m` (ten minutes ago), or milliseconds since the epoch.

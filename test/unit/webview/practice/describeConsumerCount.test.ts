@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { describeConsumerCount } from '../../../../webview/practice/consequence.ts';
+import { describeConsumerCount } from '../../../../webview/practice/describeConsumerCount.ts';
 import { strings } from '../fixtures/story.ts';
 
 function words(partitions: number, own = 0): readonly string[] {

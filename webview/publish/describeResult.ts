@@ -2,8 +2,8 @@
 
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { PanelStrings, PublishResult } from '../../src/dashboard/dashboardProtocol.ts';
+import type { NumberFormatter } from '../format.ts';
 import type { IconName } from '../icons.ts';
-import type { NumberFormatter } from '../words.ts';
 
 /**
  * Returns the colour and icon. A send with retries is a warning, and an acks=0 send is neutral because it is

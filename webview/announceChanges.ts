@@ -6,11 +6,11 @@ import { effect } from '@preact/signals-core';
 import { fillPlaceholders } from '../src/base/localizer.ts';
 import type { Announcer } from './announcer.ts';
 import { describeGroupState } from './groups/groupState.ts';
-import { result as recordsResult } from './messages/recordsState.ts';
+import { result as recordsResult } from './messages/messagesState.ts';
 import { describeActionResult } from './messages/statusLine.ts';
 import { live } from './practice/watchedGroup.ts';
+import { describePublishResult } from './publish/describeResult.ts';
 import { result } from './publish/publishState.ts';
-import { describePublishResult } from './publish/sendWords.ts';
 import * as state from './state.ts';
 
 export function announceChanges(announcer: Announcer): void {

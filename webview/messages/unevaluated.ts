@@ -7,8 +7,8 @@ import type {
   UnevaluatedRecords,
   Unjudged,
 } from '../../src/dashboard/dashboardProtocol.ts';
+import type { NumberFormatter } from '../format.ts';
 import { post } from '../host.ts';
-import type { NumberFormatter } from '../words.ts';
 
 export function renderUnevaluated(
   { unevaluated }: MessagesState,

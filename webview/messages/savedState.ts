@@ -6,7 +6,7 @@ import type {
   RecordsFilter,
 } from '../../src/dashboard/dashboardProtocol.ts';
 import { asFields, isCount, stringOr } from '../saved.ts';
-import type { ColumnName, ValueFormat } from './recordsState.ts';
+import type { ColumnName, ValueFormat } from './messagesState.ts';
 
 interface SavedMessagesState {
   readonly query: MessagesQuery | undefined;

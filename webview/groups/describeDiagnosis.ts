@@ -8,8 +8,8 @@ import type {
   PanelStrings,
   PartitionRow,
 } from '../../src/dashboard/dashboardProtocol.ts';
-import { describeRebalanceReason } from '../reasonWords.ts';
-import type { NumberFormatter } from '../words.ts';
+import { describeRebalanceReason } from '../describeRebalanceReason.ts';
+import type { NumberFormatter } from '../format.ts';
 
 export interface DiagnosisSentence {
   /** The first part, which is shown in bold. */

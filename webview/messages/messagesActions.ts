@@ -15,9 +15,9 @@ import type {
 import { post } from '../host.ts';
 import * as frame from '../state.ts';
 import type { ViewModel } from '../view.ts';
-import * as state from './recordsState.ts';
-import { parseSavedState } from './savedRecords.ts';
-import { parseTime } from './timeText.ts';
+import * as state from './messagesState.ts';
+import { parseSavedState } from './savedState.ts';
+import { parseTime } from './timeFormat.ts';
 
 const filterDebounceMs = 200;
 

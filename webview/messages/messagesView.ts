@@ -13,15 +13,15 @@ import type {
 } from '../../src/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import { renderEmptyState } from '../emptyState.ts';
+import type { NumberFormatter } from '../format.ts';
 import { island } from '../island.ts';
 import * as frame from '../state.ts';
-import type { NumberFormatter } from '../words.ts';
 import { renderEmptyList } from './emptyList.ts';
 import { renderHistogram } from './histogram.ts';
+import type { ValueFormat } from './messagesState.ts';
+import * as state from './messagesState.ts';
 import { renderProblemBanner } from './problems.ts';
 import { renderRecordDetail } from './recordDetail.ts';
-import type { ValueFormat } from './recordsState.ts';
-import * as state from './recordsState.ts';
 import { renderRecordTable } from './recordTable.ts';
 import { renderSchemaBanner } from './schemaLine.ts';
 import { renderToolbar } from './toolbar.ts';

@@ -4,8 +4,8 @@ import type {
   GroupEvent,
   GroupSnapshot,
 } from '../../../../src/dashboard/dashboardProtocol.ts';
-import { describeDiagnosis, describeRemovedMessages } from '../../../../webview/groups/sentence.ts';
-import { NumberFormatter } from '../../../../webview/words.ts';
+import { NumberFormatter } from '../../../../webview/format.ts';
+import { describeDiagnosis, describeRemovedMessages } from '../../../../webview/groups/describeDiagnosis.ts';
 import { storySnapshot, strings } from '../fixtures/story.ts';
 
 const behind = {

@@ -14,9 +14,9 @@ import type {
   WatchTarget,
 } from '../../src/dashboard/dashboardProtocol.ts';
 import { dropdown, radioGroup } from '../controls.ts';
+import type { NumberFormatter } from '../format.ts';
 import { icon } from '../icons.ts';
-import type { NumberFormatter } from '../words.ts';
-import { describeConsumerCount } from './consequence.ts';
+import { describeConsumerCount } from './describeConsumerCount.ts';
 import { groupPracticeFailures } from './failures.ts';
 import { choosePracticeProtocol, setPracticeRate } from './practiceActions.ts';
 

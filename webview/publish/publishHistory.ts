@@ -6,11 +6,16 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { PanelStrings, PublishResult } from '../../src/dashboard/dashboardProtocol.ts';
 import { checkbox, iconButton } from '../controls.ts';
+import { formatClock, type NumberFormatter } from '../format.ts';
 import { icon } from '../icons.ts';
-import { formatClock, type NumberFormatter } from '../words.ts';
+import {
+  describeHistoryDetail,
+  describeReplicas,
+  formatSendDuration,
+  getResultStyle,
+} from './describeResult.ts';
 import { clearSends, editAgain } from './publishActions.ts';
 import * as state from './publishState.ts';
-import { describeHistoryDetail, describeReplicas, formatSendDuration, getResultStyle } from './sendWords.ts';
 
 export interface HistoryInput {
   readonly sends: readonly PublishResult[];

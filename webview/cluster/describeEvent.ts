@@ -2,9 +2,9 @@
 
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type { ClusterEvent, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
-import { describeFaultRequest } from '../drillWords.ts';
+import { describeFaultRequest } from '../describeFault.ts';
+import { describeRebalanceReason } from '../describeRebalanceReason.ts';
 import type { IconName } from '../icons.ts';
-import { describeRebalanceReason } from '../reasonWords.ts';
 
 export interface EventDescription {
   readonly icon: IconName;

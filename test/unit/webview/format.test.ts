@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { fillPlaceholders } from '../../../src/base/localizer.ts';
-import { filterOptions, maxShownOptions } from '../../../webview/filter.ts';
-import { byteLength, formatClock, NumberFormatter, normalizeLanguage } from '../../../webview/words.ts';
+import { filterOptions, maxShownOptions } from '../../../webview/filterOptions.ts';
+import { byteLength, formatClock, NumberFormatter, normalizeLanguage } from '../../../webview/format.ts';
 
 describe('words', () => {
   it('fill placeholders, and leave those without a value', () => {
