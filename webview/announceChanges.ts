@@ -23,14 +23,18 @@ export function announceChanges(announcer: Announcer): void {
     if (status === 'stopped') return strings.stopped;
     return withoutMajority
       ? strings.noMajority
-      : fillPlaceholders(strings.sayBrokers, name, brokers, expectedBrokers);
+      : fillPlaceholders(strings.announceBrokers, name, brokers, expectedBrokers);
   });
   announceOnChange(announcer, false, () => {
     const strings = state.strings.value;
     const snapshot = live.value?.snapshot;
     return strings === undefined || snapshot === undefined
       ? undefined
-      : fillPlaceholders(strings.sayGroup, snapshot.group, describeGroupState(snapshot.state, strings).label);
+      : fillPlaceholders(
+          strings.announceGroup,
+          snapshot.group,
+          describeGroupState(snapshot.state, strings).label,
+        );
   });
   announceOnChange(announcer, true, () => {
     const strings = state.strings.value;

@@ -61,7 +61,7 @@ function renderTabStrip(activeView: View, cluster: ClusterSummary, strings: Pane
     }
   };
   return html`<div class="strip" data-region>
-    <div role="tablist" aria-label=${strings.panel}>
+    <div role="tablist" aria-label=${strings.viewTabs}>
       ${views.map(
         (view, index) => html`<button
           id="tab-${view.id}"
@@ -120,7 +120,7 @@ function renderErrorBanner(
   if (error === null) {
     return nothing;
   }
-  return html`<div class="band" role="group" aria-label=${strings.trouble}>
+  return html`<div class="band" role="group" aria-label=${strings.errorDetails}>
     ${icon('error', 'bad')}
     <span class="cut grow" title=${error.message}><b>${error.name}</b> ${error.message}
       <span class="muted">${fillPlaceholders(strings.since, formatClock(error.since))}</span></span>

@@ -38,9 +38,9 @@ function describeEffect(api: string, effect: Fault['effect'], strings: PanelStri
     case 'error':
       return fillPlaceholders(strings.faultError, api, effect.error);
     case 'cut':
-      return fillPlaceholders(strings.faultCut, api);
+      return fillPlaceholders(strings.faultDisconnect, api);
     case 'lostAnswer':
-      return fillPlaceholders(strings.faultLost, api);
+      return fillPlaceholders(strings.faultDropResponse, api);
     case 'delay':
       return fillPlaceholders(strings.faultDelayed, api, effect.delayMs);
   }

@@ -33,7 +33,7 @@ export function readState(): unknown {
 
 export function writeState(state: Readonly<Record<string, unknown>>): void {
   vscodeApi().setState(state);
-  post({ type: 'keepPage', page: state });
+  post({ type: 'savePageState', page: state });
 }
 
 export function listen(receive: (message: DashboardUpdate) => void): void {
@@ -70,8 +70,8 @@ const payloads: Readonly<Record<DashboardUpdate['type'], readonly [field: string
   histogram: ['histogram', 'object'],
   draft: ['draft', 'object'],
   largeValue: ['value', 'string'],
-  facts: ['facts', 'object'],
-  schemaFacts: ['facts', 'object'],
+  draftInfo: ['info', 'object'],
+  schemaStatus: ['status', 'object'],
   schemaPicked: ['format', 'string'],
   schemaExample: ['text', 'string'],
   draftProblems: ['problems', 'object'],
@@ -82,7 +82,7 @@ const payloads: Readonly<Record<DashboardUpdate['type'], readonly [field: string
   example: ['example', 'object'],
   newProtocol: ['support', 'string'],
   group: ['group', 'object'],
-  trouble: ['trouble', 'object'],
+  error: ['error', 'object'],
 };
 
 /**

@@ -55,8 +55,8 @@ export function receive(message: DashboardUpdate): void {
     case 'clusters':
       clusters.value = message.clusters;
       break;
-    case 'trouble':
-      error.value = message.trouble;
+    case 'error':
+      error.value = message.error;
       break;
     default:
       break; // The views handle all other messages.

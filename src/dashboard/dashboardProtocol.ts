@@ -66,7 +66,7 @@ export type FrameUpdate =
     }
   | { readonly type: 'cluster'; readonly cluster: ClusterSummary }
   | { readonly type: 'clusters'; readonly clusters: ClusterChoices }
-  | { readonly type: 'trouble'; readonly trouble: DashboardError | null };
+  | { readonly type: 'error'; readonly error: DashboardError | null };
 
 /** The position at which the Messages view starts to read a topic. */
 export type MessagesStart =

@@ -237,7 +237,7 @@ export class DashboardSession implements DashboardFrame {
       case 'openView':
         this.#open(request.view);
         return this.poll();
-      case 'keepPage':
+      case 'savePageState':
         return await this.#deps.savePageState(request.page);
       case 'selectCluster':
         await this.#deps.selectCluster(request.id);
@@ -310,6 +310,6 @@ export class DashboardSession implements DashboardFrame {
       const since = this.#errors[source]?.since ?? this.now();
       this.#errors[source] = { source, name, message, since };
     }
-    this.postIfChanged({ type: 'trouble', trouble: this.#errors.poll ?? this.#errors.action ?? null });
+    this.postIfChanged({ type: 'error', error: this.#errors.poll ?? this.#errors.action ?? null });
   }
 }

@@ -13,7 +13,7 @@ export const frameRequest = z.discriminatedUnion('type', [
   request('ready', { view: dashboardViewId }),
   request('openView', { view: dashboardViewId }),
   // Stores the state that the next page starts with. The host does not interpret it.
-  request('keepPage', { page: anyObject }),
+  request('savePageState', { page: anyObject }),
   // The ID is `embedded`, or the ID of a cluster that the user added.
   request('selectCluster', { id: resourceName }),
   request('startCluster', {}),

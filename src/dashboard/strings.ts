@@ -26,7 +26,7 @@ export function dashboardStrings(l10n: Localizer) {
 
 function frame(l10n: Localizer) {
   return {
-    panel: l10n.t('Eddy views'),
+    viewTabs: l10n.t('Eddy views'),
     tabMessages: l10n.t('Messages'),
     tabPublish: l10n.t('Publish'),
     tabGroups: l10n.t('Groups'),
@@ -41,7 +41,7 @@ function frame(l10n: Localizer) {
     startCluster: l10n.t('Start cluster'),
     loading: l10n.t('Loading the cluster…'),
     stopped: l10n.t('No cluster is running'),
-    trouble: l10n.t('Error details'),
+    errorDetails: l10n.t('Error details'),
     since: l10n.t('since {0}'),
     dismiss: l10n.t('Dismiss'),
     tryAgain: l10n.t('Try again'),
@@ -54,7 +54,7 @@ function frame(l10n: Localizer) {
     partitionNumbers: l10n.t('partitions {0}'),
     broker: l10n.t('broker {0}'),
     perSecond: l10n.t('{0}/s'),
-    sayBrokers: l10n.t('{0}: {1} of {2} brokers running'),
-    sayGroup: l10n.t('Group {0}: {1}'),
+    announceBrokers: l10n.t('{0}: {1} of {2} brokers running'),
+    announceGroup: l10n.t('Group {0}: {1}'),
   };
 }

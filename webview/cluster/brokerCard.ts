@@ -121,12 +121,12 @@ function renderTopicRow(topic: TopicChips, strings: PanelStrings): TemplateResul
 /** Summarizes a topic that has too many partitions to show as chips. */
 function formatReplicaCounts({ counts: { leads, follows, out } }: TopicChips, strings: PanelStrings): string {
   return [
-    { words: strings.countLeads, count: leads },
-    { words: strings.countFollows, count: follows },
-    { words: strings.countOut, count: out },
+    { template: strings.countLeads, count: leads },
+    { template: strings.countFollows, count: follows },
+    { template: strings.countOut, count: out },
   ]
     .filter(({ count }) => count > 0)
-    .map(({ words: text, count }) => fillPlaceholders(text, count))
+    .map(({ template, count }) => fillPlaceholders(template, count))
     .join(', ');
 }
 
@@ -155,7 +155,7 @@ interface MenuItem {
 
 function renderMenu(card: BrokerCard, strings: PanelStrings): TemplateResult {
   const isOpen = state.openMenuBroker.value === card.id;
-  const label = fillPlaceholders(strings.drillMenu, card.id);
+  const label = fillPlaceholders(strings.brokerMenu, card.id);
   const toggle = ({ currentTarget }: MouseEvent): void => {
     const { right, bottom } = (currentTarget as HTMLElement).getBoundingClientRect();
     state.openMenuBroker.value = isOpen ? null : card.id;
@@ -191,42 +191,42 @@ function buildMenuItems(card: BrokerCard, strings: PanelStrings): readonly MenuI
   const { id: nodeId } = card;
   const clearFaults: MenuItem = {
     icon: 'pass',
-    label: strings.drillHeal,
-    description: strings.drillHealMeans,
+    label: strings.actionClearFaults,
+    description: strings.actionClearFaultsDetail,
     onPress: () => runBrokerAction({ type: 'healNode', nodeId }),
   };
   return [
     ...(hasFault(card) ? [clearFaults] : []),
     {
       icon: 'zap',
-      label: strings.drillKill,
-      description: strings.drillKillMeans,
+      label: strings.actionKill,
+      description: strings.actionKillDetail,
       onPress: () => runBrokerAction({ type: 'killNode', nodeId }),
     },
     {
       icon: 'debug-stop',
-      label: strings.drillStop,
-      description: strings.drillStopMeans,
+      label: strings.actionStop,
+      description: strings.actionStopDetail,
       onPress: () => runBrokerAction({ type: 'stopNode', nodeId }),
     },
     {
       icon: 'debug-disconnect',
-      label: strings.drillIsolate,
-      description: strings.drillIsolateMeans,
+      label: strings.actionIsolate,
+      description: strings.actionIsolateDetail,
       onPress: () => runBrokerAction({ type: 'isolateNode', nodeId }),
     },
     ...latencyOptionsMs.map(
       (delayMs): MenuItem => ({
         icon: 'history',
-        label: fillPlaceholders(strings.drillSlow, delayMs),
-        description: strings.drillSlowMeans,
+        label: fillPlaceholders(strings.actionLatency, delayMs),
+        description: strings.actionLatencyDetail,
         onPress: () => runBrokerAction({ type: 'slowNode', nodeId, delayMs }),
       }),
     ),
     {
       icon: 'warning',
-      label: strings.drillFault,
-      description: strings.drillFaultMeans,
+      label: strings.actionInjectFault,
+      description: strings.actionInjectFaultDetail,
       onPress: () => chooseFault(nodeId),
     },
   ];

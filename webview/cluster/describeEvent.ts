@@ -19,7 +19,7 @@ export function describeEvent(event: ClusterEvent, strings: PanelStrings): Event
     case 'drill':
       return {
         icon: 'zap',
-        kind: strings.kindDrill,
+        kind: strings.kindAction,
         what: describeFaultRequest(event.request, strings),
         why: '',
       };
@@ -99,11 +99,11 @@ type FenceReason = Extract<ClusterEvent, { readonly type: 'fenced' }>['why'];
 
 function describeFenceReason(why: FenceReason, broker: number, strings: PanelStrings): string {
   const templates = {
-    stops: strings.absenceStops,
-    notHeard: strings.absenceNotHeard,
-    startedAnew: strings.absenceStartedAnew,
-    gone: strings.absenceGone,
-    gaveUp: strings.absenceGaveUp,
+    stops: strings.reasonShutdown,
+    notHeard: strings.reasonHeartbeatTimeout,
+    startedAnew: strings.reasonRestarted,
+    gone: strings.reasonUnregistered,
+    gaveUp: strings.reasonLeadershipMoved,
   };
   return fillPlaceholders(templates[why], broker);
 }

@@ -58,7 +58,7 @@ function renderToolbar(view: ClusterView, strings: PanelStrings): TemplateResult
     ${
       view.embedded
         ? html`<span class="end">${button({
-            label: strings.endAllDrills,
+            label: strings.clearAllFaults,
             icon: 'sync',
             disabled: !hasFaults,
             onPress: () => runBrokerAction({ type: 'healAll' }),
@@ -72,7 +72,7 @@ function formatQuorumLeader(
   { leader, isLeaderForbidden, brokers }: ClusterView,
   strings: PanelStrings,
 ): string {
-  if (isLeaderForbidden) return strings.quorumRefused;
+  if (isLeaderForbidden) return strings.quorumForbidden;
   if (leader < 0) return '–';
   return fillPlaceholders(
     brokers.some(({ id }) => id === leader) ? strings.broker : strings.quorumNode,
@@ -114,7 +114,7 @@ function renderListTools(list: 'timeline' | 'requests', strings: PanelStrings): 
   const isTimeline = list === 'timeline';
   return html`<span class="field">${icon('filter')}<input
         id="cluster-filter"
-        aria-label=${strings.recordsFilter}
+        aria-label=${strings.filterLabel}
         placeholder=${isTimeline ? strings.filterEvents : strings.filterRequests}
         spellcheck="false"
         .value=${live(state.filter.value)}
@@ -138,7 +138,7 @@ function renderListTools(list: 'timeline' | 'requests', strings: PanelStrings): 
       ${iconButton({ icon: 'export', label: strings.exportEvents, onPress: () => exportEvents(list) })}
       ${iconButton({
         icon: state.pausedLists.value === null ? 'debug-pause' : 'play',
-        label: state.pausedLists.value === null ? strings.pause : strings.goOn,
+        label: state.pausedLists.value === null ? strings.pause : strings.resume,
         onPress: togglePause,
       })}`;
 }
@@ -154,7 +154,7 @@ function renderPausedCount(strings: PanelStrings): TemplateResult | typeof nothi
     pausedItems.length === 0
       ? liveItems.length
       : liveItems.length - 1 - liveItems.lastIndexOf(pausedItems[pausedItems.length - 1] as never);
-  return html`<span class="muted">${fillPlaceholders(strings.heldNewer, newer)}</span>`;
+  return html`<span class="muted">${fillPlaceholders(strings.pausedNewCount, newer)}</span>`;
 }
 
 function renderStatus(strings: PanelStrings): TemplateResult {
@@ -168,7 +168,7 @@ function renderStatus(strings: PanelStrings): TemplateResult {
 }
 
 function getFootnote({ embedded }: ClusterView, strings: PanelStrings): string {
-  if (!embedded) return strings.remoteNoDrills;
+  if (!embedded) return strings.faultsNeedEmbedded;
   return state.section.value === 'zookeeper' ? strings.defaultTimeouts : strings.keepsEvents;
 }
 

@@ -74,8 +74,8 @@ export function buildFaultRows(
 
 export function buildOutageRows(strings: PanelStrings): readonly ComparisonRow[] {
   return [
-    { name: strings.rowMessages, kraft: strings.kraftWithoutZookeeper, zookeeper: strings.goneMessages },
-    { name: strings.rowElections, kraft: strings.kraftStops, zookeeper: strings.goneElections },
+    { name: strings.rowMessages, kraft: strings.kraftWithoutZookeeper, zookeeper: strings.outageMessages },
+    { name: strings.rowElections, kraft: strings.kraftStops, zookeeper: strings.outageElections },
   ];
 }
 

@@ -68,7 +68,7 @@ export function renderFaultPicker(strings: PanelStrings): TemplateResult {
     options: [
       newest,
       ...earlier.map((fault) => ({ value: `${fault.at}`, label: formatFaultOption(fault, strings) })),
-      { value: 'zookeeper', label: strings.zookeeperGone },
+      { value: 'zookeeper', label: strings.zookeeperUnavailable },
     ],
     onChoose: (value) =>
       state.changeSelection({ fault: value === 'latest' || value === 'zookeeper' ? value : Number(value) }),

@@ -18,7 +18,7 @@ export function renderAxis(endMs: number, numbers: NumberFormatter): TemplateRes
 export function renderLane(
   name: string,
   tag: string,
-  { segments, controllerMs = null, leadersMs = null }: Pick<Lane, 'stretches'> & Partial<Lane>,
+  { segments, controllerMs = null, leadersMs = null }: Pick<Lane, 'segments'> & Partial<Lane>,
   endMs: number,
   strings: PanelStrings,
 ): TemplateResult {

@@ -139,7 +139,7 @@ export function describeGroupEvent(event: GroupEvent, strings: PanelStrings): st
   if (event.kind !== 'rebalance') return summary;
   const joined =
     event.joined.length === 0 ? [] : [fillPlaceholders(strings.alsoJoined, event.joined.join(', '))];
-  const left = event.left.length === 0 ? [] : [fillPlaceholders(strings.alsoGone, event.left.join(', '))];
+  const left = event.left.length === 0 ? [] : [fillPlaceholders(strings.alsoLeft, event.left.join(', '))];
   return [summary, ...joined, ...left].join('; ');
 }
 

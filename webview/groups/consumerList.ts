@@ -64,8 +64,8 @@ function renderNoConsumers({
   const { state, retentionMinutes, kind } = snapshot;
   const text =
     retentionMinutes === null || kind === 'share'
-      ? strings.nobodyReads
-      : fillPlaceholders(strings.nobodyHere, numbers.span(retentionMinutes));
+      ? strings.noActiveConsumers
+      : fillPlaceholders(strings.noConsumersRetention, numbers.span(retentionMinutes));
   return html`<div class="nobody">
     <p class="muted">${state === 'Dead' ? strings.noSuchGroup : text}</p>
     ${button({
@@ -92,7 +92,7 @@ function renderConsumerRow(consumer: ConsumerRow, input: ConsumersInput): Templa
   const idle = isIdle(consumer);
   const first = partitions.slice(0, maxMarks);
   const text = formatAssignment(consumer, strings);
-  const tooltip = consumer.killed ? strings.killedMeans : formatTooltip(consumer, strings);
+  const tooltip = consumer.killed ? strings.killedTooltip : formatTooltip(consumer, strings);
   return html`<div class="crow ${idle ? 'idle' : ''}" role="row">
     <span class="lead">${first.length === 0 ? icon('history') : first.map((partition) => renderPartitionMarker(partition))}</span>
     <span class="cut" role="rowheader" title=${tooltip}><b>${consumer.name}</b>
@@ -130,7 +130,7 @@ function formatTooltip(consumer: ConsumerRow, strings: PanelStrings): string {
   return [
     `${consumer.name} ${consumer.host}`,
     ...(pattern === null ? [] : [fillPlaceholders(strings.subscribedPattern, pattern)]),
-    ...(isClassic ? [strings.speaksClassic] : []),
+    ...(isClassic ? [strings.usesClassicProtocol] : []),
     ...(endpoint === null ? [] : [fillPlaceholders(strings.endpoint, endpoint)]),
   ].join('\n');
 }
@@ -139,7 +139,9 @@ function formatAssignment(consumer: ConsumerRow, strings: PanelStrings): string 
   const { revoking, tasks } = consumer;
   if (tasks !== null) return formatTasks(tasks, strings);
   const text = formatPartitions(consumer, strings);
-  return revoking.length === 0 ? text : `${text}, ${fillPlaceholders(strings.givesUp, revoking.join(', '))}`;
+  return revoking.length === 0
+    ? text
+    : `${text}, ${fillPlaceholders(strings.revokingPartitions, revoking.join(', '))}`;
 }
 
 /** Lists only the non-empty task kinds. Most applications have only active tasks. */

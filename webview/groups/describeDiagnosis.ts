@@ -18,7 +18,7 @@ export interface DiagnosisSentence {
 }
 
 export function describeDiagnosis(
-  { diagnosis, events, kind }: Pick<GroupSnapshot, 'reading' | 'events' | 'kind'>,
+  { diagnosis, events, kind }: Pick<GroupSnapshot, 'diagnosis' | 'events' | 'kind'>,
   strings: PanelStrings,
   numbers: NumberFormatter,
 ): DiagnosisSentence {
@@ -31,71 +31,75 @@ export function describeDiagnosis(
         rest: fillPlaceholders(strings.missingTopics, diagnosis.topics.join(', ')),
       };
     case 'unknown':
-      return { lead: '', rest: strings.readingUnknown };
+      return { lead: '', rest: strings.diagnosisUnknown };
     case 'rebalancing':
-      return { lead: formatRebalancingLead(events, strings), rest: strings.readingRebalancing };
+      return { lead: formatRebalancingLead(events, strings), rest: strings.diagnosisRebalancing };
     case 'killed':
       return {
-        lead: fillPlaceholders(strings.readingKilledLead, diagnosis.consumer),
-        rest: fillPlaceholders(strings.readingKilled, diagnosis.seconds),
+        lead: fillPlaceholders(strings.diagnosisKilledLead, diagnosis.consumer),
+        rest: fillPlaceholders(strings.diagnosisKilled, diagnosis.seconds),
       };
     case 'idle':
-      return { lead: strings.readingIdleLead, rest: strings.readingIdle };
+      return { lead: strings.diagnosisIdleLead, rest: strings.diagnosisIdle };
     case 'neverCommitted':
-      return { lead: strings.readingNeverCommittedLead, rest: strings.readingNeverCommitted };
+      return { lead: strings.diagnosisNeverCommittedLead, rest: strings.diagnosisNeverCommitted };
     case 'beyondEnd':
       return {
         lead: fillPlaceholders(
-          strings.readingBeyond,
+          strings.diagnosisBeyond,
           diagnosis.partition,
           diagnosis.committed,
           diagnosis.end,
         ),
-        rest: strings.resetDecides,
+        rest: strings.offsetResetHint,
       };
-    case 'nobodyReads':
+    case 'noConsumers':
       return {
-        lead: strings.readingNobodyLead,
+        lead: strings.diagnosisNoConsumersLead,
         rest: describeBacklog(diagnosis.waiting, strings, numbers),
       };
-    case 'fallsBehind':
+    case 'fallingBehind':
       return describeFallingBehind(diagnosis, strings, numbers);
     case 'waits': {
       const { partition, transactionalId, seconds } = diagnosis;
       return {
         lead: fillPlaceholders(
-          strings.readingWaitsLead,
+          strings.diagnosisWaitsLead,
           partition,
           transactionalId,
           numbers.seconds(seconds),
         ),
-        rest: strings.readingWaits,
+        rest: strings.diagnosisWaits,
       };
     }
-    case 'standsStill':
+    case 'stalled':
       return {
-        lead: fillPlaceholders(strings.readingStillLead, diagnosis.partition),
-        rest: fillPlaceholders(strings.readingStill, numbers.count(diagnosis.waiting), diagnosis.consumer),
+        lead: fillPlaceholders(strings.diagnosisStalledLead, diagnosis.partition),
+        rest: fillPlaceholders(
+          strings.diagnosisStalled,
+          numbers.count(diagnosis.waiting),
+          diagnosis.consumer,
+        ),
       };
-    case 'catchesUp':
+    case 'catchingUp':
       return {
         lead: fillPlaceholders(
-          strings.readingCatchesUpLead,
+          strings.diagnosisCatchesUpLead,
           numbers.seconds(roundEstimate(diagnosis.seconds)),
         ),
         rest:
           diagnosis.producedPerSecond === 0
-            ? fillPlaceholders(strings.readingCatchesUpQuiet, numbers.rate(diagnosis.consumedPerSecond))
+            ? fillPlaceholders(strings.diagnosisCatchesUpQuiet, numbers.rate(diagnosis.consumedPerSecond))
             : fillPlaceholders(
-                strings.readingCatchesUp,
+                strings.diagnosisCatchesUp,
                 numbers.rate(diagnosis.consumedPerSecond),
                 numbers.rate(diagnosis.producedPerSecond),
               ),
       };
-    case 'keepsUp':
+    case 'keepingUp':
       return {
-        lead: strings.readingKeepsUpLead,
-        rest: fillPlaceholders(strings.readingKeepsUp, numbers.rate(diagnosis.producedPerSecond)),
+        lead: strings.diagnosisKeepsUpLead,
+        rest: fillPlaceholders(strings.diagnosisKeepsUp, numbers.rate(diagnosis.producedPerSecond)),
       };
   }
 }
@@ -112,18 +116,18 @@ function describeShareDiagnosis(
   switch (diagnosis.kind) {
     case 'neverCommitted':
       return { lead: strings.queueUnreadLead, rest: strings.queueUnread };
-    case 'nobodyReads':
+    case 'noConsumers':
       return diagnosis.waiting === 0
-        ? { lead: strings.readingNobodyLead, rest: strings.queueEmpty }
+        ? { lead: strings.diagnosisNoConsumersLead, rest: strings.queueEmpty }
         : undefined;
-    case 'standsStill':
+    case 'stalled':
       return {
-        lead: fillPlaceholders(strings.readingStillLead, diagnosis.partition),
+        lead: fillPlaceholders(strings.diagnosisStalledLead, diagnosis.partition),
         rest: fillPlaceholders(strings.queueStill, numbers.count(diagnosis.waiting)),
       };
-    case 'fallsBehind':
+    case 'fallingBehind':
       return {
-        lead: fillPlaceholders(strings.readingBehindLead, diagnosis.partition),
+        lead: fillPlaceholders(strings.diagnosisBehindLead, diagnosis.partition),
         rest: fillPlaceholders(
           strings.queueBehind,
           numbers.rate(diagnosis.consumedPerSecond),
@@ -136,18 +140,18 @@ function describeShareDiagnosis(
 }
 
 function describeBacklog(waiting: number | null, strings: PanelStrings, numbers: NumberFormatter): string {
-  if (waiting === null) return strings.readingNobodyUnknown;
+  if (waiting === null) return strings.diagnosisNoConsumersUnknown;
   return waiting === 0
-    ? strings.readingNobodyNothing
-    : fillPlaceholders(strings.readingNobodyWaiting, numbers.count(waiting));
+    ? strings.diagnosisNoConsumersNothing
+    : fillPlaceholders(strings.diagnosisNoConsumersWaiting, numbers.count(waiting));
 }
 
 /** Includes the reason for the rebalance if the cluster reports it. */
 function formatRebalancingLead(events: readonly GroupEvent[], strings: PanelStrings): string {
   const last = events.findLast((event) => event.kind === 'rebalance');
   return last?.to === null
-    ? fillPlaceholders(strings.readingRebalancingWhy, describeRebalanceReason(last.reason, strings))
-    : strings.readingRebalancingLead;
+    ? fillPlaceholders(strings.diagnosisRebalancingWhy, describeRebalanceReason(last.reason, strings))
+    : strings.diagnosisRebalancingLead;
 }
 
 /**
@@ -162,21 +166,21 @@ export function describeRemovedMessages(
   const removed = partitions.reduce((sum, row) => sum + row.removed, 0);
   return removed === 0
     ? ''
-    : `${fillPlaceholders(strings.removedUnread, numbers.count(removed))} ${strings.resetDecides}`;
+    : `${fillPlaceholders(strings.removedUnread, numbers.count(removed))} ${strings.offsetResetHint}`;
 }
 
 function describeFallingBehind(
-  diagnosis: Extract<GroupDiagnosis, { readonly kind: 'fallsBehind' }>,
+  diagnosis: Extract<GroupDiagnosis, { readonly kind: 'fallingBehind' }>,
   strings: PanelStrings,
   numbers: NumberFormatter,
 ): DiagnosisSentence {
-  const lead = fillPlaceholders(strings.readingBehindLead, diagnosis.partition);
+  const lead = fillPlaceholders(strings.diagnosisBehindLead, diagnosis.partition);
   if (diagnosis.consumer === null) {
-    return { lead, rest: strings.readingBehindNobody };
+    return { lead, rest: strings.diagnosisBehindUnassigned };
   }
   const { consumedPerSecond, producedPerSecond, consumer, ownedByConsumer, idleConsumers } = diagnosis;
   const rates = fillPlaceholders(
-    strings.readingBehind,
+    strings.diagnosisBehind,
     consumer,
     numbers.rate(consumedPerSecond),
     numbers.rate(producedPerSecond),
@@ -185,9 +189,9 @@ function describeFallingBehind(
 
   function suggestNextStep(): string {
     if (ownedByConsumer > 1) {
-      return fillPlaceholders(strings.readingBehindShare, consumer, ownedByConsumer);
+      return fillPlaceholders(strings.diagnosisBehindShare, consumer, ownedByConsumer);
     }
-    return idleConsumers > 0 ? strings.readingBehindIdle : strings.readingBehindFaster;
+    return idleConsumers > 0 ? strings.diagnosisBehindIdle : strings.diagnosisBehindFaster;
   }
 }
 

@@ -16,7 +16,7 @@ export function renderGroupState(
 ): TemplateResult {
   const { label, iconName, kind } = describeGroupState(state, strings);
   if (isStale) {
-    return html`<span class="fact state warn" title=${strings.coordinatorSilent}>${icon('history')}<span>${fillPlaceholders(strings.lastKnown, label)}</span></span>`;
+    return html`<span class="fact state warn" title=${strings.coordinatorUnresponsive}>${icon('history')}<span>${fillPlaceholders(strings.lastKnown, label)}</span></span>`;
   }
   const text =
     since === null ? label : fillPlaceholders(strings.rebalancingFor, label, numbers.duration(at - since));

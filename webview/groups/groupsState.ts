@@ -30,8 +30,8 @@ export function receive(message: DashboardUpdate): void {
       failure.value = message.failure;
       receiveGroup(message.group);
       break;
-    case 'trouble':
-      pendingRequest.value = message.trouble === null ? pendingRequest.value : null;
+    case 'error':
+      pendingRequest.value = message.error === null ? pendingRequest.value : null;
       break;
     default:
       break;

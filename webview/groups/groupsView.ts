@@ -88,7 +88,7 @@ function renderContent(input: GroupsInput): TemplateResult | typeof nothing {
   }
   if (failure !== undefined) {
     const isForbidden = failure.name === 'GROUP_AUTHORIZATION_FAILED';
-    const message = isForbidden ? strings.membersRefused : strings.membersUnknown;
+    const message = isForbidden ? strings.membersForbidden : strings.membersUnknown;
     return renderEmptyState({ message, detail: failure.message });
   }
   if (watch.group !== '') {
@@ -132,7 +132,7 @@ function renderDiagnosis(
   snapshot: GroupSnapshot,
 ): TemplateResult {
   if (isStale) {
-    return html`<p class="reading">${strings.coordinatorSilent}</p>`;
+    return html`<p class="reading">${strings.coordinatorUnresponsive}</p>`;
   }
   const { lead, rest } = describeDiagnosis(snapshot, strings, numbers);
   return html`<p class="reading">${lead === '' ? nothing : html`<b>${lead}</b> `}${rest} ${describeRemovedMessages(snapshot.partitions, strings, numbers)}</p>`;
@@ -163,7 +163,7 @@ function renderChart(input: GroupsInput, group: LiveGroup): TemplateResult {
       })}</span>
       ${iconButton({
         icon: input.paused ? 'play' : 'debug-pause',
-        label: input.paused ? strings.goOn : strings.pause,
+        label: input.paused ? strings.resume : strings.pause,
         onPress: togglePause,
       })}</div>
     ${chart.template(chartInput)}`;
@@ -218,7 +218,7 @@ function renderLinks(snapshot: GroupSnapshot, height: number, strings: PanelStri
  */
 function renderOwnerNames(snapshot: GroupSnapshot, strings: PanelStrings): TemplateResult {
   return html`<div class="names">
-    ${snapshot.partitions.map((row) => html`<span class="cut ${row.consumer === null ? 'muted' : ''}">→ ${row.consumer ?? strings.nobody}</span>`)}
+    ${snapshot.partitions.map((row) => html`<span class="cut ${row.consumer === null ? 'muted' : ''}">→ ${row.consumer ?? strings.noConsumer}</span>`)}
   </div>`;
 }
 

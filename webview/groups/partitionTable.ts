@@ -35,9 +35,9 @@ export function renderPartitionTable(input: PartitionTableInput): TemplateResult
     <div class="prow h" role="row">
       <span role="columnheader">${strings.partition}</span>
       <span role="columnheader" class="num">${strings.endOffset}</span>
-      <span role="columnheader" class="num" title=${isShare ? strings.startOffsetMeans : nothing}>${isShare ? strings.startOffset : strings.committed}</span>
+      <span role="columnheader" class="num" title=${isShare ? strings.startOffsetTooltip : nothing}>${isShare ? strings.startOffset : strings.committed}</span>
       <span role="columnheader" class="num">${strings.lag}</span>
-      <span role="columnheader" class="num" title=${isShare ? strings.queueBehindMeans : strings.behindMeans}>${strings.behind}</span>
+      <span role="columnheader" class="num" title=${isShare ? strings.shareTimeLagTooltip : strings.timeLagTooltip}>${strings.timeLag}</span>
       <span role="columnheader">${strings.lastMinute}</span>
       <span role="columnheader" class="only-narrow">${strings.consumer}</span>
     </div>
@@ -52,7 +52,7 @@ function renderPartitionRow(
   { group, strings, numbers }: PartitionTableInput,
 ): TemplateResult {
   const values = group.points.map((point) => ({ at: point.at, value: point.lags[row.partition] ?? null }));
-  const owner = row.consumer ?? strings.nobody;
+  const owner = row.consumer ?? strings.noConsumer;
   const position = row.committed ?? row.startOffset;
   return html`<div class="prow" role="row" title=${formatRowTooltip(row, group.snapshot.kind, strings, numbers)}>
     <span class="pname" role="rowheader">${renderPartitionMarker(row.partition)}<b>${row.partition}</b>

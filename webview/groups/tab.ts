@@ -62,5 +62,5 @@ function renderStatus(strings: PanelStrings): TemplateResult {
       }</span
     >
     <span>${isShare ? strings.queueCoordinator : strings.fromCoordinator} <b>${coordinator < 0 ? '–' : fillPlaceholders(strings.broker, coordinator)}</b></span>
-    <span class="grow"></span><span class="spare">${isShare ? strings.queueBehindMeans : strings.behindMeans}</span>`;
+    <span class="grow"></span><span class="spare">${isShare ? strings.shareTimeLagTooltip : strings.timeLagTooltip}</span>`;
 }

@@ -32,16 +32,16 @@ function explainFilter(
 ): EmptyStateOptions | undefined {
   if (unevaluated !== null && !unevaluated.only) {
     return {
-      message: strings.recordsFiltered,
+      message: strings.noFilterMatches,
       detail: describeUnevaluated(unevaluated, strings, numbers),
-      action: { label: strings.showUnjudged, icon: 'filter', onPress: () => showUnevaluated(true) },
+      action: { label: strings.showUnevaluated, icon: 'filter', onPress: () => showUnevaluated(true) },
     };
   }
   return retained === 0
     ? undefined
     : {
-        message: strings.recordsFiltered,
-        detail: fillPlaceholders(strings.recordsFilteredWhy, numbers.count(retained)),
+        message: strings.noFilterMatches,
+        detail: fillPlaceholders(strings.noFilterMatchesWhy, numbers.count(retained)),
         action: { label: strings.clearFilter, icon: 'close', onPress: () => changeFilter({ text: '' }) },
       };
 }
@@ -55,14 +55,17 @@ function explainQuery({ query }: MessagesState, strings: PanelStrings): EmptySta
     onPress,
   });
   if (from.kind === 'time') {
-    return { message: strings.timeHides, action: resetAction(strings.removeTime, () => startFrom('tail')) };
+    return {
+      message: strings.emptyTimeRange,
+      action: resetAction(strings.removeTime, () => startFrom('tail')),
+    };
   }
   if (partitions !== null) {
     const action = resetAction(strings.showPartitions, () => changeQuery({ partitions: null }));
-    return { message: strings.partitionsHide, action };
+    return { message: strings.emptyPartitions, action };
   }
   return from.kind === 'latest' || from.kind === 'offset'
-    ? { message: strings.startHides, action: resetAction(strings.showEarlier, () => startFrom('tail')) }
+    ? { message: strings.emptyAfterStart, action: resetAction(strings.showEarlier, () => startFrom('tail')) }
     : undefined;
 }
 
@@ -73,9 +76,9 @@ function explainEmptyTopic({ phase, query }: MessagesState, strings: PanelString
   };
   return phase === 'live'
     ? {
-        message: strings.recordsEmpty,
-        detail: strings.recordsEmptyLive,
+        message: strings.noMessages,
+        detail: strings.noMessagesLive,
         action: { label: strings.publishRecord, icon: 'send', onPress: publish },
       }
-    : { message: strings.recordsEmpty };
+    : { message: strings.noMessages };
 }

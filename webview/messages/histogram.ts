@@ -50,7 +50,7 @@ export function renderHistogram(input: HistogramInput): TemplateResult {
   const inBrush = brush === undefined ? 0 : sum(counts.slice(brush.from, brush.until));
   return html`<div class="histo" role="group" aria-label=${label} data-region tabindex="-1">
     <div class="cap">
-      <b>${fillPlaceholders(strings.recordsPer, formatBucketWidth(stepMs))}</b>
+      <b>${fillPlaceholders(strings.messagesPer, formatBucketWidth(stepMs))}</b>
       ${
         brush === undefined
           ? nothing

@@ -180,7 +180,7 @@ export function clearSelection(): void {
   if (state.pauseReason.value === null && state.firstVisible.value > 0) {
     state.pauseReason.value = 'scroll';
   } else if (state.pauseReason.value === null) {
-    post({ type: 'holdRecords', held: false });
+    post({ type: 'pauseRecords', isPaused: false });
   }
 }
 
@@ -194,7 +194,7 @@ export function resumeFollowing(): void {
   if (previous !== null) {
     state.records.value = { ...previous, isPaused: false, selected: null };
   }
-  post({ type: 'holdRecords', held: false });
+  post({ type: 'pauseRecords', isPaused: false });
 }
 
 export function togglePause(): void {
@@ -202,7 +202,7 @@ export function togglePause(): void {
     resumeFollowing();
   } else {
     state.pauseReason.value = 'pause';
-    post({ type: 'holdRecords', held: true });
+    post({ type: 'pauseRecords', isPaused: true });
   }
 }
 
@@ -213,11 +213,11 @@ export function handleScroll(first: number, count: number): void {
   const isPaused = state.records.value?.isPaused === true;
   if (first > 0 && !isPaused && state.pauseReason.value === null) {
     state.pauseReason.value = 'scroll';
-    post({ type: 'holdRecords', held: true });
+    post({ type: 'pauseRecords', isPaused: true });
   } else if (first === 0 && state.pauseReason.value === 'scroll') {
     state.pauseReason.value = null;
     if ((state.records.value?.selected ?? null) === null) {
-      post({ type: 'holdRecords', held: false });
+      post({ type: 'pauseRecords', isPaused: false });
     }
   }
 }

@@ -39,7 +39,7 @@ export interface MessagesInput {
   readonly detail: RecordDetail | null;
   readonly histogram: Histogram | null;
   readonly histogramError: { readonly name: string } | null;
-  readonly moving: TimeRange | null;
+  readonly pendingRange: TimeRange | null;
   readonly format: ValueFormat | undefined;
 }
 
@@ -76,7 +76,7 @@ function renderList(input: MessagesInput, loading: boolean): TemplateResult | ty
     return renderEmptyState({ message: strings.noTopics, action });
   }
   if (query.topic === '') {
-    return renderEmptyState({ message: strings.recordsNone, detail: strings.recordsNoneWhy });
+    return renderEmptyState({ message: strings.noTopicSelected, detail: strings.noTopicSelectedWhy });
   }
   if (records?.phase === 'waiting') {
     return renderEmptyState({

@@ -18,8 +18,8 @@ export function renderProblemBanner(
   const hasFailed = records.phase === 'failed';
   const isTransient = problem.name === 'NETWORK' && !hasFailed;
   const reason = describeProblem(problem, records, strings);
-  const text = isTransient ? `${reason} ${strings.triedAgain}` : reason;
-  return html`<div class="band in-view ${isTransient ? 'passing' : ''}" role="group" aria-label=${strings.trouble}>
+  const text = isTransient ? `${reason} ${strings.retrying}` : reason;
+  return html`<div class="band in-view ${isTransient ? 'passing' : ''}" role="group" aria-label=${strings.errorDetails}>
     ${isTransient ? icon('warning', 'warn') : icon('error', 'bad')}
     <span class="cut grow" title=${text}><b>${problem.name}</b> ${text}</span>
     ${hasFailed ? button({ label: strings.readAgain, onPress: readAgain }) : nothing}

@@ -29,7 +29,7 @@ export interface StatusInput {
 export function renderStatusLine(input: StatusInput): TemplateResult {
   const { strings, records, startInputError } = input;
   if (records === null || records.query.topic === '') {
-    return html`<span>${strings.recordsNone}</span><span class="grow"></span><span class="spare">${strings.joinsNothing}</span>`;
+    return html`<span>${strings.noTopicSelected}</span><span class="grow"></span><span class="spare">${strings.noGroupJoined}</span>`;
   }
   const error =
     startInputError === null
@@ -94,10 +94,10 @@ function renderPaused(
   }
   const reasonText =
     reason === 'pause'
-      ? strings.heldPause
+      ? strings.pausedByUser
       : records.selected === null && reason === 'scroll'
-        ? strings.heldScroll
-        : strings.heldSelection;
+        ? strings.pausedByScroll
+        : strings.pausedBySelection;
   const resume = (): void => {
     resumeFollowing();
     scrollToRow(0);
@@ -135,7 +135,7 @@ function describeStartInputError(error: 'offset' | 'time', strings: PanelStrings
 
 function renderResult({ result, strings, numbers }: StatusInput): TemplateResult {
   return result === null
-    ? html`<span class="spare">${strings.joinsNothing}</span>`
+    ? html`<span class="spare">${strings.noGroupJoined}</span>`
     : html`<span class=${result.kind === 'exportFailed' ? 'bad' : ''}>${describeActionResult(result, strings, numbers)}</span>`;
 }
 
@@ -148,7 +148,7 @@ export function describeActionResult(
     case 'copied':
       return { key: strings.copiedKey, value: strings.copiedValue, kafka: strings.copiedKafka }[result.part];
     case 'gone':
-      return strings.recordGone;
+      return strings.recordEvicted;
     case 'exporting':
       return fillPlaceholders(strings.exporting, numbers.count(result.done), numbers.count(result.total));
     case 'exported':

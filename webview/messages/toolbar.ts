@@ -49,7 +49,7 @@ export function renderToolbar(input: ToolbarInput): TemplateResult {
   const { strings, cluster, query, records } = input;
   const isPaused = records?.isPaused === true;
   const partitions = cluster.topics.find((topic) => topic.name === query.topic)?.partitions ?? 0;
-  return html`<div class="bar records-bar" role="toolbar" aria-label=${strings.recordsToolbar} data-region>
+  return html`<div class="bar records-bar" role="toolbar" aria-label=${strings.messagesToolbar} data-region>
     <span class="pick topic">${topicBox.template({
       label: strings.topic,
       icon: 'list-flat',
@@ -62,7 +62,7 @@ export function renderToolbar(input: ToolbarInput): TemplateResult {
       onChoose: (topic) => changeQuery({ topic }),
     })}</span>
     <span class="from">${dropdown({
-      label: strings.recordsFrom,
+      label: strings.startPosition,
       value: query.from.kind,
       options: startOptions(strings),
       onChoose: (kind) => {

@@ -20,12 +20,12 @@ export function renderUnevaluated(
   }
   const text = describeUnevaluated(unevaluated, strings, numbers);
   return html`<span class="unjudged"><span class="cut" title=${text}>${text}</span>
-    <button type="button" class="mini" @click=${() => showUnevaluated(!unevaluated.only)}>${unevaluated.only ? strings.showPassing : strings.showUnjudged}</button></span>`;
+    <button type="button" class="mini" @click=${() => showUnevaluated(!unevaluated.only)}>${unevaluated.only ? strings.showMatching : strings.showUnevaluated}</button></span>`;
 }
 
 /** Shows only the unevaluated records, or the matching records again. */
 export function showUnevaluated(only: boolean): void {
-  post({ type: 'showUnjudged', only });
+  post({ type: 'showUnevaluated', only });
 }
 
 export function describeUnevaluated(
@@ -34,7 +34,7 @@ export function describeUnevaluated(
   numbers: NumberFormatter,
 ): string {
   const reasonList = reasons.map((reason) => describeReason(reason, strings)).join('; ');
-  return fillPlaceholders(strings.unjudged, numbers.count(count), reasonList);
+  return fillPlaceholders(strings.unevaluated, numbers.count(count), reasonList);
 }
 
 function describeReason({ parts, reason }: Unjudged, strings: PanelStrings): string {

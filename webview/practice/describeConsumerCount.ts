@@ -12,7 +12,7 @@ export function describeConsumerCount(
 ): string {
   const members = practiceMembers + otherMembers;
   if (practiceMembers === 0) {
-    return otherMembers === 0 ? strings.zeroNobody : strings.zeroAdded;
+    return otherMembers === 0 ? strings.zeroConsumers : strings.zeroAdded;
   }
   if (members > partitions) {
     return fillPlaceholders(strings.idleTooMany, members - partitions);
@@ -21,6 +21,6 @@ export function describeConsumerCount(
     return strings.oneEach;
   }
   return members === 1
-    ? strings.doesAll
+    ? strings.readsAllPartitions
     : fillPlaceholders(strings.upToEach, Math.ceil(partitions / members));
 }

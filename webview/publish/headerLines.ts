@@ -22,7 +22,7 @@ export function renderHeaders({ strings, draft, problems }: FormInput): Template
 
 /** Renders the explanation of `{{'…'}}` for a field that contains it. */
 export function renderLiteralHint(isShown: boolean, strings: PanelStrings): TemplateResult | typeof nothing {
-  return isShown ? html`<div class="hint">${strings.literalMeans}</div>` : nothing;
+  return isShown ? html`<div class="hint">${strings.literalHint}</div>` : nothing;
 }
 
 function renderHeaderRow(

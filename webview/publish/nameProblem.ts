@@ -15,7 +15,7 @@ export function renderNameProblem(
   strings: PanelStrings,
 ): TemplateResult {
   const { suggestion, placeholder, blocking } = problem;
-  return html`<div class="finding ${blocking ? 'blocking' : ''}" role="group" aria-label=${strings.nameFinding}>
+  return html`<div class="finding ${blocking ? 'blocking' : ''}" role="group" aria-label=${strings.nameProblem}>
     ${icon(blocking ? 'error' : 'warning', blocking ? 'bad' : 'warn')}
     <span>${problem.messages.map((message) => html`<span class="sentence">${message}</span> `)}</span>
     ${problem.segments.length === 0 ? nothing : html`<span></span>${renderSegments(problem, strings)}`}

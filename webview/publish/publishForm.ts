@@ -110,7 +110,7 @@ function renderTopicStatus(info: DraftInfo, strings: PanelStrings): TemplateResu
   }
   if (info.creationError !== null) {
     return html`<span class="fact bad" title=${info.creationError}>${icon('error')}<span class="cut"
-        >${strings.topicRefused} ${info.creationError}</span
+        >${strings.topicNotAllowed} ${info.creationError}</span
       ></span>`;
   }
   return html`<span class="fact warn">${icon('warning')}<span>${strings.topicMissing}</span></span>
@@ -133,7 +133,7 @@ function renderKeyField(input: FormInput): TemplateResult {
         disabled: draft.keyFormat === emptyFormat,
         onInput: (key) => changeDraft({ key }),
       })}
-      <span class="keyTo muted" title=${strings.keyToMeans}>${formatKeyPartition(draft, draftInfo, strings)}</span>
+      <span class="keyTo muted" title=${strings.keyPartitionTooltip}>${formatKeyPartition(draft, draftInfo, strings)}</span>
       ${renderFormatPicker({
         label: strings.keyFormat,
         format: draft.keyFormat,

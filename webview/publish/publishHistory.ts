@@ -33,8 +33,8 @@ export function renderPublishHistory({
   numbers,
 }: HistoryInput): TemplateResult {
   const sends = onlyThisTopic ? all.filter(({ topic }) => topic === draft.topic) : all;
-  return html`<section class="recent" aria-label=${strings.recentSends} data-region tabindex="-1">
-    <div class="sh"><h2>${strings.recentSends}</h2><span class="muted cut grow" title=${strings.thisSession}>${strings.thisSession}</span>
+  return html`<section class="recent" aria-label=${strings.publishHistory} data-region tabindex="-1">
+    <div class="sh"><h2>${strings.publishHistory}</h2><span class="muted cut grow" title=${strings.thisSession}>${strings.thisSession}</span>
       ${checkbox({
         label: strings.onlyThisTopic,
         checked: onlyThisTopic,
@@ -46,7 +46,7 @@ export function renderPublishHistory({
     ${
       sends.length === 0
         ? html`<p class="muted none">${strings.noSends}</p>`
-        : html`<div class="sends" role="list" aria-label=${strings.recentSends}>
+        : html`<div class="sends" role="list" aria-label=${strings.publishHistory}>
             ${sends.map((send) => renderEntry(send, strings, numbers))}
           </div>`
     }
@@ -68,14 +68,14 @@ function renderEntry(send: PublishResult, strings: PanelStrings, numbers: Number
     <span class="where">${renderDestination(send, strings)}</span>
     ${iconButton({
       icon: 'edit',
-      label: send.draft === null ? strings.tooLargeToKeep : strings.refill,
+      label: send.draft === null ? strings.tooLargeToKeep : strings.editAgain,
       disabled: send.draft === null,
       onPress: () => editAgain(send),
     })}
     <span class="l2"><span class="cut grow" title=${detail}>${detail}</span>${
       send.tombstone ? html`<span class="tag">${strings.tombstoneTag}</span>` : nothing
     }${send.acks === 'all' ? nothing : html`<span class="tag">acks=${send.acks}</span>`}${
-      replicas === '' ? nothing : html`<span title=${strings.inSyncMeans}>${replicas}</span>`
+      replicas === '' ? nothing : html`<span title=${strings.inSyncTooltip}>${replicas}</span>`
     }<span>${formatSendDuration(send, numbers)}</span></span>
   </div>`;
 }

@@ -47,7 +47,7 @@ export const keptNames = signal<ReadonlySet<string>>(new Set());
 /** Applies a message from the host. */
 export function receive(message: DashboardUpdate): void {
   switch (message.type) {
-    case 'facts':
+    case 'draftInfo':
       draftInfo.value = message.facts;
       break;
     case 'progress':

@@ -41,7 +41,7 @@ export function renderSchemaSection(side: Side, { strings, draft, isReadOnly }: 
       <span class="examples">
         ${replacedText ? renderLink(strings.undoExample, () => changeDraft({ [side]: replacedText })) : nothing}
         ${button({ label: strings.schemaExample, disabled: !resolved, onPress: () => runSchemaAction('example', side) })}
-        ${button({ label: strings.randomExample, tooltip: strings.randomExampleMeans, disabled: !resolved, onPress: () => runSchemaAction('random', side) })}
+        ${button({ label: strings.randomExample, tooltip: strings.randomExampleTooltip, disabled: !resolved, onPress: () => runSchemaAction('random', side) })}
       </span>
     </div>
     <div class="mismatches" aria-live="polite">

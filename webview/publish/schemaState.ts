@@ -17,7 +17,7 @@ type BySide<T> = Readonly<Partial<Record<Side, T>>>;
 
 const checkDebounceMs = 200;
 
-const responses = signal<BySide<Extract<DashboardUpdate, { readonly type: 'schemaFacts' }>>>({});
+const responses = signal<BySide<Extract<DashboardUpdate, { readonly type: 'schemaStatus' }>>>({});
 const replacedTexts = signal<BySide<{ readonly typed: string; readonly example: string }>>({});
 
 /** Returns undefined until the host has responded for the form's current schema. */
@@ -50,7 +50,8 @@ export function createFormatChange(side: Side, format: string, schema?: string):
 
 /** Applies a schema message from the host. Returns the resulting change to the form, if any. */
 export function handleSchemaMessage(message: DashboardUpdate): Partial<Draft> | undefined {
-  if (message.type === 'schemaFacts') responses.value = { ...responses.value, [message.about.side]: message };
+  if (message.type === 'schemaStatus')
+    responses.value = { ...responses.value, [message.about.side]: message };
   if (message.type === 'schemaPicked')
     return createFormatChange(message.side, message.format, message.schema);
   if (message.type !== 'schemaExample') return undefined;

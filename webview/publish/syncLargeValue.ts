@@ -15,7 +15,7 @@ export function syncLargeValues(): void {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const send = (from: number): void => {
     const { length } = syncedValue;
-    post({ type: 'keepValue', part: syncedValue.slice(from, from + partLength), from, length });
+    post({ type: 'storeLargeValue', part: syncedValue.slice(from, from + partLength), from, length });
     if (from + partLength < length) timer = setTimeout(() => send(from + partLength));
   };
   effect(() => {

@@ -35,7 +35,7 @@ export function renderValueField(input: FormInput, fullValue: string): TemplateR
       onInput: (value) => changeDraft({ value }),
     })}</div>
     <div class="hint">
-      ${draft.tombstone ? strings.tombstoneMeans : isTruncated ? renderLargeValueSize(fullValue, strings, numbers) : renderValueInfo(draft, strings, numbers)}
+      ${draft.tombstone ? strings.tombstoneHint : isTruncated ? renderLargeValueSize(fullValue, strings, numbers) : renderValueInfo(draft, strings, numbers)}
       <span class="grow"></span>
       ${isTruncated ? button({ label: strings.removeLarge, onPress: removeLargeValue }) : renderTemplatePicker(draft, strings)}
       ${renderFormatPicker({

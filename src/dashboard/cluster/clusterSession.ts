@@ -92,7 +92,7 @@ export class ClusterSession implements ViewSession {
     const embeddedInfo = embedded && {
       nodes: embedded.nodes,
       requestsPerSecond: (index: number) => this.#rates.getRate(index),
-      faultWords: this.#deps.formatFault,
+      formatFault: this.#deps.formatFault,
     };
     this.#frame.postIfChanged({
       type: 'clusterView',

@@ -66,7 +66,7 @@ function describeVoters(
   quorum: QuorumInfo | undefined,
   brokers: readonly BrokerCard[],
   nodes: readonly NodeStatus[] | undefined,
-): Pick<ClusterView, 'voters' | 'silentVoters'> {
+): Pick<ClusterView, 'voters' | 'unresponsiveVoters'> {
   if (quorum !== undefined) {
     return {
       voters: quorum.voters.map(({ id }) => id),

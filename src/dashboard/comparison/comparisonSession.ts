@@ -9,7 +9,7 @@ import type { DashboardFrame, ViewSession } from '../viewSession.ts';
 import { buildComparison } from './comparison.ts';
 import { type ComparisonSelection, comparisonRequest } from './comparisonProtocol.ts';
 
-export interface ComparisonDependencies extends Pick<ClusterDependencies, 'own'> {
+export interface ComparisonDependencies extends Pick<ClusterDependencies, 'embedded'> {
   readonly shown: DashboardViewState;
 }
 

@@ -36,7 +36,7 @@ type StepType =
   | 'allRead'
   | 'leadersMoved'
   | 'isrWritten'
-  | 'zookeeperGone'
+  | 'zookeeperDown'
   | 'zookeeperBack';
 
 /**
@@ -110,7 +110,7 @@ export function simulateBrokerLoss(loss: BrokerLoss, settings: ZooKeeperSettings
  */
 export function simulateOutage(durationMs: number): readonly ModelStep[] {
   const simulation = new Simulation(createModelSettings(0));
-  simulation.addStep('zookeeperGone');
+  simulation.addStep('zookeeperDown');
   simulation.at = durationMs;
   simulation.addStep('zookeeperBack');
   return simulation.steps;

@@ -57,7 +57,7 @@ export function diagnoseGroup(input: DiagnosisInput): GroupDiagnosis {
   }
   if (input.members === 0) {
     const isKnown = input.partitions.every(({ end }) => end !== undefined);
-    return { kind: 'nobodyReads', waiting: isKnown ? lag : null };
+    return { kind: 'noConsumers', waiting: isKnown ? lag : null };
   }
   const total = sumRates(input.partitions);
   if (total.producedPerSecond === undefined || total.consumedPerSecond === undefined) {
@@ -67,8 +67,8 @@ export function diagnoseGroup(input: DiagnosisInput): GroupDiagnosis {
     checkStalled(input) ??
     checkFallingBehind(input) ??
     describeProgress(input.partitions, lag, {
-      arriving: total.producedPerSecond,
-      handled: total.consumedPerSecond,
+      producedPerSecond: total.producedPerSecond,
+      consumedPerSecond: total.consumedPerSecond,
     })
   );
 }
@@ -91,7 +91,7 @@ function checkFallingBehind(input: DiagnosisInput): GroupDiagnosis | undefined {
   }
   const owned = input.partitions.filter((other) => other.consumer === worst.consumer);
   return {
-    kind: 'fallsBehind',
+    kind: 'fallingBehind',
     partition: worst.partition,
     consumer: worst.consumer ?? null,
     consumedPerSecond: worst.consumedPerSecond ?? 0,
@@ -115,7 +115,7 @@ function checkStalled(input: DiagnosisInput): GroupDiagnosis | undefined {
   return stalled?.consumer === undefined
     ? undefined
     : {
-        kind: 'standsStill',
+        kind: 'stalled',
         partition: stalled.partition,
         consumer: stalled.consumer,
         waiting: stalled.lag ?? 0,
@@ -125,14 +125,19 @@ function checkStalled(input: DiagnosisInput): GroupDiagnosis | undefined {
 function describeProgress(
   partitions: readonly DiagnosisPartition[],
   lag: number,
-  total: { readonly arriving: number; readonly handled: number },
+  total: { readonly producedPerSecond: number; readonly consumedPerSecond: number },
 ): GroupDiagnosis {
   if (computeLagTrend(total, lag).kind === 'falling') {
-    const { arriving: producedPerSecond, handled: consumedPerSecond } = total;
-    return { kind: 'catchesUp', seconds: secondsToCatchUp(partitions), consumedPerSecond, producedPerSecond };
+    const { producedPerSecond, consumedPerSecond } = total;
+    return {
+      kind: 'catchingUp',
+      seconds: secondsToCatchUp(partitions),
+      consumedPerSecond,
+      producedPerSecond,
+    };
   }
-  return total.arriving > 0 || lag > 0
-    ? { kind: 'keepsUp', producedPerSecond: total.arriving }
+  return total.producedPerSecond > 0 || lag > 0
+    ? { kind: 'keepingUp', producedPerSecond: total.producedPerSecond }
     : { kind: 'idle' };
 }
 

@@ -247,14 +247,14 @@ function buildConsumerRows(
   const isShare = type === 'share';
   const rows = members.map((member): ConsumerRow => {
     const partitions = getAssignedPartitions(member, topic);
-    const handled = sumRates(partitions.map((partition) => rates[partition] ?? noRates)).consumedPerSecond;
+    const consumed = sumRates(partitions.map((partition) => rates[partition] ?? noRates)).consumedPerSecond;
     return {
       name: names.get(member.memberId) ?? member.clientId,
       practice: isPracticeClientId(member.clientId),
       host: member.host.replace(/^\//, ''),
       partitions,
       ...getTypeSpecificFields(member, topic),
-      perSecond: partitions.length === 0 ? 0 : isShare ? null : (handled ?? null),
+      perSecond: partitions.length === 0 ? 0 : isShare ? null : (consumed ?? null),
       otherTopicPartitions:
         member.assignment.reduce((sum, entry) => sum + entry.partitions.length, 0) - partitions.length,
       messagesPerSecond: practice.get(member.clientId)?.messagesPerSecond ?? null,

@@ -186,9 +186,9 @@ export type GroupDiagnosis =
       readonly end: number;
     }
   /** The group has no members. `waiting` is its lag, or null if unknown. */
-  | { readonly kind: 'nobodyReads'; readonly waiting: number | null }
+  | { readonly kind: 'noConsumers'; readonly waiting: number | null }
   | {
-      readonly kind: 'fallsBehind';
+      readonly kind: 'fallingBehind';
       readonly partition: number;
       /** null if the partition is not assigned. */
       readonly consumer: string | null;
@@ -199,7 +199,7 @@ export type GroupDiagnosis =
       readonly idleConsumers: number;
     }
   | {
-      readonly kind: 'standsStill';
+      readonly kind: 'stalled';
       readonly partition: number;
       readonly consumer: string;
       readonly waiting: number;
@@ -213,9 +213,9 @@ export type GroupDiagnosis =
       readonly seconds: number;
     }
   | {
-      readonly kind: 'catchesUp';
+      readonly kind: 'catchingUp';
       readonly seconds: number;
       readonly consumedPerSecond: number;
       readonly producedPerSecond: number;
     }
-  | { readonly kind: 'keepsUp'; readonly producedPerSecond: number };
+  | { readonly kind: 'keepingUp'; readonly producedPerSecond: number };

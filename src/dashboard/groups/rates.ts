@@ -43,14 +43,17 @@ export function computePartitionRates(samples: readonly LagSample[], partition: 
 /** Adds up rates. A sum is undefined if none of its rates is known. */
 export function sumRates(rates: readonly PartitionRates[]): PartitionRates {
   return {
-    producedPerSecond: sumKnown(rates, 'arriving'),
-    consumedPerSecond: sumKnown(rates, 'handled'),
+    producedPerSecond: sumKnown(rates, 'producedPerSecond'),
+    consumedPerSecond: sumKnown(rates, 'consumedPerSecond'),
     observedMs: Math.max(0, ...rates.map((rate) => rate.observedMs)),
   };
 }
 
 /** Compares the produce rate with the commit rate. Lag is steady if they differ by less than 10%. */
-export function computeLagTrend(rates: Omit<PartitionRates, 'watched'>, lag: number | undefined): LagTrend {
+export function computeLagTrend(
+  rates: Omit<PartitionRates, 'observedMs'>,
+  lag: number | undefined,
+): LagTrend {
   const { producedPerSecond, consumedPerSecond } = rates;
   if (producedPerSecond === undefined || consumedPerSecond === undefined || lag === undefined) {
     return { kind: 'unknown' };
@@ -111,7 +114,10 @@ function sumOfSlopes(
   return sum;
 }
 
-function sumKnown(rates: readonly PartitionRates[], field: 'arriving' | 'handled'): number | undefined {
+function sumKnown(
+  rates: readonly PartitionRates[],
+  field: 'producedPerSecond' | 'consumedPerSecond',
+): number | undefined {
   const known = rates.map((rate) => rate[field]).filter((rate) => rate !== undefined);
   return known.length === 0 ? undefined : known.reduce((sum, rate) => sum + rate, 0);
 }

@@ -11,7 +11,7 @@ const higherPriorityKinds: ReadonlySet<GroupDiagnosis['kind']> = new Set([
   'killed',
   'beyondEnd',
   'neverCommitted',
-  'nobodyReads',
+  'noConsumers',
 ]);
 
 export function withTransactionWait(group: GroupSnapshot, held: readonly HeldPartition[]): GroupSnapshot {

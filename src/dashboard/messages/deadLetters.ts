@@ -35,7 +35,7 @@ export class DeadLetters {
     const sentKeys = this.#getSentKeys(state.query.topic);
     const selection = {
       records,
-      isPart: record === null && !hasWholeTopic(state),
+      isPartial: record === null && !hasWholeTopic(state),
       wasSent: (candidate: StoredRecord) => sentKeys.has(toPositionKey(candidate)),
       onSent: (sent: readonly StoredRecord[]) => {
         for (const candidate of sent) sentKeys.add(toPositionKey(candidate));

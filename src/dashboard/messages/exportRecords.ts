@@ -49,8 +49,8 @@ interface Layout {
 }
 
 const layouts = {
-  json: { head: '[\n', between: ',\n', foot: '\n]\n', text: formatRecordJson },
-  jsonl: { head: '', between: '\n', foot: '\n', text: formatJsonLine },
+  json: { head: '[\n', separator: ',\n', foot: '\n]\n', formatRecord: formatRecordJson },
+  jsonl: { head: '', separator: '\n', foot: '\n', formatRecord: formatJsonLine },
 } as const;
 
 /** Adds optional columns only if a record needs them, because scripts may rely on the number of columns. */

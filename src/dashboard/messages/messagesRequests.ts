@@ -77,12 +77,12 @@ export const messagesRequest = z.discriminatedUnion('type', [
   request('readRecords', { query }),
   request('filterRecords', { filter: messagesFilter }),
   // Switches between the records that the filter could not evaluate and those that match it.
-  request('showUnjudged', { only: z.boolean() }),
+  request('showUnevaluated', { only: z.boolean() }),
   request('orderRecords', { order }),
   // The visible rows and some around them. The host sends them again whenever they change.
   request('recordsWindow', { first: integer(0), count: integer(0, maxWindowRows) }),
   // Pauses the list. New records are counted and buffered.
-  request('holdRecords', { held: z.boolean() }),
+  request('pauseRecords', { isPaused: z.boolean() }),
   // Shows a record in full and pauses the list. null clears the selection. `all` includes data beyond the
   // first 256 KB.
   request('selectRecord', { place: z.nullable(position), all: z.boolean() }),

@@ -163,7 +163,7 @@ export class MessagesSession implements ViewSession {
         return this.#read(request.query);
       case 'filterRecords':
         return this.#filter.change(request.filter) ? this.#refilter() : this.#postAll();
-      case 'showUnjudged':
+      case 'showUnevaluated':
         this.#filter.showUnevaluated(request.only);
         return this.#refilter();
       case 'orderRecords':
@@ -173,8 +173,8 @@ export class MessagesSession implements ViewSession {
       case 'recordsWindow':
         this.#window = { first: request.first, count: request.count };
         return this.#postRows();
-      case 'holdRecords':
-        return this.#setPaused(request.held);
+      case 'pauseRecords':
+        return this.#setPaused(request.isPaused);
       case 'selectRecord':
         return this.#select(request.place, request.all);
       case 'cancelRecords':

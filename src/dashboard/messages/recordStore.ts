@@ -20,7 +20,7 @@ export class RecordStore {
   readonly #now: () => number;
   readonly #decode: Decode;
   /** The time at which each live record was added to the list. */
-  readonly #arrivalTimes = new WeakMap<StoredRecord, number>();
+  readonly #addedAt = new WeakMap<StoredRecord, number>();
   #buffered = new RecordList();
   #test: RecordTest | undefined;
   /** Incremented for each new filter, so that work for an outdated filter is discarded. */
@@ -75,7 +75,7 @@ export class RecordStore {
 
   /** Returns true if the record arrived recently. A new record can appear anywhere in the list. */
   isNew(record: StoredRecord): boolean {
-    return this.#now() - (this.#arrivalTimes.get(record) ?? Number.NEGATIVE_INFINITY) < newRecordMs;
+    return this.#now() - (this.#addedAt.get(record) ?? Number.NEGATIVE_INFINITY) < newRecordMs;
   }
 
   /**
@@ -168,7 +168,7 @@ export class RecordStore {
 
   #markNew(records: readonly StoredRecord[]): void {
     const now = this.#now();
-    for (const record of records) this.#arrivalTimes.set(record, now);
+    for (const record of records) this.#addedAt.set(record, now);
   }
 
   async #applyFilter(

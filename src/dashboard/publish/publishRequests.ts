@@ -86,7 +86,7 @@ export const publishRequest = z.discriminatedUnion('type', [
   request('publish', send),
   // A part of a value that is too long for the page's state. `length` is the total length. An empty value
   // deletes the stored one.
-  request('keepValue', { part: value, from: valuePosition, length: valuePosition }),
+  request('storeLargeValue', { part: value, from: valuePosition, length: valuePosition }),
   // Stops waiting for that send. `sends` reports its result.
   request('cancelPublish', { id: sendId }),
   // Publishes now, and then at the draft's interval. Only one schedule runs at a time.

@@ -127,7 +127,7 @@ export class PublishSession implements ViewSession {
         return await this.#schemas.runAction(request.action, request.field);
       case 'publish':
         return await this.#publish(request);
-      case 'keepValue': {
+      case 'storeLargeValue': {
         const { part, from, length } = request;
         const text = (this.#largeValue?.text ?? '').slice(0, from) + part;
         this.#largeValue = { text, length };
@@ -346,7 +346,7 @@ export class PublishSession implements ViewSession {
     const { topic, key, keyFormat } = this.#inspected;
     const info = this.#inspectDraft(topic, key, keyFormat);
     if (info !== undefined) {
-      this.#frame.postIfChanged({ type: 'facts', facts: info });
+      this.#frame.postIfChanged({ type: 'draftInfo', facts: info });
     }
   }
 

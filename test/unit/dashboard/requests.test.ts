@@ -52,7 +52,7 @@ const good: readonly DashboardRequest[] = [
   { type: 'readRecords', query: { ...query, from: { kind: 'time', at: 5, until: 9 } } },
   { type: 'filterRecords', filter: { text: 'a', mode: 'expression', matchCase: false } },
   { type: 'recordsWindow', first: 99_000, count: 300 },
-  { type: 'holdRecords', held: true },
+  { type: 'pauseRecords', isPaused: true },
   { type: 'selectRecord', place, all: false },
   { type: 'selectRecord', place: null, all: true },
   { type: 'cancelRecords' },
@@ -62,10 +62,10 @@ const good: readonly DashboardRequest[] = [
   { type: 'resendRecord', place },
   { type: 'exportRecords' },
   { type: 'addColumn', names: ['value', 'items', 0] },
-  { type: 'keepPage', page: { view: 'groups', nested: { rows: [1] } } },
+  { type: 'savePageState', page: { view: 'groups', nested: { rows: [1] } } },
   { type: 'rememberFilter', topic: 'a.b', filter: { text: 'a', mode: 'text', matchCase: true } },
   { type: 'drill', request: { type: 'slowNode', nodeId: 1, delayMs: 60_000 } },
-  { type: 'compare', wish: { fault: 'latest', partitions: 1 } },
+  { type: 'compare', selection: { fault: 'latest', partitions: 1 } },
   { type: 'example', action: 'start' },
 ];
 
@@ -143,7 +143,7 @@ describe('webview requests', () => {
     'a copy without a record': { type: 'copyRecord', place: null, part: 'key' },
     'a name that is too long in UTF-16 code units': { type: 'createTopic', topic: '😀'.repeat(501) },
     'a column outside key, value and headers': { type: 'addColumn', names: ['offset'] },
-    'a page state that is a list': { type: 'keepPage', page: [] },
+    'a page state that is a list': { type: 'savePageState', page: [] },
     'a fault that bypasses the prompt': { type: 'drill', request: { type: 'injectFault', nodeId: 1 } },
     'a watch that is a list': { type: 'watch', watch: [] },
   })) {

@@ -180,7 +180,7 @@ describe('Checks of the lessons', () => {
   });
 
   it('never ask to delete a topic that was there before', () => {
-    const rules = { check: () => null, refusal: () => undefined };
+    const rules = { check: () => null, validateCreation: () => undefined };
     const lesson = names(englishLocalizer, rules);
     const start = runOf([{ otherTopics: ['payments'] }]);
     assert.equal(lesson.steps[0]?.task(start), 'Create a topic with the name payments2.');

@@ -151,7 +151,7 @@ describe('what a person does in the panel', () => {
     page.end();
     assert.equal((page.kept.publish as Draft).value, 'before');
     const parts = (): readonly string[] =>
-      page.posted.flatMap((one) => (one.type === 'keepValue' ? [one.part] : []));
+      page.posted.flatMap((one) => (one.type === 'storeLargeValue' ? [one.part] : []));
     while (parts().join('').length < value.length) await new Promise((resolve) => setTimeout(resolve));
     assert.deepEqual([parts().length, parts().join('') === value], [3, true]);
     publishing.publish();
@@ -159,7 +159,7 @@ describe('what a person does in the panel', () => {
     assert.ok(sent?.type === 'publish' && sent.draft.value === value);
     publishing.removeLargeValue();
     assert.equal(draft.value.value, 'before');
-    assert.deepEqual(page.last('keepValue'), { type: 'keepValue', part: '', from: 0, length: 0 });
+    assert.deepEqual(page.last('storeLargeValue'), { type: 'storeLargeValue', part: '', from: 0, length: 0 });
     page.hear({ type: 'largeValue', value });
     assert.equal(draft.value.value, value);
   });
@@ -203,7 +203,7 @@ describe('what a person does in the panel', () => {
     assert.equal(getPracticeCount(practice), 5);
     page.hear({ type: 'practice', practice: { ...practice, protocol: 'classic', consumers: [] } });
     assert.equal(getPracticeCount(practice), 5);
-    page.hear({ type: 'trouble', trouble: { source: 'action', name: 'NETWORK', message: '', since: 0 } });
+    page.hear({ type: 'error', error: { source: 'action', name: 'NETWORK', message: '', since: 0 } });
     assert.equal(getPracticeCount(practice), 0);
   });
 
@@ -324,11 +324,11 @@ describe('what a person does in the panel', () => {
       list.pauseReason.value = null;
       records.handleScroll(12, 30);
       assert.deepEqual(
-        [page.last('holdRecords'), list.pauseReason.value],
-        [{ type: 'holdRecords', held: true }, 'scroll'],
+        [page.last('pauseRecords'), list.pauseReason.value],
+        [{ type: 'pauseRecords', isPaused: true }, 'scroll'],
       );
       records.handleScroll(0, 30);
-      assert.deepEqual(page.last('holdRecords'), { type: 'holdRecords', held: false });
+      assert.deepEqual(page.last('pauseRecords'), { type: 'pauseRecords', isPaused: false });
     });
 
     it('pauses and follows', () => {
@@ -337,8 +337,8 @@ describe('what a person does in the panel', () => {
       page.hear({ type: 'records', records: { ...recordsState(), isPaused: true } });
       records.togglePause();
       assert.deepEqual(
-        [page.last('holdRecords'), list.pauseReason.value],
-        [{ type: 'holdRecords', held: false }, null],
+        [page.last('pauseRecords'), list.pauseReason.value],
+        [{ type: 'pauseRecords', isPaused: false }, null],
       );
     });
 

@@ -45,9 +45,9 @@ describe('the session of the Cluster view', () => {
       cluster: reading().cluster,
       view: 'cluster',
       post: (message: DashboardUpdate) => posted.push(message),
-      postChanges: (message: DashboardUpdate) => posted.push(message),
-      forgetTrouble: () => undefined,
-      changed: async () => undefined,
+      postIfChanged: (message: DashboardUpdate) => posted.push(message),
+      clearActionError: () => undefined,
+      refreshMetadata: async () => undefined,
       now: () => clock,
     } as unknown as DashboardFrame;
     session = new ClusterSession(frame, {

@@ -10,7 +10,7 @@ const nodes: readonly NodeStatus[] = [1, 2, 3].map((nodeId) => ({
   port: 9091 + nodeId,
   state: 'running',
 }));
-const own = { nodes, requestsPerSecond: () => undefined, faultWords: () => '' };
+const own = { nodes, requestsPerSecond: () => undefined, formatFault: () => '' };
 
 describe('the cards of the Cluster view', () => {
   it('keeps the card of a broker that is down, with its partitions switched off', () => {
@@ -64,7 +64,7 @@ describe('the cards of the Cluster view', () => {
     const facts = {
       nodes: nodes.map((node) => (node.nodeId === 3 ? { ...node, faults } : node)),
       requestsPerSecond: (index: number) => index * 1.5,
-      faultWords: () => 'Produce: connection cut',
+      formatFault: () => 'Produce: connection cut',
     };
     const cards = buildClusterView(cluster, undefined, facts).brokers;
     assert.deepEqual(

@@ -26,7 +26,7 @@ describe('the session of the comparison with ZooKeeper', () => {
     const frame = {
       connection: { service: { admin } },
       cluster: reading().cluster,
-      postChanges: (message: DashboardUpdate) => posted.push(message),
+      postIfChanged: (message: DashboardUpdate) => posted.push(message),
       now: () => 5_000,
     } as unknown as DashboardFrame;
     const events = new ClusterEvents();

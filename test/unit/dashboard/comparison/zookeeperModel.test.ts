@@ -74,7 +74,7 @@ describe('the model of Kafka with ZooKeeper', () => {
 
   it('changes nothing while ZooKeeper is gone', () => {
     assert.deepEqual(table(simulateOutage(10_000)), [
-      [0, 'zookeeperGone', 0, 0, 0],
+      [0, 'zookeeperDown', 0, 0, 0],
       [10_000, 'zookeeperBack', 0, 0, 0],
     ]);
   });

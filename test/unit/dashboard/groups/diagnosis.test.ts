@@ -50,7 +50,7 @@ describe('the reading of a group', () => {
       partition(2),
     ];
     assert.deepEqual(read(partitions, { idleConsumers: 2 }), {
-      kind: 'fallsBehind',
+      kind: 'fallingBehind',
       partition: 1,
       consumer: 'practice-3',
       consumedPerSecond: 21,
@@ -65,7 +65,7 @@ describe('the reading of a group', () => {
       partition(number, { lag: 900, consumedPerSecond: 10 - number, consumer: 'only' }),
     );
     const reading = read(partitions, { members: 1 });
-    assert.ok(reading.kind === 'fallsBehind' && reading.partition === 2 && reading.ownedByConsumer === 3);
+    assert.ok(reading.kind === 'fallingBehind' && reading.partition === 2 && reading.ownedByConsumer === 3);
   });
 
   it('does not call it falling behind that nobody has a partition that is empty', () => {
@@ -81,7 +81,7 @@ describe('the reading of a group', () => {
       partition(1, { lag: 400, producedPerSecond: 0, consumedPerSecond: 10 }),
     ];
     assert.deepEqual(read(partitions), {
-      kind: 'catchesUp',
+      kind: 'catchingUp',
       seconds: 40,
       consumedPerSecond: 60,
       producedPerSecond: 0,
@@ -89,15 +89,15 @@ describe('the reading of a group', () => {
   });
 
   it('says that a partition stands still only after longer than commits take', () => {
-    const still = { lag: 12, arriving: 0, handled: 0 };
+    const still = { lag: 12, producedPerSecond: 0, consumedPerSecond: 0 };
     assert.deepEqual(read([partition(0, { ...still, observedMs: 9_000 })]), {
-      kind: 'standsStill',
+      kind: 'stalled',
       partition: 0,
       consumer: 'c-0',
       waiting: 12,
     });
-    assert.equal(read([partition(0, { ...still, observedMs: 4_000 })]).kind, 'keepsUp');
-    assert.equal(read([partition(0, { ...still, producedPerSecond: 32 })]).kind, 'standsStill');
+    assert.equal(read([partition(0, { ...still, observedMs: 4_000 })]).kind, 'keepingUp');
+    assert.equal(read([partition(0, { ...still, producedPerSecond: 32 })]).kind, 'stalled');
   });
 
   it('names the killed consumer before what follows from it', () => {
@@ -110,7 +110,7 @@ describe('the reading of a group', () => {
   });
 
   it('keeps up, or is idle when nothing arrives and nothing waits', () => {
-    assert.deepEqual(read([partition(0), partition(1)]), { kind: 'keepsUp', producedPerSecond: 64 });
+    assert.deepEqual(read([partition(0), partition(1)]), { kind: 'keepingUp', producedPerSecond: 64 });
     assert.deepEqual(read([partition(0, { lag: 0, producedPerSecond: 0, consumedPerSecond: 0 })]), {
       kind: 'idle',
     });
@@ -125,14 +125,14 @@ describe('the reading of a group', () => {
     assert.deepEqual(
       read([partition(0, { lag: 7 }), partition(1, { lag: 5 })], { members: 0, state: 'Empty' }),
       {
-        kind: 'nobodyReads',
+        kind: 'noConsumers',
         waiting: 12,
       },
     );
     const leaderless = partition(1, { lag: undefined, end: undefined });
     assert.deepEqual(
       read([partition(0, { lag: 7 }), leaderless], { members: 0 }),
-      { kind: 'nobodyReads', waiting: null },
+      { kind: 'noConsumers', waiting: null },
       'how many wait nobody can say',
     );
     assert.deepEqual(read([unknown], { members: 0, state: 'Dead' }), { kind: 'neverCommitted' });

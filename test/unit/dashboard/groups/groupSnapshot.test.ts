@@ -59,7 +59,7 @@ describe('a snapshot of a group', () => {
   });
 
   it('reads that partition 1 falls behind', () => {
-    assert.ok(snapshot.diagnosis.kind === 'fallsBehind');
+    assert.ok(snapshot.diagnosis.kind === 'fallingBehind');
     assert.equal(snapshot.diagnosis.partition, 1);
     assert.equal(snapshot.diagnosis.consumer, 'practice-3');
     assert.equal(snapshot.diagnosis.idleConsumers, 2);

@@ -168,11 +168,11 @@ describe('the session of the Messages view', () => {
     assert.deepEqual([rows(), state().unevaluated?.count, state().unevaluated?.only], [[0], 3, false]);
     const reasons = () => state().unevaluated?.reasons.map(({ reason }) => reason);
     assert.deepEqual(reasons(), ['value.size is a text', 'value.size is null']);
-    await send({ type: 'showUnjudged', only: true });
+    await send({ type: 'showUnevaluated', only: true });
     await cluster.add([record(5, { value: { size: 'new' } }), record(6, { value: { size: 9 } })]);
     await settled();
     assert.deepEqual([rows(), state().unevaluated?.count], [[5, 4, 3, 1], 4]);
-    await send({ type: 'showUnjudged', only: false });
+    await send({ type: 'showUnevaluated', only: false });
     assert.deepEqual(rows(), [6, 0]);
     await send({ type: 'filterRecords', filter: { ...filter, text: 'value.size' } });
     assert.deepEqual([state().unevaluated?.count, new Set(reasons()).size], [7, 3]);
@@ -342,7 +342,7 @@ describe('the session of the Messages view', () => {
     assert.deepEqual(state().selected, { partition: 0, offset: 0, index: 1, uncommitted: null });
     await send({ type: 'filterRecords', filter: { text: 'order-0', mode: 'text', matchCase: false } });
     assert.deepEqual([state().selected?.index, state().newer], [0, 0]);
-    await send({ type: 'holdRecords', held: false });
+    await send({ type: 'pauseRecords', isPaused: false });
     assert.equal(last('recordDetail').detail, null);
     assert.deepEqual([state().isPaused, state().selected, state().retained], [false, null, 4]);
   });

@@ -9,11 +9,11 @@ import { describeDiagnosis, describeRemovedMessages } from '../../../../webview/
 import { storySnapshot, strings } from '../fixtures/story.ts';
 
 const behind = {
-  kind: 'fallsBehind',
+  kind: 'fallingBehind',
   partition: 1,
   consumer: 'practice-3',
-  handled: 21.2,
-  arriving: 32,
+  consumedPerSecond: 21.2,
+  producedPerSecond: 32,
   ownedByConsumer: 1,
   idleConsumers: 2,
 } as const;
@@ -50,11 +50,11 @@ describe('the sentence of a reading', () => {
     const readings: readonly GroupDiagnosis[] = [
       behind,
       { kind: 'neverCommitted' },
-      { kind: 'nobodyReads', waiting: 0 },
-      { kind: 'nobodyReads', waiting: 7 },
-      { kind: 'standsStill', partition: 0, consumer: 'a', waiting: 5 },
-      { kind: 'catchesUp', seconds: 3, consumedPerSecond: 5, producedPerSecond: 1 },
-      { kind: 'keepsUp', producedPerSecond: 3 },
+      { kind: 'noConsumers', waiting: 0 },
+      { kind: 'noConsumers', waiting: 7 },
+      { kind: 'stalled', partition: 0, consumer: 'a', waiting: 5 },
+      { kind: 'catchingUp', seconds: 3, consumedPerSecond: 5, producedPerSecond: 1 },
+      { kind: 'keepingUp', producedPerSecond: 3 },
       { kind: 'idle' },
     ];
     for (const reading of readings) assert.doesNotMatch(said(reading, [], 'share'), /commit|Only one/);
@@ -75,7 +75,7 @@ describe('the sentence of a reading', () => {
       'practice-1 stopped: its partitions wait up to 10 s, until its session times out.',
     );
     const reason = { type: 'memberLeft', memberIds: ['practice-2'], clientReason: null } as const;
-    const open = { at: 1, kind: 'rebalance', from: 3, to: null, reason, joined: [], gone: [] } as const;
+    const open = { at: 1, kind: 'rebalance', from: 3, to: null, reason, joined: [], left: [] } as const;
     assert.match(said({ kind: 'rebalancing' }, [open]), /^Rebalancing, practice-2 left: partitions are/);
     assert.match(said({ kind: 'rebalancing' }, [{ ...open, to: 4 }]), /^Rebalancing: partitions are/);
   });
@@ -93,7 +93,7 @@ describe('the sentence of a reading', () => {
   });
 
   it('rounds the time to catch up, so that it does not tick', () => {
-    const catching = { kind: 'catchesUp', handled: 150, arriving: 0 } as const;
+    const catching = { kind: 'catchingUp', consumedPerSecond: 150, producedPerSecond: 0 } as const;
     assert.match(
       said({ ...catching, seconds: 41.7 }),
       /^Catching up in about 40 s: 150 messages per second .* no new messages arrive/,
@@ -111,12 +111,12 @@ describe('the sentence of a reading', () => {
       { kind: 'rebalancing' },
       { kind: 'idle' },
       { kind: 'neverCommitted' },
-      { kind: 'nobodyReads', waiting: 0 },
-      { kind: 'nobodyReads', waiting: null },
-      { kind: 'nobodyReads', waiting: 1_204 },
-      { kind: 'standsStill', partition: 2, consumer: 'c', waiting: 9 },
+      { kind: 'noConsumers', waiting: 0 },
+      { kind: 'noConsumers', waiting: null },
+      { kind: 'noConsumers', waiting: 1_204 },
+      { kind: 'stalled', partition: 2, consumer: 'c', waiting: 9 },
       { kind: 'waits', partition: 2, transactionalId: 'billing-1', seconds: 40 },
-      { kind: 'keepsUp', producedPerSecond: 96 },
+      { kind: 'keepingUp', producedPerSecond: 96 },
       storySnapshot().diagnosis,
     ];
     const sentences = kinds.map((reading) => said(reading));

@@ -8,7 +8,8 @@ import {
 import { storySnapshot, strings } from '../fixtures/story.ts';
 
 const text = '14:07:31 practice-1 joined';
-const at = (...parts: readonly number[]) => parts.map((part) => ({ part, text, title: `at ${part}` }));
+const at = (...parts: readonly number[]) =>
+  parts.map((fraction) => ({ fraction, text, title: `at ${part}` }));
 const places = (labels: Parameters<typeof layOutFlags>[0], width = 800) =>
   layOutFlags(labels, width).map((flag) => flag.slot && `${flag.slot.side} ${flag.slot.row}`);
 
@@ -91,7 +92,7 @@ describe('the words of a flag', () => {
       to: null,
       reason: { type: 'sessionTimeout', memberId: 'app-3f0b7c52-8c1d-4c5e-9a57-0f6b2b9d1e11' },
       joined: [],
-      gone: ['app'],
+      left: ['app'],
     } as const;
     assert.equal(
       describeGroupEvent(kicked, strings),

@@ -104,10 +104,10 @@ describe('the brush', () => {
   const histogram = {
     topic: 'a',
     from: 1_000,
-    step: 100,
+    stepMs: 100,
     counts: new Array<number>(10).fill(1),
     live: true,
-    outside: 0,
+    outliers: 0,
   };
 
   it('covers every bucket its time touches', () => {
