@@ -78,7 +78,7 @@ function storeNewId(
       const exceptions =
         joining.context.apiVersion >= 9
           ? { skipAssignment: isLeader }
-          : { leaderId: oldLeaderId, withMembers: false };
+          : { leaderId: oldLeaderId, includeMembers: false };
       if (member.isAwaitingJoin && group.state === 'Stable')
         member.completeJoin(buildJoinResponse(group, member, exceptions));
       return;

@@ -61,7 +61,7 @@ function shareOut(
         .filter(({ share }) => !share.has(partition));
       const least = Math.min(...open.map(({ share }) => share.size));
       const lightest = open.filter(({ share }) => share.size === least && least < partitionsEach);
-      const next = lightest.find(({ before }) => before.has(partition)) ?? lightest[0];
+      const next = lightest.find(({ previousTarget }) => previousTarget.has(partition)) ?? lightest[0];
       if (next === undefined) break;
       give(partition, next.share);
     }

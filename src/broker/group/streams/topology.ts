@@ -26,7 +26,7 @@ type NamingSubtopology = Pick<
 export function takeTopology(change: GroupChange, told: Topology | null): Topology {
   const { topology: known } = change.group;
   if (known === undefined) {
-    assert(told !== null, 'who opens a group says what it consists of');
+    assert(told !== null, 'the first member of a group sends the topology');
     change.write({ type: 'topology', topology: told });
     return told;
   }
