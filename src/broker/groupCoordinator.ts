@@ -12,7 +12,7 @@ import { offsetsTopicName } from './group/coordinatorPartition.ts';
 import { defaultGroupConfigs, type GroupConfigs } from './group/groupConfigs.ts';
 import { GroupCoordinatorShard } from './group/shard.ts';
 import type { TopicDirectory } from './group/shardState.ts';
-import type { ShareStateStarts } from './share/shareStateClient.ts';
+import type { ShareStateLifecycle } from './share/shareStateClient.ts';
 
 export interface GroupCoordinatorHost extends CoordinatorRuntimeHost {
   readonly configs: BrokerConfigs;
@@ -21,7 +21,7 @@ export interface GroupCoordinatorHost extends CoordinatorRuntimeHost {
 }
 
 export class GroupCoordinator extends CoordinatorRuntime<GroupCoordinatorShard> {
-  constructor(host: GroupCoordinatorHost, shareStates: ShareStateStarts, newUuid: () => string) {
+  constructor(host: GroupCoordinatorHost, shareStates: ShareStateLifecycle, newUuid: () => string) {
     super(host, {
       topic: offsetsTopicName,
       commitTimeoutMs: host.configs.number('offsets.commit.timeout.ms'),

@@ -5,19 +5,19 @@ import { errorCodes } from '../protocol/errors.ts';
 import type { TopicImage } from './controller/metadataImage.ts';
 import { CoordinatorRuntime, type CoordinatorRuntimeHost } from './coordinatorRuntime.ts';
 import { shareStateTopicName } from './internalTopics.ts';
-import { ShareStateShard } from './share/state/shard.ts';
+import { ShareCoordinatorShard } from './share/state/shard.ts';
 
 /** `share.coordinator.write.timeout.ms` */
 const commitTimeoutMs = 5_000;
 
-export class ShareCoordinator extends CoordinatorRuntime<ShareStateShard> {
+export class ShareCoordinator extends CoordinatorRuntime<ShareCoordinatorShard> {
   constructor(host: CoordinatorRuntimeHost) {
     const { image, timers } = host;
     super(host, {
       topic: shareStateTopicName,
       commitTimeoutMs,
       open: (partition, append) =>
-        new ShareStateShard({
+        new ShareCoordinatorShard({
           append,
           timers,
           recordCount: () => partition.log.logEndOffset - partition.log.logStartOffset,

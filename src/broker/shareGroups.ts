@@ -8,7 +8,7 @@ import type { CoordinatorRuntimeHost } from './coordinatorRuntime.ts';
 import type { Peers } from './peers.ts';
 import type { Partition } from './replica/partition.ts';
 import { ShareOffsets } from './share/shareOffsets.ts';
-import { SharePartitions } from './share/sharePartitions.ts';
+import { SharePartitionManager } from './share/sharePartitions.ts';
 import { ShareStateClient, type ShareStateClientHost } from './share/shareStateClient.ts';
 import { ShareCoordinator } from './shareCoordinator.ts';
 
@@ -21,13 +21,13 @@ export class ShareGroups {
   readonly states: ShareStateClient;
   /** This node's share coordinator. */
   readonly coordinator: ShareCoordinator;
-  readonly partitions: SharePartitions;
+  readonly partitions: SharePartitionManager;
   readonly offsets: ShareOffsets;
 
   constructor(host: ShareGroupsHost, peers: Peers) {
     this.states = new ShareStateClient(host, peers);
     this.coordinator = new ShareCoordinator(host);
-    this.partitions = new SharePartitions(host, this.states);
+    this.partitions = new SharePartitionManager(host, this.states);
     this.offsets = new ShareOffsets(host.image, this.states, peers);
   }
 

@@ -12,26 +12,26 @@ export class ProtocolError extends Error {
 export const zeroUuid = 'AAAAAAAAAAAAAAAAAAAAAA';
 
 const twoTo32 = 2 ** 32;
-const longestString = 0x7fff;
+const maxStringBytes = 0x7fff;
 const noLimit = Buffer.from('7fffffffffffffff', 'hex');
 
 /** Reads forward through one buffer. What it returns as bytes are views of that buffer. */
 export class Reader {
   readonly #buffer: Buffer;
-  #at: number;
+  #position: number;
 
-  constructor(buffer: Buffer, at = 0) {
+  constructor(buffer: Buffer, position = 0) {
     this.#buffer = buffer;
-    this.#at = at;
+    this.#position = position;
   }
 
   /** A second reader at the same place, to look ahead with. */
-  ahead(): Reader {
-    return new Reader(this.#buffer, this.#at);
+  clone(): Reader {
+    return new Reader(this.#buffer, this.#position);
   }
 
   get remaining(): number {
-    return this.#buffer.length - this.#at;
+    return this.#buffer.length - this.#position;
   }
 
   int8(): number {
@@ -56,8 +56,10 @@ export class Reader {
 
   /** A number is exact to 2^53 - 1; what lies beyond is an error, never a rounded value. */
   int64(): number {
-    const at = this.#take(8);
-    return safe(this.#buffer.readInt32BE(at) * twoTo32 + this.#buffer.readUInt32BE(at + 4));
+    const position = this.#take(8);
+    return checkSafeInteger(
+      this.#buffer.readInt32BE(position) * twoTo32 + this.#buffer.readUInt32BE(position + 4),
+    );
   }
 
   float64(): number {
@@ -66,16 +68,17 @@ export class Reader {
 
   /** An int64 whose largest value means "no limit": Infinity. */
   limit(): number {
-    const at = this.#at;
-    if (this.remaining < 8 || this.#buffer.compare(noLimit, 0, 8, at, at + 8) !== 0) return this.int64();
-    this.#at = at + 8;
+    const position = this.#position;
+    if (this.remaining < 8 || this.#buffer.compare(noLimit, 0, 8, position, position + 8) !== 0)
+      return this.int64();
+    this.#position = position + 8;
     return Number.POSITIVE_INFINITY;
   }
 
   /** A uuid as Kafka prints it: 22 characters of base64url. */
   uuid(): string {
-    const at = this.#take(16);
-    return this.#buffer.toString('base64url', at, at + 16);
+    const position = this.#take(16);
+    return this.#buffer.toString('base64url', position, position + 16);
   }
 
   /** An unsigned number of up to 32 bits, seven to a byte, lowest first. */
@@ -93,14 +96,14 @@ export class Reader {
 
   /** A view of the next bytes, not a copy. */
   view(length: number): Buffer {
-    const at = this.#take(length);
-    return this.#buffer.subarray(at, at + length);
+    const position = this.#take(length);
+    return this.#buffer.subarray(position, position + length);
   }
 
   string(length: number): string {
-    if (length > longestString) throw new ProtocolError(`a string of ${length} bytes is too long`);
-    const at = this.#take(length);
-    return this.#buffer.toString('utf8', at, at + length);
+    if (length > maxStringBytes) throw new ProtocolError(`a string of ${length} bytes is too long`);
+    const position = this.#take(length);
+    return this.#buffer.toString('utf8', position, position + length);
   }
 
   skip(length: number): void {
@@ -115,12 +118,12 @@ export class Reader {
   }
 
   #take(length: number): number {
-    const at = this.#at;
-    if (length < 0 || length > this.#buffer.length - at) {
-      throw new ProtocolError(`${length} bytes expected, ${this.#buffer.length - at} left`);
+    const position = this.#position;
+    if (length < 0 || length > this.#buffer.length - position) {
+      throw new ProtocolError(`${length} bytes expected, ${this.#buffer.length - position} left`);
     }
-    this.#at = at + length;
-    return at;
+    this.#position = position + length;
+    return position;
   }
 }
 
@@ -132,18 +135,18 @@ export class Writer {
   readonly #parts: Buffer[] = [];
   #chunk: Buffer = Buffer.allocUnsafe(256);
   #start = 0;
-  #at = 0;
-  #closed = 0;
+  #position = 0;
+  #flushedBytes = 0;
 
   /** Bytes written so far. */
   get length(): number {
-    return this.#closed + this.#at - this.#start;
+    return this.#flushedBytes + this.#position - this.#start;
   }
 
   int8(value: number): void {
     if (value !== (value << 24) >> 24) throw outOfRange(value, 'int8');
-    const at = this.#reserve(1);
-    this.#chunk[at] = value;
+    const position = this.#reserve(1);
+    this.#chunk[position] = value;
   }
 
   boolean(value: boolean): void {
@@ -152,32 +155,32 @@ export class Writer {
 
   int16(value: number): void {
     if (value !== (value << 16) >> 16) throw outOfRange(value, 'int16');
-    const at = this.#reserve(2);
-    this.#chunk.writeInt16BE(value, at);
+    const position = this.#reserve(2);
+    this.#chunk.writeInt16BE(value, position);
   }
 
   uint16(value: number): void {
     if (value !== (value & 0xffff)) throw outOfRange(value, 'uint16');
-    const at = this.#reserve(2);
-    this.#chunk.writeUInt16BE(value, at);
+    const position = this.#reserve(2);
+    this.#chunk.writeUInt16BE(value, position);
   }
 
   int32(value: number): void {
     if (value !== (value | 0)) throw outOfRange(value, 'int32');
-    const at = this.#reserve(4);
-    this.#chunk.writeInt32BE(value, at);
+    const position = this.#reserve(4);
+    this.#chunk.writeInt32BE(value, position);
   }
 
   int64(value: number): void {
-    const high = Math.floor(safe(value) / twoTo32);
-    const at = this.#reserve(8);
-    this.#chunk.writeInt32BE(high, at);
-    this.#chunk.writeUInt32BE(value - high * twoTo32, at + 4);
+    const high = Math.floor(checkSafeInteger(value) / twoTo32);
+    const position = this.#reserve(8);
+    this.#chunk.writeInt32BE(high, position);
+    this.#chunk.writeUInt32BE(value - high * twoTo32, position + 4);
   }
 
   float64(value: number): void {
-    const at = this.#reserve(8);
-    this.#chunk.writeDoubleBE(value, at);
+    const position = this.#reserve(8);
+    this.#chunk.writeDoubleBE(value, position);
   }
 
   limit(value: number): void {
@@ -186,37 +189,37 @@ export class Writer {
   }
 
   uuid(value: string): void {
-    const at = this.#reserve(16);
-    if (value.length !== 22 || this.#chunk.write(value, at, 16, 'base64url') !== 16) {
+    const position = this.#reserve(16);
+    if (value.length !== 22 || this.#chunk.write(value, position, 16, 'base64url') !== 16) {
       throw new ProtocolError(`"${value}" is not a uuid`);
     }
   }
 
   unsignedVarint(value: number): void {
     if (value !== value >>> 0) throw outOfRange(value, 'varint');
-    let at = this.#reserve(5);
+    let position = this.#reserve(5);
     let rest = value;
-    for (; rest > 0x7f; rest >>>= 7) this.#chunk[at++] = (rest & 0x7f) | 0x80;
-    this.#chunk[at++] = rest;
-    this.#at = at;
+    for (; rest > 0x7f; rest >>>= 7) this.#chunk[position++] = (rest & 0x7f) | 0x80;
+    this.#chunk[position++] = rest;
+    this.#position = position;
   }
 
   /** Text without its length, which the caller has written: `byteLength` is that of the text in UTF-8. */
   string(value: string, byteLength: number): void {
-    if (byteLength > longestString) throw new ProtocolError(`a string of ${byteLength} bytes is too long`);
-    const at = this.#reserve(byteLength);
-    this.#chunk.write(value, at, byteLength, 'utf8');
+    if (byteLength > maxStringBytes) throw new ProtocolError(`a string of ${byteLength} bytes is too long`);
+    const position = this.#reserve(byteLength);
+    this.#chunk.write(value, position, byteLength, 'utf8');
   }
 
   /** Copies small bytes, and takes large ones as they are: they must not change until they are sent. */
   bytes(value: Buffer): void {
     if (value.length <= 512) {
-      const at = this.#reserve(value.length);
-      value.copy(this.#chunk, at);
+      const position = this.#reserve(value.length);
+      value.copy(this.#chunk, position);
     } else {
-      this.#close();
+      this.#flushChunk();
       this.#parts.push(value);
-      this.#closed += value.length;
+      this.#flushedBytes += value.length;
     }
   }
 
@@ -227,33 +230,33 @@ export class Writer {
 
   /** The parts in order. The writer must not be used afterwards. */
   finish(): readonly Buffer[] {
-    this.#close();
+    this.#flushChunk();
     return this.#parts;
   }
 
   /** Room for `length` bytes in one piece; returns where they start. */
   #reserve(length: number): number {
-    if (this.#chunk.length - this.#at < length) {
+    if (this.#chunk.length - this.#position < length) {
       const doubled = Math.min(2 * this.#chunk.length, 65_536);
-      this.#close();
+      this.#flushChunk();
       this.#chunk = Buffer.allocUnsafe(Math.max(doubled, length));
       this.#start = 0;
-      this.#at = 0;
+      this.#position = 0;
     }
-    const at = this.#at;
-    this.#at = at + length;
-    return at;
+    const position = this.#position;
+    this.#position = position + length;
+    return position;
   }
 
-  #close(): void {
-    if (this.#at === this.#start) return;
-    this.#parts.push(this.#chunk.subarray(this.#start, this.#at));
-    this.#closed += this.#at - this.#start;
-    this.#start = this.#at;
+  #flushChunk(): void {
+    if (this.#position === this.#start) return;
+    this.#parts.push(this.#chunk.subarray(this.#start, this.#position));
+    this.#flushedBytes += this.#position - this.#start;
+    this.#start = this.#position;
   }
 }
 
-function safe(value: number): number {
+function checkSafeInteger(value: number): number {
   if (!Number.isSafeInteger(value))
     throw new ProtocolError(`${value} is not an integer that a number holds exactly`);
   return value;

@@ -23,13 +23,13 @@ export function compile(field: AnyField, version: number, flexible: boolean): Co
       return nullable ? nullableStruct(codec, options.tag === undefined ? -1 : 0) : codec;
     }
     case 'array':
-      return sized(length, nullable, arrayContent(field, version, flexible));
+      return lengthPrefixed(length, nullable, arrayContent(field, version, flexible));
     case 'string':
-      return sized(length, nullable, stringContent);
+      return lengthPrefixed(length, nullable, stringContent);
     case 'bytes':
-      return sized(length, nullable, bytesContent);
+      return lengthPrefixed(length, nullable, bytesContent);
     case 'records':
-      return sized(length, nullable, recordsContent);
+      return lengthPrefixed(length, nullable, recordsContent);
     case 'int64':
       return options.default === Number.POSITIVE_INFINITY ? limit : scalars.int64;
     default:
@@ -53,11 +53,11 @@ const limit: Codec = {
 };
 
 /** How a version writes a length; below zero is null. */
-type Length = Codec<number>;
+type LengthCodec = Codec<number>;
 
-const shortLength = scalars.int16 as Length;
-const longLength = scalars.int32 as Length;
-const compactLength: Length = {
+const shortLength = scalars.int16 as LengthCodec;
+const longLength = scalars.int32 as LengthCodec;
+const compactLength: LengthCodec = {
   read: (reader) => reader.unsignedVarint() - 1,
   write: (writer, length) => writer.unsignedVarint(length + 1),
 };
@@ -65,10 +65,10 @@ const compactLength: Length = {
 /** What follows a length. Writes the length itself, because only it can measure the value. */
 interface Content<T, E = T> {
   read(reader: Reader, length: number): T;
-  write(writer: Writer, value: E, length: Length): void;
+  write(writer: Writer, value: E, length: LengthCodec): void;
 }
 
-function sized<T, E>(length: Length, nullable: boolean, content: Content<T, E>): Codec {
+function lengthPrefixed<T, E>(length: LengthCodec, nullable: boolean, content: Content<T, E>): Codec {
   return {
     read(reader: Reader): T | null {
       const size = length.read(reader);
@@ -118,7 +118,8 @@ function arrayContent(field: AnyField, version: number, flexible: boolean): Cont
   return {
     read(reader, length) {
       const values: unknown[] = [];
-      for (let left = reader.count(length); left > 0; left--) values.push(element.read(reader));
+      for (let remaining = reader.count(length); remaining > 0; remaining--)
+        values.push(element.read(reader));
       return values;
     },
     write(writer, values, length) {
@@ -128,12 +129,12 @@ function arrayContent(field: AnyField, version: number, flexible: boolean): Cont
   };
 }
 
-/** @param nullMark what Kafka writes in front when there is none: in a tagged field another number */
-function nullableStruct(present: Codec, nullMark: number): Codec {
+/** @param nullMarker what Kafka writes in front when there is none: in a tagged field another number */
+function nullableStruct(present: Codec, nullMarker: number): Codec {
   return {
-    read: (reader) => (reader.int8() <= nullMark ? null : present.read(reader)),
+    read: (reader) => (reader.int8() <= nullMarker ? null : present.read(reader)),
     write(writer, value) {
-      writer.int8(value === null ? nullMark : 1);
+      writer.int8(value === null ? nullMarker : 1);
       if (value !== null) present.write(writer, value);
     },
   };
@@ -141,7 +142,7 @@ function nullableStruct(present: Codec, nullMark: number): Codec {
 
 type Values = Record<string, unknown>;
 
-interface Member {
+interface CompiledField {
   readonly name: string;
   readonly field: AnyField;
   readonly codec: Codec;
@@ -149,20 +150,20 @@ interface Member {
 }
 
 function structCodec(fields: Fields, version: number, flexible: boolean): Codec {
-  const members: Member[] = [];
-  const tagged: Member[] = [];
-  const refused: [name: string, field: AnyField][] = [];
+  const members: CompiledField[] = [];
+  const tagged: CompiledField[] = [];
+  const unsupported: [name: string, field: AnyField][] = [];
   for (const [name, field] of Object.entries(fields)) {
     const { since = 0, until = version, tag, ignorable } = field.options;
     if (version >= since && version <= until) {
-      const member = { name, field, codec: compile(field, version, flexible), fallback: defaultOf(field) };
+      const member = { name, field, codec: compile(field, version, flexible), fallback: defaultValue(field) };
       (tag === undefined ? members : tagged).push(member);
     } else if (!ignorable) {
-      refused.push([name, field]);
+      unsupported.push([name, field]);
     }
   }
   const tags = flexible ? tagSection(tagged) : undefined;
-  const defaults = defaultsOf(fields);
+  const defaults = defaultValues(fields);
   return {
     read(reader) {
       const values: Values = { ...defaults };
@@ -171,7 +172,7 @@ function structCodec(fields: Fields, version: number, flexible: boolean): Codec 
       return values;
     },
     write(writer: Writer, values: Values) {
-      for (const [name, field] of refused) {
+      for (const [name, field] of unsupported) {
         if (!isDefault(field, values[name])) throw new ProtocolError(`${name} is not in this version`);
       }
       for (const { name, codec, fallback } of members) {
@@ -184,13 +185,13 @@ function structCodec(fields: Fields, version: number, flexible: boolean): Codec 
 }
 
 /** Fields that are written only when they differ from their defaults, in order of their tags (KIP-482). */
-function tagSection(unsorted: readonly Member[]) {
-  const tagOf = (member: Member): number => member.field.options.tag as number;
-  const members = unsorted.toSorted((a, b) => tagOf(a) - tagOf(b));
-  const byTag = new Map(members.map((member) => [tagOf(member), member]));
+function tagSection(unsorted: readonly CompiledField[]) {
+  const getTag = (member: CompiledField): number => member.field.options.tag as number;
+  const members = unsorted.toSorted((a, b) => getTag(a) - getTag(b));
+  const byTag = new Map(members.map((member) => [getTag(member), member]));
   return {
     read(reader: Reader, values: Values): void {
-      for (let left = reader.unsignedVarint(); left > 0; left--) {
+      for (let remaining = reader.unsignedVarint(); remaining > 0; remaining--) {
         const member = byTag.get(reader.unsignedVarint());
         const size = reader.unsignedVarint();
         const end = reader.remaining - size;
@@ -205,7 +206,7 @@ function tagSection(unsorted: readonly Member[]) {
       for (const member of present) {
         const content = new Writer();
         member.codec.write(content, values[member.name]);
-        writer.unsignedVarint(tagOf(member));
+        writer.unsignedVarint(getTag(member));
         writer.unsignedVarint(content.length);
         writer.append(content);
       }
@@ -228,15 +229,15 @@ const zeros: Readonly<Record<Exclude<AnyField['type'], 'struct'>, unknown>> = {
   array: Object.freeze([]),
 };
 
-function defaultOf({ type, options, fields }: AnyField): unknown {
+function defaultValue({ type, options, fields }: AnyField): unknown {
   if (options.default !== undefined) return options.default;
-  return type === 'struct' ? defaultsOf(fields ?? {}) : zeros[type];
+  return type === 'struct' ? defaultValues(fields ?? {}) : zeros[type];
 }
 
 /** Shared by everything decoded, and frozen therefore. */
-function defaultsOf(fields: Fields): Values {
+function defaultValues(fields: Fields): Values {
   return Object.freeze(
-    Object.fromEntries(Object.entries(fields).map(([name, field]) => [name, defaultOf(field)])),
+    Object.fromEntries(Object.entries(fields).map(([name, field]) => [name, defaultValue(field)])),
   );
 }
 
@@ -252,6 +253,6 @@ function isDefault(field: AnyField, value: unknown): boolean {
     case 'records':
       return (value as { readonly length: number }).length === 0;
     default:
-      return value === defaultOf(field);
+      return value === defaultValue(field);
   }
 }

@@ -12,7 +12,7 @@ const polynomial = 0x82f63b78;
  */
 const sliceCount = 16;
 /** Below this many bytes, copying into WebAssembly memory costs more than it saves. */
-const smallInput = 96;
+const minWasmBytes = 96;
 
 type Update = (crc: number, bytes: Uint8Array, start: number, end: number) => number;
 
@@ -29,7 +29,7 @@ export const crc32cEngine: 'wasm' | 'script' = updateWithWasm === undefined ? 's
 /** CRC-32C of `bytes[start, end)`, as an unsigned 32-bit number. */
 export function crc32c(bytes: Uint8Array, start = 0, end = bytes.length): number {
   const crc =
-    end - start < smallInput ? updateWithScript(-1, bytes, start, end) : update(-1, bytes, start, end);
+    end - start < minWasmBytes ? updateWithScript(-1, bytes, start, end) : update(-1, bytes, start, end);
   return ~crc >>> 0;
 }
 

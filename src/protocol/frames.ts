@@ -117,7 +117,7 @@ export function decodeRequestHeader(
   reader: Reader,
   findApi: (key: number) => Flexible | undefined,
 ): RequestHeader {
-  const ahead = reader.ahead();
+  const ahead = reader.clone();
   const apiKey = ahead.int16();
   const apiVersion = ahead.int16();
   const api = findApi(apiKey);

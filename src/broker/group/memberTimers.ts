@@ -5,7 +5,7 @@
 import { isWritten } from './coordinatorLog.ts';
 import type { RebalanceReason } from './groupEvents.ts';
 import type { ShardState } from './shardState.ts';
-import { nameOf } from './stepEvents.ts';
+import { memberDisplayName } from './stepEvents.ts';
 
 interface TimedMember {
   readonly memberId: string;
@@ -77,7 +77,7 @@ export class MemberTimers<Group extends TimedGroup, Change extends ChangeWithRea
     if (group === undefined || member === undefined) return;
     cancelMemberTimers(shard, groupId, memberId);
     const change = removeMember(group, memberId);
-    change.reason = { type: cause, memberId: nameOf(member) };
+    change.reason = { type: cause, memberId: memberDisplayName(member) };
     commit(shard, change, (error) => {
       if (!isWritten(error) && getGroups(shard).has(groupId))
         this.scheduleSessionTimeout(shard, groupId, memberId, retryDelayMs);

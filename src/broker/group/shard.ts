@@ -9,7 +9,7 @@
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { gather } from '../gather.ts';
-import type { ShareStateStarts } from '../share/shareStateClient.ts';
+import type { ShareStateLifecycle } from '../share/shareStateClient.ts';
 import type { Timer, Timers } from '../timers.ts';
 import { leaveConsumerGroup } from './consumer/classicMembers.ts';
 import { describeConsumerGroup } from './consumer/describe.ts';
@@ -48,13 +48,13 @@ import {
   shareHeartbeat,
 } from './share/heartbeat.ts';
 import {
-  type AlterShareOffsets,
+  type AlterShareOffsetsRequest,
   type AlterShareOffsetsResponse,
   alterShareOffsets,
-  type DeleteShareOffsets,
+  type DeleteShareOffsetsRequest,
   type DeleteShareOffsetsResponse,
+  deleteAllShareStates,
   deleteShareOffsets,
-  forgetShareGroup,
 } from './share/offsets.ts';
 import { removeTopicFromShareGroups } from './share/shareStates.ts';
 import {
@@ -63,7 +63,7 @@ import {
   describeStreamsGroup,
 } from './streams/describe.ts';
 import {
-  type StreamsHeartbeat,
+  type StreamsHeartbeatRequest,
   type StreamsHeartbeatResponse,
   streamsHeartbeat,
 } from './streams/heartbeat.ts';
@@ -75,7 +75,7 @@ interface GroupCoordinatorShardOptions {
   readonly timers: Timers;
   readonly append: AppendRecords;
   /** The client for the share coordinator, which stores the offsets of share groups. */
-  readonly shareStates: ShareStateStarts;
+  readonly shareStates: ShareStateLifecycle;
   readonly topics: TopicDirectory;
   /** Generates a member ID from the prefix, a dash and a unique suffix. Kafka uses a random UUID. */
   readonly newMemberId: (prefix: string) => string;
@@ -178,7 +178,7 @@ export class GroupCoordinatorShard {
   }
 
   streamsHeartbeat(
-    request: StreamsHeartbeat,
+    request: StreamsHeartbeatRequest,
     context: RequestContext,
     respond: messages.Respond<StreamsHeartbeatResponse>,
   ): void {
@@ -209,12 +209,15 @@ export class GroupCoordinatorShard {
     return Array.from(initialized.values(), ({ name: topicName, partitions }) => ({ topicName, partitions }));
   }
 
-  alterShareOffsets(request: AlterShareOffsets, respond: messages.Respond<AlterShareOffsetsResponse>): void {
+  alterShareOffsets(
+    request: AlterShareOffsetsRequest,
+    respond: messages.Respond<AlterShareOffsetsResponse>,
+  ): void {
     alterShareOffsets(this.#state, request, respond);
   }
 
   deleteShareOffsets(
-    request: DeleteShareOffsets,
+    request: DeleteShareOffsetsRequest,
     respond: messages.Respond<DeleteShareOffsetsResponse>,
   ): void {
     deleteShareOffsets(this.#state, request, respond);
@@ -275,7 +278,7 @@ export class GroupCoordinatorShard {
     gather<string, readonly messages.DeletedGroup[]>(
       groupIds,
       (groupId, done) =>
-        forgetShareGroup(this.#state, groupId, (errorCode) => {
+        deleteAllShareStates(this.#state, groupId, (errorCode) => {
           if (errorCode === errorCodes.NONE) deleteGroups(this.#state, [groupId], done);
           else done([deletedGroup(groupId, errorCode)]);
         }),

@@ -5,7 +5,7 @@
 
 import type { AutoCreatedTopic } from '../autoTopicCreation.ts';
 import type { Rights } from '../security/rights.ts';
-import type { ShareStateStarts } from '../share/shareStateClient.ts';
+import type { ShareStateLifecycle } from '../share/shareStateClient.ts';
 import type { ClassicGroup } from './classicGroup.ts';
 import type { ConsumerGroup } from './consumer/consumerGroup.ts';
 import type { CoordinatorLog } from './coordinatorLog.ts';
@@ -41,7 +41,7 @@ export interface ShardState {
   readonly shareGroups: Map<string, ShareGroup>;
   /** The callbacks that wait for a share group's new partitions to be initialized, by group ID. */
   readonly shareInitWaiters: Map<string, (() => void)[]>;
-  readonly shareStates: ShareStateStarts;
+  readonly shareStates: ShareStateLifecycle;
   readonly offsets: OffsetStore;
   readonly transactionalOffsets: TransactionalOffsets;
   readonly log: CoordinatorLog;

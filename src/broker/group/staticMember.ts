@@ -21,7 +21,7 @@ export function replaceStaticMember(
   group: ClassicGroup,
   groupInstanceId: string,
   newMemberId: string,
-  joining: JoinContext,
+  join: JoinContext,
 ): void {
   const oldMemberId = group.staticMemberId(groupInstanceId) ?? noMemberId;
   const oldLeaderId = group.leaderId;
@@ -29,18 +29,18 @@ export function replaceStaticMember(
   cancelHeartbeat(shard, group, oldMemberId);
   group.pendingSync.delete(oldMemberId);
   const oldTerms = member.terms;
-  member.terms = joining.terms;
-  member.awaitJoin(joining.respond);
+  member.terms = join.terms;
+  member.awaitJoin(join.respond);
   // By the new session timeout; Kafka 4.4 still counts this first interval by the old one.
   rescheduleHeartbeat(shard, group, member);
   const reason: RebalanceReason = {
     type: 'staticMemberReplaced',
     memberId: newMemberId,
     groupInstanceId,
-    clientReason: joining.request.reason,
+    clientReason: join.request.reason,
   };
   if (group.state === 'Stable' && group.selectProtocol() === group.protocolName) {
-    storeNewId(shard, group, { member, oldMemberId, oldLeaderId, oldTerms }, joining);
+    storeNewId(shard, group, { member, oldMemberId, oldLeaderId, oldTerms }, join);
   } else if (group.canRebalance) {
     // In CompletingRebalance too: the leader's assignment names the old id, and nothing would be left for the
     // new one.
@@ -65,7 +65,7 @@ function storeNewId(
   shard: ShardState,
   group: ClassicGroup,
   replacement: Replacement,
-  joining: JoinContext,
+  join: JoinContext,
 ): void {
   const { member, oldMemberId, oldLeaderId, oldTerms } = replacement;
   const { groupInstanceId } = member.identity;
@@ -75,20 +75,20 @@ function storeNewId(
     if (error === 0) {
       // Before v9 a leader cannot be told to keep the assignment: it is told that another member leads
       // (KIP-814).
-      const exceptions =
-        joining.context.apiVersion >= 9
+      const overrides =
+        join.context.apiVersion >= 9
           ? { skipAssignment: isLeader }
           : { leaderId: oldLeaderId, includeMembers: false };
       if (member.isAwaitingJoin && group.state === 'Stable')
-        member.completeJoin(buildJoinResponse(group, member, exceptions));
+        member.completeJoin(buildJoinResponse(group, member, overrides));
       return;
     }
     member.completeJoin(joinGroupError(toCoordinatorError(error), noMemberId));
     if (isWritten(error) || !isCurrentGroup(shard, group) || groupInstanceId === null) return;
     if (group.staticMemberId(groupInstanceId) !== member.id) return;
-    const old = group.replaceStaticMember(groupInstanceId, oldMemberId);
-    old.terms = oldTerms;
+    const restored = group.replaceStaticMember(groupInstanceId, oldMemberId);
+    restored.terms = oldTerms;
     cancelHeartbeat(shard, group, member.id);
-    rescheduleHeartbeat(shard, group, old);
+    rescheduleHeartbeat(shard, group, restored);
   });
 }

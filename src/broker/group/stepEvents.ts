@@ -5,12 +5,12 @@
 import type { RebalanceReason } from './groupEvents.ts';
 import type { ShardState } from './shardState.ts';
 
-interface ToldMember {
+interface MemberSnapshot {
   readonly memberId: string;
   readonly metadata: { readonly clientId: string; readonly instanceId?: string | null };
 }
 
-interface ToldGroup<Member> {
+interface GroupSnapshot<Member> {
   readonly groupId: string;
   readonly state: string;
   readonly epoch: number;
@@ -18,39 +18,39 @@ interface ToldGroup<Member> {
   readonly members: ReadonlyMap<string, Member>;
 }
 
-interface Step<Member> {
-  readonly before: ToldGroup<Member>;
-  readonly after: ToldGroup<Member>;
+interface GroupTransition<Member> {
+  readonly before: GroupSnapshot<Member>;
+  readonly after: GroupSnapshot<Member>;
   /** Why another assignment is due, where the two groups do not show it. */
   readonly reason: RebalanceReason | undefined;
   readonly assignorName: string;
   /** What a member wants to work on: another assignment is due when that changes. */
-  wishOf(member: Member): string;
+  subscriptionKey(member: Member): string;
 }
 
-export function tellStep<Member extends ToldMember>(
+export function emitGroupEvents<Member extends MemberSnapshot>(
   { onEvent, timers }: ShardState,
-  step: Step<Member>,
+  transition: GroupTransition<Member>,
 ): void {
-  const { before, after, assignorName } = step;
+  const { before, after, assignorName } = transition;
   const at = timers.now;
   const { groupId, epoch, targetEpoch, members } = after;
-  const { epoch: epochBefore } = before;
-  if (epoch !== epochBefore) {
-    const reason = step.reason ?? reasonOf(step);
-    onEvent({ type: 'rebalance', at, groupId, generation: epochBefore, reason });
+  const { epoch: oldEpoch } = before;
+  if (epoch !== oldEpoch) {
+    const reason = transition.reason ?? inferRebalanceReason(transition);
+    onEvent({ type: 'rebalance', at, groupId, generation: oldEpoch, reason });
   }
   // Nobody is left for whom targets would be made.
-  const isOver = epoch !== epochBefore && members.size === 0;
-  if (isOver || targetEpoch !== before.targetEpoch) {
+  const becameEmpty = epoch !== oldEpoch && members.size === 0;
+  if (becameEmpty || targetEpoch !== before.targetEpoch) {
     onEvent({
       type: 'generation',
       at,
       groupId,
       generation: epoch,
-      protocolName: isOver ? null : assignorName,
+      protocolName: becameEmpty ? null : assignorName,
       leaderId: null,
-      memberIds: Array.from(members.values(), nameOf),
+      memberIds: Array.from(members.values(), memberDisplayName),
       removedMemberIds: [],
     });
   }
@@ -60,24 +60,28 @@ export function tellStep<Member extends ToldMember>(
 }
 
 /** As classic groups name their members: the client's name stands in front. */
-export function nameOf({ memberId, metadata }: ToldMember): string {
+export function memberDisplayName({ memberId, metadata }: MemberSnapshot): string {
   return `${metadata.clientId}-${memberId}`;
 }
 
-function reasonOf<Member extends ToldMember>({ before, after, wishOf }: Step<Member>): RebalanceReason {
+function inferRebalanceReason<Member extends MemberSnapshot>({
+  before,
+  after,
+  subscriptionKey,
+}: GroupTransition<Member>): RebalanceReason {
   const clientReason = null;
-  const gone = [...before.members.values()].filter(({ memberId }) => !after.members.has(memberId));
+  const removed = [...before.members.values()].filter(({ memberId }) => !after.members.has(memberId));
   for (const member of after.members.values()) {
     const { memberId, metadata } = member;
-    const old = before.members.get(memberId);
+    const oldMember = before.members.get(memberId);
     const groupInstanceId = metadata.instanceId ?? null;
-    if (old === undefined)
-      return { type: 'memberJoined', memberId: nameOf(member), groupInstanceId, clientReason };
-    if (wishOf(old) !== wishOf(member)) {
-      return { type: 'metadataChanged', memberId: nameOf(member), clientReason };
+    if (oldMember === undefined)
+      return { type: 'memberJoined', memberId: memberDisplayName(member), groupInstanceId, clientReason };
+    if (subscriptionKey(oldMember) !== subscriptionKey(member)) {
+      return { type: 'metadataChanged', memberId: memberDisplayName(member), clientReason };
     }
   }
-  return gone.length > 0
-    ? { type: 'memberLeft', memberIds: gone.map(nameOf), clientReason }
+  return removed.length > 0
+    ? { type: 'memberLeft', memberIds: removed.map(memberDisplayName), clientReason }
     : { type: 'topicsChanged' };
 }

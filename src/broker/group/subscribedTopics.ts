@@ -21,14 +21,14 @@ export function subscribedTopics(
   for (const member of members) {
     const subscription = protocolName === null ? undefined : member.metadata(protocolName);
     if (subscription === undefined) return null;
-    const own = topicsOf(subscription);
-    if (own === null) return null;
-    for (const topic of own) topics.add(topic);
+    const memberTopics = decodeTopics(subscription);
+    if (memberTopics === null) return null;
+    for (const topic of memberTopics) topics.add(topic);
   }
   return topics;
 }
 
-function topicsOf(subscription: Buffer): readonly string[] | null {
+function decodeTopics(subscription: Buffer): readonly string[] | null {
   const reader = new Reader(subscription);
   try {
     reader.int16();

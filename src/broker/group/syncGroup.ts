@@ -30,7 +30,7 @@ export function syncGroup(
   }
   const group = shard.groups.get(request.groupId);
   const member = group?.members.get(request.memberId);
-  const error = syncError(group, request, context);
+  const error = validateSync(group, request, context);
   if (error !== errorCodes.NONE || group === undefined || member === undefined) {
     respond(syncGroupError(error));
     return;
@@ -44,7 +44,7 @@ export function syncGroup(
   if (group.leaderId === member.id) storeAssignment(shard, group, request);
 }
 
-function syncError(
+function validateSync(
   group: ClassicGroup | undefined,
   request: SyncGroupRequest,
   { apiVersion }: RequestContext,
@@ -71,9 +71,14 @@ function differs(requested: string | null, actual: string | null): boolean {
 
 /** Members that the leader forgot get an empty assignment. */
 function storeAssignment(shard: ShardState, group: ClassicGroup, request: SyncGroupRequest): void {
-  const given = new Map(request.assignments.map(({ memberId, assignment }) => [memberId, assignment]));
+  const leaderAssignments = new Map(
+    request.assignments.map(({ memberId, assignment }) => [memberId, assignment]),
+  );
   const assignments = new Map(
-    [...group.members.keys()].map((memberId) => [memberId, Buffer.from(given.get(memberId) ?? noAssignment)]),
+    [...group.members.keys()].map((memberId) => [
+      memberId,
+      Buffer.from(leaderAssignments.get(memberId) ?? noAssignment),
+    ]),
   );
   const { generation } = group;
   shard.log.append([groupMetadataRecord(group, assignments)], (error) => {
@@ -87,11 +92,15 @@ function storeAssignment(shard: ShardState, group: ClassicGroup, request: SyncGr
       rebalanceOrCompleteJoin(shard, group, { type: 'assignmentNotStored', error: code });
       return;
     }
-    handOut(shard, group, assignments);
+    propagateAssignments(shard, group, assignments);
   });
 }
 
-function handOut(shard: ShardState, group: ClassicGroup, assignments: ReadonlyMap<string, Buffer>): void {
+function propagateAssignments(
+  shard: ShardState,
+  group: ClassicGroup,
+  assignments: ReadonlyMap<string, Buffer>,
+): void {
   const at = shard.timers.now;
   group.transitionTo('Stable', at);
   for (const member of [...group.members.values()]) {

@@ -31,9 +31,9 @@ export class TransactionalOffsets {
   /** Whether a transaction that is open may move this offset. */
   has(groupId: string, topic: string, partition: number): boolean {
     for (const offsets of this.#byProducer.values()) {
-      const isMeant = (one: TransactionalOffset): boolean =>
-        one.groupId === groupId && one.topic === topic && one.partition === partition;
-      if (offsets.some(isMeant)) return true;
+      const matches = (offset: TransactionalOffset): boolean =>
+        offset.groupId === groupId && offset.topic === topic && offset.partition === partition;
+      if (offsets.some(matches)) return true;
     }
     return false;
   }

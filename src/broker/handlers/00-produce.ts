@@ -22,7 +22,7 @@ import { isInternalTopic } from '../internalTopics.ts';
 import type { DelayedOperation } from '../purgatory.ts';
 import type { Partition } from '../replica/partition.ts';
 import { on, onTopic } from '../security/needs.ts';
-import type { Refusals, TransactionalWrite } from '../transaction/transactionalWrites.ts';
+import type { PartitionErrors, TransactionalWrite } from '../transaction/transactionalWrites.ts';
 import { brokerEndpoints } from './brokerList.ts';
 import { handler, type RequestContext } from './handler.ts';
 import { findLeaderPartition, findTopic, leaderHint } from './leaderPartition.ts';
@@ -34,10 +34,10 @@ type PartitionResponse = Response['responses'][number]['partitionResponses'][num
 interface AppendOptions {
   readonly acks: number;
   readonly apiVersion: number;
-  readonly rejections: Refusals;
+  readonly rejections: PartitionErrors;
 }
 
-const noRejections: Refusals = new Map();
+const noRejections: PartitionErrors = new Map();
 /** From this version on, the partition leader adds the partition to the producer's transaction (KIP-890). */
 const implicitAddVersion = 12;
 /** The first version whose error responses name the current leader. */
@@ -73,10 +73,10 @@ export const produce = handler({
       return;
     }
     let retained = request;
-    const keep = (): void => {
+    const copyBuffers = (): void => {
       retained = copyRequest(retained);
     };
-    broker.transactionalWrites.admit({ ...write, keep }, (rejections) =>
+    broker.transactionalWrites.verify({ ...write, copyBuffers }, (rejections) =>
       appendAll(broker, retained, context, respond, rejections),
     );
   },
@@ -99,7 +99,7 @@ function appendAll(
   request: Request,
   context: RequestContext,
   respond: (response: Response | undefined) => void,
-  rejections: Refusals,
+  rejections: PartitionErrors,
 ): void {
   const { acks } = request;
   const options = { acks, apiVersion: context.apiVersion, refusals: rejections };
@@ -158,7 +158,13 @@ function toTransactionalWrite(
         partition?.log.producers.hasOngoingTransaction(producerId, producerEpoch) === true;
       return partition === undefined || isInTransaction ? [] : [partition];
     });
-  return { transactionalId, producerId, producerEpoch, partitions, adds: apiVersion >= implicitAddVersion };
+  return {
+    transactionalId,
+    producerId,
+    producerEpoch,
+    partitions,
+    addsPartitions: apiVersion >= implicitAddVersion,
+  };
 }
 
 function append(

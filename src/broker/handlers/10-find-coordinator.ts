@@ -12,7 +12,7 @@ import type { Broker } from '../broker.ts';
 import { coordinatorPartition, offsetsTopicName } from '../group/coordinatorPartition.ts';
 import { shareStateTopicName, transactionTopicName } from '../internalTopics.ts';
 import { type Need, on, onCluster } from '../security/needs.ts';
-import { parseCoordinatorKey } from '../share/state/records.ts';
+import { parseShareCoordinatorKey } from '../share/state/records.ts';
 import { handler, type RequestContext } from './handler.ts';
 
 type Coordinator = NonNullable<Encodable<typeof findCoordinatorApi.response>['coordinators']>[number];
@@ -92,7 +92,8 @@ function lookUpCoordinator(
   });
   const name = topicByKeyType.get(keyType);
   const isShareKey = keyType === shareKeyType;
-  const isInvalid = isShareKey && (apiVersion < shareKeyVersion || parseCoordinatorKey(key) === undefined);
+  const isInvalid =
+    isShareKey && (apiVersion < shareKeyVersion || parseShareCoordinatorKey(key) === undefined);
   if (name === undefined || isInvalid) {
     return fail(errorCodes.INVALID_REQUEST, errorByCode(errorCodes.INVALID_REQUEST).message);
   }

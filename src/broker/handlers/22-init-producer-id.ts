@@ -5,7 +5,7 @@
 import { errorCodes } from '../../protocol/errors.ts';
 import { initProducerIdApi } from '../../protocol/messages/initProducerId.ts';
 import { on, onCluster } from '../security/needs.ts';
-import { errorForVersion } from '../transaction/fencedError.ts';
+import { downgradeFencedError } from '../transaction/fencedError.ts';
 import { handler } from './handler.ts';
 
 const producerFencedVersion = 4;
@@ -38,10 +38,10 @@ export const initProducerId = handler({
     const expected = producerId === -1 ? undefined : { producerId, producerEpoch };
     if (shard === undefined) fail(error);
     else {
-      shard.initialise({ transactionalId, timeoutMs, expected }, (result) =>
+      shard.initProducerId({ transactionalId, timeoutMs, expected }, (result) =>
         respond({
           ...result,
-          errorCode: errorForVersion(result.errorCode, apiVersion, producerFencedVersion),
+          errorCode: downgradeFencedError(result.errorCode, apiVersion, producerFencedVersion),
         }),
       );
     }

@@ -8,7 +8,7 @@ import { addPartitionsToTxnApi } from '../../protocol/messages/addPartitionsToTx
 import type { Decoded, Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
 import { on, onCluster } from '../security/needs.ts';
-import { errorForVersion } from '../transaction/fencedError.ts';
+import { downgradeFencedError } from '../transaction/fencedError.ts';
 import { handler } from './handler.ts';
 
 type TransactionRequest = Decoded<typeof addPartitionsToTxnApi.request>['transactions'][number];
@@ -109,6 +109,6 @@ function addPartitions(
   const added = new Map(topics.map(({ name, partitions }) => [name, new Set(partitions)]));
   const version = apiVersion < brokerOnlyVersion ? 0 : 2;
   shard.addPartitions(transactionalId, transaction, added, version, (errorCode) =>
-    done(results(() => errorForVersion(errorCode, apiVersion, producerFencedVersion))),
+    done(results(() => downgradeFencedError(errorCode, apiVersion, producerFencedVersion))),
   );
 }

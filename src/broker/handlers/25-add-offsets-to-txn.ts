@@ -6,7 +6,7 @@ import { errorCodes } from '../../protocol/errors.ts';
 import { addOffsetsToTxnApi } from '../../protocol/messages/addOffsetsToTxn.ts';
 import { coordinatorPartition, offsetsTopicName } from '../group/coordinatorPartition.ts';
 import { on } from '../security/needs.ts';
-import { errorForVersion } from '../transaction/fencedError.ts';
+import { downgradeFencedError } from '../transaction/fencedError.ts';
 import { handler } from './handler.ts';
 
 const producerFencedVersion = 2;
@@ -21,7 +21,7 @@ export const addOffsetsToTxn = handler({
   },
   handle(broker, request, { apiVersion }, respond) {
     const sendResponse = (errorCode: number): void =>
-      respond({ errorCode: errorForVersion(errorCode, apiVersion, producerFencedVersion) });
+      respond({ errorCode: downgradeFencedError(errorCode, apiVersion, producerFencedVersion) });
     const { transactionalId, groupId } = request;
     const { shard, error } = broker.transactions.find(transactionalId);
     const offsets = broker.image.topicsByName.get(offsetsTopicName);

@@ -4,7 +4,7 @@
  */
 import { endTxnApi } from '../../protocol/messages/endTxn.ts';
 import { on } from '../security/needs.ts';
-import { errorForVersion } from '../transaction/fencedError.ts';
+import { downgradeFencedError } from '../transaction/fencedError.ts';
 import { handler } from './handler.ts';
 
 const producerFencedVersion = 2;
@@ -22,7 +22,7 @@ export const endTxn = handler({
       shard.end(transactionalId, { producerId, producerEpoch, isCommit, version }, (result) =>
         respond({
           ...result,
-          errorCode: errorForVersion(result.errorCode, apiVersion, producerFencedVersion),
+          errorCode: downgradeFencedError(result.errorCode, apiVersion, producerFencedVersion),
         }),
       );
     }

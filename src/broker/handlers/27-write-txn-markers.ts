@@ -88,7 +88,7 @@ function writeMarker(
     done(result.error);
     return;
   }
-  transactionalWrites.ended(partition, producerId);
+  transactionalWrites.onTransactionEnded(partition, producerId);
   const written = { leaderEpoch, lastOffset: result.lastOffset };
   whenReplicated(broker, partition, written, replicationTimeoutMs, (outcome) => {
     if (outcome === errorCodes.NONE) completeOffsetCommits(broker, partition, producerId, isCommit);

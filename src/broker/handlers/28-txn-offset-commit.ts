@@ -46,7 +46,7 @@ export const txnOffsetCommit = handler({
           ? []
           : [partition],
     };
-    broker.transactionalWrites.admit(write, (rejections) => {
+    broker.transactionalWrites.verify(write, (rejections) => {
       const rejection = rejections.get(partition?.key ?? '');
       if (rejection !== undefined) return respond(offsetCommitError(rejection, commit));
       // Map to the matching OffsetCommit version. Only the use of topic IDs matters here.

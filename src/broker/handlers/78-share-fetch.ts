@@ -10,9 +10,14 @@ import type { Broker } from '../broker.ts';
 import { Refusal } from '../controller/refusal.ts';
 import { partitionKey } from '../partitionKey.ts';
 import { type AcknowledgedPartition, acknowledge } from '../share/acknowledgements.ts';
-import { byTopicId, checkMember, Leaders, needsOfMember } from '../share/memberRequest.ts';
+import {
+  CurrentLeaders,
+  groupByTopicId,
+  requiredMemberAcls,
+  validateMemberRequest,
+} from '../share/memberRequest.ts';
 import { shareGroupConfigs } from '../share/shareGroupConfigs.ts';
-import { ShareRead, type TakenPartition } from '../share/shareRead.ts';
+import { ShareRead, type ShareReadResult } from '../share/shareRead.ts';
 import {
   finalEpoch,
   type SessionPartition,
@@ -28,7 +33,7 @@ const recordLimitMode = 1;
 
 export const shareFetch = handler({
   api: shareFetchApi,
-  acls: { whole: needsOfMember },
+  acls: { whole: requiredMemberAcls },
   handle(broker, request, context, respond) {
     const reject = (error: unknown): void => {
       const { code, message } = Refusal.from(error);
@@ -39,16 +44,16 @@ export const shareFetch = handler({
       else sendResponse();
     };
     try {
-      const member = checkMember(request);
+      const member = validateMemberRequest(request);
       checkRenewal(request);
       const session = openSession(broker, request, member, context);
       const topicsToAcknowledge = topicsWithAcknowledgements(request);
       let acknowledged: readonly AcknowledgedPartition[] | undefined;
-      let acquired: readonly TakenPartition[] | undefined;
+      let acquired: readonly ShareReadResult[] | undefined;
       let throttleTimeMs = 0;
       const sendResponse = (): void => {
         if (acknowledged === undefined || acquired === undefined) return;
-        if (member.epoch === finalEpoch) broker.shareGroups.partitions.leave(session);
+        if (member.epoch === finalEpoch) broker.shareGroups.partitions.closeSession(session);
         respond({ throttleTimeMs, ...buildResponse(broker, member.groupId, acquired, acknowledged) });
       };
       acknowledge(broker, { ...request, ...member, topics: topicsToAcknowledge }, context, (partitions) => {
@@ -98,7 +103,7 @@ function openSession(
   const session = isNewSession
     ? sessions.open(member, configs.number('group.share.max.share.sessions'))
     : sessions.next(member);
-  if (isNewSession) session.unwatch = context.watchConnection(() => partitions.leave(session));
+  if (isNewSession) session.unwatch = context.watchConnection(() => partitions.closeSession(session));
   if (member.epoch === finalEpoch) return session;
   for (const requested of listPartitions(request.topics))
     session.partitions.set(toPartitionKey(requested), requested);
@@ -114,7 +119,7 @@ function acquireRecords(
   request: Request,
   session: ShareSession,
   context: RequestContext,
-  done: (partitions: readonly TakenPartition[], throttleTimeMs: number) => void,
+  done: (partitions: readonly ShareReadResult[], throttleTimeMs: number) => void,
 ): void {
   const { maxRecords, maxWaitMs, isRenewAck, shareSessionEpoch: epoch } = request;
   const partitions = [...session.partitions.values()];
@@ -148,7 +153,7 @@ function acquireRecords(
   const read = new ShareRead(broker, bounded, order, context.permissions);
   const finish = (): void => {
     const throttleTimeMs = broker.quotaManager.fetches(context, read.bytes, broker.timers.now);
-    done(throttleTimeMs > 0 ? [] : read.take(), throttleTimeMs);
+    done(throttleTimeMs > 0 ? [] : read.acquire(), throttleTimeMs);
   };
   const operation = {
     tryComplete: () => {
@@ -159,7 +164,7 @@ function acquireRecords(
     expire: finish,
   };
   const deadline = broker.timers.now + maxWaitMs;
-  context.onClose(broker.purgatory.tryCompleteElseWatch(operation, read.watched, deadline));
+  context.onClose(broker.purgatory.tryCompleteElseWatch(operation, read.watchKeys, deadline));
 }
 
 function topicsWithAcknowledgements({ topics }: Request): Request['topics'] {
@@ -184,14 +189,14 @@ function toPartitionKey({ topicId, partition }: SessionPartition): string {
 function buildResponse(
   broker: Broker,
   groupId: string,
-  acquired: readonly TakenPartition[],
+  acquired: readonly ShareReadResult[],
   acknowledged: readonly AcknowledgedPartition[],
 ): Response {
-  const leaders = new Leaders(broker);
+  const leaders = new CurrentLeaders(broker);
   const acknowledgements = new Map(acknowledged.map((partition) => [toPartitionKey(partition), partition]));
   const records = new Map(acquired.map((partition) => [toPartitionKey(partition), partition]));
   const all = new Map<string, SessionPartition>([...acknowledgements, ...records]);
-  const responses = byTopicId([...all.values()], (partition) => {
+  const responses = groupByTopicId([...all.values()], (partition) => {
     const fetched = records.get(toPartitionKey(partition));
     const acknowledgement = acknowledgements.get(toPartitionKey(partition));
     const errorCode = fetched?.errorCode ?? errorCodes.NONE;
@@ -201,14 +206,14 @@ function buildResponse(
       errorMessage: errorMessageOf(errorCode),
       acknowledgeErrorCode: acknowledgement?.errorCode ?? errorCodes.NONE,
       acknowledgeErrorMessage: acknowledgement?.errorMessage ?? null,
-      currentLeader: leaders.of(partition, errorCode),
+      currentLeader: leaders.lookUp(partition, errorCode),
       records: fetched?.records ?? [],
       acquiredRecords: fetched?.acquiredRecords ?? [],
     };
   });
-  const { lockMs } = shareGroupConfigs(broker, groupId);
+  const { lockDurationMs } = shareGroupConfigs(broker, groupId);
   const nodeEndpoints = leaders.endpoints;
-  return { errorCode: errorCodes.NONE, acquisitionLockTimeoutMs: lockMs, responses, nodeEndpoints };
+  return { errorCode: errorCodes.NONE, acquisitionLockTimeoutMs: lockDurationMs, responses, nodeEndpoints };
 }
 
 function errorResponse(errorCode: number, errorMessage: string): Response {

@@ -4,31 +4,36 @@ import { shareAcknowledgeApi } from '../../protocol/messages/shareAcknowledge.ts
 import type { Encodable } from '../../protocol/schema.ts';
 import { Refusal } from '../controller/refusal.ts';
 import { acknowledge } from '../share/acknowledgements.ts';
-import { byTopicId, checkMember, Leaders, needsOfMember } from '../share/memberRequest.ts';
+import {
+  CurrentLeaders,
+  groupByTopicId,
+  requiredMemberAcls,
+  validateMemberRequest,
+} from '../share/memberRequest.ts';
 import { shareGroupConfigs } from '../share/shareGroupConfigs.ts';
 import { finalEpoch } from '../share/shareSessions.ts';
 import { handler } from './handler.ts';
 
 export const shareAcknowledge = handler({
   api: shareAcknowledgeApi,
-  acls: { whole: needsOfMember },
+  acls: { whole: requiredMemberAcls },
   handle(broker, request, context, respond) {
     const sharePartitions = broker.shareGroups.partitions;
     try {
-      const member = checkMember(request);
+      const member = validateMemberRequest(request);
       const session = sharePartitions.sessions.next(member);
       acknowledge(broker, { ...request, ...member }, context, (partitions) => {
-        if (member.epoch === finalEpoch) sharePartitions.leave(session);
-        const leaders = new Leaders(broker);
-        const responses = byTopicId(partitions, ({ errorCode, errorMessage, ...partition }) => ({
+        if (member.epoch === finalEpoch) sharePartitions.closeSession(session);
+        const leaders = new CurrentLeaders(broker);
+        const responses = groupByTopicId(partitions, ({ errorCode, errorMessage, ...partition }) => ({
           partitionIndex: partition.partition,
           errorCode,
           errorMessage,
-          currentLeader: leaders.of(partition, errorCode),
+          currentLeader: leaders.lookUp(partition, errorCode),
         }));
         respond({
           errorCode: errorCodes.NONE,
-          acquisitionLockTimeoutMs: shareGroupConfigs(broker, member.groupId).lockMs,
+          acquisitionLockTimeoutMs: shareGroupConfigs(broker, member.groupId).lockDurationMs,
           responses,
           nodeEndpoints: leaders.endpoints,
         });

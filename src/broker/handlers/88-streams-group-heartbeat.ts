@@ -1,7 +1,7 @@
 /** StreamsGroupHeartbeat: a Kafka Streams thread joins, stays in or leaves its group (KIP-1071). */
 import { streamsGroupHeartbeatApi } from '../../protocol/messages/streamsGroupHeartbeat.ts';
-import { heartbeatError, heartbeatRefusal } from '../group/streams/heartbeat.ts';
-import { namedTopics } from '../group/streams/topology.ts';
+import { streamsHeartbeatError, validateStreamsHeartbeat } from '../group/streams/heartbeat.ts';
+import { topologyTopicNames } from '../group/streams/topology.ts';
 import { on } from '../security/needs.ts';
 import { groupHandler } from './groupHandler.ts';
 
@@ -10,10 +10,10 @@ export const streamsGroupHeartbeat = groupHandler({
   needs: {
     whole: ({ groupId, topology }) => [
       on('group', 'read', groupId),
-      ...(topology === null ? [] : namedTopics(topology)).map((name) => on('topic', 'describe', name)),
+      ...(topology === null ? [] : topologyTopicNames(topology)).map((name) => on('topic', 'describe', name)),
     ],
   },
-  validate: (request) => heartbeatRefusal(request),
+  validate: (request) => validateStreamsHeartbeat(request),
   handle: (shard, request, context, respond) => shard.streamsHeartbeat(request, context, respond),
-  failed: (_request, errorCode) => heartbeatError(errorCode),
+  failed: (_request, errorCode) => streamsHeartbeatError(errorCode),
 });

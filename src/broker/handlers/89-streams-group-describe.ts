@@ -4,7 +4,7 @@
 import { errorCodes } from '../../protocol/errors.ts';
 import { streamsGroupDescribeApi } from '../../protocol/messages/streamsGroupDescribe.ts';
 import { type DescribedStreamsGroup, streamsGroupError } from '../group/streams/describe.ts';
-import { namedTopics } from '../group/streams/topology.ts';
+import { topologyTopicNames } from '../group/streams/topology.ts';
 import { on } from '../security/needs.ts';
 import { type Rights, withOperations } from '../security/rights.ts';
 import { handler } from './handler.ts';
@@ -34,7 +34,7 @@ const unauthorizedTopicsMessage =
   'The described group uses topics that the client is not authorized to describe.';
 
 function hasUnauthorizedTopics({ topology }: DescribedStreamsGroup, rights: Rights): boolean {
-  return namedTopics({ subtopologies: topology?.subtopologies ?? [] }).some(
+  return topologyTopicNames({ subtopologies: topology?.subtopologies ?? [] }).some(
     (name) => !rights.may('describe', 'topic', name),
   );
 }

@@ -11,8 +11,8 @@ import type { writeShareGroupStateApi } from '../../protocol/messages/writeShare
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
 import { gather } from '../gather.ts';
 import { onCluster } from '../security/needs.ts';
-import { coordinatorKey, type SharePartitionId } from '../share/state/records.ts';
-import type { Outcome, ShareStateShard } from '../share/state/shard.ts';
+import { type SharePartitionId, shareCoordinatorKey } from '../share/state/records.ts';
+import type { ShareCoordinatorShard, ShareStateCallback } from '../share/state/shard.ts';
 import { type Handler, handler } from './handler.ts';
 
 type StateApi =
@@ -33,10 +33,10 @@ interface ShareStateDefinition<A extends StateApi> {
   readonly emptyState: PartitionState<A>;
   /** Processes one partition. Calls either `done` or `onState`, exactly once. */
   handle(
-    shard: ShareStateShard,
+    shard: ShareCoordinatorShard,
     id: SharePartitionId,
     partitionRequest: PartitionRequest<A>,
-    done: Outcome,
+    done: ShareStateCallback,
     onState: (state: PartitionState<A>) => void,
   ): void;
 }
@@ -81,9 +81,9 @@ export function shareStateHandler<A extends StateApi>({
         ({ topicId, asked: partitionRequest }, onResult) => {
           const { partition } = partitionRequest;
           const id = { groupId, topicId, partition };
-          const done: Outcome = (errorCode, errorMessage) =>
+          const done: ShareStateCallback = (errorCode, errorMessage) =>
             onResult({ partition, errorCode, errorMessage, ...emptyState });
-          const { shard, error } = broker.shareGroups.coordinator.find(coordinatorKey(id));
+          const { shard, error } = broker.shareGroups.coordinator.find(shareCoordinatorKey(id));
           if (shard === undefined) done(error, errorByCode(error).message);
           else {
             handle(shard, id, partitionRequest as PartitionRequest<A>, done, (state) =>

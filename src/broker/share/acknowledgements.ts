@@ -26,7 +26,7 @@ export interface AcknowledgedPartition extends SessionPartition {
   readonly errorMessage: string | null;
 }
 
-const renew = 4;
+const renewType = 4;
 
 /** Answers for each partition of which something is said, once all of it is written down. */
 export function acknowledge(
@@ -35,40 +35,40 @@ export function acknowledge(
   { permissions }: RequestContext,
   done: (partitions: readonly AcknowledgedPartition[]) => void,
 ): void {
-  const asked = topics.flatMap(({ topicId, partitions }) =>
+  const requested = topics.flatMap(({ topicId, partitions }) =>
     partitions.map(({ partitionIndex: partition, acknowledgementBatches }) => ({
       topicId,
       partition,
       batches: acknowledgementBatches,
     })),
   );
-  gather<(typeof asked)[number], AcknowledgedPartition>(
-    asked,
-    ({ topicId, partition, batches }, settled) => {
-      const answer = (errorCode: number, errorMessage: string | null = errorMessageOf(errorCode)): void =>
-        settled({ topicId, partition, errorCode, errorMessage });
+  gather<(typeof requested)[number], AcknowledgedPartition>(
+    requested,
+    ({ topicId, partition, batches }, onResult) => {
+      const finish = (errorCode: number, errorMessage: string | null = errorMessageOf(errorCode)): void =>
+        onResult({ topicId, partition, errorCode, errorMessage });
       const topic = broker.image.topicsById.get(topicId);
-      const led = broker.shareGroups.partitions.find(groupId, topicId, partition);
-      if (topic === undefined) answer(errorCodes.UNKNOWN_TOPIC_ID);
-      else if (!makesSense(batches, isRenewAck)) answer(errorCodes.INVALID_REQUEST);
-      else if (!permissions.may('read', 'topic', topic.name)) answer(errorCodes.TOPIC_AUTHORIZATION_FAILED);
-      else if (batches.length === 0) answer(errorCodes.NONE);
-      else if (led === undefined) answer(errorCodes.UNKNOWN_TOPIC_OR_PARTITION);
-      else led.acknowledge(memberId, batches, answer);
+      const sharePartition = broker.shareGroups.partitions.find(groupId, topicId, partition);
+      if (topic === undefined) finish(errorCodes.UNKNOWN_TOPIC_ID);
+      else if (!areBatchesValid(batches, isRenewAck)) finish(errorCodes.INVALID_REQUEST);
+      else if (!permissions.may('read', 'topic', topic.name)) finish(errorCodes.TOPIC_AUTHORIZATION_FAILED);
+      else if (batches.length === 0) finish(errorCodes.NONE);
+      else if (sharePartition === undefined) finish(errorCodes.UNKNOWN_TOPIC_OR_PARTITION);
+      else sharePartition.acknowledge(memberId, batches, finish);
     },
     done,
   );
 }
 
 /** In ascending order, and with a known type for all offsets together or for each. */
-function makesSense(batches: readonly Acknowledgement[], isRenewAck: boolean): boolean {
-  let before = -1;
+function areBatchesValid(batches: readonly Acknowledgement[], isRenewAck: boolean): boolean {
+  let previousLastOffset = -1;
   return batches.every(({ firstOffset, lastOffset, acknowledgeTypes }) => {
-    const isInOrder = firstOffset <= lastOffset && firstOffset >= before;
-    const isCounted =
+    const isInOrder = firstOffset <= lastOffset && firstOffset >= previousLastOffset;
+    const hasValidTypeCount =
       acknowledgeTypes.length === 1 || acknowledgeTypes.length === lastOffset - firstOffset + 1;
-    const highest = isRenewAck ? renew : renew - 1;
-    before = lastOffset;
-    return isInOrder && isCounted && acknowledgeTypes.every((type) => type >= 0 && type <= highest);
+    const maxType = isRenewAck ? renewType : renewType - 1;
+    previousLastOffset = lastOffset;
+    return isInOrder && hasValidTypeCount && acknowledgeTypes.every((type) => type >= 0 && type <= maxType);
   });
 }

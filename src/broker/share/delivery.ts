@@ -3,7 +3,7 @@
  * messages).
  */
 
-export const delivery = {
+export const deliveryStates = {
   /** Nobody has it: it is for whoever comes next. */
   available: 0,
   /** A member has it, for a time. This is never written down. */
@@ -14,8 +14,8 @@ export const delivery = {
 } as const;
 
 /** Whether the group is done with a record. */
-export function isDone(state: number): boolean {
-  return state === delivery.acknowledged || state === delivery.archived;
+export function isTerminalState(state: number): boolean {
+  return state === deliveryStates.acknowledged || state === deliveryStates.archived;
 }
 
 /** What is written down of records. */

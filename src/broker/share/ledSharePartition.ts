@@ -10,57 +10,57 @@ import type { Timer, Timers } from '../timers.ts';
 import type { ShareGroupConfigs } from './shareGroupConfigs.ts';
 import {
   type Acknowledgement,
-  type Acquired,
-  type Acquisition,
-  notFound,
+  type AcquiredRecords,
+  type AcquireRequest,
+  batchNotFoundMessage,
   SharePartition,
   type StateWrite,
 } from './sharePartition.ts';
 import type { ShareStateClient } from './shareStateClient.ts';
 import { startingOffset } from './startingOffset.ts';
 
-export interface LedSharePartitionHost {
+export interface LeaderSharePartitionHost {
   readonly timers: Timers;
   readonly purgatory: Purgatory;
   readonly states: ShareStateClient;
-  configsOf(groupId: string): ShareGroupConfigs;
+  getConfigs(groupId: string): ShareGroupConfigs;
 }
 
-export type Settled = (errorCode: number, errorMessage: string | null) => void;
+export type AcknowledgeCallback = (errorCode: number, errorMessage: string | null) => void;
 
-export class LedSharePartition {
+export class LeaderSharePartition {
   readonly groupId: string;
   readonly partition: Partition;
   readonly leaderEpoch: number;
-  readonly #host: LedSharePartitionHost;
+  readonly #host: LeaderSharePartitionHost;
   /** Is told when what is known here counts no more: somebody else leads, or the group begins anew. */
-  readonly #outdated: () => void;
+  readonly #onStale: () => void;
   #deliveries: SharePartition | undefined;
   #lockTimer: Timer | undefined;
   #isClosed = false;
-  #failure: number = errorCodes.NONE;
+  #errorCode: number = errorCodes.NONE;
 
-  constructor(host: LedSharePartitionHost, groupId: string, partition: Partition, outdated: () => void) {
+  constructor(host: LeaderSharePartitionHost, groupId: string, partition: Partition, onStale: () => void) {
     this.groupId = groupId;
     this.partition = partition;
     this.leaderEpoch = partition.leaderEpoch;
     this.#host = host;
-    this.#outdated = outdated;
+    this.#onStale = onStale;
   }
 
   /** Whether more can be given out than somebody has; not before the group's state is read. */
-  get mayAcquire(): boolean {
-    return !this.#isClosed && this.#deliveries?.mayAcquire(this.configs) === true;
+  get canAcquire(): boolean {
+    return !this.#isClosed && this.#deliveries?.canAcquire(this.configs) === true;
   }
 
   get configs(): ShareGroupConfigs {
-    return this.#host.configsOf(this.groupId);
+    return this.#host.getConfigs(this.groupId);
   }
 
   /** From where the log is to be read, and up to where. */
   get nextFetch(): { readonly offset: number; readonly upperBound: number } {
     const { log, lastStableOffset, highWatermark } = this.partition;
-    this.#deliveries?.startAt(log.logStartOffset);
+    this.#deliveries?.advanceStartOffset(log.logStartOffset);
     return {
       offset: this.#deliveries?.nextFetchOffset ?? log.logStartOffset,
       upperBound: this.configs.readsCommitted ? lastStableOffset : highWatermark,
@@ -68,41 +68,48 @@ export class LedSharePartition {
   }
 
   /** Why there is nothing to be had here, as long as somebody asks in vain. */
-  get failure(): number {
-    return this.#failure;
+  get errorCode(): number {
+    return this.#errorCode;
   }
 
   load(): void {
     const { states, timers, purgatory } = this.#host;
-    states.read(this.#id, this.leaderEpoch, (answer) => {
+    states.read(this.#id, this.leaderEpoch, (response) => {
       if (this.#isClosed) return;
-      if ('stateBatches' in answer && answer.errorCode === errorCodes.NONE) {
-        const { stateEpoch, stateBatches, startOffset: written } = answer;
+      if ('stateBatches' in response && response.errorCode === errorCodes.NONE) {
+        const { stateEpoch, stateBatches, startOffset: storedOffset } = response;
         const startOffset =
-          written === -1 ? startingOffset(this.partition, this.configs.autoOffsetReset, timers.now) : written;
+          storedOffset === -1
+            ? startingOffset(this.partition, this.configs.autoOffsetReset, timers.now)
+            : storedOffset;
         this.#deliveries = new SharePartition({ stateEpoch, startOffset, stateBatches });
         purgatory.touch(this);
       } else {
-        this.#failure = stateErrorFor(answer.errorCode);
-        this.#outdated();
+        this.#errorCode = toMemberError(response.errorCode);
+        this.#onStale();
       }
     });
   }
 
-  acquire(asked: Acquisition): readonly Acquired[] {
-    const acquired = this.#deliveries?.acquire(asked, this.configs, this.#host.timers.now) ?? [];
-    this.#watchLocks();
+  acquire(request: AcquireRequest): readonly AcquiredRecords[] {
+    const acquired = this.#deliveries?.acquire(request, this.configs, this.#host.timers.now) ?? [];
+    this.#scheduleLockExpiry();
     return acquired;
   }
 
   /** Calls back when it is written down, or refused. */
-  acknowledge(memberId: string, acknowledgements: readonly Acknowledgement[], done: Settled): void {
+  acknowledge(
+    memberId: string,
+    acknowledgements: readonly Acknowledgement[],
+    done: AcknowledgeCallback,
+  ): void {
     try {
       const now = this.#host.timers.now;
       // Until the state is read, nobody has anything of which something could be said.
-      if (this.#deliveries === undefined) throw new Refusal(errorCodes.INVALID_RECORD_STATE, notFound);
+      if (this.#deliveries === undefined)
+        throw new Refusal(errorCodes.INVALID_RECORD_STATE, batchNotFoundMessage);
       const change = this.#deliveries.acknowledge(memberId, acknowledgements, this.configs, now);
-      this.#watchLocks();
+      this.#scheduleLockExpiry();
       this.#write(change, done);
     } catch (error) {
       const { code, message } = Refusal.from(error);
@@ -111,13 +118,13 @@ export class LedSharePartition {
   }
 
   /** A member is gone. */
-  release(memberId: string, done: Settled): void {
+  release(memberId: string, done: AcknowledgeCallback): void {
     this.#write(this.#deliveries?.release(memberId, this.configs), done);
   }
 
   close(): void {
     this.#isClosed = true;
-    this.#failure ||= errorCodes.NOT_LEADER_OR_FOLLOWER;
+    this.#errorCode ||= errorCodes.NOT_LEADER_OR_FOLLOWER;
     this.#lockTimer?.cancel();
     this.#host.purgatory.touch(this);
   }
@@ -127,42 +134,42 @@ export class LedSharePartition {
     return { groupId: this.groupId, topicId: topic.id, partition: index };
   }
 
-  #write(change: StateWrite | undefined, done: Settled): void {
+  #write(change: StateWrite | undefined, done: AcknowledgeCallback): void {
     const deliveries = this.#deliveries;
     if (change === undefined || deliveries === undefined || this.#isClosed) {
-      done(this.#failure, null);
+      done(this.#errorCode, null);
       return;
     }
     const { id, ...written } = change;
     const { states, timers, purgatory } = this.#host;
     const state = { ...written, stateEpoch: deliveries.stateEpoch, leaderEpoch: this.leaderEpoch };
     states.write(this.#id, state, ({ errorCode, errorMessage = null }) => {
-      deliveries.settle(id, errorCode === errorCodes.NONE, this.configs, timers.now);
-      if (!this.#isClosed) this.#watchLocks();
+      deliveries.completeWrite(id, errorCode === errorCodes.NONE, this.configs, timers.now);
+      if (!this.#isClosed) this.#scheduleLockExpiry();
       purgatory.touch(this);
-      const code = stateErrorFor(errorCode);
+      const code = toMemberError(errorCode);
       done(code, code === errorCodes.NONE ? null : errorMessage);
-      if (isOutdated(code)) this.#outdated();
+      if (isStaleError(code)) this.#onStale();
     });
   }
 
   /** Whoever has records for too long loses them. */
-  #watchLocks(): void {
+  #scheduleLockExpiry(): void {
     const { timers, purgatory } = this.#host;
     const deliveries = this.#deliveries;
     this.#lockTimer?.cancel();
-    const end = deliveries?.nextLockEnd ?? Infinity;
-    if (deliveries === undefined || this.#isClosed || end === Infinity) return;
-    this.#lockTimer = timers.scheduleExpiry(end, () => {
+    const expiryMs = deliveries?.nextLockExpiryMs ?? Infinity;
+    if (deliveries === undefined || this.#isClosed || expiryMs === Infinity) return;
+    this.#lockTimer = timers.scheduleExpiry(expiryMs, () => {
       this.#write(deliveries.expireLocks(this.configs, timers.now), () => {});
-      this.#watchLocks();
+      this.#scheduleLockExpiry();
       purgatory.touch(this);
     });
   }
 }
 
 /** What members are told of an error of the state's coordinator. */
-function stateErrorFor(code: number): number {
+function toMemberError(code: number): number {
   switch (code) {
     case errorCodes.NONE:
     case errorCodes.GROUP_ID_NOT_FOUND:
@@ -180,7 +187,7 @@ function stateErrorFor(code: number): number {
   }
 }
 
-function isOutdated(code: number): boolean {
+function isStaleError(code: number): boolean {
   return (
     code === errorCodes.NOT_LEADER_OR_FOLLOWER ||
     code === errorCodes.GROUP_ID_NOT_FOUND ||

@@ -13,12 +13,16 @@ interface MemberRequest {
   readonly shareSessionEpoch: number;
 }
 
-export function needsOfMember({ groupId }: MemberRequest): readonly Need[] {
+export function requiredMemberAcls({ groupId }: MemberRequest): readonly Need[] {
   return groupId === null ? [] : [on('group', 'read', groupId)];
 }
 
 /** @throws Refusal with INVALID_REQUEST */
-export function checkMember({ groupId, memberId, shareSessionEpoch: epoch }: MemberRequest): SessionRequest {
+export function validateMemberRequest({
+  groupId,
+  memberId,
+  shareSessionEpoch: epoch,
+}: MemberRequest): SessionRequest {
   if (groupId === null) throw new Refusal(errorCodes.INVALID_REQUEST, 'Invalid group id in the request.');
   checkShareMemberId(memberId);
   return { groupId, memberId, epoch };
@@ -30,7 +34,7 @@ interface Leader {
 }
 
 /** Who leads a partition now that this node has refused, and where each of them is. */
-export class Leaders {
+export class CurrentLeaders {
   readonly #broker: Broker;
   readonly #ids = new Set<number>();
 
@@ -38,7 +42,7 @@ export class Leaders {
     this.#broker = broker;
   }
 
-  of({ topicId, partition }: SessionPartition, errorCode: number): Leader {
+  lookUp({ topicId, partition }: SessionPartition, errorCode: number): Leader {
     const topic = this.#broker.image.topicsById.get(topicId);
     const leader = leaderHint(topic, partition, errorCode);
     if (leader === undefined) return { leaderId: 0, leaderEpoch: 0 };
@@ -55,15 +59,15 @@ export class Leaders {
 }
 
 /** Partitions as the answers list them: topic by topic. */
-export function byTopicId<Partition extends SessionPartition, Answer>(
+export function groupByTopicId<Partition extends SessionPartition, Result>(
   partitions: readonly Partition[],
-  answer: (partition: Partition) => Answer,
-): readonly { readonly topicId: string; readonly partitions: readonly Answer[] }[] {
-  const topics = new Map<string, Answer[]>();
+  toResult: (partition: Partition) => Result,
+): readonly { readonly topicId: string; readonly partitions: readonly Result[] }[] {
+  const topics = new Map<string, Result[]>();
   for (const partition of partitions) {
-    const answers = topics.get(partition.topicId) ?? [];
-    topics.set(partition.topicId, answers);
-    answers.push(answer(partition));
+    const results = topics.get(partition.topicId) ?? [];
+    topics.set(partition.topicId, results);
+    results.push(toResult(partition));
   }
-  return Array.from(topics, ([topicId, answers]) => ({ topicId, partitions: answers }));
+  return Array.from(topics, ([topicId, results]) => ({ topicId, partitions: results }));
 }

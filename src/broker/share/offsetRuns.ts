@@ -9,10 +9,10 @@ export interface OffsetRun {
 }
 
 /** Changes what lies between two offsets, which may be nothing; runs that reach beyond them are split. */
-export function changeRuns<Run extends OffsetRun>(
+export function updateRuns<Run extends OffsetRun>(
   runs: readonly Run[],
   { firstOffset, lastOffset }: OffsetRun,
-  change: (run: Run) => Run,
+  update: (run: Run) => Run,
 ): Run[] {
   if (firstOffset > lastOffset) return [...runs];
   return runs.flatMap((run) => {
@@ -24,7 +24,7 @@ export function changeRuns<Run extends OffsetRun>(
     };
     return [
       ...(run.firstOffset < firstOffset ? [{ ...run, lastOffset: firstOffset - 1 }] : []),
-      change(inside),
+      update(inside),
       ...(run.lastOffset > lastOffset ? [{ ...run, firstOffset: lastOffset + 1 }] : []),
     ];
   });
@@ -55,16 +55,16 @@ export function runsFrom<Run extends OffsetRun>(runs: readonly Run[], offset: nu
 }
 
 /** Neighbours of which the same holds become one. */
-export function joinRuns<Run extends OffsetRun>(
+export function mergeRuns<Run extends OffsetRun>(
   runs: readonly Run[],
-  isAlike: (one: Run, next: Run) => boolean,
+  canMerge: (previous: Run, next: Run) => boolean,
 ): Run[] {
-  const joined: Run[] = [];
+  const merged: Run[] = [];
   for (const run of runs) {
-    const last = joined.at(-1);
-    if (last !== undefined && last.lastOffset + 1 === run.firstOffset && isAlike(last, run)) {
-      joined[joined.length - 1] = { ...last, lastOffset: run.lastOffset };
-    } else joined.push(run);
+    const last = merged.at(-1);
+    if (last !== undefined && last.lastOffset + 1 === run.firstOffset && canMerge(last, run)) {
+      merged[merged.length - 1] = { ...last, lastOffset: run.lastOffset };
+    } else merged.push(run);
   }
-  return joined;
+  return merged;
 }

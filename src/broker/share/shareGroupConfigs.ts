@@ -19,10 +19,10 @@ export function shareGroupConfigs(
 ): ShareGroupConfigs {
   const value = (name: string): string => configOfGroup(host, groupId, name) ?? '';
   return {
-    deliveryCount: Number(value('share.delivery.count.limit')),
-    lockMs: Number(value('share.record.lock.duration.ms')),
-    recordLocks: Number(value('share.partition.max.record.locks')),
-    mayRenew: value('share.renew.acknowledge.enable') === 'true',
+    maxDeliveryCount: Number(value('share.delivery.count.limit')),
+    lockDurationMs: Number(value('share.record.lock.duration.ms')),
+    maxRecordLocks: Number(value('share.partition.max.record.locks')),
+    canRenew: value('share.renew.acknowledge.enable') === 'true',
     autoOffsetReset: value('share.auto.offset.reset'),
     readsCommitted: value('share.isolation.level') === 'read_committed',
   };

@@ -14,7 +14,7 @@ import type { SharePartitionId } from './state/records.ts';
 type Response = Encodable<typeof describeShareGroupOffsetsApi.response>;
 export type DescribedShareOffset = Response['groups'][number]['topics'][number]['partitions'][number];
 
-const latest = -1;
+const latestTimestamp = -1;
 const requestTimeoutMs = 5_000;
 
 export class ShareOffsets {
@@ -34,21 +34,21 @@ export class ShareOffsets {
       const errorMessage = errorByCode(errorCode).message;
       done({ partitionIndex, startOffset: -1, leaderEpoch: 0, errorCode, errorMessage });
     };
-    this.#states.summary(id, (answer) => {
-      if (answer.errorCode !== errorCodes.NONE || !('startOffset' in answer)) {
-        fail(answer.errorCode);
+    this.#states.summary(id, (summary) => {
+      if (summary.errorCode !== errorCodes.NONE || !('startOffset' in summary)) {
+        fail(summary.errorCode);
         return;
       }
-      const { startOffset, leaderEpoch, deliveryCompleteCount = -1 } = answer;
-      const found = { partitionIndex, startOffset, leaderEpoch, errorCode: errorCodes.NONE };
+      const { startOffset, leaderEpoch, deliveryCompleteCount = -1 } = summary;
+      const described = { partitionIndex, startOffset, leaderEpoch, errorCode: errorCodes.NONE };
       // A group that has not begun has nothing before it, and an older state does not say how much is done.
       if (startOffset === -1 || deliveryCompleteCount === -1) {
-        done(found);
+        done(described);
         return;
       }
       this.#latestOffset(id, (offset, errorCode) => {
         if (errorCode === errorCodes.NONE)
-          done({ ...found, lag: offset - startOffset - deliveryCompleteCount });
+          done({ ...described, lag: offset - startOffset - deliveryCompleteCount });
         else fail(errorCode);
       });
     });
@@ -64,11 +64,11 @@ export class ShareOffsets {
       done(-1, errorCodes.LEADER_NOT_AVAILABLE);
       return;
     }
-    const asked = { partitionIndex: partition, currentLeaderEpoch: -1, timestamp: latest };
+    const requested = { partitionIndex: partition, currentLeaderEpoch: -1, timestamp: latestTimestamp };
     const body = {
       replicaId: -1,
       isolationLevel: 0,
-      topics: [{ name: topic.name, partitions: [asked] }],
+      topics: [{ name: topic.name, partitions: [requested] }],
       timeoutMs: requestTimeoutMs,
     };
     this.#peers.send(
@@ -78,8 +78,8 @@ export class ShareOffsets {
       body,
       requestTimeoutMs,
       (response) => {
-        const found = response?.topics[0]?.partitions[0];
-        done(found?.offset ?? -1, found === undefined ? errorCodes.REQUEST_TIMED_OUT : found.errorCode);
+        const result = response?.topics[0]?.partitions[0];
+        done(result?.offset ?? -1, result === undefined ? errorCodes.REQUEST_TIMED_OUT : result.errorCode);
       },
     );
   }

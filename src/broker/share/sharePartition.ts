@@ -6,35 +6,35 @@
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { Refusal } from '../controller/refusal.ts';
-import { delivery, isDone, type StateBatch } from './delivery.ts';
-import { changeRuns, gapsBetween, joinRuns, type OffsetRun, runsFrom } from './offsetRuns.ts';
+import { deliveryStates, isTerminalState, type StateBatch } from './delivery.ts';
+import { gapsBetween, mergeRuns, type OffsetRun, runsFrom, updateRuns } from './offsetRuns.ts';
 
 /** Records of which the same holds. */
-interface Run extends OffsetRun {
+interface InFlightRun extends OffsetRun {
   readonly state: number;
   readonly deliveryCount: number;
   /** Who has them, or had them until the change that is being written. */
   readonly memberId: string;
-  readonly lockedUntil: number;
+  readonly lockExpiryMs: number;
   /** The write that their state waits for; 0 for none. */
-  readonly write: number;
+  readonly writeId: number;
   /** How many there were when they were first given to somebody. */
-  readonly together: number;
+  readonly firstBatchSize: number;
 }
 
 /** What the group's configs say. */
 export interface DeliveryLimits {
   /** `share.delivery.count.limit`: a record that was given out so often is not offered again. */
-  readonly deliveryCount: number;
+  readonly maxDeliveryCount: number;
   /** `share.record.lock.duration.ms` */
-  readonly lockMs: number;
+  readonly lockDurationMs: number;
   /** `share.partition.max.record.locks` */
-  readonly recordLocks: number;
+  readonly maxRecordLocks: number;
   /** `share.renew.acknowledge.enable` */
-  readonly mayRenew: boolean;
+  readonly canRenew: boolean;
 }
 
-/** What is to be written down; `settle` is told how that went. */
+/** What is to be written down; `completeWrite` is told how that went. */
 export interface StateWrite {
   readonly id: number;
   readonly startOffset: number;
@@ -42,18 +42,18 @@ export interface StateWrite {
   readonly stateBatches: readonly StateBatch[];
 }
 
-export interface Acquired extends OffsetRun {
+export interface AcquiredRecords extends OffsetRun {
   readonly deliveryCount: number;
 }
 
-export interface Acquisition {
+export interface AcquireRequest {
   readonly memberId: string;
   /** From where the log was read, and the batches that were found there. */
   readonly fetchOffset: number;
   readonly batches: readonly FetchedBatch[];
   readonly maxRecords: number;
   /** Whether `maxRecords` may not be exceeded to take whole batches. */
-  readonly isExact: boolean;
+  readonly isRecordLimit: boolean;
   readonly batchSize: number;
 }
 
@@ -67,18 +67,19 @@ export interface Acknowledgement extends OffsetRun {
 }
 
 /** Why nothing can be said of records that nobody has. */
-export const notFound = 'Batch record not found. The request batch offsets are not found in the cache.';
+export const batchNotFoundMessage =
+  'Batch record not found. The request batch offsets are not found in the cache.';
 
 /** Of an acknowledgement. */
-const types = { gap: 0, accept: 1, release: 2, reject: 3, renew: 4 };
-const nobody = { memberId: '', lockedUntil: 0, write: 0 };
+const ackTypes = { gap: 0, accept: 1, release: 2, reject: 3, renew: 4 };
+const unowned = { memberId: '', lockExpiryMs: 0, writeId: 0 };
 
 export class SharePartition {
   readonly stateEpoch: number;
   #startOffset: number;
   /** Without gaps from the start offset on. */
-  #runs: readonly Run[];
-  #writes = 0;
+  #runs: readonly InFlightRun[];
+  #lastWriteId = 0;
 
   /** @param state as it was written down */
   constructor(state: {
@@ -89,17 +90,17 @@ export class SharePartition {
     const { stateEpoch, startOffset, stateBatches } = state;
     this.stateEpoch = stateEpoch;
     this.#startOffset = startOffset;
-    const known = stateBatches.map(({ deliveryState, ...batch }) => ({
+    const stored = stateBatches.map(({ deliveryState, ...batch }) => ({
       ...batch,
-      ...nobody,
+      ...unowned,
       state: deliveryState,
       together: batch.lastOffset - batch.firstOffset + 1,
     }));
-    const lastOffset = known.at(-1)?.lastOffset ?? -1;
+    const lastOffset = stored.at(-1)?.lastOffset ?? -1;
     // What others had when the leader before wrote last.
-    const unwritten = gapsBetween(known, { firstOffset: startOffset, lastOffset }).map(newRun);
-    this.#runs = [...known, ...unwritten].toSorted((one, other) => one.firstOffset - other.firstOffset);
-    this.#tidy();
+    const unwritten = gapsBetween(stored, { firstOffset: startOffset, lastOffset }).map(newRun);
+    this.#runs = [...stored, ...unwritten].toSorted((a, b) => a.firstOffset - b.firstOffset);
+    this.#dropCompletedRuns();
   }
 
   get startOffset(): number {
@@ -113,54 +114,64 @@ export class SharePartition {
 
   /** From where the log is to be read for the next member. */
   get nextFetchOffset(): number {
-    return this.#runs.find(isFree)?.firstOffset ?? this.endOffset;
+    return this.#runs.find(isAvailable)?.firstOffset ?? this.endOffset;
   }
 
   /** When the next member loses records. */
-  get nextLockEnd(): number {
-    const held = this.#runs.filter(isHeld);
-    return held.reduce((earliest, { lockedUntil }) => Math.min(earliest, lockedUntil), Infinity);
+  get nextLockExpiryMs(): number {
+    const acquiredRuns = this.#runs.filter(isAcquired);
+    return acquiredRuns.reduce((earliest, { lockExpiryMs }) => Math.min(earliest, lockExpiryMs), Infinity);
   }
 
   /** Whether there is room for more records that members have, or some have come back. */
-  mayAcquire({ recordLocks }: DeliveryLimits): boolean {
-    return this.nextFetchOffset < this.endOffset || this.endOffset - this.#startOffset < recordLocks;
+  canAcquire({ maxRecordLocks }: DeliveryLimits): boolean {
+    return this.nextFetchOffset < this.endOffset || this.endOffset - this.#startOffset < maxRecordLocks;
   }
 
   /** Gives records to a member: those that are free among the batches read. */
-  acquire(asked: Acquisition, limits: DeliveryLimits, now: number): readonly Acquired[] {
-    const { fetchOffset, batches, memberId } = asked;
+  acquire(request: AcquireRequest, limits: DeliveryLimits, now: number): readonly AcquiredRecords[] {
+    const { fetchOffset, batches, memberId } = request;
     const [first] = batches;
     const last = batches.at(-1);
     if (first === undefined || last === undefined) return [];
-    const known = this.endOffset;
-    const room = limits.recordLocks - (known - this.#startOffset);
+    const stored = this.endOffset;
+    const capacity = limits.maxRecordLocks - (stored - this.#startOffset);
     // Without room only what has come back can be had.
-    const lastOffset = room > 0 ? last.lastOffset : Math.min(last.lastOffset, known - 1);
-    const maxRecords = room > 0 ? Math.min(asked.maxRecords, room) : asked.maxRecords;
-    const fresh = lastOffset < known ? [] : [newRun({ firstOffset: known, lastOffset })];
+    const lastOffset = capacity > 0 ? last.lastOffset : Math.min(last.lastOffset, stored - 1);
+    const maxRecords = capacity > 0 ? Math.min(request.maxRecords, capacity) : request.maxRecords;
+    const newRuns = lastOffset < stored ? [] : [newRun({ firstOffset: stored, lastOffset })];
     // Compaction has removed what lay before the first batch. Offsets between batches are given out, too:
     // members say that there is nothing.
-    const gone = [{ firstOffset: fetchOffset, lastOffset: first.firstOffset - 1 }];
+    const compacted = [{ firstOffset: fetchOffset, lastOffset: first.firstOffset - 1 }];
     const aborted = batches.filter(({ isAborted }) => isAborted);
-    const runs = [...gone, ...aborted].reduce<readonly Run[]>(
+    const runs = [...compacted, ...aborted].reduce<readonly InFlightRun[]>(
       (before, range) =>
-        changeRuns(before, range, (run) => (isFree(run) ? { ...run, state: delivery.archived } : run)),
-      [...this.#runs, ...fresh],
+        updateRuns(before, range, (run) =>
+          isAvailable(run) ? { ...run, state: deliveryStates.archived } : run,
+        ),
+      [...this.#runs, ...newRuns],
     );
     const range = { firstOffset: fetchOffset, lastOffset };
-    const end = lastToTake(runs, range, { ...asked, maxRecords }, limits);
-    const acquired: Acquired[] = [];
-    const taken = changeRuns(runs, { firstOffset: fetchOffset, lastOffset: end }, (run) => {
-      if (!isFree(run)) return run;
+    const end = lastOffsetToAcquire(runs, range, { ...request, maxRecords }, limits);
+    const acquired: AcquiredRecords[] = [];
+    const updated = updateRuns(runs, { firstOffset: fetchOffset, lastOffset: end }, (run) => {
+      if (!isAvailable(run)) return run;
       const deliveryCount = run.deliveryCount + 1;
       acquired.push({ firstOffset: run.firstOffset, lastOffset: run.lastOffset, deliveryCount });
-      const together = run.together || Math.min(asked.batchSize, run.lastOffset - run.firstOffset + 1);
-      const lockedUntil = now + limits.lockMs;
-      return { ...run, state: delivery.acquired, deliveryCount, memberId, lockedUntil, together };
+      const firstBatchSize =
+        run.firstBatchSize || Math.min(request.batchSize, run.lastOffset - run.firstOffset + 1);
+      const lockExpiryMs = now + limits.lockDurationMs;
+      return {
+        ...run,
+        state: deliveryStates.acquired,
+        deliveryCount,
+        memberId,
+        lockExpiryMs,
+        firstBatchSize,
+      };
     });
-    this.#runs = taken.filter(({ firstOffset }) => firstOffset < known || firstOffset <= end);
-    this.#tidy();
+    this.#runs = updated.filter(({ firstOffset }) => firstOffset < stored || firstOffset <= end);
+    this.#dropCompletedRuns();
     return acquired;
   }
 
@@ -175,29 +186,31 @@ export class SharePartition {
     limits: DeliveryLimits,
     now: number,
   ): StateWrite | undefined {
-    const write = this.#writes + 1;
+    const writeId = this.#lastWriteId + 1;
     let runs = this.#runs;
     for (const { firstOffset, lastOffset, acknowledgeTypes } of acknowledgements) {
       if (lastOffset < this.#startOffset) continue;
       checkRange(this.#runs, { firstOffset, lastOffset });
       for (const { type, ...range } of typesByOffset(firstOffset, lastOffset, acknowledgeTypes)) {
-        runs = changeRuns(runs, range, (run) => {
-          checkHolder(run, memberId);
-          if (type === types.renew) return renewed(run, limits, now);
-          return { ...run, state: stateAfter(type, run, limits), write };
+        runs = updateRuns(runs, range, (run) => {
+          checkOwner(run, memberId);
+          if (type === ackTypes.renew) return renewLock(run, limits, now);
+          return { ...run, state: stateAfter(type, run, limits), writeId };
         });
       }
     }
-    return this.#change(runs, write);
+    return this.#stageWrite(runs, writeId);
   }
 
   /** A member is gone: what it has is for others. @returns undefined when it has nothing */
   release(memberId: string, limits: DeliveryLimits): StateWrite | undefined {
-    const write = this.#writes + 1;
+    const writeId = this.#lastWriteId + 1;
     const runs = this.#runs.map((run) =>
-      isHeld(run) && run.memberId === memberId ? { ...run, state: releasedState(run, limits), write } : run,
+      isAcquired(run) && run.memberId === memberId
+        ? { ...run, state: releasedState(run, limits), writeId }
+        : run,
     );
-    return this.#change(runs, write);
+    return this.#stageWrite(runs, writeId);
   }
 
   /**
@@ -206,12 +219,14 @@ export class SharePartition {
    * @returns undefined when nobody has lost anything
    */
   expireLocks(limits: DeliveryLimits, now: number): StateWrite | undefined {
-    const write = this.#writes + 1;
+    const writeId = this.#lastWriteId + 1;
     const runs = this.#runs.map((run) =>
-      isHeld(run) && run.lockedUntil <= now ? { ...run, state: releasedState(run, limits), write } : run,
+      isAcquired(run) && run.lockExpiryMs <= now
+        ? { ...run, state: releasedState(run, limits), writeId }
+        : run,
     );
-    const change = this.#change(runs, write);
-    this.settle(write, true, limits, now);
+    const change = this.#stageWrite(runs, writeId);
+    this.completeWrite(writeId, true, limits, now);
     return change;
   }
 
@@ -219,36 +234,36 @@ export class SharePartition {
    * A change is written down, or could not be: then members have what they had, unless their time is over by
    * now.
    */
-  settle(write: number, isWritten: boolean, limits: DeliveryLimits, now: number): void {
+  completeWrite(writeId: number, isWritten: boolean, limits: DeliveryLimits, now: number): void {
     this.#runs = this.#runs.map((run) => {
-      if (run.write !== write) return run;
-      if (isWritten) return { ...run, ...nobody };
-      return run.lockedUntil > now
-        ? { ...run, state: delivery.acquired, write: 0 }
-        : { ...run, ...nobody, state: releasedState(run, limits) };
+      if (run.writeId !== writeId) return run;
+      if (isWritten) return { ...run, ...unowned };
+      return run.lockExpiryMs > now
+        ? { ...run, state: deliveryStates.acquired, writeId: 0 }
+        : { ...run, ...unowned, state: releasedState(run, limits) };
     });
-    this.#tidy();
+    this.#dropCompletedRuns();
   }
 
   /** Records before `offset` are deleted. */
-  startAt(offset: number): void {
+  advanceStartOffset(offset: number): void {
     if (offset <= this.#startOffset) return;
     this.#runs = runsFrom(this.#runs, offset);
     this.#startOffset = offset;
-    this.#tidy();
+    this.#dropCompletedRuns();
   }
 
-  #change(runs: readonly Run[], write: number): StateWrite | undefined {
+  #stageWrite(runs: readonly InFlightRun[], writeId: number): StateWrite | undefined {
     const startOffset = this.#startOffset;
-    this.#runs = joinRuns(runs, isAlike);
-    const changed = this.#runs.filter((run) => run.write === write);
+    this.#runs = mergeRuns(runs, canMerge);
+    const changed = this.#runs.filter((run) => run.writeId === writeId);
     if (changed.length === 0) return undefined;
-    this.#writes = write;
+    this.#lastWriteId = writeId;
     return {
-      id: write,
+      id: writeId,
       startOffset,
       deliveryCompleteCount: this.#runs.reduce(
-        (sum, run) => sum + (isDone(run.state) ? run.lastOffset - run.firstOffset + 1 : 0),
+        (sum, run) => sum + (isTerminalState(run.state) ? run.lastOffset - run.firstOffset + 1 : 0),
         0,
       ),
       stateBatches: changed.map(({ firstOffset, lastOffset, state, deliveryCount }) => ({
@@ -261,35 +276,44 @@ export class SharePartition {
   }
 
   /** The group is through with what lies before the first record that it is not done with. */
-  #tidy(): void {
+  #dropCompletedRuns(): void {
     const { endOffset } = this;
-    const open = this.#runs.findIndex(({ state, write }) => !isDone(state) || write !== 0);
-    this.#runs = open === -1 ? [] : joinRuns(this.#runs.slice(open), isAlike);
+    const firstIncomplete = this.#runs.findIndex(
+      ({ state, writeId }) => !isTerminalState(state) || writeId !== 0,
+    );
+    this.#runs = firstIncomplete === -1 ? [] : mergeRuns(this.#runs.slice(firstIncomplete), canMerge);
     this.#startOffset = this.#runs[0]?.firstOffset ?? endOffset;
   }
 }
 
 /** Records that nobody was given yet. */
-function newRun({ firstOffset, lastOffset }: OffsetRun): Run {
-  return { firstOffset, lastOffset, ...nobody, state: delivery.available, deliveryCount: 0, together: 0 };
+function newRun({ firstOffset, lastOffset }: OffsetRun): InFlightRun {
+  return {
+    firstOffset,
+    lastOffset,
+    ...unowned,
+    state: deliveryStates.available,
+    deliveryCount: 0,
+    firstBatchSize: 0,
+  };
 }
 
-function isFree({ state, write }: Run): boolean {
-  return state === delivery.available && write === 0;
+function isAvailable({ state, writeId }: InFlightRun): boolean {
+  return state === deliveryStates.available && writeId === 0;
 }
 
-function isHeld({ state }: Run): boolean {
-  return state === delivery.acquired;
+function isAcquired({ state }: InFlightRun): boolean {
+  return state === deliveryStates.acquired;
 }
 
-function isAlike(one: Run, next: Run): boolean {
+function canMerge(run: InFlightRun, next: InFlightRun): boolean {
   return (
-    one.state === next.state &&
-    one.deliveryCount === next.deliveryCount &&
-    one.memberId === next.memberId &&
-    one.lockedUntil === next.lockedUntil &&
-    one.write === next.write &&
-    one.together === next.together
+    run.state === next.state &&
+    run.deliveryCount === next.deliveryCount &&
+    run.memberId === next.memberId &&
+    run.lockExpiryMs === next.lockExpiryMs &&
+    run.writeId === next.writeId &&
+    run.firstBatchSize === next.firstBatchSize
   );
 }
 
@@ -297,13 +321,13 @@ function isAlike(one: Run, next: Run): boolean {
  * Up to where a member takes what is free. Records that have come back several times go out in ever smaller
  * groups, in the end one by one, so that a bad one does not take the others with it.
  */
-function lastToTake(
-  runs: readonly Run[],
+function lastOffsetToAcquire(
+  runs: readonly InFlightRun[],
   { firstOffset, lastOffset }: OffsetRun,
-  { maxRecords, isExact, batches }: Acquisition,
-  { deliveryCount: limit }: DeliveryLimits,
+  { maxRecords, isRecordLimit, batches }: AcquireRequest,
+  { maxDeliveryCount: limit }: DeliveryLimits,
 ): number {
-  const smallerFrom = Math.max(2, Math.ceil(limit / 2));
+  const throttleThreshold = Math.max(2, Math.ceil(limit / 2));
   let end = firstOffset - 1;
   let count = 0;
   for (const run of runs) {
@@ -311,50 +335,52 @@ function lastToTake(
     if (run.firstOffset > lastOffset || count >= maxRecords) break;
     const from = Math.max(run.firstOffset, firstOffset);
     const to = Math.min(run.lastOffset, lastOffset);
-    if (!isFree(run)) {
+    if (!isAvailable(run)) {
       end = to;
       continue;
     }
-    const isSuspect = run.deliveryCount >= smallerFrom;
-    if (isSuspect && count > 0) break;
-    if (isSuspect) {
-      const isLastChance = limit > 2 && run.deliveryCount === limit - 1;
-      const share = isLastChance ? 1 : run.together >> (run.deliveryCount - smallerFrom + 1);
-      return Math.min(to, from + Math.max(1, Math.min(share, maxRecords)) - 1);
+    const isThrottled = run.deliveryCount >= throttleThreshold;
+    if (isThrottled && count > 0) break;
+    if (isThrottled) {
+      const isLastAttempt = limit > 2 && run.deliveryCount === limit - 1;
+      const throttledSize = isLastAttempt
+        ? 1
+        : run.firstBatchSize >> (run.deliveryCount - throttleThreshold + 1);
+      return Math.min(to, from + Math.max(1, Math.min(throttledSize, maxRecords)) - 1);
     }
-    const wanted = from + maxRecords - count - 1;
-    if (wanted >= to) end = to;
-    else if (isExact) end = wanted;
-    else end = Math.min(to, batches.find((batch) => batch.lastOffset >= wanted)?.lastOffset ?? to);
+    const limitOffset = from + maxRecords - count - 1;
+    if (limitOffset >= to) end = to;
+    else if (isRecordLimit) end = limitOffset;
+    else end = Math.min(to, batches.find((batch) => batch.lastOffset >= limitOffset)?.lastOffset ?? to);
     count += end - from + 1;
   }
   return end;
 }
 
 /** @throws Refusal */
-function checkRange(runs: readonly Run[], { firstOffset, lastOffset }: OffsetRun): void {
+function checkRange(runs: readonly InFlightRun[], { firstOffset, lastOffset }: OffsetRun): void {
   const first = runs[0]?.firstOffset ?? Infinity;
   const last = runs.at(-1)?.lastOffset ?? -1;
   if (lastOffset < first) {
-    throw new Refusal(errorCodes.INVALID_RECORD_STATE, notFound);
+    throw new Refusal(errorCodes.INVALID_RECORD_STATE, batchNotFoundMessage);
   }
   const which = firstOffset > last ? 'first' : 'last';
   if (lastOffset > last) {
-    const why = `Batch record not found. The ${which} offset in request is past acquired records.`;
-    throw new Refusal(errorCodes.INVALID_REQUEST, why);
+    const message = `Batch record not found. The ${which} offset in request is past acquired records.`;
+    throw new Refusal(errorCodes.INVALID_REQUEST, message);
   }
 }
 
 /** @throws Refusal */
-function checkHolder(run: Run, memberId: string): void {
-  const refuse = (why: string): never => {
-    throw new Refusal(errorCodes.INVALID_RECORD_STATE, why);
+function checkOwner(run: InFlightRun, memberId: string): void {
+  const fail = (message: string): never => {
+    throw new Refusal(errorCodes.INVALID_RECORD_STATE, message);
   };
-  if (run.write !== 0) {
-    refuse('The record state is invalid. The acknowledgement of delivery could not be completed.');
+  if (run.writeId !== 0) {
+    fail('The record state is invalid. The acknowledgement of delivery could not be completed.');
   }
-  if (!isHeld(run)) refuse('The batch cannot be acknowledged. The batch is not in the acquired state.');
-  if (run.memberId !== memberId) refuse('Member is not the owner of batch record');
+  if (!isAcquired(run)) fail('The batch cannot be acknowledged. The batch is not in the acquired state.');
+  if (run.memberId !== memberId) fail('Member is not the owner of batch record');
 }
 
 /** One type is for all offsets; neighbours of the same type stay together. */
@@ -363,30 +389,30 @@ function typesByOffset(
   lastOffset: number,
   acknowledgeTypes: readonly number[],
 ): readonly (OffsetRun & { readonly type: number })[] {
-  const [type = types.gap] = acknowledgeTypes;
+  const [type = ackTypes.gap] = acknowledgeTypes;
   if (acknowledgeTypes.length === 1) return [{ firstOffset, lastOffset, type }];
-  const each = acknowledgeTypes.map((one, index) => ({
+  const perOffset = acknowledgeTypes.map((current, index) => ({
     firstOffset: firstOffset + index,
     lastOffset: firstOffset + index,
-    type: one,
+    type: current,
   }));
-  return joinRuns(each, (one, next) => one.type === next.type);
+  return mergeRuns(perOffset, (current, next) => current.type === next.type);
 }
 
 /** @throws Refusal */
-function renewed(run: Run, { mayRenew, lockMs }: DeliveryLimits, now: number): Run {
-  if (mayRenew) return { ...run, lockedUntil: now + lockMs };
+function renewLock(run: InFlightRun, { canRenew, lockDurationMs }: DeliveryLimits, now: number): InFlightRun {
+  if (canRenew) return { ...run, lockExpiryMs: now + lockDurationMs };
   throw new Refusal(
     errorCodes.INVALID_RECORD_STATE,
     'Renewing acquisition locks is not enabled for the group.',
   );
 }
 
-function stateAfter(type: number, run: Run, limits: DeliveryLimits): number {
-  if (type === types.accept) return delivery.acknowledged;
-  return type === types.release ? releasedState(run, limits) : delivery.archived;
+function stateAfter(type: number, run: InFlightRun, limits: DeliveryLimits): number {
+  if (type === ackTypes.accept) return deliveryStates.acknowledged;
+  return type === ackTypes.release ? releasedState(run, limits) : deliveryStates.archived;
 }
 
-function releasedState({ deliveryCount }: Run, limits: DeliveryLimits): number {
-  return deliveryCount >= limits.deliveryCount ? delivery.archived : delivery.available;
+function releasedState({ deliveryCount }: InFlightRun, limits: DeliveryLimits): number {
+  return deliveryCount >= limits.maxDeliveryCount ? deliveryStates.archived : deliveryStates.available;
 }

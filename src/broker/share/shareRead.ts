@@ -14,8 +14,8 @@ import type { Broker } from '../broker.ts';
 import { findLeaderPartition } from '../handlers/leaderPartition.ts';
 import type { AbortedTransaction } from '../log/abortedTransactions.ts';
 import type { Rights } from '../security/rights.ts';
-import type { LedSharePartition } from './ledSharePartition.ts';
-import type { Acquired, FetchedBatch } from './sharePartition.ts';
+import type { LeaderSharePartition } from './ledSharePartition.ts';
+import type { AcquiredRecords, FetchedBatch } from './sharePartition.ts';
 import type { SessionPartition } from './shareSessions.ts';
 
 export interface ShareReadRequest {
@@ -26,15 +26,15 @@ export interface ShareReadRequest {
   readonly maxRecords: number;
   readonly batchSize: number;
   /** Whether `maxRecords` may not be exceeded. */
-  readonly isExact: boolean;
+  readonly isRecordLimit: boolean;
 }
 
-type PartitionAnswer = Encodable<typeof shareFetchApi.response>['responses'][number]['partitions'][number];
+type PartitionResponse = Encodable<typeof shareFetchApi.response>['responses'][number]['partitions'][number];
 
-export interface TakenPartition extends SessionPartition {
+export interface ShareReadResult extends SessionPartition {
   readonly errorCode: number;
   readonly records: readonly Buffer[];
-  readonly acquiredRecords: PartitionAnswer['acquiredRecords'];
+  readonly acquiredRecords: PartitionResponse['acquiredRecords'];
 }
 
 interface ReadBatch extends FetchedBatch {
@@ -42,9 +42,9 @@ interface ReadBatch extends FetchedBatch {
 }
 
 /** A partition that was asked for: where its records are, or why there are none. */
-interface Found {
-  readonly asked: SessionPartition;
-  readonly led: LedSharePartition | undefined;
+interface ResolvedPartition {
+  readonly requested: SessionPartition;
+  readonly sharePartition: LeaderSharePartition | undefined;
   readonly error: number;
 }
 
@@ -52,7 +52,7 @@ export class ShareRead {
   readonly #broker: Broker;
   readonly #request: ShareReadRequest;
   readonly #rights: Rights;
-  readonly #partitions: readonly Found[];
+  readonly #partitions: readonly ResolvedPartition[];
 
   constructor(
     broker: Broker,
@@ -63,46 +63,52 @@ export class ShareRead {
     this.#broker = broker;
     this.#request = request;
     this.#rights = rights;
-    this.#partitions = partitions.map((asked) => this.#find(asked));
+    this.#partitions = partitions.map((requested) => this.#resolve(requested));
   }
 
   /** What may bring records: more of them in a log, or others that come back. */
-  get watched(): readonly (string | object)[] {
-    return this.#partitions.flatMap(({ led }) => (led === undefined ? [] : [led, led.partition.key]));
+  get watchKeys(): readonly (string | object)[] {
+    return this.#partitions.flatMap(({ sharePartition }) =>
+      sharePartition === undefined ? [] : [sharePartition, sharePartition.partition.key],
+    );
   }
 
   isSatisfied(): boolean {
-    const isReady = this.#partitions.some(({ led }) => led?.mayAcquire);
-    if (!isReady) return this.#partitions.every((found) => errorOf(found) !== errorCodes.NONE);
+    const isReady = this.#partitions.some(({ sharePartition }) => sharePartition?.canAcquire);
+    if (!isReady) return this.#partitions.every((resolved) => partitionError(resolved) !== errorCodes.NONE);
     return this.bytes >= this.#request.minBytes;
   }
 
   /** How much there is to take. */
   get bytes(): number {
-    return this.#partitions.reduce((sum, { led }) => sum + (led?.mayAcquire ? this.#read(led).bytes : 0), 0);
+    return this.#partitions.reduce(
+      (sum, { sharePartition }) => sum + (sharePartition?.canAcquire ? this.#read(sharePartition).bytes : 0),
+      0,
+    );
   }
 
   /** Those partitions of which there is something to tell. */
-  take(): readonly TakenPartition[] {
-    let room = this.#request.maxRecords;
-    return this.#partitions.flatMap((found) => {
-      const { asked, led } = found;
-      const errorCode = errorOf(found);
-      if (errorCode !== errorCodes.NONE) return { ...asked, errorCode, records: [], acquiredRecords: [] };
-      if (led === undefined || room <= 0 || !led.mayAcquire) return [];
-      const { records, acquired: acquiredRecords } = this.#takeFrom(led, room);
-      for (const { firstOffset, lastOffset } of acquiredRecords) room -= lastOffset - firstOffset + 1;
-      return acquiredRecords.length === 0 ? [] : { ...asked, errorCode, records, acquiredRecords };
+  acquire(): readonly ShareReadResult[] {
+    let remainingRecords = this.#request.maxRecords;
+    return this.#partitions.flatMap((resolved) => {
+      const { requested, sharePartition } = resolved;
+      const errorCode = partitionError(resolved);
+      if (errorCode !== errorCodes.NONE) return { ...requested, errorCode, records: [], acquiredRecords: [] };
+      if (sharePartition === undefined || remainingRecords <= 0 || !sharePartition.canAcquire) return [];
+      const { records, acquired: acquiredRecords } = this.#acquireFrom(sharePartition, remainingRecords);
+      for (const { firstOffset, lastOffset } of acquiredRecords)
+        remainingRecords -= lastOffset - firstOffset + 1;
+      return acquiredRecords.length === 0 ? [] : { ...requested, errorCode, records, acquiredRecords };
     });
   }
 
-  #takeFrom(
-    led: LedSharePartition,
+  #acquireFrom(
+    sharePartition: LeaderSharePartition,
     maxRecords: number,
-  ): { readonly records: readonly Buffer[]; readonly acquired: readonly Acquired[] } {
-    const { offset: fetchOffset, records, aborted } = this.#read(led);
+  ): { readonly records: readonly Buffer[]; readonly acquired: readonly AcquiredRecords[] } {
+    const { offset: fetchOffset, records, aborted } = this.#read(sharePartition);
     const batches = records.flatMap((part) => readBatches(part, aborted));
-    const acquired = led.acquire({ ...this.#request, fetchOffset, batches, maxRecords });
+    const acquired = sharePartition.acquire({ ...this.#request, fetchOffset, batches, maxRecords });
     const first = acquired[0]?.firstOffset ?? Infinity;
     const last = acquired.at(-1)?.lastOffset ?? -1;
     return {
@@ -113,47 +119,56 @@ export class ShareRead {
     };
   }
 
-  #read(led: LedSharePartition): {
+  #read(sharePartition: LeaderSharePartition): {
     readonly offset: number;
     readonly bytes: number;
     readonly records: readonly Buffer[];
     readonly aborted: readonly AbortedTransaction[];
   } {
-    const { log } = led.partition;
-    const { offset, upperBound } = led.nextFetch;
+    const { log } = sharePartition.partition;
+    const { offset, upperBound } = sharePartition.nextFetch;
     const maxBytes = Math.floor(this.#request.maxBytes / this.#partitions.length);
     const { bytes, records, nextOffset } = log.read(offset, maxBytes, upperBound, true);
-    const aborted = led.configs.readsCommitted ? log.producers.abortedTransactions(offset, nextOffset) : [];
+    const aborted = sharePartition.configs.readsCommitted
+      ? log.producers.abortedTransactions(offset, nextOffset)
+      : [];
     return { offset, bytes, records, aborted };
   }
 
-  #find(asked: SessionPartition): Found {
-    const { topicId, partition: index } = asked;
+  #resolve(requested: SessionPartition): ResolvedPartition {
+    const { topicId, partition: index } = requested;
     const topic = this.#broker.image.topicsById.get(topicId);
     if (topic !== undefined && !this.#rights.may('read', 'topic', topic.name)) {
-      return { asked, led: undefined, error: errorCodes.TOPIC_AUTHORIZATION_FAILED };
+      return { requested, sharePartition: undefined, error: errorCodes.TOPIC_AUTHORIZATION_FAILED };
     }
     const { partition, error } = findLeaderPartition(this.#broker, topic, topicId, index);
-    if (partition === undefined) return { asked, led: undefined, error };
-    const led = this.#broker.shareGroups.partitions.open(this.#request.groupId, partition);
-    return { asked, led, error: errorCodes.NONE };
+    if (partition === undefined) return { requested, sharePartition: undefined, error };
+    const sharePartition = this.#broker.shareGroups.partitions.open(this.#request.groupId, partition);
+    return { requested, sharePartition, error: errorCodes.NONE };
   }
 }
 
-function errorOf({ led, error }: Found): number {
-  return led?.failure ?? error;
+function partitionError({ sharePartition, error }: ResolvedPartition): number {
+  return sharePartition?.errorCode ?? error;
 }
 
 function readBatches(part: Buffer, aborted: readonly AbortedTransaction[]): readonly ReadBatch[] {
-  return Array.from(batchPositions(part), (at) => {
-    const firstOffset = readBaseOffset(part, at);
-    const producerId = readProducerId(part, at);
+  return Array.from(batchPositions(part), (position) => {
+    const firstOffset = readBaseOffset(part, position);
+    const producerId = readProducerId(part, position);
     const isAborted =
-      isTransactional(part, at) &&
+      isTransactional(part, position) &&
       aborted.some(
-        (one) =>
-          one.producerId === producerId && one.firstOffset <= firstOffset && one.lastOffset > firstOffset,
+        (transaction) =>
+          transaction.producerId === producerId &&
+          transaction.firstOffset <= firstOffset &&
+          transaction.lastOffset > firstOffset,
       );
-    return { firstOffset, lastOffset: readLastOffset(part, at), isAborted, bytes: batchView(part, at) };
+    return {
+      firstOffset,
+      lastOffset: readLastOffset(part, position),
+      isAborted,
+      bytes: batchView(part, position),
+    };
   });
 }

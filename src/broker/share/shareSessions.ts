@@ -27,19 +27,19 @@ export interface SessionRequest {
   readonly epoch: number;
 }
 
-const firstEpoch = 0;
+const initialEpoch = 0;
 export const finalEpoch = -1;
-const largestInt32 = 0x7fffffff;
+const maxInt32 = 0x7fffffff;
 
 export class ShareSessions {
   readonly #sessions = new Map<string, ShareSession>();
 
   /** @throws Refusal with SHARE_SESSION_LIMIT_REACHED when there are `mostSessions` already */
-  open({ groupId, memberId }: SessionRequest, mostSessions: number): ShareSession {
-    const key = keyOf(groupId, memberId);
+  open({ groupId, memberId }: SessionRequest, maxSessions: number): ShareSession {
+    const key = sessionKey(groupId, memberId);
     this.#sessions.get(key)?.unwatch();
     this.#sessions.delete(key);
-    if (this.#sessions.size >= mostSessions) throw refusal('SHARE_SESSION_LIMIT_REACHED');
+    if (this.#sessions.size >= maxSessions) throw sessionError('SHARE_SESSION_LIMIT_REACHED');
     const session = { groupId, memberId, epoch: 1, partitions: new Map(), unwatch: () => {} };
     this.#sessions.set(key, session);
     return session;
@@ -50,18 +50,18 @@ export class ShareSessions {
    * @throws Refusal with SHARE_SESSION_NOT_FOUND or INVALID_SHARE_SESSION_EPOCH
    */
   next({ groupId, memberId, epoch }: SessionRequest): ShareSession {
-    if (epoch === firstEpoch) throw refusal('INVALID_SHARE_SESSION_EPOCH');
-    const session = this.#sessions.get(keyOf(groupId, memberId));
-    if (session === undefined) throw refusal('SHARE_SESSION_NOT_FOUND');
+    if (epoch === initialEpoch) throw sessionError('INVALID_SHARE_SESSION_EPOCH');
+    const session = this.#sessions.get(sessionKey(groupId, memberId));
+    if (session === undefined) throw sessionError('SHARE_SESSION_NOT_FOUND');
     if (epoch === finalEpoch) return session;
-    if (session.epoch !== epoch) throw refusal('INVALID_SHARE_SESSION_EPOCH');
-    session.epoch = epoch === largestInt32 ? 1 : epoch + 1;
+    if (session.epoch !== epoch) throw sessionError('INVALID_SHARE_SESSION_EPOCH');
+    session.epoch = epoch === maxInt32 ? 1 : epoch + 1;
     return session;
   }
 
   /** @returns false when it has ended before */
   end(session: ShareSession): boolean {
-    const key = keyOf(session.groupId, session.memberId);
+    const key = sessionKey(session.groupId, session.memberId);
     if (this.#sessions.get(key) !== session) return false;
     session.unwatch();
     return this.#sessions.delete(key);
@@ -74,11 +74,11 @@ export class ShareSessions {
   }
 }
 
-function keyOf(groupId: string, memberId: string): string {
+function sessionKey(groupId: string, memberId: string): string {
   return `${memberId.length} ${memberId}${groupId}`;
 }
 
-function refusal(
+function sessionError(
   name: 'SHARE_SESSION_LIMIT_REACHED' | 'SHARE_SESSION_NOT_FOUND' | 'INVALID_SHARE_SESSION_EPOCH',
 ): Refusal {
   const code = errorCodes[name];

@@ -15,7 +15,7 @@ import { coordinatorPartition } from '../group/coordinatorPartition.ts';
 import { shareStateTopicName } from '../internalTopics.ts';
 import type { Peers } from '../peers.ts';
 import type { Timers } from '../timers.ts';
-import { coordinatorKey, type SharePartitionId } from './state/records.ts';
+import { type SharePartitionId, shareCoordinatorKey } from './state/records.ts';
 
 export interface ShareStateClientHost {
   readonly image: MetadataImage;
@@ -30,31 +30,31 @@ type StateApi =
   | typeof writeShareGroupStateApi
   | typeof deleteShareGroupStateApi
   | typeof readShareGroupStateSummaryApi;
-type Asked<A extends StateApi> = Omit<
+type PartitionRequest<A extends StateApi> = Omit<
   Decoded<A['request']>['topics'][number]['partitions'][number],
   'partition'
 >;
-type Answer<A extends StateApi> = Encodable<A['response']>['results'][number]['partitions'][number];
+type PartitionResult<A extends StateApi> = Encodable<A['response']>['results'][number]['partitions'][number];
 
 /** `errorCode` NONE, or why there is nothing else in it. */
-export type StateReply<A extends StateApi> = (answer: Answer<A> | StateError) => void;
+export type StateCallback<A extends StateApi> = (result: PartitionResult<A> | StateError) => void;
 export interface StateError {
   readonly errorCode: number;
   readonly errorMessage?: string | null | undefined;
 }
 
 const requestTimeoutMs = 2_000;
-const retryMs = 20;
+const retryDelayMs = 20;
 /** As long as a coordinator's own write may take, and a change of leader beside it. */
-const patienceMs = 15_000;
-const elsewhere: ReadonlySet<number> = new Set([
+const retryTimeoutMs = 15_000;
+const retriableErrors: ReadonlySet<number> = new Set([
   errorCodes.NOT_COORDINATOR,
   errorCodes.COORDINATOR_NOT_AVAILABLE,
   errorCodes.COORDINATOR_LOAD_IN_PROGRESS,
 ]);
 
 /** What the coordinator of a group asks; the leaders of its partitions ask for the rest. */
-export type ShareStateStarts = Pick<ShareStateClient, 'initialize' | 'delete'>;
+export type ShareStateLifecycle = Pick<ShareStateClient, 'initialize' | 'delete'>;
 
 export class ShareStateClient {
   readonly #host: ShareStateClientHost;
@@ -67,63 +67,74 @@ export class ShareStateClient {
 
   initialize(
     id: SharePartitionId,
-    start: Asked<typeof initializeShareGroupStateApi>,
-    reply: StateReply<typeof initializeShareGroupStateApi>,
+    start: PartitionRequest<typeof initializeShareGroupStateApi>,
+    callback: StateCallback<typeof initializeShareGroupStateApi>,
   ): void {
-    this.#ask(initializeShareGroupStateApi, id, start, reply);
+    this.#send(initializeShareGroupStateApi, id, start, callback);
   }
 
-  read(id: SharePartitionId, leaderEpoch: number, reply: StateReply<typeof readShareGroupStateApi>): void {
-    this.#ask(readShareGroupStateApi, id, { leaderEpoch }, reply);
+  read(
+    id: SharePartitionId,
+    leaderEpoch: number,
+    callback: StateCallback<typeof readShareGroupStateApi>,
+  ): void {
+    this.#send(readShareGroupStateApi, id, { leaderEpoch }, callback);
   }
 
   write(
     id: SharePartitionId,
-    state: Asked<typeof writeShareGroupStateApi>,
-    reply: StateReply<typeof writeShareGroupStateApi>,
+    state: PartitionRequest<typeof writeShareGroupStateApi>,
+    callback: StateCallback<typeof writeShareGroupStateApi>,
   ): void {
-    this.#ask(writeShareGroupStateApi, id, state, reply);
+    this.#send(writeShareGroupStateApi, id, state, callback);
   }
 
-  delete(id: SharePartitionId, reply: StateReply<typeof deleteShareGroupStateApi>): void {
-    this.#ask(deleteShareGroupStateApi, id, {}, reply);
+  delete(id: SharePartitionId, callback: StateCallback<typeof deleteShareGroupStateApi>): void {
+    this.#send(deleteShareGroupStateApi, id, {}, callback);
   }
 
-  summary(id: SharePartitionId, reply: StateReply<typeof readShareGroupStateSummaryApi>): void {
-    this.#ask(readShareGroupStateSummaryApi, id, { leaderEpoch: -1 }, reply);
+  summary(id: SharePartitionId, callback: StateCallback<typeof readShareGroupStateSummaryApi>): void {
+    this.#send(readShareGroupStateSummaryApi, id, { leaderEpoch: -1 }, callback);
   }
 
-  #ask<A extends StateApi>(api: A, id: SharePartitionId, asked: Asked<A>, reply: StateReply<A>): void {
+  #send<A extends StateApi>(
+    api: A,
+    id: SharePartitionId,
+    fields: PartitionRequest<A>,
+    callback: StateCallback<A>,
+  ): void {
     const { timers } = this.#host;
     const { groupId, topicId, partition } = id;
-    const body = { groupId, topics: [{ topicId, partitions: [{ partition, ...asked }] }] };
-    const deadline = timers.now + patienceMs;
+    const body = { groupId, topics: [{ topicId, partitions: [{ partition, ...fields }] }] };
+    const deadline = timers.now + retryTimeoutMs;
     const attempt = (): void => {
-      const leader = this.#leaderOf(id);
+      const leader = this.#findCoordinator(id);
       if (leader === -1) {
-        retry({ errorCode: errorCodes.COORDINATOR_NOT_AVAILABLE });
+        retryOrFinish({ errorCode: errorCodes.COORDINATOR_NOT_AVAILABLE });
         return;
       }
       const request = body as unknown as Decoded<Api['request']>;
       this.#peers.send(leader, api as Api, api.maxVersion, request, requestTimeoutMs, (response) => {
-        const answer = (response as Encodable<A['response']> | undefined)?.results[0]?.partitions[0];
-        retry((answer as Answer<A> | undefined) ?? { errorCode: errorCodes.COORDINATOR_NOT_AVAILABLE });
+        const result = (response as Encodable<A['response']> | undefined)?.results[0]?.partitions[0];
+        retryOrFinish(
+          (result as PartitionResult<A> | undefined) ?? { errorCode: errorCodes.COORDINATOR_NOT_AVAILABLE },
+        );
       });
     };
-    const retry = (answer: Answer<A> | StateError): void => {
-      const isOver = !elsewhere.has(answer.errorCode) || timers.now >= deadline;
-      if (isOver) reply({ errorMessage: errorByCode(answer.errorCode).message, ...answer });
-      else timers.schedule(timers.now + retryMs, attempt);
+    const retryOrFinish = (result: PartitionResult<A> | StateError): void => {
+      const isFinal = !retriableErrors.has(result.errorCode) || timers.now >= deadline;
+      if (isFinal) callback({ errorMessage: errorByCode(result.errorCode).message, ...result });
+      else timers.schedule(timers.now + retryDelayMs, attempt);
     };
     attempt();
   }
 
   /** The first who asks brings the topic into being. */
-  #leaderOf(id: SharePartitionId): number {
+  #findCoordinator(id: SharePartitionId): number {
     const { image, autoTopics } = this.#host;
     const topic = image.topicsByName.get(shareStateTopicName);
     if (topic === undefined) autoTopics.create(shareStateTopicName, '');
-    const index = coordinatorPartition(coordinatorKey(id), topic?.partitions.length ?? 1);
+    const index = coordinatorPartition(shareCoordinatorKey(id), topic?.partitions.length ?? 1);
     return topic?.partitions[index]?.leader ?? -1;
   }
 }

@@ -2,14 +2,17 @@
 import type { Partition } from '../replica/partition.ts';
 
 /** ISO 8601, as far as Java's Duration reads it. */
-const duration =
+const byDurationPattern =
   /^by_duration:P(?:(?<days>\d+)D)?(?:T(?:(?<hours>\d+)H)?(?:(?<minutes>\d+)M)?(?:(?<seconds>\d+(?:\.\d+)?)S)?)?$/i;
 const unitsMs = { days: 86_400_000, hours: 3_600_000, minutes: 60_000, seconds: 1_000 };
 
 export function startingOffset({ log, highWatermark }: Partition, strategy: string, now: number): number {
   if (strategy.toLowerCase() === 'earliest') return log.logStartOffset;
-  const since = duration.exec(strategy)?.groups;
-  if (since === undefined) return highWatermark;
-  const ms = Object.entries(unitsMs).reduce((sum, [unit, each]) => sum + Number(since[unit] ?? 0) * each, 0);
-  return log.offsetForTimestamp(now - ms, highWatermark)?.offset ?? highWatermark;
+  const parts = byDurationPattern.exec(strategy)?.groups;
+  if (parts === undefined) return highWatermark;
+  const durationMs = Object.entries(unitsMs).reduce(
+    (sum, [unit, unitMs]) => sum + Number(parts[unit] ?? 0) * unitMs,
+    0,
+  );
+  return log.offsetForTimestamp(now - durationMs, highWatermark)?.offset ?? highWatermark;
 }

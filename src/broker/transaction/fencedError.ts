@@ -5,7 +5,7 @@
 import { errorCodes } from '../../protocol/errors.ts';
 
 /** @param firstVersion of the API whose clients know PRODUCER_FENCED */
-export function errorForVersion(errorCode: number, version: number, firstVersion: number): number {
+export function downgradeFencedError(errorCode: number, version: number, firstVersion: number): number {
   const isTooNew = errorCode === errorCodes.PRODUCER_FENCED && version < firstVersion;
   return isTooNew ? errorCodes.INVALID_PRODUCER_EPOCH : errorCode;
 }

@@ -8,7 +8,7 @@ import type { Decoded, Encodable } from '../../protocol/schema.ts';
 import type { MetadataImage } from '../controller/metadataImage.ts';
 import type { Peers } from '../peers.ts';
 import type { Timers } from '../timers.ts';
-import type { Transaction } from './transaction.ts';
+import type { TransactionMetadata } from './transaction.ts';
 
 export interface MarkerSenderHost {
   readonly image: MetadataImage;
@@ -20,7 +20,7 @@ type Response = Encodable<typeof writeTxnMarkersApi.response>;
 type Topics = Decoded<typeof writeTxnMarkersApi.request>['markers'][number]['topics'];
 
 const requestTimeoutMs = 5_000;
-const retryMs = 20;
+const retryDelayMs = 20;
 
 export class MarkerSender {
   readonly #host: MarkerSenderHost;
@@ -33,12 +33,12 @@ export class MarkerSender {
   }
 
   /** Calls `done` once, when nobody lacks a marker. */
-  send(transaction: Transaction, done: () => void): void {
-    const missing = new Set<string>();
+  send(transaction: TransactionMetadata, done: () => void): void {
+    const pending = new Set<string>();
     for (const [topic, indexes] of transaction.partitions) {
-      for (const index of indexes) missing.add(`${index} ${topic}`);
+      for (const index of indexes) pending.add(`${index} ${topic}`);
     }
-    this.#ask(transaction, missing, done);
+    this.#sendPending(transaction, pending, done);
   }
 
   /** Another coordinator goes on. */
@@ -46,23 +46,24 @@ export class MarkerSender {
     this.#isClosed = true;
   }
 
-  #ask(transaction: Transaction, missing: Set<string>, done: () => void): void {
+  #sendPending(transaction: TransactionMetadata, pending: Set<string>, done: () => void): void {
     if (this.#isClosed) return;
-    const byLeader = this.#byLeader(missing);
-    if (missing.size === 0) {
+    const byLeader = this.#groupByLeader(pending);
+    if (pending.size === 0) {
       done();
       return;
     }
     const { timers, peers } = this.#host;
-    let awaited = byLeader.size;
-    const answered = (response: Response | undefined): void => {
-      for (const partition of endedIn(response)) missing.delete(partition);
-      awaited -= 1;
-      if (awaited > 0 || this.#isClosed) return;
-      if (missing.size === 0) done();
-      else timers.schedule(timers.now + retryMs, () => this.#ask(transaction, missing, done));
+    let outstanding = byLeader.size;
+    const onResponse = (response: Response | undefined): void => {
+      for (const partition of completedPartitions(response)) pending.delete(partition);
+      outstanding -= 1;
+      if (outstanding > 0 || this.#isClosed) return;
+      if (pending.size === 0) done();
+      else timers.schedule(timers.now + retryDelayMs, () => this.#sendPending(transaction, pending, done));
     };
-    if (awaited === 0) timers.schedule(timers.now + retryMs, () => this.#ask(transaction, missing, done));
+    if (outstanding === 0)
+      timers.schedule(timers.now + retryDelayMs, () => this.#sendPending(transaction, pending, done));
     for (const [leader, topics] of byLeader) {
       const marker = {
         producerId: transaction.producerId,
@@ -78,22 +79,22 @@ export class MarkerSender {
         writeTxnMarkersApi.maxVersion,
         { markers: [marker] },
         requestTimeoutMs,
-        answered,
+        onResponse,
       );
     }
   }
 
   /** Forgets what was deleted; a partition without a leader waits. */
-  #byLeader(missing: Set<string>): ReadonlyMap<number, Topics> {
+  #groupByLeader(pending: Set<string>): ReadonlyMap<number, Topics> {
     const byLeader = new Map<number, { name: string; partitionIndexes: number[] }[]>();
-    for (const partition of missing) {
-      const [index, name] = parsed(partition);
+    for (const partition of pending) {
+      const [index, name] = parsePartitionKey(partition);
       const registration = this.#host.image.topicsByName.get(name)?.partitions[index];
-      if (registration === undefined) missing.delete(partition);
+      if (registration === undefined) pending.delete(partition);
       else if (registration.leader >= 0) {
         const topics = byLeader.get(registration.leader) ?? [];
         byLeader.set(registration.leader, topics);
-        const topic = topics.find((one) => one.name === name);
+        const topic = topics.find((candidate) => candidate.name === name);
         if (topic === undefined) topics.push({ name, partitionIndexes: [index] });
         else topic.partitionIndexes.push(index);
       }
@@ -102,13 +103,13 @@ export class MarkerSender {
   }
 }
 
-function parsed(partition: string): readonly [index: number, topic: string] {
+function parsePartitionKey(partition: string): readonly [index: number, topic: string] {
   const space = partition.indexOf(' ');
   return [Number(partition.slice(0, space)), partition.slice(space + 1)];
 }
 
 /** Whoever has a later epoch has had a later marker. */
-function* endedIn(response: Response | undefined): Generator<string> {
+function* completedPartitions(response: Response | undefined): Generator<string> {
   for (const { topics } of response?.markers ?? []) {
     for (const { name, partitions } of topics) {
       for (const { partitionIndex, errorCode } of partitions) {

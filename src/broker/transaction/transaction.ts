@@ -16,12 +16,12 @@ export const transactionStates = [
 
 export type TransactionState = (typeof transactionStates)[number];
 
-export interface Producer {
+export interface ProducerIdAndEpoch {
   readonly producerId: number;
   readonly producerEpoch: number;
 }
 
-export interface Transaction extends Producer {
+export interface TransactionMetadata extends ProducerIdAndEpoch {
   readonly transactionalId: string;
   /** Before the last change of the producer id; -1 when there was none. */
   readonly previousProducerId: number;
@@ -46,15 +46,15 @@ export interface Transaction extends Producer {
 
 export type PartitionsByTopic = ReadonlyMap<string, ReadonlySet<number>>;
 
-export type Transition =
-  | { readonly next: Transaction; readonly error?: undefined }
+export type TransitionResult =
+  | { readonly next: TransactionMetadata; readonly error?: undefined }
   | { readonly next?: undefined; readonly error: number };
 
 /** The last one serves to fence a producer, and is never given out. */
-const lastEpoch = 0x7fff;
-const none: PartitionsByTopic = new Map();
+const maxEpoch = 0x7fff;
+const noPartitions: PartitionsByTopic = new Map();
 
-export function newTransaction(transactionalId: string, producerId: number): Transaction {
+export function newTransaction(transactionalId: string, producerId: number): TransactionMetadata {
   return {
     transactionalId,
     producerId,
@@ -64,15 +64,15 @@ export function newTransaction(transactionalId: string, producerId: number): Tra
     previousEpoch: -1,
     timeoutMs: 0,
     state: 'Empty',
-    partitions: none,
+    partitions: noPartitions,
     startedAt: -1,
     updatedAt: -1,
     version: 0,
   };
 }
 
-export function isExhausted({ producerEpoch }: Pick<Producer, 'producerEpoch'>): boolean {
-  return producerEpoch >= lastEpoch - 1;
+export function isEpochExhausted({ producerEpoch }: Pick<ProducerIdAndEpoch, 'producerEpoch'>): boolean {
+  return producerEpoch >= maxEpoch - 1;
 }
 
 /**
@@ -80,62 +80,63 @@ export function isExhausted({ producerEpoch }: Pick<Producer, 'producerEpoch'>):
  * @param expected what it believes to be; undefined for a new one
  * @param newProducerId where the epochs are exhausted
  */
-export function initialised(
-  known: Transaction,
-  expected: Producer | undefined,
+export function prepareInitProducerId(
+  current: TransactionMetadata,
+  expected: ProducerIdAndEpoch | undefined,
   timeoutMs: number,
   now: number,
   newProducerId: number | undefined,
-): Transition {
-  if (expected !== undefined && !mayBe(known, expected)) return { error: errorCodes.PRODUCER_FENCED };
-  const fresh = {
-    ...known,
+): TransitionResult {
+  if (expected !== undefined && !isValidProducerId(current, expected))
+    return { error: errorCodes.PRODUCER_FENCED };
+  const reset = {
+    ...current,
     state: 'Empty',
-    partitions: none,
+    partitions: noPartitions,
     startedAt: -1,
     updatedAt: now,
     timeoutMs,
   } as const;
-  const isCurrent = expected?.producerEpoch === known.producerEpoch;
-  if (newProducerId !== undefined && isExhausted(known) && (expected === undefined || isCurrent)) {
-    const previousEpoch = expected === undefined ? -1 : known.producerEpoch;
-    const { producerId: previousProducerId } = known;
+  const isCurrent = expected?.producerEpoch === current.producerEpoch;
+  if (newProducerId !== undefined && isEpochExhausted(current) && (expected === undefined || isCurrent)) {
+    const previousEpoch = expected === undefined ? -1 : current.producerEpoch;
+    const { producerId: previousProducerId } = current;
     return {
-      next: { ...fresh, producerId: newProducerId, producerEpoch: 0, previousProducerId, previousEpoch },
+      next: { ...reset, producerId: newProducerId, producerEpoch: 0, previousProducerId, previousEpoch },
     };
   }
-  const producerEpoch = known.producerEpoch + 1;
-  if (expected === undefined) return { next: { ...fresh, producerEpoch, previousEpoch: -1 } };
-  if (known.producerEpoch === -1 || isCurrent) {
-    return { next: { ...fresh, producerEpoch, previousEpoch: known.producerEpoch } };
+  const producerEpoch = current.producerEpoch + 1;
+  if (expected === undefined) return { next: { ...reset, producerEpoch, previousEpoch: -1 } };
+  if (current.producerEpoch === -1 || isCurrent) {
+    return { next: { ...reset, producerEpoch, previousEpoch: current.producerEpoch } };
   }
   // It has not heard of the last bump: nobody else has asked since, or that would have forgotten its epoch.
-  if (expected.producerEpoch === known.previousEpoch) return { next: fresh };
+  if (expected.producerEpoch === current.previousEpoch) return { next: reset };
   return { error: errorCodes.PRODUCER_FENCED };
 }
 
-function mayBe(known: Transaction, expected: Producer): boolean {
-  if (known.producerEpoch === -1 || expected.producerId === known.producerId) return true;
-  return expected.producerId === known.previousProducerId && isExhausted(expected);
+function isValidProducerId(current: TransactionMetadata, expected: ProducerIdAndEpoch): boolean {
+  if (current.producerEpoch === -1 || expected.producerId === current.producerId) return true;
+  return expected.producerId === current.previousProducerId && isEpochExhausted(expected);
 }
 
 /** The transaction writes to these partitions, too; it begins with the first. */
-export function withPartitions(
-  known: Transaction,
+export function prepareAddPartitions(
+  current: TransactionMetadata,
   added: PartitionsByTopic,
   now: number,
   version: number,
-): Transaction {
-  const isOngoing = known.state === 'Ongoing';
-  const partitions = new Map(isOngoing ? known.partitions : none);
+): TransactionMetadata {
+  const isOngoing = current.state === 'Ongoing';
+  const partitions = new Map(isOngoing ? current.partitions : noPartitions);
   for (const [topic, indexes] of added) {
     partitions.set(topic, new Set([...(partitions.get(topic) ?? []), ...indexes]));
   }
-  const startedAt = isOngoing ? known.startedAt : now;
-  return { ...known, state: 'Ongoing', partitions, startedAt, updatedAt: now, version };
+  const startedAt = isOngoing ? current.startedAt : now;
+  return { ...current, state: 'Ongoing', partitions, startedAt, updatedAt: now, version };
 }
 
-export function includes({ partitions }: Transaction, topic: string, index: number): boolean {
+export function hasPartition({ partitions }: TransactionMetadata, topic: string, index: number): boolean {
   return partitions.get(topic)?.has(index) === true;
 }
 
@@ -144,52 +145,56 @@ export function includes({ partitions }: Transaction, topic: string, index: numb
  * @param version of the client that ends it; from 2 on the next transaction has another epoch
  * @param nextProducerId where there is none left
  */
-export function prepared(
-  known: Transaction,
+export function prepareAbortOrCommit(
+  current: TransactionMetadata,
   { isCommit, version }: { readonly isCommit: boolean; readonly version: number },
   now: number,
   nextProducerId = -1,
-): Transaction {
+): TransactionMetadata {
   const bump =
-    version >= 2 ? { producerEpoch: known.producerEpoch + 1, previousEpoch: known.producerEpoch } : {};
+    version >= 2 ? { producerEpoch: current.producerEpoch + 1, previousEpoch: current.producerEpoch } : {};
   // Without a partition there was no beginning.
-  const startedAt = known.state === 'Ongoing' ? known.startedAt : now;
-  const partitions = known.state === 'Ongoing' ? known.partitions : none;
+  const startedAt = current.state === 'Ongoing' ? current.startedAt : now;
+  const partitions = current.state === 'Ongoing' ? current.partitions : noPartitions;
   const state = isCommit ? 'PrepareCommit' : 'PrepareAbort';
-  return { ...known, ...bump, state, startedAt, partitions, updatedAt: now, version, nextProducerId };
+  return { ...current, ...bump, state, startedAt, partitions, updatedAt: now, version, nextProducerId };
 }
 
 /**
  * Another producer takes over, or this one has been silent for too long: its epoch is over, and so is its
  * transaction.
  */
-export function fenced(known: Transaction, now: number): Transaction {
-  const producerEpoch = Math.min(known.producerEpoch + 1, lastEpoch);
-  return { ...known, producerEpoch, previousEpoch: -1, state: 'PrepareAbort', updatedAt: now, version: 0 };
+export function prepareFenceProducer(current: TransactionMetadata, now: number): TransactionMetadata {
+  const producerEpoch = Math.min(current.producerEpoch + 1, maxEpoch);
+  return { ...current, producerEpoch, previousEpoch: -1, state: 'PrepareAbort', updatedAt: now, version: 0 };
 }
 
 /** Every partition has its marker. */
-export function completed(known: Transaction, now: number): Transaction {
-  const state = known.state === 'PrepareCommit' ? 'CompleteCommit' : 'CompleteAbort';
-  const previous = known.nextProducerId === -1 ? {} : { previousProducerId: known.producerId };
+export function prepareComplete(current: TransactionMetadata, now: number): TransactionMetadata {
+  const state = current.state === 'PrepareCommit' ? 'CompleteCommit' : 'CompleteAbort';
+  const previous = current.nextProducerId === -1 ? {} : { previousProducerId: current.producerId };
   return {
-    ...known,
-    ...nextProducer(known),
+    ...current,
+    ...nextProducer(current),
     ...previous,
     nextProducerId: -1,
     state,
-    partitions: none,
+    partitions: noPartitions,
     updatedAt: now,
   };
 }
 
 /** What the next transaction is written with. */
-export function nextProducer({ producerId, producerEpoch, nextProducerId }: Transaction): Producer {
+export function nextProducer({
+  producerId,
+  producerEpoch,
+  nextProducerId,
+}: TransactionMetadata): ProducerIdAndEpoch {
   return nextProducerId === -1
     ? { producerId, producerEpoch }
     : { producerId: nextProducerId, producerEpoch: 0 };
 }
 
-export function isIdle({ state }: Transaction): boolean {
+export function isIdle({ state }: TransactionMetadata): boolean {
   return state === 'Empty' || state === 'CompleteCommit' || state === 'CompleteAbort';
 }

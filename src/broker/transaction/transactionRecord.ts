@@ -4,13 +4,13 @@ import { transactionLogKey, transactionLogValue } from '../../protocol/messages/
 import { decodeVersioned, encodePrefixed } from '../../protocol/prefixedMessage.ts';
 import { decodeMessage } from '../../protocol/schema.ts';
 import type { CoordinatorRecord } from '../group/coordinatorLog.ts';
-import { type Transaction, transactionStates } from './transaction.ts';
+import { type TransactionMetadata, transactionStates } from './transaction.ts';
 
 const keyVersion = 0;
 /** Which Kafka 4.4 writes where `transaction.version` is above 0. */
 const valueVersion = 1;
 
-export function transactionRecord(transaction: Transaction): CoordinatorRecord {
+export function transactionRecord(transaction: TransactionMetadata): CoordinatorRecord {
   const { partitions, startedAt, updatedAt, timeoutMs, version, previousProducerId, nextProducerId, state } =
     transaction;
   const value = encodePrefixed(valueVersion, transactionLogValue, valueVersion, {
@@ -29,44 +29,44 @@ export function transactionRecord(transaction: Transaction): CoordinatorRecord {
     transactionStartTimestampMs: startedAt,
     clientTransactionVersion: version,
   });
-  return { key: keyOf(transaction.transactionalId), value };
+  return { key: encodeKey(transaction.transactionalId), value };
 }
 
 /** A transactional id that nobody has used for long. */
 export function transactionTombstone(transactionalId: string): CoordinatorRecord {
-  return { key: keyOf(transactionalId), value: null };
+  return { key: encodeKey(transactionalId), value: null };
 }
 
 /** @returns undefined for what a later version may write there */
 export function decodeTransaction(
   key: Buffer,
   value: Buffer | null,
-): { readonly transactionalId: string; readonly transaction: Transaction | undefined } | undefined {
+): { readonly transactionalId: string; readonly transaction: TransactionMetadata | undefined } | undefined {
   const keyReader = new Reader(key);
   if (keyReader.int16() !== keyVersion) return undefined;
   const { transactionalId } = decodeMessage(transactionLogKey, keyVersion, keyReader);
   if (value === null) return { transactionalId, transaction: undefined };
-  const read = decodeVersioned(transactionLogValue, value);
-  const transaction: Transaction = {
+  const decoded = decodeVersioned(transactionLogValue, value);
+  const transaction: TransactionMetadata = {
     transactionalId,
-    producerId: read.producerId,
-    producerEpoch: read.producerEpoch,
-    previousProducerId: read.previousProducerId,
-    nextProducerId: read.nextProducerId,
+    producerId: decoded.producerId,
+    producerEpoch: decoded.producerEpoch,
+    previousProducerId: decoded.previousProducerId,
+    nextProducerId: decoded.nextProducerId,
     // Not written down: a retry over a change of the coordinator is refused, as in Kafka.
     previousEpoch: -1,
-    timeoutMs: read.transactionTimeoutMs,
-    state: transactionStates[read.transactionStatus] ?? 'Empty',
+    timeoutMs: decoded.transactionTimeoutMs,
+    state: transactionStates[decoded.transactionStatus] ?? 'Empty',
     partitions: new Map(
-      read.transactionPartitions?.map(({ topic, partitionIds }) => [topic, new Set(partitionIds)]),
+      decoded.transactionPartitions?.map(({ topic, partitionIds }) => [topic, new Set(partitionIds)]),
     ),
-    startedAt: read.transactionStartTimestampMs,
-    updatedAt: read.transactionLastUpdateTimestampMs,
-    version: read.clientTransactionVersion,
+    startedAt: decoded.transactionStartTimestampMs,
+    updatedAt: decoded.transactionLastUpdateTimestampMs,
+    version: decoded.clientTransactionVersion,
   };
   return { transactionalId, transaction };
 }
 
-function keyOf(transactionalId: string): Buffer {
+function encodeKey(transactionalId: string): Buffer {
   return encodePrefixed(keyVersion, transactionLogKey, keyVersion, { transactionalId });
 }

@@ -7,12 +7,12 @@ import { errorCodes } from '../../protocol/errors.ts';
 import type { CoordinatorShard } from '../coordinatorRuntime.ts';
 import { type AppendRecords, isWritten } from '../group/coordinatorLog.ts';
 import type { Timer, Timers } from '../timers.ts';
-import { type End, judgeEnd } from './endTransaction.ts';
+import { type EndTxnRequest, validateEndTxn } from './endTransaction.ts';
 import type { MarkerSender } from './markerSender.ts';
 import * as states from './transaction.ts';
 import { decodeTransaction, transactionRecord, transactionTombstone } from './transactionRecord.ts';
 
-type Transaction = states.Transaction;
+type Transaction = states.TransactionMetadata;
 
 export interface TransactionShardOptions {
   readonly timers: Timers;
@@ -26,34 +26,34 @@ export interface TransactionShardOptions {
   allocateProducerId(done: (producerId: number | undefined) => void): void;
 }
 
-export interface Initialisation {
+export interface InitProducerIdRequest {
   readonly transactionalId: string;
   readonly timeoutMs: number;
-  readonly expected: states.Producer | undefined;
+  readonly expected: states.ProducerIdAndEpoch | undefined;
 }
 
 /** With an error, producer and epoch say nothing. */
-export interface ProducerAnswer extends states.Producer {
+export interface ProducerIdResult extends states.ProducerIdAndEpoch {
   readonly errorCode: number;
 }
 
-interface Entry {
+interface TransactionEntry {
   transaction: Transaction;
   /** A change is on its way to the log. */
-  isChanging: boolean;
+  hasPendingTransition: boolean;
   /** Aborts it when the producer has been silent for too long. */
   timer: Timer | undefined;
 }
 
-type Answer = (errorCode: number) => void;
+type ErrorCallback = (errorCode: number) => void;
 
-const expirationCheckMs = 3_600_000;
-const retryMs = 20;
+const expirationCheckIntervalMs = 3_600_000;
+const retryDelayMs = 20;
 
 export class TransactionShard implements CoordinatorShard {
   readonly #options: TransactionShardOptions;
-  readonly #entries = new Map<string, Entry>();
-  #expiration: Timer | undefined;
+  readonly #entries = new Map<string, TransactionEntry>();
+  #expirationTimer: Timer | undefined;
   #isClosed = false;
 
   constructor(options: TransactionShardOptions) {
@@ -61,24 +61,24 @@ export class TransactionShard implements CoordinatorShard {
   }
 
   replay(key: Buffer, value: Buffer | null): void {
-    const read = decodeTransaction(key, value);
-    if (read === undefined) return;
-    if (read.transaction === undefined) this.#entries.delete(read.transactionalId);
-    else this.#entries.set(read.transactionalId, entryOf(read.transaction));
+    const decoded = decodeTransaction(key, value);
+    if (decoded === undefined) return;
+    if (decoded.transaction === undefined) this.#entries.delete(decoded.transactionalId);
+    else this.#entries.set(decoded.transactionalId, newEntry(decoded.transaction));
   }
 
   /** What an earlier coordinator had decided is carried out. */
   onLoaded(): void {
     for (const entry of this.#entries.values()) {
-      if (isDecided(entry.transaction)) this.#sendMarkers(entry);
-      else this.#watchTimeout(entry);
+      if (isPrepared(entry.transaction)) this.#sendMarkers(entry);
+      else this.#scheduleTimeout(entry);
     }
     this.#scheduleExpiration();
   }
 
   onUnloaded(): void {
     this.#isClosed = true;
-    this.#expiration?.cancel();
+    this.#expirationTimer?.cancel();
     this.#options.markers.close();
     for (const { timer } of this.#entries.values()) timer?.cancel();
   }
@@ -95,173 +95,189 @@ export class TransactionShard implements CoordinatorShard {
    * A producer begins: whoever had its transactional id before may write no more, and an open transaction is
    * aborted first.
    */
-  initialise(request: Initialisation, respond: (answer: ProducerAnswer) => void): void {
-    const refuse = (errorCode: number): void => respond(refused(errorCode));
+  initProducerId(request: InitProducerIdRequest, respond: (result: ProducerIdResult) => void): void {
+    const fail = (errorCode: number): void => respond(errorResult(errorCode));
     const { transactionalId, timeoutMs } = request;
     if (timeoutMs <= 0 || timeoutMs > this.#options.maxTimeoutMs) {
-      refuse(errorCodes.INVALID_TRANSACTION_TIMEOUT);
+      fail(errorCodes.INVALID_TRANSACTION_TIMEOUT);
       return;
     }
-    const known = this.#entries.get(transactionalId);
-    if (known !== undefined && !states.isExhausted(known.transaction)) {
-      this.#initialise(known, request, undefined, respond);
+    const existing = this.#entries.get(transactionalId);
+    if (existing !== undefined && !states.isEpochExhausted(existing.transaction)) {
+      this.#initProducerId(existing, request, undefined, respond);
       return;
     }
     this.#options.allocateProducerId((producerId) => {
-      if (this.#isClosed) return refuse(errorCodes.NOT_COORDINATOR);
-      if (producerId === undefined) return refuse(errorCodes.COORDINATOR_LOAD_IN_PROGRESS);
+      if (this.#isClosed) return fail(errorCodes.NOT_COORDINATOR);
+      if (producerId === undefined) return fail(errorCodes.COORDINATOR_LOAD_IN_PROGRESS);
       // Another request may have been faster.
       const entry =
-        this.#entries.get(transactionalId) ?? entryOf(states.newTransaction(transactionalId, producerId));
+        this.#entries.get(transactionalId) ?? newEntry(states.newTransaction(transactionalId, producerId));
       this.#entries.set(transactionalId, entry);
-      this.#initialise(entry, request, producerId, respond);
+      this.#initProducerId(entry, request, producerId, respond);
     });
   }
 
   /** Partitions that the transaction is about to write to. */
   addPartitions(
     transactionalId: string,
-    producer: states.Producer,
+    producer: states.ProducerIdAndEpoch,
     partitions: states.PartitionsByTopic,
     version: number,
-    respond: Answer,
+    respond: ErrorCallback,
   ): void {
     const entry = this.#entries.get(transactionalId);
     const error =
-      entry === undefined ? errorCodes.INVALID_PRODUCER_ID_MAPPING : this.#refusal(entry, producer);
+      entry === undefined ? errorCodes.INVALID_PRODUCER_ID_MAPPING : this.#validateProducer(entry, producer);
     if (entry === undefined || error !== errorCodes.NONE) {
       respond(error);
       return;
     }
     const { transaction } = entry;
-    const isKnown = [...partitions].every(([topic, indexes]) =>
-      [...indexes].every((index) => states.includes(transaction, topic, index)),
+    const areAllAdded = [...partitions].every(([topic, indexes]) =>
+      [...indexes].every((index) => states.hasPartition(transaction, topic, index)),
     );
-    if (transaction.state === 'Ongoing' && isKnown) {
+    if (transaction.state === 'Ongoing' && areAllAdded) {
       respond(errorCodes.NONE);
       return;
     }
-    const next = states.withPartitions(transaction, partitions, this.#options.timers.now, version);
+    const next = states.prepareAddPartitions(transaction, partitions, this.#options.timers.now, version);
     this.#write(entry, next, respond);
   }
 
   /** Whether a producer may write to a partition: only one that its open transaction knows of. */
-  verify(transactionalId: string, producer: states.Producer, topic: string, index: number): number {
+  verify(transactionalId: string, producer: states.ProducerIdAndEpoch, topic: string, index: number): number {
     const entry = this.#entries.get(transactionalId);
     if (entry === undefined) return errorCodes.INVALID_PRODUCER_ID_MAPPING;
-    const error = this.#refusal(entry, producer);
+    const error = this.#validateProducer(entry, producer);
     if (error !== errorCodes.NONE) return error;
-    const isOpen = entry.transaction.state === 'Ongoing' && states.includes(entry.transaction, topic, index);
+    const isOpen =
+      entry.transaction.state === 'Ongoing' && states.hasPartition(entry.transaction, topic, index);
     return isOpen ? errorCodes.NONE : errorCodes.TRANSACTION_ABORTABLE;
   }
 
   /** The answer goes out when it is decided; the markers follow. */
-  end(transactionalId: string, end: End, respond: (answer: ProducerAnswer) => void): void {
+  end(transactionalId: string, end: EndTxnRequest, respond: (result: ProducerIdResult) => void): void {
     const entry = this.#entries.get(transactionalId);
-    const refuse = (errorCode: number): void => respond(refused(errorCode));
+    const fail = (errorCode: number): void => respond(errorResult(errorCode));
     if (entry === undefined) {
-      refuse(errorCodes.INVALID_PRODUCER_ID_MAPPING);
+      fail(errorCodes.INVALID_PRODUCER_ID_MAPPING);
       return;
     }
-    if (entry.isChanging) {
-      refuse(errorCodes.CONCURRENT_TRANSACTIONS);
+    if (entry.hasPendingTransition) {
+      fail(errorCodes.CONCURRENT_TRANSACTIONS);
       return;
     }
-    const verdict = judgeEnd(entry.transaction, end);
-    const answer = (errorCode: number): void => {
+    const decision = validateEndTxn(entry.transaction, end);
+    const result = (errorCode: number): void => {
       if (errorCode === errorCodes.NONE) respond({ errorCode, ...states.nextProducer(entry.transaction) });
-      else refuse(errorCode);
+      else fail(errorCode);
     };
-    if (verdict !== 'end') {
-      answer(verdict.answer);
+    if (decision !== 'end') {
+      result(decision.errorCode);
       return;
     }
     const { timers, allocateProducerId } = this.#options;
-    if (end.version < 2 || !states.isExhausted(entry.transaction)) {
-      this.#decide(entry, states.prepared(entry.transaction, end, timers.now), answer);
+    if (end.version < 2 || !states.isEpochExhausted(entry.transaction)) {
+      this.#writePrepared(entry, states.prepareAbortOrCommit(entry.transaction, end, timers.now), result);
       return;
     }
-    entry.isChanging = true;
+    entry.hasPendingTransition = true;
     allocateProducerId((producerId) => {
-      entry.isChanging = false;
-      if (this.#isClosed) return refuse(errorCodes.NOT_COORDINATOR);
-      if (producerId === undefined) return refuse(errorCodes.COORDINATOR_LOAD_IN_PROGRESS);
-      this.#decide(entry, states.prepared(entry.transaction, end, timers.now, producerId), answer);
+      entry.hasPendingTransition = false;
+      if (this.#isClosed) return fail(errorCodes.NOT_COORDINATOR);
+      if (producerId === undefined) return fail(errorCodes.COORDINATOR_LOAD_IN_PROGRESS);
+      this.#writePrepared(
+        entry,
+        states.prepareAbortOrCommit(entry.transaction, end, timers.now, producerId),
+        result,
+      );
     });
   }
 
-  #initialise(
-    entry: Entry,
-    { expected, timeoutMs }: Initialisation,
+  #initProducerId(
+    entry: TransactionEntry,
+    { expected, timeoutMs }: InitProducerIdRequest,
     newProducerId: number | undefined,
-    respond: (answer: ProducerAnswer) => void,
+    respond: (result: ProducerIdResult) => void,
   ): void {
-    const answer = (errorCode: number): void => {
+    const result = (errorCode: number): void => {
       const { producerId, producerEpoch } = entry.transaction;
-      const isFine = errorCode === errorCodes.NONE;
-      respond(isFine ? { errorCode, producerId, producerEpoch } : refused(errorCode));
+      const isSuccess = errorCode === errorCodes.NONE;
+      respond(isSuccess ? { errorCode, producerId, producerEpoch } : errorResult(errorCode));
     };
     const { transaction } = entry;
-    if (entry.isChanging || isDecided(transaction)) {
-      answer(errorCodes.CONCURRENT_TRANSACTIONS);
+    if (entry.hasPendingTransition || isPrepared(transaction)) {
+      result(errorCodes.CONCURRENT_TRANSACTIONS);
       return;
     }
     const { now } = this.#options.timers;
-    const { next, error } = states.initialised(transaction, expected, timeoutMs, now, newProducerId);
+    const { next, error } = states.prepareInitProducerId(
+      transaction,
+      expected,
+      timeoutMs,
+      now,
+      newProducerId,
+    );
     if (next === undefined) {
-      answer(error);
+      result(error);
       return;
     }
     if (transaction.state !== 'Ongoing') {
-      this.#write(entry, next, answer);
+      this.#write(entry, next, result);
       return;
     }
-    this.#decide(entry, states.fenced(transaction, now), (errorCode) =>
-      answer(errorCode === errorCodes.NONE ? errorCodes.CONCURRENT_TRANSACTIONS : errorCode),
+    this.#writePrepared(entry, states.prepareFenceProducer(transaction, now), (errorCode) =>
+      result(errorCode === errorCodes.NONE ? errorCodes.CONCURRENT_TRANSACTIONS : errorCode),
     );
   }
 
-  #refusal({ transaction, isChanging }: Entry, { producerId, producerEpoch }: states.Producer): number {
+  #validateProducer(
+    { transaction, hasPendingTransition }: TransactionEntry,
+    { producerId, producerEpoch }: states.ProducerIdAndEpoch,
+  ): number {
     if (transaction.producerId !== producerId) return errorCodes.INVALID_PRODUCER_ID_MAPPING;
     if (transaction.producerEpoch !== producerEpoch) return errorCodes.PRODUCER_FENCED;
-    return isChanging || isDecided(transaction) ? errorCodes.CONCURRENT_TRANSACTIONS : errorCodes.NONE;
+    return hasPendingTransition || isPrepared(transaction)
+      ? errorCodes.CONCURRENT_TRANSACTIONS
+      : errorCodes.NONE;
   }
 
-  #decide(entry: Entry, next: Transaction, respond: Answer): void {
+  #writePrepared(entry: TransactionEntry, next: Transaction, respond: ErrorCallback): void {
     this.#write(entry, next, (errorCode) => {
       respond(errorCode);
       if (entry.transaction === next) this.#sendMarkers(entry);
     });
   }
 
-  #sendMarkers(entry: Entry): void {
+  #sendMarkers(entry: TransactionEntry): void {
     this.#options.markers.send(entry.transaction, () => this.#complete(entry));
   }
 
   /** Tried until the log takes it: the producer waits for it, and there is nothing else to be done. */
-  #complete(entry: Entry): void {
+  #complete(entry: TransactionEntry): void {
     const { timers } = this.#options;
     if (this.#isClosed) return;
-    const next = states.completed(entry.transaction, timers.now);
+    const next = states.prepareComplete(entry.transaction, timers.now);
     this.#write(entry, next, () => {
-      if (entry.transaction !== next) timers.schedule(timers.now + retryMs, () => this.#complete(entry));
+      if (entry.transaction !== next) timers.schedule(timers.now + retryDelayMs, () => this.#complete(entry));
     });
   }
 
-  #write(entry: Entry, next: Transaction, respond: Answer): void {
-    entry.isChanging = true;
+  #write(entry: TransactionEntry, next: Transaction, respond: ErrorCallback): void {
+    entry.hasPendingTransition = true;
     this.#options.append([transactionRecord(next)], (error) => {
-      entry.isChanging = false;
+      entry.hasPendingTransition = false;
       if (this.#isClosed) return respond(errorCodes.NOT_COORDINATOR);
       if (isWritten(error)) {
         entry.transaction = next;
-        this.#watchTimeout(entry);
+        this.#scheduleTimeout(entry);
       }
       respond(isWritten(error) ? errorCodes.NONE : errorCodes.COORDINATOR_NOT_AVAILABLE);
     });
   }
 
-  #watchTimeout(entry: Entry): void {
+  #scheduleTimeout(entry: TransactionEntry): void {
     const { timers } = this.#options;
     entry.timer?.cancel();
     entry.timer = undefined;
@@ -270,23 +286,30 @@ export class TransactionShard implements CoordinatorShard {
     const abort = (): void => {
       if (entry.transaction.state !== 'Ongoing') return;
       // What is on its way to the log may add a partition: that must get its marker, too.
-      if (entry.isChanging) entry.timer = timers.schedule(timers.now + retryMs, abort);
-      else this.#decide(entry, states.fenced(entry.transaction, timers.now), () => this.#watchTimeout(entry));
+      if (entry.hasPendingTransition) entry.timer = timers.schedule(timers.now + retryDelayMs, abort);
+      else
+        this.#writePrepared(entry, states.prepareFenceProducer(entry.transaction, timers.now), () =>
+          this.#scheduleTimeout(entry),
+        );
     };
-    entry.timer = timers.scheduleExpiry(Math.max(startedAt + timeoutMs, timers.now + retryMs), abort);
+    entry.timer = timers.scheduleExpiry(Math.max(startedAt + timeoutMs, timers.now + retryDelayMs), abort);
   }
 
   /** Transactional ids that nobody has used for a week. */
   #scheduleExpiration(): void {
     const { timers, expirationMs, append } = this.#options;
-    this.#expiration = timers.scheduleExpiry(timers.now + expirationCheckMs, () => {
+    this.#expirationTimer = timers.scheduleExpiry(timers.now + expirationCheckIntervalMs, () => {
       for (const [id, entry] of this.#entries) {
-        const { transaction, isChanging } = entry;
-        if (isChanging || !states.isIdle(transaction) || timers.now - transaction.updatedAt < expirationMs)
+        const { transaction, hasPendingTransition } = entry;
+        if (
+          hasPendingTransition ||
+          !states.isIdle(transaction) ||
+          timers.now - transaction.updatedAt < expirationMs
+        )
           continue;
-        entry.isChanging = true;
+        entry.hasPendingTransition = true;
         append([transactionTombstone(id)], (error) => {
-          entry.isChanging = false;
+          entry.hasPendingTransition = false;
           if (isWritten(error)) this.#entries.delete(id);
         });
       }
@@ -295,14 +318,14 @@ export class TransactionShard implements CoordinatorShard {
   }
 }
 
-function refused(errorCode: number): ProducerAnswer {
+function errorResult(errorCode: number): ProducerIdResult {
   return { errorCode, producerId: -1, producerEpoch: -1 };
 }
 
-function entryOf(transaction: Transaction): Entry {
-  return { transaction, isChanging: false, timer: undefined };
+function newEntry(transaction: Transaction): TransactionEntry {
+  return { transaction, hasPendingTransition: false, timer: undefined };
 }
 
-function isDecided({ state }: Transaction): boolean {
+function isPrepared({ state }: Transaction): boolean {
   return state === 'PrepareCommit' || state === 'PrepareAbort';
 }

@@ -11,36 +11,36 @@ import { coordinatorPartition } from '../group/coordinatorPartition.ts';
 import { transactionTopicName } from '../internalTopics.ts';
 import type { Peers } from '../peers.ts';
 import type { Partition } from '../replica/partition.ts';
-import type { Producer } from './transaction.ts';
+import type { ProducerIdAndEpoch } from './transaction.ts';
 
-export interface TransactionalWrite extends Producer {
+export interface TransactionalWrite extends ProducerIdAndEpoch {
   readonly transactionalId: string;
   /** Those that the producer has not written to in this transaction, as far as they know. */
   partitions(): readonly Partition[];
   /** The producer does not tell the coordinator itself: it is told now. */
-  readonly adds: boolean;
+  readonly addsPartitions: boolean;
   /** It has to wait: bytes that belong to the connection are to be copied. */
-  keep?(): void;
+  copyBuffers?(): void;
 }
 
 /** Why a partition may not be written to, by its key. */
-export type Refusals = ReadonlyMap<string, number>;
+export type PartitionErrors = ReadonlyMap<string, number>;
 
-interface Question {
+interface PendingVerification {
   readonly producerId: number;
   /** Partitions in which the transaction has ended meanwhile. */
-  readonly ended: Set<string>;
+  readonly endedPartitions: Set<string>;
 }
 
 type Response = Encodable<typeof addPartitionsToTxnApi.response>;
 
 const requestTimeoutMs = 5_000;
-const none: Refusals = new Map();
+const noErrors: PartitionErrors = new Map();
 
 export class TransactionalWrites {
   readonly #image: MetadataImage;
   readonly #peers: Peers;
-  readonly #questions = new Set<Question>();
+  readonly #verifications = new Set<PendingVerification>();
   /** By producer: a write waits for the ones before it, or its sequence would come too early. */
   readonly #waiting = new Map<number, (() => void)[]>();
 
@@ -50,57 +50,57 @@ export class TransactionalWrites {
   }
 
   /** Calls back at once unless somebody has to be asked. */
-  admit(write: TransactionalWrite, proceed: (refusals: Refusals) => void): void {
+  verify(write: TransactionalWrite, proceed: (partitionErrors: PartitionErrors) => void): void {
     const waiting = this.#waiting.get(write.producerId);
     if (waiting !== undefined) {
-      write.keep?.();
-      waiting.push(() => this.admit(write, proceed));
+      write.copyBuffers?.();
+      waiting.push(() => this.verify(write, proceed));
       return;
     }
     const partitions = write.partitions();
     if (partitions.length === 0) {
-      proceed(none);
+      proceed(noErrors);
       return;
     }
-    write.keep?.();
+    write.copyBuffers?.();
     this.#waiting.set(write.producerId, []);
-    this.#ask(write, partitions, (refusals) => {
+    this.#sendVerification(write, partitions, (partitionErrors) => {
       const next = this.#waiting.get(write.producerId) ?? [];
       this.#waiting.delete(write.producerId);
-      proceed(refusals);
+      proceed(partitionErrors);
       for (const run of next) run();
     });
   }
 
   /** The answer to a question that is under way came too late. */
-  ended(partition: Partition, producerId: number): void {
-    for (const question of this.#questions) {
-      if (question.producerId === producerId) question.ended.add(partition.key);
+  onTransactionEnded(partition: Partition, producerId: number): void {
+    for (const verification of this.#verifications) {
+      if (verification.producerId === producerId) verification.endedPartitions.add(partition.key);
     }
   }
 
-  #ask(
+  #sendVerification(
     write: TransactionalWrite,
     partitions: readonly Partition[],
-    done: (refusals: Refusals) => void,
+    done: (partitionErrors: PartitionErrors) => void,
   ): void {
-    const { transactionalId, producerId, producerEpoch, adds } = write;
+    const { transactionalId, producerId, producerEpoch, addsPartitions } = write;
     const topic = this.#image.topicsByName.get(transactionTopicName);
     const index = coordinatorPartition(transactionalId, topic?.partitions.length ?? 1);
     const coordinator = topic?.partitions[index]?.leader ?? -1;
-    const refuseAll = (error: number): Refusals => new Map(partitions.map(({ key }) => [key, error]));
+    const failAll = (error: number): PartitionErrors => new Map(partitions.map(({ key }) => [key, error]));
     if (coordinator < 0) {
-      done(refuseAll(errorCodes.NOT_ENOUGH_REPLICAS));
+      done(failAll(errorCodes.NOT_ENOUGH_REPLICAS));
       return;
     }
-    const question: Question = { producerId, ended: new Set() };
-    this.#questions.add(question);
+    const verification: PendingVerification = { producerId, endedPartitions: new Set() };
+    this.#verifications.add(verification);
     const transaction = {
       transactionalId,
       producerId,
       producerEpoch,
-      verifyOnly: !adds,
-      topics: topicsOf(partitions),
+      verifyOnly: !addsPartitions,
+      topics: groupByTopic(partitions),
     };
     const body = {
       transactions: [transaction],
@@ -111,48 +111,52 @@ export class TransactionalWrites {
     };
     const { maxVersion } = addPartitionsToTxnApi;
     this.#peers.send(coordinator, addPartitionsToTxnApi, maxVersion, body, requestTimeoutMs, (response) => {
-      this.#questions.delete(question);
-      const errors = errorsIn(response);
-      const refusals = partitions.flatMap((partition) => {
+      this.#verifications.delete(verification);
+      const errors = readErrors(response);
+      const partitionErrors = partitions.flatMap((partition) => {
         const {
           key,
           topic: { name },
           index: partitionIndex,
         } = partition;
-        const answer = errors.get(`${partitionIndex} ${name}`) ?? errorCodes.NOT_ENOUGH_REPLICAS;
-        const error = question.ended.has(key) ? errorCodes.CONCURRENT_TRANSACTIONS : answer;
-        return error === errorCodes.NONE ? [] : [[key, forProducer(error, adds)] as const];
+        const coordinatorError = errors.get(`${partitionIndex} ${name}`) ?? errorCodes.NOT_ENOUGH_REPLICAS;
+        const error = verification.endedPartitions.has(key)
+          ? errorCodes.CONCURRENT_TRANSACTIONS
+          : coordinatorError;
+        return error === errorCodes.NONE ? [] : [[key, toProduceError(error, addsPartitions)] as const];
       });
-      done(new Map(refusals));
+      done(new Map(partitionErrors));
     });
   }
 }
 
-function topicsOf(partitions: readonly Partition[]): { name: string; partitions: number[] }[] {
+function groupByTopic(partitions: readonly Partition[]): { name: string; partitions: number[] }[] {
   const byName = new Map<string, number[]>();
   for (const { topic, index } of partitions)
     byName.set(topic.name, [...(byName.get(topic.name) ?? []), index]);
   return [...byName].map(([name, indexes]) => ({ name, partitions: indexes }));
 }
 
-function errorsIn(response: Response | undefined): ReadonlyMap<string, number> {
+function readErrors(response: Response | undefined): ReadonlyMap<string, number> {
   const results = response?.resultsByTransaction?.flatMap(({ topicResults }) => topicResults) ?? [];
   return new Map(
     results.flatMap(({ name, resultsByPartition }) =>
-      resultsByPartition.map((one) => [`${one.partitionIndex} ${name}`, one.partitionErrorCode] as const),
+      resultsByPartition.map(
+        (result) => [`${result.partitionIndex} ${name}`, result.partitionErrorCode] as const,
+      ),
     ),
   );
 }
 
 /** Producers know some errors from Produce alone, and older ones would give up on what passes. */
-function forProducer(error: number, isNew: boolean): number {
+function toProduceError(error: number, isTransactionV2: boolean): number {
   switch (error) {
     case errorCodes.PRODUCER_FENCED:
       return errorCodes.INVALID_PRODUCER_EPOCH;
     case errorCodes.TRANSACTION_ABORTABLE:
-      return isNew ? error : errorCodes.INVALID_TXN_STATE;
+      return isTransactionV2 ? error : errorCodes.INVALID_TXN_STATE;
     case errorCodes.CONCURRENT_TRANSACTIONS:
-      return isNew ? error : errorCodes.NOT_ENOUGH_REPLICAS;
+      return isTransactionV2 ? error : errorCodes.NOT_ENOUGH_REPLICAS;
     case errorCodes.INVALID_PRODUCER_ID_MAPPING:
       return error;
     default:

@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
-import { joinRuns } from '../../../src/broker/share/offsetRuns.ts';
+import { mergeRuns } from '../../../src/broker/share/offsetRuns.ts';
 import { shareAcknowledgeApi } from '../../../src/protocol/messages/shareAcknowledge.ts';
 import { shareFetchApi } from '../../../src/protocol/messages/shareFetch.ts';
 import { shareGroupHeartbeatApi } from '../../../src/protocol/messages/shareGroupHeartbeat.ts';
@@ -99,7 +99,7 @@ export class ShareMember {
       acknowledgeErrorCode: partition?.acknowledgeErrorCode ?? 0,
       values: valuesIn(partition?.records),
       /** `0-4 x1`: from, to, and how often they were delivered. Brokers may tell neighbours apart. */
-      acquired: joinRuns(
+      acquired: mergeRuns(
         partition?.acquiredRecords ?? [],
         (one, next) => one.deliveryCount === next.deliveryCount,
       ).map(({ firstOffset, lastOffset, deliveryCount }) => `${firstOffset}-${lastOffset} x${deliveryCount}`),

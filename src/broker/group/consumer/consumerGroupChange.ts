@@ -5,7 +5,7 @@ import type { ClassicGroup } from '../classicGroup.ts';
 import { joinGroupError, syncGroupError } from '../errorResponses.ts';
 import { ModernGroupChange, writeChange } from '../modernGroup.ts';
 import type { ShardState } from '../shardState.ts';
-import { tellStep } from '../stepEvents.ts';
+import { emitGroupEvents } from '../stepEvents.ts';
 import type { ConsumerGroup } from './consumerGroup.ts';
 import type { ConsumerGroupRecord } from './records.ts';
 import { preferredAssignorName } from './targetAssignment.ts';
@@ -23,12 +23,12 @@ export function commitConsumerGroupChange(
     const classic = shard.groups.get(group.groupId);
     if (classic !== undefined) removeClassicGroup(shard, classic);
     shard.consumerGroups.set(group.groupId, group);
-    tellStep(shard, {
+    emitGroupEvents(shard, {
       before,
       after: group,
       reason: change.reason,
       assignorName: preferredAssignorName(group),
-      wishOf: ({ metadata }) => String(metadata.subscribedTopicNames),
+      subscriptionKey: ({ metadata }) => String(metadata.subscribedTopicNames),
     });
   };
   writeChange(shard.log, change, apply, done);

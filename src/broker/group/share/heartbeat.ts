@@ -15,8 +15,8 @@ import type { RequestContext, ShardState } from '../shardState.ts';
 import type { ShareMember } from './shareGroup.ts';
 import { commitShareGroupChange, ShareGroupChange } from './shareGroupChange.ts';
 import { initializeMissingShareStates } from './shareStates.ts';
-import { findShareGroup, findShareMember, takeStep } from './subscribe.ts';
-import { expectShareMember, shareTimers, withoutMember } from './timeouts.ts';
+import { findShareGroup, findShareMember, updateShareMember } from './subscribe.ts';
+import { removeShareMember, scheduleShareSessionTimeout, shareTimers } from './timeouts.ts';
 
 export type ShareHeartbeatRequest = Decoded<typeof shareGroupHeartbeatApi.request>;
 export type ShareHeartbeatResponse = Encodable<typeof shareGroupHeartbeatApi.response>;
@@ -70,7 +70,7 @@ function leave(
   const { groupId, memberId, memberEpoch } = request;
   const group = findShareGroup(shard, groupId, false);
   findShareMember(group, request);
-  commitShareGroupChange(shard, withoutMember(group, memberId), (error) =>
+  commitShareGroupChange(shard, removeShareMember(group, memberId), (error) =>
     respond({ errorCode: toCoordinatorError(error), memberId, memberEpoch, heartbeatIntervalMs: 0 }),
   );
   shareTimers.onMemberLeft(shard, groupId, memberId);
@@ -96,7 +96,7 @@ function joinOrUpdate(
   }
   const oldMember = findShareMember(group, request);
   const change = new ShareGroupChange(group);
-  const member = takeStep(shard, change, oldMember, {
+  const member = updateShareMember(shard, change, oldMember, {
     rackId: rackId ?? oldMember.metadata.rackId,
     clientId: context.clientId,
     clientHost: context.clientHost,
@@ -120,7 +120,8 @@ function joinOrUpdate(
     }
   });
   // If the write failed, the member was not added and needs no timer.
-  if (shard.shareGroups.get(groupId)?.members.has(memberId)) expectShareMember(shard, groupId, memberId);
+  if (shard.shareGroups.get(groupId)?.members.has(memberId))
+    scheduleShareSessionTimeout(shard, groupId, memberId);
 }
 
 /**

@@ -14,25 +14,25 @@ import type { ShareGroup } from './shareGroup.ts';
 import { deleteShareStates, initializeShareStates, type ShareStateResults } from './shareStates.ts';
 import { findShareGroup } from './subscribe.ts';
 
-export type AlterShareOffsets = Decoded<typeof alterShareGroupOffsetsApi.request>;
+export type AlterShareOffsetsRequest = Decoded<typeof alterShareGroupOffsetsApi.request>;
 export type AlterShareOffsetsResponse = Encodable<typeof alterShareGroupOffsetsApi.response>;
-export type DeleteShareOffsets = Decoded<typeof deleteShareGroupOffsetsApi.request>;
+export type DeleteShareOffsetsRequest = Decoded<typeof deleteShareGroupOffsetsApi.request>;
 export type DeleteShareOffsetsResponse = Encodable<typeof deleteShareGroupOffsetsApi.response>;
 
 /** @throws Refusal with GROUP_ID_NOT_FOUND or NON_EMPTY_GROUP */
-function emptyGroup(shard: ShardState, groupId: string, opens: boolean): ShareGroup {
-  const group = findShareGroup(shard, groupId, opens);
+function requireEmptyGroup(shard: ShardState, groupId: string, createIfMissing: boolean): ShareGroup {
+  const group = findShareGroup(shard, groupId, createIfMissing);
   if (group.state === 'Empty') return group;
   throw new Refusal(errorCodes.NON_EMPTY_GROUP, errorByCode(errorCodes.NON_EMPTY_GROUP).message);
 }
 
 export function alterShareOffsets(
   shard: ShardState,
-  { groupId, topics }: AlterShareOffsets,
+  { groupId, topics }: AlterShareOffsetsRequest,
   respond: Respond<AlterShareOffsetsResponse>,
 ): void {
   try {
-    const group = emptyGroup(shard, groupId, true);
+    const group = requireEmptyGroup(shard, groupId, true);
     const starts = topics.flatMap(({ topicName, partitions }) =>
       partitions
         .filter(({ partitionIndex }) => shard.topics.hasPartition(topicName, partitionIndex))
@@ -41,7 +41,7 @@ export function alterShareOffsets(
           return { groupId, topicId, partition, startOffset };
         }),
     );
-    initializeShareStates(shard, group, starts, (outcomes, logError) => {
+    initializeShareStates(shard, group, starts, (results, logError) => {
       const responses = topics.map(({ topicName, partitions }) => {
         const topicId = shard.topics.topicId(topicName) ?? zeroUuid;
         return {
@@ -49,7 +49,7 @@ export function alterShareOffsets(
           topicId,
           partitions: partitions.map(({ partitionIndex }) => ({
             partitionIndex,
-            ...withMessage(outcomeOf(outcomes, topicId, partitionIndex) || toCoordinatorError(logError)),
+            ...withMessage(findErrorCode(results, topicId, partitionIndex) || toCoordinatorError(logError)),
           })),
         };
       });
@@ -63,19 +63,22 @@ export function alterShareOffsets(
 
 export function deleteShareOffsets(
   shard: ShardState,
-  { groupId, topics }: DeleteShareOffsets,
+  { groupId, topics }: DeleteShareOffsetsRequest,
   respond: Respond<DeleteShareOffsetsResponse>,
 ): void {
   try {
-    const group = emptyGroup(shard, groupId, false);
+    const group = requireEmptyGroup(shard, groupId, false);
     const { initialized, deleting } = group.states;
-    const asked = topics.map(({ topicName }) => ({ topicName, topicId: shard.topics.topicId(topicName) }));
-    const known = asked.flatMap(({ topicId }) =>
+    const requested = topics.map(({ topicName }) => ({
+      topicName,
+      topicId: shard.topics.topicId(topicName),
+    }));
+    const idsWithState = requested.flatMap(({ topicId }) =>
       topicId !== undefined && (initialized.has(topicId) || deleting.has(topicId)) ? [topicId] : [],
     );
-    const answer = (outcomes: ShareStateResults, logError: number): void => {
-      const responses = asked.map(({ topicName, topicId = zeroUuid }) => {
-        if (topicId !== zeroUuid && !known.includes(topicId)) {
+    const sendResponse = (results: ShareStateResults, logError: number): void => {
+      const responses = requested.map(({ topicName, topicId = zeroUuid }) => {
+        if (topicId !== zeroUuid && !idsWithState.includes(topicId)) {
           const errorMessage = 'There is no offset information to delete.';
           return {
             topicName,
@@ -84,18 +87,19 @@ export function deleteShareOffsets(
             errorMessage,
           };
         }
-        const failure = outcomes.find(({ id, errorCode }) => id.topicId === topicId && errorCode !== 0);
-        const unknown = topicId === zeroUuid ? errorCodes.UNKNOWN_TOPIC_OR_PARTITION : errorCodes.NONE;
+        const failure = results.find(({ id, errorCode }) => id.topicId === topicId && errorCode !== 0);
+        const unknownTopicError =
+          topicId === zeroUuid ? errorCodes.UNKNOWN_TOPIC_OR_PARTITION : errorCodes.NONE;
         return {
           topicName,
           topicId,
-          ...withMessage(unknown || failure?.errorCode || toCoordinatorError(logError)),
+          ...withMessage(unknownTopicError || failure?.errorCode || toCoordinatorError(logError)),
         };
       });
       respond({ errorCode: errorCodes.NONE, responses });
     };
-    if (known.length === 0) answer([], errorCodes.NONE);
-    else deleteShareStates(shard, group, new Set(known), answer);
+    if (idsWithState.length === 0) sendResponse([], errorCodes.NONE);
+    else deleteShareStates(shard, group, new Set(idsWithState), sendResponse);
   } catch (error) {
     const { code: errorCode, message: errorMessage } = Refusal.from(error);
     respond({ errorCode, errorMessage, responses: [] });
@@ -106,7 +110,7 @@ export function deleteShareOffsets(
  * Before a share group without members is deleted, all that is known of how far it was.
  * @param done gets NONE, or why the group stays
  */
-export function forgetShareGroup(
+export function deleteAllShareStates(
   shard: ShardState,
   groupId: string,
   done: (errorCode: number) => void,
@@ -120,15 +124,15 @@ export function forgetShareGroup(
     done(errorCodes.NONE);
     return;
   }
-  deleteShareStates(shard, group, topicIds, (outcomes, logError) => {
-    const failure = outcomes.find(({ errorCode }) => errorCode !== errorCodes.NONE);
+  deleteShareStates(shard, group, topicIds, (results, logError) => {
+    const failure = results.find(({ errorCode }) => errorCode !== errorCodes.NONE);
     done(failure?.errorCode ?? toCoordinatorError(logError));
   });
 }
 
-function outcomeOf(outcomes: ShareStateResults, topicId: string, partition: number): number {
-  const found = outcomes.find(({ id }) => id.topicId === topicId && id.partition === partition);
-  return found?.errorCode ?? errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
+function findErrorCode(results: ShareStateResults, topicId: string, partition: number): number {
+  const result = results.find(({ id }) => id.topicId === topicId && id.partition === partition);
+  return result?.errorCode ?? errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
 }
 
 function withMessage(errorCode: number): {

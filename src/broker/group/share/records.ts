@@ -18,14 +18,14 @@ export interface ShareAssignment {
   readonly partitions: ReadonlySet<string>;
 }
 
-export interface KeptTopic {
+export interface InitializedTopic {
   readonly name: string;
   readonly partitions: readonly number[];
 }
 
 /** Where there is a state of how far the group is, by topic id. */
-export interface KeptStates {
-  readonly initialized: ReadonlyMap<string, KeptTopic>;
+export interface ShareStateMetadata {
+  readonly initialized: ReadonlyMap<string, InitializedTopic>;
   /** Where it is about to be deleted, with the names of the topics. */
   readonly deleting: ReadonlyMap<string, string>;
 }
@@ -37,7 +37,7 @@ export type ShareGroupRecord =
   | { readonly type: 'targets'; readonly epoch: number | null; readonly at: number }
   | { readonly type: 'target'; readonly memberId: string; readonly partitions: ReadonlySet<string> | null }
   | { readonly type: 'assignment'; readonly memberId: string; readonly assignment: ShareAssignment | null }
-  | { readonly type: 'states'; readonly states: KeptStates | null };
+  | { readonly type: 'states'; readonly states: ShareStateMetadata | null };
 
 const version = 0;
 const stable = 0;
@@ -61,24 +61,24 @@ export function encodeShareGroupRecord(groupId: string, record: ShareGroupRecord
       );
     }
     case 'targets': {
-      const { shareGroupTargetAssignmentMetadataKey: keys } = records;
+      const { shareGroupTargetAssignmentMetadataKey: keyMessage } = records;
       const { epoch: assignmentEpoch, at: assignmentTimestamp } = record;
       const value = assignmentEpoch === null ? null : { assignmentEpoch, assignmentTimestamp };
       return encodeCoordinatorRecord(
-        keys,
+        keyMessage,
         { groupId },
         records.shareGroupTargetAssignmentMetadataValue,
         value,
       );
     }
     case 'target': {
-      const { shareGroupTargetAssignmentMemberKey: keys } = records;
+      const { shareGroupTargetAssignmentMemberKey: keyMessage } = records;
       const value = record.partitions && { topicPartitions: groupByTopic(record.partitions) };
       const key = { groupId, memberId: record.memberId };
-      return encodeCoordinatorRecord(keys, key, records.shareGroupTargetAssignmentMemberValue, value);
+      return encodeCoordinatorRecord(keyMessage, key, records.shareGroupTargetAssignmentMemberValue, value);
     }
     case 'assignment': {
-      const { shareGroupCurrentMemberAssignmentKey: keys } = records;
+      const { shareGroupCurrentMemberAssignmentKey: keyMessage } = records;
       const key = { groupId, memberId: record.memberId };
       const value = record.assignment && {
         memberEpoch: record.assignment.epoch,
@@ -86,12 +86,17 @@ export function encodeShareGroupRecord(groupId: string, record: ShareGroupRecord
         state: stable,
         assignedPartitions: groupByTopic(record.assignment.partitions),
       };
-      return encodeCoordinatorRecord(keys, key, records.shareGroupCurrentMemberAssignmentValue, value);
+      return encodeCoordinatorRecord(keyMessage, key, records.shareGroupCurrentMemberAssignmentValue, value);
     }
     case 'states': {
-      const { shareGroupStatePartitionMetadataKey: keys } = records;
-      const value = record.states && statesValue(record.states);
-      return encodeCoordinatorRecord(keys, { groupId }, records.shareGroupStatePartitionMetadataValue, value);
+      const { shareGroupStatePartitionMetadataKey: keyMessage } = records;
+      const value = record.states && toStatesValue(record.states);
+      return encodeCoordinatorRecord(
+        keyMessage,
+        { groupId },
+        records.shareGroupStatePartitionMetadataValue,
+        value,
+      );
     }
   }
 }
@@ -120,32 +125,32 @@ export function decodeShareGroupRecord(
     }
     case records.shareGroupTargetAssignmentMetadataKey.key: {
       const { groupId } = decodeMessage(records.shareGroupTargetAssignmentMetadataKey, version, reader);
-      const read = readValue(records.shareGroupTargetAssignmentMetadataValue);
-      const record = { epoch: read?.assignmentEpoch ?? null, at: read?.assignmentTimestamp ?? 0 };
+      const decoded = readValue(records.shareGroupTargetAssignmentMetadataValue);
+      const record = { epoch: decoded?.assignmentEpoch ?? null, at: decoded?.assignmentTimestamp ?? 0 };
       return { groupId, record: { type: 'targets', ...record } };
     }
     case records.shareGroupTargetAssignmentMemberKey.key: {
-      const { shareGroupTargetAssignmentMemberKey: keys } = records;
-      const { groupId, memberId } = decodeMessage(keys, version, reader);
-      const read = readValue(records.shareGroupTargetAssignmentMemberValue);
-      const partitions = read && partitionSet(read.topicPartitions);
+      const { shareGroupTargetAssignmentMemberKey: keyMessage } = records;
+      const { groupId, memberId } = decodeMessage(keyMessage, version, reader);
+      const decoded = readValue(records.shareGroupTargetAssignmentMemberValue);
+      const partitions = decoded && partitionSet(decoded.topicPartitions);
       return { groupId, record: { type: 'target', memberId, partitions } };
     }
     case records.shareGroupCurrentMemberAssignmentKey.key: {
-      const { shareGroupCurrentMemberAssignmentKey: keys } = records;
-      const { groupId, memberId } = decodeMessage(keys, version, reader);
-      const read = readValue(records.shareGroupCurrentMemberAssignmentValue);
-      const assignment = read && {
-        epoch: read.memberEpoch,
-        previousEpoch: read.previousMemberEpoch,
-        partitions: partitionSet(read.assignedPartitions),
+      const { shareGroupCurrentMemberAssignmentKey: keyMessage } = records;
+      const { groupId, memberId } = decodeMessage(keyMessage, version, reader);
+      const decoded = readValue(records.shareGroupCurrentMemberAssignmentValue);
+      const assignment = decoded && {
+        epoch: decoded.memberEpoch,
+        previousEpoch: decoded.previousMemberEpoch,
+        partitions: partitionSet(decoded.assignedPartitions),
       };
       return { groupId, record: { type: 'assignment', memberId, assignment } };
     }
     case records.shareGroupStatePartitionMetadataKey.key: {
       const { groupId } = decodeMessage(records.shareGroupStatePartitionMetadataKey, version, reader);
-      const read = readValue(records.shareGroupStatePartitionMetadataValue);
-      return { groupId, record: { type: 'states', states: read && statesOf(read) } };
+      const decoded = readValue(records.shareGroupStatePartitionMetadataValue);
+      return { groupId, record: { type: 'states', states: decoded && fromStatesValue(decoded) } };
     }
     default:
       return undefined;
@@ -154,7 +159,7 @@ export function decodeShareGroupRecord(
 
 type StatesValue = Decoded<typeof records.shareGroupStatePartitionMetadataValue>;
 
-function statesValue({ initialized, deleting }: KeptStates): StatesValue {
+function toStatesValue({ initialized, deleting }: ShareStateMetadata): StatesValue {
   return {
     // Kafka's coordinator marks what it is about to initialize. Done twice, it does no harm.
     initializingTopics: [],
@@ -167,7 +172,7 @@ function statesValue({ initialized, deleting }: KeptStates): StatesValue {
   };
 }
 
-function statesOf({ initializedTopics, deletingTopics }: StatesValue): KeptStates {
+function fromStatesValue({ initializedTopics, deletingTopics }: StatesValue): ShareStateMetadata {
   return {
     initialized: new Map(
       initializedTopics.map(({ topicId, topicName: name, partitions }) => [topicId, { name, partitions }]),

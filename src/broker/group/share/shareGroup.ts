@@ -6,10 +6,10 @@ import type { CoordinatorRecord } from '../coordinatorLog.ts';
 import type { ModernGroupState } from '../modernGroup.ts';
 import {
   encodeShareGroupRecord,
-  type KeptStates,
   type ShareAssignment,
   type ShareGroupRecord,
   type ShareMemberMetadata,
+  type ShareStateMetadata,
 } from './records.ts';
 
 export interface ShareMember extends ShareAssignment {
@@ -25,7 +25,7 @@ const noMetadata: ShareMemberMetadata = {
   clientHost: '',
   subscribedTopicNames: [],
 };
-const noStates: KeptStates = { initialized: new Map(), deleting: new Map() };
+const noStates: ShareStateMetadata = { initialized: new Map(), deleting: new Map() };
 
 export class ShareGroup implements ModernGroupState<ShareGroup, ShareGroupRecord> {
   readonly kind = 'share';
@@ -38,7 +38,7 @@ export class ShareGroup implements ModernGroupState<ShareGroup, ShareGroupRecord
   readonly members: Map<string, ShareMember>;
   /** The target assignment by member ID. */
   readonly targets: Map<string, ReadonlySet<string>>;
-  states: KeptStates;
+  states: ShareStateMetadata;
 
   constructor(groupId: string, source?: ShareGroup) {
     this.groupId = groupId;

@@ -1,7 +1,7 @@
 /** A pending change to a share group, and the function that writes it and applies it to the shard. */
 import { ModernGroupChange, writeChange } from '../modernGroup.ts';
 import type { ShardState } from '../shardState.ts';
-import { tellStep } from '../stepEvents.ts';
+import { emitGroupEvents } from '../stepEvents.ts';
 import type { ShareGroupRecord } from './records.ts';
 import type { ShareGroup, ShareMember } from './shareGroup.ts';
 import { simpleAssignorName as assignorName } from './simpleAssignor.ts';
@@ -17,8 +17,8 @@ export function commitShareGroupChange(
   const { group: after, before, reason } = change;
   const apply = (): void => {
     shard.shareGroups.set(after.groupId, after);
-    const wishOf = ({ metadata }: ShareMember): string => String(metadata.subscribedTopicNames);
-    tellStep(shard, { before, after, reason, assignorName, wishOf });
+    const subscriptionKey = ({ metadata }: ShareMember): string => String(metadata.subscribedTopicNames);
+    emitGroupEvents(shard, { before, after, reason, assignorName, subscriptionKey });
   };
   writeChange(shard.log, change, apply, done);
 }

@@ -7,7 +7,7 @@ import { gather } from '../../gather.ts';
 import type { SharePartitionId } from '../../share/state/records.ts';
 import { isWritten } from '../coordinatorLog.ts';
 import type { ShardState } from '../shardState.ts';
-import type { KeptStates } from './records.ts';
+import type { ShareStateMetadata } from './records.ts';
 import type { ShareGroup } from './shareGroup.ts';
 import { commitShareGroupChange, ShareGroupChange } from './shareGroupChange.ts';
 
@@ -91,7 +91,7 @@ export function deleteShareStates(
     const partitions = states.initialized.get(topicId)?.partitions ?? all;
     return partitions.map((partition) => ({ groupId, topicId, partition }));
   });
-  const mark = ({ initialized, deleting }: KeptStates): KeptStates => ({
+  const mark = ({ initialized, deleting }: ShareStateMetadata): ShareStateMetadata => ({
     initialized: omitTopics(initialized, topicIds),
     deleting: new Map([
       ...deleting,
@@ -111,7 +111,7 @@ export function deleteShareStates(
           results.filter(({ errorCode }) => errorCode !== 0).map(({ id }) => id.topicId),
         );
         const removedIds = new Set([...topicIds].filter((id) => !failedTopicIds.has(id)));
-        const unmark = (current: KeptStates): KeptStates => ({
+        const unmark = (current: ShareStateMetadata): ShareStateMetadata => ({
           ...current,
           deleting: omitTopics(current.deleting, removedIds),
         });
@@ -149,7 +149,7 @@ function updateStates(
   shard: ShardState,
   groupId: string,
   group: ShareGroup,
-  next: (states: KeptStates) => KeptStates,
+  next: (states: ShareStateMetadata) => ShareStateMetadata,
   done: (error: number) => void,
 ): void {
   const groupChange = new ShareGroupChange(shard.shareGroups.get(groupId) ?? group);
@@ -179,9 +179,9 @@ function findUninitialized(
 
 function addInitialized(
   { topics }: ShardState,
-  { initialized, deleting }: KeptStates,
+  { initialized, deleting }: ShareStateMetadata,
   initializedIds: readonly SharePartitionId[],
-): KeptStates {
+): ShareStateMetadata {
   const next = new Map(initialized);
   for (const { topicId, partition } of initializedIds) {
     const partitions = new Set([...(next.get(topicId)?.partitions ?? []), partition]);

@@ -10,12 +10,12 @@ import { commitShareGroupChange, ShareGroupChange } from './shareGroupChange.ts'
 
 export const shareTimers: MemberTimers<ShareGroup, ShareGroupChange> = new MemberTimers({
   getGroups: ({ shareGroups }) => shareGroups,
-  removeMember: withoutMember,
+  removeMember: removeShareMember,
   commit: commitShareGroupChange,
 });
 
 /** Expects the next heartbeat within the session timeout. */
-export function expectShareMember(shard: ShardState, groupId: string, memberId: string): void {
+export function scheduleShareSessionTimeout(shard: ShardState, groupId: string, memberId: string): void {
   const timeoutMs = getNumericGroupConfig(shard.configs, groupId, 'share.session.timeout.ms');
   shareTimers.scheduleSessionTimeout(shard, groupId, memberId, timeoutMs);
 }
@@ -23,12 +23,12 @@ export function expectShareMember(shard: ShardState, groupId: string, memberId: 
 /** The log is read: members are expected to be heard of from now on. */
 export function startShareGroups(shard: ShardState): void {
   for (const { groupId, members } of shard.shareGroups.values()) {
-    for (const memberId of members.keys()) expectShareMember(shard, groupId, memberId);
+    for (const memberId of members.keys()) scheduleShareSessionTimeout(shard, groupId, memberId);
   }
 }
 
 /** The group without a member, in a new epoch: the others share its partitions with the next heartbeats. */
-export function withoutMember(group: ShareGroup, memberId: string): ShareGroupChange {
+export function removeShareMember(group: ShareGroup, memberId: string): ShareGroupChange {
   const change = new ShareGroupChange(group);
   change.write({ type: 'assignment', memberId, assignment: null });
   change.write({ type: 'target', memberId, partitions: null });

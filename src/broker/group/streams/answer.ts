@@ -5,14 +5,14 @@
 import { errorCodes } from '../../../protocol/errors.ts';
 import { getNumericGroupConfig } from '../groupConfigs.ts';
 import type { ShardState } from '../shardState.ts';
-import { concernsEndpoints, endpointsOf } from './endpoints.ts';
+import { affectsEndpoints, partitionsByEndpoint } from './endpoints.ts';
 import type { StreamsGroup } from './group.ts';
-import type { StreamsHeartbeat, StreamsHeartbeatResponse } from './heartbeat.ts';
+import type { StreamsHeartbeatRequest, StreamsHeartbeatResponse } from './heartbeat.ts';
 import type { StreamsMember } from './member.ts';
-import type { Step } from './memberStep.ts';
-import { areSame, hasAll, named } from './tasks.ts';
+import type { StreamsMemberUpdate } from './memberStep.ts';
+import { areTasksEqual, includesAllTasks, toTaskLists } from './tasks.ts';
 import { statusCodes } from './topicProblem.ts';
-import { rackTagsOf } from './topology.ts';
+import { getRackAwareTags } from './topology.ts';
 
 /**
  * Kafka's internal configs `group.streams.task.offset.interval.ms` and
@@ -22,31 +22,33 @@ const taskOffsetIntervalMs = 60_000;
 const acceptableRecoveryLag = 10_000;
 
 /** From this version on clients know the status MISSING_CLIENT_TAGS. */
-const firstWithTags = 1;
+const clientTagStatusVersion = 1;
 
-interface Answered {
-  readonly request: StreamsHeartbeat;
-  readonly step: Step;
+interface ResponseInputs {
+  readonly request: StreamsHeartbeatRequest;
+  readonly update: StreamsMemberUpdate;
   /** What there is to add about topics that are missing. */
-  readonly aboutTopics: string;
+  readonly topicCreationDetail: string;
 }
 
-export function answer(
+export function buildStreamsHeartbeatResponse(
   { configs, topics }: ShardState,
   group: StreamsGroup,
   apiVersion: number,
-  { request, step, aboutTopics }: Answered,
+  { request, update, topicCreationDetail }: ResponseInputs,
 ): StreamsHeartbeatResponse {
-  const { before, member, topology, owned } = step;
-  const { live, groupId } = group;
-  if (concernsEndpoints(before, member)) live.endpointEpoch += 1;
-  const knowsEndpoints = live.endpointEpoch === request.endpointInformationEpoch;
+  const { before, member, topology, owned } = update;
+  const { transient, groupId } = group;
+  if (affectsEndpoints(before, member)) transient.endpointEpoch += 1;
+  const knowsEndpoints = transient.endpointEpoch === request.endpointInformationEpoch;
   // Who comes with the epoch before, or without a task of its own, has not heard the last answer.
-  const isBehind = request.memberEpoch !== before.epoch || (owned !== null && !hasAll(owned, member.held));
-  const isTold = request.memberEpoch === 0 || isBehind || !areSame(before.held, member.held);
+  const isBehind =
+    request.memberEpoch !== before.epoch || (owned !== null && !includesAllTasks(owned, member.assigned));
+  const includesTasks =
+    request.memberEpoch === 0 || isBehind || !areTasksEqual(before.assigned, member.assigned);
   const status = [
-    ...groupStatus(group, step, aboutTopics),
-    ...(apiVersion >= firstWithTags ? tagStatus(rackTagsOf(configs, groupId), member) : []),
+    ...groupStatus(group, update, topicCreationDetail),
+    ...(apiVersion >= clientTagStatusVersion ? tagStatus(getRackAwareTags(configs, groupId), member) : []),
   ];
   return {
     errorCode: errorCodes.NONE,
@@ -56,39 +58,39 @@ export function answer(
     taskOffsetIntervalMs,
     acceptableRecoveryLag,
     status: status.map(([name, statusDetail]) => ({ statusCode: statusCodes[name], statusDetail })),
-    ...(isTold && named(member.held)),
-    endpointInformationEpoch: live.endpointEpoch,
-    partitionsByUserEndpoint: knowsEndpoints ? null : endpointsOf(group, topology, topics),
+    ...(includesTasks && toTaskLists(member.assigned)),
+    endpointInformationEpoch: transient.endpointEpoch,
+    partitionsByUserEndpoint: knowsEndpoints ? null : partitionsByEndpoint(group, topology, topics),
   };
 }
 
 type Status = readonly [name: keyof typeof statusCodes, detail: string];
 
 function* groupStatus(
-  { topology: known, live }: StreamsGroup,
-  { member, topology, delay }: Step,
-  aboutTopics: string,
+  { topology: groupTopology, transient }: StreamsGroup,
+  { member, topology, delayReason }: StreamsMemberUpdate,
+  topicCreationDetail: string,
 ): Generator<Status> {
   const { problem } = topology;
   const { topologyEpoch } = member.metadata;
-  if (known !== undefined && topologyEpoch < known.epoch) {
-    const why = `The member's topology epoch ${topologyEpoch} is behind the group's topology epoch ${known.epoch}.`;
-    yield ['staleTopology', why];
+  if (groupTopology !== undefined && topologyEpoch < groupTopology.epoch) {
+    const detail = `The member's topology epoch ${topologyEpoch} is behind the group's topology epoch ${groupTopology.epoch}.`;
+    yield ['staleTopology', detail];
   }
-  if (delay !== undefined) yield ['assignmentDelayed', delay];
-  if (problem !== undefined) yield [problem.status, problem.message + aboutTopics];
-  if (live.shutdownAskedBy !== undefined) {
-    const who = `Streams group member ${live.shutdownAskedBy}`;
-    const why = `${who} encountered a fatal error and requested a shutdown for the entire application.`;
-    yield ['shutdownApplication', why];
+  if (delayReason !== undefined) yield ['assignmentDelayed', delayReason];
+  if (problem !== undefined) yield [problem.status, problem.message + topicCreationDetail];
+  if (transient.shutdownRequestedBy !== undefined) {
+    const requester = `Streams group member ${transient.shutdownRequestedBy}`;
+    const detail = `${requester} encountered a fatal error and requested a shutdown for the entire application.`;
+    yield ['shutdownApplication', detail];
   }
 }
 
-function tagStatus(wanted: readonly string[], { metadata }: StreamsMember): readonly Status[] {
-  const missing = wanted.filter((tag) => !metadata.clientTags.some(({ key }) => key === tag));
+function tagStatus(requiredTags: readonly string[], { metadata }: StreamsMember): readonly Status[] {
+  const missing = requiredTags.filter((tag) => !metadata.clientTags.some(({ key }) => key === tag));
   if (missing.length === 0) return [];
-  const why =
+  const detail =
     `Missing required client tags for rack-aware standby assignment: [${missing.join(', ')}]. ` +
     "Configure them via 'client.tag.<tagKey>' in your Streams config.";
-  return [['missingClientTags', why]];
+  return [['missingClientTags', detail]];
 }

@@ -3,7 +3,7 @@
  * still to be created.
  */
 import type { TopicDirectory } from '../shardState.ts';
-import { type CountOf, decidePartitionCounts, sourcesOf } from './partitionCounts.ts';
+import { computePartitionCounts, type PartitionCountLookup, sourceTopicNames } from './partitionCounts.ts';
 import type { Topology } from './records.ts';
 import { TopicProblem } from './topicProblem.ts';
 
@@ -27,17 +27,23 @@ export interface ConfiguredTopology {
 
 /** @throws Refusal with STREAMS_INVALID_TOPOLOGY */
 export function configureTopology(topology: Topology, topics: TopicDirectory): ConfiguredTopology {
-  const existing: CountOf = (topic) => topics.partitionCount(topic) || undefined;
+  const existingCount: PartitionCountLookup = (topic) => topics.partitionCount(topic) || undefined;
   try {
-    checkSources(topology, existing);
-    const decided = decidePartitionCounts(topology, existing);
+    checkSources(topology, existingCount);
+    const computedCounts = computePartitionCounts(topology, existingCount);
     const subtopologies = new Map(
       topology.subtopologies
-        .toSorted((one, other) => (one.subtopologyId < other.subtopologyId ? -1 : 1))
-        .map((each) => [each.subtopologyId, configureSubtopology(each, existing, decided)] as const),
+        .toSorted((a, b) => (a.subtopologyId < b.subtopologyId ? -1 : 1))
+        .map(
+          (subtopology) =>
+            [
+              subtopology.subtopologyId,
+              configureSubtopology(subtopology, existingCount, computedCounts),
+            ] as const,
+        ),
     );
-    const missingTopics = findMissingTopics([...subtopologies.values()], existing);
-    const names = summary(missingTopics.map(({ name }) => name));
+    const missingTopics = findMissingTopics([...subtopologies.values()], existingCount);
+    const names = summarizeNames(missingTopics.map(({ name }) => name));
     const problem =
       missingTopics.length > 0
         ? new TopicProblem('missingInternalTopics', `Internal topics are missing: ${names}`)
@@ -51,60 +57,62 @@ export function configureTopology(topology: Topology, topics: TopicDirectory): C
 
 /** Every topic that the application cannot do without. */
 export function requiredTopics({ subtopologies }: Topology): readonly string[] {
-  const names = subtopologies.flatMap((each) => [
-    ...sourcesOf(each),
-    ...each.stateChangelogTopics.map(({ name }) => name),
+  const names = subtopologies.flatMap((subtopology) => [
+    ...sourceTopicNames(subtopology),
+    ...subtopology.stateChangelogTopics.map(({ name }) => name),
   ]);
   return [...new Set(names)].sort();
 }
 
-function checkSources({ subtopologies }: Topology, existing: CountOf): void {
+function checkSources({ subtopologies }: Topology, existingCount: PartitionCountLookup): void {
   const sources = new Set(subtopologies.flatMap(({ sourceTopics }) => sourceTopics));
-  const missing = [...sources].filter((topic) => existing(topic) === undefined).sort();
+  const missing = [...sources].filter((topic) => existingCount(topic) === undefined).sort();
   if (missing.length > 0) {
-    throw new TopicProblem('missingSourceTopics', `Source topics ${summary(missing)} are missing.`);
+    throw new TopicProblem('missingSourceTopics', `Source topics ${summarizeNames(missing)} are missing.`);
   }
 }
 
 function configureSubtopology(
   subtopology: Subtopology,
-  existing: CountOf,
-  decided: ReadonlyMap<string, number>,
+  existingCount: PartitionCountLookup,
+  computedCounts: ReadonlyMap<string, number>,
 ): ConfiguredSubtopology {
-  const counted = (topic: InternalTopic): InternalTopic => ({
+  const withPartitionCount = (topic: InternalTopic): InternalTopic => ({
     ...topic,
-    partitions: topic.partitions || (decided.get(topic.name) ?? 0),
+    partitions: topic.partitions || (computedCounts.get(topic.name) ?? 0),
   });
-  const counts = sourcesOf(subtopology).map((topic) => existing(topic) ?? decided.get(topic) ?? 0);
+  const counts = sourceTopicNames(subtopology).map(
+    (topic) => existingCount(topic) ?? computedCounts.get(topic) ?? 0,
+  );
   return {
     ...subtopology,
-    repartitionSourceTopics: subtopology.repartitionSourceTopics.map(counted),
-    stateChangelogTopics: subtopology.stateChangelogTopics.map(counted),
+    repartitionSourceTopics: subtopology.repartitionSourceTopics.map(withPartitionCount),
+    stateChangelogTopics: subtopology.stateChangelogTopics.map(withPartitionCount),
     tasks: Math.max(...counts),
   };
 }
 
 function findMissingTopics(
   subtopologies: readonly ConfiguredSubtopology[],
-  existing: CountOf,
+  existingCount: PartitionCountLookup,
 ): readonly InternalTopic[] {
   const internal = subtopologies.flatMap(({ repartitionSourceTopics, stateChangelogTopics }) => [
     ...repartitionSourceTopics,
     ...stateChangelogTopics,
   ]);
   for (const { name, partitions } of internal) {
-    const found = existing(name);
-    if (found === undefined || found === partitions) continue;
+    const actual = existingCount(name);
+    if (actual === undefined || actual === partitions) continue;
     throw new TopicProblem(
       'incorrectlyPartitionedTopics',
-      `Existing topic ${name} has different number of partitions: expected ${partitions}, found ${found}`,
+      `Existing topic ${name} has different number of partitions: expected ${partitions}, found ${actual}`,
     );
   }
-  const missing = internal.filter(({ name }) => existing(name) === undefined);
+  const missing = internal.filter(({ name }) => existingCount(name) === undefined);
   return [...new Map(missing.map((topic) => [topic.name, topic])).values()];
 }
 
-function summary(names: readonly string[]): string {
+function summarizeNames(names: readonly string[]): string {
   const shown = names.slice(0, 3).join(', ');
   return names.length > 3 ? `${shown} and ${names.length - 3} additional topics` : shown;
 }

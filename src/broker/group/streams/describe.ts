@@ -10,12 +10,12 @@ import { allGroupOperations } from '../describeGroups.ts';
 import type { ShardState, TopicDirectory } from '../shardState.ts';
 import { configureTopology } from './configuredTopology.ts';
 import type { StreamsGroup } from './group.ts';
-import { noStreamsGroup } from './join.ts';
+import { streamsGroupNotFound } from './join.ts';
 import type { StreamsMember } from './member.ts';
 import type { Topology } from './records.ts';
-import { assignorName } from './stickyAssignor.ts';
+import { stickyAssignorName } from './stickyAssignor.ts';
 import { noTaskOffsets } from './taskOffsets.ts';
-import { named } from './tasks.ts';
+import { toTaskLists } from './tasks.ts';
 
 export type DescribedStreamsGroup = Encodable<typeof streamsGroupDescribeApi.response>['groups'][number];
 type DescribedMember = DescribedStreamsGroup['members'][number];
@@ -36,7 +36,7 @@ export function describeStreamsGroup(
 ): DescribedStreamsGroup {
   const group = shard.streamsGroups.get(groupId);
   if (group === undefined) {
-    const { code, message } = noStreamsGroup(shard, groupId);
+    const { code, message } = streamsGroupNotFound(shard, groupId);
     return streamsGroupError(code, groupId, message);
   }
   const { notRequested, notStored } = descriptionStatus;
@@ -50,7 +50,7 @@ export function describeStreamsGroup(
     members: Array.from(group.members.values(), (member) => describeMember(group, member)),
     authorizedOperations: includeAuthorizedOperations ? allGroupOperations : operationsNotTold,
     topologyDescriptionStatus: includeTopologyDescription ? notStored : notRequested,
-    assignorName,
+    assignorName: stickyAssignorName,
   };
 }
 
@@ -67,26 +67,26 @@ export function streamsGroupError(
  */
 function describeTopology(topology: Topology, topics: TopicDirectory): DescribedTopology {
   const { problem, subtopologies } = configureTopology(topology, topics);
-  const told = problem === undefined ? [...(subtopologies?.values() ?? [])] : topology.subtopologies;
-  const byName = (one: { readonly name: string }, other: { readonly name: string }): number =>
-    one.name < other.name ? -1 : 1;
+  const described = problem === undefined ? [...(subtopologies?.values() ?? [])] : topology.subtopologies;
+  const byName = (a: { readonly name: string }, b: { readonly name: string }): number =>
+    a.name < b.name ? -1 : 1;
   return {
     epoch: topology.epoch,
-    subtopologies: told
-      .map((each) => ({
-        subtopologyId: each.subtopologyId,
-        sourceTopics: each.sourceTopics.toSorted(),
-        repartitionSinkTopics: each.repartitionSinkTopics.toSorted(),
-        stateChangelogTopics: each.stateChangelogTopics.toSorted(byName),
-        repartitionSourceTopics: each.repartitionSourceTopics.toSorted(byName),
+    subtopologies: described
+      .map((subtopology) => ({
+        subtopologyId: subtopology.subtopologyId,
+        sourceTopics: subtopology.sourceTopics.toSorted(),
+        repartitionSinkTopics: subtopology.repartitionSinkTopics.toSorted(),
+        stateChangelogTopics: subtopology.stateChangelogTopics.toSorted(byName),
+        repartitionSourceTopics: subtopology.repartitionSourceTopics.toSorted(byName),
       }))
-      .sort((one, other) => (one.subtopologyId < other.subtopologyId ? -1 : 1)),
+      .sort((a, b) => (a.subtopologyId < b.subtopologyId ? -1 : 1)),
   };
 }
 
 function describeMember(group: StreamsGroup, member: StreamsMember): DescribedMember {
-  const { memberId, metadata, epoch, held } = member;
-  const { reached, ends } = group.live.taskOffsets.get(memberId) ?? noTaskOffsets;
+  const { memberId, metadata, epoch, assigned } = member;
+  const { current, end } = group.transient.taskOffsets.get(memberId) ?? noTaskOffsets;
   const { instanceId, rackId, clientId, clientHost, topologyEpoch, processId, userEndpoint, clientTags } =
     metadata;
   return {
@@ -100,9 +100,9 @@ function describeMember(group: StreamsGroup, member: StreamsMember): DescribedMe
     processId,
     userEndpoint,
     clientTags,
-    taskOffsets: [...reached.values()],
-    taskEndOffsets: [...ends.values()],
-    assignment: named(held),
-    targetAssignment: named(group.target(memberId)),
+    taskOffsets: [...current.values()],
+    taskEndOffsets: [...end.values()],
+    assignment: toTaskLists(assigned),
+    targetAssignment: toTaskLists(group.target(memberId)),
   };
 }

@@ -7,50 +7,52 @@ import type { ConfiguredTopology } from './configuredTopology.ts';
 import type { StreamsGroup } from './group.ts';
 import type { StreamsHeartbeatResponse } from './heartbeat.ts';
 import type { StreamsMember } from './member.ts';
-import { sourcesOf } from './partitionCounts.ts';
-import { areSame, bySubtopology } from './tasks.ts';
+import { sourceTopicNames } from './partitionCounts.ts';
+import { areTasksEqual, groupBySubtopology } from './tasks.ts';
 
 type Endpoints = NonNullable<StreamsHeartbeatResponse['partitionsByUserEndpoint']>;
 type TopicPartitions = Endpoints[number]['activePartitions'];
 
 /** Whether others must hear of a member's step. */
-export function concernsEndpoints(before: StreamsMember, after: StreamsMember): boolean {
-  const [was, is] = [before.metadata.userEndpoint, after.metadata.userEndpoint];
+export function affectsEndpoints(before: StreamsMember, after: StreamsMember): boolean {
+  const [oldEndpoint, newEndpoint] = [before.metadata.userEndpoint, after.metadata.userEndpoint];
   return (
-    was?.host !== is?.host || was?.port !== is?.port || (is !== null && !areSame(before.held, after.held))
+    oldEndpoint?.host !== newEndpoint?.host ||
+    oldEndpoint?.port !== newEndpoint?.port ||
+    (newEndpoint !== null && !areTasksEqual(before.assigned, after.assigned))
   );
 }
 
 /** One entry for each member that has an endpoint. */
-export function endpointsOf(
+export function partitionsByEndpoint(
   { members }: StreamsGroup,
   topology: ConfiguredTopology,
   topics: TopicDirectory,
 ): Endpoints {
-  return [...members.values()].flatMap(({ metadata, held }) => {
+  return [...members.values()].flatMap(({ metadata, assigned }) => {
     const { userEndpoint } = metadata;
     if (userEndpoint === null) return [];
     return {
       userEndpoint,
-      activePartitions: partitionsOf(held.active.keys(), topology, topics),
-      standbyPartitions: partitionsOf(held.standby, topology, topics),
+      activePartitions: sourcePartitions(assigned.active.keys(), topology, topics),
+      standbyPartitions: sourcePartitions(assigned.standby, topology, topics),
     };
   });
 }
 
 /** What the tasks read: a topic of a subtopology may have fewer partitions than it has tasks. */
-function partitionsOf(
+function sourcePartitions(
   tasks: Iterable<string>,
   { subtopologies }: ConfiguredTopology,
   topics: TopicDirectory,
 ): TopicPartitions {
-  return bySubtopology(tasks).flatMap(({ subtopologyId, partitions }) => {
+  return groupBySubtopology(tasks).flatMap(({ subtopologyId, partitions }) => {
     const subtopology = subtopologies?.get(subtopologyId);
-    return (subtopology === undefined ? [] : sourcesOf(subtopology))
+    return (subtopology === undefined ? [] : sourceTopicNames(subtopology))
       .map((topic) => ({
         topic,
         partitions: partitions.filter((partition) => topics.hasPartition(topic, partition)),
       }))
-      .filter((read) => read.partitions.length > 0);
+      .filter((source) => source.partitions.length > 0);
   });
 }

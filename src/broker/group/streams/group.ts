@@ -1,13 +1,18 @@
 /**
  * The state of one group of Kafka Streams (KIP-1071), as its records tell it: what the application consists
  * of, who is in the group, what each member has and what each shall have. Only records change it, but for
- * `live`.
+ * `transient`.
  */
 import { partitionKey } from '../../partitionKey.ts';
 import type { CoordinatorRecord } from '../coordinatorLog.ts';
 import type { ModernGroupState } from '../modernGroup.ts';
-import { newMember, nothingAssigned, type StreamsMember } from './member.ts';
-import { encodeRecord, type GroupFacts, type StreamsGroupRecord, type Topology } from './records.ts';
+import { emptyAssignment, newStreamsMember, type StreamsMember } from './member.ts';
+import {
+  encodeStreamsGroupRecord,
+  type StreamsGroupMetadata,
+  type StreamsGroupRecord,
+  type Topology,
+} from './records.ts';
 import type { TaskOffsets } from './taskOffsets.ts';
 import { noTasks, type Tasks } from './tasks.ts';
 
@@ -15,15 +20,15 @@ import { noTasks, type Tasks } from './tasks.ts';
 type StreamsGroupState = 'Empty' | 'NotReady' | 'Assigning' | 'Reconciling' | 'Stable';
 
 /** What no record tells: the next coordinator begins without it. */
-interface LiveState {
+interface TransientState {
   /** The member on whose wish all shall stop; until the group is empty. */
-  shutdownAskedBy: string | undefined;
+  shutdownRequestedBy: string | undefined;
   /** It grows whenever members must hear anew who answers interactive queries where. */
   endpointEpoch: number;
   readonly taskOffsets: Map<string, TaskOffsets>;
 }
 
-const firstFacts: GroupFacts = {
+const initialMetadata: StreamsGroupMetadata = {
   epoch: 1,
   metadataHash: 0,
   validatedTopologyEpoch: -1,
@@ -36,30 +41,34 @@ export class StreamsGroup implements ModernGroupState<StreamsGroup, StreamsGroup
   readonly kind = 'streams';
   readonly protocolType = 'streams';
   readonly groupId: string;
-  facts: GroupFacts;
+  metadata: StreamsGroupMetadata;
   topology: Topology | undefined;
   /** For which epoch the targets were made, and when; 0 = nobody has asked for any yet. */
   targetEpoch: number;
-  targetsMadeAt: number;
+  assignmentTimestamp: number;
   readonly members: Map<string, StreamsMember>;
   /** What each member shall have, by member id. */
   readonly #targets: Map<string, Tasks>;
-  readonly live: LiveState;
+  readonly transient: TransientState;
 
-  constructor(groupId: string, before?: StreamsGroup) {
+  constructor(groupId: string, source?: StreamsGroup) {
     this.groupId = groupId;
-    this.facts = before?.facts ?? firstFacts;
-    this.topology = before?.topology;
-    this.targetEpoch = before?.targetEpoch ?? firstFacts.epoch;
-    this.targetsMadeAt = before?.targetsMadeAt ?? 0;
-    this.members = new Map(before?.members);
-    this.#targets = new Map(before?.targets);
-    this.live = before?.live ?? { shutdownAskedBy: undefined, endpointEpoch: 0, taskOffsets: new Map() };
+    this.metadata = source?.metadata ?? initialMetadata;
+    this.topology = source?.topology;
+    this.targetEpoch = source?.targetEpoch ?? initialMetadata.epoch;
+    this.assignmentTimestamp = source?.assignmentTimestamp ?? 0;
+    this.members = new Map(source?.members);
+    this.#targets = new Map(source?.targets);
+    this.transient = source?.transient ?? {
+      shutdownRequestedBy: undefined,
+      endpointEpoch: 0,
+      taskOffsets: new Map(),
+    };
   }
 
   /** It grows with every change that calls for another assignment. */
   get epoch(): number {
-    return this.facts.epoch;
+    return this.metadata.epoch;
   }
 
   get targets(): ReadonlyMap<string, Tasks> {
@@ -68,12 +77,12 @@ export class StreamsGroup implements ModernGroupState<StreamsGroup, StreamsGroup
 
   get state(): StreamsGroupState {
     if (this.members.size === 0) return 'Empty';
-    if (this.topology?.epoch !== this.facts.validatedTopologyEpoch) return 'NotReady';
+    if (this.topology?.epoch !== this.metadata.validatedTopologyEpoch) return 'NotReady';
     if (this.epoch > this.targetEpoch) return 'Assigning';
-    const isDone = [...this.members.values()].every(
+    const isReconciled = [...this.members.values()].every(
       ({ state, epoch }) => state === 'stable' && epoch === this.targetEpoch,
     );
-    return isDone ? 'Stable' : 'Reconciling';
+    return isReconciled ? 'Stable' : 'Reconciling';
   }
 
   target(memberId: string): Tasks {
@@ -85,7 +94,7 @@ export class StreamsGroup implements ModernGroupState<StreamsGroup, StreamsGroup
   }
 
   /** The subtopology that reads a topic; each topic belongs to one. */
-  readerOf(topic: string): string | undefined {
+  findSubtopologyId(topic: string): string | undefined {
     return this.topology?.subtopologies.find(
       ({ sourceTopics, repartitionSourceTopics }) =>
         sourceTopics.includes(topic) || repartitionSourceTopics.some(({ name }) => name === topic),
@@ -93,16 +102,16 @@ export class StreamsGroup implements ModernGroupState<StreamsGroup, StreamsGroup
   }
 
   isSubscribedTo(topic: string): boolean {
-    return this.members.size > 0 && this.readerOf(topic) !== undefined;
+    return this.members.size > 0 && this.findSubtopologyId(topic) !== undefined;
   }
 
   assignmentEpochFor(
-    { held, revoking }: StreamsMember,
+    { assigned, pendingRevocation }: StreamsMember,
     { name }: { readonly name: string },
     partition: number,
   ): number | undefined {
-    const task = partitionKey(this.readerOf(name) ?? '', partition);
-    return held.active.get(task) ?? revoking.active.get(task);
+    const task = partitionKey(this.findSubtopologyId(name) ?? '', partition);
+    return assigned.active.get(task) ?? pendingRevocation.active.get(task);
   }
 
   usesClassicProtocol(): boolean {
@@ -114,18 +123,18 @@ export class StreamsGroup implements ModernGroupState<StreamsGroup, StreamsGroup
   }
 
   get epochRecord(): StreamsGroupRecord {
-    return { type: 'group', facts: this.facts };
+    return { type: 'group', metadata: this.metadata };
   }
 
   encode(record: StreamsGroupRecord): CoordinatorRecord {
-    return encodeRecord(this.groupId, record);
+    return encodeStreamsGroupRecord(this.groupId, record);
   }
 
   /** What ends it, once it has no members. */
   get tombstones(): readonly CoordinatorRecord[] {
     return [
       this.encode({ type: 'targets', epoch: null, at: 0 }),
-      this.encode({ type: 'group', facts: null }),
+      this.encode({ type: 'group', metadata: null }),
       this.encode({ type: 'topology', topology: null }),
     ];
   }
@@ -134,14 +143,14 @@ export class StreamsGroup implements ModernGroupState<StreamsGroup, StreamsGroup
   apply(record: StreamsGroupRecord): void {
     switch (record.type) {
       case 'group':
-        this.facts = record.facts ?? firstFacts;
+        this.metadata = record.metadata ?? initialMetadata;
         break;
       case 'topology':
         this.topology = record.topology ?? undefined;
         break;
       case 'targets':
-        this.targetEpoch = record.epoch ?? firstFacts.epoch;
-        this.targetsMadeAt = record.at;
+        this.targetEpoch = record.epoch ?? initialMetadata.epoch;
+        this.assignmentTimestamp = record.at;
         break;
       case 'target':
         if (record.tasks === null) this.#targets.delete(record.memberId);
@@ -155,7 +164,7 @@ export class StreamsGroup implements ModernGroupState<StreamsGroup, StreamsGroup
       case 'assignment':
         // What a member has may be told after the member is gone, when the log was compacted.
         if (record.assignment !== null || this.members.has(record.memberId)) {
-          const assignment = record.assignment ?? nothingAssigned;
+          const assignment = record.assignment ?? emptyAssignment;
           this.members.set(record.memberId, { ...this.#member(record.memberId), ...assignment });
         }
         break;
@@ -163,6 +172,6 @@ export class StreamsGroup implements ModernGroupState<StreamsGroup, StreamsGroup
   }
 
   #member(memberId: string): StreamsMember {
-    return this.members.get(memberId) ?? newMember(memberId);
+    return this.members.get(memberId) ?? newStreamsMember(memberId);
   }
 }

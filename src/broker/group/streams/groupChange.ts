@@ -1,34 +1,38 @@
 /** One step of a streams group, and what it means for the shard that the group has taken it. */
 import { ModernGroupChange, writeChange } from '../modernGroup.ts';
 import type { ShardState } from '../shardState.ts';
-import { tellStep } from '../stepEvents.ts';
+import { emitGroupEvents } from '../stepEvents.ts';
 import type { StreamsGroup } from './group.ts';
 import type { StreamsGroupRecord } from './records.ts';
-import { assignorName } from './stickyAssignor.ts';
+import { stickyAssignorName } from './stickyAssignor.ts';
 
-export class GroupChange extends ModernGroupChange<StreamsGroup, StreamsGroupRecord> {}
+export class StreamsGroupChange extends ModernGroupChange<StreamsGroup, StreamsGroupRecord> {}
 
 /** Writes the records; `done` is called when they are committed, or with the log's error. */
-export function carryOut(shard: ShardState, change: GroupChange, done: (error: number) => void): void {
+export function commitStreamsGroupChange(
+  shard: ShardState,
+  change: StreamsGroupChange,
+  done: (error: number) => void,
+): void {
   const { group, before } = change;
-  const keep = (): void => {
+  const apply = (): void => {
     // A classic group of that name has no members: its end stands before the first record.
     shard.groups.delete(group.groupId);
     shard.streamsGroups.set(group.groupId, group);
-    if (group.members.size === 0) group.live.shutdownAskedBy = undefined;
-    tellStep(shard, {
+    if (group.members.size === 0) group.transient.shutdownRequestedBy = undefined;
+    emitGroupEvents(shard, {
       before,
       after: group,
       reason: change.reason,
-      assignorName,
-      wishOf: ({ metadata }) => String(metadata.topologyEpoch),
+      assignorName: stickyAssignorName,
+      subscriptionKey: ({ metadata }) => String(metadata.topologyEpoch),
     });
   };
-  writeChange(shard.log, change, keep, done);
+  writeChange(shard.log, change, apply, done);
 }
 
 /** Ends all that the log says of a member. */
-export function forgetMember(change: GroupChange, memberId: string): void {
+export function writeMemberTombstones(change: StreamsGroupChange, memberId: string): void {
   change.write({ type: 'assignment', memberId, assignment: null });
   change.write({ type: 'target', memberId, tasks: null });
   change.write({ type: 'member', memberId, metadata: null });

@@ -10,43 +10,45 @@ import { refusalOf } from '../../controller/refusal.ts';
 import { toCoordinatorError } from '../errorResponses.ts';
 import type { Respond } from '../messageTypes.ts';
 import type { RequestContext, ShardState } from '../shardState.ts';
-import { answer } from './answer.ts';
-import { carryOut } from './groupChange.ts';
-import { checkHeartbeat } from './heartbeatChecks.ts';
-import { openGroup } from './join.ts';
-import { leave } from './leave.ts';
-import { takeStep } from './memberStep.ts';
+import { buildStreamsHeartbeatResponse } from './answer.ts';
+import { commitStreamsGroupChange } from './groupChange.ts';
+import { checkStreamsHeartbeat } from './heartbeatChecks.ts';
+import { getOrCreateStreamsGroup } from './join.ts';
+import { handleStreamsLeave } from './leave.ts';
+import { updateStreamsMember } from './memberStep.ts';
 import { createMissingTopics } from './missingTopics.ts';
-import { expectMember, expectRevocation } from './timeouts.ts';
+import { scheduleSessionTimeout, updateRevocationTimeout } from './timeouts.ts';
 
-export type StreamsHeartbeat = Decoded<typeof streamsGroupHeartbeatApi.request>;
+export type StreamsHeartbeatRequest = Decoded<typeof streamsGroupHeartbeatApi.request>;
 export type StreamsHeartbeatResponse = Encodable<typeof streamsGroupHeartbeatApi.response>;
 
 /** The answer to a heartbeat that is wrong by itself, whatever the group. */
-export function heartbeatRefusal(request: StreamsHeartbeat): StreamsHeartbeatResponse | undefined {
-  return refusing(() => checkHeartbeat(request));
+export function validateStreamsHeartbeat(
+  request: StreamsHeartbeatRequest,
+): StreamsHeartbeatResponse | undefined {
+  return catchAsResponse(() => checkStreamsHeartbeat(request));
 }
 
 /** Answers when what the heartbeat has changed is committed. */
 export function streamsHeartbeat(
   shard: ShardState,
-  request: StreamsHeartbeat,
+  request: StreamsHeartbeatRequest,
   context: RequestContext,
   respond: Respond<StreamsHeartbeatResponse>,
 ): void {
-  const refused = refusing(() => {
-    if (request.memberEpoch < 0) leave(shard, request, respond);
-    else stay(shard, request, context, respond);
+  const errorResponse = catchAsResponse(() => {
+    if (request.memberEpoch < 0) handleStreamsLeave(shard, request, respond);
+    else joinOrUpdate(shard, request, context, respond);
   });
-  if (refused !== undefined) respond(refused);
+  if (errorResponse !== undefined) respond(errorResponse);
 }
 
-function refusing(work: () => void): StreamsHeartbeatResponse | undefined {
-  const refusal = refusalOf(work);
-  return refusal && heartbeatError(refusal.code, refusal.message);
+function catchAsResponse(action: () => void): StreamsHeartbeatResponse | undefined {
+  const error = refusalOf(action);
+  return error && streamsHeartbeatError(error.code, error.message);
 }
 
-export function heartbeatError(
+export function streamsHeartbeatError(
   errorCode: number,
   errorMessage: string | null = null,
 ): StreamsHeartbeatResponse {
@@ -62,25 +64,30 @@ export function heartbeatError(
   };
 }
 
-function stay(
+function joinOrUpdate(
   shard: ShardState,
-  request: StreamsHeartbeat,
+  request: StreamsHeartbeatRequest,
   context: RequestContext,
   respond: Respond<StreamsHeartbeatResponse>,
 ): void {
   const { groupId, memberId } = request;
-  const change = openGroup(shard, request);
-  const step = takeStep(shard, change, request, context);
-  const { before, member, topology } = step;
-  const aboutTopics = createMissingTopics(shard, groupId, topology.missingTopics, context);
-  const told = answer(shard, change.group, context.apiVersion, { request, step, aboutTopics });
-  carryOut(shard, change, (error) => {
+  const change = getOrCreateStreamsGroup(shard, request);
+  const update = updateStreamsMember(shard, change, request, context);
+  const { before, member, topology } = update;
+  const topicCreationDetail = createMissingTopics(shard, groupId, topology.missingTopics, context);
+  const response = buildStreamsHeartbeatResponse(shard, change.group, context.apiVersion, {
+    request,
+    update,
+    topicCreationDetail,
+  });
+  commitStreamsGroupChange(shard, change, (error) => {
     const code = toCoordinatorError(error);
-    respond(code === errorCodes.NONE ? told : heartbeatError(code));
+    respond(code === errorCodes.NONE ? response : streamsHeartbeatError(code));
   });
   // A member that the log did not take is none.
   if (shard.streamsGroups.get(groupId)?.members.has(memberId) !== true) return;
-  expectMember(shard, groupId, memberId);
-  const hasMoved = member.state !== before.state || member.revoking !== before.revoking;
-  if (hasMoved) expectRevocation(shard, groupId, member);
+  scheduleSessionTimeout(shard, groupId, memberId);
+  const hasRevocationChanged =
+    member.state !== before.state || member.pendingRevocation !== before.pendingRevocation;
+  if (hasRevocationChanged) updateRevocationTimeout(shard, groupId, member);
 }

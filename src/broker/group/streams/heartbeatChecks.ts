@@ -6,12 +6,12 @@ import { isInternalTopic } from '../../internalTopics.ts';
 import { staticLeaveEpoch } from '../memberChecks.ts';
 import { checkHeartbeatIds, throwInvalidRequestIf } from '../requestChecks.ts';
 import type { ConfiguredTopology } from './configuredTopology.ts';
-import type { StreamsHeartbeat } from './heartbeat.ts';
+import type { StreamsHeartbeatRequest } from './heartbeat.ts';
 import type { Topology } from './records.ts';
-import { namedTopics } from './topology.ts';
+import { topologyTopicNames } from './topology.ts';
 
 /** @throws Refusal with INVALID_REQUEST or STREAMS_INVALID_TOPOLOGY */
-export function checkHeartbeat(request: StreamsHeartbeat): void {
+export function checkStreamsHeartbeat(request: StreamsHeartbeatRequest): void {
   const { instanceId, memberEpoch, topology, activeTasks, standbyTasks, warmupTasks } = request;
   if (topology !== null) checkTopics(topology);
   checkHeartbeatIds(request);
@@ -21,15 +21,18 @@ export function checkHeartbeat(request: StreamsHeartbeat): void {
     memberEpoch < staticLeaveEpoch,
     `MemberEpoch is ${memberEpoch}, but must be greater than or equal to ${staticLeaveEpoch}.`,
   );
-  const told = [activeTasks, standbyTasks, warmupTasks].filter((tasks) => tasks !== null).length;
-  throwInvalidRequestIf(told === 1 || told === 2, 'If one task-type is non-null, all must be non-null.');
+  const taskListCount = [activeTasks, standbyTasks, warmupTasks].filter((tasks) => tasks !== null).length;
+  throwInvalidRequestIf(
+    taskListCount === 1 || taskListCount === 2,
+    'If one task-type is non-null, all must be non-null.',
+  );
   throwInvalidRequestIf(
     memberEpoch !== 0 && topology !== null,
     'Topology can only be provided when (re-)joining.',
   );
 }
 
-function checkJoin(request: StreamsHeartbeat): void {
+function checkJoin(request: StreamsHeartbeatRequest): void {
   const { rebalanceTimeoutMs, activeTasks, standbyTasks, warmupTasks, topology } = request;
   throwInvalidRequestIf(rebalanceTimeoutMs === -1, 'RebalanceTimeoutMs must be provided in first request.');
   throwInvalidRequestIf(activeTasks?.length !== 0, 'ActiveTasks must be empty when (re-)joining.');
@@ -51,7 +54,7 @@ function checkJoin(request: StreamsHeartbeat): void {
 }
 
 function checkTopics({ subtopologies }: Pick<Topology, 'subtopologies'>): void {
-  const names = namedTopics({ subtopologies });
+  const names = topologyTopicNames({ subtopologies });
   const internal = names.filter(isInternalTopic);
   const illegal = names.filter((name) => illegalTopicNameReason(name) !== undefined);
   if (internal.length > 0) {
@@ -61,28 +64,31 @@ function checkTopics({ subtopologies }: Pick<Topology, 'subtopologies'>): void {
     );
   }
   if (illegal.length > 0) {
-    const why = `Topic names ${illegal.join()} are not valid topic names.`;
-    throw new Refusal(errorCodes.STREAMS_INVALID_TOPOLOGY, why);
+    const message = `Topic names ${illegal.join()} are not valid topic names.`;
+    throw new Refusal(errorCodes.STREAMS_INVALID_TOPOLOGY, message);
   }
   const hasPatterns = subtopologies.some(({ sourceTopicRegex }) => sourceTopicRegex.length > 0);
   throwInvalidRequestIf(hasPatterns, 'Regular expressions for source topics are not supported yet.');
 }
 
 /** @throws Refusal with INVALID_REQUEST when a member has tasks that there are not */
-export function checkTasks({ subtopologies, problem }: ConfiguredTopology, request: StreamsHeartbeat): void {
+export function checkTasks(
+  { subtopologies, problem }: ConfiguredTopology,
+  request: StreamsHeartbeatRequest,
+): void {
   if (problem !== undefined) return;
   const { activeTasks, standbyTasks, warmupTasks } = request;
-  const told = [activeTasks, standbyTasks, warmupTasks].flatMap((tasks) => tasks ?? []);
-  for (const { subtopologyId, partitions } of told) {
+  const reportedTasks = [activeTasks, standbyTasks, warmupTasks].flatMap((tasks) => tasks ?? []);
+  for (const { subtopologyId, partitions } of reportedTasks) {
     const tasks = subtopologies?.get(subtopologyId)?.tasks;
     throwInvalidRequestIf(
       tasks === undefined,
       `Subtopology ${subtopologyId} does not exist in the topology.`,
     );
-    const wrong = partitions.find((partition) => partition < 0 || partition >= (tasks ?? 0));
+    const invalidPartition = partitions.find((partition) => partition < 0 || partition >= (tasks ?? 0));
     throwInvalidRequestIf(
-      wrong !== undefined,
-      `Task ${wrong} for subtopology ${subtopologyId} is invalid. Number of tasks for this subtopology: ${tasks}`,
+      invalidPartition !== undefined,
+      `Task ${invalidPartition} for subtopology ${subtopologyId} is invalid. Number of tasks for this subtopology: ${tasks}`,
     );
   }
 }

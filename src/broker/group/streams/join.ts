@@ -15,30 +15,35 @@ import {
 } from '../memberChecks.ts';
 import type { ShardState } from '../shardState.ts';
 import { StreamsGroup } from './group.ts';
-import { forgetMember, GroupChange } from './groupChange.ts';
-import type { StreamsHeartbeat } from './heartbeat.ts';
-import { newMember, type StreamsMember } from './member.ts';
+import { StreamsGroupChange, writeMemberTombstones } from './groupChange.ts';
+import type { StreamsHeartbeatRequest } from './heartbeat.ts';
+import { newStreamsMember, type StreamsMember } from './member.ts';
 import type { Tasks } from './tasks.ts';
 
 /** @throws Refusal with GROUP_ID_NOT_FOUND or GROUP_MAX_SIZE_REACHED */
-export function openGroup(shard: ShardState, request: StreamsHeartbeat): GroupChange {
+export function getOrCreateStreamsGroup(
+  shard: ShardState,
+  request: StreamsHeartbeatRequest,
+): StreamsGroupChange {
   const { groupId, memberEpoch } = request;
-  const known = findGroup(shard, groupId);
-  if (known?.kind === 'streams') {
-    if (memberEpoch === 0) checkSize(known, request, shard.configs.streamsMaxSize);
-    return new GroupChange(known);
+  const existing = findGroup(shard, groupId);
+  if (existing?.kind === 'streams') {
+    if (memberEpoch === 0) checkSize(existing, request, shard.configs.streamsMaxSize);
+    return new StreamsGroupChange(existing);
   }
-  if (memberEpoch === 0 && known === undefined) return new GroupChange(new StreamsGroup(groupId));
-  if (memberEpoch === 0 && known?.kind === 'classic' && known.state === 'Empty') {
-    return new GroupChange(new StreamsGroup(groupId), groupTombstones(known));
+  if (memberEpoch === 0 && existing === undefined) return new StreamsGroupChange(new StreamsGroup(groupId));
+  if (memberEpoch === 0 && existing?.kind === 'classic' && existing.state === 'Empty') {
+    return new StreamsGroupChange(new StreamsGroup(groupId), groupTombstones(existing));
   }
-  throw noStreamsGroup(shard, groupId);
+  throw streamsGroupNotFound(shard, groupId);
 }
 
-export function noStreamsGroup(shard: ShardState, groupId: string): Refusal {
-  const isOther = findGroup(shard, groupId) !== undefined;
-  const why = isOther ? `Group ${groupId} is not a streams group.` : `Streams group ${groupId} not found.`;
-  return new Refusal(errorCodes.GROUP_ID_NOT_FOUND, why);
+export function streamsGroupNotFound(shard: ShardState, groupId: string): Refusal {
+  const hasOtherType = findGroup(shard, groupId) !== undefined;
+  const message = hasOtherType
+    ? `Group ${groupId} is not a streams group.`
+    : `Streams group ${groupId} not found.`;
+  return new Refusal(errorCodes.GROUP_ID_NOT_FOUND, message);
 }
 
 /**
@@ -46,33 +51,42 @@ export function noStreamsGroup(shard: ShardState, groupId: string): Refusal {
  * @param owned what it says it has; null when it did not say
  * @throws Refusal with UNKNOWN_MEMBER_ID, FENCED_MEMBER_EPOCH, UNRELEASED_INSTANCE_ID or FENCED_INSTANCE_ID
  */
-export function memberOf(change: GroupChange, coming: MemberRequester, owned: Tasks | null): StreamsMember {
-  const { memberId, memberEpoch, instanceId } = coming;
+export function getOrCreateStreamsMember(
+  change: StreamsGroupChange,
+  requester: MemberRequester,
+  owned: Tasks | null,
+): StreamsMember {
+  const { memberId, memberEpoch, instanceId } = requester;
   const { group } = change;
-  const joins = memberEpoch === 0;
-  const known = instanceId === null ? group.members.get(memberId) : group.staticMember(instanceId);
-  if (known === undefined) {
-    if (joins) return newMember(memberId);
-    throw unknownMemberError(group.groupId, coming);
+  const isJoining = memberEpoch === 0;
+  const existing = instanceId === null ? group.members.get(memberId) : group.staticMember(instanceId);
+  if (existing === undefined) {
+    if (isJoining) return newStreamsMember(memberId);
+    throw unknownMemberError(group.groupId, requester);
   }
-  if (joins && known.memberId !== memberId) return replaceStaticMember(change, known, coming);
-  checkInstanceId(known, coming);
-  checkMemberEpoch('streams', known, coming, () => hasOnlyItsOwn(known, owned));
-  return known;
+  if (isJoining && existing.memberId !== memberId) return replaceStaticMember(change, existing, requester);
+  checkInstanceId(existing, requester);
+  checkMemberEpoch('streams', existing, requester, () => ownsOnlyAssignedTasks(existing, owned));
+  return existing;
 }
 
-function checkSize(group: StreamsGroup, { memberId, instanceId }: StreamsHeartbeat, maxSize: number): void {
-  const isBack = instanceId !== null && group.staticMember(instanceId) !== undefined;
-  if (group.members.size < maxSize || group.members.has(memberId) || isBack) return;
-  const why = `The streams group has reached its maximum capacity of ${maxSize} members.`;
-  throw new Refusal(errorCodes.GROUP_MAX_SIZE_REACHED, why);
+function checkSize(
+  group: StreamsGroup,
+  { memberId, instanceId }: StreamsHeartbeatRequest,
+  maxSize: number,
+): void {
+  const isReturningStaticMember = instanceId !== null && group.staticMember(instanceId) !== undefined;
+  if (group.members.size < maxSize || group.members.has(memberId) || isReturningStaticMember) return;
+  const message = `The streams group has reached its maximum capacity of ${maxSize} members.`;
+  throw new Refusal(errorCodes.GROUP_MAX_SIZE_REACHED, message);
 }
 
-function hasOnlyItsOwn({ held }: StreamsMember, owned: Tasks | null): boolean {
+function ownsOnlyAssignedTasks({ assigned }: StreamsMember, owned: Tasks | null): boolean {
   if (owned === null) return false;
   const { active, standby } = owned;
   return (
-    [...active].every((task) => held.active.has(task)) && [...standby].every((task) => held.standby.has(task))
+    [...active].every((task) => assigned.active.has(task)) &&
+    [...standby].every((task) => assigned.standby.has(task))
   );
 }
 
@@ -81,15 +95,15 @@ function hasOnlyItsOwn({ held }: StreamsMember, owned: Tasks | null): boolean {
  * goes.
  */
 function replaceStaticMember(
-  change: GroupChange,
-  known: StreamsMember,
-  coming: MemberRequester,
+  change: StreamsGroupChange,
+  existing: StreamsMember,
+  requester: MemberRequester,
 ): StreamsMember {
-  if (known.epoch !== staticLeaveEpoch) throw unreleasedInstanceError(known, coming);
-  const { memberId } = coming;
-  const tasks = change.group.target(known.memberId);
-  forgetMember(change, known.memberId);
-  const member: StreamsMember = { ...known, memberId, epoch: 0, previousEpoch: 0 };
+  if (existing.epoch !== staticLeaveEpoch) throw unreleasedInstanceError(existing, requester);
+  const { memberId } = requester;
+  const tasks = change.group.target(existing.memberId);
+  writeMemberTombstones(change, existing.memberId);
+  const member: StreamsMember = { ...existing, memberId, epoch: 0, previousEpoch: 0 };
   change.write({ type: 'member', memberId, metadata: member.metadata });
   change.write({ type: 'target', memberId, tasks });
   change.write({ type: 'assignment', memberId, assignment: member });

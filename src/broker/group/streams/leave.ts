@@ -3,35 +3,39 @@ import { toCoordinatorError } from '../errorResponses.ts';
 import { checkInstanceId, staticLeaveEpoch, unknownMemberError } from '../memberChecks.ts';
 import type { Respond } from '../messageTypes.ts';
 import type { ShardState } from '../shardState.ts';
-import { carryOut, GroupChange } from './groupChange.ts';
-import { heartbeatError, type StreamsHeartbeat, type StreamsHeartbeatResponse } from './heartbeat.ts';
-import { noStreamsGroup } from './join.ts';
-import { nothingHeld } from './tasks.ts';
-import { streamsTimers, withoutMember } from './timeouts.ts';
+import { commitStreamsGroupChange, StreamsGroupChange } from './groupChange.ts';
+import {
+  type StreamsHeartbeatRequest,
+  type StreamsHeartbeatResponse,
+  streamsHeartbeatError,
+} from './heartbeat.ts';
+import { streamsGroupNotFound } from './join.ts';
+import { noAssignedTasks } from './tasks.ts';
+import { removeStreamsMember, streamsTimers } from './timeouts.ts';
 
 /** @throws Refusal with GROUP_ID_NOT_FOUND, UNKNOWN_MEMBER_ID or FENCED_INSTANCE_ID */
-export function leave(
+export function handleStreamsLeave(
   shard: ShardState,
-  request: StreamsHeartbeat,
+  request: StreamsHeartbeatRequest,
   respond: Respond<StreamsHeartbeatResponse>,
 ): void {
   const { groupId, memberId, memberEpoch, instanceId, shutdownApplication } = request;
   const group = shard.streamsGroups.get(groupId);
-  if (group === undefined) throw noStreamsGroup(shard, groupId);
-  if (shutdownApplication) group.live.shutdownAskedBy ??= memberId;
+  if (group === undefined) throw streamsGroupNotFound(shard, groupId);
+  if (shutdownApplication) group.transient.shutdownRequestedBy ??= memberId;
   const member = instanceId === null ? group.members.get(memberId) : group.staticMember(instanceId);
   if (member === undefined) throw unknownMemberError(groupId, request);
   checkInstanceId(member, request);
-  const isBackSoon = memberEpoch === staticLeaveEpoch;
-  const change = isBackSoon ? new GroupChange(group) : withoutMember(group, memberId);
-  if (isBackSoon) {
-    const active = new Map(Array.from(member.held.active.keys(), (task) => [task, 0] as const));
-    const held = { ...member.held, active };
-    const assignment = { ...member, epoch: staticLeaveEpoch, held, revoking: nothingHeld };
+  const isTemporary = memberEpoch === staticLeaveEpoch;
+  const change = isTemporary ? new StreamsGroupChange(group) : removeStreamsMember(group, memberId);
+  if (isTemporary) {
+    const active = new Map(Array.from(member.assigned.active.keys(), (task) => [task, 0] as const));
+    const assigned = { ...member.assigned, active };
+    const assignment = { ...member, epoch: staticLeaveEpoch, held: assigned, revoking: noAssignedTasks };
     change.write({ type: 'assignment', memberId, assignment });
   }
-  carryOut(shard, change, (error) =>
-    respond({ ...heartbeatError(toCoordinatorError(error)), memberId, memberEpoch, status: [] }),
+  commitStreamsGroupChange(shard, change, (error) =>
+    respond({ ...streamsHeartbeatError(toCoordinatorError(error)), memberId, memberEpoch, status: [] }),
   );
   streamsTimers.onMemberLeft(shard, groupId, memberId);
 }

@@ -4,12 +4,12 @@
  */
 import type { streamsGroupMemberMetadataValue } from '../../../protocol/messages/streamsGroupRecords.ts';
 import type { Decoded } from '../../../protocol/schema.ts';
-import { type HeldTasks, nothingHeld } from './tasks.ts';
+import { type AssignedTasks, noAssignedTasks } from './tasks.ts';
 
 /** What a member says of itself. */
-export type MemberMetadata = Decoded<typeof streamsGroupMemberMetadataValue>;
+export type StreamsMemberMetadata = Decoded<typeof streamsGroupMemberMetadataValue>;
 
-export interface MemberAssignment {
+export interface StreamsAssignment {
   /** The member's epoch: that of the assignment it has reached. */
   readonly epoch: number;
   /** A member whose answer was lost still comes with this one. */
@@ -19,25 +19,25 @@ export interface MemberAssignment {
    * give up what it waits for.
    */
   readonly state: 'stable' | 'unrevoked' | 'unreleased';
-  readonly held: HeldTasks;
+  readonly assigned: AssignedTasks;
   /** What it was told to give up, and has not yet. */
-  readonly revoking: HeldTasks;
+  readonly pendingRevocation: AssignedTasks;
 }
 
-export interface StreamsMember extends MemberAssignment {
+export interface StreamsMember extends StreamsAssignment {
   readonly memberId: string;
-  readonly metadata: MemberMetadata;
+  readonly metadata: StreamsMemberMetadata;
 }
 
-export const nothingAssigned: MemberAssignment = {
+export const emptyAssignment: StreamsAssignment = {
   epoch: 0,
   previousEpoch: 0,
   state: 'stable',
-  held: nothingHeld,
-  revoking: nothingHeld,
+  assigned: noAssignedTasks,
+  pendingRevocation: noAssignedTasks,
 };
 
-export function newMember(memberId: string): StreamsMember {
+export function newStreamsMember(memberId: string): StreamsMember {
   const metadata = {
     instanceId: null,
     rackId: null,
@@ -49,13 +49,13 @@ export function newMember(memberId: string): StreamsMember {
     userEndpoint: null,
     clientTags: [],
   };
-  return { memberId, metadata, ...nothingAssigned };
+  return { memberId, metadata, ...emptyAssignment };
 }
 
-export function isActive({ held, revoking }: MemberAssignment, task: string): boolean {
-  return held.active.has(task) || revoking.active.has(task);
+export function ownsActiveTask({ assigned, pendingRevocation }: StreamsAssignment, task: string): boolean {
+  return assigned.active.has(task) || pendingRevocation.active.has(task);
 }
 
-export function isStandby({ held, revoking }: MemberAssignment, task: string): boolean {
-  return held.standby.has(task) || revoking.standby.has(task);
+export function ownsStandbyTask({ assigned, pendingRevocation }: StreamsAssignment, task: string): boolean {
+  return assigned.standby.has(task) || pendingRevocation.standby.has(task);
 }

@@ -2,23 +2,23 @@
 import { assert } from '../../assert.ts';
 import type { RequestContext, ShardState } from '../shardState.ts';
 import { type ConfiguredTopology, configureTopology } from './configuredTopology.ts';
-import type { GroupChange } from './groupChange.ts';
-import type { StreamsHeartbeat } from './heartbeat.ts';
+import type { StreamsGroupChange } from './groupChange.ts';
+import type { StreamsHeartbeatRequest } from './heartbeat.ts';
 import { checkTasks } from './heartbeatChecks.ts';
-import { memberOf } from './join.ts';
-import type { MemberMetadata, StreamsMember } from './member.ts';
-import { reconcile } from './reconcile.ts';
-import { assignLater, delayOf, makeTargets } from './targets.ts';
+import { getOrCreateStreamsMember } from './join.ts';
+import type { StreamsMember, StreamsMemberMetadata } from './member.ts';
+import { reconcileStreamsMember } from './reconcile.ts';
+import { assignmentDelayReason, scheduleInitialAssignment, updateTargetAssignment } from './targets.ts';
 import { noTaskOffsets, updateTaskOffsets } from './taskOffsets.ts';
 import { type Tasks, taskSet } from './tasks.ts';
-import { noteTopics, takeTopology } from './topology.ts';
+import { bumpEpochIfChanged, storeTopology } from './topology.ts';
 
-export interface Step {
+export interface StreamsMemberUpdate {
   readonly before: StreamsMember;
   readonly member: StreamsMember;
   readonly topology: ConfiguredTopology;
   /** Why targets that are due are not made yet. */
-  readonly delay: string | undefined;
+  readonly delayReason: string | undefined;
   /** What the member says it has; null when it did not say. */
   readonly owned: Tasks | null;
 }
@@ -28,45 +28,45 @@ export interface Step {
  * own.
  * @throws Refusal
  */
-export function takeStep(
+export function updateStreamsMember(
   shard: ShardState,
-  change: GroupChange,
-  request: StreamsHeartbeat,
+  change: StreamsGroupChange,
+  request: StreamsHeartbeatRequest,
   context: RequestContext,
-): Step {
+): StreamsMemberUpdate {
   const { memberId, groupId } = request;
-  const owned = ownedBy(request);
-  const before = memberOf(change, request, owned);
-  const hasOtherWishes = takeMetadata(change, before, metadataOf(before, request, context));
-  const topology = configureTopology(takeTopology(change, request.topology), shard.topics);
+  const owned = reportedTasks(request);
+  const before = getOrCreateStreamsMember(change, request, owned);
+  const hasMemberChanged = storeMetadata(change, before, mergeMetadata(before, request, context));
+  const topology = configureTopology(storeTopology(change, request.topology), shard.topics);
   checkTasks(topology, request);
-  takeOffsets(change, request);
-  if (request.shutdownApplication) change.group.live.shutdownAskedBy ??= memberId;
-  noteTopics(shard, change, topology, hasOtherWishes);
-  if (change.before.members.size === 0) assignLater(shard, groupId);
+  storeTaskOffsets(change, request);
+  if (request.shutdownApplication) change.group.transient.shutdownRequestedBy ??= memberId;
+  bumpEpochIfChanged(shard, change, topology, hasMemberChanged);
+  if (change.before.members.size === 0) scheduleInitialAssignment(shard, groupId);
   const isDue = change.group.epoch > change.group.targetEpoch;
-  const delay = isDue ? delayOf(shard, change) : undefined;
-  if (isDue && delay === undefined) makeTargets(shard, change, topology);
+  const delayReason = isDue ? assignmentDelayReason(shard, change) : undefined;
+  if (isDue && delayReason === undefined) updateTargetAssignment(shard, change, topology);
   const { group } = change;
   const member = group.members.get(memberId);
   assert(member !== undefined, `member ${memberId} is in its group`);
   const others = [...group.members.values()].filter((other) => other !== member);
   const target = { epoch: group.targetEpoch, tasks: group.target(memberId), others };
-  const next = reconcile(member, target, owned);
+  const next = reconcileStreamsMember(member, target, owned);
   if (next !== member) change.write({ type: 'assignment', memberId, assignment: next });
-  return { before, member: next, topology, delay, owned };
+  return { before, member: next, topology, delayReason, owned };
 }
 
-function ownedBy({ activeTasks, standbyTasks }: StreamsHeartbeat): Tasks | null {
+function reportedTasks({ activeTasks, standbyTasks }: StreamsHeartbeatRequest): Tasks | null {
   return activeTasks && standbyTasks && { active: taskSet(activeTasks), standby: taskSet(standbyTasks) };
 }
 
 /** What the heartbeat leaves out is as it was; but one that joins says whether it has an endpoint. */
-function metadataOf(
+function mergeMetadata(
   { metadata }: StreamsMember,
-  request: StreamsHeartbeat,
+  request: StreamsHeartbeatRequest,
   { clientId, clientHost }: RequestContext,
-): MemberMetadata {
+): StreamsMemberMetadata {
   const { rebalanceTimeoutMs, userEndpoint, memberEpoch } = request;
   return {
     instanceId: request.instanceId ?? metadata.instanceId,
@@ -82,23 +82,36 @@ function metadataOf(
 }
 
 /** @returns whether it calls for another assignment: a static member that comes back as it was does not */
-function takeMetadata(change: GroupChange, before: StreamsMember, metadata: MemberMetadata): boolean {
+function storeMetadata(
+  change: StreamsGroupChange,
+  before: StreamsMember,
+  metadata: StreamsMemberMetadata,
+): boolean {
   const { memberId } = before;
   const isNew = !change.group.members.has(memberId);
   if (!isNew && JSON.stringify(metadata) === JSON.stringify(before.metadata)) return false;
   change.write({ type: 'member', memberId, metadata });
-  return isNew || metadata.instanceId === null || wishOf(metadata) !== wishOf(before.metadata);
+  return (
+    isNew ||
+    metadata.instanceId === null ||
+    assignmentInputsKey(metadata) !== assignmentInputsKey(before.metadata)
+  );
 }
 
-function wishOf({ topologyEpoch, rackId, clientTags, processId }: MemberMetadata): string {
+function assignmentInputsKey({
+  topologyEpoch,
+  rackId,
+  clientTags,
+  processId,
+}: StreamsMemberMetadata): string {
   return JSON.stringify([topologyEpoch, rackId, clientTags, processId]);
 }
 
-function takeOffsets(
-  { group }: GroupChange,
-  { memberId, taskOffsets, taskEndOffsets }: StreamsHeartbeat,
+function storeTaskOffsets(
+  { group }: StreamsGroupChange,
+  { memberId, taskOffsets, taskEndOffsets }: StreamsHeartbeatRequest,
 ): void {
   if (taskOffsets === null && taskEndOffsets === null) return;
-  const before = group.live.taskOffsets.get(memberId) ?? noTaskOffsets;
-  group.live.taskOffsets.set(memberId, updateTaskOffsets(before, taskOffsets, taskEndOffsets));
+  const before = group.transient.taskOffsets.get(memberId) ?? noTaskOffsets;
+  group.transient.taskOffsets.set(memberId, updateTaskOffsets(before, taskOffsets, taskEndOffsets));
 }

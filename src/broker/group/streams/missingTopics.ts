@@ -8,7 +8,7 @@ import type { RequestContext, ShardState } from '../shardState.ts';
 import type { InternalTopic } from './configuredTopology.ts';
 
 /** How many refusals are told. */
-const mostTold = 3;
+const maxReportedFailures = 3;
 
 /** @returns what there is to say beside that they are missing; empty while they are on their way */
 export function createMissingTopics(
@@ -17,8 +17,8 @@ export function createMissingTopics(
   missing: readonly InternalTopic[],
   { rights, clientId }: RequestContext,
 ): string {
-  const mayCreateAll = rights.may('create', 'cluster', clusterName);
-  const forbidden = missing.filter(({ name }) => !mayCreateAll && !rights.may('create', 'topic', name));
+  const canCreateAll = rights.may('create', 'cluster', clusterName);
+  const forbidden = missing.filter(({ name }) => !canCreateAll && !rights.may('create', 'topic', name));
   if (forbidden.length > 0) {
     return `; Unauthorized to CREATE on topics ${forbidden.map(({ name }) => name).join()}.`;
   }
@@ -30,9 +30,10 @@ export function createMissingTopics(
   }));
   // As in Kafka, who has heard of a refusal has had time to mend it before the next attempt.
   const retryAfterMs = 2 * getNumericGroupConfig(configs, groupId, 'streams.heartbeat.interval.ms');
-  const refused = [...createTopics(topics, clientId, retryAfterMs)];
-  if (refused.length === 0) return '';
-  const told = refused.slice(0, mostTold).map(([name, why]) => `${name} (${why})`);
-  const more = refused.length > mostTold ? ` and ${refused.length - mostTold} more` : '';
-  return `; Creation failed: ${told.join()}${more}.`;
+  const failures = [...createTopics(topics, clientId, retryAfterMs)];
+  if (failures.length === 0) return '';
+  const reported = failures.slice(0, maxReportedFailures).map(([name, reason]) => `${name} (${reason})`);
+  const more =
+    failures.length > maxReportedFailures ? ` and ${failures.length - maxReportedFailures} more` : '';
+  return `; Creation failed: ${reported.join()}${more}.`;
 }

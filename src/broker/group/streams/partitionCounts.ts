@@ -11,65 +11,70 @@ import { TopicProblem } from './topicProblem.ts';
 type Subtopology = Topology['subtopologies'][number];
 
 /** How many partitions a topic has; undefined when it is not there. */
-export type CountOf = (topic: string) => number | undefined;
+export type PartitionCountLookup = (topic: string) => number | undefined;
 
 /**
  * @throws TopicProblem when topics that belong together differ; Refusal when no topics could make the
  * topology work
  */
-export function decidePartitionCounts(
+export function computePartitionCounts(
   { subtopologies }: Topology,
-  existing: CountOf,
+  existingCount: PartitionCountLookup,
 ): ReadonlyMap<string, number> {
-  const decided = repartitionCounts(subtopologies, existing);
-  const countOf = (topic: string): number => existing(topic) ?? decided.get(topic) ?? 0;
+  const computed = repartitionCounts(subtopologies, existingCount);
+  const partitionCount = (topic: string): number => existingCount(topic) ?? computed.get(topic) ?? 0;
   for (const subtopology of subtopologies) {
     for (const group of copartitionGroups(subtopology)) {
-      for (const [topic, count] of copartitioned(group, subtopologies, countOf)) decided.set(topic, count);
+      for (const [topic, count] of enforceCopartitioning(group, subtopologies, partitionCount))
+        computed.set(topic, count);
     }
   }
   for (const subtopology of subtopologies) {
-    const tasks = Math.max(0, ...sourcesOf(subtopology).map(countOf));
-    if (tasks === 0) refuse(`No source topics found for subtopology ${subtopology.subtopologyId}`);
-    for (const { name } of subtopology.stateChangelogTopics) decided.set(name, tasks);
+    const tasks = Math.max(0, ...sourceTopicNames(subtopology).map(partitionCount));
+    if (tasks === 0)
+      throwInvalidTopology(`No source topics found for subtopology ${subtopology.subtopologyId}`);
+    for (const { name } of subtopology.stateChangelogTopics) computed.set(name, tasks);
   }
-  return decided;
+  return computed;
 }
 
-export function sourcesOf({ sourceTopics, repartitionSourceTopics }: Subtopology): readonly string[] {
+export function sourceTopicNames({ sourceTopics, repartitionSourceTopics }: Subtopology): readonly string[] {
   return [...sourceTopics, ...repartitionSourceTopics.map(({ name }) => name)];
 }
 
 /** Subtopologies feed each other: each round knows the topics behind those of the round before. */
-function repartitionCounts(subtopologies: readonly Subtopology[], existing: CountOf): Map<string, number> {
+function repartitionCounts(
+  subtopologies: readonly Subtopology[],
+  existingCount: PartitionCountLookup,
+): Map<string, number> {
   const sources = subtopologies.flatMap(({ repartitionSourceTopics }) => repartitionSourceTopics);
   const counts = new Map(
     sources.filter(({ partitions }) => partitions > 0).map(({ name, partitions }) => [name, partitions]),
   );
-  const open = subtopologies.flatMap((subtopology) =>
+  const sinks = subtopologies.flatMap((subtopology) =>
     subtopology.repartitionSinkTopics.map((topic) => ({ topic, subtopology })),
   );
-  for (let unknown = open; unknown.length > 0; ) {
-    const left = unknown.filter(({ topic, subtopology }) => {
+  for (let unresolved = sinks; unresolved.length > 0; ) {
+    const remaining = unresolved.filter(({ topic, subtopology }) => {
       if (counts.has(topic)) return false;
       const count = Math.max(
         0,
         ...subtopology.repartitionSourceTopics.map(({ name }) => counts.get(name) ?? 0),
-        ...subtopology.sourceTopics.map((name) => existing(name) ?? 0),
+        ...subtopology.sourceTopics.map((name) => existingCount(name) ?? 0),
       );
       if (count > 0) counts.set(topic, count);
       return count === 0;
     });
-    if (left.length === unknown.length) {
-      refuse(
+    if (remaining.length === unresolved.length) {
+      throwInvalidTopology(
         'Failed to compute number of partitions for all repartition topics. There may be loops in the topology that ' +
           'cannot be resolved.',
       );
     }
-    unknown = left;
+    unresolved = remaining;
   }
   if (sources.some(({ name }) => !counts.has(name))) {
-    refuse(
+    throwInvalidTopology(
       'Failed to compute number of partitions for all repartition topics, because a repartition source topic is never ' +
         'used as a sink topic.',
     );
@@ -83,43 +88,48 @@ function copartitionGroups(subtopology: Subtopology): readonly (readonly string[
     [
       ...group.sourceTopics.map((index) => sourceTopics[index]),
       ...group.repartitionSourceTopics.map((index) => repartitionSourceTopics[index]?.name),
-    ].map((topic) => topic ?? refuse(`Subtopology ${subtopologyId} has no such topic to be copartitioned.`)),
+    ].map(
+      (topic) =>
+        topic ?? throwInvalidTopology(`Subtopology ${subtopologyId} has no such topic to be copartitioned.`),
+    ),
   );
 }
 
 /**
  * Which repartition topics of a group get how many partitions, so that all topics of the group have as many.
  */
-function copartitioned(
+function enforceCopartitioning(
   group: readonly string[],
   subtopologies: readonly Subtopology[],
-  countOf: (topic: string) => number,
+  partitionCount: (topic: string) => number,
 ): readonly (readonly [topic: string, count: number])[] {
   const repartitions = subtopologies.flatMap(({ repartitionSourceTopics }) => repartitionSourceTopics);
-  const ours = repartitions.filter(({ name }) => group.includes(name));
+  const groupRepartitions = repartitions.filter(({ name }) => group.includes(name));
   const fixed = repartitions.filter(({ partitions }) => partitions > 0).map(({ name }) => name);
-  const others = group.filter((topic) => !ours.some(({ name }) => name === topic));
+  const externalTopics = group.filter((topic) => !groupRepartitions.some(({ name }) => name === topic));
   // Where only repartition topics meet, Kafka compares all that have a number of their own, of whatever
   // group.
-  const leading = others.length > 0 ? others : fixed;
-  const [first] = leading;
-  const count = first === undefined ? Math.max(0, ...group.map(countOf)) : countOf(first);
-  if (leading.some((topic) => countOf(topic) !== count)) {
-    const told = (others.length > 0 ? others : group).toSorted().map((topic) => `${topic}=${countOf(topic)}`);
-    const why = `Following topics do not have the same number of partitions: [{${told.join(', ')}}]`;
-    throw new TopicProblem('incorrectlyPartitionedTopics', why);
+  const referenceTopics = externalTopics.length > 0 ? externalTopics : fixed;
+  const [first] = referenceTopics;
+  const count = first === undefined ? Math.max(0, ...group.map(partitionCount)) : partitionCount(first);
+  if (referenceTopics.some((topic) => partitionCount(topic) !== count)) {
+    const counts = (externalTopics.length > 0 ? externalTopics : group)
+      .toSorted()
+      .map((topic) => `${topic}=${partitionCount(topic)}`);
+    const message = `Following topics do not have the same number of partitions: [{${counts.join(', ')}}]`;
+    throw new TopicProblem('incorrectlyPartitionedTopics', message);
   }
-  for (const { name, partitions } of ours) {
-    if (partitions === 0 || countOf(name) === count) continue;
+  for (const { name, partitions } of groupRepartitions) {
+    if (partitions === 0 || partitionCount(name) === count) continue;
     throw new TopicProblem(
       'incorrectlyPartitionedTopics',
-      `Number of partitions [${countOf(name)}] of repartition topic [${name}] doesn't match number of partitions ` +
+      `Number of partitions [${partitionCount(name)}] of repartition topic [${name}] doesn't match number of partitions ` +
         `[${count}] of the source topic.`,
     );
   }
-  return ours.map(({ name }) => [name, count]);
+  return groupRepartitions.map(({ name }) => [name, count]);
 }
 
-function refuse(why: string): never {
-  throw new Refusal(errorCodes.STREAMS_INVALID_TOPOLOGY, why);
+function throwInvalidTopology(message: string): never {
+  throw new Refusal(errorCodes.STREAMS_INVALID_TOPOLOGY, message);
 }

@@ -3,10 +3,10 @@
  * given what others have given up. So nobody processes a partition while somebody else still does, and no two
  * threads of an instance open the same state.
  */
-import { isActive, isStandby, type StreamsMember } from './member.ts';
-import { areSame, type HeldTasks, nothingHeld, type Tasks } from './tasks.ts';
+import { ownsActiveTask, ownsStandbyTask, type StreamsMember } from './member.ts';
+import { type AssignedTasks, areTasksEqual, noAssignedTasks, type Tasks } from './tasks.ts';
 
-export interface Target {
+export interface MemberTarget {
   readonly epoch: number;
   readonly tasks: Tasks;
   /** Everybody else in the group. */
@@ -17,67 +17,89 @@ export interface Target {
  * The member's next step, or the member itself when there is none.
  * @param owned what the member says it has; null when it did not say
  */
-export function reconcile(member: StreamsMember, target: Target, owned: Tasks | null): StreamsMember {
+export function reconcileStreamsMember(
+  member: StreamsMember,
+  target: MemberTarget,
+  owned: Tasks | null,
+): StreamsMember {
   switch (member.state) {
     case 'stable':
-      return member.epoch === target.epoch ? member : nextStep(member, member.epoch, target, owned);
+      return member.epoch === target.epoch
+        ? member
+        : computeNextAssignment(member, member.epoch, target, owned);
     case 'unrevoked':
-      return stillOwns(owned, member.revoking) ? member : nextStep(member, member.epoch + 1, target, owned);
+      return stillOwns(owned, member.pendingRevocation)
+        ? member
+        : computeNextAssignment(member, member.epoch + 1, target, owned);
     case 'unreleased':
-      return nextStep(member, member.epoch, target, owned);
+      return computeNextAssignment(member, member.epoch, target, owned);
   }
 }
 
-function nextStep(member: StreamsMember, epoch: number, target: Target, owned: Tasks | null): StreamsMember {
-  const { held } = member;
+function computeNextAssignment(
+  member: StreamsMember,
+  epoch: number,
+  target: MemberTarget,
+  owned: Tasks | null,
+): StreamsMember {
+  const { assigned } = member;
   const { active, standby } = target.tasks;
   const previousEpoch = member.epoch;
-  const kept = new Map([...held.active].filter(([task]) => active.has(task)));
+  const nextActive = new Map([...assigned.active].filter(([task]) => active.has(task)));
   // A copy of the state that becomes an active task is no loss: it stays a copy until it may.
-  const copies = new Set([...held.standby].filter((task) => standby.has(task) || active.has(task)));
-  const missing = [...active].filter((task) => !kept.has(task));
-  const missingCopies = [...standby].filter((task) => !copies.has(task));
-  const free = missing.filter((task) => mayProcess(member, task, target));
-  const freeCopies = missingCopies.filter((task) => mayCopy(member, task, target));
+  const nextStandby = new Set([...assigned.standby].filter((task) => standby.has(task) || active.has(task)));
+  const missing = [...active].filter((task) => !nextActive.has(task));
+  const missingStandby = [...standby].filter((task) => !nextStandby.has(task));
+  const free = missing.filter((task) => canAssignActive(member, task, target));
+  const freeStandby = missingStandby.filter((task) => canAssignStandby(member, task, target));
   // Who gives up processing keeps the state as it is.
-  for (const task of freeCopies) if (held.active.has(task)) copies.add(task);
-  const revoking = {
-    active: new Map([...held.active].filter(([task]) => !active.has(task))),
-    standby: new Set([...held.standby].filter((task) => !copies.has(task))),
+  for (const task of freeStandby) if (assigned.active.has(task)) nextStandby.add(task);
+  const pendingRevocation = {
+    active: new Map([...assigned.active].filter(([task]) => !active.has(task))),
+    standby: new Set([...assigned.standby].filter((task) => !nextStandby.has(task))),
   };
-  if (stillOwns(owned, revoking)) {
-    const left = { active: kept, standby: copies };
-    return { ...member, state: 'unrevoked', epoch, previousEpoch, held: left, revoking };
+  if (stillOwns(owned, pendingRevocation)) {
+    const retained = { active: nextActive, standby: nextStandby };
+    return { ...member, state: 'unrevoked', epoch, previousEpoch, assigned: retained, pendingRevocation };
   }
   for (const task of free) {
-    kept.set(task, target.epoch);
-    copies.delete(task);
+    nextActive.set(task, target.epoch);
+    nextStandby.delete(task);
   }
-  for (const task of freeCopies) copies.add(task);
-  const isDone = free.length === missing.length && freeCopies.length === missingCopies.length;
+  for (const task of freeStandby) nextStandby.add(task);
+  const isDone = free.length === missing.length && freeStandby.length === missingStandby.length;
   const state = isDone ? 'stable' : 'unreleased';
-  const next = { active: kept, standby: copies };
-  if (member.state === state && member.epoch === target.epoch && areSame(held, next)) return member;
-  return { ...member, state, epoch: target.epoch, previousEpoch, held: next, revoking: nothingHeld };
+  const next = { active: nextActive, standby: nextStandby };
+  if (member.state === state && member.epoch === target.epoch && areTasksEqual(assigned, next)) return member;
+  return {
+    ...member,
+    state,
+    epoch: target.epoch,
+    previousEpoch,
+    assigned: next,
+    pendingRevocation: noAssignedTasks,
+  };
 }
 
-function mayProcess(member: StreamsMember, task: string, { others }: Target): boolean {
+function canAssignActive(member: StreamsMember, task: string, { others }: MemberTarget): boolean {
   return others.every(
-    (other) => !isActive(other, task) && !(isSameProcess(member, other) && isStandby(other, task)),
+    (other) =>
+      !ownsActiveTask(other, task) && !(isSameProcess(member, other) && ownsStandbyTask(other, task)),
   );
 }
 
-function mayCopy(member: StreamsMember, task: string, { others }: Target): boolean {
+function canAssignStandby(member: StreamsMember, task: string, { others }: MemberTarget): boolean {
   return others.every(
-    (other) => !isSameProcess(member, other) || !(isActive(other, task) || isStandby(other, task)),
+    (other) =>
+      !isSameProcess(member, other) || !(ownsActiveTask(other, task) || ownsStandbyTask(other, task)),
   );
 }
 
-function isSameProcess(one: StreamsMember, other: StreamsMember): boolean {
-  return one.metadata.processId === other.metadata.processId;
+function isSameProcess(member: StreamsMember, other: StreamsMember): boolean {
+  return member.metadata.processId === other.metadata.processId;
 }
 
-function stillOwns(owned: Tasks | null, { active, standby }: HeldTasks): boolean {
+function stillOwns(owned: Tasks | null, { active, standby }: AssignedTasks): boolean {
   if (active.size + standby.size === 0) return false;
   if (owned === null) return true;
   return (

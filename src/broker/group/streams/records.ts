@@ -6,28 +6,28 @@ import { type AnyStruct, type Decoded, decodeMessage, type Message } from '../..
 import { partitionKey } from '../../partitionKey.ts';
 import type { CoordinatorRecord } from '../coordinatorLog.ts';
 import { encodeCoordinatorRecord } from '../coordinatorRecord.ts';
-import type { MemberAssignment, MemberMetadata } from './member.ts';
-import { bySubtopology, type HeldTasks, named, type Tasks, taskSet } from './tasks.ts';
+import type { StreamsAssignment, StreamsMemberMetadata } from './member.ts';
+import { type AssignedTasks, groupBySubtopology, type Tasks, taskSet, toTaskLists } from './tasks.ts';
 
 /** What holds for the group as a whole. */
-export type GroupFacts = Decoded<typeof records.streamsGroupMetadataValue>;
+export type StreamsGroupMetadata = Decoded<typeof records.streamsGroupMetadataValue>;
 /** What the application consists of, as its first member has told it. */
 export type Topology = Decoded<typeof records.streamsGroupTopologyValue>;
 
 /** One fact about a group; null: it holds no longer. */
 export type StreamsGroupRecord =
-  | { readonly type: 'group'; readonly facts: GroupFacts | null }
+  | { readonly type: 'group'; readonly metadata: StreamsGroupMetadata | null }
   | { readonly type: 'topology'; readonly topology: Topology | null }
-  | { readonly type: 'member'; readonly memberId: string; readonly metadata: MemberMetadata | null }
+  | { readonly type: 'member'; readonly memberId: string; readonly metadata: StreamsMemberMetadata | null }
   | { readonly type: 'targets'; readonly epoch: number | null; readonly at: number }
   | { readonly type: 'target'; readonly memberId: string; readonly tasks: Tasks | null }
-  | { readonly type: 'assignment'; readonly memberId: string; readonly assignment: MemberAssignment | null };
+  | { readonly type: 'assignment'; readonly memberId: string; readonly assignment: StreamsAssignment | null };
 
 const version = 0;
 /** As Kafka numbers them, from 1. */
 const states = ['stable', 'unrevoked', 'unreleased'] as const;
 
-export function encodeRecord(groupId: string, record: StreamsGroupRecord): CoordinatorRecord {
+export function encodeStreamsGroupRecord(groupId: string, record: StreamsGroupRecord): CoordinatorRecord {
   switch (record.type) {
     case 'group': {
       const { streamsGroupMetadataKey, streamsGroupMetadataValue } = records;
@@ -35,7 +35,7 @@ export function encodeRecord(groupId: string, record: StreamsGroupRecord): Coord
         streamsGroupMetadataKey,
         { groupId },
         streamsGroupMetadataValue,
-        record.facts,
+        record.metadata,
       );
     }
     case 'topology': {
@@ -60,25 +60,30 @@ export function encodeRecord(groupId: string, record: StreamsGroupRecord): Coord
     case 'targets': {
       const { epoch, at } = record;
       const value = epoch === null ? null : { assignmentEpoch: epoch, assignmentTimestamp: at };
-      const { streamsGroupTargetAssignmentMetadataKey: keys } = records;
+      const { streamsGroupTargetAssignmentMetadataKey: keyMessage } = records;
       return encodeCoordinatorRecord(
-        keys,
+        keyMessage,
         { groupId },
         records.streamsGroupTargetAssignmentMetadataValue,
         value,
       );
     }
     case 'target': {
-      const value = record.tasks && named(record.tasks);
+      const value = record.tasks && toTaskLists(record.tasks);
       const key = { groupId, memberId: record.memberId };
-      const { streamsGroupTargetAssignmentMemberKey: keys } = records;
-      return encodeCoordinatorRecord(keys, key, records.streamsGroupTargetAssignmentMemberValue, value);
+      const { streamsGroupTargetAssignmentMemberKey: keyMessage } = records;
+      return encodeCoordinatorRecord(keyMessage, key, records.streamsGroupTargetAssignmentMemberValue, value);
     }
     case 'assignment': {
-      const value = record.assignment && assignmentValue(record.assignment);
+      const value = record.assignment && toAssignmentValue(record.assignment);
       const key = { groupId, memberId: record.memberId };
-      const { streamsGroupCurrentMemberAssignmentKey: keys } = records;
-      return encodeCoordinatorRecord(keys, key, records.streamsGroupCurrentMemberAssignmentValue, value);
+      const { streamsGroupCurrentMemberAssignmentKey: keyMessage } = records;
+      return encodeCoordinatorRecord(
+        keyMessage,
+        key,
+        records.streamsGroupCurrentMemberAssignmentValue,
+        value,
+      );
     }
   }
 }
@@ -98,7 +103,7 @@ export function decodeStreamsGroupRecord(
   switch (kind) {
     case records.streamsGroupMetadataKey.key: {
       const { groupId } = decodeMessage(records.streamsGroupMetadataKey, version, reader);
-      return { groupId, record: { type: 'group', facts: readValue(records.streamsGroupMetadataValue) } };
+      return { groupId, record: { type: 'group', metadata: readValue(records.streamsGroupMetadataValue) } };
     }
     case records.streamsGroupTopologyKey.key: {
       const { groupId } = decodeMessage(records.streamsGroupTopologyKey, version, reader);
@@ -112,22 +117,28 @@ export function decodeStreamsGroupRecord(
     }
     case records.streamsGroupTargetAssignmentMetadataKey.key: {
       const { groupId } = decodeMessage(records.streamsGroupTargetAssignmentMetadataKey, version, reader);
-      const read = readValue(records.streamsGroupTargetAssignmentMetadataValue);
-      const record = { epoch: read?.assignmentEpoch ?? null, at: read?.assignmentTimestamp ?? 0 };
+      const decoded = readValue(records.streamsGroupTargetAssignmentMetadataValue);
+      const record = { epoch: decoded?.assignmentEpoch ?? null, at: decoded?.assignmentTimestamp ?? 0 };
       return { groupId, record: { type: 'targets', ...record } };
     }
     case records.streamsGroupTargetAssignmentMemberKey.key: {
-      const { streamsGroupTargetAssignmentMemberKey: keys } = records;
-      const { groupId, memberId } = decodeMessage(keys, version, reader);
-      const read = readValue(records.streamsGroupTargetAssignmentMemberValue);
-      const tasks = read && { active: taskSet(read.activeTasks), standby: taskSet(read.standbyTasks) };
+      const { streamsGroupTargetAssignmentMemberKey: keyMessage } = records;
+      const { groupId, memberId } = decodeMessage(keyMessage, version, reader);
+      const decoded = readValue(records.streamsGroupTargetAssignmentMemberValue);
+      const tasks = decoded && {
+        active: taskSet(decoded.activeTasks),
+        standby: taskSet(decoded.standbyTasks),
+      };
       return { groupId, record: { type: 'target', memberId, tasks } };
     }
     case records.streamsGroupCurrentMemberAssignmentKey.key: {
-      const { streamsGroupCurrentMemberAssignmentKey: keys } = records;
-      const { groupId, memberId } = decodeMessage(keys, version, reader);
-      const read = readValue(records.streamsGroupCurrentMemberAssignmentValue);
-      return { groupId, record: { type: 'assignment', memberId, assignment: read && assignmentOf(read) } };
+      const { streamsGroupCurrentMemberAssignmentKey: keyMessage } = records;
+      const { groupId, memberId } = decodeMessage(keyMessage, version, reader);
+      const decoded = readValue(records.streamsGroupCurrentMemberAssignmentValue);
+      return {
+        groupId,
+        record: { type: 'assignment', memberId, assignment: decoded && fromAssignmentValue(decoded) },
+      };
     }
     default:
       return undefined;
@@ -135,41 +146,47 @@ export function decodeStreamsGroupRecord(
 }
 
 type AssignmentValue = Decoded<typeof records.streamsGroupCurrentMemberAssignmentValue>;
-type HeldIds = AssignmentValue['activeTasks'];
+type TaskIdsValue = AssignmentValue['activeTasks'];
 
-function assignmentValue({ epoch, previousEpoch, state, held, revoking }: MemberAssignment): AssignmentValue {
+function toAssignmentValue({
+  epoch,
+  previousEpoch,
+  state,
+  assigned,
+  pendingRevocation,
+}: StreamsAssignment): AssignmentValue {
   return {
     memberEpoch: epoch,
     previousMemberEpoch: previousEpoch,
     state: states.indexOf(state) + 1,
-    activeTasks: activeIds(held),
-    standbyTasks: standbyIds(held),
+    activeTasks: activeIds(assigned),
+    standbyTasks: standbyIds(assigned),
     warmupTasks: [],
-    activeTasksPendingRevocation: activeIds(revoking),
-    standbyTasksPendingRevocation: standbyIds(revoking),
+    activeTasksPendingRevocation: activeIds(pendingRevocation),
+    standbyTasksPendingRevocation: standbyIds(pendingRevocation),
     warmupTasksPendingRevocation: [],
   };
 }
 
-function activeIds({ active }: HeldTasks): HeldIds {
-  return bySubtopology(active.keys()).map(({ subtopologyId, partitions }) => ({
+function activeIds({ active }: AssignedTasks): TaskIdsValue {
+  return groupBySubtopology(active.keys()).map(({ subtopologyId, partitions }) => ({
     subtopologyId,
     partitions,
     assignmentEpochs: partitions.map((index) => active.get(partitionKey(subtopologyId, index)) ?? 0),
   }));
 }
 
-function standbyIds({ standby }: HeldTasks): HeldIds {
-  return bySubtopology(standby).map((tasks) => ({ ...tasks, assignmentEpochs: null }));
+function standbyIds({ standby }: AssignedTasks): TaskIdsValue {
+  return groupBySubtopology(standby).map((tasks) => ({ ...tasks, assignmentEpochs: null }));
 }
 
-function assignmentOf(value: AssignmentValue): MemberAssignment {
-  const heldIn = (active: HeldIds, standby: HeldIds): HeldTasks => ({
+function fromAssignmentValue(value: AssignmentValue): StreamsAssignment {
+  const toAssignedTasks = (active: TaskIdsValue, standby: TaskIdsValue): AssignedTasks => ({
     active: new Map(
       active.flatMap(({ subtopologyId, partitions, assignmentEpochs }) =>
         // Older brokers did not say since when.
-        partitions.map((index, at) => {
-          const epoch = assignmentEpochs?.[at] ?? value.memberEpoch;
+        partitions.map((index, position) => {
+          const epoch = assignmentEpochs?.[position] ?? value.memberEpoch;
           return [partitionKey(subtopologyId, index), epoch] as const;
         }),
       ),
@@ -180,7 +197,10 @@ function assignmentOf(value: AssignmentValue): MemberAssignment {
     epoch: value.memberEpoch,
     previousEpoch: value.previousMemberEpoch,
     state: states[value.state - 1] ?? 'stable',
-    held: heldIn(value.activeTasks, value.standbyTasks),
-    revoking: heldIn(value.activeTasksPendingRevocation, value.standbyTasksPendingRevocation),
+    assigned: toAssignedTasks(value.activeTasks, value.standbyTasks),
+    pendingRevocation: toAssignedTasks(
+      value.activeTasksPendingRevocation,
+      value.standbyTasksPendingRevocation,
+    ),
   };
 }

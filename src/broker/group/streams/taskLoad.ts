@@ -4,13 +4,13 @@
  */
 
 /** A member of the group. */
-export class Thread {
+export class StreamThread {
   readonly memberId: string;
-  readonly instance: Instance;
+  readonly instance: StreamsInstance;
   readonly active = new Set<string>();
   readonly standby = new Set<string>();
 
-  constructor(memberId: string, instance: Instance) {
+  constructor(memberId: string, instance: StreamsInstance) {
     this.memberId = memberId;
     this.instance = instance;
   }
@@ -21,8 +21,8 @@ export class Thread {
 }
 
 /** All threads of one instance: they share a disk, so that none of them copies what another one has. */
-export class Instance {
-  readonly threads: Thread[] = [];
+export class StreamsInstance {
+  readonly threads: StreamThread[] = [];
   readonly tasks = new Set<string>();
 
   get load(): number {
@@ -34,7 +34,7 @@ export class Instance {
  * The most that a thread may have for all to have about as much: whoever has it leaves the rest to the
  * others.
  */
-export class Quota {
+export class TaskQuota {
   #tasks: number;
   #threads: number;
 
@@ -48,7 +48,7 @@ export class Quota {
   }
 
   /** A thread has been given one more. */
-  note({ load }: Thread): void {
+  onTaskAssigned({ load }: StreamThread): void {
     if (load !== this.perThread) return;
     this.#tasks -= load;
     this.#threads -= 1;
@@ -56,12 +56,12 @@ export class Quota {
 }
 
 /** The first of those with the least to do. */
-export function lightest<Worker>(
+export function findLeastLoaded<Worker>(
   workers: readonly Worker[],
-  loadOf: (worker: Worker) => number,
+  getLoad: (worker: Worker) => number,
 ): Worker | undefined {
   return workers.reduce<Worker | undefined>(
-    (best, next) => (best === undefined || loadOf(next) < loadOf(best) ? next : best),
+    (best, next) => (best === undefined || getLoad(next) < getLoad(best) ? next : best),
     undefined,
   );
 }

@@ -14,31 +14,31 @@ interface TaskOffset {
 
 /** By task. */
 export interface TaskOffsets {
-  readonly reached: ReadonlyMap<string, TaskOffset>;
-  readonly ends: ReadonlyMap<string, TaskOffset>;
+  readonly current: ReadonlyMap<string, TaskOffset>;
+  readonly end: ReadonlyMap<string, TaskOffset>;
 }
 
-export const noTaskOffsets: TaskOffsets = { reached: new Map(), ends: new Map() };
+export const noTaskOffsets: TaskOffsets = { current: new Map(), end: new Map() };
 
 /** What is null has not changed. @throws Refusal with INVALID_REQUEST when a task is told twice */
 export function updateTaskOffsets(
-  before: TaskOffsets,
-  reached: readonly TaskOffset[] | null,
-  ends: readonly TaskOffset[] | null,
+  previous: TaskOffsets,
+  current: readonly TaskOffset[] | null,
+  end: readonly TaskOffset[] | null,
 ): TaskOffsets {
-  return { reached: reached ? byTask(reached) : before.reached, ends: ends ? byTask(ends) : before.ends };
+  return { current: current ? byTask(current) : previous.current, end: end ? byTask(end) : previous.end };
 }
 
 function byTask(offsets: readonly TaskOffset[]): ReadonlyMap<string, TaskOffset> {
-  const told = new Map<string, TaskOffset>();
+  const indexed = new Map<string, TaskOffset>();
   for (const offset of offsets) {
     const { subtopologyId, partition } = offset;
     const task = partitionKey(subtopologyId, partition);
-    if (told.has(task)) {
-      const why = `Task offsets contain a duplicate entry for subtopology ${subtopologyId} and partition ${partition}.`;
-      throw new Refusal(errorCodes.INVALID_REQUEST, why);
+    if (indexed.has(task)) {
+      const message = `Task offsets contain a duplicate entry for subtopology ${subtopologyId} and partition ${partition}.`;
+      throw new Refusal(errorCodes.INVALID_REQUEST, message);
     }
-    told.set(task, offset);
+    indexed.set(task, offset);
   }
-  return new Map([...told].sort(([one], [other]) => (one < other ? -1 : 1)));
+  return new Map([...indexed].sort(([a], [b]) => (a < b ? -1 : 1)));
 }

@@ -17,13 +17,13 @@ export interface Tasks {
 }
 
 /** What a member has, the active tasks with the epoch in which they were given to it. */
-export interface HeldTasks {
+export interface AssignedTasks {
   readonly active: ReadonlyMap<string, number>;
   readonly standby: ReadonlySet<string>;
 }
 
 /** Tasks as messages name them. */
-export interface NamedTasks {
+export interface TaskLists {
   readonly activeTasks: readonly TaskIds[];
   readonly standbyTasks: readonly TaskIds[];
   readonly warmupTasks: readonly TaskIds[];
@@ -31,7 +31,7 @@ export interface NamedTasks {
 
 export const noTasks: Tasks = { active: new Set(), standby: new Set() };
 
-export const nothingHeld: HeldTasks = { active: new Map(), standby: new Set() };
+export const noAssignedTasks: AssignedTasks = { active: new Map(), standby: new Set() };
 
 export function taskSet(tasks: readonly TaskIds[]): ReadonlySet<string> {
   return new Set(
@@ -41,31 +41,31 @@ export function taskSet(tasks: readonly TaskIds[]): ReadonlySet<string> {
   );
 }
 
-export function partitionOf(task: string): number {
+export function taskPartition(task: string): number {
   return Number(task.slice(task.lastIndexOf(':') + 1));
 }
 
 /** In the order of subtopologies and partitions. */
-export function bySubtopology(tasks: Iterable<string>): TaskIds[] {
+export function groupBySubtopology(tasks: Iterable<string>): TaskIds[] {
   return groupByTopic([...tasks].sort()).map(({ topicId, partitions }) => ({
     subtopologyId: topicId,
     partitions,
   }));
 }
 
-export function named({ active, standby }: Tasks | HeldTasks): NamedTasks {
+export function toTaskLists({ active, standby }: Tasks | AssignedTasks): TaskLists {
   return {
-    activeTasks: bySubtopology(active.keys()),
-    standbyTasks: bySubtopology(standby.keys()),
+    activeTasks: groupBySubtopology(active.keys()),
+    standbyTasks: groupBySubtopology(standby.keys()),
     warmupTasks: [],
   };
 }
 
-export function areSame(one: Tasks | HeldTasks, other: Tasks | HeldTasks): boolean {
-  return haveSameKeys(one.active, other.active) && haveSameKeys(one.standby, other.standby);
+export function areTasksEqual(a: Tasks | AssignedTasks, b: Tasks | AssignedTasks): boolean {
+  return haveSameKeys(a.active, b.active) && haveSameKeys(a.standby, b.standby);
 }
 
-export function hasAll(tasks: Tasks, { active, standby }: HeldTasks): boolean {
+export function includesAllTasks(tasks: Tasks, { active, standby }: AssignedTasks): boolean {
   return (
     [...active.keys()].every((task) => tasks.active.has(task)) &&
     [...standby].every((task) => tasks.standby.has(task))

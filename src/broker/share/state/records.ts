@@ -19,12 +19,12 @@ export interface SharePartitionId {
 const version = 0;
 
 /** As FindCoordinator is asked for it: it hashes to a partition of the topic. */
-export function coordinatorKey({ groupId, topicId, partition }: SharePartitionId): string {
+export function shareCoordinatorKey({ groupId, topicId, partition }: SharePartitionId): string {
   return `${groupId}:${topicId}:${partition}`;
 }
 
 /** The other way round; a group id may have colons of its own. */
-export function parseCoordinatorKey(key: string): SharePartitionId | undefined {
+export function parseShareCoordinatorKey(key: string): SharePartitionId | undefined {
   const match = /^(.*[^\s].*):([\w-]{22}):(-?\d+)$/s.exec(key);
   const [, groupId, topicId, partition] = match ?? [];
   if (groupId === undefined || topicId === undefined) return undefined;

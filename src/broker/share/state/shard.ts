@@ -10,15 +10,15 @@ import { type AppendRecords, CoordinatorLog, type CoordinatorRecord } from '../.
 import { toCoordinatorError } from '../../group/errorResponses.ts';
 import type { Timers } from '../../timers.ts';
 import {
-  coordinatorKey,
   decodeShareStateRecord,
   type SharePartitionId,
+  shareCoordinatorKey,
   snapshotRecord,
   updateRecord,
 } from './records.ts';
-import { type ShareState, type ShareStateUpdate, updateState } from './shareState.ts';
+import { applyStateUpdate, type ShareState, type ShareStateUpdate } from './shareState.ts';
 
-export interface ShareStateShardOptions {
+export interface ShareCoordinatorShardOptions {
   readonly append: AppendRecords;
   readonly timers: Timers;
   /** How many records its log has. */
@@ -30,24 +30,24 @@ export interface ShareStateShardOptions {
 }
 
 /** NONE, or why not. */
-export type Outcome = (errorCode: number, errorMessage: string | null) => void;
+export type ShareStateCallback = (errorCode: number, errorMessage: string | null) => void;
 
-interface Entry {
+interface StateEntry {
   readonly id: SharePartitionId;
   readonly state: ShareState;
 }
 
 /** The log is written anew when it has so many records, and several for each state. */
-const mostRecords = 10_000;
+const rewriteThreshold = 10_000;
 const recordsPerState = 10;
 
-export class ShareStateShard implements CoordinatorShard {
-  readonly #options: ShareStateShardOptions;
+export class ShareCoordinatorShard implements CoordinatorShard {
+  readonly #options: ShareCoordinatorShardOptions;
   readonly #log: CoordinatorLog;
-  readonly #entries = new Map<string, Entry>();
+  readonly #entries = new Map<string, StateEntry>();
   #isRewriting = false;
 
-  constructor(options: ShareStateShardOptions) {
+  constructor(options: ShareCoordinatorShardOptions) {
     this.#options = options;
     this.#log = new CoordinatorLog(options.append);
   }
@@ -56,11 +56,11 @@ export class ShareStateShard implements CoordinatorShard {
     const record = decodeShareStateRecord(key, value);
     if (record === undefined) return;
     if (record.type === 'snapshot') {
-      this.#keep(record.id, record.state);
+      this.#store(record.id, record.state);
       return;
     }
-    const known = this.#find(record.id);
-    if (known !== undefined) this.#keep(record.id, updateState(known, record.update));
+    const current = this.#find(record.id);
+    if (current !== undefined) this.#store(record.id, applyStateUpdate(current, record.update));
   }
 
   onLoaded(): void {}
@@ -71,15 +71,15 @@ export class ShareStateShard implements CoordinatorShard {
   initialize(
     id: SharePartitionId,
     { stateEpoch, startOffset }: Pick<ShareState, 'stateEpoch' | 'startOffset'>,
-    done: Outcome,
+    done: ShareStateCallback,
   ): void {
-    this.#attempt(done, () => {
+    this.#catchErrors(done, () => {
       this.#check(id, { stateEpoch });
-      const known = this.#find(id);
+      const current = this.#find(id);
       const state = {
-        snapshotEpoch: (known?.snapshotEpoch ?? -1) + 1,
+        snapshotEpoch: (current?.snapshotEpoch ?? -1) + 1,
         stateEpoch,
-        leaderEpoch: known?.leaderEpoch ?? 0,
+        leaderEpoch: current?.leaderEpoch ?? 0,
         startOffset,
         deliveryCompleteCount: startOffset === -1 ? -1 : 0,
         stateBatches: [],
@@ -91,50 +91,55 @@ export class ShareStateShard implements CoordinatorShard {
   write(
     id: SharePartitionId,
     update: ShareStateUpdate & { readonly stateEpoch: number },
-    done: Outcome,
+    done: ShareStateCallback,
   ): void {
-    this.#attempt(done, () => {
+    this.#catchErrors(done, () => {
       this.#check(id, update);
-      const known = this.#known(id, 'Write');
-      const next = updateState(known, update);
-      this.#write(id, next, updateRecord(id, known.snapshotEpoch, update), done);
+      const current = this.#requireState(id, 'Write');
+      const next = applyStateUpdate(current, update);
+      this.#write(id, next, updateRecord(id, current.snapshotEpoch, update), done);
     });
   }
 
   /** From now on only this leader may write, and later ones. */
-  read(id: SharePartitionId, leaderEpoch: number, done: Outcome, found: (state: ShareState) => void): void {
-    this.#attempt(done, () => {
+  read(
+    id: SharePartitionId,
+    leaderEpoch: number,
+    done: ShareStateCallback,
+    onState: (state: ShareState) => void,
+  ): void {
+    this.#catchErrors(done, () => {
       this.#check(id, { leaderEpoch });
-      const known = this.#known(id, 'Read');
-      const answer: Outcome = (errorCode, errorMessage) =>
-        errorCode === errorCodes.NONE ? found(known) : done(errorCode, errorMessage);
-      if (known.leaderEpoch === leaderEpoch) {
-        this.#whenSettled(answer);
+      const current = this.#requireState(id, 'Read');
+      const finish: ShareStateCallback = (errorCode, errorMessage) =>
+        errorCode === errorCodes.NONE ? onState(current) : done(errorCode, errorMessage);
+      if (current.leaderEpoch === leaderEpoch) {
+        this.#whenSettled(finish);
         return;
       }
-      const update = { ...known, leaderEpoch, stateBatches: [] };
-      const record = updateRecord(id, known.snapshotEpoch, update);
-      this.#write(id, updateState(known, update), record, answer);
+      const update = { ...current, leaderEpoch, stateBatches: [] };
+      const record = updateRecord(id, current.snapshotEpoch, update);
+      this.#write(id, applyStateUpdate(current, update), record, finish);
     });
   }
 
   /** Undefined where the group has none. */
   summary(
     id: SharePartitionId,
-    done: Outcome,
-    found: (state: Omit<ShareState, 'stateBatches'> | undefined) => void,
+    done: ShareStateCallback,
+    onState: (state: Omit<ShareState, 'stateBatches'> | undefined) => void,
   ): void {
-    this.#attempt(done, () => {
+    this.#catchErrors(done, () => {
       this.#check(id, {});
-      const known = this.#find(id);
+      const current = this.#find(id);
       this.#whenSettled((errorCode, message) =>
-        errorCode === errorCodes.NONE ? found(known) : done(errorCode, message),
+        errorCode === errorCodes.NONE ? onState(current) : done(errorCode, message),
       );
     });
   }
 
-  delete(id: SharePartitionId, done: Outcome): void {
-    this.#attempt(done, () => {
+  delete(id: SharePartitionId, done: ShareStateCallback): void {
+    this.#catchErrors(done, () => {
       this.#check(id, {});
       if (this.#find(id) === undefined) this.#whenSettled(done);
       else this.#write(id, null, snapshotRecord(id, null, 0), done);
@@ -149,18 +154,18 @@ export class ShareStateShard implements CoordinatorShard {
   }
 
   #find(id: SharePartitionId): ShareState | undefined {
-    return this.#entries.get(coordinatorKey(id))?.state;
+    return this.#entries.get(shareCoordinatorKey(id))?.state;
   }
 
-  #known(id: SharePartitionId, operation: string): ShareState {
-    const known = this.#find(id);
-    if (known !== undefined) return known;
-    const why = `${operation} operation on uninitialized share partition not allowed.`;
-    throw new Refusal(errorCodes.INVALID_REQUEST, why);
+  #requireState(id: SharePartitionId, operation: string): ShareState {
+    const current = this.#find(id);
+    if (current !== undefined) return current;
+    const message = `${operation} operation on uninitialized share partition not allowed.`;
+    throw new Refusal(errorCodes.INVALID_REQUEST, message);
   }
 
-  #keep(id: SharePartitionId, state: ShareState | null): void {
-    const key = coordinatorKey(id);
+  #store(id: SharePartitionId, state: ShareState | null): void {
+    const key = shareCoordinatorKey(id);
     if (state === null) this.#entries.delete(key);
     else this.#entries.set(key, { id, state });
   }
@@ -173,21 +178,21 @@ export class ShareStateShard implements CoordinatorShard {
     id: SharePartitionId,
     { leaderEpoch, stateEpoch }: { readonly leaderEpoch?: number; readonly stateEpoch?: number },
   ): void {
-    const refuseWhen = (isWrong: boolean, code: number, why = errorByCode(code).message): void => {
-      if (isWrong) throw new Refusal(code, why);
+    const throwIf = (condition: boolean, code: number, message = errorByCode(code).message): void => {
+      if (condition) throw new Refusal(code, message);
     };
     const { INVALID_REQUEST, FENCED_LEADER_EPOCH, FENCED_STATE_EPOCH } = errorCodes;
-    const negative = (what: string): string => `The ${what} cannot be a negative number.`;
-    refuseWhen(id.partition < 0, INVALID_REQUEST, negative('partition id'));
-    refuseWhen(leaderEpoch !== undefined && leaderEpoch < 0, INVALID_REQUEST, negative('leader epoch'));
-    refuseWhen(stateEpoch !== undefined && stateEpoch < 0, INVALID_REQUEST, negative('state epoch'));
-    const known = this.#find(id);
-    refuseWhen((known?.leaderEpoch ?? 0) > (leaderEpoch ?? Infinity), FENCED_LEADER_EPOCH);
-    refuseWhen((known?.stateEpoch ?? 0) > (stateEpoch ?? Infinity), FENCED_STATE_EPOCH);
-    refuseWhen(!this.#options.exists(id), errorCodes.UNKNOWN_TOPIC_OR_PARTITION);
+    const negative = (field: string): string => `The ${field} cannot be a negative number.`;
+    throwIf(id.partition < 0, INVALID_REQUEST, negative('partition id'));
+    throwIf(leaderEpoch !== undefined && leaderEpoch < 0, INVALID_REQUEST, negative('leader epoch'));
+    throwIf(stateEpoch !== undefined && stateEpoch < 0, INVALID_REQUEST, negative('state epoch'));
+    const current = this.#find(id);
+    throwIf((current?.leaderEpoch ?? 0) > (leaderEpoch ?? Infinity), FENCED_LEADER_EPOCH);
+    throwIf((current?.stateEpoch ?? 0) > (stateEpoch ?? Infinity), FENCED_STATE_EPOCH);
+    throwIf(!this.#options.exists(id), errorCodes.UNKNOWN_TOPIC_OR_PARTITION);
   }
 
-  #attempt(done: Outcome, run: () => void): void {
+  #catchErrors(done: ShareStateCallback, run: () => void): void {
     try {
       run();
     } catch (error) {
@@ -196,22 +201,27 @@ export class ShareStateShard implements CoordinatorShard {
     }
   }
 
-  #write(id: SharePartitionId, state: ShareState | null, record: CoordinatorRecord, done: Outcome): void {
+  #write(
+    id: SharePartitionId,
+    state: ShareState | null,
+    record: CoordinatorRecord,
+    done: ShareStateCallback,
+  ): void {
     this.#log.write(
       [record],
-      () => this.#keep(id, state),
-      (error) => answer(error, done),
+      () => this.#store(id, state),
+      (error) => reportAppendResult(error, done),
     );
-    this.#rewriteWhenLong();
+    this.#maybeRewriteLog();
   }
 
-  #whenSettled(done: Outcome): void {
-    this.#log.whenSettled((error) => answer(error, done));
+  #whenSettled(done: ShareStateCallback): void {
+    this.#log.whenSettled((error) => reportAppendResult(error, done));
   }
 
   /** Snapshots of all states take the place of what has led to them. */
-  #rewriteWhenLong(): void {
-    const limit = Math.max(mostRecords, recordsPerState * this.#entries.size);
+  #maybeRewriteLog(): void {
+    const limit = Math.max(rewriteThreshold, recordsPerState * this.#entries.size);
     if (this.#isRewriting || this.#options.recordCount() <= limit) return;
     this.#isRewriting = true;
     const { timers, replaceLog } = this.#options;
@@ -227,7 +237,7 @@ export class ShareStateShard implements CoordinatorShard {
   }
 }
 
-function answer(appendError: number, done: Outcome): void {
+function reportAppendResult(appendError: number, done: ShareStateCallback): void {
   const code = toCoordinatorError(appendError);
   done(code, errorMessageOf(code));
 }

@@ -3,7 +3,7 @@
  * top of the others.
  */
 import type { StateBatch } from '../delivery.ts';
-import { changeRuns, gapsBetween, joinRuns, runsFrom } from '../offsetRuns.ts';
+import { gapsBetween, mergeRuns, runsFrom, updateRuns } from '../offsetRuns.ts';
 
 export interface ShareState {
   /** Of the latest snapshot in the log. */
@@ -22,7 +22,7 @@ export interface ShareState {
 export type ShareStateUpdate = Omit<ShareState, 'stateEpoch' | 'snapshotEpoch'>;
 
 /** The start offset never goes back: writes may overtake each other. */
-export function updateState(state: ShareState, update: ShareStateUpdate): ShareState {
+export function applyStateUpdate(state: ShareState, update: ShareStateUpdate): ShareState {
   const startOffset = Math.max(state.startOffset, update.startOffset);
   return {
     ...state,
@@ -30,7 +30,7 @@ export function updateState(state: ShareState, update: ShareStateUpdate): ShareS
     startOffset,
     deliveryCompleteCount: completeCount(state, update),
     // A write that comes late may speak of records that the group is through with.
-    stateBatches: runsFrom(update.stateBatches.reduce(layOver, state.stateBatches), startOffset),
+    stateBatches: runsFrom(update.stateBatches.reduce(mergeBatch, state.stateBatches), startOffset),
   };
 }
 
@@ -41,18 +41,18 @@ function completeCount(state: ShareState, update: ShareStateUpdate): number {
 }
 
 /** Of two words about a record the one after more deliveries is the later one. */
-function layOver(before: readonly StateBatch[], batch: StateBatch): StateBatch[] {
+function mergeBatch(batches: readonly StateBatch[], batch: StateBatch): StateBatch[] {
   const { deliveryState, deliveryCount } = batch;
-  const isLater = (known: StateBatch): boolean =>
-    deliveryCount > known.deliveryCount ||
-    (deliveryCount === known.deliveryCount && deliveryState > known.deliveryState);
-  const fresh = gapsBetween(before, batch).map((gap) => ({ ...batch, ...gap }));
-  const raised = changeRuns(before, batch, (known) =>
-    isLater(known) ? { ...known, deliveryState, deliveryCount } : known,
+  const isNewer = (existing: StateBatch): boolean =>
+    deliveryCount > existing.deliveryCount ||
+    (deliveryCount === existing.deliveryCount && deliveryState > existing.deliveryState);
+  const added = gapsBetween(batches, batch).map((gap) => ({ ...batch, ...gap }));
+  const updated = updateRuns(batches, batch, (existing) =>
+    isNewer(existing) ? { ...existing, deliveryState, deliveryCount } : existing,
   );
-  const all = [...raised, ...fresh].toSorted((one, other) => one.firstOffset - other.firstOffset);
-  return joinRuns(
-    all,
-    (one, next) => one.deliveryState === next.deliveryState && one.deliveryCount === next.deliveryCount,
+  const sorted = [...updated, ...added].toSorted((a, b) => a.firstOffset - b.firstOffset);
+  return mergeRuns(
+    sorted,
+    (a, b) => a.deliveryState === b.deliveryState && a.deliveryCount === b.deliveryCount,
   );
 }

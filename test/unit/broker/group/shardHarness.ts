@@ -29,13 +29,13 @@ import type {
   TopicDirectory,
 } from '../../../../src/broker/group/shardState.ts';
 import { everyRight } from '../../../../src/broker/security/rights.ts';
-import type { ShareStateStarts } from '../../../../src/broker/share/shareStateClient.ts';
+import type { ShareStateLifecycle } from '../../../../src/broker/share/shareStateClient.ts';
 import { Timers } from '../../../../src/broker/timers.ts';
 import { zeroUuid } from '../../../../src/protocol/bytes.ts';
 import { type ErrorName, errorByCode, errorCodes } from '../../../../src/protocol/errors.ts';
 
 /** Whoever keeps how far share groups are agrees to everything. */
-export const noShareStates: ShareStateStarts = {
+export const noShareStates: ShareStateLifecycle = {
   initialize: (_id, _start, reply) => reply({ errorCode: 0 }),
   delete: (_id, reply) => reply({ errorCode: 0 }),
 };

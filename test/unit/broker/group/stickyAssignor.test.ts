@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { type AssignableMember, assignTasks } from '../../../../src/broker/group/streams/stickyAssignor.ts';
-import { bySubtopology, noTasks, type Tasks } from '../../../../src/broker/group/streams/tasks.ts';
+import { groupBySubtopology, noTasks, type Tasks } from '../../../../src/broker/group/streams/tasks.ts';
 
 const reading = { subtopologyId: '0', tasks: 4, isStateful: false };
 const counting = { subtopologyId: '1', tasks: 4, isStateful: true };
@@ -17,7 +17,7 @@ function threads(instances: string, before: ReadonlyMap<string, Tasks> = new Map
 }
 
 const shown = (tasks: Iterable<string>): string =>
-  bySubtopology(tasks)
+  groupBySubtopology(tasks)
     .map(({ subtopologyId, partitions }) => `${subtopologyId}:${partitions.join('')}`)
     .join(' ');
 
@@ -53,7 +53,7 @@ describe('the assignor of tasks', () => {
     const before = assignTasks(threads('a b c'), three, 1);
     const [lost = ''] = before.get('a0')?.active ?? [];
     const left = threads('a b c', before).slice(1);
-    const keeper = left.find((thread) => thread.before.standby.has(lost));
+    const keeper = left.find((thread) => thread.previousTasks.standby.has(lost));
     assert.ok(keeper);
     assert.ok(assignTasks(left, three, 0).get(keeper.memberId)?.active.has(lost));
   });

@@ -5,7 +5,7 @@
 import type { AutoCreatedTopic } from '../../../../src/broker/autoTopicCreation.ts';
 import type { TopicDirectory } from '../../../../src/broker/group/shardState.ts';
 import type {
-  StreamsHeartbeat,
+  StreamsHeartbeatRequest,
   StreamsHeartbeatResponse,
 } from '../../../../src/broker/group/streams/heartbeat.ts';
 import type { Topology } from '../../../../src/broker/group/streams/records.ts';
@@ -91,7 +91,7 @@ export function streamsOptions(
 export class ThreadOnDesk {
   harness: ShardHarness;
   readonly memberId: string;
-  readonly #joining: Partial<StreamsHeartbeat>;
+  readonly #joining: Partial<StreamsHeartbeatRequest>;
   epoch = 0;
   /** `subtopology_partition` */
   active: readonly string[] = [];
@@ -103,10 +103,10 @@ export class ThreadOnDesk {
   answersOnly = false;
   /** Answers to it are lost. */
   isDeaf = false;
-  #tasks: Pick<StreamsHeartbeat, 'activeTasks' | 'standbyTasks' | 'warmupTasks'> = noTasks;
+  #tasks: Pick<StreamsHeartbeatRequest, 'activeTasks' | 'standbyTasks' | 'warmupTasks'> = noTasks;
 
   /** Joins. */
-  constructor(harness: ShardHarness, memberId: string, request: Partial<StreamsHeartbeat> = {}) {
+  constructor(harness: ShardHarness, memberId: string, request: Partial<StreamsHeartbeatRequest> = {}) {
     this.harness = harness;
     this.memberId = memberId;
     const joining = { rebalanceTimeoutMs: 60_000, topology: wordCount, processId: memberId, clientTags: [] };
@@ -123,8 +123,8 @@ export class ThreadOnDesk {
     this.beat(this.#joining);
   }
 
-  beat(request: Partial<StreamsHeartbeat> = {}): void {
-    const full: StreamsHeartbeat = {
+  beat(request: Partial<StreamsHeartbeatRequest> = {}): void {
+    const full: StreamsHeartbeatRequest = {
       groupId,
       memberEpoch: this.epoch,
       endpointInformationEpoch: -1,
@@ -165,7 +165,7 @@ export class ThreadOnDesk {
 
 const noTasks = { activeTasks: [], standbyTasks: [], warmupTasks: [] };
 
-function namesOf(tasks: NonNullable<StreamsHeartbeat['activeTasks']>): readonly string[] {
+function namesOf(tasks: NonNullable<StreamsHeartbeatRequest['activeTasks']>): readonly string[] {
   return tasks.flatMap(({ subtopologyId, partitions }) =>
     partitions.map((partition) => `${subtopologyId}_${partition}`),
   );

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { Refusal } from '../../../../src/broker/controller/refusal.ts';
 import type { StateBatch } from '../../../../src/broker/share/delivery.ts';
 import { SharePartition, type StateWrite } from '../../../../src/broker/share/sharePartition.ts';
-import { type ShareState, updateState } from '../../../../src/broker/share/state/shareState.ts';
+import { applyStateUpdate, type ShareState } from '../../../../src/broker/share/state/shareState.ts';
 import { errorCodes } from '../../../../src/protocol/errors.ts';
 import { seededRandom } from '../../../simulation/seededRandom.ts';
 
@@ -62,7 +62,7 @@ class Desk {
 
   settle(change: StateWrite | undefined, isWritten = true): void {
     assert.ok(change);
-    this.share.settle(change.id, isWritten, limits, this.now);
+    this.share.completeWrite(change.id, isWritten, limits, this.now);
   }
 }
 
@@ -126,14 +126,14 @@ describe('a share partition', () => {
     desk.take('a');
     desk.now = 20_000;
     assert.equal(desk.say('a', 0, 4, renew), undefined);
-    assert.equal(desk.share.nextLockEnd, 30_000);
+    assert.equal(desk.share.nextLockExpiryMs, 30_000);
     desk.now = 30_000;
     const lost = desk.share.expireLocks(limits, desk.now);
     assert.deepEqual(lost?.stateBatches, [
       { firstOffset: 5, lastOffset: 9, deliveryState: available, deliveryCount: 1 },
     ]);
     assert.equal(desk.take('b'), '5-9 x2');
-    assert.equal(desk.share.nextLockEnd, 50_000);
+    assert.equal(desk.share.nextLockExpiryMs, 50_000);
     assert.equal(
       refusal(() => desk.say('a', 5, 9, accept)),
       errorCodes.INVALID_RECORD_STATE,
@@ -167,9 +167,9 @@ describe('a share partition', () => {
     const desk = new Desk({ end: 100 });
     const more = { recordLocks: 10 };
     assert.equal(desk.take('a', { more }), '0-9 x1');
-    assert.equal(desk.share.mayAcquire({ ...limits, ...more }), false);
+    assert.equal(desk.share.canAcquire({ ...limits, ...more }), false);
     desk.settle(desk.say('a', 4, 5, release));
-    assert.equal(desk.share.mayAcquire({ ...limits, ...more }), true);
+    assert.equal(desk.share.canAcquire({ ...limits, ...more }), true);
     assert.equal(desk.take('b', { more }), '4-5 x2');
   });
 
@@ -185,10 +185,10 @@ describe('a share partition', () => {
   it('goes on after what was deleted', () => {
     const desk = new Desk();
     desk.take('a');
-    desk.share.startAt(4);
+    desk.share.advanceStartOffset(4);
     desk.settle(desk.say('a', 0, 9, accept));
     assert.equal(desk.share.startOffset, 10);
-    desk.share.startAt(20);
+    desk.share.advanceStartOffset(20);
     desk.grow(30);
     assert.equal(desk.take('a', { maxRecords: 1 }), '20-20 x1');
   });
@@ -247,8 +247,8 @@ describe('a share partition', () => {
       const write = (change: StateWrite | undefined): void => {
         if (change === undefined) return;
         const isWritten = random() < 0.8;
-        if (isWritten) state = updateState(state, { ...change, leaderEpoch: 0 });
-        desk.share.settle(change.id, isWritten, limits, desk.now);
+        if (isWritten) state = applyStateUpdate(state, { ...change, leaderEpoch: 0 });
+        desk.share.completeWrite(change.id, isWritten, limits, desk.now);
         if (!isWritten) return;
         for (const batch of change.stateBatches) {
           for (let offset = batch.firstOffset; offset <= batch.lastOffset; offset += 1) {

@@ -4,10 +4,10 @@
  */
 import assert from 'node:assert/strict';
 import {
-  LedSharePartition,
-  type LedSharePartitionHost,
+  LeaderSharePartition,
+  type LeaderSharePartitionHost,
 } from '../../../../src/broker/share/ledSharePartition.ts';
-import { type ShareState, updateState } from '../../../../src/broker/share/state/shareState.ts';
+import { applyStateUpdate, type ShareState } from '../../../../src/broker/share/state/shareState.ts';
 import { errorCodes } from '../../../../src/protocol/errors.ts';
 
 const begun: ShareState = {
@@ -22,15 +22,15 @@ const begun: ShareState = {
 describe('the state of a share group', () => {
   it('forgets a word about records that the group is through with, however late it comes', () => {
     const released = { firstOffset: 4, lastOffset: 5, deliveryState: 0, deliveryCount: 1 };
-    const later = updateState(begun, { ...begun, startOffset: 32 });
-    const state = updateState(later, { ...begun, stateBatches: [released] });
+    const later = applyStateUpdate(begun, { ...begun, startOffset: 32 });
+    const state = applyStateUpdate(later, { ...begun, stateBatches: [released] });
     assert.deepEqual([state.startOffset, state.stateBatches], [32, []]);
   });
 
   it('takes no word about records before it is read', () => {
-    const host = { timers: { now: 0 }, configsOf: () => ({}) } as unknown as LedSharePartitionHost;
-    const partition = { leaderEpoch: 0 } as ConstructorParameters<typeof LedSharePartition>[2];
-    const led = new LedSharePartition(host, 'billing', partition, () => {});
+    const host = { timers: { now: 0 }, configsOf: () => ({}) } as unknown as LeaderSharePartitionHost;
+    const partition = { leaderEpoch: 0 } as ConstructorParameters<typeof LeaderSharePartition>[2];
+    const led = new LeaderSharePartition(host, 'billing', partition, () => {});
     const answers: number[] = [];
     led.acknowledge('alice', [{ firstOffset: 0, lastOffset: 1, acknowledgeTypes: [1] }], (code) =>
       answers.push(code),

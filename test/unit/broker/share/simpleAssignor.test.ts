@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import type { Subscriber } from '../../../../src/broker/group/consumer/assignor.ts';
-import { assignSimply } from '../../../../src/broker/group/share/simpleAssignor.ts';
+import { simpleAssignor } from '../../../../src/broker/group/share/simpleAssignor.ts';
 
 const topic = (id: string, partitions: number) => ({ id, partitions });
 
@@ -17,7 +17,7 @@ function subscribers(
 }
 
 function shares(all: readonly Subscriber[]): readonly string[][] {
-  return Array.from(assignSimply(all).values(), (share) => [...share].sort());
+  return Array.from(simpleAssignor(all).values(), (share) => [...share].sort());
 }
 
 describe('the simple assignor', () => {

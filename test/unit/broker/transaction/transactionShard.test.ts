@@ -26,7 +26,7 @@ describe('TransactionShard', () => {
       allocateProducerId: (done) => done(7),
     });
     const producer = { producerId: 7, producerEpoch: 0 };
-    shard.initialise({ transactionalId: 'a', timeoutMs: 100, expected: undefined }, () => undefined);
+    shard.initProducerId({ transactionalId: 'a', timeoutMs: 100, expected: undefined }, () => undefined);
     answer(errorCodes.NONE);
     shard.addPartitions('a', producer, new Map([['orders', new Set([0])]]), 0, () => undefined);
     answer(errorCodes.NONE);
