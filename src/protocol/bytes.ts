@@ -1,21 +1,21 @@
 /**
- * Reader and writer of Kafka's primitive types, big-endian. Knows no message and no version.
- * The reader never believes a length or a count: each is checked against the bytes that remain.
+ * A reader and a writer for Kafka's big-endian primitive types. The reader checks every length and count
+ * against the remaining bytes.
  */
 
-/** Bytes that do not follow the protocol, or a value that it cannot carry. */
+/** Thrown for bytes that violate the protocol and for values that it cannot encode. */
 export class ProtocolError extends Error {
   override readonly name = 'ProtocolError';
 }
 
-/** The uuid that stands for none, as Kafka prints it. */
+/** Kafka's string form of the all-zero UUID, which means no ID. */
 export const zeroUuid = 'AAAAAAAAAAAAAAAAAAAAAA';
 
 const twoTo32 = 2 ** 32;
 const maxStringBytes = 0x7fff;
 const noLimit = Buffer.from('7fffffffffffffff', 'hex');
 
-/** Reads forward through one buffer. What it returns as bytes are views of that buffer. */
+/** Reads a buffer sequentially. Returned bytes are views of that buffer. */
 export class Reader {
   readonly #buffer: Buffer;
   #position: number;
@@ -25,7 +25,7 @@ export class Reader {
     this.#position = position;
   }
 
-  /** A second reader at the same place, to look ahead with. */
+  /** Returns an independent reader at the same position, for lookahead. */
   clone(): Reader {
     return new Reader(this.#buffer, this.#position);
   }
@@ -54,7 +54,7 @@ export class Reader {
     return this.#buffer.readInt32BE(this.#take(4));
   }
 
-  /** A number is exact to 2^53 - 1; what lies beyond is an error, never a rounded value. */
+  /** Reads an int64. Throws instead of rounding if the value is outside the safe integer range. */
   int64(): number {
     const position = this.#take(8);
     return checkSafeInteger(
@@ -66,7 +66,7 @@ export class Reader {
     return this.#buffer.readDoubleBE(this.#take(8));
   }
 
-  /** An int64 whose largest value means "no limit": Infinity. */
+  /** Reads an int64 whose maximum value means no limit, and returns Infinity for that value. */
   limit(): number {
     const position = this.#position;
     if (this.remaining < 8 || this.#buffer.compare(noLimit, 0, 8, position, position + 8) !== 0)
@@ -75,13 +75,13 @@ export class Reader {
     return Number.POSITIVE_INFINITY;
   }
 
-  /** A uuid as Kafka prints it: 22 characters of base64url. */
+  /** Reads a UUID in Kafka's string form of 22 base64url characters. */
   uuid(): string {
     const position = this.#take(16);
     return this.#buffer.toString('base64url', position, position + 16);
   }
 
-  /** An unsigned number of up to 32 bits, seven to a byte, lowest first. */
+  /** Reads an unsigned varint of up to 32 bits. */
   unsignedVarint(): number {
     let value = 0;
     for (let shift = 0; shift < 28; shift += 7) {
@@ -94,7 +94,7 @@ export class Reader {
     return value + last * 2 ** 28;
   }
 
-  /** A view of the next bytes, not a copy. */
+  /** Returns a view of the next bytes without copying them. */
   view(length: number): Buffer {
     const position = this.#take(length);
     return this.#buffer.subarray(position, position + length);
@@ -110,7 +110,7 @@ export class Reader {
     this.#take(length);
   }
 
-  /** The number of elements that follow, each of which takes a byte at least. */
+  /** Checks an element count against the remaining bytes. Every element takes at least one byte. */
   count(count: number): number {
     if (count > this.remaining)
       throw new ProtocolError(`${count} elements announced, ${this.remaining} bytes left`);
@@ -128,8 +128,8 @@ export class Reader {
 }
 
 /**
- * Writes forward into chunks of its own. Large foreign bytes are not copied but become parts of the
- * result, so that records go from the log to the socket untouched.
+ * Writes sequentially into chunks. Large buffers become parts of the result without being copied, so records
+ * go from the log to the socket with no copy.
  */
 export class Writer {
   readonly #parts: Buffer[] = [];
@@ -138,7 +138,7 @@ export class Writer {
   #position = 0;
   #flushedBytes = 0;
 
-  /** Bytes written so far. */
+  /** The number of bytes written so far. */
   get length(): number {
     return this.#flushedBytes + this.#position - this.#start;
   }
@@ -204,14 +204,14 @@ export class Writer {
     this.#position = position;
   }
 
-  /** Text without its length, which the caller has written: `byteLength` is that of the text in UTF-8. */
+  /** Writes a string without its length prefix. `byteLength` is its length in UTF-8. */
   string(value: string, byteLength: number): void {
     if (byteLength > maxStringBytes) throw new ProtocolError(`a string of ${byteLength} bytes is too long`);
     const position = this.#reserve(byteLength);
     this.#chunk.write(value, position, byteLength, 'utf8');
   }
 
-  /** Copies small bytes, and takes large ones as they are: they must not change until they are sent. */
+  /** Copies a small buffer and references a large one. A large buffer must not change until it is sent. */
   bytes(value: Buffer): void {
     if (value.length <= 512) {
       const position = this.#reserve(value.length);
@@ -223,18 +223,18 @@ export class Writer {
     }
   }
 
-  /** Everything written to another writer. */
+  /** Appends the contents of another writer. */
   append(other: Writer): void {
     for (const part of other.finish()) this.bytes(part);
   }
 
-  /** The parts in order. The writer must not be used afterwards. */
+  /** Returns the parts in order. The writer must not be used afterward. */
   finish(): readonly Buffer[] {
     this.#flushChunk();
     return this.#parts;
   }
 
-  /** Room for `length` bytes in one piece; returns where they start. */
+  /** Reserves `length` contiguous bytes and returns their position. */
   #reserve(length: number): number {
     if (this.#chunk.length - this.#position < length) {
       const doubled = Math.min(2 * this.#chunk.length, 65_536);

@@ -1,17 +1,17 @@
 /**
- * Turns a declaration into the reader and the writer of one version: closures in which every question
- * about versions is already answered. Knows no particular message, and generates no code.
+ * Compiles a message schema into a reader and a writer for one version. All version checks happen once, when
+ * the closures are built. No code is generated.
  */
 import { ProtocolError, type Reader, Writer, zeroUuid } from './bytes.ts';
 import type { AnyField, Fields, ScalarType } from './schema.ts';
 
-/** Reads a `T`, writes an `E`. */
+/** Decodes values of type `T` and encodes values of type `E`. */
 export interface Codec<T = unknown, E = T> {
   read(reader: Reader): T;
   write(writer: Writer, value: E): void;
 }
 
-/** The codec of a field or struct in one version; nulls and lengths as that version writes them. */
+/** Returns the codec of a field or struct, with the null and length encodings of the given version. */
 export function compile(field: AnyField, version: number, flexible: boolean): Codec {
   const { options, type } = field;
   const nullable = options.nullable === true || (options.nullable ?? Number.POSITIVE_INFINITY) <= version;
@@ -52,7 +52,7 @@ const limit: Codec = {
   write: (writer, value) => writer.limit(value as number),
 };
 
-/** How a version writes a length; below zero is null. */
+/** The encoding of a length prefix. A negative length means null. */
 type LengthCodec = Codec<number>;
 
 const shortLength = scalars.int16 as LengthCodec;
@@ -62,7 +62,7 @@ const compactLength: LengthCodec = {
   write: (writer, length) => writer.unsignedVarint(length + 1),
 };
 
-/** What follows a length. Writes the length itself, because only it can measure the value. */
+/** The data after a length prefix. `write` also writes the prefix, because only it can measure the value. */
 interface Content<T, E = T> {
   read(reader: Reader, length: number): T;
   write(writer: Writer, value: E, length: LengthCodec): void;
@@ -129,7 +129,7 @@ function arrayContent(field: AnyField, version: number, flexible: boolean): Cont
   };
 }
 
-/** @param nullMarker what Kafka writes in front when there is none: in a tagged field another number */
+/** @param nullMarker the prefix byte for a null struct. Kafka uses a different value in tagged fields. */
 function nullableStruct(present: Codec, nullMarker: number): Codec {
   return {
     read: (reader) => (reader.int8() <= nullMarker ? null : present.read(reader)),
@@ -184,7 +184,10 @@ function structCodec(fields: Fields, version: number, flexible: boolean): Codec 
   } as Codec;
 }
 
-/** Fields that are written only when they differ from their defaults, in order of their tags (KIP-482). */
+/**
+ * Returns the codec for tagged fields (KIP-482). They are written in tag order, and only if they differ from
+ * their defaults.
+ */
 function tagSection(unsorted: readonly CompiledField[]) {
   const getTag = (member: CompiledField): number => member.field.options.tag as number;
   const members = unsorted.toSorted((a, b) => getTag(a) - getTag(b));
@@ -234,7 +237,7 @@ function defaultValue({ type, options, fields }: AnyField): unknown {
   return type === 'struct' ? defaultValues(fields ?? {}) : zeros[type];
 }
 
-/** Shared by everything decoded, and frozen therefore. */
+/** The result is frozen because all decoded values share it. */
 function defaultValues(fields: Fields): Values {
   return Object.freeze(
     Object.fromEntries(Object.entries(fields).map(([name, field]) => [name, defaultValue(field)])),

@@ -1,31 +1,30 @@
 /**
- * Compression of record batches, as functions handed in: this layer is pure and knows only the numbers of the
- * codecs. The broker passes compressed batches through untouched; only viewers, replay and compaction open
- * them.
+ * The interface for record batch compression. Implementations are injected, because this layer has no
+ * dependencies. The broker stores compressed batches unchanged, and only viewers, replay and compaction
+ * decompress them.
  */
 
-/** Codec number as in the attributes of a batch: 1 gzip, 2 snappy, 3 lz4, 4 zstd. */
+/** The codec ID in a batch's attributes: 1 is gzip, 2 is snappy, 3 is lz4 and 4 is zstd. */
 export type CompressionCodec = 1 | 2 | 3 | 4;
 
 export interface Compression {
   /**
-   * The uncompressed bytes.
-   * @throws when the input is malformed or would expand beyond `maxBytes`; never allocates much more than
-   * that.
+   * Returns the uncompressed bytes. Never allocates much more than `maxBytes`.
+   * @throws if the input is malformed or expands beyond `maxBytes`
    */
   decompress(codec: CompressionCodec, bytes: Buffer, maxBytes: number): Buffer;
   compress(codec: CompressionCodec, bytes: Buffer): Buffer;
 }
 
 /**
- * The codec of a batch's attributes, undefined for a number Kafka does not define (5 to 7) and for 0, no
- * compression.
+ * Returns the codec for an ID, or undefined for 0 (no compression) and for the IDs 5 to 7, which Kafka does
+ * not define.
  */
 export function compressionCodec(number: number): CompressionCodec | undefined {
   return number === 1 || number === 2 || number === 3 || number === 4 ? number : undefined;
 }
 
-/** The names used by `compression.type`. */
+/** Returns the codec's name in `compression.type`. */
 export function compressionName(codec: CompressionCodec): 'gzip' | 'snappy' | 'lz4' | 'zstd' {
   switch (codec) {
     case 1:

@@ -1,12 +1,12 @@
 /**
- * Control records: the markers that Kafka writes between users' records (end of a transaction, change of a
- * Raft leader). Only keys and the transaction marker are known here; the quorum's values are messages of
- * their own.
+ * Control records, which Kafka writes between data records to mark events such as the end of a transaction or
+ * a Raft leader change. This file handles their keys and the transaction marker. The Raft values are declared
+ * as messages.
  */
 import { batchView, isControl, RecordError } from './recordBatch.ts';
 import { decodeRecords, encodeBatch } from './records.ts';
 
-/** Numbers of Kafka's ControlRecordType. */
+/** The values of Kafka's ControlRecordType. */
 export const controlRecordType = {
   abort: 0,
   commit: 1,
@@ -22,7 +22,7 @@ interface EndTransactionMarker {
   readonly coordinatorEpoch: number;
 }
 
-/** Key of a control record: int16 version, int16 type. */
+/** Encodes a control record key: an int16 version and an int16 type. */
 export function encodeControlKey(type: number): Buffer {
   const key = Buffer.alloc(4);
   key.writeInt16BE(type, 2);
@@ -30,9 +30,8 @@ export function encodeControlKey(type: number): Buffer {
 }
 
 /**
- * Type number of a control record; unknown numbers are passed on, since readers must skip what they don't
- * know.
- * @throws RecordError for a key that is none.
+ * Returns the type of a control record. Unknown types are returned too, because readers must skip them.
+ * @throws RecordError if the key is malformed
  */
 export function decodeControlKey(key: Buffer | null): number {
   if (key === null || key.length < 4) throw RecordError.invalid('Control record with a malformed key');
@@ -40,7 +39,7 @@ export function decodeControlKey(key: Buffer | null): number {
   return key.readInt16BE(2);
 }
 
-/** The batch that ends a producer's transaction in one partition. */
+/** Encodes the batch that ends a producer's transaction in one partition. */
 export function encodeEndTransactionMarker(
   marker: EndTransactionMarker,
   producer: { readonly id: number; readonly epoch: number },
@@ -59,9 +58,9 @@ export function encodeEndTransactionMarker(
 }
 
 /**
- * The transaction marker in the batch at `position`; undefined when it is another batch, or a control batch
- * whose marker compaction has removed.
- * @throws RecordError when malformed.
+ * Reads the transaction marker of the batch at `position`. Returns undefined for any other batch, or if
+ * compaction removed the marker.
+ * @throws RecordError if the marker is malformed
  */
 export function readEndTransactionMarker(buffer: Buffer, position: number): EndTransactionMarker | undefined {
   if (!isControl(buffer, position)) return undefined;

@@ -1,14 +1,15 @@
 /**
- * CRC-32C (Castagnoli), the checksum of record batches: it is 40 % of a small broker's work, so it runs
- * sixteen bytes at a time, in WebAssembly where there is one. Must not become asynchronous: a batch is
- * checked inside its Produce request.
+ * Computes CRC-32C (Castagnoli), the checksum of record batches. It accounts for 40% of a small broker's
+ * work, so it processes 16 bytes at a time and uses WebAssembly if available. It must stay synchronous,
+ * because batches are checked inside the Produce request.
  */
 import { crc32cModule, tableBytes } from './crc32cModule.ts';
 
 /** The polynomial 0x1EDC6F41 with its bits reversed. */
 const polynomial = 0x82f63b78;
 /**
- * Table n advances a byte's remainder over n further zero bytes (slicing-by-16: Kounavis and Berry, 2005).
+ * The number of lookup tables. Table n advances a byte's remainder by n zero bytes (slicing-by-16, Kounavis
+ * and Berry, 2005).
  */
 const sliceCount = 16;
 /** Below this many bytes, copying into WebAssembly memory costs more than it saves. */
@@ -23,17 +24,17 @@ fillTables();
 const updateWithWasm = memory === undefined ? undefined : createWasmUpdate(memory);
 const update: Update = updateWithWasm ?? updateWithScript;
 
-/** Which implementation runs here; the fallback is for hosts without WebAssembly (`--jitless`). */
+/** The implementation in use. `script` is the fallback for hosts without WebAssembly (`--jitless`). */
 export const crc32cEngine: 'wasm' | 'script' = updateWithWasm === undefined ? 'script' : 'wasm';
 
-/** CRC-32C of `bytes[start, end)`, as an unsigned 32-bit number. */
+/** Returns the CRC-32C of `bytes[start, end)` as an unsigned 32-bit number. */
 export function crc32c(bytes: Uint8Array, start = 0, end = bytes.length): number {
   const crc =
     end - start < minWasmBytes ? updateWithScript(-1, bytes, start, end) : update(-1, bytes, start, end);
   return ~crc >>> 0;
 }
 
-/** The same by the fallback, for tests and measurements. */
+/** Like `crc32c`, but always uses the JavaScript fallback. For tests and benchmarks. */
 export function crc32cScript(bytes: Uint8Array, start = 0, end = bytes.length): number {
   return ~updateWithScript(-1, bytes, start, end) >>> 0;
 }

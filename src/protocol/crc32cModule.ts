@@ -1,15 +1,17 @@
 /**
- * The WebAssembly module behind `crc32c.ts`, assembled here from its instructions instead of kept as an
- * opaque blob: this file is its source. It only folds bytes into a CRC; memory, tables and copying belong to
- * the caller.
+ * Assembles the WebAssembly module for `crc32c.ts` from its instructions, so that the repository contains no
+ * opaque binary. The module only folds bytes into a CRC. The caller provides the memory and the tables, and
+ * copies the input.
  *
- *   (import "host" "memory")                        tables at 0, input behind them
- *   (func (export "update") (param $crc $position $end) (result i32)
- *     while ($end - $position >= 16) { fold 16 bytes by tables 15…0 }
- *     while ($position < $end) { fold one byte by table 0 })
+ * ```
+ * (import "host" "memory") ;; tables at 0, followed by the input
+ * (func (export "update") (param $crc $position $end) (result i32)
+ * while ($end - $position >= 16) { fold 16 bytes with tables 15…0 }
+ * while ($position < $end) { fold one byte with table 0 })
+ * ```
  */
 
-/** Bytes of the sixteen tables of 256 words that stand at the start of the memory. */
+/** The size of the 16 tables of 256 words at the start of the memory. */
 export const tableBytes = 16 * 256 * 4;
 
 const opcode = {
@@ -39,7 +41,10 @@ const position = 1;
 const end = 2;
 const word = 3;
 
-/** The module's bytes: imports `host.memory`, exports `update(crc, position, end) → crc`. */
+/**
+ * Returns the module's bytes. It imports `host.memory` and exports `update(crc, position, end)`, which
+ * returns the new CRC.
+ */
 export function crc32cModule(): Uint8Array<ArrayBuffer> {
   const body = [...vector([[1, i32]]), ...foldSixteenBytes(), ...foldSingleBytes(), ...get(crc), opcode.end];
   return Uint8Array.from([
@@ -56,7 +61,8 @@ function foldSixteenBytes(): readonly number[] {
   const fold: number[] = [];
   for (let group = 0; group < 4; group++) {
     fold.push(...get(position), opcode.load, 0, ...unsigned(group * 4));
-    // Only the first four bytes meet the running CRC; the other tables already account for the distance.
+    // Only the first four bytes are combined with the running CRC. The other tables already account for their
+    // distance.
     if (group === 0) fold.push(...get(crc), opcode.xor);
     fold.push(opcode.localSet, word);
     for (let byte = 0; byte < 4; byte++) {

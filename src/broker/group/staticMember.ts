@@ -1,6 +1,6 @@
 /**
- * A static member that is back without its member id (KIP-345): its process restarted within the session
- * timeout. It takes over its old place, without a rebalance when nothing else changes.
+ * Handles a static member that rejoins without a member ID because its process restarted within the session
+ * timeout (KIP-345). It keeps its assignment, and the group rebalances only if something else changed.
  */
 
 import type { ClassicGroup } from './classicGroup.ts';
@@ -15,7 +15,7 @@ import { groupMetadataRecord } from './records.ts';
 import { cancelHeartbeat, rescheduleHeartbeat } from './session.ts';
 import { isCurrentGroup, type ShardState } from './shardState.ts';
 
-/** Replaces the member of `groupInstanceId`; whoever still uses the old id is fenced. */
+/** Replaces the member with this instance ID. A process that still uses the old member ID is fenced. */
 export function replaceStaticMember(
   shard: ShardState,
   group: ClassicGroup,
@@ -31,7 +31,7 @@ export function replaceStaticMember(
   const oldTerms = member.terms;
   member.terms = join.terms;
   member.awaitJoin(join.respond);
-  // By the new session timeout; Kafka 4.4 still counts this first interval by the old one.
+  // Uses the new session timeout. Kafka 4.4 still uses the old one for this first interval.
   rescheduleHeartbeat(shard, group, member);
   const reason: RebalanceReason = {
     type: 'staticMemberReplaced',
@@ -42,8 +42,8 @@ export function replaceStaticMember(
   if (group.state === 'Stable' && group.selectProtocol() === group.protocolName) {
     storeNewId(shard, group, { member, oldMemberId, oldLeaderId, oldTerms }, join);
   } else if (group.canRebalance) {
-    // In CompletingRebalance too: the leader's assignment names the old id, and nothing would be left for the
-    // new one.
+    // This includes CompletingRebalance, where the leader's assignment refers to the old ID and has nothing
+    // for the new one.
     prepareRebalance(shard, group, reason);
   } else {
     completeJoinPhaseWhenReady(shard, group);
@@ -57,10 +57,7 @@ interface Replacement {
   readonly oldTerms: JoinParameters;
 }
 
-/**
- * No rebalance: only the new id must survive this coordinator. Should it not be written, the old id stays
- * valid.
- */
+/** Persists the new member ID without a rebalance. If the write fails, the old ID stays valid. */
 function storeNewId(
   shard: ShardState,
   group: ClassicGroup,
@@ -73,8 +70,8 @@ function storeNewId(
   shard.log.append([groupMetadataRecord(group, assignments)], (error) => {
     const isLeader = group.leaderId === member.id;
     if (error === 0) {
-      // Before v9 a leader cannot be told to keep the assignment: it is told that another member leads
-      // (KIP-814).
+      // Before v9, a leader cannot skip the assignment. The response names the old leader ID instead, so the
+      // member acts as a follower (KIP-814).
       const overrides =
         join.context.apiVersion >= 9
           ? { skipAssignment: isLeader }

@@ -1,6 +1,6 @@
 /**
- * What a step of a group is in the words of a timeline, where the coordinator assigns: the same events as
- * those of a classic group, an epoch for a generation.
+ * Emits the timeline events for a change to a consumer, share or streams group. They are the same events as
+ * for a classic group, with the group epoch as the generation.
  */
 import type { RebalanceReason } from './groupEvents.ts';
 import type { ShardState } from './shardState.ts';
@@ -21,10 +21,13 @@ interface GroupSnapshot<Member> {
 interface GroupTransition<Member> {
   readonly before: GroupSnapshot<Member>;
   readonly after: GroupSnapshot<Member>;
-  /** Why another assignment is due, where the two groups do not show it. */
+  /** The cause of the rebalance, if it cannot be derived from the two states. */
   readonly reason: RebalanceReason | undefined;
   readonly assignorName: string;
-  /** What a member wants to work on: another assignment is due when that changes. */
+  /**
+   * Returns a string that identifies a member's subscription. A different value means that a new assignment
+   * is due.
+   */
   subscriptionKey(member: Member): string;
 }
 
@@ -40,7 +43,7 @@ export function emitGroupEvents<Member extends MemberSnapshot>(
     const reason = transition.reason ?? inferRebalanceReason(transition);
     onEvent({ type: 'rebalance', at, groupId, generation: oldEpoch, reason });
   }
-  // Nobody is left for whom targets would be made.
+  // An empty group gets no target assignment, so its generation starts immediately.
   const becameEmpty = epoch !== oldEpoch && members.size === 0;
   if (becameEmpty || targetEpoch !== before.targetEpoch) {
     onEvent({
@@ -59,7 +62,7 @@ export function emitGroupEvents<Member extends MemberSnapshot>(
   }
 }
 
-/** As classic groups name their members: the client's name stands in front. */
+/** Prefixes the member ID with the client ID, as in the member IDs of classic groups. */
 export function memberDisplayName({ memberId, metadata }: MemberSnapshot): string {
   return `${metadata.clientId}-${memberId}`;
 }

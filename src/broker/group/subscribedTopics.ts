@@ -1,7 +1,6 @@
 /**
- * Which topics the members of a consumer group subscribe to, read from the first fields of their
- * subscriptions: every version of the consumer protocol starts like version 0. The rest belongs to the
- * clients' assignors.
+ * Reads the subscribed topics of a classic group's members. Every version of the consumer protocol starts
+ * with the fields of version 0. The remaining bytes are for the client-side assignors.
  */
 import { ProtocolError, Reader } from '../../protocol/bytes.ts';
 import { consumerProtocolSubscription } from '../../protocol/messages/consumerProtocol.ts';
@@ -9,9 +8,8 @@ import { decodeMessage } from '../../protocol/schema.ts';
 import type { ClassicMember } from './classicMember.ts';
 
 /**
- * @param protocolName the group's protocol, null when there is none
- * @returns null when they cannot be known: no protocol, or a subscription that does not follow the consumer
- * protocol
+ * @param protocolName the group's protocol, or null if it has none
+ * @returns null if there is no protocol or a subscription is not in the consumer protocol format
  */
 export function subscribedTopics(
   members: Iterable<ClassicMember>,

@@ -1,6 +1,6 @@
 /**
- * SyncGroup, versions 0 to 5: the leader brings the assignment, everybody fetches its own part. The
- * assignment counts once it is committed to the log; until then all wait.
+ * Handles SyncGroup, versions 0 to 5. The leader sends the assignment and every member receives its part. All
+ * requests wait until the assignment is committed to the log.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { ClassicGroup } from './classicGroup.ts';
@@ -14,7 +14,7 @@ import { rescheduleHeartbeat } from './session.ts';
 import { isCurrentGroup, type RequestContext, type ShardState } from './shardState.ts';
 
 /**
- * Answers with the member's assignment, or with INVALID_GROUP_ID, UNKNOWN_MEMBER_ID, FENCED_INSTANCE_ID,
+ * Responds with the member's assignment, or with INVALID_GROUP_ID, UNKNOWN_MEMBER_ID, FENCED_INSTANCE_ID,
  * ILLEGAL_GENERATION, INCONSISTENT_GROUP_PROTOCOL or REBALANCE_IN_PROGRESS.
  */
 export function syncGroup(
@@ -50,7 +50,7 @@ function validateSync(
   { apiVersion }: RequestContext,
 ): number {
   const { groupId, memberId, groupInstanceId, generationId, protocolType, protocolName } = request;
-  // From v5 a member must say which protocol it speaks (KIP-559).
+  // From v5, the protocol type and name are required (KIP-559).
   if (apiVersion >= 5 && (protocolType === null || protocolName === null)) {
     return errorCodes.INCONSISTENT_GROUP_PROTOCOL;
   }
@@ -69,7 +69,7 @@ function differs(requested: string | null, actual: string | null): boolean {
   return requested !== null && actual !== null && requested !== actual;
 }
 
-/** Members that the leader forgot get an empty assignment. */
+/** Writes the leader's assignment. Members that it omits get an empty assignment. */
 function storeAssignment(shard: ShardState, group: ClassicGroup, request: SyncGroupRequest): void {
   const leaderAssignments = new Map(
     request.assignments.map(({ memberId, assignment }) => [memberId, assignment]),
@@ -82,8 +82,7 @@ function storeAssignment(shard: ShardState, group: ClassicGroup, request: SyncGr
   );
   const { generation } = group;
   shard.log.append([groupMetadataRecord(group, assignments)], (error) => {
-    // Members may have come or gone while the record was on its way: then the next generation is under way
-    // already.
+    // Members may have joined or left during the write. In that case, the next rebalance has already started.
     if (!isCurrentGroup(shard, group) || group.state !== 'CompletingRebalance') return;
     if (group.generation !== generation) return;
     if (error !== 0) {

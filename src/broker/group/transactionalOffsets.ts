@@ -1,6 +1,5 @@
 /**
- * Offsets that were written in transactions that are open: they become committed ones when their transaction
- * does, or never.
+ * Stores the offsets of open transactions. They become committed offsets only if their transaction commits.
  */
 import type { CommittedOffset } from './offsetStore.ts';
 
@@ -8,7 +7,7 @@ export interface TransactionalOffset {
   readonly groupId: string;
   readonly topic: string;
   readonly partition: number;
-  /** null = it is deleted. */
+  /** Null for a tombstone. */
   readonly offset: CommittedOffset | null;
 }
 
@@ -21,14 +20,14 @@ export class TransactionalOffsets {
     else offsets.push(offset);
   }
 
-  /** What the producer has written in its transaction, in order; it is over. */
+  /** Removes and returns the offsets of a producer's transaction, in write order. */
   take(producerId: number): readonly TransactionalOffset[] {
     const offsets = this.#byProducer.get(producerId) ?? [];
     this.#byProducer.delete(producerId);
     return offsets;
   }
 
-  /** Whether a transaction that is open may move this offset. */
+  /** Returns true if an open transaction has an offset for this partition. */
   has(groupId: string, topic: string, partition: number): boolean {
     for (const offsets of this.#byProducer.values()) {
       const matches = (offset: TransactionalOffset): boolean =>

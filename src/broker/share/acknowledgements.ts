@@ -1,7 +1,4 @@
-/**
- * What members say of records, in ShareAcknowledge or on the way of a ShareFetch: who may say it, and what
- * makes sense.
- */
+/** Authorizes, validates and applies the acknowledgements in a ShareAcknowledge or ShareFetch request. */
 import { errorCodes, errorMessageOf } from '../../protocol/errors.ts';
 import type { shareAcknowledgeApi } from '../../protocol/messages/shareAcknowledge.ts';
 import type { Decoded } from '../../protocol/schema.ts';
@@ -16,7 +13,7 @@ type Topics = Decoded<typeof shareAcknowledgeApi.request>['topics'];
 export interface AcknowledgeRequest {
   readonly groupId: string;
   readonly memberId: string;
-  /** Whether locks may be renewed: the client says so beforehand (KIP-1222). */
+  /** True if the request can contain RENEW acknowledgements (KIP-1222). */
   readonly isRenewAck: boolean;
   readonly topics: Topics;
 }
@@ -28,7 +25,9 @@ export interface AcknowledgedPartition extends SessionPartition {
 
 const renewType = 4;
 
-/** Answers for each partition of which something is said, once all of it is written down. */
+/**
+ * Applies the acknowledgements. Calls `done` with one result per partition after all changes are persisted.
+ */
 export function acknowledge(
   broker: Broker,
   { groupId, memberId, isRenewAck, topics }: AcknowledgeRequest,
@@ -60,7 +59,9 @@ export function acknowledge(
   );
 }
 
-/** In ascending order, and with a known type for all offsets together or for each. */
+/**
+ * Returns true if the batches are in ascending order, and each has either one valid type or one per offset.
+ */
 function areBatchesValid(batches: readonly Acknowledgement[], isRenewAck: boolean): boolean {
   let previousLastOffset = -1;
   return batches.every(({ firstOffset, lastOffset, acknowledgeTypes }) => {

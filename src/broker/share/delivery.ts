@@ -1,24 +1,21 @@
-/**
- * What can become of a record that a share group reads, in Kafka's numbers (`DeliveryState` of the share
- * messages).
- */
+/** The delivery states of a record in a share group, with Kafka's `DeliveryState` values. */
 
 export const deliveryStates = {
-  /** Nobody has it: it is for whoever comes next. */
+  /** Any member can acquire the record. */
   available: 0,
-  /** A member has it, for a time. This is never written down. */
+  /** A member holds a time-limited lock on the record. This state is never persisted. */
   acquired: 1,
   acknowledged: 2,
-  /** Rejected, or delivered too often, or there is no such record. */
+  /** The record was rejected, reached the delivery limit, or does not exist. */
   archived: 4,
 } as const;
 
-/** Whether the group is done with a record. */
+/** Returns true if a record in this state is never delivered again. */
 export function isTerminalState(state: number): boolean {
   return state === deliveryStates.acknowledged || state === deliveryStates.archived;
 }
 
-/** What is written down of records. */
+/** The persisted state of a range of records. */
 export interface StateBatch {
   readonly firstOffset: number;
   readonly lastOffset: number;

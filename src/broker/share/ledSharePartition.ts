@@ -1,6 +1,6 @@
 /**
- * A share group's deliveries from a partition that this node leads: read from their coordinator when somebody
- * asks for records, and written there with every change. What a change is stands in `sharePartition.ts`.
+ * Connects a `SharePartition` on the partition leader to the share coordinator. It loads the state on the
+ * first fetch and persists every change. The state transitions are in `sharePartition.ts`.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { Refusal } from '../controller/refusal.ts';
@@ -33,7 +33,9 @@ export class LeaderSharePartition {
   readonly partition: Partition;
   readonly leaderEpoch: number;
   readonly #host: LeaderSharePartitionHost;
-  /** Is told when what is known here counts no more: somebody else leads, or the group begins anew. */
+  /**
+   * Called when the cached state is no longer valid, for example after a leader change or an offset reset.
+   */
   readonly #onStale: () => void;
   #deliveries: SharePartition | undefined;
   #lockTimer: Timer | undefined;
@@ -48,7 +50,7 @@ export class LeaderSharePartition {
     this.#onStale = onStale;
   }
 
-  /** Whether more can be given out than somebody has; not before the group's state is read. */
+  /** True if a member can acquire more records. False until the state is loaded. */
   get canAcquire(): boolean {
     return !this.#isClosed && this.#deliveries?.canAcquire(this.configs) === true;
   }
@@ -57,7 +59,7 @@ export class LeaderSharePartition {
     return this.#host.getConfigs(this.groupId);
   }
 
-  /** From where the log is to be read, and up to where. */
+  /** The range of the log to read next. */
   get nextFetch(): { readonly offset: number; readonly upperBound: number } {
     const { log, lastStableOffset, highWatermark } = this.partition;
     this.#deliveries?.advanceStartOffset(log.logStartOffset);
@@ -67,7 +69,7 @@ export class LeaderSharePartition {
     };
   }
 
-  /** Why there is nothing to be had here, as long as somebody asks in vain. */
+  /** The error that fetches receive after loading failed or the partition was closed, or NONE. */
   get errorCode(): number {
     return this.#errorCode;
   }
@@ -97,7 +99,7 @@ export class LeaderSharePartition {
     return acquired;
   }
 
-  /** Calls back when it is written down, or refused. */
+  /** Applies acknowledgements. Calls `done` when they are persisted or rejected. */
   acknowledge(
     memberId: string,
     acknowledgements: readonly Acknowledgement[],
@@ -105,7 +107,7 @@ export class LeaderSharePartition {
   ): void {
     try {
       const now = this.#host.timers.now;
-      // Until the state is read, nobody has anything of which something could be said.
+      // Before the state is loaded, no member can have acquired any record.
       if (this.#deliveries === undefined)
         throw new Refusal(errorCodes.INVALID_RECORD_STATE, batchNotFoundMessage);
       const change = this.#deliveries.acknowledge(memberId, acknowledgements, this.configs, now);
@@ -117,7 +119,7 @@ export class LeaderSharePartition {
     }
   }
 
-  /** A member is gone. */
+  /** Releases the records of a member that left. */
   release(memberId: string, done: AcknowledgeCallback): void {
     this.#write(this.#deliveries?.release(memberId, this.configs), done);
   }
@@ -153,7 +155,7 @@ export class LeaderSharePartition {
     });
   }
 
-  /** Whoever has records for too long loses them. */
+  /** Schedules the release of the records whose acquisition lock expires next. */
   #scheduleLockExpiry(): void {
     const { timers, purgatory } = this.#host;
     const deliveries = this.#deliveries;
@@ -168,7 +170,7 @@ export class LeaderSharePartition {
   }
 }
 
-/** What members are told of an error of the state's coordinator. */
+/** Maps a share coordinator error to the error that members receive. */
 function toMemberError(code: number): number {
   switch (code) {
     case errorCodes.NONE:

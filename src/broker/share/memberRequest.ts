@@ -1,4 +1,4 @@
-/** What ShareFetch and ShareAcknowledge have in common: who asks, and whom to ask instead. */
+/** Code shared by ShareFetch and ShareAcknowledge: member validation and leader hints. */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { Broker } from '../broker.ts';
 import { Refusal } from '../controller/refusal.ts';
@@ -17,7 +17,7 @@ export function requiredMemberAcls({ groupId }: MemberRequest): readonly Need[] 
   return groupId === null ? [] : [on('group', 'read', groupId)];
 }
 
-/** @throws Refusal with INVALID_REQUEST */
+/** @throws INVALID_REQUEST */
 export function validateMemberRequest({
   groupId,
   memberId,
@@ -33,7 +33,7 @@ interface Leader {
   readonly leaderEpoch: number;
 }
 
-/** Who leads a partition now that this node has refused, and where each of them is. */
+/** Collects the current leaders of the partitions that this broker does not lead, and their endpoints. */
 export class CurrentLeaders {
   readonly #broker: Broker;
   readonly #ids = new Set<number>();
@@ -58,7 +58,7 @@ export class CurrentLeaders {
   }
 }
 
-/** Partitions as the answers list them: topic by topic. */
+/** Groups partition results by topic ID for a response. */
 export function groupByTopicId<Partition extends SessionPartition, Result>(
   partitions: readonly Partition[],
   toResult: (partition: Partition) => Result,

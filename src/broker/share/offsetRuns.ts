@@ -1,6 +1,6 @@
 /**
- * Offsets in order, in runs of which the same holds. Share groups keep so what became of each record without
- * a word for each.
+ * Operations on sorted runs of consecutive offsets that have the same state. Share groups use runs to avoid
+ * storing one entry per record.
  */
 
 export interface OffsetRun {
@@ -8,7 +8,7 @@ export interface OffsetRun {
   readonly lastOffset: number;
 }
 
-/** Changes what lies between two offsets, which may be nothing; runs that reach beyond them are split. */
+/** Applies `update` to the runs in a range, which may be empty. Runs that cross its boundaries are split. */
 export function updateRuns<Run extends OffsetRun>(
   runs: readonly Run[],
   { firstOffset, lastOffset }: OffsetRun,
@@ -30,7 +30,7 @@ export function updateRuns<Run extends OffsetRun>(
   });
 }
 
-/** What no run covers between two offsets. */
+/** Returns the parts of a range that no run covers. */
 export function gapsBetween(
   runs: readonly OffsetRun[],
   { firstOffset, lastOffset }: OffsetRun,
@@ -47,14 +47,14 @@ export function gapsBetween(
   return gaps;
 }
 
-/** Without what lies before an offset. */
+/** Returns the runs without the offsets before `offset`. */
 export function runsFrom<Run extends OffsetRun>(runs: readonly Run[], offset: number): Run[] {
   return runs
     .filter(({ lastOffset }) => lastOffset >= offset)
     .map((run) => (run.firstOffset < offset ? { ...run, firstOffset: offset } : run));
 }
 
-/** Neighbours of which the same holds become one. */
+/** Merges adjacent runs for which `canMerge` returns true. */
 export function mergeRuns<Run extends OffsetRun>(
   runs: readonly Run[],
   canMerge: (previous: Run, next: Run) => boolean,

@@ -1,6 +1,6 @@
 /**
- * What holds for a share group at the leaders of its partitions: its own configs, or else those of the
- * broker.
+ * The share group configs that partition leaders use. Group overrides take precedence over the broker's
+ * values.
  */
 import { configOfGroup } from '../config/configOfGroup.ts';
 import type { BrokerConfigs } from '../config/configs.ts';

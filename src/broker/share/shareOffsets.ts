@@ -1,6 +1,6 @@
 /**
- * How far a share group is in partitions, and how many records it has before it: their coordinators know the
- * one, their leaders the other.
+ * Returns a share group's start offset and lag in a partition. The share coordinator has the start offset,
+ * and the partition leader has the end offset.
  */
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import type { describeShareGroupOffsetsApi } from '../../protocol/messages/describeShareGroupOffsets.ts';
@@ -41,7 +41,8 @@ export class ShareOffsets {
       }
       const { startOffset, leaderEpoch, deliveryCompleteCount = -1 } = summary;
       const described = { partitionIndex, startOffset, leaderEpoch, errorCode: errorCodes.NONE };
-      // A group that has not begun has nothing before it, and an older state does not say how much is done.
+      // The lag is unknown if the group has no start offset yet, or if the state is too old to have a
+      // completed count.
       if (startOffset === -1 || deliveryCompleteCount === -1) {
         done(described);
         return;

@@ -1,30 +1,31 @@
 /**
- * How far a share group is in one partition, at the partition's leader (KIP-932): which records are free,
- * which a member has and until when, and which the group is done with. Changes are to be written down: until
- * they are, nobody is given what they are about. After Kafka's SharePartition; it reads no log, sends
- * nothing, and is told the time.
+ * Tracks a share group's delivery state for one partition on its leader (KIP-932). A record is available,
+ * acquired by a member until its lock expires, or completed. A record cannot be acquired while a change to it
+ * is being persisted.
+ *
+ * Based on Kafka's SharePartition. This class does no I/O, and callers pass in the current time.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { Refusal } from '../controller/refusal.ts';
 import { deliveryStates, isTerminalState, type StateBatch } from './delivery.ts';
 import { gapsBetween, mergeRuns, type OffsetRun, runsFrom, updateRuns } from './offsetRuns.ts';
 
-/** Records of which the same holds. */
+/** Consecutive records with the same delivery state. */
 interface InFlightRun extends OffsetRun {
   readonly state: number;
   readonly deliveryCount: number;
-  /** Who has them, or had them until the change that is being written. */
+  /** The member that holds the records, or that held them before the pending write. */
   readonly memberId: string;
   readonly lockExpiryMs: number;
-  /** The write that their state waits for; 0 for none. */
+  /** The ID of the pending write for these records, or 0 if there is none. */
   readonly writeId: number;
-  /** How many there were when they were first given to somebody. */
+  /** The number of records that were acquired together on the first delivery. */
   readonly firstBatchSize: number;
 }
 
-/** What the group's configs say. */
+/** The limits from the group's configs. */
 export interface DeliveryLimits {
-  /** `share.delivery.count.limit`: a record that was given out so often is not offered again. */
+  /** `share.delivery.count.limit`: a record that reaches this count is not delivered again. */
   readonly maxDeliveryCount: number;
   /** `share.record.lock.duration.ms` */
   readonly lockDurationMs: number;
@@ -34,7 +35,7 @@ export interface DeliveryLimits {
   readonly canRenew: boolean;
 }
 
-/** What is to be written down; `completeWrite` is told how that went. */
+/** A state change to persist. The caller reports the result with `completeWrite`. */
 export interface StateWrite {
   readonly id: number;
   readonly startOffset: number;
@@ -48,17 +49,17 @@ export interface AcquiredRecords extends OffsetRun {
 
 export interface AcquireRequest {
   readonly memberId: string;
-  /** From where the log was read, and the batches that were found there. */
+  /** The offset from which `batches` were read. */
   readonly fetchOffset: number;
   readonly batches: readonly FetchedBatch[];
   readonly maxRecords: number;
-  /** Whether `maxRecords` may not be exceeded to take whole batches. */
+  /** If true, `maxRecords` is a strict limit. Otherwise it can be exceeded to acquire whole batches. */
   readonly isRecordLimit: boolean;
   readonly batchSize: number;
 }
 
 export interface FetchedBatch extends OffsetRun {
-  /** Of an aborted transaction, for a group that reads committed records. */
+  /** True if the batch belongs to an aborted transaction and the group uses `read_committed`. */
   readonly isAborted: boolean;
 }
 
@@ -66,22 +67,22 @@ export interface Acknowledgement extends OffsetRun {
   readonly acknowledgeTypes: readonly number[];
 }
 
-/** Why nothing can be said of records that nobody has. */
+/** The error message for an acknowledgement of records that were not acquired. */
 export const batchNotFoundMessage =
   'Batch record not found. The request batch offsets are not found in the cache.';
 
-/** Of an acknowledgement. */
+/** Kafka's `AcknowledgeType` values. */
 const ackTypes = { gap: 0, accept: 1, release: 2, reject: 3, renew: 4 };
 const unowned = { memberId: '', lockExpiryMs: 0, writeId: 0 };
 
 export class SharePartition {
   readonly stateEpoch: number;
   #startOffset: number;
-  /** Without gaps from the start offset on. */
+  /** The runs from the start offset, without gaps. */
   #runs: readonly InFlightRun[];
   #lastWriteId = 0;
 
-  /** @param state as it was written down */
+  /** @param state the persisted state */
   constructor(state: {
     readonly stateEpoch: number;
     readonly startOffset: number;
@@ -97,7 +98,7 @@ export class SharePartition {
       together: batch.lastOffset - batch.firstOffset + 1,
     }));
     const lastOffset = stored.at(-1)?.lastOffset ?? -1;
-    // What others had when the leader before wrote last.
+    // Gaps are records that were still acquired at the previous leader's last write.
     const unwritten = gapsBetween(stored, { firstOffset: startOffset, lastOffset }).map(newRun);
     this.#runs = [...stored, ...unwritten].toSorted((a, b) => a.firstOffset - b.firstOffset);
     this.#dropCompletedRuns();
@@ -107,28 +108,28 @@ export class SharePartition {
     return this.#startOffset;
   }
 
-  /** Behind the last record that was ever given to somebody. */
+  /** The offset after the last record that was ever acquired. */
   get endOffset(): number {
     return (this.#runs.at(-1)?.lastOffset ?? this.#startOffset - 1) + 1;
   }
 
-  /** From where the log is to be read for the next member. */
+  /** The offset from which the next fetch reads the log. */
   get nextFetchOffset(): number {
     return this.#runs.find(isAvailable)?.firstOffset ?? this.endOffset;
   }
 
-  /** When the next member loses records. */
+  /** The time at which the next acquisition lock expires, or Infinity. */
   get nextLockExpiryMs(): number {
     const acquiredRuns = this.#runs.filter(isAcquired);
     return acquiredRuns.reduce((earliest, { lockExpiryMs }) => Math.min(earliest, lockExpiryMs), Infinity);
   }
 
-  /** Whether there is room for more records that members have, or some have come back. */
+  /** Returns true if released records are available or the record lock limit is not reached. */
   canAcquire({ maxRecordLocks }: DeliveryLimits): boolean {
     return this.nextFetchOffset < this.endOffset || this.endOffset - this.#startOffset < maxRecordLocks;
   }
 
-  /** Gives records to a member: those that are free among the batches read. */
+  /** Acquires the available records in the fetched batches for a member. */
   acquire(request: AcquireRequest, limits: DeliveryLimits, now: number): readonly AcquiredRecords[] {
     const { fetchOffset, batches, memberId } = request;
     const [first] = batches;
@@ -136,12 +137,12 @@ export class SharePartition {
     if (first === undefined || last === undefined) return [];
     const stored = this.endOffset;
     const capacity = limits.maxRecordLocks - (stored - this.#startOffset);
-    // Without room only what has come back can be had.
+    // At the record lock limit, only released records can be acquired.
     const lastOffset = capacity > 0 ? last.lastOffset : Math.min(last.lastOffset, stored - 1);
     const maxRecords = capacity > 0 ? Math.min(request.maxRecords, capacity) : request.maxRecords;
     const newRuns = lastOffset < stored ? [] : [newRun({ firstOffset: stored, lastOffset })];
-    // Compaction has removed what lay before the first batch. Offsets between batches are given out, too:
-    // members say that there is nothing.
+    // Compaction removed the offsets before the first batch. Offsets between batches are still acquired, and
+    // members acknowledge them as gaps.
     const compacted = [{ firstOffset: fetchOffset, lastOffset: first.firstOffset - 1 }];
     const aborted = batches.filter(({ isAborted }) => isAborted);
     const runs = [...compacted, ...aborted].reduce<readonly InFlightRun[]>(
@@ -176,9 +177,9 @@ export class SharePartition {
   }
 
   /**
-   * A member says what became of records: all of it holds, or nothing.
-   * @returns undefined when there is nothing to write down
-   * @throws Refusal with INVALID_REQUEST or INVALID_RECORD_STATE
+   * Applies a member's acknowledgements atomically.
+   * @returns undefined if there is nothing to persist
+   * @throws INVALID_REQUEST or INVALID_RECORD_STATE
    */
   acknowledge(
     memberId: string,
@@ -202,7 +203,7 @@ export class SharePartition {
     return this.#stageWrite(runs, writeId);
   }
 
-  /** A member is gone: what it has is for others. @returns undefined when it has nothing */
+  /** Releases the records of a member that left. Returns undefined if it holds none. */
   release(memberId: string, limits: DeliveryLimits): StateWrite | undefined {
     const writeId = this.#lastWriteId + 1;
     const runs = this.#runs.map((run) =>
@@ -214,9 +215,9 @@ export class SharePartition {
   }
 
   /**
-   * Members lose what they have had for too long. Others may have it at once: written down or not, nobody has
-   * said that it is done.
-   * @returns undefined when nobody has lost anything
+   * Releases the records whose lock has expired. They are available before the write completes, which is safe
+   * because they were never acknowledged.
+   * @returns undefined if no lock has expired
    */
   expireLocks(limits: DeliveryLimits, now: number): StateWrite | undefined {
     const writeId = this.#lastWriteId + 1;
@@ -231,8 +232,8 @@ export class SharePartition {
   }
 
   /**
-   * A change is written down, or could not be: then members have what they had, unless their time is over by
-   * now.
+   * Completes a pending write. If it failed, the members keep their records unless the locks have expired in
+   * the meantime.
    */
   completeWrite(writeId: number, isWritten: boolean, limits: DeliveryLimits, now: number): void {
     this.#runs = this.#runs.map((run) => {
@@ -245,7 +246,7 @@ export class SharePartition {
     this.#dropCompletedRuns();
   }
 
-  /** Records before `offset` are deleted. */
+  /** Moves the start offset forward after the log deleted the records before `offset`. */
   advanceStartOffset(offset: number): void {
     if (offset <= this.#startOffset) return;
     this.#runs = runsFrom(this.#runs, offset);
@@ -275,7 +276,7 @@ export class SharePartition {
     };
   }
 
-  /** The group is through with what lies before the first record that it is not done with. */
+  /** Advances the start offset to the first record that is incomplete or has a pending write. */
   #dropCompletedRuns(): void {
     const { endOffset } = this;
     const firstIncomplete = this.#runs.findIndex(
@@ -286,7 +287,7 @@ export class SharePartition {
   }
 }
 
-/** Records that nobody was given yet. */
+/** Returns a run of records that have never been delivered. */
 function newRun({ firstOffset, lastOffset }: OffsetRun): InFlightRun {
   return {
     firstOffset,
@@ -318,8 +319,9 @@ function canMerge(run: InFlightRun, next: InFlightRun): boolean {
 }
 
 /**
- * Up to where a member takes what is free. Records that have come back several times go out in ever smaller
- * groups, in the end one by one, so that a bad one does not take the others with it.
+ * Returns the last offset to acquire. Records that were redelivered several times are acquired in ever
+ * smaller batches, and finally one at a time. This keeps one bad record from pushing the others over the
+ * delivery limit.
  */
 function lastOffsetToAcquire(
   runs: readonly InFlightRun[],
@@ -357,7 +359,7 @@ function lastOffsetToAcquire(
   return end;
 }
 
-/** @throws Refusal */
+/** @throws INVALID_RECORD_STATE or INVALID_REQUEST if the range is outside the in-flight records */
 function checkRange(runs: readonly InFlightRun[], { firstOffset, lastOffset }: OffsetRun): void {
   const first = runs[0]?.firstOffset ?? Infinity;
   const last = runs.at(-1)?.lastOffset ?? -1;
@@ -371,7 +373,7 @@ function checkRange(runs: readonly InFlightRun[], { firstOffset, lastOffset }: O
   }
 }
 
-/** @throws Refusal */
+/** @throws INVALID_RECORD_STATE unless the member holds the records and no write is pending */
 function checkOwner(run: InFlightRun, memberId: string): void {
   const fail = (message: string): never => {
     throw new Refusal(errorCodes.INVALID_RECORD_STATE, message);
@@ -383,7 +385,7 @@ function checkOwner(run: InFlightRun, memberId: string): void {
   if (run.memberId !== memberId) fail('Member is not the owner of batch record');
 }
 
-/** One type is for all offsets; neighbours of the same type stay together. */
+/** Splits a range into runs with the same acknowledge type. A single type applies to the whole range. */
 function typesByOffset(
   firstOffset: number,
   lastOffset: number,
@@ -399,7 +401,7 @@ function typesByOffset(
   return mergeRuns(perOffset, (current, next) => current.type === next.type);
 }
 
-/** @throws Refusal */
+/** @throws INVALID_RECORD_STATE if the group does not allow lock renewal */
 function renewLock(run: InFlightRun, { canRenew, lockDurationMs }: DeliveryLimits, now: number): InFlightRun {
   if (canRenew) return { ...run, lockExpiryMs: now + lockDurationMs };
   throw new Refusal(

@@ -1,7 +1,4 @@
-/**
- * What share groups read from this node: their deliveries from the partitions that it leads, and the sessions
- * of their members.
- */
+/** Manages the share partitions that this broker leads and the share sessions of their members. */
 import type { BrokerConfigs } from '../config/configs.ts';
 import type { MetadataImage } from '../controller/metadataImage.ts';
 import { partitionKey } from '../partitionKey.ts';
@@ -23,7 +20,7 @@ interface SharePartitionManagerHost {
 export class SharePartitionManager {
   readonly sessions = new ShareSessions();
   readonly #host: LeaderSharePartitionHost;
-  /** By group, then by the partition's key. */
+  /** The share partitions by group ID and partition key. */
   readonly #groups = new Map<string, Map<string, LeaderSharePartition>>();
 
   constructor(host: SharePartitionManagerHost, states: ShareStateClient) {
@@ -31,12 +28,12 @@ export class SharePartitionManager {
     this.#host = { timers, purgatory, states, getConfigs: (groupId) => shareGroupConfigs(host, groupId) };
   }
 
-  /** Undefined unless a member has fetched from it since this node leads the partition. */
+  /** Returns undefined unless a member has fetched from the partition since this broker became its leader. */
   find(groupId: string, topicId: string, index: number): LeaderSharePartition | undefined {
     return this.#groups.get(groupId)?.get(partitionKey(topicId, index));
   }
 
-  /** A group's deliveries from a partition that this node leads. */
+  /** Returns a group's share partition, and creates and loads it on first use. */
   open(groupId: string, partition: Partition): LeaderSharePartition {
     const group = this.#groups.get(groupId) ?? new Map<string, LeaderSharePartition>();
     this.#groups.set(groupId, group);
@@ -48,7 +45,10 @@ export class SharePartitionManager {
     return opened;
   }
 
-  /** A replica of this node began or ceased to lead, or is gone. */
+  /**
+   * Closes the affected share partitions when a local replica changes its role or leader epoch, or is
+   * removed.
+   */
   partitionChanged(partition: Partition, removed: boolean): void {
     for (const group of [...this.#groups.values()]) {
       const sharePartition = group.get(partition.key);
@@ -58,16 +58,16 @@ export class SharePartitionManager {
     }
   }
 
-  /** A member ends its session, or is gone: others get what it has. */
+  /** Ends a member's session and releases its records. */
   closeSession(session: ShareSession): void {
     if (!this.sessions.end(session)) return;
     const { groupId, memberId, partitions } = session;
-    // One more than there are, so that the group is not forgotten before all are asked.
+    // The extra count keeps the group open until all releases have been started.
     let pending = partitions.size + 1;
     const onReleased = (): void => {
       pending -= 1;
       if (pending > 0 || this.sessions.hasGroup(groupId)) return;
-      // Somebody may say where the group goes on before the next member comes.
+      // Drop the cached state, because an administrator can reset the offsets before the next member joins.
       for (const sharePartition of [...(this.#groups.get(groupId)?.values() ?? [])])
         this.#close(sharePartition);
     };
@@ -79,7 +79,7 @@ export class SharePartitionManager {
     onReleased();
   }
 
-  /** The node is killed: nothing more is written. */
+  /** Closes all share partitions without further writes when the broker stops. */
   close(): void {
     for (const group of [...this.#groups.values()])
       for (const sharePartition of [...group.values()]) this.#close(sharePartition);

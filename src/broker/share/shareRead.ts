@@ -1,4 +1,7 @@
-/** One ShareFetch that takes records: whether there are enough, and then which. */
+/**
+ * The read of one ShareFetch request. It checks whether enough data is available and then acquires the
+ * records.
+ */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { shareFetchApi } from '../../protocol/messages/shareFetch.ts';
 import {
@@ -25,7 +28,7 @@ export interface ShareReadRequest {
   readonly maxBytes: number;
   readonly maxRecords: number;
   readonly batchSize: number;
-  /** Whether `maxRecords` may not be exceeded. */
+  /** If true, `maxRecords` is a strict limit. */
   readonly isRecordLimit: boolean;
 }
 
@@ -41,7 +44,7 @@ interface ReadBatch extends FetchedBatch {
   readonly bytes: Buffer;
 }
 
-/** A partition that was asked for: where its records are, or why there are none. */
+/** A requested partition with its share partition or its error. */
 interface ResolvedPartition {
   readonly requested: SessionPartition;
   readonly sharePartition: LeaderSharePartition | undefined;
@@ -66,7 +69,7 @@ export class ShareRead {
     this.#partitions = partitions.map((requested) => this.#resolve(requested));
   }
 
-  /** What may bring records: more of them in a log, or others that come back. */
+  /** The purgatory keys that signal new or released records. */
   get watchKeys(): readonly (string | object)[] {
     return this.#partitions.flatMap(({ sharePartition }) =>
       sharePartition === undefined ? [] : [sharePartition, sharePartition.partition.key],
@@ -79,7 +82,7 @@ export class ShareRead {
     return this.bytes >= this.#request.minBytes;
   }
 
-  /** How much there is to take. */
+  /** The number of bytes that are available to acquire. */
   get bytes(): number {
     return this.#partitions.reduce(
       (sum, { sharePartition }) => sum + (sharePartition?.canAcquire ? this.#read(sharePartition).bytes : 0),
@@ -87,7 +90,7 @@ export class ShareRead {
     );
   }
 
-  /** Those partitions of which there is something to tell. */
+  /** Acquires records and returns the partitions that have records or an error. */
   acquire(): readonly ShareReadResult[] {
     let remainingRecords = this.#request.maxRecords;
     return this.#partitions.flatMap((resolved) => {

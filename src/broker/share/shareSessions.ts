@@ -1,6 +1,6 @@
 /**
- * Which partitions each member of a share group fetches from this node, from request to request (KIP-932).
- * With its session, or its connection, a member gives back what it has.
+ * Share sessions, which track the partitions that each member fetches from this broker (KIP-932). A member's
+ * records are released when its session or its connection closes.
  */
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import { Refusal } from '../controller/refusal.ts';
@@ -13,11 +13,11 @@ export interface SessionPartition {
 export interface ShareSession {
   readonly groupId: string;
   readonly memberId: string;
-  /** That the next request must have. */
+  /** The epoch that the next request must have. */
   epoch: number;
-  /** Those that were asked for first come first. */
+  /** The partitions in the order in which they were first requested. */
   readonly partitions: Map<string, SessionPartition>;
-  /** Stops listening for the end of the connection. */
+  /** Removes the listener for the connection's close event. */
   unwatch: () => void;
 }
 
@@ -34,7 +34,7 @@ const maxInt32 = 0x7fffffff;
 export class ShareSessions {
   readonly #sessions = new Map<string, ShareSession>();
 
-  /** @throws Refusal with SHARE_SESSION_LIMIT_REACHED when there are `mostSessions` already */
+  /** @throws SHARE_SESSION_LIMIT_REACHED if there are already `maxSessions` sessions */
   open({ groupId, memberId }: SessionRequest, maxSessions: number): ShareSession {
     const key = sessionKey(groupId, memberId);
     this.#sessions.get(key)?.unwatch();
@@ -46,8 +46,8 @@ export class ShareSessions {
   }
 
   /**
-   * The session that a request goes on with, or ends.
-   * @throws Refusal with SHARE_SESSION_NOT_FOUND or INVALID_SHARE_SESSION_EPOCH
+   * Returns the session that a request continues or closes, and advances its epoch.
+   * @throws SHARE_SESSION_NOT_FOUND or INVALID_SHARE_SESSION_EPOCH
    */
   next({ groupId, memberId, epoch }: SessionRequest): ShareSession {
     if (epoch === initialEpoch) throw sessionError('INVALID_SHARE_SESSION_EPOCH');
@@ -59,7 +59,7 @@ export class ShareSessions {
     return session;
   }
 
-  /** @returns false when it has ended before */
+  /** @returns false if the session has already ended */
   end(session: ShareSession): boolean {
     const key = sessionKey(session.groupId, session.memberId);
     if (this.#sessions.get(key) !== session) return false;
@@ -67,7 +67,7 @@ export class ShareSessions {
     return this.#sessions.delete(key);
   }
 
-  /** Whether some member of the group still fetches here. */
+  /** Returns true if any member of the group has a session. */
   hasGroup(groupId: string): boolean {
     for (const session of this.#sessions.values()) if (session.groupId === groupId) return true;
     return false;

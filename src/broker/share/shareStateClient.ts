@@ -1,6 +1,6 @@
 /**
- * How a broker asks the coordinators of share groups' states (Kafka's persister): it finds who keeps one, and
- * waits out a change of leader. An answer that is an error is the coordinator's.
+ * A broker's client for the share coordinator, which Kafka calls the persister. It finds the coordinator and
+ * retries during leader changes. Coordinator errors are passed to the caller.
  */
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import { deleteShareGroupStateApi } from '../../protocol/messages/deleteShareGroupState.ts';
@@ -23,7 +23,7 @@ export interface ShareStateClientHost {
   readonly autoTopics: AutoTopicCreation;
 }
 
-/** Any of the requests: one partition of one topic is asked for at a time. */
+/** The share state APIs. Each request covers a single partition. */
 type StateApi =
   | typeof initializeShareGroupStateApi
   | typeof readShareGroupStateApi
@@ -36,7 +36,7 @@ type PartitionRequest<A extends StateApi> = Omit<
 >;
 type PartitionResult<A extends StateApi> = Encodable<A['response']>['results'][number]['partitions'][number];
 
-/** `errorCode` NONE, or why there is nothing else in it. */
+/** Receives the partition's result, or only an error. */
 export type StateCallback<A extends StateApi> = (result: PartitionResult<A> | StateError) => void;
 export interface StateError {
   readonly errorCode: number;
@@ -45,7 +45,7 @@ export interface StateError {
 
 const requestTimeoutMs = 2_000;
 const retryDelayMs = 20;
-/** As long as a coordinator's own write may take, and a change of leader beside it. */
+/** Long enough for a coordinator write plus a leader change. */
 const retryTimeoutMs = 15_000;
 const retriableErrors: ReadonlySet<number> = new Set([
   errorCodes.NOT_COORDINATOR,
@@ -53,7 +53,7 @@ const retriableErrors: ReadonlySet<number> = new Set([
   errorCodes.COORDINATOR_LOAD_IN_PROGRESS,
 ]);
 
-/** What the coordinator of a group asks; the leaders of its partitions ask for the rest. */
+/** The operations that the group coordinator uses. Partition leaders use the others. */
 export type ShareStateLifecycle = Pick<ShareStateClient, 'initialize' | 'delete'>;
 
 export class ShareStateClient {
@@ -129,7 +129,7 @@ export class ShareStateClient {
     attempt();
   }
 
-  /** The first who asks brings the topic into being. */
+  /** Returns the coordinator's broker ID, or -1. The first call creates the share state topic. */
   #findCoordinator(id: SharePartitionId): number {
     const { image, autoTopics } = this.#host;
     const topic = image.topicsByName.get(shareStateTopicName);

@@ -1,7 +1,10 @@
-/** Where a share group begins that has not read a partition yet: `share.auto.offset.reset`. */
+/**
+ * Applies `share.auto.offset.reset` to find where a share group starts in a partition that it has not read
+ * yet.
+ */
 import type { Partition } from '../replica/partition.ts';
 
-/** ISO 8601, as far as Java's Duration reads it. */
+/** Matches the subset of ISO 8601 durations that Java's `Duration` parses. */
 const byDurationPattern =
   /^by_duration:P(?:(?<days>\d+)D)?(?:T(?:(?<hours>\d+)H)?(?:(?<minutes>\d+)M)?(?:(?<seconds>\d+(?:\.\d+)?)S)?)?$/i;
 const unitsMs = { days: 86_400_000, hours: 3_600_000, minutes: 60_000, seconds: 1_000 };

@@ -1,17 +1,14 @@
-/**
- * Whether a client may end a transaction, and whether it has done so already and only not heard the answer.
- * Pure.
- */
+/** Validates an EndTxn request and detects the retry of a request that already succeeded. */
 import { errorCodes } from '../../protocol/errors.ts';
 import { isEpochExhausted, type ProducerIdAndEpoch, type TransactionMetadata } from './transaction.ts';
 
 export interface EndTxnRequest extends ProducerIdAndEpoch {
   readonly isCommit: boolean;
-  /** Kafka's `transaction.version`, as the request's version shows it. */
+  /** Kafka's `transaction.version`, derived from the request version. */
   readonly version: number;
 }
 
-/** `end`: the transaction is to be ended; else the answer. */
+/** `end` if the coordinator must end the transaction. Otherwise, the error code to respond with. */
 export type EndTxnDecision = 'end' | { readonly errorCode: number };
 
 export function validateEndTxn(transaction: TransactionMetadata, request: EndTxnRequest): EndTxnDecision {
@@ -26,7 +23,8 @@ export function validateEndTxn(transaction: TransactionMetadata, request: EndTxn
       return 'end';
     case 'PrepareCommit':
     case 'PrepareAbort': {
-      // Each transaction has its own epoch: with the new one, nothing can be ended yet.
+      // In version 2, every transaction has its own epoch. A request with the new epoch has no transaction to
+      // end yet.
       if (transaction.version >= 2 && !isRetry) return { errorCode: errorCodes.PRODUCER_FENCED };
       const isSameResult = request.isCommit === (transaction.state === 'PrepareCommit');
       return { errorCode: isSameResult ? errorCodes.CONCURRENT_TRANSACTIONS : errorCodes.INVALID_TXN_STATE };
@@ -43,7 +41,8 @@ export function validateEndTxn(transaction: TransactionMetadata, request: EndTxn
 }
 
 /**
- * A producer whose first write has failed aborts what the coordinator has never heard of, to get a new epoch.
+ * A producer whose first write failed aborts a transaction that the coordinator has never seen, in order to
+ * get a new epoch.
  */
 function validateEmptyEndTxn({ isCommit, version }: EndTxnRequest): EndTxnDecision {
   return version >= 2 && !isCommit ? 'end' : { errorCode: errorCodes.INVALID_TXN_STATE };

@@ -1,6 +1,6 @@
 /**
- * Ends a transaction in every partition that it wrote to: asks their leaders to write markers, again and
- * again, until each has. A partition that is gone needs none.
+ * Sends a transaction's markers to the leaders of all its partitions, and retries until each has written one.
+ * Deleted partitions are skipped.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { writeTxnMarkersApi } from '../../protocol/messages/writeTxnMarkers.ts';
@@ -32,7 +32,7 @@ export class MarkerSender {
     this.#coordinatorEpoch = coordinatorEpoch;
   }
 
-  /** Calls `done` once, when nobody lacks a marker. */
+  /** Calls `done` once, when every partition has its marker. */
   send(transaction: TransactionMetadata, done: () => void): void {
     const pending = new Set<string>();
     for (const [topic, indexes] of transaction.partitions) {
@@ -41,7 +41,7 @@ export class MarkerSender {
     this.#sendPending(transaction, pending, done);
   }
 
-  /** Another coordinator goes on. */
+  /** Stops sending. The next coordinator sends the remaining markers. */
   close(): void {
     this.#isClosed = true;
   }
@@ -84,7 +84,10 @@ export class MarkerSender {
     }
   }
 
-  /** Forgets what was deleted; a partition without a leader waits. */
+  /**
+   * Groups the pending partitions by leader. Removes deleted partitions, and leaves those without a leader
+   * for the next attempt.
+   */
   #groupByLeader(pending: Set<string>): ReadonlyMap<number, Topics> {
     const byLeader = new Map<number, { name: string; partitionIndexes: number[] }[]>();
     for (const partition of pending) {
@@ -108,7 +111,10 @@ function parsePartitionKey(partition: string): readonly [index: number, topic: s
   return [Number(partition.slice(0, space)), partition.slice(space + 1)];
 }
 
-/** Whoever has a later epoch has had a later marker. */
+/**
+ * Yields the partitions that need no retry. INVALID_PRODUCER_EPOCH means that the partition already has a
+ * marker with a newer epoch.
+ */
 function* completedPartitions(response: Response | undefined): Generator<string> {
   for (const { topics } of response?.markers ?? []) {
     for (const { name, partitions } of topics) {

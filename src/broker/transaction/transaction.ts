@@ -1,10 +1,10 @@
 /**
- * What a coordinator knows of one transactional id, and how that may change: Kafka's TransactionMetadata, as
- * plain data. Pure. Each function gives the next state, or the error of the wire.
+ * The state of a transactional ID and its transitions, like Kafka's TransactionMetadata. The functions are
+ * pure and return the next state or an error code.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 
-/** As Kafka names them; where they stand is their number in the log. */
+/** Kafka's state names. The index is the value that is stored in the log. */
 export const transactionStates = [
   'Empty',
   'Ongoing',
@@ -23,24 +23,21 @@ export interface ProducerIdAndEpoch {
 
 export interface TransactionMetadata extends ProducerIdAndEpoch {
   readonly transactionalId: string;
-  /** Before the last change of the producer id; -1 when there was none. */
+  /** The producer ID before its last change, or -1. */
   readonly previousProducerId: number;
-  /** Of the next transaction, once this one is over and its epochs are exhausted; else -1. */
+  /** The producer ID for the next transaction if this one exhausts the epochs, or -1. */
   readonly nextProducerId: number;
   /**
-   * Before the last bump that its producer has asked for: one that asks again has not heard of it. Else -1.
+   * The epoch before the last bump that the producer requested, or -1. It identifies a retry of that request.
    */
   readonly previousEpoch: number;
   readonly timeoutMs: number;
   readonly state: TransactionState;
   readonly partitions: PartitionsByTopic;
-  /** Milliseconds since the epoch; -1 while there is no transaction. */
+  /** The start time in epoch milliseconds, or -1 if there is no transaction. */
   readonly startedAt: number;
   readonly updatedAt: number;
-  /**
-   * Kafka's `transaction.version` as the producer has it: from 2 on each transaction has an epoch of its own
-   * (KIP-890).
-   */
+  /** The producer's `transaction.version`. From version 2, every transaction has its own epoch (KIP-890). */
   readonly version: number;
 }
 
@@ -50,7 +47,7 @@ export type TransitionResult =
   | { readonly next: TransactionMetadata; readonly error?: undefined }
   | { readonly next?: undefined; readonly error: number };
 
-/** The last one serves to fence a producer, and is never given out. */
+/** The highest epoch is reserved for fencing and is never given to a producer. */
 const maxEpoch = 0x7fff;
 const noPartitions: PartitionsByTopic = new Map();
 
@@ -76,9 +73,9 @@ export function isEpochExhausted({ producerEpoch }: Pick<ProducerIdAndEpoch, 'pr
 }
 
 /**
- * A producer begins, or begins anew after an error.
- * @param expected what it believes to be; undefined for a new one
- * @param newProducerId where the epochs are exhausted
+ * Returns the state after InitProducerId, which a producer sends at startup and to recover from an error.
+ * @param expected the producer's current ID and epoch, or undefined for a new producer
+ * @param newProducerId the ID to use if the epochs are exhausted
  */
 export function prepareInitProducerId(
   current: TransactionMetadata,
@@ -110,7 +107,7 @@ export function prepareInitProducerId(
   if (current.producerEpoch === -1 || isCurrent) {
     return { next: { ...reset, producerEpoch, previousEpoch: current.producerEpoch } };
   }
-  // It has not heard of the last bump: nobody else has asked since, or that would have forgotten its epoch.
+  // This is a retry of the last bump. A request from another producer would have reset `previousEpoch`.
   if (expected.producerEpoch === current.previousEpoch) return { next: reset };
   return { error: errorCodes.PRODUCER_FENCED };
 }
@@ -120,7 +117,7 @@ function isValidProducerId(current: TransactionMetadata, expected: ProducerIdAnd
   return expected.producerId === current.previousProducerId && isEpochExhausted(expected);
 }
 
-/** The transaction writes to these partitions, too; it begins with the first. */
+/** Adds partitions to the transaction. The first partition starts it. */
 export function prepareAddPartitions(
   current: TransactionMetadata,
   added: PartitionsByTopic,
@@ -141,9 +138,9 @@ export function hasPartition({ partitions }: TransactionMetadata, topic: string,
 }
 
 /**
- * It is decided how the transaction ends; markers are to follow.
- * @param version of the client that ends it; from 2 on the next transaction has another epoch
- * @param nextProducerId where there is none left
+ * Returns the PrepareCommit or PrepareAbort state, after which the markers are written.
+ * @param version the client's transaction version. From version 2, the epoch is bumped.
+ * @param nextProducerId the ID to use if the epochs are exhausted
  */
 export function prepareAbortOrCommit(
   current: TransactionMetadata,
@@ -153,23 +150,20 @@ export function prepareAbortOrCommit(
 ): TransactionMetadata {
   const bump =
     version >= 2 ? { producerEpoch: current.producerEpoch + 1, previousEpoch: current.producerEpoch } : {};
-  // Without a partition there was no beginning.
+  // A transaction without partitions has no start time yet.
   const startedAt = current.state === 'Ongoing' ? current.startedAt : now;
   const partitions = current.state === 'Ongoing' ? current.partitions : noPartitions;
   const state = isCommit ? 'PrepareCommit' : 'PrepareAbort';
   return { ...current, ...bump, state, startedAt, partitions, updatedAt: now, version, nextProducerId };
 }
 
-/**
- * Another producer takes over, or this one has been silent for too long: its epoch is over, and so is its
- * transaction.
- */
+/** Bumps the epoch and aborts the transaction, because it timed out or another producer took over the ID. */
 export function prepareFenceProducer(current: TransactionMetadata, now: number): TransactionMetadata {
   const producerEpoch = Math.min(current.producerEpoch + 1, maxEpoch);
   return { ...current, producerEpoch, previousEpoch: -1, state: 'PrepareAbort', updatedAt: now, version: 0 };
 }
 
-/** Every partition has its marker. */
+/** Returns the state after all markers are written. */
 export function prepareComplete(current: TransactionMetadata, now: number): TransactionMetadata {
   const state = current.state === 'PrepareCommit' ? 'CompleteCommit' : 'CompleteAbort';
   const previous = current.nextProducerId === -1 ? {} : { previousProducerId: current.producerId };
@@ -184,7 +178,7 @@ export function prepareComplete(current: TransactionMetadata, now: number): Tran
   };
 }
 
-/** What the next transaction is written with. */
+/** Returns the producer ID and epoch for the next transaction. */
 export function nextProducer({
   producerId,
   producerEpoch,

@@ -1,4 +1,4 @@
-/** The records of `__transaction_state`, in Kafka's own encoding: a transactional id and how it stands. */
+/** Encodes and decodes the records of `__transaction_state` in Kafka's format. */
 import { Reader } from '../../protocol/bytes.ts';
 import { transactionLogKey, transactionLogValue } from '../../protocol/messages/transactionLogRecord.ts';
 import { decodeVersioned, encodePrefixed } from '../../protocol/prefixedMessage.ts';
@@ -7,7 +7,7 @@ import type { CoordinatorRecord } from '../group/coordinatorLog.ts';
 import { type TransactionMetadata, transactionStates } from './transaction.ts';
 
 const keyVersion = 0;
-/** Which Kafka 4.4 writes where `transaction.version` is above 0. */
+/** The version that Kafka 4.4 writes when `transaction.version` is above 0. */
 const valueVersion = 1;
 
 export function transactionRecord(transaction: TransactionMetadata): CoordinatorRecord {
@@ -20,7 +20,7 @@ export function transactionRecord(transaction: TransactionMetadata): Coordinator
     nextProducerId,
     transactionTimeoutMs: timeoutMs,
     transactionStatus: transactionStates.indexOf(state),
-    // Kafka has none, not an empty list, where no transaction is open.
+    // Kafka writes null instead of an empty list in the Empty state.
     transactionPartitions:
       state === 'Empty'
         ? null
@@ -32,12 +32,12 @@ export function transactionRecord(transaction: TransactionMetadata): Coordinator
   return { key: encodeKey(transaction.transactionalId), value };
 }
 
-/** A transactional id that nobody has used for long. */
+/** Returns the tombstone for an expired transactional ID. */
 export function transactionTombstone(transactionalId: string): CoordinatorRecord {
   return { key: encodeKey(transactionalId), value: null };
 }
 
-/** @returns undefined for what a later version may write there */
+/** @returns undefined for an unknown key version */
 export function decodeTransaction(
   key: Buffer,
   value: Buffer | null,
@@ -53,7 +53,7 @@ export function decodeTransaction(
     producerEpoch: decoded.producerEpoch,
     previousProducerId: decoded.previousProducerId,
     nextProducerId: decoded.nextProducerId,
-    // Not written down: a retry over a change of the coordinator is refused, as in Kafka.
+    // The previous epoch is not persisted. As in Kafka, a retry after a coordinator change is rejected.
     previousEpoch: -1,
     timeoutMs: decoded.transactionTimeoutMs,
     state: transactionStates[decoded.transactionStatus] ?? 'Empty',

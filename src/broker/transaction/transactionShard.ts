@@ -1,7 +1,7 @@
 /**
- * The transaction coordinator of one partition of `__transaction_state`. What it knows of a transactional id
- * is what the log has committed: a change is written first, and until it is committed every other one is told
- * to come back.
+ * The transaction coordinator for one partition of `__transaction_state`. A state change is written to the
+ * log before it takes effect. Until then, other requests for the transactional ID fail with
+ * CONCURRENT_TRANSACTIONS.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { CoordinatorShard } from '../coordinatorRuntime.ts';
@@ -22,7 +22,7 @@ export interface TransactionShardOptions {
   readonly maxTimeoutMs: number;
   /** `transactional.id.expiration.ms` */
   readonly expirationMs: number;
-  /** undefined when no controller answers. */
+  /** Allocates a producer ID. `done` receives undefined if no controller responds. */
   allocateProducerId(done: (producerId: number | undefined) => void): void;
 }
 
@@ -32,16 +32,16 @@ export interface InitProducerIdRequest {
   readonly expected: states.ProducerIdAndEpoch | undefined;
 }
 
-/** With an error, producer and epoch say nothing. */
+/** The producer ID and epoch are valid only if `errorCode` is NONE. */
 export interface ProducerIdResult extends states.ProducerIdAndEpoch {
   readonly errorCode: number;
 }
 
 interface TransactionEntry {
   transaction: Transaction;
-  /** A change is on its way to the log. */
+  /** True while a state change is being written. */
   hasPendingTransition: boolean;
-  /** Aborts it when the producer has been silent for too long. */
+  /** Aborts the transaction when it times out. */
   timer: Timer | undefined;
 }
 
@@ -67,7 +67,7 @@ export class TransactionShard implements CoordinatorShard {
     else this.#entries.set(decoded.transactionalId, newEntry(decoded.transaction));
   }
 
-  /** What an earlier coordinator had decided is carried out. */
+  /** Sends the markers of prepared transactions and starts the timeouts of ongoing ones. */
   onLoaded(): void {
     for (const entry of this.#entries.values()) {
       if (isPrepared(entry.transaction)) this.#sendMarkers(entry);
@@ -92,8 +92,8 @@ export class TransactionShard implements CoordinatorShard {
   }
 
   /**
-   * A producer begins: whoever had its transactional id before may write no more, and an open transaction is
-   * aborted first.
+   * Handles InitProducerId. Fences the previous producer with this transactional ID, and first aborts its
+   * open transaction.
    */
   initProducerId(request: InitProducerIdRequest, respond: (result: ProducerIdResult) => void): void {
     const fail = (errorCode: number): void => respond(errorResult(errorCode));
@@ -110,7 +110,7 @@ export class TransactionShard implements CoordinatorShard {
     this.#options.allocateProducerId((producerId) => {
       if (this.#isClosed) return fail(errorCodes.NOT_COORDINATOR);
       if (producerId === undefined) return fail(errorCodes.COORDINATOR_LOAD_IN_PROGRESS);
-      // Another request may have been faster.
+      // A concurrent request may have created the entry.
       const entry =
         this.#entries.get(transactionalId) ?? newEntry(states.newTransaction(transactionalId, producerId));
       this.#entries.set(transactionalId, entry);
@@ -118,7 +118,7 @@ export class TransactionShard implements CoordinatorShard {
     });
   }
 
-  /** Partitions that the transaction is about to write to. */
+  /** Adds the partitions that the transaction is about to write to. */
   addPartitions(
     transactionalId: string,
     producer: states.ProducerIdAndEpoch,
@@ -145,7 +145,7 @@ export class TransactionShard implements CoordinatorShard {
     this.#write(entry, next, respond);
   }
 
-  /** Whether a producer may write to a partition: only one that its open transaction knows of. */
+  /** Returns NONE if the partition is part of the producer's ongoing transaction, and an error otherwise. */
   verify(transactionalId: string, producer: states.ProducerIdAndEpoch, topic: string, index: number): number {
     const entry = this.#entries.get(transactionalId);
     if (entry === undefined) return errorCodes.INVALID_PRODUCER_ID_MAPPING;
@@ -156,7 +156,7 @@ export class TransactionShard implements CoordinatorShard {
     return isOpen ? errorCodes.NONE : errorCodes.TRANSACTION_ABORTABLE;
   }
 
-  /** The answer goes out when it is decided; the markers follow. */
+  /** Handles EndTxn. Responds when the prepare state is written, and sends the markers afterward. */
   end(transactionalId: string, end: EndTxnRequest, respond: (result: ProducerIdResult) => void): void {
     const entry = this.#entries.get(transactionalId);
     const fail = (errorCode: number): void => respond(errorResult(errorCode));
@@ -254,7 +254,10 @@ export class TransactionShard implements CoordinatorShard {
     this.#options.markers.send(entry.transaction, () => this.#complete(entry));
   }
 
-  /** Tried until the log takes it: the producer waits for it, and there is nothing else to be done. */
+  /**
+   * Writes the completed state and retries until it succeeds, because the producer cannot start another
+   * transaction before that.
+   */
   #complete(entry: TransactionEntry): void {
     const { timers } = this.#options;
     if (this.#isClosed) return;
@@ -285,7 +288,7 @@ export class TransactionShard implements CoordinatorShard {
     if (state !== 'Ongoing' || this.#isClosed) return;
     const abort = (): void => {
       if (entry.transaction.state !== 'Ongoing') return;
-      // What is on its way to the log may add a partition: that must get its marker, too.
+      // The pending write may add a partition, which also needs a marker.
       if (entry.hasPendingTransition) entry.timer = timers.schedule(timers.now + retryDelayMs, abort);
       else
         this.#writePrepared(entry, states.prepareFenceProducer(entry.transaction, timers.now), () =>
@@ -295,7 +298,7 @@ export class TransactionShard implements CoordinatorShard {
     entry.timer = timers.scheduleExpiry(Math.max(startedAt + timeoutMs, timers.now + retryDelayMs), abort);
   }
 
-  /** Transactional ids that nobody has used for a week. */
+  /** Periodically deletes the transactional IDs that were unused for `transactional.id.expiration.ms`. */
   #scheduleExpiration(): void {
     const { timers, expirationMs, append } = this.#options;
     this.#expirationTimer = timers.scheduleExpiry(timers.now + expirationCheckIntervalMs, () => {

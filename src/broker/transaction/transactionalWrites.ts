@@ -1,7 +1,6 @@
 /**
- * Before a producer's first write of a transaction to a partition, the partition's leader asks the
- * coordinator (KIP-890): without that, a message that was long on its way could open a transaction that
- * nobody ends.
+ * Verifies with the coordinator a producer's first write to a partition in a transaction (KIP-890). Without
+ * this check, a delayed message could start a transaction that never ends.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { addPartitionsToTxnApi } from '../../protocol/messages/addPartitionsToTxn.ts';
@@ -15,20 +14,23 @@ import type { ProducerIdAndEpoch } from './transaction.ts';
 
 export interface TransactionalWrite extends ProducerIdAndEpoch {
   readonly transactionalId: string;
-  /** Those that the producer has not written to in this transaction, as far as they know. */
+  /** Returns the partitions that have no ongoing transaction for this producer yet. */
   partitions(): readonly Partition[];
-  /** The producer does not tell the coordinator itself: it is told now. */
+  /**
+   * True if the leader must add the partitions to the transaction, because the producer does not do so
+   * itself.
+   */
   readonly addsPartitions: boolean;
-  /** It has to wait: bytes that belong to the connection are to be copied. */
+  /** Called before the write waits, so that it can copy the bytes that belong to the connection's buffer. */
   copyBuffers?(): void;
 }
 
-/** Why a partition may not be written to, by its key. */
+/** The error codes of the rejected partitions, by partition key. */
 export type PartitionErrors = ReadonlyMap<string, number>;
 
 interface PendingVerification {
   readonly producerId: number;
-  /** Partitions in which the transaction has ended meanwhile. */
+  /** The keys of the partitions in which the transaction ended during the verification. */
   readonly endedPartitions: Set<string>;
 }
 
@@ -41,7 +43,7 @@ export class TransactionalWrites {
   readonly #image: MetadataImage;
   readonly #peers: Peers;
   readonly #verifications = new Set<PendingVerification>();
-  /** By producer: a write waits for the ones before it, or its sequence would come too early. */
+  /** The queued writes by producer ID. A write waits for the earlier ones to preserve the sequence order. */
   readonly #waiting = new Map<number, (() => void)[]>();
 
   constructor(image: MetadataImage, peers: Peers) {
@@ -49,7 +51,7 @@ export class TransactionalWrites {
     this.#peers = peers;
   }
 
-  /** Calls back at once unless somebody has to be asked. */
+  /** Verifies a write. Calls `proceed` synchronously if no request to the coordinator is needed. */
   verify(write: TransactionalWrite, proceed: (partitionErrors: PartitionErrors) => void): void {
     const waiting = this.#waiting.get(write.producerId);
     if (waiting !== undefined) {
@@ -72,7 +74,7 @@ export class TransactionalWrites {
     });
   }
 
-  /** The answer to a question that is under way came too late. */
+  /** Invalidates the pending verifications for a partition in which the producer's transaction has ended. */
   onTransactionEnded(partition: Partition, producerId: number): void {
     for (const verification of this.#verifications) {
       if (verification.producerId === producerId) verification.endedPartitions.add(partition.key);
@@ -148,7 +150,10 @@ function readErrors(response: Response | undefined): ReadonlyMap<string, number>
   );
 }
 
-/** Producers know some errors from Produce alone, and older ones would give up on what passes. */
+/**
+ * Maps a coordinator error to one that producers expect from Produce. Older producers would treat some
+ * transient errors as fatal.
+ */
 function toProduceError(error: number, isTransactionV2: boolean): number {
   switch (error) {
     case errorCodes.PRODUCER_FENCED:

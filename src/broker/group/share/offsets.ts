@@ -1,6 +1,6 @@
 /**
- * AlterShareGroupOffsets and DeleteShareGroupOffsets: an administrator moves a share group that has no
- * members, or makes it forget topics.
+ * Handles AlterShareGroupOffsets and DeleteShareGroupOffsets, which reset or delete the offsets of an empty
+ * share group.
  */
 import { errorByCode, errorCodes, errorMessageOf } from '../../../protocol/errors.ts';
 import type { alterShareGroupOffsetsApi } from '../../../protocol/messages/alterShareGroupOffsets.ts';
@@ -19,7 +19,7 @@ export type AlterShareOffsetsResponse = Encodable<typeof alterShareGroupOffsetsA
 export type DeleteShareOffsetsRequest = Decoded<typeof deleteShareGroupOffsetsApi.request>;
 export type DeleteShareOffsetsResponse = Encodable<typeof deleteShareGroupOffsetsApi.response>;
 
-/** @throws Refusal with GROUP_ID_NOT_FOUND or NON_EMPTY_GROUP */
+/** @throws GROUP_ID_NOT_FOUND or NON_EMPTY_GROUP */
 function requireEmptyGroup(shard: ShardState, groupId: string, createIfMissing: boolean): ShareGroup {
   const group = findShareGroup(shard, groupId, createIfMissing);
   if (group.state === 'Empty') return group;
@@ -107,8 +107,8 @@ export function deleteShareOffsets(
 }
 
 /**
- * Before a share group without members is deleted, all that is known of how far it was.
- * @param done gets NONE, or why the group stays
+ * Deletes all share state of an empty share group before the group is deleted.
+ * @param done receives NONE, or the error that prevents the group's deletion
  */
 export function deleteAllShareStates(
   shard: ShardState,

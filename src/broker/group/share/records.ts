@@ -1,4 +1,4 @@
-/** The records of `__consumer_offsets` that a share group lives in, in Kafka's own encoding. */
+/** Encodes and decodes the `__consumer_offsets` records of a share group in Kafka's format. */
 import { Reader } from '../../../protocol/bytes.ts';
 import * as records from '../../../protocol/messages/shareGroupRecords.ts';
 import { decodeVersioned } from '../../../protocol/prefixedMessage.ts';
@@ -7,13 +7,13 @@ import { groupByTopic, partitionSet } from '../consumer/partitions.ts';
 import type { CoordinatorRecord } from '../coordinatorLog.ts';
 import { encodeCoordinatorRecord, readGroupEpoch } from '../coordinatorRecord.ts';
 
-/** What a member says of itself. */
+/** The subscription and client details that a member reports. */
 export type ShareMemberMetadata = Decoded<typeof records.shareGroupMemberMetadataValue>;
 
-/** What a member has, and since which epoch of the group. */
+/** A member's assigned partitions and its epoch. */
 export interface ShareAssignment {
   readonly epoch: number;
-  /** A member whose answer was lost still comes with this one. */
+  /** A member that missed a response still sends this epoch. */
   readonly previousEpoch: number;
   readonly partitions: ReadonlySet<string>;
 }
@@ -23,14 +23,14 @@ export interface InitializedTopic {
   readonly partitions: readonly number[];
 }
 
-/** Where there is a state of how far the group is, by topic id. */
+/** The partitions for which the share coordinator has state, by topic ID. */
 export interface ShareStateMetadata {
   readonly initialized: ReadonlyMap<string, InitializedTopic>;
-  /** Where it is about to be deleted, with the names of the topics. */
+  /** The names of the topics whose state is being deleted, by topic ID. */
   readonly deleting: ReadonlyMap<string, string>;
 }
 
-/** One fact about a group; null: it holds no longer. */
+/** A decoded record of a share group. A null value is a tombstone. */
 export type ShareGroupRecord =
   | { readonly type: 'group'; readonly epoch: number | null }
   | { readonly type: 'member'; readonly memberId: string; readonly metadata: ShareMemberMetadata | null }
@@ -46,7 +46,7 @@ export function encodeShareGroupRecord(groupId: string, record: ShareGroupRecord
   switch (record.type) {
     case 'group': {
       const { shareGroupMetadataKey, shareGroupMetadataValue } = records;
-      // Kafka's hash of the topics' metadata: here the assignment itself is compared with them.
+      // Kafka detects topic changes with this hash. Eddy compares the assignment with the topics instead.
       const value = record.epoch === null ? null : { epoch: record.epoch, metadataHash: 0 };
       return encodeCoordinatorRecord(shareGroupMetadataKey, { groupId }, shareGroupMetadataValue, value);
     }
@@ -102,8 +102,8 @@ export function encodeShareGroupRecord(groupId: string, record: ShareGroupRecord
 }
 
 /**
- * @returns undefined when the record is about something else
- * @throws ProtocolError when the bytes are not what their kind and version promise
+ * @returns undefined if the record does not belong to a share group
+ * @throws ProtocolError if the bytes do not match the record type and version
  */
 export function decodeShareGroupRecord(
   key: Buffer,
@@ -161,7 +161,8 @@ type StatesValue = Decoded<typeof records.shareGroupStatePartitionMetadataValue>
 
 function toStatesValue({ initialized, deleting }: ShareStateMetadata): StatesValue {
   return {
-    // Kafka's coordinator marks what it is about to initialize. Done twice, it does no harm.
+    // Kafka records the topics that it is about to initialize. Eddy does not, because initializing twice is
+    // harmless.
     initializingTopics: [],
     initializedTopics: Array.from(initialized, ([topicId, { name: topicName, partitions }]) => ({
       topicId,

@@ -1,6 +1,7 @@
 /**
- * Kafka's assignor `simple`, the only one of share groups: every partition is read by somebody, and every
- * member reads something. Where there are more members than partitions, they share. As few as possible move.
+ * Kafka's `simple` assignor, the only assignor for share groups. Every partition gets a member and every
+ * member gets a partition. If there are more members than partitions, they share partitions. As few
+ * partitions as possible move.
  */
 import { partitionKey } from '../../partitionKey.ts';
 import { type Assignor, type Subscriber, subscribersByTopic } from '../consumer/assignor.ts';
@@ -9,7 +10,7 @@ export const simpleAssignorName = 'simple';
 
 export const simpleAssignor: Assignor = (subscribers) => {
   const assigned = new Map(subscribers.map(({ memberId }) => [memberId, new Set<string>()]));
-  // Topics with the same readers are shared out together.
+  // Topics with the same subscribers are distributed together.
   const bySubscribers = new Map<
     string,
     { readonly members: readonly Subscriber[]; readonly partitions: string[] }
@@ -42,7 +43,8 @@ function distribute(
     assignment.add(partition);
     openSlots.set(partition, (openSlots.get(partition) ?? 0) - 1);
   };
-  // Who comes first keeps no more than leaves the others as much: what is over is given out below.
+  // A member retains at most the average, rounded down, so that enough is left for the others. The rest is
+  // assigned below.
   const maxRetained = Math.max(1, Math.floor((membersPerPartition * partitions.length) / members.length));
   for (const { memberId, previousTarget } of members) {
     const assignment = assignments.get(memberId) ?? new Set();

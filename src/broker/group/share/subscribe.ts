@@ -1,6 +1,5 @@
 /**
- * What becomes of a share group when a member says what it reads: whose heartbeat it is, and what the members
- * shall have.
+ * Finds the share group and the member of a heartbeat, and updates the member's subscription and assignment.
  */
 import { errorCodes } from '../../../protocol/errors.ts';
 import { Refusal } from '../../controller/refusal.ts';
@@ -14,10 +13,7 @@ import { newShareMember, ShareGroup, type ShareMember } from './shareGroup.ts';
 import type { ShareGroupChange } from './shareGroupChange.ts';
 import { simpleAssignor } from './simpleAssignor.ts';
 
-/**
- * @param createIfMissing whether a group that is not there is made
- * @throws Refusal with GROUP_ID_NOT_FOUND: no group, or one of another kind
- */
+/** @throws GROUP_ID_NOT_FOUND if the group does not exist or is not a share group */
 export function findShareGroup(shard: ShardState, groupId: string, createIfMissing: boolean): ShareGroup {
   const existing = findGroup(shard, groupId);
   if (existing?.kind === 'share') return existing;
@@ -28,8 +24,8 @@ export function findShareGroup(shard: ShardState, groupId: string, createIfMissi
 }
 
 /**
- * The member as it was before the heartbeat; one that joins is made.
- * @throws Refusal with UNKNOWN_MEMBER_ID or FENCED_MEMBER_EPOCH
+ * Returns the member as it was before the heartbeat, or a new member if it is joining.
+ * @throws UNKNOWN_MEMBER_ID or FENCED_MEMBER_EPOCH
  */
 export function findShareMember(
   { groupId, members }: ShareGroup,
@@ -41,14 +37,14 @@ export function findShareMember(
     if (memberEpoch === 0) return newShareMember(memberId);
     throw unknownMemberError(groupId, requester);
   }
-  // It shares what it has: there is nothing that it would have to give up first.
+  // Partitions are shared, so a member never owns a partition that it must revoke first.
   if (memberEpoch > 0) checkMemberEpoch('share', existing, requester, () => true);
   return existing;
 }
 
 /**
- * Takes down what a member says of itself, and gives it what it shall have.
- * @returns the member as it is then
+ * Stores the member's metadata and gives the member its target assignment.
+ * @returns the updated member
  */
 export function updateShareMember(
   shard: ShardState,
@@ -81,7 +77,7 @@ export function updateShareMember(
   return { ...member, ...assignment };
 }
 
-/** Whether somebody shall have each partition that can be read, and nobody another. */
+/** Returns true if the target assignment covers exactly the assignable partitions. */
 function targetMatchesTopics(group: ShareGroup, topics: TopicDirectory): boolean {
   const subscribed = toAssignableTopics(group, group.topics, topics).map(({ id, partitions }) => ({
     topicId: id,
@@ -108,7 +104,7 @@ function updateTargetAssignment({ topics, timers }: ShardState, change: ShareGro
   change.write({ type: 'targets', epoch: group.epoch, at: timers.now });
 }
 
-/** Only where it is known how far the group is. */
+/** Returns the topics with only those partitions whose share state is initialized. */
 function toAssignableTopics(
   { states }: ShareGroup,
   names: Iterable<string>,

@@ -1,6 +1,6 @@
 /**
- * By when members of a share group are expected to be heard of. What late ones have of records they lose at
- * the partitions' leaders.
+ * Schedules the session timeouts of share group members. Partition leaders release the records held by a
+ * member that times out.
  */
 import { getNumericGroupConfig } from '../groupConfigs.ts';
 import { MemberTimers } from '../memberTimers.ts';
@@ -14,20 +14,22 @@ export const shareTimers: MemberTimers<ShareGroup, ShareGroupChange> = new Membe
   commit: commitShareGroupChange,
 });
 
-/** Expects the next heartbeat within the session timeout. */
+/** Restarts the member's session timeout. */
 export function scheduleShareSessionTimeout(shard: ShardState, groupId: string, memberId: string): void {
   const timeoutMs = getNumericGroupConfig(shard.configs, groupId, 'share.session.timeout.ms');
   shareTimers.scheduleSessionTimeout(shard, groupId, memberId, timeoutMs);
 }
 
-/** The log is read: members are expected to be heard of from now on. */
+/** Starts the timeouts of all share groups after the log is loaded. */
 export function startShareGroups(shard: ShardState): void {
   for (const { groupId, members } of shard.shareGroups.values()) {
     for (const memberId of members.keys()) scheduleShareSessionTimeout(shard, groupId, memberId);
   }
 }
 
-/** The group without a member, in a new epoch: the others share its partitions with the next heartbeats. */
+/**
+ * Returns a change that removes a member and bumps the group epoch. Later heartbeats reassign its partitions.
+ */
 export function removeShareMember(group: ShareGroup, memberId: string): ShareGroupChange {
   const change = new ShareGroupChange(group);
   change.write({ type: 'assignment', memberId, assignment: null });

@@ -1,6 +1,6 @@
 /**
- * What a heartbeat is answered: the member's tasks when they have changed, what keeps the group from working,
- * and who has what.
+ * Builds the StreamsGroupHeartbeat response, with the member's tasks if they changed, the group's status, and
+ * the partitions of each endpoint.
  */
 import { errorCodes } from '../../../protocol/errors.ts';
 import { getNumericGroupConfig } from '../groupConfigs.ts';
@@ -21,13 +21,13 @@ import { getRackAwareTags } from './topology.ts';
 const taskOffsetIntervalMs = 60_000;
 const acceptableRecoveryLag = 10_000;
 
-/** From this version on clients know the status MISSING_CLIENT_TAGS. */
+/** From this version, clients support the status MISSING_CLIENT_TAGS. */
 const clientTagStatusVersion = 1;
 
 interface ResponseInputs {
   readonly request: StreamsHeartbeatRequest;
   readonly update: StreamsMemberUpdate;
-  /** What there is to add about topics that are missing. */
+  /** Text to append to the status for missing topics. */
   readonly topicCreationDetail: string;
 }
 
@@ -41,7 +41,7 @@ export function buildStreamsHeartbeatResponse(
   const { transient, groupId } = group;
   if (affectsEndpoints(before, member)) transient.endpointEpoch += 1;
   const knowsEndpoints = transient.endpointEpoch === request.endpointInformationEpoch;
-  // Who comes with the epoch before, or without a task of its own, has not heard the last answer.
+  // A member that sends its previous epoch or omits one of its tasks has missed the last response.
   const isBehind =
     request.memberEpoch !== before.epoch || (owned !== null && !includesAllTasks(owned, member.assigned));
   const includesTasks =

@@ -1,6 +1,6 @@
 /**
- * A topology beside the topics that there are: how many tasks each subtopology has, and which topics are
- * still to be created.
+ * Resolves a topology against the existing topics to find the number of tasks per subtopology and the topics
+ * that must be created.
  */
 import type { TopicDirectory } from '../shardState.ts';
 import { computePartitionCounts, type PartitionCountLookup, sourceTopicNames } from './partitionCounts.ts';
@@ -9,7 +9,8 @@ import { TopicProblem } from './topicProblem.ts';
 
 type Subtopology = Topology['subtopologies'][number];
 /**
- * A repartition topic or a changelog, its partitions counted; 0 replicas: as many as topics have by default.
+ * A repartition or changelog topic with its partition count. A replication factor of 0 means the broker
+ * default.
  */
 export type InternalTopic = Subtopology['stateChangelogTopics'][number];
 
@@ -18,14 +19,17 @@ export interface ConfiguredSubtopology extends Subtopology {
 }
 
 export interface ConfiguredTopology {
-  /** By id and in that order; undefined while topics of the application itself are missing or do not fit. */
+  /**
+   * The subtopologies, keyed and sorted by ID. Undefined if source topics are missing or partition counts do
+   * not match.
+   */
   readonly subtopologies: ReadonlyMap<string, ConfiguredSubtopology> | undefined;
   readonly missingTopics: readonly InternalTopic[];
-  /** Why nobody can be given tasks yet. */
+  /** The reason why no tasks can be assigned yet. */
   readonly problem: TopicProblem | undefined;
 }
 
-/** @throws Refusal with STREAMS_INVALID_TOPOLOGY */
+/** @throws STREAMS_INVALID_TOPOLOGY */
 export function configureTopology(topology: Topology, topics: TopicDirectory): ConfiguredTopology {
   const existingCount: PartitionCountLookup = (topic) => topics.partitionCount(topic) || undefined;
   try {
@@ -55,7 +59,7 @@ export function configureTopology(topology: Topology, topics: TopicDirectory): C
   }
 }
 
-/** Every topic that the application cannot do without. */
+/** Returns the sorted names of all source, repartition and changelog topics. */
 export function requiredTopics({ subtopologies }: Topology): readonly string[] {
   const names = subtopologies.flatMap((subtopology) => [
     ...sourceTopicNames(subtopology),

@@ -1,6 +1,6 @@
 /**
- * StreamsGroupDescribe, versions 0 and 1: the topology, what each member has, and what it shall have. Reads
- * only.
+ * Handles StreamsGroupDescribe, versions 0 and 1, which returns the topology and the current and target
+ * assignment of each member.
  */
 import { errorCodes } from '../../../protocol/errors.ts';
 import type { streamsGroupDescribeApi } from '../../../protocol/messages/streamsGroupDescribe.ts';
@@ -21,7 +21,10 @@ export type DescribedStreamsGroup = Encodable<typeof streamsGroupDescribeApi.res
 type DescribedMember = DescribedStreamsGroup['members'][number];
 type DescribedTopology = NonNullable<DescribedStreamsGroup['topology']>;
 
-/** Nobody asked for the whole topology, or it is not kept: Kafka needs a plug-in for that. */
+/**
+ * The values of `TopologyDescriptionStatus`. Eddy never stores the full description, for which Kafka needs a
+ * plugin.
+ */
 const descriptionStatus = { notRequested: 0, notStored: 1 };
 
 export interface DescribeStreamsOptions {
@@ -63,7 +66,8 @@ export function streamsGroupError(
 }
 
 /**
- * As it is configured, with the numbers of partitions; as the application told it while topics are missing.
+ * Describes the configured topology with its partition counts. While topics are missing, describes the
+ * topology as the application sent it.
  */
 function describeTopology(topology: Topology, topics: TopicDirectory): DescribedTopology {
   const { problem, subtopologies } = configureTopology(topology, topics);

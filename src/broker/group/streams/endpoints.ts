@@ -1,6 +1,6 @@
 /**
- * Which instance answers interactive queries about which partitions: told to all members, whenever it
- * changes.
+ * Maps each instance's endpoint to its partitions for interactive queries. All members receive the mapping
+ * when it changes.
  */
 import type { TopicDirectory } from '../shardState.ts';
 import type { ConfiguredTopology } from './configuredTopology.ts';
@@ -13,7 +13,7 @@ import { areTasksEqual, groupBySubtopology } from './tasks.ts';
 type Endpoints = NonNullable<StreamsHeartbeatResponse['partitionsByUserEndpoint']>;
 type TopicPartitions = Endpoints[number]['activePartitions'];
 
-/** Whether others must hear of a member's step. */
+/** Returns true if a member update changes the mapping. */
 export function affectsEndpoints(before: StreamsMember, after: StreamsMember): boolean {
   const [oldEndpoint, newEndpoint] = [before.metadata.userEndpoint, after.metadata.userEndpoint];
   return (
@@ -23,7 +23,7 @@ export function affectsEndpoints(before: StreamsMember, after: StreamsMember): b
   );
 }
 
-/** One entry for each member that has an endpoint. */
+/** Returns one entry for each member that has an endpoint. */
 export function partitionsByEndpoint(
   { members }: StreamsGroup,
   topology: ConfiguredTopology,
@@ -40,7 +40,10 @@ export function partitionsByEndpoint(
   });
 }
 
-/** What the tasks read: a topic of a subtopology may have fewer partitions than it has tasks. */
+/**
+ * Returns the partitions that the tasks read. A source topic can have fewer partitions than its subtopology
+ * has tasks.
+ */
 function sourcePartitions(
   tasks: Iterable<string>,
   { subtopologies }: ConfiguredTopology,

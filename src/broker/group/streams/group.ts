@@ -1,7 +1,6 @@
 /**
- * The state of one group of Kafka Streams (KIP-1071), as its records tell it: what the application consists
- * of, who is in the group, what each member has and what each shall have. Only records change it, but for
- * `transient`.
+ * The state of a streams group (KIP-1071): its topology, its members and their current and target
+ * assignments. Except for `transient`, the state changes only by applying records.
  */
 import { partitionKey } from '../../partitionKey.ts';
 import type { CoordinatorRecord } from '../coordinatorLog.ts';
@@ -16,14 +15,14 @@ import {
 import type { TaskOffsets } from './taskOffsets.ts';
 import { noTasks, type Tasks } from './tasks.ts';
 
-/** Kafka's names, as StreamsGroupDescribe and ListGroups print them. */
+/** Kafka's state names, as returned by StreamsGroupDescribe and ListGroups. */
 type StreamsGroupState = 'Empty' | 'NotReady' | 'Assigning' | 'Reconciling' | 'Stable';
 
-/** What no record tells: the next coordinator begins without it. */
+/** State that is not persisted. The next coordinator starts without it. */
 interface TransientState {
-  /** The member on whose wish all shall stop; until the group is empty. */
+  /** The member that requested an application shutdown. Cleared when the group becomes empty. */
   shutdownRequestedBy: string | undefined;
-  /** It grows whenever members must hear anew who answers interactive queries where. */
+  /** Increases whenever the mapping of endpoints to partitions changes. */
   endpointEpoch: number;
   readonly taskOffsets: Map<string, TaskOffsets>;
 }
@@ -43,11 +42,14 @@ export class StreamsGroup implements ModernGroupState<StreamsGroup, StreamsGroup
   readonly groupId: string;
   metadata: StreamsGroupMetadata;
   topology: Topology | undefined;
-  /** For which epoch the targets were made, and when; 0 = nobody has asked for any yet. */
+  /**
+   * The group epoch and the time at which the target assignment was computed. The timestamp is 0 if there is
+   * none yet.
+   */
   targetEpoch: number;
   assignmentTimestamp: number;
   readonly members: Map<string, StreamsMember>;
-  /** What each member shall have, by member id. */
+  /** The target assignment by member ID. */
   readonly #targets: Map<string, Tasks>;
   readonly transient: TransientState;
 
@@ -66,7 +68,7 @@ export class StreamsGroup implements ModernGroupState<StreamsGroup, StreamsGroup
     };
   }
 
-  /** It grows with every change that calls for another assignment. */
+  /** The group epoch. It increases with every change that requires a new assignment. */
   get epoch(): number {
     return this.metadata.epoch;
   }
@@ -93,7 +95,7 @@ export class StreamsGroup implements ModernGroupState<StreamsGroup, StreamsGroup
     return [...this.members.values()].find(({ metadata }) => metadata.instanceId === instanceId);
   }
 
-  /** The subtopology that reads a topic; each topic belongs to one. */
+  /** Returns the ID of the subtopology that reads a topic. A topic belongs to only one subtopology. */
   findSubtopologyId(topic: string): string | undefined {
     return this.topology?.subtopologies.find(
       ({ sourceTopics, repartitionSourceTopics }) =>
@@ -130,7 +132,7 @@ export class StreamsGroup implements ModernGroupState<StreamsGroup, StreamsGroup
     return encodeStreamsGroupRecord(this.groupId, record);
   }
 
-  /** What ends it, once it has no members. */
+  /** The tombstones that delete the group once it is empty. */
   get tombstones(): readonly CoordinatorRecord[] {
     return [
       this.encode({ type: 'targets', epoch: null, at: 0 }),
@@ -139,7 +141,7 @@ export class StreamsGroup implements ModernGroupState<StreamsGroup, StreamsGroup
     ];
   }
 
-  /** All but the group's own end, which is for whoever keeps the groups. */
+  /** Applies a record. The caller handles the group's own tombstone by removing the group. */
   apply(record: StreamsGroupRecord): void {
     switch (record.type) {
       case 'group':
@@ -162,7 +164,8 @@ export class StreamsGroup implements ModernGroupState<StreamsGroup, StreamsGroup
           this.members.set(record.memberId, { ...this.#member(record.memberId), metadata: record.metadata });
         break;
       case 'assignment':
-        // What a member has may be told after the member is gone, when the log was compacted.
+        // In a compacted log, the assignment tombstone can follow the member tombstone. It must not recreate
+        // the member.
         if (record.assignment !== null || this.members.has(record.memberId)) {
           const assignment = record.assignment ?? emptyAssignment;
           this.members.set(record.memberId, { ...this.#member(record.memberId), ...assignment });

@@ -1,4 +1,4 @@
-/** One step of a streams group, and what it means for the shard that the group has taken it. */
+/** A pending change to a streams group, and the function that writes it and applies it to the shard. */
 import { ModernGroupChange, writeChange } from '../modernGroup.ts';
 import type { ShardState } from '../shardState.ts';
 import { emitGroupEvents } from '../stepEvents.ts';
@@ -8,7 +8,7 @@ import { stickyAssignorName } from './stickyAssignor.ts';
 
 export class StreamsGroupChange extends ModernGroupChange<StreamsGroup, StreamsGroupRecord> {}
 
-/** Writes the records; `done` is called when they are committed, or with the log's error. */
+/** Writes the change's records. Calls `done` when they are committed or the write fails. */
 export function commitStreamsGroupChange(
   shard: ShardState,
   change: StreamsGroupChange,
@@ -16,7 +16,7 @@ export function commitStreamsGroupChange(
 ): void {
   const { group, before } = change;
   const apply = (): void => {
-    // A classic group of that name has no members: its end stands before the first record.
+    // A classic group with this ID is empty, and its tombstone is the first record of the change.
     shard.groups.delete(group.groupId);
     shard.streamsGroups.set(group.groupId, group);
     if (group.members.size === 0) group.transient.shutdownRequestedBy = undefined;
@@ -31,7 +31,6 @@ export function commitStreamsGroupChange(
   writeChange(shard.log, change, apply, done);
 }
 
-/** Ends all that the log says of a member. */
 export function writeMemberTombstones(change: StreamsGroupChange, memberId: string): void {
   change.write({ type: 'assignment', memberId, assignment: null });
   change.write({ type: 'target', memberId, tasks: null });

@@ -1,7 +1,7 @@
 /**
- * StreamsGroupHeartbeat, versions 0 and 1: with it a thread of Kafka Streams joins, tells what the
- * application consists of and what it works on, is told what it shall work on, and leaves. The coordinator
- * assigns the tasks, and has the topics created that lie between them (KIP-1071).
+ * Handles StreamsGroupHeartbeat, versions 0 and 1 (KIP-1071). A Kafka Streams thread uses it to join, to
+ * report its topology and tasks, to receive its assignment, and to leave. The coordinator assigns the tasks
+ * and creates the internal topics.
  */
 import { errorCodes } from '../../../protocol/errors.ts';
 import type { streamsGroupHeartbeatApi } from '../../../protocol/messages/streamsGroupHeartbeat.ts';
@@ -22,14 +22,14 @@ import { scheduleSessionTimeout, updateRevocationTimeout } from './timeouts.ts';
 export type StreamsHeartbeatRequest = Decoded<typeof streamsGroupHeartbeatApi.request>;
 export type StreamsHeartbeatResponse = Encodable<typeof streamsGroupHeartbeatApi.response>;
 
-/** The answer to a heartbeat that is wrong by itself, whatever the group. */
+/** Returns an error response if the request is invalid regardless of the group's state. */
 export function validateStreamsHeartbeat(
   request: StreamsHeartbeatRequest,
 ): StreamsHeartbeatResponse | undefined {
   return catchAsResponse(() => checkStreamsHeartbeat(request));
 }
 
-/** Answers when what the heartbeat has changed is committed. */
+/** Handles a heartbeat and responds after its changes are committed. */
 export function streamsHeartbeat(
   shard: ShardState,
   request: StreamsHeartbeatRequest,
@@ -84,7 +84,7 @@ function joinOrUpdate(
     const code = toCoordinatorError(error);
     respond(code === errorCodes.NONE ? response : streamsHeartbeatError(code));
   });
-  // A member that the log did not take is none.
+  // If the write failed, the member was not added and needs no timers.
   if (shard.streamsGroups.get(groupId)?.members.has(memberId) !== true) return;
   scheduleSessionTimeout(shard, groupId, memberId);
   const hasRevocationChanged =

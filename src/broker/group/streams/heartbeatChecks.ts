@@ -1,4 +1,4 @@
-/** What is wrong with a StreamsGroupHeartbeat by itself, whatever the group. */
+/** Validates the fields of a StreamsGroupHeartbeat request. */
 import { errorCodes } from '../../../protocol/errors.ts';
 import { Refusal } from '../../controller/refusal.ts';
 import { illegalTopicNameReason } from '../../controller/topicName.ts';
@@ -10,7 +10,7 @@ import type { StreamsHeartbeatRequest } from './heartbeat.ts';
 import type { Topology } from './records.ts';
 import { topologyTopicNames } from './topology.ts';
 
-/** @throws Refusal with INVALID_REQUEST or STREAMS_INVALID_TOPOLOGY */
+/** @throws INVALID_REQUEST or STREAMS_INVALID_TOPOLOGY */
 export function checkStreamsHeartbeat(request: StreamsHeartbeatRequest): void {
   const { instanceId, memberEpoch, topology, activeTasks, standbyTasks, warmupTasks } = request;
   if (topology !== null) checkTopics(topology);
@@ -71,7 +71,7 @@ function checkTopics({ subtopologies }: Pick<Topology, 'subtopologies'>): void {
   throwInvalidRequestIf(hasPatterns, 'Regular expressions for source topics are not supported yet.');
 }
 
-/** @throws Refusal with INVALID_REQUEST when a member has tasks that there are not */
+/** @throws INVALID_REQUEST if the member reports a task that is not in the topology */
 export function checkTasks(
   { subtopologies, problem }: ConfiguredTopology,
   request: StreamsHeartbeatRequest,

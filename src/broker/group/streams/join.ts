@@ -1,7 +1,4 @@
-/**
- * Whose heartbeat it is: the group, which a joining member may open, and the member, which may be new or
- * back.
- */
+/** Finds or creates the streams group and the member that a heartbeat refers to. */
 import { errorCodes } from '../../../protocol/errors.ts';
 import { Refusal } from '../../controller/refusal.ts';
 import { findGroup, groupTombstones } from '../anyGroup.ts';
@@ -20,7 +17,10 @@ import type { StreamsHeartbeatRequest } from './heartbeat.ts';
 import { newStreamsMember, type StreamsMember } from './member.ts';
 import type { Tasks } from './tasks.ts';
 
-/** @throws Refusal with GROUP_ID_NOT_FOUND or GROUP_MAX_SIZE_REACHED */
+/**
+ * Starts a change to the group. A joining member creates the group if necessary.
+ * @throws GROUP_ID_NOT_FOUND or GROUP_MAX_SIZE_REACHED
+ */
 export function getOrCreateStreamsGroup(
   shard: ShardState,
   request: StreamsHeartbeatRequest,
@@ -47,9 +47,9 @@ export function streamsGroupNotFound(shard: ShardState, groupId: string): Refusa
 }
 
 /**
- * The member as it was before the heartbeat; one that joins is made.
- * @param owned what it says it has; null when it did not say
- * @throws Refusal with UNKNOWN_MEMBER_ID, FENCED_MEMBER_EPOCH, UNRELEASED_INSTANCE_ID or FENCED_INSTANCE_ID
+ * Returns the member as it was before the heartbeat, or a new member if it is joining.
+ * @param owned the tasks that the member reports, or null if the request omits them
+ * @throws UNKNOWN_MEMBER_ID, FENCED_MEMBER_EPOCH, UNRELEASED_INSTANCE_ID or FENCED_INSTANCE_ID
  */
 export function getOrCreateStreamsMember(
   change: StreamsGroupChange,
@@ -91,8 +91,8 @@ function ownsOnlyAssignedTasks({ assigned }: StreamsMember, owned: Tasks | null)
 }
 
 /**
- * A process that comes back under its instance id has the place of the one before, once that has said that it
- * goes.
+ * Replaces a static member with a new process that has the same instance ID. The previous process must have
+ * left.
  */
 function replaceStaticMember(
   change: StreamsGroupChange,

@@ -1,4 +1,7 @@
-/** A member says that it goes: for good, or, as a static member, for a while; then its tasks wait for it. */
+/**
+ * Handles a heartbeat with which a member leaves a streams group. A static member can leave temporarily and
+ * keep its tasks.
+ */
 import { toCoordinatorError } from '../errorResponses.ts';
 import { checkInstanceId, staticLeaveEpoch, unknownMemberError } from '../memberChecks.ts';
 import type { Respond } from '../messageTypes.ts';
@@ -13,7 +16,7 @@ import { streamsGroupNotFound } from './join.ts';
 import { noAssignedTasks } from './tasks.ts';
 import { removeStreamsMember, streamsTimers } from './timeouts.ts';
 
-/** @throws Refusal with GROUP_ID_NOT_FOUND, UNKNOWN_MEMBER_ID or FENCED_INSTANCE_ID */
+/** @throws GROUP_ID_NOT_FOUND, UNKNOWN_MEMBER_ID or FENCED_INSTANCE_ID */
 export function handleStreamsLeave(
   shard: ShardState,
   request: StreamsHeartbeatRequest,

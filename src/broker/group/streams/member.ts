@@ -1,26 +1,27 @@
 /**
- * A member of a streams group: one thread of an instance of Kafka Streams. It is never changed: what changes
- * is which one stands in the group.
+ * A member of a streams group, which is one thread of a Kafka Streams instance. Members are immutable, so an
+ * update replaces the object in the group.
  */
 import type { streamsGroupMemberMetadataValue } from '../../../protocol/messages/streamsGroupRecords.ts';
 import type { Decoded } from '../../../protocol/schema.ts';
 import { type AssignedTasks, noAssignedTasks } from './tasks.ts';
 
-/** What a member says of itself. */
+/** The client and process details that a member reports. */
 export type StreamsMemberMetadata = Decoded<typeof streamsGroupMemberMetadataValue>;
 
 export interface StreamsAssignment {
-  /** The member's epoch: that of the assignment it has reached. */
+  /** The member epoch, which is the epoch of the assignment that the member has reached. */
   readonly epoch: number;
-  /** A member whose answer was lost still comes with this one. */
+  /** The previous member epoch. A member that missed a response still sends this epoch. */
   readonly previousEpoch: number;
   /**
-   * `stable`: it has what it shall have. `unrevoked`: it must give tasks up first. `unreleased`: others must
-   * give up what it waits for.
+   * - `stable`: the member has its target assignment.
+   * - `unrevoked`: the member must revoke tasks first.
+   * - `unreleased`: the member waits for other members to release tasks.
    */
   readonly state: 'stable' | 'unrevoked' | 'unreleased';
   readonly assigned: AssignedTasks;
-  /** What it was told to give up, and has not yet. */
+  /** The tasks that the member must revoke but still owns. */
   readonly pendingRevocation: AssignedTasks;
 }
 

@@ -1,4 +1,4 @@
-/** What becomes of a group when a member says what it is and what it works on. */
+/** Updates a streams group from the metadata and tasks that a member reports. */
 import { assert } from '../../assert.ts';
 import type { RequestContext, ShardState } from '../shardState.ts';
 import { type ConfiguredTopology, configureTopology } from './configuredTopology.ts';
@@ -17,16 +17,15 @@ export interface StreamsMemberUpdate {
   readonly before: StreamsMember;
   readonly member: StreamsMember;
   readonly topology: ConfiguredTopology;
-  /** Why targets that are due are not made yet. */
+  /** The reason why a due target assignment has not been computed yet. */
   readonly delayReason: string | undefined;
-  /** What the member says it has; null when it did not say. */
+  /** The tasks that the member reports, or null if the request omits them. */
   readonly owned: Tasks | null;
 }
 
 /**
- * Takes down what a member says, makes new targets when they are due, and brings the member nearer to its
- * own.
- * @throws Refusal
+ * Stores the member's metadata, computes a new target assignment if one is due, and reconciles the member
+ * with its target. Throws if the heartbeat is rejected.
  */
 export function updateStreamsMember(
   shard: ShardState,
@@ -61,7 +60,10 @@ function reportedTasks({ activeTasks, standbyTasks }: StreamsHeartbeatRequest): 
   return activeTasks && standbyTasks && { active: taskSet(activeTasks), standby: taskSet(standbyTasks) };
 }
 
-/** What the heartbeat leaves out is as it was; but one that joins says whether it has an endpoint. */
+/**
+ * Returns the member's updated metadata. Omitted fields keep their values, except that a join without an
+ * endpoint clears the endpoint.
+ */
 function mergeMetadata(
   { metadata }: StreamsMember,
   request: StreamsHeartbeatRequest,
@@ -81,7 +83,10 @@ function mergeMetadata(
   };
 }
 
-/** @returns whether it calls for another assignment: a static member that comes back as it was does not */
+/**
+ * Stores the metadata and returns true if the group needs a new assignment. A static member that returns
+ * unchanged does not need one.
+ */
 function storeMetadata(
   change: StreamsGroupChange,
   before: StreamsMember,

@@ -1,16 +1,12 @@
-/**
- * Repartition topics and changelogs that are not there: the coordinator has them created for the member that
- * is told of them.
- */
+/** Creates missing repartition and changelog topics on behalf of the member that sent the heartbeat. */
 import { clusterName } from '../../security/resources.ts';
 import { getNumericGroupConfig } from '../groupConfigs.ts';
 import type { RequestContext, ShardState } from '../shardState.ts';
 import type { InternalTopic } from './configuredTopology.ts';
 
-/** How many refusals are told. */
 const maxReportedFailures = 3;
 
-/** @returns what there is to say beside that they are missing; empty while they are on their way */
+/** @returns text to append to the status for missing topics, or an empty string if creation is in progress */
 export function createMissingTopics(
   { configs, createTopics }: ShardState,
   groupId: string,
@@ -28,7 +24,7 @@ export function createMissingTopics(
     replicationFactor: replicationFactor || -1,
     configs: topicConfigs.map(({ key, value }) => ({ name: key, value })),
   }));
-  // As in Kafka, who has heard of a refusal has had time to mend it before the next attempt.
+  // As in Kafka, the delay lets members receive a failure before the next attempt.
   const retryAfterMs = 2 * getNumericGroupConfig(configs, groupId, 'streams.heartbeat.interval.ms');
   const failures = [...createTopics(topics, clientId, retryAfterMs)];
   if (failures.length === 0) return '';

@@ -1,7 +1,6 @@
 /**
- * How many partitions the topics of a topology have that the coordinator creates: as many as what is written
- * into a repartition topic, as many as its partner where two are joined, and for a changelog as many as there
- * are tasks.
+ * Computes the partition counts of a topology's internal topics. A repartition topic follows the topics that
+ * feed it, or the topics that it is joined with. A changelog topic has one partition per task.
  */
 import { errorCodes } from '../../../protocol/errors.ts';
 import { Refusal } from '../../controller/refusal.ts';
@@ -10,12 +9,12 @@ import { TopicProblem } from './topicProblem.ts';
 
 type Subtopology = Topology['subtopologies'][number];
 
-/** How many partitions a topic has; undefined when it is not there. */
+/** Returns a topic's partition count, or undefined if the topic does not exist. */
 export type PartitionCountLookup = (topic: string) => number | undefined;
 
 /**
- * @throws TopicProblem when topics that belong together differ; Refusal when no topics could make the
- * topology work
+ * @throws TopicProblem if copartitioned topics have different partition counts
+ * @throws STREAMS_INVALID_TOPOLOGY if the topology cannot work with any topics
  */
 export function computePartitionCounts(
   { subtopologies }: Topology,
@@ -42,7 +41,7 @@ export function sourceTopicNames({ sourceTopics, repartitionSourceTopics }: Subt
   return [...sourceTopics, ...repartitionSourceTopics.map(({ name }) => name)];
 }
 
-/** Subtopologies feed each other: each round knows the topics behind those of the round before. */
+/** Resolves the counts in rounds, because one subtopology's output is the input of the next. */
 function repartitionCounts(
   subtopologies: readonly Subtopology[],
   existingCount: PartitionCountLookup,
@@ -96,7 +95,7 @@ function copartitionGroups(subtopology: Subtopology): readonly (readonly string[
 }
 
 /**
- * Which repartition topics of a group get how many partitions, so that all topics of the group have as many.
+ * Returns the partition counts that a group's repartition topics need to match the other topics in the group.
  */
 function enforceCopartitioning(
   group: readonly string[],
@@ -107,8 +106,8 @@ function enforceCopartitioning(
   const groupRepartitions = repartitions.filter(({ name }) => group.includes(name));
   const fixed = repartitions.filter(({ partitions }) => partitions > 0).map(({ name }) => name);
   const externalTopics = group.filter((topic) => !groupRepartitions.some(({ name }) => name === topic));
-  // Where only repartition topics meet, Kafka compares all that have a number of their own, of whatever
-  // group.
+  // If the group has only repartition topics, Kafka compares all topics with a fixed count, even those of
+  // other groups.
   const referenceTopics = externalTopics.length > 0 ? externalTopics : fixed;
   const [first] = referenceTopics;
   const count = first === undefined ? Math.max(0, ...group.map(partitionCount)) : partitionCount(first);

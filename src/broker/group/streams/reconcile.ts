@@ -1,7 +1,7 @@
 /**
- * How a member comes to the tasks that it shall have: it first gives up what is no longer its own, and is
- * given what others have given up. So nobody processes a partition while somebody else still does, and no two
- * threads of an instance open the same state.
+ * Moves a member toward its target tasks. The member first revokes the tasks that it loses, then receives
+ * those that other members have released. Two members therefore never process the same partition, and two
+ * threads of an instance never open the same state store.
  */
 import { ownsActiveTask, ownsStandbyTask, type StreamsMember } from './member.ts';
 import { type AssignedTasks, areTasksEqual, noAssignedTasks, type Tasks } from './tasks.ts';
@@ -9,13 +9,13 @@ import { type AssignedTasks, areTasksEqual, noAssignedTasks, type Tasks } from '
 export interface MemberTarget {
   readonly epoch: number;
   readonly tasks: Tasks;
-  /** Everybody else in the group. */
+  /** All other members of the group. */
   readonly others: readonly StreamsMember[];
 }
 
 /**
- * The member's next step, or the member itself when there is none.
- * @param owned what the member says it has; null when it did not say
+ * Returns the member with its next assignment, or the same object if nothing changes.
+ * @param owned the tasks that the member reports, or null if the request omits them
  */
 export function reconcileStreamsMember(
   member: StreamsMember,
@@ -46,13 +46,13 @@ function computeNextAssignment(
   const { active, standby } = target.tasks;
   const previousEpoch = member.epoch;
   const nextActive = new Map([...assigned.active].filter(([task]) => active.has(task)));
-  // A copy of the state that becomes an active task is no loss: it stays a copy until it may.
+  // A standby task that will become active is not revoked. It stays a standby until it can be promoted.
   const nextStandby = new Set([...assigned.standby].filter((task) => standby.has(task) || active.has(task)));
   const missing = [...active].filter((task) => !nextActive.has(task));
   const missingStandby = [...standby].filter((task) => !nextStandby.has(task));
   const free = missing.filter((task) => canAssignActive(member, task, target));
   const freeStandby = missingStandby.filter((task) => canAssignStandby(member, task, target));
-  // Who gives up processing keeps the state as it is.
+  // An active task that becomes a standby is converted immediately, so that the member keeps its state.
   for (const task of freeStandby) if (assigned.active.has(task)) nextStandby.add(task);
   const pendingRevocation = {
     active: new Map([...assigned.active].filter(([task]) => !active.has(task))),

@@ -1,4 +1,4 @@
-/** The records of `__consumer_offsets` that a streams group lives in, in Kafka's own encoding. */
+/** Encodes and decodes the `__consumer_offsets` records of a streams group in Kafka's format. */
 import { Reader } from '../../../protocol/bytes.ts';
 import * as records from '../../../protocol/messages/streamsGroupRecords.ts';
 import { decodeVersioned } from '../../../protocol/prefixedMessage.ts';
@@ -9,12 +9,11 @@ import { encodeCoordinatorRecord } from '../coordinatorRecord.ts';
 import type { StreamsAssignment, StreamsMemberMetadata } from './member.ts';
 import { type AssignedTasks, groupBySubtopology, type Tasks, taskSet, toTaskLists } from './tasks.ts';
 
-/** What holds for the group as a whole. */
 export type StreamsGroupMetadata = Decoded<typeof records.streamsGroupMetadataValue>;
-/** What the application consists of, as its first member has told it. */
+/** The application's topology, as the first member sent it. */
 export type Topology = Decoded<typeof records.streamsGroupTopologyValue>;
 
-/** One fact about a group; null: it holds no longer. */
+/** A decoded record of a streams group. A null value is a tombstone. */
 export type StreamsGroupRecord =
   | { readonly type: 'group'; readonly metadata: StreamsGroupMetadata | null }
   | { readonly type: 'topology'; readonly topology: Topology | null }
@@ -24,7 +23,7 @@ export type StreamsGroupRecord =
   | { readonly type: 'assignment'; readonly memberId: string; readonly assignment: StreamsAssignment | null };
 
 const version = 0;
-/** As Kafka numbers them, from 1. */
+/** The member states in the order of Kafka's numeric values, which start at 1. */
 const states = ['stable', 'unrevoked', 'unreleased'] as const;
 
 export function encodeStreamsGroupRecord(groupId: string, record: StreamsGroupRecord): CoordinatorRecord {
@@ -89,8 +88,8 @@ export function encodeStreamsGroupRecord(groupId: string, record: StreamsGroupRe
 }
 
 /**
- * @returns undefined when the record is about something else
- * @throws ProtocolError when the bytes are not what their kind and version promise
+ * @returns undefined if the record does not belong to a streams group
+ * @throws ProtocolError if the bytes do not match the record type and version
  */
 export function decodeStreamsGroupRecord(
   key: Buffer,
@@ -184,7 +183,7 @@ function fromAssignmentValue(value: AssignmentValue): StreamsAssignment {
   const toAssignedTasks = (active: TaskIdsValue, standby: TaskIdsValue): AssignedTasks => ({
     active: new Map(
       active.flatMap(({ subtopologyId, partitions, assignmentEpochs }) =>
-        // Older brokers did not say since when.
+        // Older brokers do not store the assignment epochs.
         partitions.map((index, position) => {
           const epoch = assignmentEpochs?.[position] ?? value.memberEpoch;
           return [partitionKey(subtopologyId, index), epoch] as const;

@@ -1,12 +1,12 @@
 /**
- * Kafka's task assignor `sticky`: tasks stay where their state is as long as everybody has about as many as
- * the others, and a copy of a state never lies in the instance that works on the state itself.
+ * Kafka's `sticky` task assignor. Tasks stay with their state as long as the load is balanced. A standby task
+ * is never on the same instance as its active task.
  */
 import { partitionKey } from '../../partitionKey.ts';
 import { findLeastLoaded, StreamsInstance, StreamThread, TaskQuota } from './taskLoad.ts';
 import { noTasks, type Tasks, taskPartition } from './tasks.ts';
 
-/** The only one that Kafka 4.4 brings. */
+/** The only task assignor in Kafka 4.4. */
 export const stickyAssignorName = 'sticky';
 
 export interface AssignableMember {
@@ -14,20 +14,20 @@ export interface AssignableMember {
   /** The same for all threads of one instance. */
   readonly processId: string;
   readonly previousTasks: Tasks;
-  /** How far states on its disk are restored, by task. */
+  /** The offsets up to which the member's local state is restored, by task. */
   readonly offsets: ReadonlyMap<string, number>;
 }
 
 export interface AssignableSubtopology {
   readonly subtopologyId: string;
   readonly tasks: number;
-  /** Only what has a state has standby tasks. */
+  /** Only stateful subtopologies have standby tasks. */
   readonly isStateful: boolean;
 }
 
 /**
- * By member id: every task has one thread that works on it, and as many copies as there are other instances
- * for.
+ * Returns the tasks by member ID. Every task is active on one thread and has up to `standbyReplicas` standbys
+ * on other instances.
  */
 export function assignTasks(
   members: readonly AssignableMember[],
@@ -38,7 +38,7 @@ export function assignTasks(
   const stateful = listTasks(subtopologies.filter(({ isStateful }) => isStateful));
   const allocation = new Allocation(members, tasks.length, tasks.length + stateful.length * standbyReplicas);
   allocation.assignActive(tasks);
-  // From the last to the first: so the copies do not all go where the tasks went.
+  // Reverse order spreads the standby tasks differently from the active tasks.
   if (standbyReplicas > 0) allocation.assignStandby(stateful.toReversed(), standbyReplicas);
   return new Map(allocation.threads.map(({ memberId, active, standby }) => [memberId, { active, standby }]));
 }
@@ -52,9 +52,9 @@ function listTasks(subtopologies: readonly AssignableSubtopology[]): readonly st
 class Allocation {
   readonly threads: readonly StreamThread[];
   readonly #instances: readonly StreamsInstance[];
-  /** Who has worked on a task. */
+  /** The thread on which each task was active. */
   readonly #previousOwners = new Map<string, StreamThread>();
-  /** Who has a copy of a task's state, the best first. */
+  /** The threads that have a copy of each task's state, best candidate first. */
   readonly #stateHolders: ReadonlyMap<string, readonly StreamThread[]>;
   readonly #activeQuota: TaskQuota;
   readonly #totalQuota: TaskQuota;
@@ -75,14 +75,14 @@ class Allocation {
     this.#totalQuota = new TaskQuota(allTasks, members.length);
   }
 
-  /** First to who has it, then to who has a copy of its state, then to who has the least to do. */
+  /** Prefers the previous owner, then a thread with a copy of the state, then the least loaded thread. */
   assignActive(tasks: readonly string[]): void {
     const tryAssign = (task: string, thread: StreamThread | undefined): boolean => {
       if (thread === undefined || thread.load >= this.#activeQuota.perThread) return false;
       this.#assign(task, thread, 'active');
       return true;
     };
-    // Partition by partition: who must give something up keeps a part of each subtopology.
+    // Sort by partition, so that a thread that loses tasks keeps some of each subtopology.
     const byPartition = tasks.toSorted((a, b) => taskPartition(a) - taskPartition(b));
     const moving = byPartition.filter((task) => !tryAssign(task, this.#previousOwners.get(task)));
     const unassigned = new Set(
@@ -139,7 +139,8 @@ function findOnLeastLoadedInstance(threads: readonly StreamThread[]): StreamThre
 }
 
 /**
- * Who has a standby task comes before who has an old state on its disk, and then who is nearest to the end.
+ * Ranks the threads that have a task's state. Standby owners come before threads with old local state, and
+ * higher offsets come first.
  */
 function findStateHolders(
   members: readonly AssignableMember[],

@@ -1,4 +1,4 @@
-/** What the members of a streams group shall have: when that is made anew, and how. */
+/** Decides when a streams group gets a new target assignment, and computes it. */
 import { getNumericGroupConfig } from '../groupConfigs.ts';
 import type { ShardState } from '../shardState.ts';
 import { type ConfiguredTopology, configureTopology } from './configuredTopology.ts';
@@ -10,8 +10,8 @@ import { areTasksEqual, noTasks, type Tasks } from './tasks.ts';
 const initialDelayTimer = 'first assignment';
 
 /**
- * An empty group waits a while for more members, so that the first one does not build up the state of all
- * tasks.
+ * Delays the first assignment until more members can join, so that the first member does not restore the
+ * state of all tasks.
  */
 export function scheduleInitialAssignment(shard: ShardState, groupId: string): void {
   const { configs, timers, streamsGroups, topics } = shard;
@@ -22,12 +22,12 @@ export function scheduleInitialAssignment(shard: ShardState, groupId: string): v
     if (group?.topology === undefined || group.members.size === 0) return;
     const change = new StreamsGroupChange(group);
     updateTargetAssignment(shard, change, configureTopology(group.topology, topics));
-    // Refused by the log, they are made with the next heartbeat.
+    // If the write fails, the next heartbeat computes the assignment.
     commitStreamsGroupChange(shard, change, () => {});
   });
 }
 
-/** Why targets that are due are not made yet; undefined when nothing is in the way. */
+/** Returns the reason why a due assignment is delayed, or undefined if it can be computed now. */
 export function assignmentDelayReason(
   { configs, timers }: ShardState,
   { group }: StreamsGroupChange,
@@ -42,7 +42,7 @@ export function assignmentDelayReason(
     : undefined;
 }
 
-/** Makes the targets for the group's present epoch. While topics are missing, nobody shall have anything. */
+/** Computes the target assignment for the current group epoch. It is empty while topics are missing. */
 export function updateTargetAssignment(
   { configs, timers }: ShardState,
   change: StreamsGroupChange,

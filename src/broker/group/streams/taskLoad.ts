@@ -1,7 +1,4 @@
-/**
- * Who has how much to do while tasks are handed out: threads, the instances that they belong to, and what is
- * a fair share.
- */
+/** Tracks the load of threads and instances while the sticky assignor distributes tasks. */
 
 /** A member of the group. */
 export class StreamThread {
@@ -20,7 +17,7 @@ export class StreamThread {
   }
 }
 
-/** All threads of one instance: they share a disk, so that none of them copies what another one has. */
+/** A Kafka Streams process. Its threads share a disk, so a task is assigned to at most one of them. */
 export class StreamsInstance {
   readonly threads: StreamThread[] = [];
   readonly tasks = new Set<string>();
@@ -31,8 +28,8 @@ export class StreamsInstance {
 }
 
 /**
- * The most that a thread may have for all to have about as much: whoever has it leaves the rest to the
- * others.
+ * The maximum number of tasks per thread in a balanced assignment. When a thread reaches it, the quota is
+ * recomputed for the remaining threads.
  */
 export class TaskQuota {
   #tasks: number;
@@ -47,7 +44,6 @@ export class TaskQuota {
     return this.#threads === 0 ? 0 : Math.ceil(this.#tasks / this.#threads);
   }
 
-  /** A thread has been given one more. */
   onTaskAssigned({ load }: StreamThread): void {
     if (load !== this.perThread) return;
     this.#tasks -= load;
@@ -55,7 +51,7 @@ export class TaskQuota {
   }
 }
 
-/** The first of those with the least to do. */
+/** Returns the first worker with the lowest load. */
 export function findLeastLoaded<Worker>(
   workers: readonly Worker[],
   getLoad: (worker: Worker) => number,

@@ -1,6 +1,6 @@
 /**
- * How far the states of a member's tasks are restored, as it tells now and then; whose copy is nearest gets
- * the task.
+ * The restore progress that a member reports for its tasks. The assignor prefers the member whose state is
+ * most up to date.
  */
 import { errorCodes } from '../../../protocol/errors.ts';
 import { Refusal } from '../../controller/refusal.ts';
@@ -12,7 +12,7 @@ interface TaskOffset {
   readonly offset: number;
 }
 
-/** By task. */
+/** The current and end offsets by task key. */
 export interface TaskOffsets {
   readonly current: ReadonlyMap<string, TaskOffset>;
   readonly end: ReadonlyMap<string, TaskOffset>;
@@ -20,7 +20,10 @@ export interface TaskOffsets {
 
 export const noTaskOffsets: TaskOffsets = { current: new Map(), end: new Map() };
 
-/** What is null has not changed. @throws Refusal with INVALID_REQUEST when a task is told twice */
+/**
+ * Applies the offsets of a heartbeat. A null list means no change.
+ * @throws INVALID_REQUEST if a task appears twice
+ */
 export function updateTaskOffsets(
   previous: TaskOffsets,
   current: readonly TaskOffset[] | null,

@@ -1,7 +1,7 @@
 /**
- * Tasks of Kafka Streams: one for each partition that a subtopology reads, each by its key. Active tasks
- * process records, standby tasks keep a copy of the state. (Kafka's messages also know warm-up tasks; Kafka
- * 4.4 assigns none.)
+ * Sets of Kafka Streams tasks. There is one task for each partition that a subtopology reads, identified by a
+ * string key. Active tasks process records, and standby tasks keep a copy of the state. The protocol also has
+ * warm-up tasks, but Kafka 4.4 does not assign them.
  */
 import { partitionKey } from '../../partitionKey.ts';
 import { groupByTopic, haveSameKeys } from '../consumer/partitions.ts';
@@ -16,13 +16,13 @@ export interface Tasks {
   readonly standby: ReadonlySet<string>;
 }
 
-/** What a member has, the active tasks with the epoch in which they were given to it. */
+/** A member's tasks. Each active task maps to the epoch in which it was assigned. */
 export interface AssignedTasks {
   readonly active: ReadonlyMap<string, number>;
   readonly standby: ReadonlySet<string>;
 }
 
-/** Tasks as messages name them. */
+/** Tasks in the format of requests and records. */
 export interface TaskLists {
   readonly activeTasks: readonly TaskIds[];
   readonly standbyTasks: readonly TaskIds[];
@@ -45,7 +45,7 @@ export function taskPartition(task: string): number {
   return Number(task.slice(task.lastIndexOf(':') + 1));
 }
 
-/** In the order of subtopologies and partitions. */
+/** Groups task keys by subtopology, sorted by subtopology and partition. */
 export function groupBySubtopology(tasks: Iterable<string>): TaskIds[] {
   return groupByTopic([...tasks].sort()).map(({ topicId, partitions }) => ({
     subtopologyId: topicId,

@@ -1,4 +1,4 @@
-/** By when threads of Kafka Streams are expected to be heard of, and to give up tasks. */
+/** Schedules the session and revocation timeouts of streams group members. */
 import { getNumericGroupConfig } from '../groupConfigs.ts';
 import { MemberTimers, revocationTimer } from '../memberTimers.ts';
 import type { ShardState } from '../shardState.ts';
@@ -12,13 +12,13 @@ export const streamsTimers: MemberTimers<StreamsGroup, StreamsGroupChange> = new
   commit: commitStreamsGroupChange,
 });
 
-/** Expects the next heartbeat within the session timeout. */
+/** Restarts the member's session timeout. */
 export function scheduleSessionTimeout(shard: ShardState, groupId: string, memberId: string): void {
   const timeoutMs = getNumericGroupConfig(shard.configs, groupId, 'streams.session.timeout.ms');
   streamsTimers.scheduleSessionTimeout(shard, groupId, memberId, timeoutMs);
 }
 
-/** The log is read: members are expected to be heard of from now on. */
+/** Starts the timeouts of all streams groups after the log is loaded. */
 export function startStreamsGroups(shard: ShardState): void {
   for (const { groupId, members } of shard.streamsGroups.values()) {
     for (const member of members.values()) {
@@ -28,20 +28,20 @@ export function startStreamsGroups(shard: ShardState): void {
   }
 }
 
-/** Expects a member that was told to give up tasks to do so within its own rebalance timeout. */
+/** Starts the rebalance timeout of a member that must revoke tasks. Cancels it for any other member. */
 export function updateRevocationTimeout(shard: ShardState, groupId: string, member: StreamsMember): void {
   const { memberId, state, metadata } = member;
   if (state !== 'unrevoked') shard.timers.cancel(groupId, revocationTimer(memberId));
   else streamsTimers.scheduleRevocationTimeout(shard, groupId, member, metadata.rebalanceTimeoutMs);
 }
 
-/** The group without a member, in a new epoch: the others share its tasks with the next heartbeats. */
+/** Returns a change that removes a member and bumps the group epoch. Later heartbeats reassign its tasks. */
 export function removeStreamsMember(group: StreamsGroup, memberId: string): StreamsGroupChange {
   const change = new StreamsGroupChange(group);
   writeMemberTombstones(change, memberId);
   const epoch = group.epoch + 1;
   change.write({ type: 'group', metadata: { ...group.metadata, epoch } });
-  // Who comes next begins anew, and need not wait.
+  // Reset the timestamp, so that the next member does not wait for the assignment interval.
   if (change.group.members.size === 0) change.write({ type: 'targets', epoch, at: 0 });
   group.transient.taskOffsets.delete(memberId);
   return change;

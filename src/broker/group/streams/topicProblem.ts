@@ -1,6 +1,6 @@
-/** What is told to members beside their assignment, and what keeps topics from being a topology's. */
+/** The status codes of a streams group, and the error for topics that do not match the topology. */
 
-/** Kafka's numbers for what a heartbeat is told about the group. */
+/** Kafka's status codes in a StreamsGroupHeartbeat response. */
 export const statusCodes = {
   staleTopology: 0,
   missingSourceTopics: 1,
@@ -11,7 +11,7 @@ export const statusCodes = {
   missingClientTags: 6,
 } as const;
 
-/** Nobody is given tasks until it is mended; members are told of it and wait. */
+/** A problem that blocks task assignment until it is fixed. Members receive it as a status and wait. */
 export class TopicProblem extends Error {
   override readonly name = 'TopicProblem';
   readonly status: keyof typeof statusCodes;

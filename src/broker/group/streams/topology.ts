@@ -1,6 +1,6 @@
 /**
- * What the application consists of: the first member says it for all, and topics of that name make it ready
- * or not.
+ * Manages a streams group's topology. The first member provides it, and the group is ready once the
+ * topology's topics exist.
  */
 import { errorCodes } from '../../../protocol/errors.ts';
 import { assert } from '../../assert.ts';
@@ -18,10 +18,10 @@ type SubtopologyTopics = Pick<
 >;
 
 /**
- * @param requested by a member that joins
- * @returns the group's topology; one of an older epoch is left behind, and another one of the same epoch
- * refused
- * @throws Refusal with INVALID_REQUEST
+ * Stores the topology of a new group and returns the group's topology. A topology with an older epoch is
+ * ignored.
+ * @param requested the topology that a joining member sent
+ * @throws INVALID_REQUEST if the topology differs and its epoch is not older
  */
 export function storeTopology(change: StreamsGroupChange, requested: Topology | null): Topology {
   const { topology: existing } = change.group;
@@ -41,8 +41,8 @@ export function storeTopology(change: StreamsGroupChange, requested: Topology | 
 }
 
 /**
- * Begins a new epoch when topics, their partitions, configs or members' wishes are others than those of the
- * last assignment.
+ * Bumps the group epoch if the topics, their partitions, the configs or the member changed since the last
+ * assignment.
  */
 export function bumpEpochIfChanged(
   { configs, topics }: ShardState,
@@ -62,7 +62,7 @@ export function bumpEpochIfChanged(
   change.write({ type: 'group', metadata: { ...updated, epoch: metadata.epoch + 1 } });
 }
 
-/** Every topic that a topology names, in whatever message. */
+/** Returns the names of all topics that a topology refers to. */
 export function topologyTopicNames({
   subtopologies,
 }: {
@@ -77,13 +77,13 @@ export function topologyTopicNames({
   return [...new Set(names)];
 }
 
-/** The client tags that a group wants its copies spread over. */
+/** Returns the client tags across which the group spreads its standby tasks. */
 export function getRackAwareTags(configs: GroupConfigs, groupId: string): readonly string[] {
   const tags = getGroupConfig(configs, groupId, 'streams.rack.aware.assignment.tags').split(',');
   return tags.map((tag) => tag.trim()).filter((tag) => tag !== '');
 }
 
-/** What an assignment depends on beside members and topics, in Kafka's words. */
+/** Returns the configs that affect the assignment, under Kafka's names. */
 function assignmentConfigs(
   configs: GroupConfigs,
   groupId: string,
@@ -96,13 +96,13 @@ function assignmentConfigs(
   ];
 }
 
-/** Another number when a topic comes, goes, is made anew or gets more partitions. */
+/** Returns a hash that changes when a topic is created, deleted, recreated or given more partitions. */
 function computeMetadataHash(topology: Topology, topics: TopicDirectory): number {
   const names = requiredTopics(topology);
   return javaStringHash(names.map((name) => `${topics.topicId(name)}:${topics.partitionCount(name)}`).join());
 }
 
-/** The order in which subtopologies are told means nothing. */
+/** Serializes a topology for comparison. The order of the subtopologies is ignored. */
 function serializeTopology({ epoch, subtopologies }: Topology): string {
   return JSON.stringify([epoch, subtopologies.map((subtopology) => JSON.stringify(subtopology)).sort()]);
 }

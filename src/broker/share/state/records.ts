@@ -1,6 +1,4 @@
-/**
- * The records of `__share_group_state`, in Kafka's own encoding: a snapshot of a state, and updates of it.
- */
+/** Encodes and decodes the snapshot and update records of `__share_group_state` in Kafka's format. */
 import { Reader } from '../../../protocol/bytes.ts';
 import * as records from '../../../protocol/messages/shareStateRecords.ts';
 import { decodeVersioned } from '../../../protocol/prefixedMessage.ts';
@@ -9,7 +7,7 @@ import type { CoordinatorRecord } from '../../group/coordinatorLog.ts';
 import { encodeCoordinatorRecord } from '../../group/coordinatorRecord.ts';
 import type { ShareState, ShareStateUpdate } from './shareState.ts';
 
-/** What a state belongs to. */
+/** Identifies one partition of one share group. */
 export interface SharePartitionId {
   readonly groupId: string;
   readonly topicId: string;
@@ -18,12 +16,12 @@ export interface SharePartitionId {
 
 const version = 0;
 
-/** As FindCoordinator is asked for it: it hashes to a partition of the topic. */
+/** Returns the FindCoordinator key, whose hash selects the partition of `__share_group_state`. */
 export function shareCoordinatorKey({ groupId, topicId, partition }: SharePartitionId): string {
   return `${groupId}:${topicId}:${partition}`;
 }
 
-/** The other way round; a group id may have colons of its own. */
+/** Parses a key from `shareCoordinatorKey`. The group ID can contain colons. */
 export function parseShareCoordinatorKey(key: string): SharePartitionId | undefined {
   const match = /^(.*[^\s].*):([\w-]{22}):(-?\d+)$/s.exec(key);
   const [, groupId, topicId, partition] = match ?? [];
@@ -31,7 +29,7 @@ export function parseShareCoordinatorKey(key: string): SharePartitionId | undefi
   return { groupId, topicId, partition: Number(partition) };
 }
 
-/** @param state null: the group has none there any more */
+/** @param state null for a tombstone */
 export function snapshotRecord(
   id: SharePartitionId,
   state: ShareState | null,
@@ -56,8 +54,8 @@ export type ShareStateRecord =
   | { readonly type: 'update'; readonly id: SharePartitionId; readonly update: ShareStateUpdate };
 
 /**
- * @returns undefined when a later version has written it.
- * @throws ProtocolError when the bytes are not what they promise
+ * @returns undefined for an unknown record type
+ * @throws ProtocolError if the bytes do not match the record type and version
  */
 export function decodeShareStateRecord(key: Buffer, value: Buffer | null): ShareStateRecord | undefined {
   const reader = new Reader(key);

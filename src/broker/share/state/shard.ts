@@ -1,7 +1,6 @@
 /**
- * The coordinator of how far share groups are, of one partition of `__share_group_state` (KIP-932): leaders
- * of partitions write there what becomes of records, and read it when their leadership begins. After Kafka's
- * ShareCoordinatorShard.
+ * The share coordinator for one partition of `__share_group_state` (KIP-932). Partition leaders persist their
+ * delivery state here and read it when they become leader. Based on Kafka's ShareCoordinatorShard.
  */
 import { errorByCode, errorCodes, errorMessageOf } from '../../../protocol/errors.ts';
 import { Refusal } from '../../controller/refusal.ts';
@@ -21,15 +20,15 @@ import { applyStateUpdate, type ShareState, type ShareStateUpdate } from './shar
 export interface ShareCoordinatorShardOptions {
   readonly append: AppendRecords;
   readonly timers: Timers;
-  /** How many records its log has. */
+  /** Returns the number of records in the shard's log. */
   recordCount(): number;
-  /** Whether there is such a partition. */
+  /** Returns true if the topic partition exists. */
   exists(id: SharePartitionId): boolean;
-  /** What the log has so far is of no use any more, once `rewrite` has written what takes its place. */
+  /** Discards the existing log after `rewrite` has written the records that replace it. */
   replaceLog(rewrite: (done: (error: number) => void) => void): void;
 }
 
-/** NONE, or why not. */
+/** Receives NONE or an error. */
 export type ShareStateCallback = (errorCode: number, errorMessage: string | null) => void;
 
 interface StateEntry {
@@ -37,7 +36,7 @@ interface StateEntry {
   readonly state: ShareState;
 }
 
-/** The log is written anew when it has so many records, and several for each state. */
+/** The log is rewritten when it exceeds both this many records and `recordsPerState` records per state. */
 const rewriteThreshold = 10_000;
 const recordsPerState = 10;
 
@@ -67,7 +66,7 @@ export class ShareCoordinatorShard implements CoordinatorShard {
 
   onUnloaded(): void {}
 
-  /** A group begins in a partition, or somebody says where it is to go on. */
+  /** Creates the state of a share partition, or resets its start offset. */
   initialize(
     id: SharePartitionId,
     { stateEpoch, startOffset }: Pick<ShareState, 'stateEpoch' | 'startOffset'>,
@@ -101,7 +100,7 @@ export class ShareCoordinatorShard implements CoordinatorShard {
     });
   }
 
-  /** From now on only this leader may write, and later ones. */
+  /** Reads the state and fences the leaders with an older epoch. */
   read(
     id: SharePartitionId,
     leaderEpoch: number,
@@ -123,7 +122,7 @@ export class ShareCoordinatorShard implements CoordinatorShard {
     });
   }
 
-  /** Undefined where the group has none. */
+  /** Reads the state without its batches. `onState` receives undefined if there is no state. */
   summary(
     id: SharePartitionId,
     done: ShareStateCallback,
@@ -146,7 +145,7 @@ export class ShareCoordinatorShard implements CoordinatorShard {
     });
   }
 
-  /** How far groups are in a topic that is deleted is of no use to anybody. */
+  /** Deletes the state of all groups for a deleted topic. */
   onTopicDeleted(topicId: string): void {
     for (const { id } of [...this.#entries.values()]) {
       if (id.topicId === topicId) this.#write(id, null, snapshotRecord(id, null, 0), () => {});
@@ -170,10 +169,7 @@ export class ShareCoordinatorShard implements CoordinatorShard {
     else this.#entries.set(key, { id, state });
   }
 
-  /**
-   * @throws Refusal with INVALID_REQUEST, FENCED_LEADER_EPOCH, FENCED_STATE_EPOCH or
-   * UNKNOWN_TOPIC_OR_PARTITION
-   */
+  /** @throws INVALID_REQUEST, FENCED_LEADER_EPOCH, FENCED_STATE_EPOCH or UNKNOWN_TOPIC_OR_PARTITION */
   #check(
     id: SharePartitionId,
     { leaderEpoch, stateEpoch }: { readonly leaderEpoch?: number; readonly stateEpoch?: number },
@@ -219,7 +215,7 @@ export class ShareCoordinatorShard implements CoordinatorShard {
     this.#log.whenSettled((error) => reportAppendResult(error, done));
   }
 
-  /** Snapshots of all states take the place of what has led to them. */
+  /** Replaces a long log with one snapshot per state. */
   #maybeRewriteLog(): void {
     const limit = Math.max(rewriteThreshold, recordsPerState * this.#entries.size);
     if (this.#isRewriting || this.#options.recordCount() <= limit) return;

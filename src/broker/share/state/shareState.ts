@@ -1,27 +1,27 @@
 /**
- * How far a share group is in one partition, as its coordinator keeps it: what leaders have written, each on
- * top of the others.
+ * The state of a share partition in the share coordinator. It is the result of merging all updates from the
+ * partition's leaders.
  */
 import type { StateBatch } from '../delivery.ts';
 import { gapsBetween, mergeRuns, runsFrom, updateRuns } from '../offsetRuns.ts';
 
 export interface ShareState {
-  /** Of the latest snapshot in the log. */
+  /** The epoch of the latest snapshot in the log. */
   readonly snapshotEpoch: number;
-  /** It grows when somebody says where the group is to go on. */
+  /** Increases when the offsets are reset. */
   readonly stateEpoch: number;
-  /** Of the latest leader that has asked: those before may write no more. */
+  /** The highest leader epoch seen. Writes with an older epoch are fenced. */
   readonly leaderEpoch: number;
-  /** -1 until a leader has chosen one. */
+  /** -1 until a leader has chosen the start offset. */
   readonly startOffset: number;
-  /** How many records behind the start offset the group is done with. */
+  /** The number of completed records after the start offset. */
   readonly deliveryCompleteCount: number;
   readonly stateBatches: readonly StateBatch[];
 }
 
 export type ShareStateUpdate = Omit<ShareState, 'stateEpoch' | 'snapshotEpoch'>;
 
-/** The start offset never goes back: writes may overtake each other. */
+/** Applies an update. The start offset never decreases, because writes can arrive out of order. */
 export function applyStateUpdate(state: ShareState, update: ShareStateUpdate): ShareState {
   const startOffset = Math.max(state.startOffset, update.startOffset);
   return {
@@ -29,7 +29,7 @@ export function applyStateUpdate(state: ShareState, update: ShareStateUpdate): S
     leaderEpoch: Math.max(state.leaderEpoch, update.leaderEpoch),
     startOffset,
     deliveryCompleteCount: completeCount(state, update),
-    // A write that comes late may speak of records that the group is through with.
+    // A late write can contain records before the start offset.
     stateBatches: runsFrom(update.stateBatches.reduce(mergeBatch, state.stateBatches), startOffset),
   };
 }
@@ -40,7 +40,10 @@ function completeCount(state: ShareState, update: ShareStateUpdate): number {
   return Math.max(state.deliveryCompleteCount, update.deliveryCompleteCount);
 }
 
-/** Of two words about a record the one after more deliveries is the later one. */
+/**
+ * Merges a batch into the existing ones. Where they overlap, the higher delivery count wins, then the higher
+ * state.
+ */
 function mergeBatch(batches: readonly StateBatch[], batch: StateBatch): StateBatch[] {
   const { deliveryState, deliveryCount } = batch;
   const isNewer = (existing: StateBatch): boolean =>
