@@ -8,7 +8,7 @@ import type { CoordinatorRuntimeHost } from './coordinatorRuntime.ts';
 import type { Peers } from './peers.ts';
 import type { Partition } from './replica/partition.ts';
 import { ShareOffsets } from './share/shareOffsets.ts';
-import { SharePartitionManager } from './share/sharePartitions.ts';
+import { SharePartitionManager } from './share/sharePartitionManager.ts';
 import { ShareStateClient, type ShareStateClientHost } from './share/shareStateClient.ts';
 import { ShareCoordinator } from './shareCoordinator.ts';
 

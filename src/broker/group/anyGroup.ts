@@ -6,7 +6,7 @@ import { type CoordinatorRecord, isWritten } from './coordinatorLog.ts';
 import { groupTombstone } from './records.ts';
 import type { ShardState } from './shardState.ts';
 import type { ShareGroup } from './share/shareGroup.ts';
-import type { StreamsGroup } from './streams/group.ts';
+import type { StreamsGroup } from './streams/streamsGroup.ts';
 
 export type AnyGroup = ClassicGroup | ModernGroup;
 /** A consumer, share or streams group. The coordinator computes the assignment of these groups. */

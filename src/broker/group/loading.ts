@@ -19,8 +19,8 @@ import type { ShardState } from './shardState.ts';
 import { decodeShareGroupRecord } from './share/records.ts';
 import { ShareGroup } from './share/shareGroup.ts';
 import { startShareGroups } from './share/timeouts.ts';
-import { StreamsGroup } from './streams/group.ts';
 import { decodeStreamsGroupRecord } from './streams/records.ts';
+import { StreamsGroup } from './streams/streamsGroup.ts';
 import { startStreamsGroups } from './streams/timeouts.ts';
 
 export function replayRecord(shard: ShardState, key: Buffer, value: Buffer | null, producerId: number): void {

@@ -2,10 +2,11 @@
  * The session and revocation timeouts of members of consumer, share and streams groups. A member that times
  * out is removed from its group.
  */
+
+import { memberDisplayName } from './changeEvents.ts';
 import { isWritten } from './coordinatorLog.ts';
 import type { RebalanceReason } from './groupEvents.ts';
 import type { ShardState } from './shardState.ts';
-import { memberDisplayName } from './stepEvents.ts';
 
 interface TimedMember {
   readonly memberId: string;

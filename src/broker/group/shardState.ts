@@ -14,7 +14,7 @@ import type { GroupEvent } from './groupEvents.ts';
 import type { GroupTimers } from './groupTimers.ts';
 import type { OffsetStore } from './offsetStore.ts';
 import type { ShareGroup } from './share/shareGroup.ts';
-import type { StreamsGroup } from './streams/group.ts';
+import type { StreamsGroup } from './streams/streamsGroup.ts';
 import type { TransactionalOffsets } from './transactionalOffsets.ts';
 
 /** The topic metadata that the coordinator needs. Topic IDs are in Kafka's string form. */

@@ -7,7 +7,7 @@
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { Refusal } from '../controller/refusal.ts';
-import { deliveryStates, isTerminalState, type StateBatch } from './delivery.ts';
+import { deliveryStates, isTerminalState, type StateBatch } from './deliveryStates.ts';
 import { gapsBetween, mergeRuns, type OffsetRun, runsFrom, updateRuns } from './offsetRuns.ts';
 
 /** Consecutive records with the same delivery state. */

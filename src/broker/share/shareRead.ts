@@ -17,7 +17,7 @@ import type { Broker } from '../broker.ts';
 import { findLeaderPartition } from '../handlers/leaderPartition.ts';
 import type { AbortedTransaction } from '../log/abortedTransactions.ts';
 import type { Rights } from '../security/rights.ts';
-import type { LeaderSharePartition } from './ledSharePartition.ts';
+import type { LeaderSharePartition } from './leaderSharePartition.ts';
 import type { AcquiredRecords, FetchedBatch } from './sharePartition.ts';
 import type { SessionPartition } from './shareSessions.ts';
 

@@ -1,6 +1,10 @@
 /** Validates an EndTxn request and detects the retry of a request that already succeeded. */
 import { errorCodes } from '../../protocol/errors.ts';
-import { isEpochExhausted, type ProducerIdAndEpoch, type TransactionMetadata } from './transaction.ts';
+import {
+  isEpochExhausted,
+  type ProducerIdAndEpoch,
+  type TransactionMetadata,
+} from './transactionMetadata.ts';
 
 export interface EndTxnRequest extends ProducerIdAndEpoch {
   readonly isCommit: boolean;

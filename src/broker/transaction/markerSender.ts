@@ -8,7 +8,7 @@ import type { Decoded, Encodable } from '../../protocol/schema.ts';
 import type { MetadataImage } from '../controller/metadataImage.ts';
 import type { Peers } from '../peers.ts';
 import type { Timers } from '../timers.ts';
-import type { TransactionMetadata } from './transaction.ts';
+import type { TransactionMetadata } from './transactionMetadata.ts';
 
 export interface MarkerSenderHost {
   readonly image: MetadataImage;

@@ -4,7 +4,7 @@ import { transactionLogKey, transactionLogValue } from '../../protocol/messages/
 import { decodeVersioned, encodePrefixed } from '../../protocol/prefixedMessage.ts';
 import { decodeMessage } from '../../protocol/schema.ts';
 import type { CoordinatorRecord } from '../group/coordinatorLog.ts';
-import { type TransactionMetadata, transactionStates } from './transaction.ts';
+import { type TransactionMetadata, transactionStates } from './transactionMetadata.ts';
 
 const keyVersion = 0;
 /** The version that Kafka 4.4 writes when `transaction.version` is above 0. */

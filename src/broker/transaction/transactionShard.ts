@@ -9,7 +9,7 @@ import { type AppendRecords, isWritten } from '../group/coordinatorLog.ts';
 import type { Timer, Timers } from '../timers.ts';
 import { type EndTxnRequest, validateEndTxn } from './endTransaction.ts';
 import type { MarkerSender } from './markerSender.ts';
-import * as states from './transaction.ts';
+import * as states from './transactionMetadata.ts';
 import { decodeTransaction, transactionRecord, transactionTombstone } from './transactionRecord.ts';
 
 type Transaction = states.TransactionMetadata;

@@ -10,7 +10,7 @@ import { coordinatorPartition } from '../group/coordinatorPartition.ts';
 import { transactionTopicName } from '../internalTopics.ts';
 import type { Peers } from '../peers.ts';
 import type { Partition } from '../replica/partition.ts';
-import type { ProducerIdAndEpoch } from './transaction.ts';
+import type { ProducerIdAndEpoch } from './transactionMetadata.ts';
 
 export interface TransactionalWrite extends ProducerIdAndEpoch {
   readonly transactionalId: string;

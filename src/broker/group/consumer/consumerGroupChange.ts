@@ -1,11 +1,11 @@
 /** A pending change to a consumer group, and the function that writes it and applies it to the shard. */
 
 import { errorCodes } from '../../../protocol/errors.ts';
+import { emitGroupEvents } from '../changeEvents.ts';
 import type { ClassicGroup } from '../classicGroup.ts';
 import { joinGroupError, syncGroupError } from '../errorResponses.ts';
 import { ModernGroupChange, writeChange } from '../modernGroup.ts';
 import type { ShardState } from '../shardState.ts';
-import { emitGroupEvents } from '../stepEvents.ts';
 import type { ConsumerGroup } from './consumerGroup.ts';
 import type { ConsumerGroupRecord } from './records.ts';
 import { preferredAssignorName } from './targetAssignment.ts';

@@ -7,9 +7,9 @@ import { allGroupOperations } from '../describeGroups.ts';
 import { describedModernGroupError } from '../errorResponses.ts';
 import type { DescribedShareGroup } from '../messageTypes.ts';
 import type { ShardState, TopicDirectory } from '../shardState.ts';
+import { findShareGroup } from './membership.ts';
 import type { ShareMember } from './shareGroup.ts';
 import { simpleAssignorName } from './simpleAssignor.ts';
-import { findShareGroup } from './subscribe.ts';
 
 export function describeShareGroup(
   shard: ShardState,

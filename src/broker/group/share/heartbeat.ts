@@ -12,10 +12,10 @@ import { getNumericGroupConfig } from '../groupConfigs.ts';
 import type { Respond } from '../messageTypes.ts';
 import { checkHeartbeatIds, checkShareMemberId, throwInvalidRequestIf } from '../requestChecks.ts';
 import type { RequestContext, ShardState } from '../shardState.ts';
+import { findShareGroup, findShareMember, updateShareMember } from './membership.ts';
 import type { ShareMember } from './shareGroup.ts';
 import { commitShareGroupChange, ShareGroupChange } from './shareGroupChange.ts';
 import { initializeMissingShareStates } from './shareStates.ts';
-import { findShareGroup, findShareMember, updateShareMember } from './subscribe.ts';
 import { removeShareMember, scheduleShareSessionTimeout, shareTimers } from './timeouts.ts';
 
 export type ShareHeartbeatRequest = Decoded<typeof shareGroupHeartbeatApi.request>;

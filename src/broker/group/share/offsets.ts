@@ -10,9 +10,9 @@ import { Refusal } from '../../controller/refusal.ts';
 import { toCoordinatorError } from '../errorResponses.ts';
 import type { Respond } from '../messageTypes.ts';
 import type { ShardState } from '../shardState.ts';
+import { findShareGroup } from './membership.ts';
 import type { ShareGroup } from './shareGroup.ts';
 import { deleteShareStates, initializeShareStates, type ShareStateResults } from './shareStates.ts';
-import { findShareGroup } from './subscribe.ts';
 
 export type AlterShareOffsetsRequest = Decoded<typeof alterShareGroupOffsetsApi.request>;
 export type AlterShareOffsetsResponse = Encodable<typeof alterShareGroupOffsetsApi.response>;

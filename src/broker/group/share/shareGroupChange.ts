@@ -1,7 +1,8 @@
 /** A pending change to a share group, and the function that writes it and applies it to the shard. */
+
+import { emitGroupEvents } from '../changeEvents.ts';
 import { ModernGroupChange, writeChange } from '../modernGroup.ts';
 import type { ShardState } from '../shardState.ts';
-import { emitGroupEvents } from '../stepEvents.ts';
 import type { ShareGroupRecord } from './records.ts';
 import type { ShareGroup, ShareMember } from './shareGroup.ts';
 import { simpleAssignorName as assignorName } from './simpleAssignor.ts';

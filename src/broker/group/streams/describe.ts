@@ -9,11 +9,11 @@ import { operationsNotTold } from '../../security/rights.ts';
 import { allGroupOperations } from '../describeGroups.ts';
 import type { ShardState, TopicDirectory } from '../shardState.ts';
 import { configureTopology } from './configuredTopology.ts';
-import type { StreamsGroup } from './group.ts';
-import { streamsGroupNotFound } from './join.ts';
 import type { StreamsMember } from './member.ts';
+import { streamsGroupNotFound } from './membership.ts';
 import type { Topology } from './records.ts';
 import { stickyAssignorName } from './stickyAssignor.ts';
+import type { StreamsGroup } from './streamsGroup.ts';
 import { noTaskOffsets } from './taskOffsets.ts';
 import { toTaskLists } from './tasks.ts';
 

@@ -4,10 +4,10 @@
  */
 import type { TopicDirectory } from '../shardState.ts';
 import type { ConfiguredTopology } from './configuredTopology.ts';
-import type { StreamsGroup } from './group.ts';
 import type { StreamsHeartbeatResponse } from './heartbeat.ts';
 import type { StreamsMember } from './member.ts';
 import { sourceTopicNames } from './partitionCounts.ts';
+import type { StreamsGroup } from './streamsGroup.ts';
 import { areTasksEqual, groupBySubtopology } from './tasks.ts';
 
 type Endpoints = NonNullable<StreamsHeartbeatResponse['partitionsByUserEndpoint']>;

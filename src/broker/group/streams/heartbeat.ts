@@ -10,14 +10,14 @@ import { refusalOf } from '../../controller/refusal.ts';
 import { toCoordinatorError } from '../errorResponses.ts';
 import type { Respond } from '../messageTypes.ts';
 import type { RequestContext, ShardState } from '../shardState.ts';
-import { buildStreamsHeartbeatResponse } from './answer.ts';
-import { commitStreamsGroupChange } from './groupChange.ts';
 import { checkStreamsHeartbeat } from './heartbeatChecks.ts';
-import { getOrCreateStreamsGroup } from './join.ts';
+import { buildStreamsHeartbeatResponse } from './heartbeatResponse.ts';
 import { handleStreamsLeave } from './leave.ts';
-import { updateStreamsMember } from './memberStep.ts';
+import { getOrCreateStreamsGroup } from './membership.ts';
 import { createMissingTopics } from './missingTopics.ts';
+import { commitStreamsGroupChange } from './streamsGroupChange.ts';
 import { scheduleSessionTimeout, updateRevocationTimeout } from './timeouts.ts';
+import { updateStreamsMember } from './updateMember.ts';
 
 export type StreamsHeartbeatRequest = Decoded<typeof streamsGroupHeartbeatApi.request>;
 export type StreamsHeartbeatResponse = Encodable<typeof streamsGroupHeartbeatApi.response>;

@@ -6,13 +6,13 @@ import { toCoordinatorError } from '../errorResponses.ts';
 import { checkInstanceId, staticLeaveEpoch, unknownMemberError } from '../memberChecks.ts';
 import type { Respond } from '../messageTypes.ts';
 import type { ShardState } from '../shardState.ts';
-import { commitStreamsGroupChange, StreamsGroupChange } from './groupChange.ts';
 import {
   type StreamsHeartbeatRequest,
   type StreamsHeartbeatResponse,
   streamsHeartbeatError,
 } from './heartbeat.ts';
-import { streamsGroupNotFound } from './join.ts';
+import { streamsGroupNotFound } from './membership.ts';
+import { commitStreamsGroupChange, StreamsGroupChange } from './streamsGroupChange.ts';
 import { noAssignedTasks } from './tasks.ts';
 import { removeStreamsMember, streamsTimers } from './timeouts.ts';
 

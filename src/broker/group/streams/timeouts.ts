@@ -2,9 +2,9 @@
 import { getNumericGroupConfig } from '../groupConfigs.ts';
 import { MemberTimers, revocationTimer } from '../memberTimers.ts';
 import type { ShardState } from '../shardState.ts';
-import type { StreamsGroup } from './group.ts';
-import { commitStreamsGroupChange, StreamsGroupChange, writeMemberTombstones } from './groupChange.ts';
 import type { StreamsMember } from './member.ts';
+import type { StreamsGroup } from './streamsGroup.ts';
+import { commitStreamsGroupChange, StreamsGroupChange, writeMemberTombstones } from './streamsGroupChange.ts';
 
 export const streamsTimers: MemberTimers<StreamsGroup, StreamsGroupChange> = new MemberTimers({
   getGroups: ({ streamsGroups }) => streamsGroups,

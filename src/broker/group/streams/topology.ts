@@ -9,8 +9,8 @@ import { javaStringHash } from '../coordinatorPartition.ts';
 import { type GroupConfigs, getGroupConfig } from '../groupConfigs.ts';
 import type { ShardState, TopicDirectory } from '../shardState.ts';
 import { type ConfiguredTopology, requiredTopics } from './configuredTopology.ts';
-import type { StreamsGroupChange } from './groupChange.ts';
 import type { StreamsGroupMetadata, Topology } from './records.ts';
+import type { StreamsGroupChange } from './streamsGroupChange.ts';
 
 type SubtopologyTopics = Pick<
   Topology['subtopologies'][number],

@@ -2,7 +2,7 @@
  * The state of a share partition in the share coordinator. It is the result of merging all updates from the
  * partition's leaders.
  */
-import type { StateBatch } from '../delivery.ts';
+import type { StateBatch } from '../deliveryStates.ts';
 import { gapsBetween, mergeRuns, runsFrom, updateRuns } from '../offsetRuns.ts';
 
 export interface ShareState {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { Refusal } from '../../../../src/broker/controller/refusal.ts';
-import type { StateBatch } from '../../../../src/broker/share/delivery.ts';
+import type { StateBatch } from '../../../../src/broker/share/deliveryStates.ts';
 import { SharePartition, type StateWrite } from '../../../../src/broker/share/sharePartition.ts';
 import { applyStateUpdate, type ShareState } from '../../../../src/broker/share/state/shareState.ts';
 import { errorCodes } from '../../../../src/protocol/errors.ts';

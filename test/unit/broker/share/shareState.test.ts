@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import {
   LeaderSharePartition,
   type LeaderSharePartitionHost,
-} from '../../../../src/broker/share/ledSharePartition.ts';
+} from '../../../../src/broker/share/leaderSharePartition.ts';
 import { applyStateUpdate, type ShareState } from '../../../../src/broker/share/state/shareState.ts';
 import { errorCodes } from '../../../../src/protocol/errors.ts';
 

@@ -5,7 +5,7 @@ import { partitionKey } from '../partitionKey.ts';
 import type { Purgatory } from '../purgatory.ts';
 import type { Partition } from '../replica/partition.ts';
 import type { Timers } from '../timers.ts';
-import { LeaderSharePartition, type LeaderSharePartitionHost } from './ledSharePartition.ts';
+import { LeaderSharePartition, type LeaderSharePartitionHost } from './leaderSharePartition.ts';
 import { shareGroupConfigs } from './shareGroupConfigs.ts';
 import { type ShareSession, ShareSessions } from './shareSessions.ts';
 import type { ShareStateClient } from './shareStateClient.ts';

@@ -6,13 +6,13 @@ import { errorCodes } from '../../../protocol/errors.ts';
 import { getNumericGroupConfig } from '../groupConfigs.ts';
 import type { ShardState } from '../shardState.ts';
 import { affectsEndpoints, partitionsByEndpoint } from './endpoints.ts';
-import type { StreamsGroup } from './group.ts';
 import type { StreamsHeartbeatRequest, StreamsHeartbeatResponse } from './heartbeat.ts';
 import type { StreamsMember } from './member.ts';
-import type { StreamsMemberUpdate } from './memberStep.ts';
+import type { StreamsGroup } from './streamsGroup.ts';
 import { areTasksEqual, includesAllTasks, toTaskLists } from './tasks.ts';
 import { statusCodes } from './topicProblem.ts';
 import { getRackAwareTags } from './topology.ts';
+import type { StreamsMemberUpdate } from './updateMember.ts';
 
 /**
  * Kafka's internal configs `group.streams.task.offset.interval.ms` and

@@ -1,10 +1,11 @@
 /** A pending change to a streams group, and the function that writes it and applies it to the shard. */
+
+import { emitGroupEvents } from '../changeEvents.ts';
 import { ModernGroupChange, writeChange } from '../modernGroup.ts';
 import type { ShardState } from '../shardState.ts';
-import { emitGroupEvents } from '../stepEvents.ts';
-import type { StreamsGroup } from './group.ts';
 import type { StreamsGroupRecord } from './records.ts';
 import { stickyAssignorName } from './stickyAssignor.ts';
+import type { StreamsGroup } from './streamsGroup.ts';
 
 export class StreamsGroupChange extends ModernGroupChange<StreamsGroup, StreamsGroupRecord> {}
 

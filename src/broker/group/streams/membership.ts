@@ -11,10 +11,10 @@ import {
   unreleasedInstanceError,
 } from '../memberChecks.ts';
 import type { ShardState } from '../shardState.ts';
-import { StreamsGroup } from './group.ts';
-import { StreamsGroupChange, writeMemberTombstones } from './groupChange.ts';
 import type { StreamsHeartbeatRequest } from './heartbeat.ts';
 import { newStreamsMember, type StreamsMember } from './member.ts';
+import { StreamsGroup } from './streamsGroup.ts';
+import { StreamsGroupChange, writeMemberTombstones } from './streamsGroupChange.ts';
 import type { Tasks } from './tasks.ts';
 
 /**

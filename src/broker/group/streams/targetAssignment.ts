@@ -2,8 +2,8 @@
 import { getNumericGroupConfig } from '../groupConfigs.ts';
 import type { ShardState } from '../shardState.ts';
 import { type ConfiguredTopology, configureTopology } from './configuredTopology.ts';
-import { commitStreamsGroupChange, StreamsGroupChange } from './groupChange.ts';
 import { assignTasks } from './stickyAssignor.ts';
+import { commitStreamsGroupChange, StreamsGroupChange } from './streamsGroupChange.ts';
 import { noTaskOffsets } from './taskOffsets.ts';
 import { areTasksEqual, noTasks, type Tasks } from './tasks.ts';
 

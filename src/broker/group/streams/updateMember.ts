@@ -2,13 +2,17 @@
 import { assert } from '../../assert.ts';
 import type { RequestContext, ShardState } from '../shardState.ts';
 import { type ConfiguredTopology, configureTopology } from './configuredTopology.ts';
-import type { StreamsGroupChange } from './groupChange.ts';
 import type { StreamsHeartbeatRequest } from './heartbeat.ts';
 import { checkTasks } from './heartbeatChecks.ts';
-import { getOrCreateStreamsMember } from './join.ts';
 import type { StreamsMember, StreamsMemberMetadata } from './member.ts';
+import { getOrCreateStreamsMember } from './membership.ts';
 import { reconcileStreamsMember } from './reconcile.ts';
-import { assignmentDelayReason, scheduleInitialAssignment, updateTargetAssignment } from './targets.ts';
+import type { StreamsGroupChange } from './streamsGroupChange.ts';
+import {
+  assignmentDelayReason,
+  scheduleInitialAssignment,
+  updateTargetAssignment,
+} from './targetAssignment.ts';
 import { noTaskOffsets, updateTaskOffsets } from './taskOffsets.ts';
 import { type Tasks, taskSet } from './tasks.ts';
 import { bumpEpochIfChanged, storeTopology } from './topology.ts';
