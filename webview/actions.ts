@@ -3,7 +3,7 @@
  * notifies the host.
  */
 import { effect } from '@preact/signals-core';
-import type { PanelView } from '../src/dashboard/dashboardProtocol.ts';
+import type { DashboardViewId } from '../src/dashboard/dashboardProtocol.ts';
 import * as example from './example/exampleState.ts';
 import { listen, onPageHide, post, readState, writeState } from './host.ts';
 import * as state from './state.ts';
@@ -30,7 +30,7 @@ export function connect(views: readonly ViewModel[]): void {
   persistState(views);
 }
 
-export function openView(view: PanelView): void {
+export function openView(view: DashboardViewId): void {
   state.view.value = view;
   post({ type: 'openView', view });
 }

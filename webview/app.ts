@@ -1,7 +1,7 @@
 /** Renders the dashboard frame: the tab strip, the active view, the error banner and the status line. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../src/base/localizer.ts';
-import type { ClusterSummary, DashboardError, PanelStrings } from '../src/dashboard/dashboardProtocol.ts';
+import type { ClusterSummary, DashboardError, DashboardStrings } from '../src/dashboard/dashboardProtocol.ts';
 import { openView, retry, selectCluster, startCluster } from './actions.ts';
 import type { Announcer } from './announcer.ts';
 import { button, dropdown, iconButton } from './controls.ts';
@@ -30,7 +30,7 @@ export function renderApp(announcer: Announcer): TemplateResult | typeof nothing
   </main>`;
 }
 
-function renderBody(view: View, cluster: ClusterSummary, strings: PanelStrings): TemplateResult {
+function renderBody(view: View, cluster: ClusterSummary, strings: DashboardStrings): TemplateResult {
   if (cluster.status === 'running' || (cluster.status === 'stopped' && view.rendersOffline === true)) {
     return view.template(strings);
   }
@@ -44,13 +44,17 @@ function renderBody(view: View, cluster: ClusterSummary, strings: PanelStrings):
  * Renders the status line, which is always visible. It shows the source of the data or the reason why
  * something is disabled.
  */
-function renderStatus(view: View, cluster: ClusterSummary, strings: PanelStrings): TemplateResult {
+function renderStatus(view: View, cluster: ClusterSummary, strings: DashboardStrings): TemplateResult {
   return cluster.status === 'running'
     ? view.status(strings)
     : html`<span>${cluster.status === 'loading' ? strings.loading : strings.stopped}</span>`;
 }
 
-function renderTabStrip(activeView: View, cluster: ClusterSummary, strings: PanelStrings): TemplateResult {
+function renderTabStrip(
+  activeView: View,
+  cluster: ClusterSummary,
+  strings: DashboardStrings,
+): TemplateResult {
   const moveFocus = (event: KeyboardEvent, index: number): void => {
     const last = views.length - 1;
     const targets = { ArrowLeft: index - 1, ArrowRight: index + 1, Home: 0, End: last };
@@ -81,7 +85,7 @@ function renderTabStrip(activeView: View, cluster: ClusterSummary, strings: Pane
   </div>`;
 }
 
-function renderClusterInfo(cluster: ClusterSummary, strings: PanelStrings): TemplateResult {
+function renderClusterInfo(cluster: ClusterSummary, strings: DashboardStrings): TemplateResult {
   const { brokers, expectedBrokers, withoutMajority } = cluster;
   const allBrokersUp = brokers >= expectedBrokers;
   return html`<span class="cluster">${renderClusterPicker(cluster, strings)}${
@@ -96,7 +100,7 @@ function renderClusterInfo(cluster: ClusterSummary, strings: PanelStrings): Temp
 }
 
 /** Renders the cluster's name, or a dropdown if there are several clusters. */
-function renderClusterPicker({ name }: ClusterSummary, strings: PanelStrings): TemplateResult {
+function renderClusterPicker({ name }: ClusterSummary, strings: DashboardStrings): TemplateResult {
   const { selected, all } = state.clusters.value;
   const lock = all.some((entry) => entry.id === selected && entry.readOnly)
     ? html`<span class="tag">${icon('lock')}${strings.readOnly}</span>`
@@ -115,7 +119,7 @@ function renderClusterPicker({ name }: ClusterSummary, strings: PanelStrings): T
 
 function renderErrorBanner(
   error: DashboardError | null,
-  strings: PanelStrings,
+  strings: DashboardStrings,
 ): TemplateResult | typeof nothing {
   if (error === null) {
     return nothing;

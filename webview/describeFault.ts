@@ -1,11 +1,11 @@
 /** Describes an injected fault, for the cluster timeline and the lag chart. */
 
 import { fillPlaceholders } from '../src/base/localizer.ts';
-import type { ClusterEvent, PanelStrings } from '../src/dashboard/dashboardProtocol.ts';
+import type { ClusterEvent, DashboardStrings } from '../src/dashboard/dashboardProtocol.ts';
 
 type FaultRequest = Extract<ClusterEvent, { readonly type: 'drill' }>['request'];
 
-export function describeFaultRequest(request: FaultRequest, strings: PanelStrings): string {
+export function describeFaultRequest(request: FaultRequest, strings: DashboardStrings): string {
   switch (request.type) {
     case 'killNode':
       return fillPlaceholders(strings.eventKill, request.nodeId);
@@ -28,12 +28,12 @@ export function describeFaultRequest(request: FaultRequest, strings: PanelString
 
 type Fault = Extract<FaultRequest, { readonly type: 'injectFault' }>['fault'];
 
-function describeFault({ api, effect, times }: Fault, strings: PanelStrings): string {
+function describeFault({ api, effect, times }: Fault, strings: DashboardStrings): string {
   const description = describeEffect(api, effect, strings);
   return times === undefined ? description : `${description}, ${fillPlaceholders(strings.faultTimes, times)}`;
 }
 
-function describeEffect(api: string, effect: Fault['effect'], strings: PanelStrings): string {
+function describeEffect(api: string, effect: Fault['effect'], strings: DashboardStrings): string {
   switch (effect.kind) {
     case 'error':
       return fillPlaceholders(strings.faultError, api, effect.error);

@@ -1,12 +1,12 @@
 /** Describes the reason for a rebalance, for the cluster timeline and the Groups view. */
 
 import { fillPlaceholders } from '../src/base/localizer.ts';
-import type { ClusterEvent, PanelStrings } from '../src/dashboard/dashboardProtocol.ts';
+import type { ClusterEvent, DashboardStrings } from '../src/dashboard/dashboardProtocol.ts';
 
 type GroupEvent = Extract<ClusterEvent, { readonly type: 'group' }>['event'];
 type Reason = Extract<GroupEvent, { readonly type: 'rebalance' }>['reason'];
 
-export function describeRebalanceReason(reason: Reason, strings: PanelStrings): string {
+export function describeRebalanceReason(reason: Reason, strings: DashboardStrings): string {
   switch (reason.type) {
     case 'memberJoined':
       return fillPlaceholders(strings.whyJoined, toClientId(reason.memberId));

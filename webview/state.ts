@@ -7,16 +7,16 @@ import type {
   ClusterChoices,
   ClusterSummary,
   DashboardError,
+  DashboardStrings,
   DashboardUpdate,
-  PanelStrings,
-  PanelView,
+  DashboardViewId,
 } from '../src/dashboard/dashboardProtocol.ts';
 import { NumberFormatter } from './format.ts';
 import { isUtc } from './timeZone.ts';
 
-export const strings = signal<PanelStrings | undefined>(undefined);
+export const strings = signal<DashboardStrings | undefined>(undefined);
 export const numbers = signal(new NumberFormatter('en'));
-export const view = signal<PanelView>('publish');
+export const view = signal<DashboardViewId>('publish');
 export const cluster = signal<ClusterSummary>({
   status: 'loading',
   name: '',

@@ -1,11 +1,15 @@
 /** The interface between the dashboard frame and each view. */
 import type { ReadonlySignal } from '@preact/signals-core';
 import type { TemplateResult } from 'lit-html';
-import type { DashboardUpdate, PanelStrings, PanelView } from '../src/dashboard/dashboardProtocol.ts';
+import type {
+  DashboardStrings,
+  DashboardUpdate,
+  DashboardViewId,
+} from '../src/dashboard/dashboardProtocol.ts';
 
 /** The state and behaviour of a view, without its rendering. */
 export interface ViewModel {
-  readonly id: PanelView;
+  readonly id: DashboardViewId;
   /** Called for every message from the host, after the frame has handled it. */
   receive(message: DashboardUpdate): void;
   /**
@@ -23,19 +27,19 @@ export interface ViewModel {
 }
 
 export interface View extends ViewModel {
-  label(strings: PanelStrings): string;
+  label(strings: DashboardStrings): string;
   /**
    * Renders the toolbar and content while a cluster is running. It runs again when a signal that it reads
    * changes.
    */
-  template(strings: PanelStrings): TemplateResult;
+  template(strings: DashboardStrings): TemplateResult;
   /**
    * If true, the view is also rendered without a cluster. Typed input stays visible, and the view explains
    * why it is disabled.
    */
   readonly rendersOffline?: boolean;
   /** Renders the status line. */
-  status(strings: PanelStrings): TemplateResult;
+  status(strings: DashboardStrings): TemplateResult;
   /** Handles a key that no control has used. Returns true if it was handled. */
   onKey?(event: KeyboardEvent): boolean;
 }

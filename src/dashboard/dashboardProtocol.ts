@@ -20,7 +20,7 @@ export type * from './cluster/clusterProtocol.ts';
 export type * from './cluster/clusterRequests.ts';
 export type * from './comparison/comparisonProtocol.ts';
 export type * from './example/exampleProtocol.ts';
-export type { DashboardViewId as PanelView } from './frameRequests.ts';
+export type { DashboardViewId } from './frameRequests.ts';
 export type * from './groups/groupsProtocol.ts';
 export type * from './groups/groupsRequests.ts';
 export type * from './messages/filtersProtocol.ts';
@@ -28,7 +28,7 @@ export type * from './messages/messagesProtocol.ts';
 export type * from './messages/messagesRequests.ts';
 export type * from './publish/publishProtocol.ts';
 export type * from './publish/publishRequests.ts';
-export type { DashboardStrings as PanelStrings } from './strings.ts';
+export type { DashboardStrings } from './strings.ts';
 
 /** A request from the webview to the host. The host validates every field. */
 export type DashboardRequest =

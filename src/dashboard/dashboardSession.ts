@@ -14,9 +14,9 @@ import { type ComparisonDependencies, ComparisonSession } from './comparison/com
 import type {
   ClusterChoices,
   DashboardError,
+  DashboardStrings,
   DashboardUpdate,
-  PanelStrings,
-  PanelView,
+  DashboardViewId,
 } from './dashboardProtocol.ts';
 import { ExampleSession, type ExampleSessionDependencies } from './example/exampleSession.ts';
 import { type FrameRequest, frameRequest } from './frameRequests.ts';
@@ -34,7 +34,7 @@ interface SessionDependencies
     ClusterDependencies,
     ComparisonDependencies,
     ExampleSessionDependencies {
-  readonly strings: PanelStrings;
+  readonly strings: DashboardStrings;
   /** The BCP 47 tag for number formatting. */
   readonly language: string;
   /** Returns true if times are shown in UTC. The user can change the setting at any time. */
@@ -60,7 +60,7 @@ export class DashboardSession implements DashboardFrame {
   /** Keeps the cluster state refreshing while the dashboard is visible. */
   #liveWatch: Disposable | undefined;
   #connection: SessionConnection | undefined;
-  #view: PanelView = 'publish';
+  #view: DashboardViewId = 'publish';
   #visible = true;
   #lastPosted = new Map<string, string>();
   #errors: { poll?: DashboardError; action?: DashboardError } = {};
@@ -89,7 +89,7 @@ export class DashboardSession implements DashboardFrame {
     return this.#isCurrent ? this.#deps.live.cluster : undefined;
   }
 
-  get view(): PanelView {
+  get view(): DashboardViewId {
     return this.#view;
   }
 
@@ -252,7 +252,7 @@ export class DashboardSession implements DashboardFrame {
   }
 
   /** Posts the complete state to a newly loaded webview. */
-  #sendInitialState(view: PanelView): Promise<void> {
+  #sendInitialState(view: DashboardViewId): Promise<void> {
     this.#lastPosted.clear();
     this.#open(view);
     this.post({ type: 'init', strings: this.#deps.strings, language: this.#deps.language });
@@ -267,7 +267,7 @@ export class DashboardSession implements DashboardFrame {
     this.postIfChanged({ type: 'timeZone', utc: this.#deps.showsUtc() });
   }
 
-  #open(view: PanelView): void {
+  #open(view: DashboardViewId): void {
     this.#view = view;
     this.#updateActiveView();
   }

@@ -2,11 +2,11 @@
  * The current content of the dashboard, for features that guide the user, such as lessons. The views keep it
  * up to date.
  */
-import type { PanelView } from './dashboardProtocol.ts';
+import type { DashboardViewId } from './dashboardProtocol.ts';
 
 export class DashboardViewState {
   /** undefined while the dashboard is closed or hidden. */
-  view: PanelView | undefined;
+  view: DashboardViewId | undefined;
   /** The topic of the Messages view. */
   topic: string | undefined;
   /**

@@ -6,7 +6,7 @@ import type { ClusterService } from '../client/clusterService.ts';
 import type { StartPracticeConsumer } from '../client/consume/practiceConsumer.ts';
 import type { ClusterInfo } from '../client/model.ts';
 import type { RegistryService } from '../client/schemas/registryService.ts';
-import type { DashboardUpdate, PanelView } from './dashboardProtocol.ts';
+import type { DashboardUpdate, DashboardViewId } from './dashboardProtocol.ts';
 
 export interface SessionConnection {
   readonly service: Pick<
@@ -32,7 +32,7 @@ export interface DashboardFrame {
   /** The metadata from the last poll, or undefined before the first. */
   readonly cluster: ClusterInfo | undefined;
   /** The selected view. */
-  readonly view: PanelView;
+  readonly view: DashboardViewId;
   post(message: DashboardUpdate): void;
   /** Posts a message unless it equals the last message of its type. */
   postIfChanged(message: DashboardUpdate): void;
@@ -57,7 +57,7 @@ export interface ViewSession {
    * Called with the active view, or with null while the dashboard is hidden. Inactive views pause the work
    * that only serves the display.
    */
-  setActiveView?(view: PanelView | null): void;
+  setActiveView?(view: DashboardViewId | null): void;
   /** Posts the view's complete state to a newly loaded page. */
   sendInitialState?(): void;
   /** Called when the connection has changed or closed. */

@@ -5,7 +5,7 @@
 
 import type { ClusterReading } from '../clusters/live/clusterReading.ts';
 import type { CommandId } from '../commands/table.ts';
-import type { PanelView } from '../dashboard/dashboardProtocol.ts';
+import type { DashboardViewId } from '../dashboard/dashboardProtocol.ts';
 import type { DashboardViewState } from '../dashboard/dashboardViewState.ts';
 import type { ConsumerProgress } from '../dashboard/groups/practicePool.ts';
 import type { ClusterEvent, NodeStatus } from '../server/control.ts';
@@ -118,7 +118,7 @@ export interface Order {
 }
 
 export interface Target {
-  readonly view: PanelView;
+  readonly view: DashboardViewId;
   readonly topic?: string;
   readonly group?: string;
 }

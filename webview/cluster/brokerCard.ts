@@ -6,7 +6,7 @@ import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
   BrokerCard,
   ClusterView,
-  PanelStrings,
+  DashboardStrings,
   ReplicaRole,
   TopicChips,
 } from '../../src/dashboard/dashboardProtocol.ts';
@@ -23,7 +23,7 @@ const menuMarginPx = 4;
 export function renderBrokerCard(
   card: BrokerCard,
   { embedded, hasQuorum }: Pick<ClusterView, 'embedded' | 'hasQuorum'>,
-  strings: PanelStrings,
+  strings: DashboardStrings,
 ): TemplateResult {
   const isRunning = card.state === 'running';
   return html`<article class="broker ${isRunning ? '' : 'down'}" aria-label=${fillPlaceholders(strings.brokerName, card.id)}>
@@ -56,7 +56,7 @@ export function renderBrokerCard(
   </article>`;
 }
 
-function renderState(card: BrokerCard, strings: PanelStrings): TemplateResult {
+function renderState(card: BrokerCard, strings: DashboardStrings): TemplateResult {
   const labels = {
     running: strings.stateRunning,
     stopped: strings.stateStopped,
@@ -73,7 +73,7 @@ function renderState(card: BrokerCard, strings: PanelStrings): TemplateResult {
 
 function renderFaultTags(
   { networkFault: active, faults }: BrokerCard,
-  strings: PanelStrings,
+  strings: DashboardStrings,
 ): TemplateResult {
   const tag = (text: string, title: string): TemplateResult =>
     html`<span class="tag" title=${title}>${icon('zap')}<span class="cut">${text}</span></span>`;
@@ -102,7 +102,7 @@ function formatRequestRate({ state: brokerState, requestsPerSecond }: BrokerCard
   return requestsPerSecond === null ? '…' : frame.numbers.value.rate(requestsPerSecond);
 }
 
-function formatQuorumRole(card: BrokerCard, strings: PanelStrings): string {
+function formatQuorumRole(card: BrokerCard, strings: DashboardStrings): string {
   if (card.state !== 'running') return strings.quorumDown;
   if (card.controller) return strings.quorumIsLeader;
   return card.quorumLag === null
@@ -110,7 +110,7 @@ function formatQuorumRole(card: BrokerCard, strings: PanelStrings): string {
     : fillPlaceholders(strings.quorumBehind, card.quorumLag);
 }
 
-function renderTopicRow(topic: TopicChips, strings: PanelStrings): TemplateResult {
+function renderTopicRow(topic: TopicChips, strings: DashboardStrings): TemplateResult {
   return html`<div class="trow"><span class="cut" title=${topic.name}><bdi>${topic.name}</bdi></span><span class="chips">${
     topic.partitions.length === 0
       ? html`<span class="muted">${formatReplicaCounts(topic, strings)}</span>`
@@ -119,7 +119,10 @@ function renderTopicRow(topic: TopicChips, strings: PanelStrings): TemplateResul
 }
 
 /** Summarizes a topic that has too many partitions to show as chips. */
-function formatReplicaCounts({ counts: { leads, follows, out } }: TopicChips, strings: PanelStrings): string {
+function formatReplicaCounts(
+  { counts: { leads, follows, out } }: TopicChips,
+  strings: DashboardStrings,
+): string {
   return [
     { template: strings.countLeads, count: leads },
     { template: strings.countFollows, count: follows },
@@ -134,7 +137,7 @@ function formatReplicaCounts({ counts: { leads, follows, out } }: TopicChips, st
  * Renders a replica. The role never depends on colour alone: a leader is filled and labelled, an out-of-sync
  * replica is dashed, and an offline one is dotted.
  */
-export function renderChip(partition: number, role: ReplicaRole, strings: PanelStrings): TemplateResult {
+export function renderChip(partition: number, role: ReplicaRole, strings: DashboardStrings): TemplateResult {
   const labels = {
     leads: strings.legendLeader,
     follows: strings.legendFollower,
@@ -153,7 +156,7 @@ interface MenuItem {
   onPress(): void;
 }
 
-function renderMenu(card: BrokerCard, strings: PanelStrings): TemplateResult {
+function renderMenu(card: BrokerCard, strings: DashboardStrings): TemplateResult {
   const isOpen = state.openMenuBroker.value === card.id;
   const label = fillPlaceholders(strings.brokerMenu, card.id);
   const toggle = ({ currentTarget }: MouseEvent): void => {
@@ -187,7 +190,7 @@ function showMenu(right: number, top: number): void {
   element.querySelector('button')?.focus();
 }
 
-function buildMenuItems(card: BrokerCard, strings: PanelStrings): readonly MenuItem[] {
+function buildMenuItems(card: BrokerCard, strings: DashboardStrings): readonly MenuItem[] {
   const { id: nodeId } = card;
   const clearFaults: MenuItem = {
     icon: 'pass',

@@ -23,7 +23,7 @@ export const clusterModel: ViewModel = {
 
 export function runBrokerAction(request: BrokerAction): void {
   state.openMenuBroker.value = null;
-  post({ type: 'drill', request });
+  post({ type: 'brokerAction', request });
 }
 
 /** Makes the host prompt for a request fault and inject it. */

@@ -1,7 +1,7 @@
 /** Describes a cluster event by its kind, what happened, and why. */
 
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { ClusterEvent, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
+import type { ClusterEvent, DashboardStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import { describeFaultRequest } from '../describeFault.ts';
 import { describeRebalanceReason } from '../describeRebalanceReason.ts';
 import type { IconName } from '../icons.ts';
@@ -14,7 +14,7 @@ export interface EventDescription {
   readonly why: string;
 }
 
-export function describeEvent(event: ClusterEvent, strings: PanelStrings): EventDescription {
+export function describeEvent(event: ClusterEvent, strings: DashboardStrings): EventDescription {
   switch (event.type) {
     case 'drill':
       return {
@@ -80,7 +80,7 @@ export function describeEvent(event: ClusterEvent, strings: PanelStrings): Event
 
 type TopicEvent = Extract<ClusterEvent, { readonly type: 'topic' }>;
 
-function describeTopicEvent({ change, topic, again, client }: TopicEvent, strings: PanelStrings): string {
+function describeTopicEvent({ change, topic, again, client }: TopicEvent, strings: DashboardStrings): string {
   if (change === 'deleted') return fillPlaceholders(strings.eventTopicDeleted, topic);
   if (client === undefined)
     return fillPlaceholders(again ? strings.eventTopicAgain : strings.eventTopicCreated, topic);
@@ -89,7 +89,7 @@ function describeTopicEvent({ change, topic, again, client }: TopicEvent, string
 
 type LeaderEvent = Extract<ClusterEvent, { readonly type: 'leader' }>;
 
-function describeLeaderChange({ why, before, leader }: LeaderEvent, strings: PanelStrings): string {
+function describeLeaderChange({ why, before, leader }: LeaderEvent, strings: DashboardStrings): string {
   return why === 'preferred'
     ? fillPlaceholders(strings.leaderPreferred, leader)
     : describeFenceReason(why, before, strings);
@@ -97,7 +97,7 @@ function describeLeaderChange({ why, before, leader }: LeaderEvent, strings: Pan
 
 type FenceReason = Extract<ClusterEvent, { readonly type: 'fenced' }>['why'];
 
-function describeFenceReason(why: FenceReason, broker: number, strings: PanelStrings): string {
+function describeFenceReason(why: FenceReason, broker: number, strings: DashboardStrings): string {
   const templates = {
     stops: strings.reasonShutdown,
     notHeard: strings.reasonHeartbeatTimeout,
@@ -108,7 +108,7 @@ function describeFenceReason(why: FenceReason, broker: number, strings: PanelStr
   return fillPlaceholders(templates[why], broker);
 }
 
-function formatPartitionNames(partitions: readonly string[], strings: PanelStrings): string {
+function formatPartitionNames(partitions: readonly string[], strings: DashboardStrings): string {
   const [first = '', ...others] = partitions;
   return others.length === 0 ? first : fillPlaceholders(strings.partitionsAndMore, first, others.length);
 }
@@ -117,7 +117,7 @@ type GroupEvent = Extract<ClusterEvent, { readonly type: 'group' }>['event'];
 
 function describeGroupEvent(
   event: GroupEvent,
-  strings: PanelStrings,
+  strings: DashboardStrings,
 ): Pick<EventDescription, 'what' | 'why'> {
   switch (event.type) {
     case 'rebalance':

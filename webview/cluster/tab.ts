@@ -4,7 +4,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { live } from 'lit-html/directives/live.js';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { ClusterView, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
+import type { ClusterView, DashboardStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import { renderComparison, renderFaultPicker } from '../comparison/comparisonView.ts';
 import { button, checkbox, iconButton, radioGroup } from '../controls.ts';
 import { formatClock } from '../format.ts';
@@ -46,7 +46,7 @@ export const clusterTab: View = {
   },
 };
 
-function renderToolbar(view: ClusterView, strings: PanelStrings): TemplateResult {
+function renderToolbar(view: ClusterView, strings: DashboardStrings): TemplateResult {
   const hasFaults = view.brokers.some(hasFault);
   return html`<span class="fact"><span class="muted">${view.hasQuorum ? strings.quorumLeader : strings.controllerTag}</span> ${formatQuorumLeader(view, strings)}</span>
     ${view.epoch < 0 ? nothing : html`<span class="fact"><span class="muted">${strings.quorumEpoch}</span> ${view.epoch}</span>`}
@@ -70,7 +70,7 @@ function renderToolbar(view: ClusterView, strings: PanelStrings): TemplateResult
 /** Names the leader as a broker, or as a node if it is a dedicated controller. */
 function formatQuorumLeader(
   { leader, isLeaderForbidden, brokers }: ClusterView,
-  strings: PanelStrings,
+  strings: DashboardStrings,
 ): string {
   if (isLeaderForbidden) return strings.quorumForbidden;
   if (leader < 0) return '–';
@@ -80,7 +80,10 @@ function formatQuorumLeader(
   );
 }
 
-function renderMajority({ voters, unresponsiveVoters }: ClusterView, strings: PanelStrings): TemplateResult {
+function renderMajority(
+  { voters, unresponsiveVoters }: ClusterView,
+  strings: DashboardStrings,
+): TemplateResult {
   const alive = voters.length - unresponsiveVoters.length;
   const needed = Math.floor(voters.length / 2) + 1;
   if (alive < needed) {
@@ -91,7 +94,7 @@ function renderMajority({ voters, unresponsiveVoters }: ClusterView, strings: Pa
     : html`<span class="fact ok">${icon('pass')}${fillPlaceholders(strings.majoritySpare, alive, voters.length, alive - needed)}</span>`;
 }
 
-function renderLowerSection(view: ClusterView, strings: PanelStrings): TemplateResult {
+function renderLowerSection(view: ClusterView, strings: DashboardStrings): TemplateResult {
   const section = state.section.value;
   const lists = { timeline: renderTimeline, requests: renderRequestTable };
   return html`<div class="story-bar ${section}">
@@ -110,7 +113,7 @@ function renderLowerSection(view: ClusterView, strings: PanelStrings): TemplateR
     ${section === 'zookeeper' ? renderComparison(view, strings, runBrokerAction) : lists[section](strings)}`;
 }
 
-function renderListTools(list: 'timeline' | 'requests', strings: PanelStrings): TemplateResult {
+function renderListTools(list: 'timeline' | 'requests', strings: DashboardStrings): TemplateResult {
   const isTimeline = list === 'timeline';
   return html`<span class="field">${icon('filter')}<input
         id="cluster-filter"
@@ -143,7 +146,7 @@ function renderListTools(list: 'timeline' | 'requests', strings: PanelStrings): 
       })}`;
 }
 
-function renderPausedCount(strings: PanelStrings): TemplateResult | typeof nothing {
+function renderPausedCount(strings: DashboardStrings): TemplateResult | typeof nothing {
   const paused = state.pausedLists.value;
   if (paused === null) return nothing;
   const [liveItems, pausedItems] =
@@ -157,7 +160,7 @@ function renderPausedCount(strings: PanelStrings): TemplateResult | typeof nothi
   return html`<span class="muted">${fillPlaceholders(strings.pausedNewCount, newer)}</span>`;
 }
 
-function renderStatus(strings: PanelStrings): TemplateResult {
+function renderStatus(strings: DashboardStrings): TemplateResult {
   const view = state.view.value;
   if (view === null) return html`<span>${strings.loading}</span>`;
   return html`${renderHealth(view, strings)}
@@ -167,7 +170,7 @@ function renderStatus(strings: PanelStrings): TemplateResult {
     <span class="grow"></span><span class="spare">${getFootnote(view, strings)}</span>`;
 }
 
-function getFootnote({ embedded }: ClusterView, strings: PanelStrings): string {
+function getFootnote({ embedded }: ClusterView, strings: DashboardStrings): string {
   if (!embedded) return strings.faultsNeedEmbedded;
   return state.section.value === 'zookeeper' ? strings.defaultTimeouts : strings.keepsEvents;
 }
@@ -176,7 +179,7 @@ function getFootnote({ embedded }: ClusterView, strings: PanelStrings): string {
  * Renders the health summary. The cluster is never reported as healthy while the data is stale or there is no
  * majority.
  */
-function renderHealth(view: ClusterView, strings: PanelStrings): TemplateResult | typeof nothing {
+function renderHealth(view: ClusterView, strings: DashboardStrings): TemplateResult | typeof nothing {
   const error = frame.error.value;
   const majorityWarning = frame.cluster.value.withoutMajority
     ? html`<span class="bad">${icon('error')}${strings.noMajority}</span>`

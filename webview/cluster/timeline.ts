@@ -1,6 +1,6 @@
 /** Renders the event timeline, newest cause first, and the table of client requests. */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { ClusterEvent, PanelStrings, RequestTrace } from '../../src/dashboard/dashboardProtocol.ts';
+import type { ClusterEvent, DashboardStrings, RequestTrace } from '../../src/dashboard/dashboardProtocol.ts';
 import { formatClock } from '../format.ts';
 import { icon } from '../icons.ts';
 import * as frame from '../state.ts';
@@ -13,7 +13,7 @@ import { findEventTarget } from './eventTarget.ts';
 /** The maximum number of rendered rows. The filter searches all of them. */
 const maxRows = 300;
 
-export function renderTimeline(strings: PanelStrings): TemplateResult {
+export function renderTimeline(strings: DashboardStrings): TemplateResult {
   const filterText = state.filter.value.toLowerCase();
   const toSearchText = (event: ClusterEvent): string => {
     const { kind, what, why } = describeEvent(event, strings);
@@ -33,7 +33,7 @@ export function renderTimeline(strings: PanelStrings): TemplateResult {
 function renderEventRow(
   event: ClusterEvent,
   sinceCauseMs: number | undefined,
-  strings: PanelStrings,
+  strings: DashboardStrings,
 ): TemplateResult {
   const description = describeEvent(event, strings);
   const time =
@@ -58,7 +58,7 @@ function renderSubject(event: ClusterEvent, what: string): TemplateResult {
 
 const routineApis = new Set(['Fetch', 'Heartbeat', 'ApiVersions']);
 
-export function renderRequestTable(strings: PanelStrings): TemplateResult {
+export function renderRequestTable(strings: DashboardStrings): TemplateResult {
   const filterText = state.filter.value.toLowerCase();
   const isShown = (trace: RequestTrace): boolean =>
     (!state.hidesRoutine.value || (!routineApis.has(trace.api) && !trace.clientId.startsWith('eddy'))) &&
@@ -78,7 +78,7 @@ export function renderRequestTable(strings: PanelStrings): TemplateResult {
   </div>`;
 }
 
-function renderRequestRow(trace: RequestTrace, strings: PanelStrings): TemplateResult {
+function renderRequestRow(trace: RequestTrace, strings: DashboardStrings): TemplateResult {
   return html`<div class="request" role="row">
     <span role="cell" class="mono">${formatClock(trace.at)}.${String(new Date(trace.at).getMilliseconds()).padStart(3, '0')}</span>
     <span role="cell">${trace.api} <span class="muted">v${trace.version}</span></span>

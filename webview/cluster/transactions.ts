@@ -1,13 +1,13 @@
 /** Renders the open transactions above the broker cards, if there are any. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { PanelStrings, TransactionRow } from '../../src/dashboard/dashboardProtocol.ts';
+import type { DashboardStrings, TransactionRow } from '../../src/dashboard/dashboardProtocol.ts';
 import { button } from '../controls.ts';
 import * as frame from '../state.ts';
 import { abortTransaction } from './clusterActions.ts';
 import * as state from './clusterState.ts';
 
-export function renderTransactions(strings: PanelStrings): TemplateResult | typeof nothing {
+export function renderTransactions(strings: DashboardStrings): TemplateResult | typeof nothing {
   const { rows, unavailableReason } = state.transactions.value;
   if (unavailableReason !== null) {
     const messages = {
@@ -23,7 +23,7 @@ export function renderTransactions(strings: PanelStrings): TemplateResult | type
   </section>`;
 }
 
-function renderTransaction(row: TransactionRow, strings: PanelStrings): TemplateResult {
+function renderTransaction(row: TransactionRow, strings: DashboardStrings): TemplateResult {
   const { transactionalId, state: status, seconds, topics } = row;
   const templates = {
     open: strings.transactionOpen,

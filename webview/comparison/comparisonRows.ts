@@ -1,7 +1,7 @@
 /** Builds the rows of the comparison table. Each row describes one aspect under KRaft and under ZooKeeper. */
 
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { FaultComparison, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
+import type { DashboardStrings, FaultComparison } from '../../src/dashboard/dashboardProtocol.ts';
 import type { NumberFormatter } from '../format.ts';
 
 export interface ComparisonRow {
@@ -14,7 +14,7 @@ export interface ComparisonRow {
 
 export function buildFaultRows(
   comparison: FaultComparison,
-  strings: PanelStrings,
+  strings: DashboardStrings,
   numbers: NumberFormatter,
 ): readonly ComparisonRow[] {
   const { fault, kraft, zookeeper, largeCluster, withoutLeader } = comparison;
@@ -72,7 +72,7 @@ export function buildFaultRows(
   ];
 }
 
-export function buildOutageRows(strings: PanelStrings): readonly ComparisonRow[] {
+export function buildOutageRows(strings: DashboardStrings): readonly ComparisonRow[] {
   return [
     { name: strings.rowMessages, kraft: strings.kraftWithoutZookeeper, zookeeper: strings.outageMessages },
     { name: strings.rowElections, kraft: strings.kraftStops, zookeeper: strings.outageElections },

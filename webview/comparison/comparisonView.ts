@@ -10,8 +10,8 @@ import type {
   ClusterView,
   ComparedFault,
   Comparison,
+  DashboardStrings,
   FaultComparison,
-  PanelStrings,
 } from '../../src/dashboard/dashboardProtocol.ts';
 import { dropdown } from '../controls.ts';
 import { renderEmptyState } from '../emptyState.ts';
@@ -25,7 +25,7 @@ type InjectFault = (request: BrokerAction) => void;
 
 export function renderComparison(
   cluster: ClusterView,
-  strings: PanelStrings,
+  strings: DashboardStrings,
   injectFault: InjectFault,
 ): TemplateResult {
   const comparison = state.comparison.value;
@@ -48,7 +48,7 @@ export function renderComparison(
 
 function renderNoFault(
   { brokers, leader }: ClusterView,
-  strings: PanelStrings,
+  strings: DashboardStrings,
   injectFault: InjectFault,
 ): TemplateResult {
   if (brokers.length < 2) return renderEmptyState({ message: strings.compareNeedsBrokers });
@@ -58,7 +58,7 @@ function renderNoFault(
 }
 
 /** Renders the dropdown that selects the fault. The latest fault is the default. */
-export function renderFaultPicker(strings: PanelStrings): TemplateResult {
+export function renderFaultPicker(strings: DashboardStrings): TemplateResult {
   const { faults = [], scenario = null } = state.comparison.value ?? {};
   const [latest, ...earlier] = faults;
   const newest = { value: 'latest', label: latest ? formatFaultOption(latest, strings) : strings.noFault };
@@ -84,7 +84,7 @@ function getSelectedValue(faults: Comparison['faults'], played: Comparison['scen
 
 function formatFaultOption(
   { at, kind, broker, wasController }: ComparedFault,
-  strings: PanelStrings,
+  strings: DashboardStrings,
 ): string {
   const description = fillPlaceholders(
     kind === 'killNode' ? strings.eventKill : strings.eventIsolate,
@@ -93,7 +93,7 @@ function formatFaultOption(
   return `${description}${wasController ? ` (${strings.controllerTag})` : ''}, ${formatClock(at)}`;
 }
 
-function renderTable(rows: readonly ComparisonRow[], strings: PanelStrings): TemplateResult {
+function renderTable(rows: readonly ComparisonRow[], strings: DashboardStrings): TemplateResult {
   return html`<div class="compared" role="table" aria-label=${strings.zookeeper}>
     <div class="row head" role="row"><span role="columnheader"></span><span role="columnheader">${strings.kraft}</span><span role="columnheader">${strings.zookeeper}</span></div>
     ${rows.map(
@@ -108,7 +108,7 @@ function renderTable(rows: readonly ComparisonRow[], strings: PanelStrings): Tem
 
 function renderPartitionPicker(
   selectedCount: FaultComparison['largeCluster']['partitions'],
-  strings: PanelStrings,
+  strings: DashboardStrings,
 ): TemplateResult {
   return dropdown({
     label: strings.rowLarge,

@@ -4,7 +4,7 @@
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { Lane, LaneSegment, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
+import type { DashboardStrings, Lane, LaneSegment } from '../../src/dashboard/dashboardProtocol.ts';
 import type { NumberFormatter } from '../format.ts';
 import * as frame from '../state.ts';
 
@@ -20,7 +20,7 @@ export function renderLane(
   tag: string,
   { segments, controllerMs = null, leadersMs = null }: Pick<Lane, 'segments'> & Partial<Lane>,
   endMs: number,
-  strings: PanelStrings,
+  strings: DashboardStrings,
 ): TemplateResult {
   const toPercent = (ms: number): string => `${(100 * ms) / endMs}%`;
   const pin = (template: string, ms: number | null): TemplateResult =>
@@ -44,7 +44,7 @@ export function renderLane(
   </div>`;
 }
 
-function getSegmentLabel(kind: LaneSegment['kind'], strings: PanelStrings): string {
+function getSegmentLabel(kind: LaneSegment['kind'], strings: DashboardStrings): string {
   const labels = {
     election: strings.waitsElection,
     session: strings.waitsSession,
@@ -56,7 +56,7 @@ function getSegmentLabel(kind: LaneSegment['kind'], strings: PanelStrings): stri
   return labels[kind];
 }
 
-export function renderLegend(strings: PanelStrings): TemplateResult {
+export function renderLegend(strings: DashboardStrings): TemplateResult {
   return html`<div class="lane key"><span></span><div>
     <span class="fact"><span class="stretch session"></span>${strings.legendWaits}</span>
     <span class="fact"><span class="stretch requests"></span>${strings.legendRequests}</span>

@@ -4,7 +4,7 @@
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { ExampleAction, ExampleView, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
+import type { DashboardStrings, ExampleAction, ExampleView } from '../../src/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import { button } from '../controls.ts';
 import { post } from '../host.ts';
@@ -13,7 +13,7 @@ import { getPracticeCount, setPracticeConsumers } from '../practice/practiceActi
 import { maxConsumers } from '../practice/practiceBar.ts';
 import { example } from './exampleState.ts';
 
-export function renderExampleStrip(strings: PanelStrings): TemplateResult | typeof nothing {
+export function renderExampleStrip(strings: DashboardStrings): TemplateResult | typeof nothing {
   const status = example.value;
   if (status === null) return nothing;
   return html`<section class="example" aria-label=${strings.example} data-region tabindex="-1">
@@ -21,7 +21,7 @@ export function renderExampleStrip(strings: PanelStrings): TemplateResult | type
   </section>`;
 }
 
-function renderRunning(status: ExampleView, strings: PanelStrings): TemplateResult {
+function renderRunning(status: ExampleView, strings: DashboardStrings): TemplateResult {
   return html`<span class="fact">${icon('play')}${fillPlaceholders(strings.exampleRuns, status.messagesPerSecond)}</span>
     ${renderActionButton('stop', strings.exampleStop)}
     <span class="next"><span class="muted">${strings.tryNext}</span>
@@ -30,7 +30,7 @@ function renderRunning(status: ExampleView, strings: PanelStrings): TemplateResu
       ${renderLink(strings.tryConnect, strings.tryConnectWhy, () => postAction('connect'))}</span>`;
 }
 
-function renderStopped(strings: PanelStrings): TemplateResult {
+function renderStopped(strings: DashboardStrings): TemplateResult {
   return html`<span class="fact">${icon('debug-pause')}${strings.exampleStopped}</span>
     ${renderActionButton('start', strings.exampleStart)}${renderActionButton('remove', strings.exampleRemove)}`;
 }

@@ -5,7 +5,7 @@
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { GroupEvent, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
+import type { DashboardStrings, GroupEvent } from '../../src/dashboard/dashboardProtocol.ts';
 import { describeFaultRequest } from '../describeFault.ts';
 import { describeRebalanceReason } from '../describeRebalanceReason.ts';
 import { formatClock } from '../format.ts';
@@ -44,7 +44,7 @@ export function renderFlags(
   events: readonly GroupEvent[],
   frame: ChartFrame,
   width: number,
-  strings: PanelStrings,
+  strings: DashboardStrings,
 ): TemplateResult {
   const shown = events.filter((event) => event.at >= frame.from);
   const labels = shown.map((event): Label => {
@@ -116,13 +116,13 @@ export function layOutFlags(labels: readonly Label[], width: number): readonly C
 }
 
 /** Returns a short description of the event. */
-export function summarizeGroupEvent(event: GroupEvent, strings: PanelStrings): string {
+export function summarizeGroupEvent(event: GroupEvent, strings: DashboardStrings): string {
   switch (event.kind) {
     case 'joined':
       return fillPlaceholders(strings.eventJoined, event.names.join(', '));
     case 'left':
       return fillPlaceholders(strings.eventLeft, event.names.join(', '));
-    case 'drill':
+    case 'fault':
       return describeFaultRequest(event.request, strings);
     case 'rebalance': {
       const reason = describeRebalanceReason(event.reason, strings);
@@ -134,7 +134,7 @@ export function summarizeGroupEvent(event: GroupEvent, strings: PanelStrings): s
 }
 
 /** Returns the description including all members that joined or left. */
-export function describeGroupEvent(event: GroupEvent, strings: PanelStrings): string {
+export function describeGroupEvent(event: GroupEvent, strings: DashboardStrings): string {
   const summary = summarizeGroupEvent(event, strings);
   if (event.kind !== 'rebalance') return summary;
   const joined =

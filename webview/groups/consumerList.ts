@@ -4,7 +4,7 @@
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { ConsumerRow, GroupSnapshot, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
+import type { ConsumerRow, DashboardStrings, GroupSnapshot } from '../../src/dashboard/dashboardProtocol.ts';
 import { button, iconButton } from '../controls.ts';
 import { icon } from '../icons.ts';
 import { renderPartitionMarker } from '../partitionStyles.ts';
@@ -117,7 +117,7 @@ function renderConsumerRow(consumer: ConsumerRow, input: ConsumersInput): Templa
   </div>`;
 }
 
-function formatSubtitle(consumer: ConsumerRow, strings: PanelStrings, idle: boolean): string {
+function formatSubtitle(consumer: ConsumerRow, strings: DashboardStrings, idle: boolean): string {
   if (consumer.killed) {
     return strings.killedWaiting;
   }
@@ -125,7 +125,7 @@ function formatSubtitle(consumer: ConsumerRow, strings: PanelStrings, idle: bool
 }
 
 /** Returns the consumer's name and host, and the details that its group type provides. */
-function formatTooltip(consumer: ConsumerRow, strings: PanelStrings): string {
+function formatTooltip(consumer: ConsumerRow, strings: DashboardStrings): string {
   const { pattern, endpoint, isClassic } = consumer;
   return [
     `${consumer.name} ${consumer.host}`,
@@ -135,7 +135,7 @@ function formatTooltip(consumer: ConsumerRow, strings: PanelStrings): string {
   ].join('\n');
 }
 
-function formatAssignment(consumer: ConsumerRow, strings: PanelStrings): string {
+function formatAssignment(consumer: ConsumerRow, strings: DashboardStrings): string {
   const { revoking, tasks } = consumer;
   if (tasks !== null) return formatTasks(tasks, strings);
   const text = formatPartitions(consumer, strings);
@@ -145,7 +145,7 @@ function formatAssignment(consumer: ConsumerRow, strings: PanelStrings): string 
 }
 
 /** Lists only the non-empty task kinds. Most applications have only active tasks. */
-function formatTasks({ active, standby, warmup }: StreamsTasks, strings: PanelStrings): string {
+function formatTasks({ active, standby, warmup }: StreamsTasks, strings: DashboardStrings): string {
   const parts = [
     [strings.activeTasks, active],
     [strings.standbyTasks, standby],
@@ -157,7 +157,7 @@ function formatTasks({ active, standby, warmup }: StreamsTasks, strings: PanelSt
   return descriptions.length === 0 ? strings.hasNoTask : descriptions.join('; ');
 }
 
-function formatPartitions(consumer: ConsumerRow, strings: PanelStrings): string {
+function formatPartitions(consumer: ConsumerRow, strings: DashboardStrings): string {
   const { partitions, otherTopicPartitions } = consumer;
   if (partitions.length === 1) {
     return fillPlaceholders(strings.partitionNumber, partitions[0] ?? 0);

@@ -2,10 +2,10 @@
 
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
+  DashboardStrings,
   GroupDiagnosis,
   GroupEvent,
   GroupSnapshot,
-  PanelStrings,
   PartitionRow,
 } from '../../src/dashboard/dashboardProtocol.ts';
 import { describeRebalanceReason } from '../describeRebalanceReason.ts';
@@ -19,7 +19,7 @@ export interface DiagnosisSentence {
 
 export function describeDiagnosis(
   { diagnosis, events, kind }: Pick<GroupSnapshot, 'diagnosis' | 'events' | 'kind'>,
-  strings: PanelStrings,
+  strings: DashboardStrings,
   numbers: NumberFormatter,
 ): DiagnosisSentence {
   const shareSentence = kind === 'share' ? describeShareDiagnosis(diagnosis, strings, numbers) : undefined;
@@ -60,7 +60,7 @@ export function describeDiagnosis(
       };
     case 'fallingBehind':
       return describeFallingBehind(diagnosis, strings, numbers);
-    case 'waits': {
+    case 'waitingForTransaction': {
       const { partition, transactionalId, seconds } = diagnosis;
       return {
         lead: fillPlaceholders(
@@ -110,7 +110,7 @@ export function describeDiagnosis(
  */
 function describeShareDiagnosis(
   diagnosis: GroupDiagnosis,
-  strings: PanelStrings,
+  strings: DashboardStrings,
   numbers: NumberFormatter,
 ): DiagnosisSentence | undefined {
   switch (diagnosis.kind) {
@@ -139,7 +139,11 @@ function describeShareDiagnosis(
   }
 }
 
-function describeBacklog(waiting: number | null, strings: PanelStrings, numbers: NumberFormatter): string {
+function describeBacklog(
+  waiting: number | null,
+  strings: DashboardStrings,
+  numbers: NumberFormatter,
+): string {
   if (waiting === null) return strings.diagnosisNoConsumersUnknown;
   return waiting === 0
     ? strings.diagnosisNoConsumersNothing
@@ -147,7 +151,7 @@ function describeBacklog(waiting: number | null, strings: PanelStrings, numbers:
 }
 
 /** Includes the reason for the rebalance if the cluster reports it. */
-function formatRebalancingLead(events: readonly GroupEvent[], strings: PanelStrings): string {
+function formatRebalancingLead(events: readonly GroupEvent[], strings: DashboardStrings): string {
   const last = events.findLast((event) => event.kind === 'rebalance');
   return last?.to === null
     ? fillPlaceholders(strings.diagnosisRebalancingWhy, describeRebalanceReason(last.reason, strings))
@@ -160,7 +164,7 @@ function formatRebalancingLead(events: readonly GroupEvent[], strings: PanelStri
  */
 export function describeRemovedMessages(
   partitions: readonly PartitionRow[],
-  strings: PanelStrings,
+  strings: DashboardStrings,
   numbers: NumberFormatter,
 ): string {
   const removed = partitions.reduce((sum, row) => sum + row.removed, 0);
@@ -171,7 +175,7 @@ export function describeRemovedMessages(
 
 function describeFallingBehind(
   diagnosis: Extract<GroupDiagnosis, { readonly kind: 'fallingBehind' }>,
-  strings: PanelStrings,
+  strings: DashboardStrings,
   numbers: NumberFormatter,
 ): DiagnosisSentence {
   const lead = fillPlaceholders(strings.diagnosisBehindLead, diagnosis.partition);

@@ -4,14 +4,14 @@
  */
 import { html, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { GroupSnapshot, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
+import type { DashboardStrings, GroupSnapshot } from '../../src/dashboard/dashboardProtocol.ts';
 import type { NumberFormatter } from '../format.ts';
 import { type IconName, icon } from '../icons.ts';
 
 export function renderGroupState(
   { state, rebalancingSince: since, at }: GroupSnapshot,
   isStale: boolean,
-  strings: PanelStrings,
+  strings: DashboardStrings,
   numbers: NumberFormatter,
 ): TemplateResult {
   const { label, iconName, kind } = describeGroupState(state, strings);
@@ -30,7 +30,7 @@ interface StateDisplay {
 }
 
 /** Returns the label and icon for one of Kafka's group states. An unknown state is shown unchanged. */
-export function describeGroupState(state: string, strings: PanelStrings): StateDisplay {
+export function describeGroupState(state: string, strings: DashboardStrings): StateDisplay {
   switch (state) {
     case 'Stable':
       return { label: strings.stateStable, iconName: 'pass', kind: 'ok' };

@@ -3,9 +3,9 @@ import { html, nothing, svg, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
   ClusterSummary,
+  DashboardStrings,
   GroupFailure,
   GroupSnapshot,
-  PanelStrings,
   PracticeProtocol,
   PracticeStatus,
   ProtocolSupport,
@@ -46,7 +46,7 @@ const topicBox = new Combobox('group-topic');
 const chart = new LagChart();
 
 export interface GroupsInput {
-  readonly strings: PanelStrings;
+  readonly strings: DashboardStrings;
   readonly numbers: NumberFormatter;
   readonly cluster: ClusterSummary;
   readonly watch: WatchTarget;
@@ -196,7 +196,7 @@ function buildPracticeInput(input: GroupsInput, snapshot: GroupSnapshot): Practi
   };
 }
 
-function renderLinks(snapshot: GroupSnapshot, height: number, strings: PanelStrings): TemplateResult {
+function renderLinks(snapshot: GroupSnapshot, height: number, strings: DashboardStrings): TemplateResult {
   const { active } = splitConsumers(snapshot.consumers);
   const partitions = snapshot.partitions.map((row) => row.partition);
   const total = Math.max(partitions.length, active.length) * height;
@@ -216,7 +216,7 @@ function renderLinks(snapshot: GroupSnapshot, height: number, strings: PanelStri
  * Lists each partition's consumer by name. Used instead of links, which become unreadable for many
  * partitions.
  */
-function renderOwnerNames(snapshot: GroupSnapshot, strings: PanelStrings): TemplateResult {
+function renderOwnerNames(snapshot: GroupSnapshot, strings: DashboardStrings): TemplateResult {
   return html`<div class="names">
     ${snapshot.partitions.map((row) => html`<span class="cut ${row.consumer === null ? 'muted' : ''}">→ ${row.consumer ?? strings.noConsumer}</span>`)}
   </div>`;
@@ -257,7 +257,7 @@ function renderToolbar(input: GroupsInput): TemplateResult {
 }
 
 /** Renders the group's buttons. Kafka cannot remove members from some group types. */
-function renderActions({ canRemove, kind }: GroupSnapshot, strings: PanelStrings): TemplateResult {
+function renderActions({ canRemove, kind }: GroupSnapshot, strings: DashboardStrings): TemplateResult {
   const isRemovable = canRemove || kind === 'classic';
   return html`<span class="end">${button({ label: strings.resetOffsets, icon: 'debug-step-back', onPress: () => runGroupAction('resetOffsets') })}${isRemovable ? iconButton({ icon: 'circle-slash', label: strings.removeMember, onPress: () => runGroupAction('removeMember') }) : nothing}${iconButton({ icon: 'trash', label: strings.deleteGroup, onPress: () => runGroupAction('delete') })}</span>`;
 }

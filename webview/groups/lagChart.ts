@@ -6,7 +6,7 @@
 import { type Signal, signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { LagPoint, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
+import type { DashboardStrings, LagPoint } from '../../src/dashboard/dashboardProtocol.ts';
 import { formatClock, type NumberFormatter } from '../format.ts';
 import { inlineStyle } from '../inlineStyle.ts';
 import { getPartitionStyle, renderPartitionMarker } from '../partitionStyles.ts';
@@ -32,7 +32,7 @@ const labelSpacingPx = 16;
 
 interface ChartInput {
   readonly group: LiveGroup;
-  readonly strings: PanelStrings;
+  readonly strings: DashboardStrings;
   readonly numbers: NumberFormatter;
   readonly theme: number;
   readonly unit: LagUnit;

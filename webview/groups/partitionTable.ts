@@ -5,9 +5,9 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
+  DashboardStrings,
   GroupSnapshot,
   LagTrend,
-  PanelStrings,
   PartitionRow,
 } from '../../src/dashboard/dashboardProtocol.ts';
 import type { NumberFormatter } from '../format.ts';
@@ -22,7 +22,7 @@ const maxRows = 200;
 
 export interface PartitionTableInput {
   readonly group: LiveGroup;
-  readonly strings: PanelStrings;
+  readonly strings: DashboardStrings;
   readonly numbers: NumberFormatter;
 }
 
@@ -72,7 +72,7 @@ function renderOffsetLink(
   target: number | null,
   text: string,
   { snapshot }: LiveGroup,
-  strings: PanelStrings,
+  strings: DashboardStrings,
 ): TemplateResult | string {
   if (target === null || end === null || end === 0) {
     return text;
@@ -113,7 +113,7 @@ function renderSparkline(
   </svg>`;
 }
 
-function renderTrend(trend: LagTrend, strings: PanelStrings, numbers: NumberFormatter): TemplateResult {
+function renderTrend(trend: LagTrend, strings: DashboardStrings, numbers: NumberFormatter): TemplateResult {
   switch (trend.kind) {
     case 'unknown':
       return html`<span class="dir muted">–</span>`;
@@ -128,7 +128,7 @@ function renderTrend(trend: LagTrend, strings: PanelStrings, numbers: NumberForm
 
 function formatTimeLag(
   timeLag: PartitionRow['timeLag'],
-  strings: PanelStrings,
+  strings: DashboardStrings,
   numbers: NumberFormatter,
 ): string {
   if (timeLag === null) {
@@ -141,7 +141,7 @@ function formatTimeLag(
 function formatRowTooltip(
   row: PartitionRow,
   kind: GroupSnapshot['kind'],
-  strings: PanelStrings,
+  strings: DashboardStrings,
   numbers: NumberFormatter,
 ): string {
   const template = kind === 'share' ? strings.shareOffsetsOf : strings.offsetsOf;
@@ -156,10 +156,10 @@ function formatRowTooltip(
     : `${offsets}\n${fillPlaceholders(strings.removedUnread, numbers.count(row.removed))}`;
 }
 
-function formatOffset(value: number | null, strings: PanelStrings): string {
+function formatOffset(value: number | null, strings: DashboardStrings): string {
   return value === null ? strings.unknown : String(value);
 }
 
-function formatPosition({ committed, startOffset }: PartitionRow, strings: PanelStrings): string {
+function formatPosition({ committed, startOffset }: PartitionRow, strings: DashboardStrings): string {
   return String(committed ?? startOffset ?? strings.none);
 }

@@ -1,7 +1,7 @@
 /** The Groups tab: connects the view to its state, and provides its status line and keyboard shortcuts. */
 import { html, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
+import type { DashboardStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import { formatClock } from '../format.ts';
 import { icon } from '../icons.ts';
 import { practice, protocol, support } from '../practice/practiceState.ts';
@@ -47,7 +47,7 @@ export const groupsTab: View = {
   },
 };
 
-function renderStatus(strings: PanelStrings): TemplateResult {
+function renderStatus(strings: DashboardStrings): TemplateResult {
   const group = state.shownGroup.value;
   if (group === undefined) {
     return html`<span>${strings.nothingWatched}</span>`;

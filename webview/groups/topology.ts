@@ -3,12 +3,16 @@
  * topics.
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
-import type { GroupSnapshot, PanelStrings, SubtopologyRow } from '../../src/dashboard/dashboardProtocol.ts';
+import type {
+  DashboardStrings,
+  GroupSnapshot,
+  SubtopologyRow,
+} from '../../src/dashboard/dashboardProtocol.ts';
 import { icon } from '../icons.ts';
 
 export function renderTopology(
   { topology: subtopologies }: GroupSnapshot,
-  strings: PanelStrings,
+  strings: DashboardStrings,
 ): TemplateResult | typeof nothing {
   if (subtopologies.length === 0) return nothing;
   return html`<section class="topology" aria-label=${strings.topology} data-region tabindex="-1">
@@ -24,7 +28,7 @@ export function renderTopology(
   </section>`;
 }
 
-function renderRow(subtopology: SubtopologyRow, strings: PanelStrings): TemplateResult {
+function renderRow(subtopology: SubtopologyRow, strings: DashboardStrings): TemplateResult {
   return html`<div class="trow" role="row">
     <b role="rowheader">${subtopology.id}</b>
     <span role="cell" data-label=${strings.sourceTopics}>${subtopology.sourceTopics.map((topic) =>

@@ -1,7 +1,7 @@
 /** Renders the table's header, with the column names and their resize handles. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { MessagesOrder, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
+import type { DashboardStrings, MessagesOrder } from '../../src/dashboard/dashboardProtocol.ts';
 import { icon } from '../icons.ts';
 import { isUtc } from '../timeZone.ts';
 import { chooseColumn, removeColumn, resizeColumn, sortBy } from './messagesActions.ts';
@@ -55,7 +55,7 @@ export function buildColumnStyles(
 }
 
 export function renderTableHeader(
-  strings: PanelStrings,
+  strings: DashboardStrings,
   order: MessagesOrder,
   columns: readonly string[],
 ): TemplateResult {

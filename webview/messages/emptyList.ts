@@ -4,7 +4,7 @@
  */
 import type { TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { MessagesState, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
+import type { DashboardStrings, MessagesState } from '../../src/dashboard/dashboardProtocol.ts';
 import { openView } from '../actions.ts';
 import { type EmptyStateOptions, renderEmptyState } from '../emptyState.ts';
 import type { NumberFormatter } from '../format.ts';
@@ -14,7 +14,7 @@ import { describeUnevaluated, showUnevaluated } from './unevaluated.ts';
 
 export function renderEmptyList(
   records: MessagesState,
-  strings: PanelStrings,
+  strings: DashboardStrings,
   numbers: NumberFormatter,
 ): TemplateResult {
   return renderEmptyState(
@@ -27,7 +27,7 @@ export function renderEmptyList(
 /** Explains the case in which messages were read but the filter hides them all. */
 function explainFilter(
   { unevaluated, retained }: MessagesState,
-  strings: PanelStrings,
+  strings: DashboardStrings,
   numbers: NumberFormatter,
 ): EmptyStateOptions | undefined {
   if (unevaluated !== null && !unevaluated.only) {
@@ -47,7 +47,7 @@ function explainFilter(
 }
 
 /** Explains the case in which the start position or the partition selection excludes all messages. */
-function explainQuery({ query }: MessagesState, strings: PanelStrings): EmptyStateOptions | undefined {
+function explainQuery({ query }: MessagesState, strings: DashboardStrings): EmptyStateOptions | undefined {
   const { from, partitions } = query;
   const resetAction = (label: string, onPress: () => void): Required<EmptyStateOptions>['action'] => ({
     label,
@@ -69,7 +69,7 @@ function explainQuery({ query }: MessagesState, strings: PanelStrings): EmptySta
     : undefined;
 }
 
-function explainEmptyTopic({ phase, query }: MessagesState, strings: PanelStrings): EmptyStateOptions {
+function explainEmptyTopic({ phase, query }: MessagesState, strings: DashboardStrings): EmptyStateOptions {
   const publish = (): void => {
     changeDraft({ topic: query.topic });
     openView('publish');

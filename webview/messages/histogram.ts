@@ -5,10 +5,10 @@
 import { html, nothing, svg, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
+  DashboardStrings,
   Histogram,
   MessagesQuery,
   MessagesState,
-  PanelStrings,
   TimeRange,
 } from '../../src/dashboard/dashboardProtocol.ts';
 import { iconButton } from '../controls.ts';
@@ -20,7 +20,7 @@ import { pendingRange } from './messagesState.ts';
 import { formatBucketWidth, formatRangeLength, formatShortDate, isSameDay } from './timeFormat.ts';
 
 export interface HistogramInput {
-  readonly strings: PanelStrings;
+  readonly strings: DashboardStrings;
   readonly numbers: NumberFormatter;
   readonly histogram: Histogram;
   readonly records: MessagesState;

@@ -3,10 +3,10 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
   ClusterSummary,
+  DashboardStrings,
   Histogram,
   MessagesQuery,
   MessagesState,
-  PanelStrings,
   RecordDetail,
   RecordsFilter,
   TimeRange,
@@ -27,7 +27,7 @@ import { renderSchemaBanner } from './schemaLine.ts';
 import { renderToolbar } from './toolbar.ts';
 
 export interface MessagesInput {
-  readonly strings: PanelStrings;
+  readonly strings: DashboardStrings;
   readonly numbers: NumberFormatter;
   readonly cluster: ClusterSummary;
   readonly query: MessagesQuery;

@@ -2,12 +2,12 @@
 import { type Signal, signal } from '@preact/signals-core';
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
+import type { DashboardStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import { checkbox } from '../controls.ts';
 import { icon } from '../icons.ts';
 
 interface PickerOptions {
-  readonly strings: PanelStrings;
+  readonly strings: DashboardStrings;
   readonly partitions: number;
   /** null selects all partitions. */
   readonly selected: readonly number[] | null;

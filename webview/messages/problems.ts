@@ -1,7 +1,11 @@
 /** Renders read errors at the bottom of the Messages view, while the rest of the view keeps working. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { MessagesProblem, MessagesState, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
+import type {
+  DashboardStrings,
+  MessagesProblem,
+  MessagesState,
+} from '../../src/dashboard/dashboardProtocol.ts';
 import { button } from '../controls.ts';
 import { icon } from '../icons.ts';
 import { readAgain } from './messagesActions.ts';
@@ -9,7 +13,7 @@ import { readAgain } from './messagesActions.ts';
 /** Renders an error that affects all partitions. Problems of single partitions appear in the status line. */
 export function renderProblemBanner(
   records: MessagesState,
-  strings: PanelStrings,
+  strings: DashboardStrings,
 ): TemplateResult | typeof nothing {
   const problem = records.problems.find(({ partition }) => partition === null);
   if (problem === undefined) {
@@ -29,7 +33,7 @@ export function renderProblemBanner(
 export function describeProblem(
   problem: MessagesProblem,
   { query }: MessagesState,
-  strings: PanelStrings,
+  strings: DashboardStrings,
 ): string {
   const { partition, message, offset } = problem;
   if (partition !== null && offset !== null && query.from.kind === 'offset') {

@@ -2,7 +2,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
-  PanelStrings,
+  DashboardStrings,
   RecordBytes,
   RecordDetail,
   SelectedRecord,
@@ -27,7 +27,7 @@ import { renderSchemaLine, schemaTypeNames } from './schemaLine.ts';
 import { getDisplayBytes, isJson, renderValueView, resolveValueFormat } from './valueView.ts';
 
 export interface DetailInput {
-  readonly strings: PanelStrings;
+  readonly strings: DashboardStrings;
   readonly numbers: NumberFormatter;
   readonly detail: RecordDetail;
   readonly selected: SelectedRecord | null;
@@ -131,7 +131,7 @@ function renderFormatPicker(
   format: ValueFormat,
   json: boolean,
   value: RecordBytes,
-  strings: PanelStrings,
+  strings: DashboardStrings,
 ): TemplateResult {
   const choices: readonly (readonly [ValueFormat, string, boolean])[] = [
     ['raw', strings.asRaw, true],
@@ -169,7 +169,7 @@ function renderFormatPicker(
 function formatTypeAndSize(
   { text, size: sizeBytes, decoding }: RecordBytes,
   json: boolean,
-  strings: PanelStrings,
+  strings: DashboardStrings,
   numbers: NumberFormatter,
 ): string {
   if (decoding?.json && decoding.schema)

@@ -6,8 +6,8 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { createRef, ref } from 'lit-html/directives/ref.js';
 import type {
+  DashboardStrings,
   MessagesState,
-  PanelStrings,
   RecordRow,
   UncommittedStatus,
 } from '../../src/dashboard/dashboardProtocol.ts';
@@ -20,7 +20,7 @@ import * as state from './messagesState.ts';
 import { formatShortDate, formatTimeOfDay, isSameDay } from './timeFormat.ts';
 
 export interface RecordTableInput {
-  readonly strings: PanelStrings;
+  readonly strings: DashboardStrings;
   readonly numbers: NumberFormatter;
   readonly records: MessagesState;
   readonly loading: boolean;
@@ -141,7 +141,7 @@ function renderCells(
 export function renderRowTime(
   at: number,
   showsDate: boolean,
-  strings: Pick<PanelStrings, 'noTimestamp'>,
+  strings: Pick<DashboardStrings, 'noTimestamp'>,
 ): TemplateResult {
   if (at < 0) return html`<span class="muted">${strings.noTimestamp}</span>`;
   const date = formatShortDate(at);
@@ -152,7 +152,7 @@ export function renderRowTime(
 /** Renders nothing for a committed record. */
 export function renderUncommittedTag(
   uncommitted: UncommittedStatus | null,
-  strings: PanelStrings,
+  strings: DashboardStrings,
 ): TemplateResult | typeof nothing {
   return uncommitted === null
     ? nothing
@@ -166,7 +166,7 @@ function renderUndecodedIcon(reason: string | undefined): TemplateResult | typeo
     : html`<span class="undecoded" role="img" aria-label=${reason}>${icon('warning', 'warn')}</span>`;
 }
 
-function renderValue(row: RecordRow, strings: PanelStrings): TemplateResult {
+function renderValue(row: RecordRow, strings: DashboardStrings): TemplateResult {
   switch (row.kind) {
     case 'text':
       return html`<span class="mono">${row.value}</span>`;

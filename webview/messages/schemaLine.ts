@@ -5,8 +5,8 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
+  DashboardStrings,
   MessagesState,
-  PanelStrings,
   RecordBytes,
   SchemaInfo,
   Side,
@@ -21,7 +21,7 @@ export const schemaTypeNames = { AVRO: 'Avro', PROTOBUF: 'Protobuf', JSON: 'JSON
 export function renderSchemaLine(
   side: Side,
   { bytes, text, decoding }: RecordBytes,
-  strings: PanelStrings,
+  strings: DashboardStrings,
 ): TemplateResult | typeof nothing {
   // Protobuf data whose first field is a string starts with a line feed, so it can look like text.
   if (decoding === undefined && text && (bytes[0] ?? 0x20) >= 0x20) return nothing;
@@ -39,7 +39,7 @@ export function renderSchemaLine(
 /** Renders a registry or settings problem above the list. */
 export function renderSchemaBanner(
   records: MessagesState | null,
-  strings: PanelStrings,
+  strings: DashboardStrings,
 ): TemplateResult | typeof nothing {
   return records?.schemaProblem
     ? html`<div class="band passing above-list" role="status">
@@ -53,7 +53,7 @@ export function renderSchemaBanner(
 function renderSchemaName(
   side: Side,
   { kind, name, file, subject, version, id }: SchemaInfo,
-  strings: PanelStrings,
+  strings: DashboardStrings,
 ): TemplateResult {
   const sources = [
     file?.split(/[\\/]/).at(-1),

@@ -5,9 +5,9 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
+  DashboardStrings,
   MessagesActionResult,
   MessagesState,
-  PanelStrings,
 } from '../../src/dashboard/dashboardProtocol.ts';
 import { formatSize, type NumberFormatter } from '../format.ts';
 import { icon } from '../icons.ts';
@@ -18,7 +18,7 @@ import { scrollToRow } from './recordTable.ts';
 import { renderUnevaluated } from './unevaluated.ts';
 
 export interface StatusInput {
-  readonly strings: PanelStrings;
+  readonly strings: DashboardStrings;
   readonly numbers: NumberFormatter;
   readonly records: MessagesState | null;
   readonly result: MessagesActionResult | null;
@@ -108,7 +108,7 @@ function renderPaused(
 
 function renderPartitionProblem(
   records: MessagesState,
-  strings: PanelStrings,
+  strings: DashboardStrings,
 ): TemplateResult | typeof nothing {
   const [first] = records.problems.filter(({ partition }) => partition !== null);
   return first === undefined
@@ -116,7 +116,7 @@ function renderPartitionProblem(
     : html`<span class="warn">${icon('warning')}${describeProblem(first, records, strings)}</span>`;
 }
 
-function describeFilterError({ filterError }: MessagesState, strings: PanelStrings): string | undefined {
+function describeFilterError({ filterError }: MessagesState, strings: DashboardStrings): string | undefined {
   switch (filterError?.kind) {
     case undefined:
       return undefined;
@@ -129,7 +129,7 @@ function describeFilterError({ filterError }: MessagesState, strings: PanelStrin
   }
 }
 
-function describeStartInputError(error: 'offset' | 'time', strings: PanelStrings): string {
+function describeStartInputError(error: 'offset' | 'time', strings: DashboardStrings): string {
   return error === 'offset' ? strings.badOffset : strings.badTime;
 }
 
@@ -141,7 +141,7 @@ function renderResult({ result, strings, numbers }: StatusInput): TemplateResult
 
 export function describeActionResult(
   result: MessagesActionResult,
-  strings: PanelStrings,
+  strings: DashboardStrings,
   numbers: NumberFormatter,
 ): string {
   switch (result.kind) {

@@ -7,10 +7,10 @@ import { live } from 'lit-html/directives/live.js';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
   ClusterSummary,
+  DashboardStrings,
   MessagesFrom,
   MessagesQuery,
   MessagesState,
-  PanelStrings,
   RecordsFilter,
 } from '../../src/dashboard/dashboardProtocol.ts';
 import { Combobox } from '../combobox.ts';
@@ -33,7 +33,7 @@ import { PartitionPicker } from './partitionPicker.ts';
 import { formatShortDate, isSameDay } from './timeFormat.ts';
 
 export interface ToolbarInput {
-  readonly strings: PanelStrings;
+  readonly strings: DashboardStrings;
   readonly cluster: ClusterSummary;
   readonly query: MessagesQuery;
   readonly filter: RecordsFilter;
@@ -105,7 +105,7 @@ export function renderToolbar(input: ToolbarInput): TemplateResult {
 }
 
 function startOptions(
-  strings: PanelStrings,
+  strings: DashboardStrings,
 ): readonly { readonly value: MessagesFrom['kind']; readonly label: string }[] {
   return [
     { value: 'tail', label: strings.fromTail },
@@ -177,7 +177,7 @@ function renderTimeChip({
 
 function formatTimeRange(
   { at, until }: Extract<MessagesFrom, { kind: 'time' }>,
-  strings: PanelStrings,
+  strings: DashboardStrings,
 ): string {
   const format = isSameDay(at, until ?? at) && isSameDay(at, Date.now()) ? formatClock : formatShortDate;
   return until === null ? fillPlaceholders(strings.since, format(at)) : `${format(at)} – ${format(until)}`;

@@ -2,8 +2,8 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
+  DashboardStrings,
   MessagesState,
-  PanelStrings,
   UnevaluatedRecords,
   Unjudged,
 } from '../../src/dashboard/dashboardProtocol.ts';
@@ -12,7 +12,7 @@ import { post } from '../host.ts';
 
 export function renderUnevaluated(
   { unevaluated }: MessagesState,
-  strings: PanelStrings,
+  strings: DashboardStrings,
   numbers: NumberFormatter,
 ): TemplateResult | typeof nothing {
   if (unevaluated === null) {
@@ -30,14 +30,14 @@ export function showUnevaluated(only: boolean): void {
 
 export function describeUnevaluated(
   { count, reasons }: UnevaluatedRecords,
-  strings: PanelStrings,
+  strings: DashboardStrings,
   numbers: NumberFormatter,
 ): string {
   const reasonList = reasons.map((reason) => describeReason(reason, strings)).join('; ');
   return fillPlaceholders(strings.unevaluated, numbers.count(count), reasonList);
 }
 
-function describeReason({ parts, reason }: Unjudged, strings: PanelStrings): string {
+function describeReason({ parts, reason }: Unjudged, strings: DashboardStrings): string {
   const templates = {
     null: strings.partIsNull,
     text: strings.partIsText,

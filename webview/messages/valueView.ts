@@ -1,6 +1,6 @@
 /** Renders a value as raw text, pretty-printed JSON, or hex. */
 import { html, type TemplateResult } from 'lit-html';
-import type { PanelStrings, RecordBytes, RecordDetail } from '../../src/dashboard/dashboardProtocol.ts';
+import type { DashboardStrings, RecordBytes, RecordDetail } from '../../src/dashboard/dashboardProtocol.ts';
 import type { Token } from '../token.ts';
 import { CodeView, LineBuffer } from './codeView.ts';
 import { findFieldPath } from './findFieldPath.ts';
@@ -44,7 +44,7 @@ export function renderValueView(
   detail: RecordDetail,
   value: RecordBytes,
   format: ValueFormat,
-  strings: PanelStrings,
+  strings: DashboardStrings,
 ): TemplateResult {
   const current = prepareValue(detail);
   if (current.format !== format) {
@@ -100,7 +100,7 @@ function looksLikeJson(text: string, value: RecordBytes | null): boolean {
   }
 }
 
-function renderLine(line: ValueLine | undefined, text: string, strings: PanelStrings): TemplateResult {
+function renderLine(line: ValueLine | undefined, text: string, strings: DashboardStrings): TemplateResult {
   return html`<div class="ln-row"><span class="ln" aria-hidden="true">${line?.number ?? ''}</span><span>${line?.tokens.map(
     (token) => renderToken(token, text, strings),
   )}</span></div>`;
@@ -113,7 +113,7 @@ function renderLine(line: ValueLine | undefined, text: string, strings: PanelStr
 function renderToken(
   { kind, text: tokenText, at }: Token,
   text: string,
-  strings: PanelStrings,
+  strings: DashboardStrings,
 ): TemplateResult | string {
   if (kind === 'key' && at !== undefined) {
     const add = (): void => addColumn(['value', ...findFieldPath(text, at)]);

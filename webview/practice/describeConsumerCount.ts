@@ -1,14 +1,14 @@
 /** Describes briefly how a number of consumers would share the partitions. */
 
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
+import type { DashboardStrings } from '../../src/dashboard/dashboardProtocol.ts';
 
 /** `otherMembers` is the number of group members that are not practice consumers. */
 export function describeConsumerCount(
   practiceMembers: number,
   otherMembers: number,
   partitions: number,
-  strings: PanelStrings,
+  strings: DashboardStrings,
 ): string {
   const members = practiceMembers + otherMembers;
   if (practiceMembers === 0) {

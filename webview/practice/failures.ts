@@ -1,7 +1,7 @@
 /**
  * Describes the practice consumers that could not join their group. The group's member list cannot show them.
  */
-import type { PanelStrings, PracticeRow } from '../../src/dashboard/dashboardProtocol.ts';
+import type { DashboardStrings, PracticeRow } from '../../src/dashboard/dashboardProtocol.ts';
 
 interface PracticeFailure {
   /** The consumers that failed with this error. */
@@ -13,7 +13,7 @@ interface PracticeFailure {
 /** Returns one entry for each distinct error that keeps practice consumers from joining. */
 export function groupPracticeFailures(
   rows: readonly PracticeRow[],
-  strings: PanelStrings,
+  strings: DashboardStrings,
 ): readonly PracticeFailure[] {
   const failed = rows.filter(
     (row) => row.phase === 'failed' || (row.phase === 'joining' && row.error !== null),
@@ -26,7 +26,7 @@ export function groupPracticeFailures(
 }
 
 /** Returns a consumer's error. Uses Kafka's message, unless there is a more helpful one. */
-export function describePracticeError({ error }: PracticeRow, strings: PanelStrings): string {
+export function describePracticeError({ error }: PracticeRow, strings: DashboardStrings): string {
   if (error === null) {
     return strings.phaseFailed;
   }

@@ -5,8 +5,8 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
+  DashboardStrings,
   GroupSnapshot,
-  PanelStrings,
   PracticeProtocol,
   PracticeRow,
   PracticeStatus,
@@ -26,7 +26,7 @@ const defaultRate = 50;
 const rates = [1, 5, 10, 20, 50, 100, 200, 500, 1_000];
 
 export interface PracticeInput {
-  readonly strings: PanelStrings;
+  readonly strings: DashboardStrings;
   readonly numbers: NumberFormatter;
   /** The practice consumers in this group on this topic. */
   readonly running: readonly PracticeRow[];

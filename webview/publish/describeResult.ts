@@ -1,7 +1,7 @@
 /** Describes the result of a send, for the line below the form and for the publish history. */
 
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { PanelStrings, PublishResult } from '../../src/dashboard/dashboardProtocol.ts';
+import type { DashboardStrings, PublishResult } from '../../src/dashboard/dashboardProtocol.ts';
 import type { NumberFormatter } from '../format.ts';
 import type { IconName } from '../icons.ts';
 
@@ -21,7 +21,7 @@ export function getResultStyle(send: PublishResult): {
 /** Returns the line below the form. */
 export function describePublishResult(
   send: PublishResult,
-  strings: PanelStrings,
+  strings: DashboardStrings,
   numbers: NumberFormatter,
 ): string {
   const sent = countSent(send);
@@ -44,7 +44,7 @@ export function describePublishResult(
  */
 function describeClientError(
   { name }: NonNullable<PublishResult['error']>,
-  strings: PanelStrings,
+  strings: DashboardStrings,
 ): string | undefined {
   if (name === 'NO_MAJORITY') return strings.sendNoMajority;
   return name === 'CANCELLED' ? strings.sendCancelled : undefined;
@@ -53,7 +53,7 @@ function describeClientError(
 function describeSuccess(
   send: PublishResult,
   sent: number,
-  strings: PanelStrings,
+  strings: DashboardStrings,
   numbers: NumberFormatter,
 ): string {
   const [first] = send.partitions;
@@ -72,7 +72,7 @@ function describeSuccess(
  */
 export function describeHistoryDetail(
   send: PublishResult,
-  strings: PanelStrings,
+  strings: DashboardStrings,
   numbers: NumberFormatter,
 ): string {
   if (send.error !== null) {
@@ -87,14 +87,14 @@ export function describeHistoryDetail(
  * Returns `ISR 2 of 3`, or `ISR 1, min 2` after a rejection for too few replicas. Returns an empty string for
  * an unconfirmed send.
  */
-export function describeReplicas(send: PublishResult, strings: PanelStrings): string {
+export function describeReplicas(send: PublishResult, strings: DashboardStrings): string {
   if (send.error !== null) return describeIsrShortage(send, strings);
   return send.replicas === null || send.acks === '0'
     ? ''
     : fillPlaceholders(strings.inSyncOf, send.replicas.inSync, send.replicas.all);
 }
 
-function describeIsrShortage({ error }: PublishResult, strings: PanelStrings): string {
+function describeIsrShortage({ error }: PublishResult, strings: DashboardStrings): string {
   const shortage = error?.isrShortage;
   return shortage === undefined
     ? ''
@@ -103,7 +103,7 @@ function describeIsrShortage({ error }: PublishResult, strings: PanelStrings): s
 
 function describeRetries(
   { retries }: PublishResult,
-  strings: PanelStrings,
+  strings: DashboardStrings,
   numbers: NumberFormatter,
 ): string {
   return fillPlaceholders(strings.retriedFor, numbers.count(retries.count), retries.reasons.join(', '));

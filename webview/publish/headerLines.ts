@@ -1,7 +1,7 @@
 /** Renders the form's headers, one per row, followed by an empty row for a new one. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
+import type { DashboardStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import { iconButton, textField } from '../controls.ts';
 import { renderFieldProblems } from './draftProblems.ts';
 import { renderFormatPicker } from './formatPicker.ts';
@@ -21,7 +21,10 @@ export function renderHeaders({ strings, draft, problems }: FormInput): Template
 }
 
 /** Renders the explanation of `{{'…'}}` for a field that contains it. */
-export function renderLiteralHint(isShown: boolean, strings: PanelStrings): TemplateResult | typeof nothing {
+export function renderLiteralHint(
+  isShown: boolean,
+  strings: DashboardStrings,
+): TemplateResult | typeof nothing {
   return isShown ? html`<div class="hint">${strings.literalHint}</div>` : nothing;
 }
 
@@ -29,7 +32,7 @@ function renderHeaderRow(
   headers: readonly HeaderRow[],
   { key, value, format = '' }: HeaderRow,
   index: number,
-  strings: PanelStrings,
+  strings: DashboardStrings,
 ): TemplateResult {
   const change = (changed: Partial<HeaderRow>): void =>
     changeDraft({ headers: editRow(headers, index, changed) });

@@ -4,7 +4,7 @@
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { PanelStrings, TopicNameProblem } from '../../src/dashboard/dashboardProtocol.ts';
+import type { DashboardStrings, TopicNameProblem } from '../../src/dashboard/dashboardProtocol.ts';
 import { button } from '../controls.ts';
 import { icon } from '../icons.ts';
 import { changeDraft, explainNaming, keepName } from './publishActions.ts';
@@ -12,7 +12,7 @@ import { changeDraft, explainNaming, keepName } from './publishActions.ts';
 export function renderNameProblem(
   name: string,
   problem: TopicNameProblem,
-  strings: PanelStrings,
+  strings: DashboardStrings,
 ): TemplateResult {
   const { suggestion, placeholder, blocking } = problem;
   return html`<div class="finding ${blocking ? 'blocking' : ''}" role="group" aria-label=${strings.nameProblem}>
@@ -45,7 +45,7 @@ function useName(suggestion: string, placeholder: TopicNameProblem['placeholder'
   });
 }
 
-function renderSegments(problem: TopicNameProblem, strings: PanelStrings): TemplateResult {
+function renderSegments(problem: TopicNameProblem, strings: DashboardStrings): TemplateResult {
   const labels = { kept: strings.segmentKept, added: strings.segmentAdded, wrong: strings.segmentWrong };
   const icons = { kept: 'check', added: 'add', wrong: 'edit' } as const;
   return html`<div class="ruler" role="list" aria-label=${strings.rulerLabel}>

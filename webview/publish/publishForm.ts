@@ -6,10 +6,10 @@ import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
 import type {
   ClusterSummary,
+  DashboardStrings,
   Draft,
   DraftInfo,
   DraftProblem,
-  PanelStrings,
   PublishResult,
   ScheduleStatus,
 } from '../../src/dashboard/dashboardProtocol.ts';
@@ -42,7 +42,7 @@ import { renderValueField } from './valueField.ts';
 const topicBox = new Combobox('topic');
 
 export interface FormInput {
-  readonly strings: PanelStrings;
+  readonly strings: DashboardStrings;
   readonly numbers: NumberFormatter;
   readonly cluster: ClusterSummary;
   readonly draft: Draft;
@@ -100,7 +100,7 @@ function renderTopicField({ strings, cluster, draft, draftInfo, keptNames }: For
 }
 
 /** Shows whether the topic exists, and offers to create it if it does not. */
-function renderTopicStatus(info: DraftInfo, strings: PanelStrings): TemplateResult {
+function renderTopicStatus(info: DraftInfo, strings: DashboardStrings): TemplateResult {
   if (info.exists) {
     return html`<span>${fillPlaceholders(strings.topicShape, info.partitions, info.replicas)}</span>`;
   }
@@ -148,7 +148,7 @@ function renderKeyField(input: FormInput): TemplateResult {
   </div>`;
 }
 
-function formatKeyPartition(draft: Draft, info: DraftInfo | null, strings: PanelStrings): string {
+function formatKeyPartition(draft: Draft, info: DraftInfo | null, strings: DashboardStrings): string {
   if (draft.partition !== null) {
     return fillPlaceholders(strings.keyTo, draft.partition);
   }
@@ -222,7 +222,7 @@ function renderFooterStatus({
 
 function renderResult(
   result: PublishResult | null,
-  strings: PanelStrings,
+  strings: DashboardStrings,
   numbers: NumberFormatter,
 ): TemplateResult | typeof nothing {
   if (result === null) {

@@ -4,7 +4,7 @@
  */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { PanelStrings, PublishResult } from '../../src/dashboard/dashboardProtocol.ts';
+import type { DashboardStrings, PublishResult } from '../../src/dashboard/dashboardProtocol.ts';
 import { checkbox, iconButton } from '../controls.ts';
 import { formatClock, type NumberFormatter } from '../format.ts';
 import { icon } from '../icons.ts';
@@ -21,7 +21,7 @@ export interface HistoryInput {
   readonly sends: readonly PublishResult[];
   readonly draft: { readonly topic: string };
   readonly onlyThisTopic: boolean;
-  readonly strings: PanelStrings;
+  readonly strings: DashboardStrings;
   readonly numbers: NumberFormatter;
 }
 
@@ -53,7 +53,11 @@ export function renderPublishHistory({
   </section>`;
 }
 
-function renderEntry(send: PublishResult, strings: PanelStrings, numbers: NumberFormatter): TemplateResult {
+function renderEntry(
+  send: PublishResult,
+  strings: DashboardStrings,
+  numbers: NumberFormatter,
+): TemplateResult {
   const { className, iconName } = getResultStyle(send);
   const detail = describeHistoryDetail(send, strings, numbers);
   const replicas = describeReplicas(send, strings);
@@ -80,7 +84,7 @@ function renderEntry(send: PublishResult, strings: PanelStrings, numbers: Number
   </div>`;
 }
 
-function renderDestination(send: PublishResult, strings: PanelStrings): TemplateResult {
+function renderDestination(send: PublishResult, strings: DashboardStrings): TemplateResult {
   const [first] = send.partitions;
   if (send.error !== null) {
     return html`<span class="bad">${send.error.name}</span>`;

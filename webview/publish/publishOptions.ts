@@ -1,7 +1,7 @@
 /** Renders the form's options: partition, timestamp, acks, count, schedule and tombstone. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { Draft, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
+import type { DashboardStrings, Draft } from '../../src/dashboard/dashboardProtocol.ts';
 import { checkbox, dropdown, textField } from '../controls.ts';
 import { renderFieldProblems } from './draftProblems.ts';
 import { emptyFormat } from './formats.ts';
@@ -59,7 +59,7 @@ const intervals = ['200ms', '500ms', '1s', '3s', '10s', '1m', '5m', '1h'];
  * Renders the interval, as `every:` in a `.kafka` file. An unknown interval from a file is added to the
  * options.
  */
-function renderSchedulePicker({ every }: Draft, strings: PanelStrings): TemplateResult {
+function renderSchedulePicker({ every }: Draft, strings: DashboardStrings): TemplateResult {
   const all = every === '' || intervals.includes(every) ? intervals : [...intervals, every];
   return dropdown({
     label: strings.schedule,
@@ -79,7 +79,7 @@ function renderSchedulePicker({ every }: Draft, strings: PanelStrings): Template
  * Renders the number of sends after which a schedule ends. If it is empty, the schedule runs until it is
  * stopped.
  */
-function renderStopAfterField(draft: Draft, strings: PanelStrings): TemplateResult {
+function renderStopAfterField(draft: Draft, strings: DashboardStrings): TemplateResult {
   return html`<div class="opt"><span>${strings.stopAfter}</span>${textField({
     label: strings.stopAfter,
     value: draft.stopAfter === null ? '' : String(draft.stopAfter),
@@ -89,7 +89,7 @@ function renderStopAfterField(draft: Draft, strings: PanelStrings): TemplateResu
 }
 
 /** The default is `all`, which can also be written as `-1`. It is stored as an empty string. */
-function renderAcksPicker({ acks }: Draft, strings: PanelStrings): TemplateResult {
+function renderAcksPicker({ acks }: Draft, strings: DashboardStrings): TemplateResult {
   const known = [
     { value: '', label: strings.acksAll },
     { value: '1', label: strings.acksLeader },

@@ -48,7 +48,7 @@ export const keptNames = signal<ReadonlySet<string>>(new Set());
 export function receive(message: DashboardUpdate): void {
   switch (message.type) {
     case 'draftInfo':
-      draftInfo.value = message.facts;
+      draftInfo.value = message.info;
       break;
     case 'progress':
       if (sending.value?.id === message.id) {

@@ -6,7 +6,7 @@
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { lineNumberAt } from '../../src/base/lineIndex.ts';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { PanelStrings, SchemaStatus } from '../../src/dashboard/dashboardProtocol.ts';
+import type { DashboardStrings, SchemaStatus } from '../../src/dashboard/dashboardProtocol.ts';
 import { button } from '../controls.ts';
 import { icon } from '../icons.ts';
 import { parseSchemaFormat } from './formats.ts';
@@ -50,7 +50,7 @@ export function renderSchemaSection(side: Side, { strings, draft, isReadOnly }: 
     </div>`;
 }
 
-function renderSuggestion(side: Side, status: SchemaStatus | undefined, strings: PanelStrings): Rendered {
+function renderSuggestion(side: Side, status: SchemaStatus | undefined, strings: DashboardStrings): Rendered {
   if (!status?.resolved) return nothing;
   const { label, format } = status.resolved;
   return html`<div class="schema">
@@ -59,7 +59,12 @@ function renderSuggestion(side: Side, status: SchemaStatus | undefined, strings:
   </div>`;
 }
 
-function renderFailure(side: Side, message: string, canRegister: boolean, strings: PanelStrings): Rendered {
+function renderFailure(
+  side: Side,
+  message: string,
+  canRegister: boolean,
+  strings: DashboardStrings,
+): Rendered {
   return html`<span class="fact bad">${icon('error')}<span>${message}
     ${canRegister ? renderLink(strings.registerSchema, () => runSchemaAction('register', side)) : nothing}
     ${renderLink(strings.checkSchemaAgain, () => runSchemaAction('retry', side))}</span></span>`;
@@ -69,7 +74,7 @@ function renderProblem(
   side: Side,
   { start, end, message }: SchemaStatus['problems'][number],
   value: string,
-  strings: PanelStrings,
+  strings: DashboardStrings,
 ): Rendered {
   const line = lineNumberAt(value.replaceAll('\r\n', '\n'), start);
   const lineLink =

@@ -27,7 +27,7 @@ export function getSchemaStatus(side: Side): SchemaStatus | undefined {
   const isCurrent = (['topic', 'format', 'schema'] as const).every(
     (name) => response?.about[name] === field[name],
   );
-  return isCurrent ? response?.facts : undefined;
+  return isCurrent ? response?.status : undefined;
 }
 
 /** Returns the text that an example replaced, as long as the example is unedited. */

@@ -1,7 +1,7 @@
 /** The Publish tab: connects the view to its state and provides its status line. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
+import type { DashboardStrings } from '../../src/dashboard/dashboardProtocol.ts';
 import { icon } from '../icons.ts';
 import { getPracticeTarget } from '../practice/practiceActions.ts';
 import { practice, protocol, support } from '../practice/practiceState.ts';
@@ -43,7 +43,7 @@ export const publishTab: View = {
   status: renderStatus,
 };
 
-function renderStatus(strings: PanelStrings): TemplateResult {
+function renderStatus(strings: DashboardStrings): TemplateResult {
   const reason = getDisabledReason(strings);
   return html`<span>${strings.to} <b>${frame.cluster.value.name}</b></span>
     ${reason === undefined ? nothing : html`<span class="warn">${icon('warning')}${reason}</span>`}
@@ -54,7 +54,7 @@ function renderStatus(strings: PanelStrings): TemplateResult {
  * Returns the reason why the Publish button is disabled. Returns undefined if it is enabled or a response is
  * pending.
  */
-function getDisabledReason(strings: PanelStrings): string | undefined {
+function getDisabledReason(strings: DashboardStrings): string | undefined {
   if (frame.isReadOnly.value) return strings.readOnlyReason;
   const { topic, partition } = state.draft.value;
   const info = state.draftInfo.value;

@@ -1,7 +1,7 @@
 /** Renders the value field with its size, its JSON status and its format. */
 import { html, nothing, type TemplateResult } from 'lit-html';
 import { fillPlaceholders } from '../../src/base/localizer.ts';
-import type { Draft, PanelStrings } from '../../src/dashboard/dashboardProtocol.ts';
+import type { DashboardStrings, Draft } from '../../src/dashboard/dashboardProtocol.ts';
 import { button, dropdown } from '../controls.ts';
 import { byteLength, type NumberFormatter } from '../format.ts';
 import { icon } from '../icons.ts';
@@ -53,7 +53,7 @@ export function renderValueField(input: FormInput, fullValue: string): TemplateR
   </div>`;
 }
 
-function renderTemplatePicker({ tombstone }: Draft, strings: PanelStrings): TemplateResult {
+function renderTemplatePicker({ tombstone }: Draft, strings: DashboardStrings): TemplateResult {
   return dropdown({
     label: strings.insertTemplate,
     value: '',
@@ -68,7 +68,7 @@ function renderTemplatePicker({ tombstone }: Draft, strings: PanelStrings): Temp
 
 function renderLargeValueSize(
   value: string,
-  strings: PanelStrings,
+  strings: DashboardStrings,
   numbers: NumberFormatter,
 ): TemplateResult {
   return html`<span>${fillPlaceholders(strings.characters, numbers.count(value.length))}</span>`;
@@ -76,7 +76,7 @@ function renderLargeValueSize(
 
 /** Renders nothing while the status is unknown. */
 function renderSchemaStatus(
-  strings: PanelStrings,
+  strings: DashboardStrings,
   numbers: NumberFormatter,
 ): TemplateResult | typeof nothing {
   const { bytes = null, problems = [] } = getSchemaStatus('value') ?? {};
@@ -87,7 +87,7 @@ function renderSchemaStatus(
     <span>${fillPlaceholders(strings.bytes, numbers.count(bytes))}</span>`;
 }
 
-function renderValueInfo(draft: Draft, strings: PanelStrings, numbers: NumberFormatter): TemplateResult {
+function renderValueInfo(draft: Draft, strings: DashboardStrings, numbers: NumberFormatter): TemplateResult {
   const { value, valueFormat } = draft;
   const bytes = countEncodedBytes(value, valueFormat);
   const length = html`<span>${fillPlaceholders(strings.bytes, numbers.count(bytes ?? byteLength(unescapeLiterals(value))))}</span>`;

@@ -14,7 +14,7 @@ const brokerAction = z.discriminatedUnion('type', [
 export type ClusterRequest = Infer<typeof clusterRequest>;
 export const clusterRequest = z.discriminatedUnion('type', [
   // Has an effect only on the embedded cluster.
-  request('drill', { request: brokerAction }),
+  request('brokerAction', { request: brokerAction }),
   // Prompts for a fault on requests to this broker, and injects it.
   request('chooseFault', { broker: nodeId }),
   // Aborts the transaction after a confirmation.

@@ -9,7 +9,7 @@ import type { OwnCluster } from '../../clusters/embedded/ownCluster.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import type { KnownTransactions } from '../../clusters/live/transactionReading.ts';
 import type { Fault } from '../../server/control.ts';
-import type { PanelView } from '../dashboardProtocol.ts';
+import type { DashboardViewId } from '../dashboardProtocol.ts';
 import type { DashboardFrame, ViewSession } from '../viewSession.ts';
 import type { TransactionList } from './clusterProtocol.ts';
 import type { ClusterRequest } from './clusterRequests.ts';
@@ -59,7 +59,7 @@ export class ClusterSession implements ViewSession {
   }
 
   /** Refreshes the view when it becomes active, because its data may be stale. */
-  setActiveView(view: PanelView | null): void {
+  setActiveView(view: DashboardViewId | null): void {
     if (view === 'cluster') void this.glance();
   }
 
@@ -138,7 +138,7 @@ export class ClusterSession implements ViewSession {
       case 'abortTransaction':
         await this.#deps.abortTransaction(request.transactionalId);
         break;
-      case 'drill':
+      case 'brokerAction':
         await this.#deps.embedded()?.changeNode(request.request);
         break;
     }

@@ -3,7 +3,7 @@
  * visible.
  */
 import type { ClusterDependencies } from '../cluster/clusterSession.ts';
-import type { PanelView } from '../dashboardProtocol.ts';
+import type { DashboardViewId } from '../dashboardProtocol.ts';
 import type { DashboardViewState } from '../dashboardViewState.ts';
 import type { DashboardFrame, ViewSession } from '../viewSession.ts';
 import { buildComparison } from './comparison.ts';
@@ -34,7 +34,7 @@ export class ComparisonSession implements ViewSession {
     return request && this.#select(request.selection);
   }
 
-  setActiveView(view: PanelView | null): void {
+  setActiveView(view: DashboardViewId | null): void {
     this.#isActive = view === 'cluster';
     this.#updateViewState();
   }

@@ -30,7 +30,7 @@ export interface ZooKeeperSettings {
 }
 
 type StepType =
-  | 'silent'
+  | 'brokerLost'
   | 'sessionEnds'
   | 'controllerElected'
   | 'allRead'
@@ -75,7 +75,7 @@ export function estimateSessionExpiry({
 export function simulateBrokerLoss(loss: BrokerLoss, settings: ZooKeeperSettings): readonly ModelStep[] {
   const { otherBrokers, replicas, inSync, led, movable } = loss;
   const simulation = new Simulation(settings);
-  simulation.addStep('silent');
+  simulation.addStep('brokerLost');
   simulation.at = Math.round(estimateSessionExpiry(settings).middle);
   simulation.addStep('sessionEnds');
   if (loss.wasController) {

@@ -24,7 +24,7 @@ type RebalanceReason = Rebalance['reason'];
 export function buildGroupTimeline(entries: readonly AboutGroup[]): GroupTimeline {
   const timeline = new TimelineBuilder();
   for (const entry of entries) {
-    if (entry.type === 'drill') timeline.events.push({ at: entry.at, kind: 'drill', request: entry.request });
+    if (entry.type === 'drill') timeline.events.push({ at: entry.at, kind: 'fault', request: entry.request });
     else timeline.add(entry.event);
   }
   return timeline;

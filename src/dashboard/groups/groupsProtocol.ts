@@ -169,7 +169,7 @@ export type GroupEvent =
       readonly joined: readonly string[];
       readonly left: readonly string[];
     }
-  | { readonly at: number; readonly kind: 'drill'; readonly request: NodeRequest };
+  | { readonly at: number; readonly kind: 'fault'; readonly request: NodeRequest };
 
 /** A rule-based interpretation of the group's numbers. The webview turns it into a sentence. */
 export type GroupDiagnosis =
@@ -206,7 +206,7 @@ export type GroupDiagnosis =
     }
   /** The group has read all committed messages, and is waiting for an open transaction to end. */
   | {
-      readonly kind: 'waits';
+      readonly kind: 'waitingForTransaction';
       readonly partition: number;
       readonly transactionalId: string;
       /** The time since the transaction started. */

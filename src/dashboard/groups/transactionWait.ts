@@ -19,5 +19,5 @@ export function withTransactionWait(group: GroupSnapshot, held: readonly HeldPar
   const wait = higherPriorityKinds.has(group.diagnosis.kind) ? undefined : waitOf(partitions, held);
   if (wait === undefined) return group;
   const { partition, transactionalId, seconds } = wait;
-  return { ...group, diagnosis: { kind: 'waits', partition, transactionalId, seconds } };
+  return { ...group, diagnosis: { kind: 'waitingForTransaction', partition, transactionalId, seconds } };
 }

@@ -220,7 +220,7 @@ export class MessagesReader {
     }));
     for (const step of splitByIsolation(query.topic, remaining, this.#positions)) {
       const result = await this.#read(step, runId, (records) => this.#addRecords(records));
-      if (result === 'over') return false;
+      if (result === 'aborted') return false;
       if (result === 'enough' && store.isFull) {
         this.#setPhase('full');
         return false;
@@ -328,12 +328,12 @@ export class MessagesReader {
     if (isCurrent()) this.#reading = reading;
     if (isEnough || !isCurrent()) await reading.close();
     await reading.done;
-    if (!isCurrent()) return 'over';
+    if (!isCurrent()) return 'aborted';
     this.#reading = undefined;
     if (isEnough) return 'enough';
     // A read that ended early has failed permanently, and has already reported its error.
     if (this.#problems.has(null)) this.#setPhase('failed');
-    return this.#phase === 'failed' ? 'over' : 'read';
+    return this.#phase === 'failed' ? 'aborted' : 'read';
   }
 
   get #isTail(): boolean {

@@ -5,7 +5,7 @@
 import type { Disposable } from '../../base/disposable.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { byOffset, byTime, type RecordBounds, type RecordOrder } from '../../messages/recordList.ts';
-import type { PanelView } from '../dashboardProtocol.ts';
+import type { DashboardViewId } from '../dashboardProtocol.ts';
 import type { DashboardViewState } from '../dashboardViewState.ts';
 import type { DashboardFrame, ViewSession } from '../viewSession.ts';
 import { ActiveFilter } from './activeFilter.ts';
@@ -93,7 +93,7 @@ export class MessagesSession implements ViewSession {
     return request && this.#handle(request);
   }
 
-  setActiveView(view: PanelView | null): void {
+  setActiveView(view: DashboardViewId | null): void {
     const isActive = view === 'messages';
     if (isActive === this.#isActive) {
       return;

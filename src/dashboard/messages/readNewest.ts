@@ -42,7 +42,7 @@ export async function readNewest(options: ReadNewestOptions): Promise<boolean> {
   );
   for (let isFirst = true, ranges = plan.next(); ranges.length > 0; ranges = plan.next()) {
     const result = await readRanges(options, ranges, isFirst);
-    if (result === 'over') return false;
+    if (result === 'aborted') return false;
     if (result === 'enough') {
       plan.shrink();
       continue;

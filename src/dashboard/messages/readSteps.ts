@@ -26,10 +26,10 @@ export interface ReadStep {
 export type RecordsHandler = (records: readonly StoredRecord[]) => Promise<boolean>;
 
 /**
- * `read` means that the step completed, `enough` that the handler stopped it, and `over` that it was
+ * `read` means that the step completed, `enough` that the handler stopped it, and `aborted` that it was
  * interrupted or failed permanently.
  */
-export type ReadStepResult = 'read' | 'enough' | 'over';
+export type ReadStepResult = 'read' | 'enough' | 'aborted';
 
 export type RunReadStep = (
   step: ReadStep,

@@ -57,7 +57,7 @@ export class DraftSchemas {
     this.#latestFields.set(side, field);
     const status = await this.#validate(field);
     if (this.#latestFields.get(side) === field)
-      this.#frame.post({ type: 'schemaStatus', about: { side, topic, format, schema }, facts: status });
+      this.#frame.post({ type: 'schemaStatus', about: { side, topic, format, schema }, status });
   }
 
   /** Clears the cache and checks again, because the registry or a schema file may have changed. */

@@ -9,8 +9,12 @@ export type { ProducerField } from '../../kafkaFile/producerFields.ts';
 
 /** A message from the host to the Publish view. */
 export type PublishUpdate =
-  | { readonly type: 'draftInfo'; readonly facts: DraftInfo }
-  | { readonly type: 'schemaStatus'; readonly about: Omit<SchemaField, 'text'>; readonly facts: SchemaStatus }
+  | { readonly type: 'draftInfo'; readonly info: DraftInfo }
+  | {
+      readonly type: 'schemaStatus';
+      readonly about: Omit<SchemaField, 'text'>;
+      readonly status: SchemaStatus;
+    }
   | { readonly type: 'schemaPicked'; readonly side: Side; readonly format: string; readonly schema: string }
   | { readonly type: 'schemaExample'; readonly side: Side; readonly text: string }
   /** Restores a large value from the previous page's form. */

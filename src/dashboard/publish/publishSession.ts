@@ -14,7 +14,13 @@ import {
 import type { KafkaFileProblem } from '../../kafkaFile/syntax.ts';
 import type { TemplateFunctions } from '../../kafkaFile/template.ts';
 import { withEncoders } from '../../run/planEncoders.ts';
-import type { Draft, DraftProblem, PanelView, PublishResult, ScheduleStatus } from '../dashboardProtocol.ts';
+import type {
+  DashboardViewId,
+  Draft,
+  DraftProblem,
+  PublishResult,
+  ScheduleStatus,
+} from '../dashboardProtocol.ts';
 import type { DashboardFrame, SessionConnection, ViewSession } from '../viewSession.ts';
 import { DraftSchemas, type FormSchemas } from './draftSchemas.ts';
 import { inspectDraft, type TopicDefaults, type TopicNameRules } from './inspectDraft.ts';
@@ -97,7 +103,7 @@ export class PublishSession implements ViewSession {
     this.#postSchedule();
   }
 
-  setActiveView(view: PanelView | null): void {
+  setActiveView(view: DashboardViewId | null): void {
     if (view === 'publish') void this.#schemas.recheck();
   }
 
@@ -346,7 +352,7 @@ export class PublishSession implements ViewSession {
     const { topic, key, keyFormat } = this.#inspected;
     const info = this.#inspectDraft(topic, key, keyFormat);
     if (info !== undefined) {
-      this.#frame.postIfChanged({ type: 'draftInfo', facts: info });
+      this.#frame.postIfChanged({ type: 'draftInfo', info });
     }
   }
 

@@ -11,7 +11,7 @@ import { faultWords } from '../../clusters/embedded/faultChoices.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import type { CommandId } from '../../commands/table.ts';
-import type { DashboardUpdate, MessagesStart, PanelView } from '../../dashboard/dashboardProtocol.ts';
+import type { DashboardUpdate, DashboardViewId, MessagesStart } from '../../dashboard/dashboardProtocol.ts';
 import { DashboardSession } from '../../dashboard/dashboardSession.ts';
 import type { DashboardViewState } from '../../dashboard/dashboardViewState.ts';
 import type { Example } from '../../dashboard/example/example.ts';
@@ -55,7 +55,7 @@ export interface DashboardDependencies {
 
 /** The argument of `eddy.panel.open`. Tree rows and code lenses pass it. */
 interface OpenDashboardOptions {
-  readonly view?: PanelView;
+  readonly view?: DashboardViewId;
   readonly topic?: string;
   readonly group?: string;
   readonly start?: MessagesStart;

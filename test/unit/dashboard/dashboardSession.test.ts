@@ -202,7 +202,7 @@ describe('the panel session', () => {
     const { name, message } = error;
     assert.deepEqual(last('group'), { type: 'group', group: null, failure: { name, message } });
     assert.equal(
-      said.some((one) => one.type === 'error' && one.trouble !== null),
+      said.some((one) => one.type === 'error' && one.error !== null),
       false,
     );
   });
@@ -211,9 +211,9 @@ describe('the panel session', () => {
     await greet();
     cluster.refusal = localError('NETWORK', 'refused');
     await send({ type: 'openView', view: 'cluster' });
-    assert.equal(last('error').trouble, null);
+    assert.equal(last('error').error, null);
     await send({ type: 'openView', view: 'groups' });
-    assert.equal(last('error').trouble?.name, 'NETWORK');
+    assert.equal(last('error').error?.name, 'NETWORK');
   });
 
   it('greets a webview with its words, the cluster and the watched group', async () => {
@@ -258,10 +258,10 @@ describe('the panel session', () => {
   it('knows before sending whether a topic exists, and where a key goes', async () => {
     await greet();
     await send({ type: 'inspect', topic, key: 'order-1', keyFormat: '' });
-    assert.equal(last('draftInfo').facts.exists, true);
-    assert.ok([0, 1, 2].includes(last('draftInfo').facts.keyPartition ?? -1));
+    assert.equal(last('draftInfo').info.exists, true);
+    assert.ok([0, 1, 2].includes(last('draftInfo').info.keyPartition ?? -1));
     await send({ type: 'inspect', topic: 'orderCreated', key: '', keyFormat: '' });
-    const { exists, partitions, replicas, keyPartition } = last('draftInfo').facts;
+    const { exists, partitions, replicas, keyPartition } = last('draftInfo').info;
     assert.deepEqual(
       { exists, partitions, replicas, keyPartition },
       { exists: false, partitions: 4, replicas: 3, keyPartition: null },
@@ -272,14 +272,14 @@ describe('the panel session', () => {
     await greet();
     refusal = 'The team says no.';
     await send({ type: 'inspect', topic: 'orderCreated', key: '', keyFormat: '' });
-    assert.equal(last('draftInfo').facts.creationError, refusal);
+    assert.equal(last('draftInfo').info.creationError, refusal);
     await send({ type: 'createTopic', topic: 'orderCreated' });
     assert.equal(cluster.topics.has('orderCreated'), false);
     refusal = undefined;
     [clipboard, opened, ticks] = ['', [], []];
     await send({ type: 'createTopic', topic: 'orderCreated' });
     assert.equal(cluster.topics.get('orderCreated')?.length, 4);
-    assert.equal(last('draftInfo').facts.exists, true);
+    assert.equal(last('draftInfo').info.exists, true);
   });
 
   it('publishes copies, lists the send and keeps it for the next webview', async () => {
@@ -302,7 +302,7 @@ describe('the panel session', () => {
     cluster.down = true;
     await send({ type: 'publish', id: 'two', draft });
     assert.equal(last('sends').sends[0]?.error?.name, 'NETWORK');
-    assert.equal(last('error').trouble, null);
+    assert.equal(last('error').error, null);
   });
 
   it('cancels a publish that waits, and lists it as cancelled', async () => {
@@ -322,7 +322,7 @@ describe('the panel session', () => {
     await tick();
     const since = clock;
     await tick();
-    assert.deepEqual(last('error').trouble, {
+    assert.deepEqual(last('error').error, {
       source: 'poll',
       name: 'NETWORK',
       message: 'nobody answers',
@@ -330,7 +330,7 @@ describe('the panel session', () => {
     });
     cluster.down = false;
     await tick();
-    assert.equal(last('error').trouble, null);
+    assert.equal(last('error').error, null);
   });
 
   it('shows a failed wish until something else is typed, however well polling goes', async () => {
@@ -340,9 +340,9 @@ describe('the panel session', () => {
     await send({ type: 'createTopic', topic: 'x.y' });
     cluster.down = false;
     await tick();
-    assert.equal(last('error').trouble?.source, 'action');
+    assert.equal(last('error').error?.source, 'action');
     await send({ type: 'inspect', topic: 'x.z', key: '', keyFormat: '' });
-    assert.equal(last('error').trouble, null);
+    assert.equal(last('error').error, null);
   });
 
   it('sends nothing of a form that cannot be sent, and says which field is wrong', async () => {

@@ -64,7 +64,7 @@ const good: readonly DashboardRequest[] = [
   { type: 'addColumn', names: ['value', 'items', 0] },
   { type: 'savePageState', page: { view: 'groups', nested: { rows: [1] } } },
   { type: 'rememberFilter', topic: 'a.b', filter: { text: 'a', mode: 'text', matchCase: true } },
-  { type: 'drill', request: { type: 'slowNode', nodeId: 1, delayMs: 60_000 } },
+  { type: 'brokerAction', request: { type: 'slowNode', nodeId: 1, delayMs: 60_000 } },
   { type: 'compare', selection: { fault: 'latest', partitions: 1 } },
   { type: 'example', action: 'start' },
 ];
@@ -144,7 +144,7 @@ describe('webview requests', () => {
     'a name that is too long in UTF-16 code units': { type: 'createTopic', topic: '😀'.repeat(501) },
     'a column outside key, value and headers': { type: 'addColumn', names: ['offset'] },
     'a page state that is a list': { type: 'savePageState', page: [] },
-    'a fault that bypasses the prompt': { type: 'drill', request: { type: 'injectFault', nodeId: 1 } },
+    'a fault that bypasses the prompt': { type: 'brokerAction', request: { type: 'injectFault', nodeId: 1 } },
     'a watch that is a list': { type: 'watch', watch: [] },
   })) {
     it(`rejects ${what}`, () => assert.equal(parse(message), undefined));

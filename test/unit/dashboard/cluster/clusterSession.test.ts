@@ -122,10 +122,13 @@ describe('the session of the Cluster view', () => {
   });
 
   it('does what it is asked, and nothing for what it does not understand', async () => {
-    await session.receive({ type: 'drill', request: { type: 'killNode', nodeId: 1 } });
+    await session.receive({ type: 'brokerAction', request: { type: 'killNode', nodeId: 1 } });
     await session.receive({ type: 'chooseFault', broker: 1 });
     assert.equal(session.receive({ type: 'chooseFault', broker: 'all' }), undefined);
-    assert.equal(session.receive({ type: 'drill', request: { type: 'injectFault', nodeId: 1 } }), undefined);
+    assert.equal(
+      session.receive({ type: 'brokerAction', request: { type: 'injectFault', nodeId: 1 } }),
+      undefined,
+    );
     assert.equal(session.receive({ type: 'exportEvents', what: 'secrets' }), undefined);
     assert.deepEqual(done, [{ type: 'killNode', nodeId: 1 }, ['fault', 1]]);
   });

@@ -38,7 +38,7 @@ function table(steps: readonly ModelStep[]): readonly unknown[] {
 describe('the model of Kafka with ZooKeeper', () => {
   it('elects a controller, which reads everything and then moves leaders', () => {
     assert.deepEqual(table(simulateBrokerLoss(controller, createModelSettings(1_000))), [
-      [0, 'silent', 0, 0, 0],
+      [0, 'brokerLost', 0, 0, 0],
       [917, 'sessionEnds', 0, 0, 0],
       [927, 'controllerElected', 8, 1, 0],
       [961, 'allRead', 75, 1, 0],
@@ -58,7 +58,7 @@ describe('the model of Kafka with ZooKeeper', () => {
 
   it('moves the leaders of another broker first, and then takes it out of the other ISRs', () => {
     assert.deepEqual(table(simulateBrokerLoss(other, createModelSettings(1_000))), [
-      [0, 'silent', 0, 0, 0],
+      [0, 'brokerLost', 0, 0, 0],
       [917, 'sessionEnds', 0, 0, 0],
       [931, 'leadersMoved', 21, 18, 4],
       [953, 'isrWritten', 74, 53, 8],

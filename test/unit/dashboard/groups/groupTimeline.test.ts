@@ -102,7 +102,7 @@ describe("a group's story", () => {
     const other = told({ type: 'stable', at: 5, groupId: 'other', generation: 99 });
     const topic = { type: 'topic', at: 6, change: 'created', topic: 't' } as const;
     const story = storyOf([drill, other, topic]);
-    assert.deepEqual(story.events, [{ at: 4, kind: 'drill', request: drill.request }]);
+    assert.deepEqual(story.events, [{ at: 4, kind: 'fault', request: drill.request }]);
     assert.equal(story.generation, null);
   });
 

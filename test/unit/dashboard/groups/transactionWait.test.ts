@@ -12,7 +12,7 @@ describe('a group and an open transaction', () => {
 
   it('waits for it where it has committed all that is before it', () => {
     assert.deepEqual(withTransactionWait(group, held(row?.committed ?? 0)).diagnosis, {
-      kind: 'waits',
+      kind: 'waitingForTransaction',
       partition: 1,
       transactionalId: 'billing-1',
       seconds: 40,

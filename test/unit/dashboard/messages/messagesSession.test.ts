@@ -4,7 +4,7 @@ import { RecordDecoder } from '../../../../src/client/schemas/recordDecoder.ts';
 import type {
   DashboardRequest,
   DashboardUpdate,
-  PanelView,
+  DashboardViewId,
 } from '../../../../src/dashboard/dashboardProtocol.ts';
 import { DashboardViewState } from '../../../../src/dashboard/dashboardViewState.ts';
 import type { MessagesState } from '../../../../src/dashboard/messages/messagesProtocol.ts';
@@ -87,7 +87,7 @@ describe('the session of the Messages view', () => {
     await session.receive(JSON.parse(JSON.stringify(message)));
   }
 
-  async function look(view: PanelView | null): Promise<void> {
+  async function look(view: DashboardViewId | null): Promise<void> {
     session.setActiveView(view);
     await settled();
   }

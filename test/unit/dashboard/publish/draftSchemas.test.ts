@@ -13,7 +13,7 @@ const field: SchemaField = { side: 'value', topic: 'orders', format: 'avro', sch
 
 function form() {
   const seen = { facts: [] as SchemaStatus[], requests: 0, now: 0 };
-  const post = (news: DashboardUpdate) => news.type === 'schemaStatus' && seen.facts.push(news.facts);
+  const post = (news: DashboardUpdate) => news.type === 'schemaStatus' && seen.facts.push(news.status);
   const counting = formSchemas({
     ...listedRegistry,
     version: (subject, version) => {

@@ -115,7 +115,7 @@ describe('the sentence of a reading', () => {
       { kind: 'noConsumers', waiting: null },
       { kind: 'noConsumers', waiting: 1_204 },
       { kind: 'stalled', partition: 2, consumer: 'c', waiting: 9 },
-      { kind: 'waits', partition: 2, transactionalId: 'billing-1', seconds: 40 },
+      { kind: 'waitingForTransaction', partition: 2, transactionalId: 'billing-1', seconds: 40 },
       { kind: 'keepingUp', producedPerSecond: 96 },
       storySnapshot().diagnosis,
     ];
