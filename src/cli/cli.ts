@@ -1,13 +1,10 @@
-/**
- * The command line: the same cluster without VS Code, and the messages of any other. Each command is a file;
- * this one chooses.
- */
+/** The entry point of the command line. It selects the command; each command has its own file. */
 import { errorMessage } from '../base/errors.ts';
 import { UsageError } from '../server/usageError.ts';
-import { helpText } from './help.ts';
+import { helpText, suggestCommand } from './help.ts';
 import { exitOnBrokenPipe, getTerminal } from './output.ts';
 
-/** Each gives its exit code, and is loaded when it is called. */
+/** Each command returns its exit code. Commands are loaded on demand, to keep the startup fast. */
 const commands: ReadonlyMap<string, (args: readonly string[]) => Promise<number>> = new Map([
   ['lint', async (args) => (await import('../lint/runLint.ts')).runLint(args, getTerminal())],
   ['topics', async (args) => (await import('./topicsCommand.ts')).topicsCommand(args)],
@@ -21,7 +18,7 @@ const commands: ReadonlyMap<string, (args: readonly string[]) => Promise<number>
 async function main(args: readonly string[]): Promise<void> {
   const [command, ...rest] = args;
   const isHelp = command === 'help';
-  if (isHelp || args.some((one) => one === '--help' || one === '-h')) {
+  if (isHelp || args.some((argument) => argument === '--help' || argument === '-h')) {
     exitOnBrokenPipe();
     process.stdout.write(helpText(isHelp ? rest[0] : command));
     return;
@@ -31,9 +28,12 @@ async function main(args: readonly string[]): Promise<void> {
     return;
   }
   if (command === 'broker') return (await import('./brokerCommand.ts')).brokerCommand(rest);
-  const run = commands.get(command ?? '');
-  if (run === undefined)
-    throw new UsageError(command === undefined ? 'missing command' : `unknown command: ${command}`);
+  if (command === undefined) throw new UsageError('missing command');
+  const run = commands.get(command);
+  if (run === undefined) {
+    const suggestion = suggestCommand(command);
+    throw new UsageError(`unknown command: ${command}${suggestion ? `. Did you mean "${suggestion}"?` : ''}`);
+  }
   exitOnBrokenPipe();
   process.exitCode = await run(rest);
 }

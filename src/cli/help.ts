@@ -1,183 +1,221 @@
-/** What `--help` says: of the whole command line, or of one command. */
+/** The text of `--help`: the list of commands, and the options and examples of each command. */
+import { findSimilarName } from '../kafkaFile/typos.ts';
 import { steeringHelp } from '../server/steering.ts';
 
-interface Help {
+interface CommandHelp {
+  readonly summary: string;
   readonly usage: string;
   readonly text: string;
+  readonly examples: readonly string[];
 }
 
-const connecting = `  --bootstrap-servers LIST  brokers to ask first, host:port separated by commas; 127.0.0.1:9092 unless told
-  --config FILE             the client.properties of a Java client: where the cluster is, TLS and the login
-`;
+const connectionOptions = `  --bootstrap-servers LIST  brokers to connect to, as host:port,host:port; default: 127.0.0.1:9092
+  --config FILE             client.properties of a Java client, with the brokers, TLS settings and login`;
 
-const withRegistry = `${connecting}  --schema-registry URL     the schema registry, with user:password@ if it has a login; else schema.registry.url of --config
-`;
+const schemaOptions = `  --value-message NAME      Protobuf message type; --key-schema and --key-message do the same for keys
+  --schema-registry URL     schema registry, optionally with user:password@; default: from --config`;
 
-const commands: Readonly<Record<string, Help>> = {
+const exitCodes =
+  'Exit codes: 0 success, 1 a message was rejected, 2 invalid arguments, 3 a cluster request failed.';
+
+const commands: Readonly<Record<string, CommandHelp>> = {
   broker: {
-    usage: 'broker [options]',
-    text: `broker starts a Kafka cluster on 127.0.0.1 and prints "ready 127.0.0.1:9092,..." when clients can connect.
+    summary: 'start a Kafka cluster on 127.0.0.1',
+    usage: '[options]',
+    text: `Starts a Kafka cluster on 127.0.0.1, and prints "ready 127.0.0.1:9092,..." when clients can connect.
 
   --port 9092             port of the first broker; the others use the next ports; 0 uses free ports
   --brokers 3             number of brokers, 1 to 9
   --topic name:partitions create a topic; can be repeated
   --memory-limit 1024     maximum memory for the messages of all brokers, in MiB
-  --data-dir DIR          store data in this directory and reuse it at the next start; default: in memory only
+  --data-dir DIR          store data in this directory and reuse it at the next start; default: in memory
   --flush os|always       with --data-dir: os survives a process crash; always also survives a power failure
-  --restore-strays        with --data-dir: takes in again the folders of topics that were put aside
+  --restore-strays        with --data-dir: recreate the topics of directories that were marked as stray
+  --enforce-naming        reject new topics whose names break the naming convention
+  --schema-registry PORT  also run a schema registry, usually on 8081; 0 uses a free port
+  --schema SUBJECT=FILE   register this .avsc, .proto or .json file at startup; can be repeated
+  --advertise HOST        host name that brokers advertise to clients; default: 127.0.0.1
+  --stop-with-stdin       stop when standard input closes, so that the cluster ends with its parent process
+
+Security:
   --tls CERT,KEY          enable TLS with this certificate and private key (PEM files)
   --tls-client-ca CA      with --tls: require client certificates signed by this CA
-  --sasl MECHANISM        require authentication: plain, scram-sha-256, scram-sha-512 or oauthbearer; can be repeated
+  --sasl MECHANISM        require a login: plain, scram-sha-256, scram-sha-512 or oauthbearer; can be repeated
   --user name:password    with --sasl: a user who can log in with a password; can be repeated
-  --max-reauth-ms 0       with --sasl: time until clients must authenticate again; 0: never
-  --token-keys FILE       with --sasl oauthbearer: who signs tokens, as a JWKS, or a public key or certificate (PEM)
-  --token-secret SECRET   with --sasl oauthbearer: tokens are signed with this secret; without keys and secrets, tokens
-                          without a signature are accepted, and no others
-  --token-issuer NAME     with --sasl oauthbearer: required issuer (iss)
-  --token-audience NAME   with --sasl oauthbearer: required audience (aud); can be repeated, then one is enough
-  --token-scope SCOPE     with --sasl oauthbearer: required scope; can be repeated, then all are required
-  --token-principal-claim sub, --token-scope-claim scope
-                          with --sasl oauthbearer: the claims that name the user and the scopes
-  --authorizer            check ACLs: a user may only do what an ACL allows
-  --super-user NAME       with --authorizer: a user who may do everything; can be repeated
+  --max-reauth-ms 0       with --sasl: time until clients must authenticate again; 0 means never
+  --authorizer            enforce ACLs: deny everything that no ACL allows
+  --super-user NAME       with --authorizer: a user with all permissions; can be repeated
   --allow-everyone-if-no-acl-found
-                          with --authorizer: what no ACL names is open to everyone
-  --enforce-naming        reject new topics whose names break the naming convention
-  --schema-registry PORT  also run a schema registry, usually on 8081; 0 = any free port
-  --schema SUBJECT=FILE   register this .avsc, .proto or .json file at the start; may be repeated
-  --advertise HOST        host name that brokers advertise to clients; default: 127.0.0.1
-  --stop-with-stdin       stop when standard input closes: the cluster ends with the program that started it
+                          with --authorizer: allow all users to access resources without ACLs
+
+Tokens, with --sasl oauthbearer. Without keys or a secret, only unsigned tokens are accepted.
+  --token-keys FILE       keys that verify signatures: a JWKS, or a public key or certificate (PEM)
+  --token-secret SECRET   shared secret that verifies signatures
+  --token-issuer NAME     required issuer (iss)
+  --token-audience NAME   required audience (aud); if repeated, one of them is enough
+  --token-scope SCOPE     required scope; if repeated, all of them are required
+  --token-principal-claim sub, --token-scope-claim scope
+                          claims that contain the user and the scopes
 
 Commands on standard input:
-
-${steeringHelp.trimEnd()}
-`,
+${steeringHelp.trimEnd()}`,
+    examples: ['--topic orders:3', '--brokers 1 --data-dir .kafka-data --schema-registry 8081'],
   },
-  token: {
-    usage: 'token --user NAME [options]',
-    text: `token prints a JSON Web Token, for tests of clients that log in by OAUTHBEARER.
+  topics: {
+    summary: 'list the topics of a cluster',
+    usage: '[options]',
+    text: `Lists the topics of a cluster, except Kafka's internal ones. The number of messages is an upper bound,
+because compaction and transactions leave offsets without a message.
 
-  --user NAME             who logs in (sub)
-  --secret SECRET         sign with this secret (HS256)
-  --key FILE              sign with this private key (PEM file); without a secret or key the token has no signature
-  --key-id ID             name of the key in a JWKS (kid)
-  --issuer NAME           who issues it (iss)
-  --audience NAME         for whom it is (aud); can be repeated
-  --scope SCOPE           what it allows; can be repeated
-  --claim name=value      any other claim, as JSON or text; can be repeated
-  --lifetime 3600         seconds until it expires; --lifetime=-60 makes one that has expired
-`,
+  --format text             text, or json with one line per topic
+${connectionOptions}
+
+${exitCodes}`,
+    examples: ['--bootstrap-servers 127.0.0.1:19092 --format json'],
   },
-  lint: {
-    usage: 'lint [options] PATH...',
-    text: `lint finds topic names in code, configuration and infrastructure files. It reports names that Kafka does not allow and
-names that break the naming convention of the nearest .eddy/naming.json, or the default convention. .gitignore is applied.
-Exit codes: 0: no problems of the --fail-on severity or higher; 1: such problems found; 2: invalid arguments; 3: internal
-error, or a PATH that cannot be read.
+  read: {
+    summary: 'print the messages of a topic',
+    usage: '[options] TOPIC',
+    text: `Prints the messages of a topic, oldest first. The order within each partition is preserved.
 
-  --format text           output format: text, json or sarif. On a terminal, text lists each name once with its places; in a
-                          file or a pipe, it has a line for each place. asyncapi and mermaid print which services write
-                          to and read each topic, as an AsyncAPI document or a diagram
-  --all                   list all topic names, not only those with problems
-  --fail-on warning       lowest severity that causes exit code 1: error, warning, info or hint
-  --config FILE           configuration to use instead of the nearest .eddy/naming.json
-  --no-cache              analyze all files again, and do not write the cache in EDDY_CACHE_DIR or your cache folder
-`,
+  --from earliest           start position: earliest, latest, an offset, a time, or -100 for the newest 100
+  --to latest               stop before this offset or time
+  --partition 0,2-3         read only these partitions
+  --where EXPRESSION        print only messages that match this CEL expression
+  --search TEXT             print only messages that contain this text in the key, value or headers
+  --max N                   stop after N messages
+  --follow                  also print new messages, until Ctrl+C
+  --format text             text, json or csv; eddy publish accepts the JSON as input
+  --raw                     do not decode messages with a schema
+  --value-schema SCHEMA     decode with this .avsc, .proto or .json file, or this subject ('orders-value 3');
+                            default: the nearest .eddy/schemas.json, or the schema ID in each message
+${schemaOptions}
+${connectionOptions}
+
+A time is 2026-11-22T14:05, 14:05 (today), epoch milliseconds, or an age such as 10m or -1.5h (ms, s, m, h, d).
+${exitCodes}`,
+    examples: ['orders --from -20', `orders --from 1h --where 'value.amount > 100' --format json`],
+  },
+  publish: {
+    summary: 'publish messages from a file or standard input',
+    usage: '[options] TOPIC [FILE]',
+    text: `Publishes one message for each line of FILE or of standard input. Each line is a value, unless the first line
+is JSON from eddy read. Then all lines must be, and their keys, values, headers and timestamps are preserved.
+
+  --format json|text        input format; default: detected from the first line
+  --keep-partition          use the partition in each JSON line; default: by key, as in the Java producer
+  --no-schema-id            encode with the schema file alone, even if there is a registry
+  --value-schema SCHEMA     encode JSON with this subject ('orders-value 3'), or this .avsc, .proto or .json
+                            file; with a registry, the file must be registered in the subject TOPIC-value
+${schemaOptions}
+${connectionOptions}
+
+${exitCodes}`,
+    examples: ['orders orders.jsonl', 'orders orders.jsonl --value-schema order.avsc'],
+  },
+  groups: {
+    summary: 'show the offsets and lag of consumer groups',
+    usage: '[options] [GROUP]',
+    text: `Prints the committed offsets and the lag of consumer groups, with one line per partition.
+
+  --format text             text or json
+${connectionOptions}
+
+${exitCodes}`,
+    examples: ['billing'],
   },
   run: {
-    usage: 'run [options] FILE...',
-    text: `run runs the blocks and steps of .kafka files in order, and checks their expectations. A folder stands for its .kafka files.
-Exit codes: 0: all expectations are met; 1: one is not; 2: invalid arguments, or a file with errors; 3: a block could not be run.
+    summary: 'run .kafka files and check their expectations',
+    usage: '[options] FILE...',
+    text: `Runs the blocks and steps of .kafka files in order, and checks their expectations. For a folder, it runs all
+.kafka files in it.
 
-  --env NAME                the variables of this name in .eddy/environments.json, and the cluster's name for "@cluster:"
-  --var name=value          sets a variable or secret, whatever the files say; can be repeated
-  --junit FILE              also writes the results as JUnit XML
-  --bootstrap-servers LIST  runs on this cluster: host:port, separated by commas
-  --config FILE             runs on the cluster of this client.properties, with its TLS and login
-  --schema-registry URL     the schema registry of that cluster
+  --env NAME                environment in .eddy/environments.json; also the cluster's name for "@cluster:"
+  --var name=value          override a variable or secret; can be repeated
+  --junit FILE              also write the results as JUnit XML
+  --bootstrap-servers LIST  run on this cluster, given as host:port,host:port
+  --config FILE             run on the cluster in this client.properties, with its TLS settings and login
+  --schema-registry URL     schema registry of that cluster
 
-Without --bootstrap-servers and --config, it starts a cluster with a schema registry, for as long as it runs:
-
+Without --bootstrap-servers or --config, it starts a temporary cluster with a schema registry:
   --port PORT               port of the first broker, for the service under test; default: free ports
   --schema-registry-port PORT
                             port of the registry; default: a free port
   --brokers 3               number of brokers, 1 to 9
-  --topic name:partitions   creates a topic first; can be repeated
-  --schema SUBJECT=FILE     registers a schema first; can be repeated
-`,
-  },
-  topics: {
-    usage: 'topics [options]',
-    text: `topics lists the topics of a cluster, but for Kafka's own, with the number of messages each can have: compaction and
-transactions leave offsets without one.
+  --topic name:partitions   create a topic first; can be repeated
+  --schema SUBJECT=FILE     register a schema first; can be repeated
 
-  --format text             text or json, a line a topic
-${connecting}`,
+Exit codes: 0 success, 1 an expectation failed, 2 invalid arguments or file, 3 a block could not be run.`,
+    examples: ['checkout.kafka --junit results.xml', 'tests/ --config client.properties --env staging'],
   },
-  read: {
-    usage: 'read [options] TOPIC',
-    text: `read prints the messages of a topic that are there now. The oldest come first; within a partition they keep their order.
+  lint: {
+    summary: 'check the topic names in source code and configuration',
+    usage: '[options] PATH...',
+    text: `Finds topic names in code, configuration and infrastructure files, except those in .gitignore. It reports names
+that Kafka does not allow, and names that break the convention in the nearest .eddy/naming.json or the default one.
 
-  --from earliest           where to begin: earliest, latest, an offset, a time, or -100 for the newest 100 messages
-  --to latest               where to end: before this offset or time
-  --partition 0,2-3         these partitions only
-  --where EXPRESSION        what the expression is true for, such as 'value.amount > 100 && headers.source == "web"' (CEL)
-  --search TEXT             what has this text in its key, value or headers
-  --max N                   ends after so many messages
-  --follow                  goes on with those that come, until Ctrl+C
-  --format text             text, json or csv; publish takes the JSON back
-  --value-schema SCHEMA     decodes with this .avsc, .proto or .json file, or this subject ('orders-value 3'); else with what
-                            the nearest .eddy/schemas.json or each message names
-  --value-message NAME      the Protobuf message; --key-schema and --key-message are the same for keys
-  --raw                     decodes nothing
-${withRegistry}
-A time is 2026-11-22T14:05, 14:05 (today), 10m or -1.5h (ago; ms, s, m, h or d) or milliseconds since 1970.
-`,
+  --format text           text, json or sarif; asyncapi and mermaid print which services use each topic
+  --all                   list all topic names, not only those with problems
+  --fail-on warning       lowest severity that causes exit code 1: error, warning, info or hint
+  --config FILE           configuration to use instead of the nearest .eddy/naming.json
+  --no-cache              do not read or write the cache in EDDY_CACHE_DIR or your cache folder
+
+On a terminal, the text is grouped by name. In a file or a pipe, it has one line per location.
+Exit codes: 0 success, 1 problems found, 2 invalid arguments, 3 an internal error or an unreadable PATH.`,
+    examples: ['.', '--format sarif --fail-on error services > topics.sarif'],
   },
-  groups: {
-    usage: 'groups [options] [GROUP]',
-    text: `groups tells how far consumer groups are, a line a partition.
+  token: {
+    summary: 'create a JSON Web Token for OAUTHBEARER tests',
+    usage: '--user NAME [options]',
+    text: `Prints a JSON Web Token, for testing clients that log in with OAUTHBEARER.
 
-  --format text             text or json
-${connecting}`,
-  },
-  publish: {
-    usage: 'publish [options] TOPIC [FILE]',
-    text: `publish sends a message for each line of FILE or of standard input. If the first line is a message as read --format json
-writes it, all must be, and keys, values, headers and timestamps are sent as they are. Else each line is a value.
-
-  --keep-partition          sends each message to the partition it names; else its key decides, as in Java's producer
-  --format json|text        where the first line must not decide
-  --value-schema SCHEMA     encodes JSON with this subject ('orders-value', 'orders-value 3'), or this .avsc, .proto or .json
-                            file; with a registry, the file must be registered in TOPIC-value
-  --value-message NAME      the Protobuf message; --key-schema and --key-message are the same for keys
-  --no-schema-id            encodes with a file alone, although there is a registry
-${withRegistry}`,
+  --user NAME             subject of the token (sub)
+  --secret SECRET         sign with this secret (HS256)
+  --key FILE              sign with this private key (PEM); without a secret or key, the token is unsigned
+  --key-id ID             ID of the key in a JWKS (kid)
+  --issuer NAME           issuer (iss)
+  --audience NAME         audience (aud); can be repeated
+  --scope SCOPE           scope; can be repeated
+  --claim name=value      any other claim, as JSON or text; can be repeated
+  --lifetime 3600         seconds until the token expires; --lifetime=-60 creates an expired token`,
+    examples: ['--user anna --secret test --audience kafka'],
   },
 };
 
-const exitCodes = `topics, read, groups and publish exit with 0 when all is done, with 1 when a message was refused, with 2 when they were
-called wrongly, and with 3 when the cluster did not do its part.
-`;
+export const commandNames = Object.keys(commands);
 
-const withExitCodes: ReadonlySet<string | undefined> = new Set([
-  'topics',
-  'read',
-  'groups',
-  'publish',
-  undefined,
+/** The names that other Kafka tools use for these commands. */
+const synonyms: ReadonlyMap<string, string> = new Map([
+  ['consume', 'read'],
+  ['produce', 'publish'],
+  ['start', 'broker'],
 ]);
 
-/** Of one command, or of all. */
-export function helpText(command: string | undefined): string {
-  const name = Object.hasOwn(commands, command ?? '') ? command : undefined;
-  const one = commands[name ?? ''];
-  const shown = one === undefined ? Object.values(commands) : [one];
-  const usages = shown.map(({ usage }, index) => `${index === 0 ? 'Usage:' : '      '} eddy ${usage}`);
-  return [
-    `${usages.join('\n')}\n`,
-    ...shown.map(({ text }) => text),
-    ...(withExitCodes.has(name) ? [exitCodes] : []),
-    ...(name === undefined ? ['eddy --version prints the version.\n'] : []),
-  ].join('\n');
+/** Returns the help of a command, or the list of commands if there is no such command. */
+export function helpText(name = ''): string {
+  const command = Object.hasOwn(commands, name) ? commands[name] : undefined;
+  if (command === undefined) return overview();
+  const examples = command.examples.map((example) => `  eddy ${name} ${example}\n`).join('');
+  const heading = command.examples.length === 1 ? 'Example' : 'Examples';
+  return `Usage: eddy ${name} ${command.usage}\n\n${command.text}\n\n${heading}:\n${examples}`;
+}
+
+/** Returns the command that the user probably meant by an unknown one. */
+export function suggestCommand(input: string): string | undefined {
+  return (
+    synonyms.get(input) ??
+    findSimilarName(input, commandNames)?.name ??
+    commandNames.find((name) => input.startsWith(name.slice(0, 2)))
+  );
+}
+
+function overview(): string {
+  const rows = Object.entries(commands).map(([name, { summary }]) => `  ${name.padEnd(9)} ${summary}\n`);
+  return `Usage: eddy COMMAND [options]
+
+Commands:
+${rows.join('')}
+Run "eddy COMMAND --help" for options and examples.
+Run "eddy --version" for the version.
+`;
 }

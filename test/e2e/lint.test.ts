@@ -73,7 +73,9 @@ describe('the built linter', function () {
   });
 
   it('stands in the help', () => {
-    const { stdout } = spawnSync(process.execPath, [join(dist, 'cli.cjs'), '--help'], { encoding: 'utf8' });
+    const { stdout } = spawnSync(process.execPath, [join(dist, 'cli.cjs'), 'lint', '--help'], {
+      encoding: 'utf8',
+    });
     assert.match(stdout, /eddy lint \[options\] PATH/);
     for (const option of ['--format', '--all', '--fail-on', '--config'])
       assert.ok(stdout.includes(option), option);

@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { helpText } from '../../src/cli/help.ts';
+import { commandNames, helpText } from '../../src/cli/help.ts';
 
 const root = join(import.meta.dirname, '..', '..');
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
@@ -63,7 +63,10 @@ describe('the manual', () => {
       new Set(all(text, /(?<![\w-])(--[a-z][a-z-]+)/g).filter((option) => option !== '--help'));
     // Options of Kafka's own tools stand in the same code as their names.
     const named = options(ours.replaceAll(/`?kafka-[\w-]+\.sh[^`\n]*/g, ''));
-    assert.deepEqual([...named].sort(), [...options(helpText(undefined))].sort());
+    assert.deepEqual(
+      [...named].sort(),
+      [...options(commandNames.map((name) => helpText(name)).join('\n'))].sort(),
+    );
   });
 
   it('has keys that the dashboard knows', () => {

@@ -1,0 +1,37 @@
+/** The help of the command line, and its suggestions for unknown commands. */
+import assert from 'node:assert/strict';
+import { commandNames, helpText, suggestCommand } from '../../../src/cli/help.ts';
+
+describe('help of the command line', () => {
+  it('lists every command on one screen', () => {
+    const lines = helpText().split('\n');
+    assert.ok(lines.length <= 24 && lines.every((line) => line.length <= 80));
+    for (const name of commandNames) assert.match(helpText(), new RegExp(`^  ${name} +\\w`, 'm'));
+  });
+
+  it('has options and an example for every command', () => {
+    for (const name of commandNames) {
+      assert.match(
+        helpText(name),
+        new RegExp(`^Usage: eddy ${name} .*\\n  --.*Examples?:\\n  eddy ${name} `, 's'),
+      );
+    }
+  });
+
+  it('lists the commands for an unknown command', () => {
+    assert.equal(helpText('constructor'), helpText());
+  });
+
+  it('suggests the closest command, and none for an unrelated word', () => {
+    const inputs = ['topic', 'pubilsh', 'red', 'Broker', 'consume', 'frobnicate', ''];
+    assert.deepEqual(inputs.map(suggestCommand), [
+      'topics',
+      'publish',
+      'read',
+      'broker',
+      'read',
+      undefined,
+      undefined,
+    ]);
+  });
+});
