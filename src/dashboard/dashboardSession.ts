@@ -132,7 +132,7 @@ export class DashboardSession implements DashboardFrame {
    * seconds.
    */
   async pollLocal(): Promise<void> {
-    await Promise.all(this.#views.map((view) => view.glance?.()));
+    await Promise.all(this.#views.map((view) => view.pollLocal?.()));
   }
 
   /** Opens a view, for example from a command. */
@@ -294,7 +294,7 @@ export class DashboardSession implements DashboardFrame {
     const input = { name: this.#connection.service.profile.name, ...reading };
     this.postIfChanged({ type: 'cluster', cluster: summarizeCluster(input) });
     for (const view of this.#views) {
-      view.listed?.();
+      view.onMetadataUpdate?.();
     }
   }
 

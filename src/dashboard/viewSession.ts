@@ -63,11 +63,11 @@ export interface ViewSession {
   /** Called when the connection has changed or closed. */
   reconnect?(): Promise<void> | void;
   /** The lists of topics and groups were read. */
-  listed?(): void;
+  onMetadataUpdate?(): void;
   /** Once a second while the panel is visible and there is a connection. */
   poll?(): Promise<void>;
   /** Once a second while the panel is visible, however long the cluster takes to answer: asks no broker. */
-  glance?(): Promise<void>;
+  pollLocal?(): Promise<void>;
   /** The extension ends; a panel that is closed is hidden. */
   close?(): Promise<void>;
 }

@@ -159,13 +159,13 @@ export function select(index: number): void {
   if (previous !== null) {
     state.records.value = { ...previous, isPaused: true, selected: lastSelected };
   }
-  post({ type: 'selectRecord', place: position, all: false });
+  post({ type: 'selectRecord', position, all: false });
 }
 
 export function showAll(position: RecordPosition): void {
   post({
     type: 'selectRecord',
-    place: { partition: position.partition, offset: position.offset },
+    position: { partition: position.partition, offset: position.offset },
     all: true,
   });
 }
@@ -176,7 +176,7 @@ export function clearSelection(): void {
   if (previous !== null) {
     state.records.value = { ...previous, selected: null };
   }
-  post({ type: 'selectRecord', place: null, all: false });
+  post({ type: 'selectRecord', position: null, all: false });
   if (state.pauseReason.value === null && state.firstVisible.value > 0) {
     state.pauseReason.value = 'scroll';
   } else if (state.pauseReason.value === null) {
@@ -229,7 +229,7 @@ export function cancelReading(): void {
 export function copySelected(part: RecordPart): void {
   const position = getSelectedPosition();
   if (position !== undefined) {
-    post({ type: 'copyRecord', place: position, part });
+    post({ type: 'copyRecord', position, part });
   }
 }
 
@@ -237,7 +237,7 @@ export function copySelected(part: RecordPart): void {
 export function editAndResend(): void {
   const position = getSelectedPosition();
   if (position !== undefined) {
-    post({ type: 'resendRecord', place: position });
+    post({ type: 'resendRecord', position });
   }
 }
 
@@ -262,13 +262,13 @@ export function exportRecords(): void {
 export function sendBack(): void {
   const position = getSelectedPosition();
   if (position !== undefined) {
-    post({ type: 'sendBack', place: position });
+    post({ type: 'sendBack', position });
   }
 }
 
 /** Sends all shown records back to their original topics. */
 export function sendAllBack(): void {
-  post({ type: 'sendBack', place: null });
+  post({ type: 'sendBack', position: null });
 }
 
 export function setHistogramRange(range: TimeRange | null): void {

@@ -27,7 +27,7 @@ export function openMessage(topic: string, position: RecordPosition): void {
       stopWaiting(); // The user has switched to another query.
     } else if (isSameQuery && !hasRequestedSelection && loadedPhases.has(current.phase)) {
       hasRequestedSelection = true;
-      post({ type: 'selectRecord', place: position, all: false });
+      post({ type: 'selectRecord', position, all: false });
     } else if (isSameQuery && hasRequestedSelection && isAt(current.selected, position)) {
       scrollToCentre(current.selected.index);
       stopWaiting();

@@ -40,7 +40,7 @@ const maxKeyBytes = 4_000;
 export function renderRecordDetail(input: DetailInput): TemplateResult {
   const { strings, detail, selected, total } = input;
   const index = selected?.index ?? -1;
-  const selectRow = (rowIndex: number): void => {
+  const goToRow = (rowIndex: number): void => {
     scrollToRow(rowIndex);
     select(rowIndex);
   };
@@ -53,8 +53,8 @@ export function renderRecordDetail(input: DetailInput): TemplateResult {
   >
     <div class="top">
       <h2 class="grow cut">${strings.partition} ${detail.partition} <span class="muted thin">${strings.columnOffset.toLowerCase()}</span> ${detail.offset}</h2>
-      ${iconButton({ icon: 'chevron-up', label: strings.previousRecord, onPress: () => selectRow(index - 1), disabled: index < 1 })}
-      ${iconButton({ icon: 'chevron-down', label: strings.nextRecord, onPress: () => selectRow(index + 1), disabled: index < 0 || index + 1 >= total })}
+      ${iconButton({ icon: 'chevron-up', label: strings.previousRecord, onPress: () => goToRow(index - 1), disabled: index < 1 })}
+      ${iconButton({ icon: 'chevron-down', label: strings.nextRecord, onPress: () => goToRow(index + 1), disabled: index < 0 || index + 1 >= total })}
       ${iconButton({ icon: 'close', label: strings.closeDetail, onPress: clearSelection })}
     </div>
     <div class="acts">

@@ -60,7 +60,7 @@ export class ClusterSession implements ViewSession {
 
   /** Refreshes the view when it becomes active, because its data may be stale. */
   setActiveView(view: DashboardViewId | null): void {
-    if (view === 'cluster') void this.glance();
+    if (view === 'cluster') void this.pollLocal();
   }
 
   reconnect(): void {
@@ -76,14 +76,14 @@ export class ClusterSession implements ViewSession {
     if (connection === undefined || view !== 'cluster') return;
     await this.#deps.live.refreshTopics(maxMetadataAgeMs);
     await this.#refreshQuorum(connection.service.admin);
-    await this.glance();
+    await this.pollLocal();
   }
 
   /**
    * Posts the current state. The embedded cluster reports its status immediately, even while it has no
    * leader.
    */
-  async glance(): Promise<void> {
+  async pollLocal(): Promise<void> {
     const { cluster, view } = this.#frame;
     if (cluster === undefined || view !== 'cluster') return;
     const counts = await this.#deps.embedded()?.refreshNodes();

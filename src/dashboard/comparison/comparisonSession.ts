@@ -51,10 +51,10 @@ export class ComparisonSession implements ViewSession {
   async poll(): Promise<void> {
     if (this.#selection === null || this.#deps.embedded() === undefined) return;
     this.#sessionMs ??= await this.#fetchSessionTimeout();
-    await this.glance();
+    await this.pollLocal();
   }
 
-  async glance(): Promise<void> {
+  async pollLocal(): Promise<void> {
     const { cluster } = this.#frame;
     const embedded = this.#deps.embedded();
     const [selection, sessionMs] = [this.#selection, this.#sessionMs];

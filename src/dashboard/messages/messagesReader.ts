@@ -58,7 +58,7 @@ export class MessagesReader {
   #problems = new Map<number | null, MessagesProblem>();
   #total = 0;
   #searchedBytes = 0;
-  #reading: Reading | undefined;
+  #activeRead: Reading | undefined;
   /** Identifies the current run. Callbacks of an interrupted run are ignored. */
   #runId = 0;
   #hasStarted = false;
@@ -122,9 +122,9 @@ export class MessagesReader {
   /** Pauses reading until `run` is called. */
   async interrupt(): Promise<void> {
     this.#runId++;
-    const reading = this.#reading;
-    this.#reading = undefined;
-    await reading?.close();
+    const activeRead = this.#activeRead;
+    this.#activeRead = undefined;
+    await activeRead?.close();
   }
 
   /** Stops reading permanently. */
@@ -307,7 +307,7 @@ export class MessagesReader {
     const isCurrent = (): boolean => runId === this.#runId;
     let isEnough = false;
     const options = { ...step, maxBytes: maxResponseBytes, maxPartitionBytes };
-    const reading = await service.read(query.uncommitted ? { ...options, transactions } : options, {
+    const activeRead = await service.read(query.uncommitted ? { ...options, transactions } : options, {
       onRecords: async (records) => {
         if (!isCurrent() || isEnough) return;
         for (const { partition, batch } of records) {
@@ -318,18 +318,18 @@ export class MessagesReader {
         isEnough = !(await pendingAdd);
         this.#problems.delete(null); // Reading has recovered.
         onChange();
-        if (isEnough) void this.#reading?.close(); // Awaiting the close inside this callback would deadlock.
+        if (isEnough) void this.#activeRead?.close(); // Awaiting the close inside this callback would deadlock.
       },
       onError: (error) => isCurrent() && this.#reportError(error),
       onRecovered: () => {
         if (isCurrent() && this.#problems.delete(null)) onChange();
       },
     });
-    if (isCurrent()) this.#reading = reading;
-    if (isEnough || !isCurrent()) await reading.close();
-    await reading.done;
+    if (isCurrent()) this.#activeRead = activeRead;
+    if (isEnough || !isCurrent()) await activeRead.close();
+    await activeRead.done;
     if (!isCurrent()) return 'aborted';
-    this.#reading = undefined;
+    this.#activeRead = undefined;
     if (isEnough) return 'enough';
     // A read that ended early has failed permanently, and has already reported its error.
     if (this.#problems.has(null)) this.#setPhase('failed');

@@ -85,15 +85,15 @@ export const messagesRequest = z.discriminatedUnion('type', [
   request('pauseRecords', { isPaused: z.boolean() }),
   // Shows a record in full and pauses the list. null clears the selection. `all` includes data beyond the
   // first 256 KB.
-  request('selectRecord', { place: z.nullable(position), all: z.boolean() }),
+  request('selectRecord', { position: z.nullable(position), all: z.boolean() }),
   request('cancelRecords', {}),
   // The time range of the histogram. If null, the host picks one.
   request('recordsRange', { range: z.nullable(timeRange) }),
-  request('copyRecord', { place: position, part }),
-  request('resendRecord', { place: position }),
+  request('copyRecord', { position, part }),
+  request('resendRecord', { position }),
   request('exportRecords', {}),
   // Sends a dead letter to the topic in its headers. null = all records that are shown.
-  request('sendBack', { place: z.nullable(position) }),
+  request('sendBack', { position: z.nullable(position) }),
   // Prompts for another schema for the selected record's topic, or opens the current one.
   request(['decodeAs', 'openSchema'], { side }),
   // Loads the schemas again.

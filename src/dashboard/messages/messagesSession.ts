@@ -124,7 +124,7 @@ export class MessagesSession implements ViewSession {
   }
 
   /** Restarts reading if the topic was created, was recreated, or has new partitions. */
-  listed(): void {
+  onMetadataUpdate(): void {
     if (this.#isActive && this.#getTopicIdentity() !== this.#topicIdentity) {
       this.#histogram.reset();
       this.#restart();
@@ -176,7 +176,7 @@ export class MessagesSession implements ViewSession {
       case 'pauseRecords':
         return this.#setPaused(request.isPaused);
       case 'selectRecord':
-        return this.#select(request.place, request.all);
+        return this.#select(request.position, request.all);
       case 'cancelRecords':
         return this.#enqueue(async () => {
           await this.#reader?.cancel();
@@ -185,13 +185,13 @@ export class MessagesSession implements ViewSession {
         this.#histogram.range = request.range;
         return this.poll();
       case 'copyRecord':
-        return await this.#actions.copy(this.#find(request.place), request.part);
+        return await this.#actions.copy(this.#find(request.position), request.part);
       case 'resendRecord':
-        return this.#actions.resend(this.#find(request.place));
+        return this.#actions.resend(this.#find(request.position));
       case 'exportRecords':
         return await this.#actions.export(this.#query.topic, this.#visibleStore.list, this.#selected);
       case 'sendBack':
-        await this.#deadLetters.sendBack(request.place, this.#visibleStore.list, this.#buildState());
+        await this.#deadLetters.sendBack(request.position, this.#visibleStore.list, this.#buildState());
         return this.#postRows();
       case 'decodeAs':
         return (await this.#decoder.choose(this.#selected, request.side)) ? this.#decodeAgain() : undefined;

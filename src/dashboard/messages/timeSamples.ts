@@ -81,7 +81,7 @@ export class TimeSamples {
   async #read(topic: string, partition: number, offset: number, end: number): Promise<number | undefined> {
     let first: StoredRecord | undefined;
     let close = (): void => undefined;
-    const reading = await this.#service.read(
+    const activeRead = await this.#service.read(
       // Kafka returns one batch even if it exceeds the size limits.
       { ranges: [{ topic, partition, offset, until: end }], maxBytes: 1, maxPartitionBytes: 1 },
       {
@@ -92,9 +92,9 @@ export class TimeSamples {
         onError: () => close(),
       },
     );
-    close = () => void reading.close();
+    close = () => void activeRead.close();
     if (first !== undefined) close();
-    await reading.done;
+    await activeRead.done;
     return first?.timestamp;
   }
 }

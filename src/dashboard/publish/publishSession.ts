@@ -119,7 +119,7 @@ export class PublishSession implements ViewSession {
     this.reconnect();
   }
 
-  listed(): void {
+  onMetadataUpdate(): void {
     this.#postDraftInfo();
   }
 

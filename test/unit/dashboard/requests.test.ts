@@ -14,7 +14,7 @@ import { draft } from '../webview/fixtures/story.ts';
 const watch = { group: 'billing', topic: 'a.b' };
 const from = { kind: 'offset', offset: 7 } as const;
 const query = { topic: 'a.b', from, partitions: null, uncommitted: false } as const;
-const place = { partition: 1, offset: 20_149 };
+const position = { partition: 1, offset: 20_149 };
 
 const good: readonly DashboardRequest[] = [
   { type: 'ready', view: 'messages' },
@@ -53,13 +53,13 @@ const good: readonly DashboardRequest[] = [
   { type: 'filterRecords', filter: { text: 'a', mode: 'expression', matchCase: false } },
   { type: 'recordsWindow', first: 99_000, count: 300 },
   { type: 'pauseRecords', isPaused: true },
-  { type: 'selectRecord', place, all: false },
-  { type: 'selectRecord', place: null, all: true },
+  { type: 'selectRecord', position, all: false },
+  { type: 'selectRecord', position: null, all: true },
   { type: 'cancelRecords' },
   { type: 'recordsRange', range: null },
   { type: 'recordsRange', range: { from: 1, until: 2 } },
-  { type: 'copyRecord', place, part: 'kafka' },
-  { type: 'resendRecord', place },
+  { type: 'copyRecord', position, part: 'kafka' },
+  { type: 'resendRecord', position },
   { type: 'exportRecords' },
   { type: 'addColumn', names: ['value', 'items', 0] },
   { type: 'savePageState', page: { view: 'groups', nested: { rows: [1] } } },
@@ -140,7 +140,7 @@ describe('webview requests', () => {
     },
     'a window that is too large': { type: 'recordsWindow', first: 0, count: 100_000 },
     'a reversed time range': { type: 'recordsRange', range: { from: 2, until: 1 } },
-    'a copy without a record': { type: 'copyRecord', place: null, part: 'key' },
+    'a copy without a record': { type: 'copyRecord', position: null, part: 'key' },
     'a name that is too long in UTF-16 code units': { type: 'createTopic', topic: '😀'.repeat(501) },
     'a column outside key, value and headers': { type: 'addColumn', names: ['offset'] },
     'a page state that is a list': { type: 'savePageState', page: [] },

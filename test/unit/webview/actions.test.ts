@@ -300,7 +300,7 @@ describe('what a person does in the panel', () => {
       records.select(1);
       assert.deepEqual(page.last('selectRecord'), {
         type: 'selectRecord',
-        place: { partition: 0, offset: 6 },
+        position: { partition: 0, offset: 6 },
         all: false,
       });
       page.posted = [];
@@ -309,7 +309,7 @@ describe('what a person does in the panel', () => {
       page.hear({ type: 'recordRows', rows: { first: 500, total: 900, items: [row(3)] } });
       assert.deepEqual(page.last('selectRecord'), {
         type: 'selectRecord',
-        place: { partition: 0, offset: 3 },
+        position: { partition: 0, offset: 3 },
         all: false,
       });
     });
@@ -354,14 +354,14 @@ describe('what a person does in the panel', () => {
 
     it('opens a message once its partition is read, and not after something else was to be read', () => {
       const selections = () => page.posted.filter(({ type }) => type === 'selectRecord').length;
-      const place = { partition: 1, offset: 40 };
+      const position = { partition: 1, offset: 40 };
       const hearRead = () =>
         page.hear({ type: 'records', records: { ...recordsState(), query: list.query.value } });
-      openMessage(topicName, place);
+      openMessage(topicName, position);
       assert.equal(selections(), 0);
       hearRead();
-      assert.deepEqual(page.last('selectRecord'), { type: 'selectRecord', place, all: false });
-      openMessage(topicName, place);
+      assert.deepEqual(page.last('selectRecord'), { type: 'selectRecord', position, all: false });
+      openMessage(topicName, position);
       const { query } = list;
       const wanted = query.value;
       records.changeQuery({ from: { kind: 'tail' } });

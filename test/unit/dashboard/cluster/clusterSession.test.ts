@@ -95,7 +95,7 @@ describe('the session of the Cluster view', () => {
     isSilent = true;
     void session.poll();
     events.add([{ type: 'healthy', at: 1 }], []);
-    await session.glance();
+    await session.pollLocal();
     assert.equal(view().brokers.length, 3);
     assert.ok(posted.some((message) => message.type === 'clusterEvents' && message.events.length === 1));
   });
@@ -137,7 +137,7 @@ describe('the session of the Cluster view', () => {
     const billing = { transactionalId: 'billing-1', state: 'open', topics: [] } as const;
     known = reading({ transactions: { at: 1_000, open: [{ ...billing, startedAt: 1_000 }], held: [] } });
     clock = 41_400;
-    await session.glance();
+    await session.pollLocal();
     const told = posted.find(({ type }) => type === 'transactions');
     assert.ok(told?.type === 'transactions');
     assert.deepEqual(told.transactions, { rows: [{ ...billing, seconds: 40 }], unavailableReason: null });

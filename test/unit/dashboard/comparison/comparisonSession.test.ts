@@ -52,7 +52,7 @@ describe('the session of the comparison with ZooKeeper', () => {
     assert.ok(news?.type === 'comparison');
     assert.deepEqual([news.comparison.sessionMs, news.comparison.scenario?.kind], [450, 'fault']);
     await session.receive({ type: 'compare', selection: null });
-    await session.glance();
+    await session.pollLocal();
     assert.equal(posted.length, 1);
   });
 

@@ -128,7 +128,7 @@ describe('the session of the Messages view', () => {
     await read();
     assert.equal(state().schemaProblem, 'unreachable');
     assert.equal(last('recordRows').rows.items[1]?.undecoded?.value, 'unreachable');
-    await send({ type: 'selectRecord', place: place(0), all: false });
+    await send({ type: 'selectRecord', position: place(0), all: false });
     await send({
       type: 'filterRecords',
       filter: { text: 'value.name == "Kim"', mode: 'expression', matchCase: false },
@@ -141,8 +141,8 @@ describe('the session of the Messages view', () => {
       last('recordRows').rows.items.map(({ value }) => value),
       [orderJson],
     );
-    await send({ type: 'copyRecord', place: place(0), part: 'value' });
-    await send({ type: 'resendRecord', place: place(0) });
+    await send({ type: 'copyRecord', position: place(0), part: 'value' });
+    await send({ type: 'resendRecord', position: place(0) });
     assert.deepEqual(copied, [orderJson]);
     assert.equal(last('recordDetail').detail?.value?.decoding?.schema?.name, 'shop.Order');
     const { valueFormat, valueSchema } = last('draft').draft;
@@ -284,7 +284,7 @@ describe('the session of the Messages view', () => {
         [1, 'aborted'],
         [0, null],
       ]);
-      await send({ type: 'selectRecord', place: place(3), all: false });
+      await send({ type: 'selectRecord', position: place(3), all: false });
       assert.equal(state().selected?.uncommitted, 'open');
       pending.outcome = 'committed';
       await session.poll();
@@ -333,7 +333,7 @@ describe('the session of the Messages view', () => {
   it('holds at a selection, counts what is newer, and follows again', async () => {
     await cluster.add([0, 1].map((offset) => record(offset)));
     await read();
-    await send({ type: 'selectRecord', place: place(0), all: false });
+    await send({ type: 'selectRecord', position: place(0), all: false });
     assert.equal(last('recordDetail').detail?.offset, 0);
     await cluster.add([record(2), record(3)]);
     await settled();
@@ -362,7 +362,7 @@ describe('the session of the Messages view', () => {
   it('keeps reading when a page that comes back asks for the same, and tells it all', async () => {
     await cluster.add([record(0)]);
     await read();
-    await send({ type: 'selectRecord', place: place(0), all: false });
+    await send({ type: 'selectRecord', position: place(0), all: false });
     const [reading] = cluster.readings;
     said.length = 0;
     await send({ type: 'readRecords', query: state0() });
@@ -385,7 +385,7 @@ describe('the session of the Messages view', () => {
     cluster.topics.set('missing', [0]);
     await cluster.add([record(0, { topic: 'missing' })]);
     frame.cluster = await cluster.connection.service.metadata();
-    session.listed();
+    session.onMetadataUpdate();
     await settled();
     assert.deepEqual([state().phase, rows()], ['live', [0]]);
   });
@@ -398,7 +398,7 @@ describe('the session of the Messages view', () => {
     cluster.topics.set('missing', [0]);
     await cluster.add([record(0, { topic: 'missing' })]);
     frame.cluster = await cluster.connection.service.metadata();
-    session.listed();
+    session.onMetadataUpdate();
     await settled();
     assert.deepEqual([state().phase, rows(), state().query.from.kind], ['live', [0], 'latest']);
   });
@@ -436,7 +436,7 @@ describe('the session of the Messages view', () => {
     await session.reconnect();
     await settled();
     assert.deepEqual(rows(), [0]);
-    session.listed();
+    session.onMetadataUpdate();
     await settled();
     assert.deepEqual([state().phase, state().problems, rows()], ['live', [], [0]]);
   });
@@ -455,17 +455,17 @@ describe('the session of the Messages view', () => {
   it('copies, fills the form, and offers what there is to export', async () => {
     await cluster.add([record(0, { value: '{}' }), record(1, { value: new Uint8Array([0]) })]);
     await read();
-    await send({ type: 'copyRecord', place: place(0), part: 'key' });
-    await send({ type: 'copyRecord', place: place(0), part: 'kafka' });
+    await send({ type: 'copyRecord', position: place(0), part: 'key' });
+    await send({ type: 'copyRecord', position: place(0), part: 'kafka' });
     assert.equal(copied[0], 'order-0');
-    await send({ type: 'copyRecord', place: place(1), part: 'value' });
+    await send({ type: 'copyRecord', position: place(1), part: 'value' });
     assert.equal(copied[2], '00');
     assert.match(copied[1] ?? '', /^PRODUCER\ntopic: orders\nkey: order-0\n\{\}\n###/);
-    await send({ type: 'resendRecord', place: place(0) });
+    await send({ type: 'resendRecord', position: place(0) });
     assert.equal(last('draft').draft.key, 'order-0');
-    await send({ type: 'resendRecord', place: place(1) });
+    await send({ type: 'resendRecord', position: place(1) });
     assert.equal(last('draft').draft.valueFormat, 'string(base64)');
-    await send({ type: 'copyRecord', place: place(9), part: 'key' });
+    await send({ type: 'copyRecord', position: place(9), part: 'key' });
     assert.deepEqual(last('recordsResult').result, { kind: 'gone' });
     await send({ type: 'exportRecords' });
     assert.deepEqual([offered[0]?.topic, offered[0]?.all, offered[0]?.shown], ['orders', 2, 2]);

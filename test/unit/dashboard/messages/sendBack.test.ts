@@ -102,7 +102,7 @@ describe('sending dead letters back', () => {
   afterEach(() => session.close());
 
   const press = (offset?: number) =>
-    session.receive({ type: 'sendBack', place: offset === undefined ? null : { partition: 0, offset } });
+    session.receive({ type: 'sendBack', position: offset === undefined ? null : { partition: 0, offset } });
 
   /** Offsets of those that are marked. */
   function marked(): readonly number[] {
