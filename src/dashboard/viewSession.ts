@@ -62,12 +62,15 @@ export interface ViewSession {
   sendInitialState?(): void;
   /** Called when the connection has changed or closed. */
   reconnect?(): Promise<void> | void;
-  /** The lists of topics and groups were read. */
+  /** Called after the topics and groups were fetched. */
   onMetadataUpdate?(): void;
-  /** Once a second while the panel is visible and there is a connection. */
+  /** Called once a second while the dashboard is visible and connected. */
   poll?(): Promise<void>;
-  /** Once a second while the panel is visible, however long the cluster takes to answer: asks no broker. */
+  /**
+   * Called once a second while the dashboard is visible, even if the cluster is slow to respond. It must not
+   * send Kafka requests.
+   */
   pollLocal?(): Promise<void>;
-  /** The extension ends; a panel that is closed is hidden. */
+  /** Called when the extension shuts down. Closing the dashboard only counts as hiding it. */
   close?(): Promise<void>;
 }
