@@ -31,7 +31,7 @@ import { timeZoneOptions } from '../common/timeZone.ts';
 import type { TopicNaming } from '../naming/topicNaming.ts';
 import { type RowHandle, TreePane } from './treePane.ts';
 
-const noAclsLoaded = { of: undefined, known: undefined };
+const noAclsLoaded = { connection: undefined, result: undefined };
 const viewId = 'eddy.explorer';
 const groupsViewId = 'eddy.groups';
 const showInternalKey = 'eddy.explorer.showInternal';

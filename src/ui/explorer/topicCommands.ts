@@ -22,7 +22,7 @@ export interface TopicCommandDependencies {
   readonly clusters: ClusterAccess;
   readonly explorer: Explorer;
   /** Is notified of the topics that these commands delete. */
-  readonly recreationNotice: Pick<TopicRecreationNotice, 'deleted'>;
+  readonly recreationNotice: Pick<TopicRecreationNotice, 'trackDeletion'>;
   /** Returns the current rules for new topic names. */
   nameRules(): Omit<NameRules, 'existing'>;
 }

@@ -45,7 +45,7 @@ export class SchemaDocuments implements vscode.TextDocumentContentProvider, vsco
    */
   async compare(registry: RegistryAdmin, place: SubjectPlace, other: 'previous' | 'selected'): Promise<void> {
     const { subject } = place;
-    const all = (await registry.versions(subject)).toSorted((one, next) => next - one);
+    const all = (await registry.versions(subject)).toSorted((a, b) => b - a);
     const version = place.version ?? all[0] ?? 0;
     const others = all.filter((one) => (other === 'previous' ? one < version : one !== version));
     if (others.length === 0)
