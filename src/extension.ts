@@ -118,7 +118,7 @@ export function activate(context: vscode.ExtensionContext): void {
       watch: explorer.registry,
       topics,
       conventions,
-      memory: workspaceState,
+      workspaceState,
     }),
     ...registerSubjectCommands(context, clusters, explorer.registry),
     ...topicCommands({ clusters, explorer, recreationNotice, nameRules: () => naming.rules() }),

@@ -19,7 +19,7 @@ export interface WatchedCluster {
   /** Set while it is one that others use, too. */
   readonly remote: object | undefined;
   /** Set while it is the embedded one. */
-  readonly own: { readonly nodes: readonly NodeStatus[] } | undefined;
+  readonly embedded: { readonly nodes: readonly NodeStatus[] } | undefined;
   onDidChange(listener: () => void): Disposable;
   /** The embedded one has started or ended, or one of its nodes has. */
   onDidChangeStatus(listener: () => void): Disposable;
@@ -194,7 +194,7 @@ export class LiveCluster {
   }
 
   #tell(): void {
-    const { nodes } = this.#clusters.own ?? {};
+    const { nodes } = this.#clusters.embedded ?? {};
     const cluster = this.#told && withoutDeadBrokers(this.#told.cluster, nodes ?? []);
     this.#cluster = cluster;
     this.#reading = cluster &&

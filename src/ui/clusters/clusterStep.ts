@@ -28,20 +28,20 @@ export function applyToDraft<Value>(
 interface TextStepOptions {
   readonly prompt: string;
   isNeeded(draft: ClusterDraft): boolean;
-  problem?(text: string): string | undefined;
+  validate?(text: string): string | undefined;
 }
 
 /** A text step for an optional field. Empty input removes the field. */
 export function optionalStep(
   field: 'tokenEndpoint' | 'clientId' | 'scope',
-  { prompt, isNeeded, problem }: TextStepOptions,
+  { prompt, isNeeded, validate }: TextStepOptions,
 ): ClusterStep {
   return {
     isNeeded,
     run: async (draft, position) => {
       const value = draft.saved[field] ?? '';
       const result = await promptText(
-        { prompt, value, ...(problem === undefined ? {} : { problem }) },
+        { prompt, value, ...(validate === undefined ? {} : { validate }) },
         position,
       );
       return applyToDraft(draft, result, (text) => ({ [field]: text === '' ? undefined : text }));
@@ -77,10 +77,7 @@ export function secretStep(
     const requiredMessage = l10n.t('Required to log in.');
     const validate = (text: string) =>
       normalizeSecret(field, text) === '' && !mayBeEmpty ? requiredMessage : undefined;
-    const result = await promptText(
-      { prompt: labels.prompt, password: true, value, problem: validate },
-      position,
-    );
+    const result = await promptText({ prompt: labels.prompt, password: true, value, validate }, position);
     if (result.kind === 'back' && question.kind === 'choice') return await run(draft, position);
     if (result.kind !== 'next') return result;
     const secrets = withSecret(draft.secrets, field, normalizeSecret(field, result.value));

@@ -58,7 +58,7 @@ function serversStep(l10n: Localizer): ClusterStep {
           prompt: l10n.t('Bootstrap servers: one or more host:port addresses, separated by commas'),
           placeholder: 'kafka-1.example.com:9092,kafka-2.example.com:9092',
           value: draft.saved.bootstrapServers.join(','),
-          problem: (text) =>
+          validate: (text) =>
             parseServers(text) === undefined
               ? l10n.t('Enter each server as host:port, for example localhost:9092.')
               : undefined,
@@ -76,13 +76,9 @@ function nameStep(l10n: Localizer): ClusterStep {
       const value = draft.saved.name === '' ? (draft.saved.bootstrapServers[0] ?? '') : draft.saved.name;
       const prompt = l10n.t('Display name of the cluster');
       const validate = (text: string) => (text === '' ? l10n.t('Enter a name.') : undefined);
-      return applyToDraft(
-        draft,
-        await promptText({ prompt, value, problem: validate }, position),
-        (name) => ({
-          name,
-        }),
-      );
+      return applyToDraft(draft, await promptText({ prompt, value, validate }, position), (name) => ({
+        name,
+      }));
     },
   };
 }

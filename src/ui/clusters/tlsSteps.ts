@@ -64,7 +64,7 @@ function serverNameStep(isNeeded: (draft: ClusterDraft) => boolean, l10n: Locali
     const requiredMessage = l10n.t('Enter a name.');
     const validate = (text: string) => (text === '' ? requiredMessage : undefined);
     const prompt = l10n.t('Name in the certificate, for example kafka.example.com');
-    const name = await promptText({ prompt, value: serverName ?? '', problem: validate }, position);
+    const name = await promptText({ prompt, value: serverName ?? '', validate }, position);
     if (name.kind === 'back') return await run(draft, position);
     return applyToDraft(draft, name, (text) => ({ serverName: text, anyName: undefined }));
   };

@@ -1,10 +1,10 @@
 /** The Find in Code command, which finds the files that refer to a topic. */
 import * as vscode from 'vscode';
-import { type NamedPlace, type NameSources, placesInSource } from '../naming/places.ts';
+import { type NameSources, occurrencesInSourceFile, type TopicOccurrence } from '../naming/places.ts';
 import { scanWithProgress } from '../naming/scanWithProgress.ts';
 
 interface LocationItem extends vscode.QuickPickItem {
-  readonly location: NamedPlace;
+  readonly location: TopicOccurrence;
 }
 
 /** Opens the reference if there is only one. Otherwise, shows a quick pick that previews each reference. */
@@ -14,8 +14,8 @@ export async function findInCode(sources: NameSources, topic: string): Promise<v
     if (!(await scanWithProgress(sources.names, folder))) return;
   }
   const locations = folders
-    .flatMap((folder) => sources.names.filesOf(folder))
-    .flatMap(({ uri }) => placesInSource(uri, sources))
+    .flatMap((folder) => sources.names.filesIn(folder))
+    .flatMap(({ uri }) => occurrencesInSourceFile(uri, sources))
     .filter(({ name }) => name === topic);
   const [first] = locations;
   if (first === undefined) {
@@ -26,7 +26,7 @@ export async function findInCode(sources: NameSources, topic: string): Promise<v
   else await pickLocation(topic, locations);
 }
 
-async function pickLocation(topic: string, locations: readonly NamedPlace[]): Promise<void> {
+async function pickLocation(topic: string, locations: readonly TopicOccurrence[]): Promise<void> {
   const picker = vscode.window.createQuickPick<LocationItem>();
   picker.title = vscode.l10n.t('{0} in Code', topic);
   picker.placeholder = vscode.l10n.t('{0} references. Use the arrow keys to preview them.', locations.length);
@@ -52,7 +52,7 @@ async function pickLocation(topic: string, locations: readonly NamedPlace[]): Pr
   picker.show();
 }
 
-async function openLocation({ uri, range }: NamedPlace, preserveFocus: boolean): Promise<void> {
+async function openLocation({ uri, range }: TopicOccurrence, preserveFocus: boolean): Promise<void> {
   await vscode.window.showTextDocument(uri, {
     selection: range,
     preview: true,

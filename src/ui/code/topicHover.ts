@@ -11,7 +11,7 @@ import { topicGroupText } from '../../sidebar/topicItems.ts';
 import { type TopicSummary, topicSizeText } from '../../sidebar/topicSummary.ts';
 import { isKafkaFile } from '../common/blocks.ts';
 import { timeZoneOptions } from '../common/timeZone.ts';
-import { type NamedPlace, type NameSources, placesIn } from '../naming/places.ts';
+import { type NameSources, occurrencesInDocument, type TopicOccurrence } from '../naming/places.ts';
 import type { TopicWatch } from './topicWatch.ts';
 
 export class TopicHover implements vscode.HoverProvider {
@@ -27,7 +27,9 @@ export class TopicHover implements vscode.HoverProvider {
   provideHover(document: vscode.TextDocument, position: vscode.Position): vscode.Hover | undefined {
     // `.kafka` files have their own hover, which uses the cluster of each block.
     if (isKafkaFile(document)) return undefined;
-    const reference = placesIn(document, this.#sources).find(({ range }) => range.contains(position));
+    const reference = occurrencesInDocument(document, this.#sources).find(({ range }) =>
+      range.contains(position),
+    );
     if (reference === undefined) return undefined;
     const { cluster } = this.#watch;
     const summary = this.#watch.getSummary(reference.name);
@@ -40,7 +42,7 @@ export class TopicHover implements vscode.HoverProvider {
     return texts.length === 0 ? undefined : new vscode.Hover(texts, reference.range);
   }
 
-  #originText(topic: string, { name, path }: NonNullable<NamedPlace['through']>): vscode.MarkdownString {
+  #originText(topic: string, { name, path }: NonNullable<TopicOccurrence['through']>): vscode.MarkdownString {
     const file = path.slice(path.lastIndexOf('/') + 1);
     const text = this.#l10n.t('Topic {0}, found through {1} in {2}', topic, name, file);
     return new vscode.MarkdownString().appendText(text);

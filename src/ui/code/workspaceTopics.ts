@@ -44,7 +44,7 @@ export class WorkspaceTopics implements vscode.Disposable {
   constructor(sources: NameSources, explorer: ViewVisibility) {
     this.#sources = sources;
     const startScan = () => {
-      if (explorer.isVisible) sources.names.begin();
+      if (explorer.isVisible) sources.names.startScan();
     };
     const render = () => this.#render();
     this.#disposables.addAll(
@@ -68,7 +68,7 @@ export class WorkspaceTopics implements vscode.Disposable {
     for (const folder of vscode.workspace.workspaceFolders ?? []) {
       if (!(await scanWithProgress(names, folder))) return;
     }
-    const topics = serviceTopics(names.topicPlaces);
+    const topics = serviceTopics(names.topicReferences);
     if (topics.length === 0) {
       const text = vscode.l10n.t('No topic names were found in this workspace.');
       void vscode.window.showInformationMessage(text);
@@ -80,11 +80,11 @@ export class WorkspaceTopics implements vscode.Disposable {
 
   #render(): void {
     const { names, topics } = this.#sources;
-    void vscode.commands.executeCommand('setContext', `${viewId}.exist`, names.haveTopics);
+    void vscode.commands.executeCommand('setContext', `${viewId}.exist`, names.hasTopics);
     // The names change after every typing pause, so skip rendering while the view is hidden.
     if (!this.#pane.view.visible) return;
     const onCluster = new Set(topics.current);
-    const rows = workspaceTopicsTree(names.topicPlaces, (topic) => onCluster.has(topic), this.#l10n);
+    const rows = workspaceTopicsTree(names.topicReferences, (topic) => onCluster.has(topic), this.#l10n);
     this.#pane.show(rows);
     const count = rows.filter(({ target }) => target.topic !== undefined).length;
     this.#pane.view.description = count === 0 ? '' : this.#l10n.count(count);

@@ -67,14 +67,14 @@ export interface TextPromptOptions {
    * Returns the range of the first placeholder that the user must replace. The range is selected, and the
    * input is not accepted until it is replaced.
    */
-  gap?(text: string): { readonly start: number; readonly end: number } | undefined;
+  findPlaceholder?(text: string): { readonly start: number; readonly end: number } | undefined;
   /** Returns an error message, or undefined if the text is valid. */
-  problem?(text: string): string | undefined;
+  validate?(text: string): string | undefined;
   /**
    * A slower check, such as a request to the cluster, that runs after `validate` passes. If it returns a
    * message, the input stays open with its text.
    */
-  refusal?(text: string): Promise<string | undefined>;
+  validateAsync?(text: string): Promise<string | undefined>;
 }
 
 export function promptText(options: TextPromptOptions, position: StepPosition): Promise<StepResult<string>> {
@@ -84,28 +84,28 @@ export function promptText(options: TextPromptOptions, position: StepPosition): 
   input.value = options.value;
   input.placeholder = options.placeholder;
   input.password = options.password ?? false;
-  const selectGap = (): boolean => {
-    const gap = options.gap?.(input.value);
-    if (gap !== undefined) input.valueSelection = [gap.start, gap.end];
-    return gap !== undefined;
+  const selectPlaceholder = (): boolean => {
+    const range = options.findPlaceholder?.(input.value);
+    if (range !== undefined) input.valueSelection = [range.start, range.end];
+    return range !== undefined;
   };
-  selectGap();
+  selectPlaceholder();
   return showInput(input, (resolve) => {
     input.onDidChangeValue(() => {
       input.validationMessage = undefined;
     });
     input.onDidAccept(async () => {
-      if (selectGap()) return;
+      if (selectPlaceholder()) return;
       const value = input.password ? input.value : input.value.trim();
-      const problem = options.problem?.(value);
-      input.validationMessage = problem;
-      if (problem !== undefined) return;
-      if (options.refusal !== undefined) {
+      const error = options.validate?.(value);
+      input.validationMessage = error;
+      if (error !== undefined) return;
+      if (options.validateAsync !== undefined) {
         [input.busy, input.enabled] = [true, false];
-        const refusal = await options.refusal(value);
+        const asyncError = await options.validateAsync(value);
         [input.busy, input.enabled] = [false, true];
-        input.validationMessage = refusal;
-        if (refusal !== undefined) return;
+        input.validationMessage = asyncError;
+        if (asyncError !== undefined) return;
       }
       resolve({ kind: 'next', value });
     });

@@ -28,7 +28,7 @@ import { readClusterSettings } from '../clusters/settings.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { showsUtc } from '../common/timeZone.ts';
-import { openSchemaOf, register, workspaceEncoder } from '../schemas/encoders.ts';
+import { loadWorkspaceEncoder, openEncoderSchema, registerSchema } from '../schemas/encoders.ts';
 import { chooseExport } from './exportDialog.ts';
 import { renderWebviewHtml } from './html.ts';
 import { pickColumn } from './pickColumn.ts';
@@ -219,10 +219,10 @@ function createSession(
     problemText: (problem) => problemText(problem, vscode.l10n),
     formSchemas: {
       l10n: vscode.l10n,
-      load: workspaceEncoder,
+      load: loadWorkspaceEncoder,
       pick: pickSchema,
-      open: openSchemaOf,
-      register,
+      open: openEncoderSchema,
+      register: registerSchema,
     },
     noProducerText: vscode.l10n.t('The clipboard does not contain a PRODUCER block.'),
     readClipboard: async () => await vscode.env.clipboard.readText(),

@@ -10,7 +10,7 @@ import type { RegistryService } from '../../client/schemas/registryService.ts';
 import { SchemaCache } from '../../client/schemas/schemaCache.ts';
 import { choicesPath, type SchemaChoice } from '../../client/schemas/topicChoices.ts';
 import type { Side } from '../../schema/wire.ts';
-import { browseForFile, findSchemaFiles, pickMessage } from '../schemaFiles/questions.ts';
+import { browseForFile, findSchemaFiles, pickMessageType } from '../schemaFiles/questions.ts';
 
 interface DecodingOptions {
   readonly topic: string;
@@ -143,7 +143,7 @@ async function withMessageType(
   choice: SchemaChoice,
   messages: readonly string[],
 ): Promise<DecodingSelection | undefined> {
-  const message = await pickMessage(messages);
+  const message = await pickMessageType(messages);
   return message === undefined ? undefined : { ...choice, message };
 }
 

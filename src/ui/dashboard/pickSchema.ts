@@ -8,8 +8,8 @@ import { RegistryError, type RegistryService } from '../../client/schemas/regist
 import type { SchemaFormat } from '../../kafkaFile/schemaFormat.ts';
 import type { SchemaOrigin } from '../../schema/origin.ts';
 import type { Side } from '../../schema/wire.ts';
-import { pickFile, pickMessage } from '../schemaFiles/questions.ts';
-import { folderOf, workspaceEncoder } from '../schemas/encoders.ts';
+import { pickMessageType, pickSchemaFile } from '../schemaFiles/questions.ts';
+import { getBaseFolder, loadWorkspaceEncoder } from '../schemas/encoders.ts';
 
 interface SchemaItem extends vscode.QuickPickItem {
   /** Runs the remaining prompts for this item. */
@@ -23,7 +23,7 @@ export async function pickSchema(
 ): Promise<Omit<SchemaFormat, 'name'> | undefined> {
   const origin = await (registry === undefined ? pickLocal(false) : pickOrigin(`${topic}-${side}`, registry));
   if (origin === undefined) return undefined;
-  const loaded = await workspaceEncoder(
+  const loaded = await loadWorkspaceEncoder(
     { topic, side, origin, kind: undefined, message: undefined },
     registry,
   );
@@ -31,7 +31,7 @@ export async function pickSchema(
   if (encoder === undefined) return void vscode.window.showErrorMessage(loaded.failure?.message ?? '');
   const { kind, messages } = encoder;
   if (messages.length < 2) return { kind, origin, message: undefined };
-  const message = await pickMessage(messages);
+  const message = await pickMessageType(messages);
   return message === undefined ? undefined : { kind, origin, message };
 }
 
@@ -77,7 +77,7 @@ async function pickVersion(subject: string, registry: RegistryService): Promise<
 }
 
 async function pickLocal(hasRegistry: boolean): Promise<SchemaOrigin | undefined> {
-  const file = await pickFile();
+  const file = await pickSchemaFile();
   if (file === undefined) return undefined;
   const path = toRelativePath(file);
   if (!hasRegistry) return { type: 'file', path };
@@ -101,5 +101,5 @@ async function pickLocal(hasRegistry: boolean): Promise<SchemaOrigin | undefined
 
 /** Returns a relative path with forward slashes, as `.kafka` files use on every platform. */
 function toRelativePath(file: vscode.Uri): string {
-  return relative(folderOf(), file.fsPath).replaceAll(sep, '/');
+  return relative(getBaseFolder(), file.fsPath).replaceAll(sep, '/');
 }

@@ -23,7 +23,7 @@ import { type OpenBlock, openBlock } from '../common/openBlock.ts';
 import { readWorkspaceSchemaChoices } from '../common/schemaChoices.ts';
 import { showsUtc } from '../common/timeZone.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
-import { fileAccessOf } from '../schemas/encoders.ts';
+import { getFileAccess } from '../schemas/encoders.ts';
 import type { ConsumerOutput, ConsumerOutputs } from './consumerOutput.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 import type { WorkspaceEnvironments } from './environments.ts';
@@ -291,6 +291,6 @@ function consumerDecoder(
   workspaceChoices: TopicChoices,
   registry: RegistryService | undefined,
 ): RecordDecoder {
-  const choices = consumerChoices(plan, { ...fileAccessOf(file), choices: workspaceChoices });
+  const choices = consumerChoices(plan, { ...getFileAccess(file), choices: workspaceChoices });
   return new RecordDecoder({ registry, l10n: vscode.l10n, choices, skipsLarge: true });
 }

@@ -101,7 +101,7 @@ export class KafkaFileDiagnostics implements vscode.CodeActionProvider, vscode.D
 
   #unknownTopicDiagnostics(document: vscode.TextDocument, file: KafkaFile): readonly vscode.Diagnostic[] {
     const { topics } = this.#dependencies;
-    if (!topics.known) {
+    if (!topics.isLoaded) {
       return [];
     }
     const profile = this.#dependencies.clusters.current?.service.profile;

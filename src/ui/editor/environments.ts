@@ -28,7 +28,7 @@ import { insistsOnAnother } from '../../run/preconditions.ts';
 import { newVariables } from '../../run/variables.ts';
 import { parseDocument } from '../common/blocks.ts';
 import type { OpenBlock } from '../common/openBlock.ts';
-import { fileAccessOf } from '../schemas/encoders.ts';
+import { getFileAccess } from '../schemas/encoders.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 
 export type ClusterName = Pick<ClusterProfile, 'id' | 'name'>;
@@ -70,7 +70,7 @@ export class WorkspaceEnvironments implements vscode.Disposable {
 
   /** Reads the environment from disk. The values of secrets are not included. */
   async load(document: vscode.Uri, cluster = this.#selectedCluster()): Promise<ClusterEnvironment> {
-    const { folder, root, l10n } = fileAccessOf(document);
+    const { folder, root, l10n } = getFileAccess(document);
     const environments = await readEnvironments(folder, l10n, root);
     return { ...environments, ...environmentOf(environments, cluster.name, cluster.id), cluster };
   }

@@ -15,7 +15,7 @@ import { runCommand } from '../commands/runCommand.ts';
 import { type OpenBlock, revealProblem } from '../common/openBlock.ts';
 import type { Conventions } from '../naming/conventions.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
-import { registerCommand, registerTitle } from '../schemas/encoders.ts';
+import { registerSchemaCommand, registerSchemaTitle } from '../schemas/encoders.ts';
 
 export class FailureNotifier {
   readonly #clusters: ClusterAccess;
@@ -79,9 +79,9 @@ export class FailureNotifier {
    * block.
    */
   async showSchemaFailure({ message, toRegister }: EncoderFailure): Promise<void> {
-    const actions = toRegister === undefined ? [] : [registerTitle(toRegister)];
+    const actions = toRegister === undefined ? [] : [registerSchemaTitle(toRegister)];
     if (await vscode.window.showErrorMessage(message, ...actions))
-      await runCommand(registerCommand, toRegister);
+      await runCommand(registerSchemaCommand, toRegister);
   }
 
   /**
@@ -94,7 +94,7 @@ export class FailureNotifier {
       return false;
     }
     await this.#topics.refresh(true);
-    const nameError = this.#conventions.refusalOf(name, this.#topics.current);
+    const nameError = this.#conventions.validateNewName(name, this.#topics.current);
     if (nameError !== undefined) {
       await vscode.window.showErrorMessage(nameError);
       return false;

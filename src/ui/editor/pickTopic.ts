@@ -28,7 +28,7 @@ export async function pickTopic(
   const picked = await showPicker(topics, conventions, title);
   if (picked === undefined || findPlaceholder(picked.topic) === undefined) return picked;
   const result = await completeName(picked.topic, { title, step: 1, total: 1 }, (name) =>
-    conventions.refusalOf(name, topics.current),
+    conventions.validateNewName(name, topics.current),
   );
   if (result.kind !== 'next') return undefined;
   return { topic: result.value, isNew: !topics.current.includes(result.value) };
@@ -86,7 +86,7 @@ function newItems(name: string, topics: KnownTopics, conventions: Conventions): 
     return [];
   }
   const findings = conventions.check(name, topics.current);
-  const nameError = conventions.refusalOf(name, topics.current);
+  const nameError = conventions.validateNewName(name, topics.current);
   const [finding] = findings;
   const detail = nameError ?? (finding === undefined ? undefined : findingText(finding));
   const typedItem: TopicItem = {

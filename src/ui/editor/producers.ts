@@ -31,7 +31,7 @@ import { type OpenBlock, openBlock, revealProblem } from '../common/openBlock.ts
 import { createCountReporter, withDelayedProgress } from '../common/progress.ts';
 import { showsUtc, timeZoneOptions } from '../common/timeZone.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
-import { producingContext } from '../schemas/encoders.ts';
+import { createProducingContext } from '../schemas/encoders.ts';
 import type { ConsumerOutput, ConsumerOutputs } from './consumerOutput.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
 import type { WorkspaceEnvironments } from './environments.ts';
@@ -237,7 +237,7 @@ export class Producers implements vscode.Disposable {
     const loading = prepareProducer(
       located.block,
       scope,
-      await producingContext(connection, located.document.uri),
+      await createProducingContext(connection, located.document.uri),
     );
     vscode.window.setStatusBarMessage(`$(sync~spin) ${vscode.l10n.t('Publishing…')}`, loading);
     const ready = await loading;
@@ -261,7 +261,7 @@ export class Producers implements vscode.Disposable {
       await vscode.window.showErrorMessage(partitionError);
       return false;
     }
-    if (topic === undefined && this.#topics.known && this.#autoCreatesTopics() === false) {
+    if (topic === undefined && this.#topics.isLoaded && this.#autoCreatesTopics() === false) {
       await this.#failures.show(unknownTopic(name, vscode.l10n), name, retry);
       return false;
     }

@@ -8,7 +8,7 @@ import { resolve } from 'node:path';
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
 import { readRowFile } from '../../run/rowFile.ts';
-import { fileAccessOf } from '../schemas/encoders.ts';
+import { getFileAccess } from '../schemas/encoders.ts';
 
 type RowSummary =
   | { readonly count: number; readonly columns: readonly string[] }
@@ -35,7 +35,7 @@ export class RowFileCache implements vscode.Disposable {
 
   /** @param path The path as written in the document. */
   async getSummary(document: vscode.Uri, path: string): Promise<RowSummary> {
-    const access = fileAccessOf(document);
+    const access = getFileAccess(document);
     const absolutePath = resolve(access.folder, path);
     const stats = await stat(absolutePath).catch(() => undefined);
     const stamp = [stats?.mtimeMs, stats?.size, access.root].join();

@@ -23,12 +23,12 @@ import { isKafkaFile, languageId, parseDocument } from '../common/blocks.ts';
 import { DocumentWatch } from '../common/documentWatch.ts';
 import { spanToRange } from '../common/openBlock.ts';
 import {
-  folderOf,
-  openSchemaOf,
-  register,
-  registerCommand,
-  registerTitle,
-  workspaceEncoder,
+  getBaseFolder,
+  loadWorkspaceEncoder,
+  openEncoderSchema,
+  registerSchema,
+  registerSchemaCommand,
+  registerSchemaTitle,
 } from '../schemas/encoders.ts';
 import { openSchema } from '../schemas/openSchema.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
@@ -59,7 +59,7 @@ export class SchemaChecks
   readonly #latestChecks = new WeakMap<vscode.TextDocument, symbol>();
   readonly #disposables = new DisposableStore();
 
-  readonly commands: Required<Pick<Handlers, typeof registerCommand | typeof openCommand>>;
+  readonly commands: Required<Pick<Handlers, typeof registerSchemaCommand | typeof openCommand>>;
 
   constructor(dependencies: KafkaFileDependencies, owner: LensOwner) {
     this.#dependencies = dependencies;
@@ -74,7 +74,7 @@ export class SchemaChecks
       watch.checkAll();
     };
     this.commands = {
-      [registerCommand]: (schema) => register(schema as ToRegister).finally(recheckAll),
+      [registerSchemaCommand]: (schema) => registerSchema(schema as ToRegister).finally(recheckAll),
       [openCommand]: (start, side) => this.#open(start, side),
     };
     const language = { language: languageId };
@@ -138,10 +138,10 @@ export class SchemaChecks
     const { origin } = use.format;
     // Open a schema file without loading it, so that the link also works if the file has errors.
     if (origin.type !== 'subject')
-      return await openSchema({ file: resolve(folderOf(document.uri), origin.path) });
+      return await openSchema({ file: resolve(getBaseFolder(document.uri), origin.path) });
     if ((await this.#dependencies.clusters.ensureConnection()) === undefined) return;
     const { encoder, failure } = await this.#load(document, entry, use, Date.now());
-    if (encoder !== undefined) await openSchemaOf(encoder);
+    if (encoder !== undefined) await openEncoderSchema(encoder);
     else if (failure !== undefined) void vscode.window.showErrorMessage(failure.message);
   }
 
@@ -193,7 +193,7 @@ export class SchemaChecks
     const registry = this.#connection(document, entry)?.registry;
     const request = { ...use.format, topic: use.topic, side: use.side };
     const key = [request, registry?.url, uri.toString()];
-    const loaded = await this.#encoderCache.get(key, now, () => workspaceEncoder(request, registry, uri));
+    const loaded = await this.#encoderCache.get(key, now, () => loadWorkspaceEncoder(request, registry, uri));
     return { entry, use, failure: loaded.failure, encoder: loaded.failure ? loaded.local : loaded.encoder };
   }
 
@@ -261,9 +261,9 @@ function toDiagnostics(
 
 function registerActions({ failure }: LoadedSchemaUse): readonly vscode.CodeAction[] {
   if (failure?.toRegister === undefined) return [];
-  const title = registerTitle(failure.toRegister);
+  const title = registerSchemaTitle(failure.toRegister);
   const action = new vscode.CodeAction(title, vscode.CodeActionKind.QuickFix);
-  action.command = { title, command: registerCommand, arguments: [failure.toRegister] };
+  action.command = { title, command: registerSchemaCommand, arguments: [failure.toRegister] };
   return [action];
 }
 

@@ -9,7 +9,7 @@ import { environmentsPath } from '../../run/environments.ts';
 import type { Handlers } from '../commands/register.ts';
 import { parseDocument } from '../common/blocks.ts';
 import { spanToRange } from '../common/openBlock.ts';
-import { folderOf } from '../schemas/encoders.ts';
+import { getBaseFolder } from '../schemas/encoders.ts';
 import type { WorkspaceEnvironments } from './environments.ts';
 import { fileVariables, type VariableListItem } from './fileVariables.ts';
 
@@ -50,7 +50,7 @@ function originText(origin: VariableListItem['origin']): string {
 
 async function editEnvironments(uri: vscode.Uri, environments: WorkspaceEnvironments): Promise<void> {
   const { path, cluster } = await environments.load(uri);
-  const folder = vscode.workspace.getWorkspaceFolder(uri)?.uri.fsPath ?? folderOf(uri);
+  const folder = vscode.workspace.getWorkspaceFolder(uri)?.uri.fsPath ?? getBaseFolder(uri);
   const file = vscode.Uri.file(path ?? join(folder, environmentsPath));
   if (path === undefined) {
     const initialContent = { $shared: {}, [cluster.id === 'embedded' ? cluster.id : cluster.name]: {} };

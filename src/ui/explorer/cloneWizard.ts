@@ -83,7 +83,7 @@ async function promptForName(
         messagesText(messages, l10n),
       ),
       value: isSameCluster ? `${topic}.copy` : topic,
-      problem: (text) =>
+      validate: (text) =>
         text === '' || existing.has(text) ? l10n.t('Enter a topic name that does not exist yet.') : undefined,
     },
     { title: l10n.t('Clone {0}', topic), step: isSameCluster ? 1 : 2, total: isSameCluster ? 1 : 2 },

@@ -89,11 +89,11 @@ function configsStep({ l10n, validateOnCluster }: CreateTopicOptions): WizardSte
           prompt: l10n.t('Topic configs to change. Leave it empty to use the defaults.'),
           placeholder: 'cleanup.policy=compact, retention.ms=3600000',
           value: formatConfigs(topic.configs ?? {}),
-          problem: (text) =>
+          validate: (text) =>
             parseConfigs(text) === undefined
               ? l10n.t('Enter configs as name=value, separated by commas.')
               : undefined,
-          refusal: (text) => validateOnCluster({ ...topic, configs: parseConfigs(text) ?? {} }),
+          validateAsync: (text) => validateOnCluster({ ...topic, configs: parseConfigs(text) ?? {} }),
         },
         position,
       );
@@ -164,8 +164,5 @@ async function promptNumber(
     /^\d+$/.test(text) && Number(text) >= 1 && Number(text) <= max
       ? undefined
       : l10n.t('Enter a whole number from 1 to {0}.', max);
-  return mapStepResult(
-    await promptText({ prompt, value: String(value), problem: validate }, position),
-    Number,
-  );
+  return mapStepResult(await promptText({ prompt, value: String(value), validate }, position), Number);
 }

@@ -123,10 +123,7 @@ async function promptForValue(
   const result =
     entry.type === 'boolean'
       ? await promptChoice(l10n.t('Value of {0}', entry.name), booleanChoices, currentValue, position)
-      : await promptText(
-          { prompt: firstSentence(entry), value: currentValue, refusal: validateAsync },
-          position,
-        );
+      : await promptText({ prompt: firstSentence(entry), value: currentValue, validateAsync }, position);
   return result.kind === 'next' ? result.value : undefined;
 
   /** The cluster validates the value. If it rejects it, the input stays open and shows the error. */

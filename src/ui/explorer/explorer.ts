@@ -262,7 +262,7 @@ export class Explorer implements vscode.Disposable {
       registry: this.registry.known,
       security: this.#clusters.local.security.settings,
       configs: (owner) => this.#configs.get(configsNodeId(owner)),
-      mark: (topic, all) => this.#naming.mark(topic, all),
+      mark: (topic, all) => this.#naming.getWarning(topic, all),
     };
     this.#clusterPane.show(clusterTree(state, this.#l10n));
     const { rows, description } = groupsTree(state, this.#l10n);

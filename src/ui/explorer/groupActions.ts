@@ -101,15 +101,12 @@ async function promptForResetTarget(
       const prompt = l10n.t('Date and time, for example {0}', new Date().toISOString());
       const validate = (text: string) =>
         Number.isNaN(Date.parse(text)) ? l10n.t('Enter a valid date and time.') : undefined;
-      const result = await promptText(
-        { prompt, value: new Date().toISOString(), problem: validate },
-        position,
-      );
+      const result = await promptText({ prompt, value: new Date().toISOString(), validate }, position);
       return toResetTarget(result, (text) => ({ kind: 'time', timestamp: Date.parse(text) }));
     }
     case 'offset': {
       const validate = integerValidator(/^\d+$/, l10n.t('Enter 0 or a higher whole number.'));
-      const result = await promptText({ prompt: l10n.t('Offset'), value: '0', problem: validate }, position);
+      const result = await promptText({ prompt: l10n.t('Offset'), value: '0', validate }, position);
       return toResetTarget(result, (text) => ({ kind: 'offset', offset: Number(text) }));
     }
     case 'shift': {
@@ -118,7 +115,7 @@ async function promptForResetTarget(
         l10n.t('Enter a whole number. Use a negative number to move back.'),
       );
       const result = await promptText(
-        { prompt: l10n.t('Number of messages to move by'), value: '-10', problem: validate },
+        { prompt: l10n.t('Number of messages to move by'), value: '-10', validate },
         position,
       );
       return toResetTarget(result, (text) => ({ kind: 'shift', by: Number(text) }));

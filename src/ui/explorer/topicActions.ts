@@ -70,7 +70,7 @@ async function addPartitions({ service, topic, l10n }: TopicTarget): Promise<voi
         count,
       ),
       value: String(count + 1),
-      problem: (text) =>
+      validate: (text) =>
         /^\d+$/.test(text) && Number(text) > count
           ? undefined
           : l10n.t('Enter a whole number above {0}.', count),
@@ -127,7 +127,7 @@ async function promptForOffset(
     {
       prompt: l10n.t('Delete all messages before this offset ({0} to {1})', String(low), String(high)),
       value: String(high),
-      problem: (text) =>
+      validate: (text) =>
         /^\d+$/.test(text) && Number(text) >= low && Number(text) <= high
           ? undefined
           : l10n.t('Enter a whole number from {0} to {1}.', String(low), String(high)),

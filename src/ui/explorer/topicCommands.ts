@@ -140,10 +140,7 @@ async function confirmByTyping(
   );
   const validate = (text: string) =>
     text === expected ? undefined : l10n.t('Type {0} to confirm.', expected);
-  const result = await promptText(
-    { prompt, value: '', problem: validate },
-    { title: question, step: 1, total: 1 },
-  );
+  const result = await promptText({ prompt, value: '', validate }, { title: question, step: 1, total: 1 });
   return result.kind === 'next';
 }
 

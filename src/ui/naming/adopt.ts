@@ -11,7 +11,7 @@ import {
   teamConfigPath,
 } from '../../naming/teamConfig.ts';
 import type { NameSources } from './places.ts';
-import { openAsSaved, textOf } from './savedText.ts';
+import { openWithDetectedEncoding, readWorkspaceText } from './savedText.ts';
 import { scanWithProgress } from './scanWithProgress.ts';
 import { namingSection, readConvention } from './settings.ts';
 
@@ -23,12 +23,12 @@ export async function adoptConvention({ names, conventions }: NameSources, resou
     resource instanceof vscode.Uri ? vscode.workspace.getWorkspaceFolder(resource) : await pickFolder();
   if (folder === undefined || !(await scanWithProgress(names, folder))) return;
   const violations = names
-    .filesOf(folder)
+    .filesIn(folder)
     .flatMap((file) =>
-      file.names.filter((occurrence) => names.judge(file.uri, occurrence).verdict === 'convention'),
+      file.names.filter((occurrence) => names.check(file.uri, occurrence).verdict === 'convention'),
     );
   const file = vscode.Uri.joinPath(folder.uri, teamConfigPath);
-  const existingText = await textOf(file);
+  const existingText = await readWorkspaceText(file);
   if (existingText !== undefined && 'problems' in readTeamConfig(existingText, readConvention(folder.uri))) {
     await vscode.window.showTextDocument(file);
     void vscode.window.showWarningMessage(
@@ -66,7 +66,7 @@ export async function ignoreName(
     uri === undefined ? vscode.workspace.workspaceFolders?.[0] : vscode.workspace.getWorkspaceFolder(uri);
   if (folder !== undefined && conventions.teamConfig(folder.uri) !== undefined) {
     const file = vscode.Uri.joinPath(folder.uri, teamConfigPath);
-    const text = await textOf(file);
+    const text = await readWorkspaceText(file);
     if (text === undefined) return;
     await writeTextFile(file, addToIgnoreList(text, name));
     await conventions.refresh(file);
@@ -101,7 +101,7 @@ async function pickFolder(): Promise<vscode.WorkspaceFolder | undefined> {
 
 /** An existing file is changed through its text document, which preserves unsaved edits and the encoding. */
 async function writeTextFile(file: vscode.Uri, text: string): Promise<void> {
-  const document = await openAsSaved(file);
+  const document = await openWithDetectedEncoding(file);
   if (document === undefined) {
     await vscode.workspace.fs.writeFile(file, new TextEncoder().encode(text));
     return;

@@ -74,8 +74,8 @@ export class TopicAudits implements vscode.TextDocumentContentProvider, vscode.D
     const cluster = service.profile.name;
     const names = (await service.metadata()).topics.map(({ name }) => name);
     const rules = {
-      ...this.#conventions.ofTopics,
-      originOf: (name: string) => this.#conventions.originOf(name),
+      ...this.#conventions.topicRules,
+      originOf: (name: string) => this.#conventions.getOrigin(name),
     };
     const audit = await auditWithProgress(names, rules, cluster);
     if (audit === undefined) return;

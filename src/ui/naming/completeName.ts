@@ -10,5 +10,5 @@ export function completeName(
   validate: (name: string) => string | undefined,
 ): Promise<StepResult<string>> {
   const prompt = vscode.l10n.t('Replace the text in angle brackets.');
-  return promptText({ prompt, value: name, gap: findPlaceholder, problem: validate }, position);
+  return promptText({ prompt, value: name, findPlaceholder, validate }, position);
 }

@@ -12,7 +12,7 @@ import type { NameContext, NamingConvention, NamingFinding, TopicOrigin } from '
 import { isViolation, type NamingPolicy } from '../../naming/policy.ts';
 import { conventionFor, readTeamConfig, type TeamConfig, teamConfigPath } from '../../naming/teamConfig.ts';
 import { TopicOrigins } from '../../naming/topicOrigins.ts';
-import { textOf } from './savedText.ts';
+import { readWorkspaceText } from './savedText.ts';
 import { scannedFolder } from './scannedFolder.ts';
 import { findingText, isEnforced, namingSection, readConvention, readService } from './settings.ts';
 
@@ -28,8 +28,8 @@ interface FolderConfig {
 export class Conventions implements vscode.Disposable {
   readonly #folders = new Map<string, FolderConfig>();
   /** The settings' convention by folder, read once: there is one object as long as nothing changes. */
-  readonly #settings = new Map<string, NamingConvention>();
-  readonly #problems = vscode.languages.createDiagnosticCollection('eddy.naming.config');
+  readonly #settingsCache = new Map<string, NamingConvention>();
+  readonly #diagnostics = vscode.languages.createDiagnosticCollection('eddy.naming.config');
   readonly #changed = new vscode.EventEmitter<void>();
   readonly #disposables = new DisposableStore();
   /** Until the first scan, only the name of the workspace folder is known. */
@@ -37,9 +37,9 @@ export class Conventions implements vscode.Disposable {
     (vscode.workspace.workspaceFolders ?? []).map((folder) => scannedFolder(folder)),
   );
   /** What was said last, by name: a large file names the same topics again and again, at each keystroke. */
-  #said:
+  #findingsCache:
     | {
-        readonly place: string | undefined;
+        readonly resourceKey: string | undefined;
         readonly existing: readonly string[];
         readonly findings: Map<string, readonly NamingFinding[]>;
       }
@@ -51,40 +51,40 @@ export class Conventions implements vscode.Disposable {
   constructor() {
     this.#disposables.addAll(
       this.#changed.event(() => {
-        this.#said = undefined;
+        this.#findingsCache = undefined;
       }),
-      vscode.workspace.onDidChangeWorkspaceFolders(() => this.#lookAtFolders()),
+      vscode.workspace.onDidChangeWorkspaceFolders(() => this.#syncFolders()),
       vscode.workspace.onDidChangeConfiguration((event) => {
         if (!event.affectsConfiguration(namingSection)) return;
-        this.#settings.clear();
-        for (const known of this.#folders.values()) void this.#read(known);
+        this.#settingsCache.clear();
+        for (const entry of this.#folders.values()) void this.#read(entry);
         this.#changed.fire();
       }),
       // Not every file system tells of what changes on it: what the editor shows counts in any case.
-      vscode.workspace.onDidOpenTextDocument((document) => this.#typed(document)),
-      vscode.workspace.onDidChangeTextDocument(({ document }) => this.#typed(document)),
+      vscode.workspace.onDidOpenTextDocument((document) => this.#onDocumentText(document)),
+      vscode.workspace.onDidChangeTextDocument(({ document }) => this.#onDocumentText(document)),
     );
-    this.#lookAtFolders();
+    this.#syncFolders();
   }
 
   /** The convention for a resource; that of the first folder, or the user's, without one. */
-  of(resource?: vscode.Uri): NamingConvention {
-    const known = this.#folderOf(resource);
-    if (known?.config === undefined) return this.#ofSettings(known?.folder.uri ?? resource);
-    const path = resource === undefined ? '' : resource.path.slice(known.folder.uri.path.length + 1);
-    return conventionFor(known.config, path);
+  get(resource?: vscode.Uri): NamingConvention {
+    const entry = this.#findFolder(resource);
+    if (entry?.config === undefined) return this.#fromSettings(entry?.folder.uri ?? resource);
+    const path = resource === undefined ? '' : resource.path.slice(entry.folder.uri.path.length + 1);
+    return conventionFor(entry.config, path);
   }
 
-  #ofSettings(resource: vscode.Uri | undefined): NamingConvention {
+  #fromSettings(resource: vscode.Uri | undefined): NamingConvention {
     const key = resource?.toString() ?? '';
-    const known = this.#settings.get(key) ?? readConvention(resource);
-    this.#settings.set(key, known);
-    return known;
+    const convention = this.#settingsCache.get(key) ?? readConvention(resource);
+    this.#settingsCache.set(key, convention);
+    return convention;
   }
 
   /** The team's file, where it can be used. */
   teamConfig(resource?: vscode.Uri): TeamConfig | undefined {
-    return this.#folderOf(resource)?.config;
+    return this.#findFolder(resource)?.config;
   }
 
   /** Whether names that break the convention may not be created (illegal ones never can). */
@@ -104,42 +104,42 @@ export class Conventions implements vscode.Disposable {
     this.#changed.fire();
   }
 
-  originOf(name: string): TopicOrigin {
+  getOrigin(name: string): TopicOrigin {
     return this.#origins.getOrigin(name);
   }
 
   /** Returns the context for checking a name in a resource. */
   context(name: string, existing: readonly string[], resource?: vscode.Uri): NameContext {
-    return { service: this.service(resource), origin: this.originOf(name), existing };
+    return { service: this.service(resource), origin: this.getOrigin(name), existing };
   }
 
   /** What there is to say of a name; nothing of the convention for one that was there before it. */
   check(name: string, existing: readonly string[], resource?: vscode.Uri): readonly NamingFinding[] {
-    const place = resource?.toString();
-    if (this.#said?.place !== place || this.#said?.existing !== existing) {
-      this.#said = { place, existing, findings: new Map() };
+    const resourceKey = resource?.toString();
+    if (this.#findingsCache?.resourceKey !== resourceKey || this.#findingsCache?.existing !== existing) {
+      this.#findingsCache = { resourceKey, existing, findings: new Map() };
     }
-    const { findings } = this.#said;
-    const known = findings.get(name) ?? this.#check(name, existing, resource);
-    findings.set(name, known);
-    return known;
+    const { findings } = this.#findingsCache;
+    const cached = findings.get(name) ?? this.#checkUncached(name, existing, resource);
+    findings.set(name, cached);
+    return cached;
   }
 
-  #check(
+  #checkUncached(
     name: string,
     existing: readonly string[],
     resource: vscode.Uri | undefined,
   ): readonly NamingFinding[] {
-    const findings = checkTopicName(name, this.of(resource), this.context(name, existing, resource));
-    const isOld = this.teamConfig(resource)?.baseline.has(name) === true;
-    return isOld ? findings.filter(({ level }) => level !== 'convention') : findings;
+    const findings = checkTopicName(name, this.get(resource), this.context(name, existing, resource));
+    const isInBaseline = this.teamConfig(resource)?.baseline.has(name) === true;
+    return isInBaseline ? findings.filter(({ level }) => level !== 'convention') : findings;
   }
 
   /**
    * Why a topic of this name may not be created, as a sentence; undefined when it may. Illegal names and
    * collisions are always refused, as Kafka would; the convention only when it is enforced.
    */
-  refusalOf(name: string, existing: readonly string[], resource?: vscode.Uri): string | undefined {
+  validateNewName(name: string, existing: readonly string[], resource?: vscode.Uri): string | undefined {
     const enforced = this.isEnforced(resource);
     const reason = this.check(name, existing, resource).find(
       (finding) => finding.level !== 'convention' || (enforced && isViolation(finding)),
@@ -149,28 +149,28 @@ export class Conventions implements vscode.Disposable {
 
   /** What the embedded cluster is to enforce; undefined = nothing. */
   get policy(): NamingPolicy | undefined {
-    return this.isEnforced() ? this.ofTopics : undefined;
+    return this.isEnforced() ? this.topicRules : undefined;
   }
 
   /** What is agreed on for topics, whether it is enforced or not. */
-  get ofTopics(): NamingPolicy {
-    return { convention: this.of(), service: this.service(), baseline: this.teamConfig()?.baseline };
+  get topicRules(): NamingPolicy {
+    return { convention: this.get(), service: this.service(), baseline: this.teamConfig()?.baseline };
   }
 
   /** The team's file has been written: it holds from now on. */
   async refresh(resource: vscode.Uri): Promise<void> {
-    const known = this.#folderOf(resource);
-    if (known !== undefined) await this.#read(known);
+    const entry = this.#findFolder(resource);
+    if (entry !== undefined) await this.#read(entry);
   }
 
   dispose(): void {
     this.#disposables.dispose();
     for (const { watcher } of this.#folders.values()) watcher.dispose();
-    this.#problems.dispose();
+    this.#diagnostics.dispose();
     this.#changed.dispose();
   }
 
-  #folderOf(resource: vscode.Uri | undefined): FolderConfig | undefined {
+  #findFolder(resource: vscode.Uri | undefined): FolderConfig | undefined {
     const folder =
       resource === undefined
         ? vscode.workspace.workspaceFolders?.[0]
@@ -178,11 +178,11 @@ export class Conventions implements vscode.Disposable {
     return folder === undefined ? undefined : this.#folders.get(folder.uri.toString());
   }
 
-  #lookAtFolders(): void {
+  #syncFolders(): void {
     const folders = vscode.workspace.workspaceFolders ?? [];
-    const present = new Set(folders.map(({ uri }) => uri.toString()));
+    const currentKeys = new Set(folders.map(({ uri }) => uri.toString()));
     for (const [key, { watcher }] of this.#folders) {
-      if (present.has(key)) continue;
+      if (currentKeys.has(key)) continue;
       watcher.dispose();
       this.#folders.delete(key);
     }
@@ -195,52 +195,55 @@ export class Conventions implements vscode.Disposable {
     const pattern = new vscode.RelativePattern(folder, teamConfigPath);
     const watcher = vscode.workspace.createFileSystemWatcher(pattern);
     const file = vscode.Uri.joinPath(folder.uri, teamConfigPath);
-    const known: FolderConfig = { folder, file, watcher, config: undefined };
-    const read = () => void this.#read(known);
+    const entry: FolderConfig = { folder, file, watcher, config: undefined };
+    const read = () => void this.#read(entry);
     watcher.onDidChange(read);
     watcher.onDidCreate(read);
     watcher.onDidDelete(read);
-    this.#folders.set(folder.uri.toString(), known);
+    this.#folders.set(folder.uri.toString(), entry);
     read();
   }
 
-  #typed(document: vscode.TextDocument): void {
-    const known = this.#folderOf(document.uri);
-    if (known?.file.toString() === document.uri.toString()) this.#use(known, document.getText());
+  #onDocumentText(document: vscode.TextDocument): void {
+    const entry = this.#findFolder(document.uri);
+    if (entry?.file.toString() === document.uri.toString()) this.#applyConfigText(entry, document.getText());
   }
 
-  async #read(known: FolderConfig): Promise<void> {
-    this.#use(known, await textOf(known.file));
+  async #read(entry: FolderConfig): Promise<void> {
+    this.#applyConfigText(entry, await readWorkspaceText(entry.file));
   }
 
   /** Takes over what the file says, or says what is wrong with it. */
-  #use(known: FolderConfig, text: string | undefined): void {
+  #applyConfigText(entry: FolderConfig, text: string | undefined): void {
     if (text === undefined) {
-      this.#problems.delete(known.file);
-      if (known.config === undefined) return;
-      known.config = undefined;
+      this.#diagnostics.delete(entry.file);
+      if (entry.config === undefined) return;
+      entry.config = undefined;
       this.#changed.fire();
       return;
     }
-    const reading = readTeamConfig(text, readConvention(known.folder.uri));
-    if ('problems' in reading) {
-      const positions = positionsIn(text);
-      const diagnostics = reading.problems.map(({ start, end, sentence }) => {
+    const parsed = readTeamConfig(text, readConvention(entry.folder.uri));
+    if ('problems' in parsed) {
+      const toPosition = createPositionLookup(text);
+      const diagnostics = parsed.problems.map(({ start, end, sentence }) => {
         const message = vscode.l10n.t(sentence.template, ...sentence.values);
-        const diagnostic = new vscode.Diagnostic(new vscode.Range(positions(start), positions(end)), message);
+        const diagnostic = new vscode.Diagnostic(
+          new vscode.Range(toPosition(start), toPosition(end)),
+          message,
+        );
         diagnostic.source = 'Eddy naming';
         return diagnostic;
       });
-      this.#problems.set(known.file, diagnostics);
+      this.#diagnostics.set(entry.file, diagnostics);
       return;
     }
-    this.#problems.delete(known.file);
-    known.config = reading.config;
+    this.#diagnostics.delete(entry.file);
+    entry.config = parsed.config;
     this.#changed.fire();
   }
 }
 
-function positionsIn(text: string): (offset: number) => vscode.Position {
+function createPositionLookup(text: string): (offset: number) => vscode.Position {
   const lines = new LineIndex(text);
   return (offset) => {
     const { line, column } = lines.positionAt(offset);

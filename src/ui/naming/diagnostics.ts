@@ -8,7 +8,12 @@ import { DisposableStore } from '../../base/disposable.ts';
 import type { FindingSeverity, NamingFinding } from '../../naming/convention.ts';
 import { isKafkaFile } from '../common/blocks.ts';
 import { DocumentWatch } from '../common/documentWatch.ts';
-import { type NamedPlace, type NameSources, placesInKafkaFile, placesInSource } from './places.ts';
+import {
+  type NameSources,
+  occurrencesInKafkaFile,
+  occurrencesInSourceFile,
+  type TopicOccurrence,
+} from './places.ts';
 import { ruleLink } from './ruleLink.ts';
 import { findingText } from './settings.ts';
 
@@ -24,14 +29,14 @@ export class NamingDiagnostics implements vscode.Disposable {
     this.#sources = sources;
     this.#watch = new DocumentWatch({
       appliesTo: isKafkaFile,
-      check: (document) => this.#look(document),
-      onClose: ({ uri }) => this.#show(uri),
+      check: (document) => this.#checkKafkaFile(document),
+      onClose: ({ uri }) => this.#updateSourceFile(uri),
     });
     this.#disposables.addAll(
       sources.topics.onDidChange(() => this.#watch.checkAll()),
       sources.conventions.onDidChange(() => this.#watch.checkAll()),
       sources.names.onDidChange((files) => {
-        for (const uri of files) this.#show(uri);
+        for (const uri of files) this.#updateSourceFile(uri);
       }),
     );
   }
@@ -42,27 +47,30 @@ export class NamingDiagnostics implements vscode.Disposable {
     this.#collection.dispose();
   }
 
-  #look(document: vscode.TextDocument): void {
+  #checkKafkaFile(document: vscode.TextDocument): void {
     void this.#sources.topics.refresh();
-    this.#collection.set(document.uri, placesInKafkaFile(document, this.#sources).flatMap(diagnosticsOf));
+    this.#collection.set(
+      document.uri,
+      occurrencesInKafkaFile(document, this.#sources).flatMap(toDiagnostics),
+    );
   }
 
-  #show(uri: vscode.Uri): void {
+  #updateSourceFile(uri: vscode.Uri): void {
     const isOpenKafkaFile = vscode.workspace.textDocuments.some(
       (document) => isKafkaFile(document) && document.uri.toString() === uri.toString(),
     );
     if (!isOpenKafkaFile) {
-      this.#collection.set(uri, placesInSource(uri, this.#sources).flatMap(diagnosticsOf));
+      this.#collection.set(uri, occurrencesInSourceFile(uri, this.#sources).flatMap(toDiagnostics));
     }
   }
 }
 
-function diagnosticsOf(place: NamedPlace): readonly vscode.Diagnostic[] {
-  return place.findings.map((finding) => {
+function toDiagnostics(occurrence: TopicOccurrence): readonly vscode.Diagnostic[] {
+  return occurrence.findings.map((finding) => {
     const diagnostic = new vscode.Diagnostic(
-      partOf(place, finding),
+      findingRange(occurrence, finding),
       findingText(finding),
-      severityOf(finding.severity),
+      toDiagnosticSeverity(finding.severity),
     );
     diagnostic.source = diagnosticSource;
     diagnostic.code = { value: finding.code, target: ruleLink(finding.code) };
@@ -73,12 +81,12 @@ function diagnosticsOf(place: NamedPlace): readonly vscode.Diagnostic[] {
 /**
  * The finding's segment; the whole of a name that is put together from parts, or that has no such segment.
  */
-function partOf({ range, isVerbatim }: NamedPlace, { start, end }: NamingFinding): vscode.Range {
+function findingRange({ range, isVerbatim }: TopicOccurrence, { start, end }: NamingFinding): vscode.Range {
   if (!isVerbatim || start === end) return range;
   return new vscode.Range(range.start.translate(0, start), range.start.translate(0, end));
 }
 
-function severityOf(severity: FindingSeverity): vscode.DiagnosticSeverity {
+function toDiagnosticSeverity(severity: FindingSeverity): vscode.DiagnosticSeverity {
   switch (severity) {
     case 'error':
       return vscode.DiagnosticSeverity.Error;

@@ -34,7 +34,7 @@ export class IncompleteStatus implements vscode.Disposable {
     this.#disposables.dispose();
   }
 
-  #gaps(): { readonly files: readonly vscode.Uri[]; readonly failure: string | undefined } {
+  #getScanProblems(): { readonly files: readonly vscode.Uri[]; readonly failure: string | undefined } {
     const { reports } = this.#names;
     return {
       files: reports.flatMap(({ incomplete }) => incomplete),
@@ -43,21 +43,21 @@ export class IncompleteStatus implements vscode.Disposable {
   }
 
   #update(): void {
-    const { files, failure } = this.#gaps();
+    const { files, failure } = this.#getScanProblems();
     if (failure === undefined && files.length === 0) {
       this.#item.hide();
       return;
     }
     this.#item.text = `$(warning) ${vscode.l10n.t('Topic names incomplete')}`;
-    this.#item.tooltip = failure === undefined ? limitReached(files.length) : searchFailed(failure);
+    this.#item.tooltip = failure === undefined ? limitReachedText(files.length) : searchFailedText(failure);
     this.#item.show();
   }
 
   async #showDetails(): Promise<void> {
-    const { files, failure } = this.#gaps();
+    const { files, failure } = this.#getScanProblems();
     if (failure !== undefined) {
       const retry = vscode.l10n.t('Try Again');
-      if ((await vscode.window.showWarningMessage(searchFailed(failure), retry)) === retry)
+      if ((await vscode.window.showWarningMessage(searchFailedText(failure), retry)) === retry)
         await runCommand('eddy.naming.checkWorkspace');
       return;
     }
@@ -70,7 +70,7 @@ export class IncompleteStatus implements vscode.Disposable {
   }
 }
 
-function limitReached(fileCount: number): string {
+function limitReachedText(fileCount: number): string {
   return fileCount === 1
     ? vscode.l10n.t('The analysis of 1 file reached a limit, so some topic names may be missing.')
     : vscode.l10n.t(
@@ -79,7 +79,7 @@ function limitReached(fileCount: number): string {
       );
 }
 
-function searchFailed(reason: string): string {
+function searchFailedText(reason: string): string {
   return vscode.l10n.t(
     'The search for topic names failed: {0}. To skip large or generated folders, list them in a .ignore file.',
     reason,

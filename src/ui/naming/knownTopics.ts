@@ -8,7 +8,7 @@ import type { Disposable } from '../../base/disposable.ts';
 import type { TopicInfo } from '../../client/model.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 
-const freshMilliseconds = 3000;
+const maxAgeMs = 3000;
 
 export class KnownTopics implements vscode.Disposable {
   readonly #live: LiveCluster;
@@ -21,7 +21,7 @@ export class KnownTopics implements vscode.Disposable {
 
   constructor(live: LiveCluster) {
     this.#live = live;
-    this.#subscription = live.onDidChange(() => this.#look());
+    this.#subscription = live.onDidChange(() => this.#update());
   }
 
   /** The names as last seen, internal topics included; empty while no cluster is connected. */
@@ -30,7 +30,7 @@ export class KnownTopics implements vscode.Disposable {
   }
 
   /** True once the connected cluster has answered: only then does an absent name mean an unknown topic. */
-  get known(): boolean {
+  get isLoaded(): boolean {
     return this.#names !== undefined;
   }
 
@@ -44,7 +44,7 @@ export class KnownTopics implements vscode.Disposable {
    */
   async refresh(force = false): Promise<void> {
     // The explorer tells that a cluster does not answer; here the names simply stay as they were.
-    await this.#live.refreshTopics(force ? 0 : freshMilliseconds).catch(() => undefined);
+    await this.#live.refreshTopics(force ? 0 : maxAgeMs).catch(() => undefined);
   }
 
   dispose(): void {
@@ -52,7 +52,7 @@ export class KnownTopics implements vscode.Disposable {
     this.#changed.dispose();
   }
 
-  #look(): void {
+  #update(): void {
     const names = this.#live.cluster?.topics.map(({ name }) => name);
     if (names?.join('\n') === this.#names?.join('\n')) return;
     this.#names = names;

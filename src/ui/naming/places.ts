@@ -14,7 +14,7 @@ import type { KnownTopics } from './knownTopics.ts';
 import type { WorkspaceNames } from './workspaceNames.ts';
 
 /** A topic name in a file, with what is said about it. */
-export interface NamedPlace {
+export interface TopicOccurrence {
   readonly uri: vscode.Uri;
   readonly range: vscode.Range;
   readonly name: string;
@@ -32,10 +32,10 @@ export interface NameSources {
 }
 
 /** The names in a `.kafka` document, which are certain, and need no thread. */
-export function placesInKafkaFile(
+export function occurrencesInKafkaFile(
   document: vscode.TextDocument,
   { topics, conventions }: NameSources,
-): readonly NamedPlace[] {
+): readonly TopicOccurrence[] {
   return parseDocument(document).blocks.flatMap(({ start, block }) =>
     block.properties
       .filter(({ name, value }) => name.text === 'topic' && value.text !== '' && !value.text.includes('{{'))
@@ -55,17 +55,22 @@ export function placesInKafkaFile(
 }
 
 /** The names in any other file of the workspace, as far as it has been looked at. */
-export function placesInSource(uri: vscode.Uri, { names }: NameSources): readonly NamedPlace[] {
-  return names.namesIn(uri).map((placed) => ({
+export function occurrencesInSourceFile(uri: vscode.Uri, { names }: NameSources): readonly TopicOccurrence[] {
+  return names.namesIn(uri).map((scanned) => ({
     uri,
-    range: new vscode.Range(placed.line, placed.start, placed.line, placed.end),
-    name: placed.name,
-    isVerbatim: placed.isVerbatim,
-    through: placed.through,
-    findings: names.judge(uri, placed).findings,
+    range: new vscode.Range(scanned.line, scanned.start, scanned.line, scanned.end),
+    name: scanned.name,
+    isVerbatim: scanned.isVerbatim,
+    through: scanned.through,
+    findings: names.check(uri, scanned).findings,
   }));
 }
 
-export function placesIn(document: vscode.TextDocument, sources: NameSources): readonly NamedPlace[] {
-  return isKafkaFile(document) ? placesInKafkaFile(document, sources) : placesInSource(document.uri, sources);
+export function occurrencesInDocument(
+  document: vscode.TextDocument,
+  sources: NameSources,
+): readonly TopicOccurrence[] {
+  return isKafkaFile(document)
+    ? occurrencesInKafkaFile(document, sources)
+    : occurrencesInSourceFile(document.uri, sources);
 }

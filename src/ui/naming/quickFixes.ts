@@ -4,7 +4,7 @@ import * as vscode from 'vscode';
 import type { CommandId } from '../../commands/table.ts';
 import { isCompleteSuggestion } from '../../naming/check.ts';
 import { diagnosticSource } from './diagnostics.ts';
-import { type NamedPlace, type NameSources, placesIn } from './places.ts';
+import { type NameSources, occurrencesInDocument, type TopicOccurrence } from './places.ts';
 
 export class NamingQuickFixes implements vscode.CodeActionProvider {
   readonly #sources: NameSources;
@@ -19,31 +19,33 @@ export class NamingQuickFixes implements vscode.CodeActionProvider {
     context: vscode.CodeActionContext,
   ): vscode.CodeAction[] {
     const diagnostics = context.diagnostics.filter(({ source }) => source === diagnosticSource);
-    const actions = placesIn(document, this.#sources)
-      .filter((place) => place.range.intersection(range) !== undefined && place.findings.length > 0)
-      .flatMap((place) => this.#actionsAt(document, place));
+    const actions = occurrencesInDocument(document, this.#sources)
+      .filter(
+        (occurrence) => occurrence.range.intersection(range) !== undefined && occurrence.findings.length > 0,
+      )
+      .flatMap((occurrence) => this.#actionsAt(document, occurrence));
     for (const action of actions) action.diagnostics = diagnostics;
     return actions;
   }
 
-  #actionsAt(document: vscode.TextDocument, place: NamedPlace): readonly vscode.CodeAction[] {
-    const suggestions = suggestionsOf(place);
-    const here = place.isVerbatim
-      ? suggestions.map((one, index) => renameHere(document, place, one, index))
+  #actionsAt(document: vscode.TextDocument, occurrence: TopicOccurrence): readonly vscode.CodeAction[] {
+    const suggestions = uniqueSuggestions(occurrence);
+    const renameActions = occurrence.isVerbatim
+      ? suggestions.map((suggestion, index) => renameAction(document, occurrence, suggestion, index))
       : [];
-    const actions = [...here];
+    const actions = [...renameActions];
     // Others cannot be looked through.
     const isOnDisk = vscode.workspace.getWorkspaceFolder(document.uri)?.uri.scheme === 'file';
-    const isDerived = place.findings.some(({ code }) => code === 'derived-name');
+    const isDerived = occurrence.findings.some(({ code }) => code === 'derived-name');
     if (isOnDisk && !isDerived) {
-      const title = vscode.l10n.t('Rename {0} everywhere in the workspace…', place.name);
-      actions.push(commandAction(title, 'eddy.naming.renameEverywhere', [place.name, suggestions[0]]));
+      const title = vscode.l10n.t('Rename {0} everywhere in the workspace…', occurrence.name);
+      actions.push(commandAction(title, 'eddy.naming.renameEverywhere', [occurrence.name, suggestions[0]]));
     }
-    if (!place.findings.some(({ level }) => level === 'convention')) return actions;
-    const ignore = vscode.l10n.t('Ignore {0} in this workspace', place.name);
-    actions.push(commandAction(ignore, 'eddy.naming.ignore', [place.name, document.uri]));
-    const isAgreed = this.#sources.conventions.teamConfig(document.uri) !== undefined;
-    if (!isAgreed && isOnDisk) {
+    if (!occurrence.findings.some(({ level }) => level === 'convention')) return actions;
+    const ignore = vscode.l10n.t('Ignore {0} in this workspace', occurrence.name);
+    actions.push(commandAction(ignore, 'eddy.naming.ignore', [occurrence.name, document.uri]));
+    const hasTeamConfig = this.#sources.conventions.teamConfig(document.uri) !== undefined;
+    if (!hasTeamConfig && isOnDisk) {
       const adopt = vscode.l10n.t('Adopt the naming convention for new names only…');
       actions.push(commandAction(adopt, 'eddy.naming.adopt', [document.uri]));
     }
@@ -51,14 +53,14 @@ export class NamingQuickFixes implements vscode.CodeActionProvider {
   }
 }
 
-function suggestionsOf({ findings }: NamedPlace): readonly string[] {
+function uniqueSuggestions({ findings }: TopicOccurrence): readonly string[] {
   return [...new Set(findings.flatMap(({ suggestion }) => (suggestion === undefined ? [] : [suggestion])))];
 }
 
 /** Segments nobody could guess become places to type in. */
-function renameHere(
+function renameAction(
   document: vscode.TextDocument,
-  { range }: NamedPlace,
+  { range }: TopicOccurrence,
   suggestion: string,
   index: number,
 ): vscode.CodeAction {
@@ -70,14 +72,14 @@ function renameHere(
   if (isCompleteSuggestion(suggestion)) {
     action.edit.replace(document.uri, range, suggestion);
   } else {
-    action.edit.set(document.uri, [new vscode.SnippetTextEdit(range, snippetOf(suggestion))]);
+    action.edit.set(document.uri, [new vscode.SnippetTextEdit(range, toSnippet(suggestion))]);
   }
   return action;
 }
 
-function commandAction(title: string, command: CommandId, given: unknown[]): vscode.CodeAction {
+function commandAction(title: string, command: CommandId, args: unknown[]): vscode.CodeAction {
   const action = new vscode.CodeAction(title, vscode.CodeActionKind.QuickFix);
-  action.command = { title, command, arguments: given };
+  action.command = { title, command, arguments: args };
   return action;
 }
 
@@ -85,7 +87,7 @@ function commandAction(title: string, command: CommandId, given: unknown[]): vsc
  * Selects each placeholder for editing. The brackets stay, so that an unedited placeholder cannot pass as a
  * valid segment.
  */
-function snippetOf(suggestion: string): vscode.SnippetString {
+function toSnippet(suggestion: string): vscode.SnippetString {
   const snippet = new vscode.SnippetString();
   for (const part of suggestion.split(/(<[^>]*>)/)) {
     if (part.startsWith('<')) {

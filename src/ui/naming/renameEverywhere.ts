@@ -4,8 +4,8 @@
  */
 import * as vscode from 'vscode';
 import { findPlaceholder } from '../../naming/validity.ts';
-import { type NamedPlace, type NameSources, placesInSource } from './places.ts';
-import { openAsSaved } from './savedText.ts';
+import { type NameSources, occurrencesInSourceFile, type TopicOccurrence } from './places.ts';
+import { openWithDetectedEncoding } from './savedText.ts';
 import { scanWithProgress } from './scanWithProgress.ts';
 import { findingText } from './settings.ts';
 
@@ -22,50 +22,54 @@ export async function renameEverywhere(
   for (const folder of folders) {
     if (!(await scanWithProgress(sources.names, folder))) return;
   }
-  const places = folders.flatMap((folder) =>
-    sources.names.filesOf(folder).flatMap(({ uri }) => placesInSource(uri, sources)),
+  const occurrences = folders.flatMap((folder) =>
+    sources.names.filesIn(folder).flatMap(({ uri }) => occurrencesInSourceFile(uri, sources)),
   );
-  const old = typeof name === 'string' ? name : await askWhich(places);
-  if (old === undefined) return;
-  const found = places.filter((place) => place.name === old);
-  const fixed = found.filter(({ isVerbatim }) => isVerbatim);
-  if (fixed.length === 0) {
+  const oldName = typeof name === 'string' ? name : await pickTopicName(occurrences);
+  if (oldName === undefined) return;
+  const matches = occurrences.filter((occurrence) => occurrence.name === oldName);
+  const replaceable = matches.filter(({ isVerbatim }) => isVerbatim);
+  if (replaceable.length === 0) {
     void vscode.window.showInformationMessage(
-      vscode.l10n.t('No references to topic {0} can be renamed in this workspace.', old),
+      vscode.l10n.t('No references to topic {0} can be renamed in this workspace.', oldName),
     );
     return;
   }
-  const renamed = await askNewName(sources, old, typeof suggestion === 'string' ? suggestion : old);
-  if (renamed === undefined) return;
-  const concerned = new Set(fixed.map(({ uri }) => uri.toString()));
-  for (const { uri, encoding } of folders.flatMap((folder) => sources.names.filesOf(folder))) {
-    if (encoding !== undefined && concerned.has(uri.toString())) await openAsSaved(uri);
+  const newName = await promptForNewName(
+    sources,
+    oldName,
+    typeof suggestion === 'string' ? suggestion : oldName,
+  );
+  if (newName === undefined) return;
+  const affectedUris = new Set(replaceable.map(({ uri }) => uri.toString()));
+  for (const { uri, encoding } of folders.flatMap((folder) => sources.names.filesIn(folder))) {
+    if (encoding !== undefined && affectedUris.has(uri.toString())) await openWithDetectedEncoding(uri);
   }
   // The editor ticks nothing that needs confirmation, and its Apply without a tick changes nothing.
   void vscode.window.showInformationMessage(
     vscode.l10n.t('Select the changes in Refactor Preview, then select Apply.'),
   );
-  await vscode.workspace.applyEdit(editOf(fixed, old, renamed), { isRefactoring: true });
-  const left = found.length - fixed.length;
-  if (left > 0) {
+  await vscode.workspace.applyEdit(createRenameEdit(replaceable, oldName, newName), { isRefactoring: true });
+  const skippedCount = matches.length - replaceable.length;
+  if (skippedCount > 0) {
     void vscode.window.showWarningMessage(
       vscode.l10n.t(
         '{0} references were not changed, because the code builds the name {1} from several parts.',
-        left,
-        old,
+        skippedCount,
+        oldName,
       ),
     );
   }
 }
 
-async function askWhich(places: readonly NamedPlace[]): Promise<string | undefined> {
+async function pickTopicName(occurrences: readonly TopicOccurrence[]): Promise<string | undefined> {
   const editor = vscode.window.activeTextEditor;
-  const atCursor = places.find(
+  const atCursor = occurrences.find(
     ({ uri, range }) =>
       uri.toString() === editor?.document.uri.toString() && range.contains(editor.selection.active),
   );
   if (atCursor !== undefined) return atCursor.name;
-  const names = [...new Set(places.map(({ name }) => name))].sort();
+  const names = [...new Set(occurrences.map(({ name }) => name))].sort();
   if (names.length === 0) {
     void vscode.window.showInformationMessage(vscode.l10n.t('No topic names were found in this workspace.'));
     return undefined;
@@ -75,14 +79,14 @@ async function askWhich(places: readonly NamedPlace[]): Promise<string | undefin
   });
 }
 
-async function askNewName(
+async function promptForNewName(
   sources: NameSources,
-  old: string,
+  oldName: string,
   suggestion: string,
 ): Promise<string | undefined> {
   const { start, end } = findPlaceholder(suggestion) ?? { start: 0, end: suggestion.length };
   return vscode.window.showInputBox({
-    title: vscode.l10n.t('Rename {0} everywhere', old),
+    title: vscode.l10n.t('Rename {0} everywhere', oldName),
     prompt: vscode.l10n.t(
       'This changes the name in your files only. The topic in Kafka is not renamed, and its messages are not moved.',
     ),
@@ -101,13 +105,17 @@ async function askNewName(
 }
 
 /** Each change needs a word from the user: the editor shows them all, file by file. */
-function editOf(places: readonly NamedPlace[], old: string, renamed: string): vscode.WorkspaceEdit {
+function createRenameEdit(
+  occurrences: readonly TopicOccurrence[],
+  oldName: string,
+  newName: string,
+): vscode.WorkspaceEdit {
   const edit = new vscode.WorkspaceEdit();
   const metadata: vscode.WorkspaceEditEntryMetadata = {
     needsConfirmation: true,
-    label: vscode.l10n.t('Rename topic {0}', old),
-    description: renamed,
+    label: vscode.l10n.t('Rename topic {0}', oldName),
+    description: newName,
   };
-  for (const { uri, range } of places) edit.replace(uri, range, renamed.trim(), metadata);
+  for (const { uri, range } of occurrences) edit.replace(uri, range, newName.trim(), metadata);
   return edit;
 }

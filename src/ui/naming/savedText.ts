@@ -6,27 +6,30 @@ import * as vscode from 'vscode';
 import { type DecodedText, decodeText } from '../../base/decodeText.ts';
 
 /** A file's text, where it is open that of the editor; undefined when there is no such file. */
-export async function textOf(file: vscode.Uri): Promise<string | undefined> {
-  return openDocument(file)?.getText() ?? (await read(file))?.text;
+export async function readWorkspaceText(file: vscode.Uri): Promise<string | undefined> {
+  return findOpenDocument(file)?.getText() ?? (await readFromDisk(file))?.text;
 }
 
 /**
  * The file in the editor, which keeps its byte order mark and line ends when it saves. Left alone, the editor
  * would take one in EUC-KR for UTF-8, and save it without its letters. Undefined when there is no such file.
  */
-export async function openAsSaved(file: vscode.Uri): Promise<vscode.TextDocument | undefined> {
-  const open = openDocument(file);
-  if (open !== undefined) return open;
-  const found = await read(file);
-  if (found === undefined) return undefined;
-  return await vscode.workspace.openTextDocument(file, found.isGuessed ? { encoding: found.encoding } : {});
+export async function openWithDetectedEncoding(file: vscode.Uri): Promise<vscode.TextDocument | undefined> {
+  const document = findOpenDocument(file);
+  if (document !== undefined) return document;
+  const decoded = await readFromDisk(file);
+  if (decoded === undefined) return undefined;
+  return await vscode.workspace.openTextDocument(
+    file,
+    decoded.isGuessed ? { encoding: decoded.encoding } : {},
+  );
 }
 
-function openDocument(file: vscode.Uri): vscode.TextDocument | undefined {
+function findOpenDocument(file: vscode.Uri): vscode.TextDocument | undefined {
   return vscode.workspace.textDocuments.find(({ uri }) => uri.toString() === file.toString());
 }
 
-async function read(file: vscode.Uri): Promise<DecodedText | undefined> {
+async function readFromDisk(file: vscode.Uri): Promise<DecodedText | undefined> {
   try {
     return decodeText(await vscode.workspace.fs.readFile(file));
   } catch {

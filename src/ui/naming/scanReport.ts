@@ -19,7 +19,7 @@ export class ScanReport {
     this.#log = log;
   }
 
-  succeeded(skipped: FolderNames['skipped']): void {
+  recordSuccess(skipped: FolderNames['skipped']): void {
     this.failure = undefined;
     this.incomplete = skipped
       .filter(({ reason }) => reason === 'incomplete')
@@ -35,7 +35,7 @@ export class ScanReport {
     }
   }
 
-  failed(error: unknown): void {
+  recordFailure(error: unknown): void {
     this.failure = errorMessage(error);
     this.#log.warn(`The search for topic names in ${this.#folder.fsPath} failed: ${this.failure}`);
   }

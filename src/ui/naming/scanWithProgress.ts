@@ -15,7 +15,7 @@ export async function scanWithProgress(
     try {
       await names.scan(folder, {
         signal: controller.signal,
-        progress: (looked) => progress.report({ message: vscode.l10n.t('{0} files', looked) }),
+        progress: (fileCount) => progress.report({ message: vscode.l10n.t('{0} files', fileCount) }),
       });
       return true;
     } catch (error) {

@@ -16,10 +16,10 @@ export function readConvention(resource?: vscode.Uri): NamingConvention {
   const section = vscode.workspace.getConfiguration(namingSection, resource);
   const convention: NamingConvention = {
     template: section.get('template', defaultConvention.template),
-    types: texts(section.get('types'), defaultConvention.types),
-    domains: texts(section.get('domains'), defaultConvention.domains),
-    ignore: texts(section.get('ignore'), defaultConvention.ignore),
-    severity: severityOf(section.get('severity')),
+    types: readStrings(section.get('types'), defaultConvention.types),
+    domains: readStrings(section.get('domains'), defaultConvention.domains),
+    ignore: readStrings(section.get('ignore'), defaultConvention.ignore),
+    severity: readSeverity(section.get('severity')),
     unusedTopics: section.get('unusedTopics', true),
     differentDefaults: section.get('differentDefaults', true),
   };
@@ -43,11 +43,11 @@ export function findingText(finding: NamingFinding): string {
   return vscode.l10n.t(finding.sentence.template, ...finding.sentence.values);
 }
 
-function texts(value: unknown, otherwise: readonly string[]): readonly string[] {
-  return Array.isArray(value) ? value.filter((each): each is string => typeof each === 'string') : otherwise;
+function readStrings(value: unknown, fallback: readonly string[]): readonly string[] {
+  return Array.isArray(value) ? value.filter((item): item is string => typeof item === 'string') : fallback;
 }
 
-function severityOf(value: unknown): NamingConvention['severity'] {
+function readSeverity(value: unknown): NamingConvention['severity'] {
   switch (value) {
     case 'error':
     case 'warning':

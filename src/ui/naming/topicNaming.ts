@@ -17,7 +17,7 @@ import { findingText } from './settings.ts';
 
 export class TopicNaming implements PanelNameRules, vscode.Disposable {
   readonly #conventions: Conventions;
-  readonly #marks: NamingWarningCache;
+  readonly #warnings: NamingWarningCache;
   readonly #changed = new vscode.EventEmitter<void>();
   readonly #listener: vscode.Disposable;
 
@@ -27,15 +27,15 @@ export class TopicNaming implements PanelNameRules, vscode.Disposable {
   constructor(conventions: Conventions) {
     this.#conventions = conventions;
     const l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language);
-    this.#marks = new NamingWarningCache((name, existing) => conventions.check(name, existing), l10n);
+    this.#warnings = new NamingWarningCache((name, existing) => conventions.check(name, existing), l10n);
     this.#listener = conventions.onDidChange(() => {
-      this.#marks.clear();
+      this.#warnings.clear();
       this.#changed.fire();
     });
   }
 
-  mark(topic: string, all: readonly string[]): NamingWarning | undefined {
-    return this.#marks.get(topic, all);
+  getWarning(topic: string, allTopics: readonly string[]): NamingWarning | undefined {
+    return this.#warnings.get(topic, allTopics);
   }
 
   /** The rules for a new topic's name, as they are now. */
@@ -60,13 +60,13 @@ export class TopicNaming implements PanelNameRules, vscode.Disposable {
       messages: findings.map((finding) => findingText(finding)),
       suggestion: suggestion ?? null,
       placeholder: findPlaceholder(suggestion ?? '') ?? null,
-      segments: getRulerSegments(name, this.#conventions.of(), this.#conventions.context(name, existing)),
+      segments: getRulerSegments(name, this.#conventions.get(), this.#conventions.context(name, existing)),
     };
   }
 
   /** Why a topic of this name may not be created; undefined when it may. */
   validateCreation(name: string, existing: readonly string[]): string | undefined {
-    return this.#conventions.refusalOf(name, existing);
+    return this.#conventions.validateNewName(name, existing);
   }
 
   dispose(): void {

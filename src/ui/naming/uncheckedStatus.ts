@@ -15,10 +15,10 @@ export class UncheckedStatus implements vscode.Disposable {
   constructor(names: WorkspaceNames) {
     this.#names = names;
     this.#disposables.addAll(
-      names.onDidChange(() => this.#show()),
-      vscode.window.onDidChangeActiveTextEditor(() => this.#show()),
+      names.onDidChange(() => this.#update()),
+      vscode.window.onDidChangeActiveTextEditor(() => this.#update()),
     );
-    this.#show();
+    this.#update();
   }
 
   dispose(): void {
@@ -26,9 +26,9 @@ export class UncheckedStatus implements vscode.Disposable {
     this.#item?.dispose();
   }
 
-  #show(): void {
+  #update(): void {
     const uri = vscode.window.activeTextEditor?.document.uri;
-    const reason = uri === undefined ? undefined : this.#names.whyUnchecked(uri);
+    const reason = uri === undefined ? undefined : this.#names.getSkipReason(uri);
     this.#item?.dispose();
     this.#item = undefined;
     if (reason === undefined) return;

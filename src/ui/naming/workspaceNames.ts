@@ -21,23 +21,23 @@ import { scannedFolder } from './scannedFolder.ts';
 import { ScanReport } from './scanReport.ts';
 
 /** After a file has changed on disk; a checkout changes many. */
-const rescanPause = 2_000;
+const rescanDebounceMs = 2_000;
 /** After the first of changes that do not end. */
-const longestWait = 10_000;
+const maxRescanDelayMs = 10_000;
 /** What stands in nearly every text that names a topic. */
-const mayName = /kafka|topic|stream|messaging|destination|kcat|racecar|kaffe|\bbrod\b|\brpk\b/i;
+const kafkaHintPattern = /kafka|topic|stream|messaging|destination|kcat|racecar|kaffe|\bbrod\b|\brpk\b/i;
 /** Files that name no topic, however often they change. */
-const never =
+const ignoredPathPattern =
   /\/(?:node_modules|\.git|target|dist|build)\/|\.(?:log|lock|tmp|class|png|jpe?g|gif|svg|zip|jar|map)$/;
 
-const nothing: TextNames = { names: [], uses: [], skipReason: undefined };
+const noNames: TextNames = { names: [], uses: [], skipReason: undefined };
 
-export interface NamedFile extends Omit<FileNames, 'path'> {
+export interface FileWithTopics extends Omit<FileNames, 'path'> {
   readonly uri: vscode.Uri;
 }
 
 /** What a file of the workspace has to do with a topic, and for which service. */
-export interface PlaceInWorkspace extends TopicLocation {
+export interface WorkspaceTopicReference extends TopicLocation {
   readonly uri: vscode.Uri;
   readonly service: string;
   /** Relative to the service's folder. */
@@ -45,10 +45,10 @@ export interface PlaceInWorkspace extends TopicLocation {
 }
 
 /** What is known of one workspace folder. */
-interface KnownFolder {
+interface FolderState {
   readonly folder: vscode.WorkspaceFolder;
   /** By the file's URI: open documents as they are in the editor, others as they are on disk. */
-  files: Map<string, NamedFile>;
+  files: Map<string, FileWithTopics>;
   /** What programs do with topics. */
   uses: readonly PlacedUse[];
   projects: readonly string[];
@@ -61,7 +61,7 @@ interface KnownFolder {
    * Knows the names of the last scan; one that is being typed is judged beside them, and not remembered
    * half-typed.
    */
-  judge: NameLinter | undefined;
+  checker: NameLinter | undefined;
   /** It has been looked through. */
   isScanned: boolean;
   scanning: Promise<void> | undefined;
@@ -73,7 +73,7 @@ export class WorkspaceNames implements vscode.Disposable {
   readonly #thread: LintThread;
   readonly #conventions: Conventions;
   readonly #log: vscode.LogOutputChannel;
-  readonly #folders = new Map<string, KnownFolder>();
+  readonly #folders = new Map<string, FolderState>();
   readonly #changed = new vscode.EventEmitter<readonly vscode.Uri[]>();
   readonly #disposables = new DisposableStore();
   readonly #watch: DocumentWatch;
@@ -91,42 +91,48 @@ export class WorkspaceNames implements vscode.Disposable {
     this.#log = log;
     this.#watch = new DocumentWatch({
       appliesTo: (document) => vscode.workspace.getWorkspaceFolder(document.uri) !== undefined,
-      check: (document) => void this.#look(document),
-      onClose: (document) => this.#forget(document),
+      check: (document) => void this.#checkDocument(document),
+      onClose: (document) => this.#onClose(document),
     });
     const files = vscode.workspace.createFileSystemWatcher('**/*');
-    const changed = (uri: vscode.Uri) => this.#changedOnDisk(uri);
+    const changed = (uri: vscode.Uri) => this.#scheduleRescan(uri);
     this.#disposables.addAll(
       files,
       files.onDidChange(changed),
       files.onDidCreate(changed),
       files.onDidDelete(changed),
-      conventions.onDidChange(() => this.#judgeAnew()),
+      conventions.onDidChange(() => this.#recheckAll()),
       this.#changed,
     );
-    this.#judgeAnew();
+    this.#recheckAll();
   }
 
   /** The names in a file as far as it has been looked at. */
   namesIn(uri: vscode.Uri): readonly PlacedName[] {
-    return this.#folderOf(uri)?.files.get(uri.toString())?.names ?? [];
+    return this.#findState(uri)?.files.get(uri.toString())?.names ?? [];
   }
 
   /** Undefined for a document that is looked at. */
-  whyUnchecked(uri: vscode.Uri): TextNames['skipReason'] {
-    return this.#folderOf(uri)?.unchecked.get(uri.toString());
+  getSkipReason(uri: vscode.Uri): TextNames['skipReason'] {
+    return this.#findState(uri)?.unchecked.get(uri.toString());
   }
 
-  judge(uri: vscode.Uri, { name, mention, configured }: PlacedName): NameEvaluation {
-    const known = this.#folderOf(uri);
-    if (known === undefined) return { verdict: 'ignored', findings: [] };
-    known.judge ??= this.#newJudge(known.folder);
+  check(uri: vscode.Uri, { name, mention, configured }: PlacedName): NameEvaluation {
+    const state = this.#findState(uri);
+    if (state === undefined) return { verdict: 'ignored', findings: [] };
+    state.checker ??= this.#createChecker(state.folder);
     const oneSided = this.#oneSided.get(name);
-    return known.judge.evaluate({ name, mention, configured, oneSided, path: pathIn(known.folder, uri) });
+    return state.checker.evaluate({
+      name,
+      mention,
+      configured,
+      oneSided,
+      path: relativePath(state.folder, uri),
+    });
   }
 
   /** Every file of the folder that holds names. */
-  filesOf(folder: vscode.WorkspaceFolder): readonly NamedFile[] {
+  filesIn(folder: vscode.WorkspaceFolder): readonly FileWithTopics[] {
     return [...(this.#folders.get(folder.uri.toString())?.files.values() ?? [])];
   }
 
@@ -136,62 +142,64 @@ export class WorkspaceNames implements vscode.Disposable {
   }
 
   /** Some file, that is no documentation, names a topic. */
-  get haveTopics(): boolean {
+  get hasTopics(): boolean {
     const files = [...this.#folders.values()].flatMap((folder) => [...folder.files.values()]);
     return files.some(({ names }) => names.some(({ mention }) => !mention));
   }
 
   /** Who writes to the topics of the workspace, who reads them, and what else names them. */
-  get topicPlaces(): readonly PlaceInWorkspace[] {
-    const folders = (vscode.workspace.workspaceFolders ?? []).map((folder) => this.#knownOf(folder));
+  get topicReferences(): readonly WorkspaceTopicReference[] {
+    const folders = (vscode.workspace.workspaceFolders ?? []).map((folder) => this.#getOrCreateState(folder));
     const services = new ServiceResolver(
       folders.flatMap(({ folder, projects }) =>
         ['.', ...projects].map((path) => vscode.Uri.joinPath(folder.uri, path).path),
       ),
     );
     return folders.flatMap(({ folder, files, uses }) => {
-      const names = [...files.values()].flatMap(({ uri, names: found }) => {
-        const path = pathIn(folder, uri);
-        return found.map(({ name, line, mention }) => ({ name, line, mention, path }));
+      const names = [...files.values()].flatMap(({ uri, names: fileNames }) => {
+        const path = relativePath(folder, uri);
+        return fileNames.map(({ name, line, mention }) => ({ name, line, mention, path }));
       });
-      return [...topicLocations(names, uses), ...unresolvedLocations(uses)].map((place) => {
-        const uri = vscode.Uri.joinPath(folder.uri, place.path);
+      return [...topicLocations(names, uses), ...unresolvedLocations(uses)].map((reference) => {
+        const uri = vscode.Uri.joinPath(folder.uri, reference.path);
         const pathInService = services.pathWithin(uri.path);
-        return { ...place, uri, service: services.serviceForFile(uri.path), pathInService };
+        return { ...reference, uri, service: services.serviceForFile(uri.path), pathInService };
       });
     });
   }
 
   /** Looks through all folders in the background, unless they have been looked through. */
-  begin(): void {
-    for (const folder of vscode.workspace.workspaceFolders ?? []) this.#scanOnce(this.#knownOf(folder));
+  startScan(): void {
+    for (const folder of vscode.workspace.workspaceFolders ?? [])
+      this.#scanOnce(this.#getOrCreateState(folder));
   }
 
   /** Looks through the folder; files that have not changed since the last time are not read again. */
   async scan(
     folder: vscode.WorkspaceFolder,
-    { signal, progress }: { readonly signal: AbortSignal; readonly progress: (looked: number) => void },
+    { signal, progress }: { readonly signal: AbortSignal; readonly progress: (fileCount: number) => void },
   ): Promise<void> {
     if (folder.uri.scheme !== 'file') return;
-    const known = this.#knownOf(folder);
-    const result = await this.#scanInThread(known, signal, progress);
-    known.report.succeeded(result.skipped);
-    const before = [...known.files.values()].map(({ uri }) => uri);
-    known.isScanned = true;
-    const files = new Map(found(folder, result.files));
-    const shown = shownOtherwise(files);
-    const onDisk = [...files].filter(([uri]) => !shown.has(uri));
-    known.files = new Map([...onDisk, ...[...known.files].filter(([uri]) => shown.has(uri))]);
-    const isShown = ({ path }: PlacedUse) => shown.has(vscode.Uri.joinPath(folder.uri, path).toString());
-    known.uses = [...result.uses.filter((use) => !isShown(use)), ...known.uses.filter(isShown)];
-    known.projects = result.projects;
-    known.lastScan = { origins: result.origins, uses: result.uses };
+    const state = this.#getOrCreateState(folder);
+    const result = await this.#scanInThread(state, signal, progress);
+    state.report.recordSuccess(result.skipped);
+    const previousUris = [...state.files.values()].map(({ uri }) => uri);
+    state.isScanned = true;
+    const files = new Map(toFileEntries(folder, result.files));
+    const editorUris = documentsDifferingFromDisk(files);
+    const onDisk = [...files].filter(([uri]) => !editorUris.has(uri));
+    state.files = new Map([...onDisk, ...[...state.files].filter(([uri]) => editorUris.has(uri))]);
+    const isFromEditor = ({ path }: PlacedUse) =>
+      editorUris.has(vscode.Uri.joinPath(folder.uri, path).toString());
+    state.uses = [...result.uses.filter((use) => !isFromEditor(use)), ...state.uses.filter(isFromEditor)];
+    state.projects = result.projects;
+    state.lastScan = { origins: result.origins, uses: result.uses };
     const folders = vscode.workspace.workspaceFolders ?? [];
     this.#conventions.setOrigins(
-      new TopicOrigins(folders.map((each) => scannedFolder(each, this.#knownOf(each).lastScan))),
+      new TopicOrigins(folders.map((other) => scannedFolder(other, this.#getOrCreateState(other).lastScan))),
     );
-    await this.#judgeAll(known);
-    this.#changed.fire([...before, ...this.#compareUses()]);
+    await this.#checkFolder(state);
+    this.#changed.fire([...previousUris, ...this.#updateOneSidedTopics()]);
   }
 
   dispose(): void {
@@ -205,14 +213,14 @@ export class WorkspaceNames implements vscode.Disposable {
    * Looks at who publishes and who reads, once all folders are known.
    * @returns the files of which something else is to be said
    */
-  #compareUses(): readonly vscode.Uri[] {
-    const folders = (vscode.workspace.workspaceFolders ?? []).map((folder) => this.#knownOf(folder));
-    const isWhole = folders.every(({ isScanned }) => isScanned);
-    const before = this.#oneSided;
-    this.#oneSided = oneSidedTopics(isWhole ? folders.flatMap(({ uses }) => uses) : []);
-    const now = this.#oneSided;
+  #updateOneSidedTopics(): readonly vscode.Uri[] {
+    const folders = (vscode.workspace.workspaceFolders ?? []).map((folder) => this.#getOrCreateState(folder));
+    const areAllScanned = folders.every(({ isScanned }) => isScanned);
+    const previous = this.#oneSided;
+    this.#oneSided = oneSidedTopics(areAllScanned ? folders.flatMap(({ uses }) => uses) : []);
+    const current = this.#oneSided;
     const changed = new Set(
-      [...before.keys(), ...now.keys()].filter((name) => before.get(name) !== now.get(name)),
+      [...previous.keys(), ...current.keys()].filter((name) => previous.get(name) !== current.get(name)),
     );
     if (changed.size === 0) return [];
     const files = folders.flatMap((folder) => [...folder.files.values()]);
@@ -220,9 +228,9 @@ export class WorkspaceNames implements vscode.Disposable {
   }
 
   async #scanInThread(
-    { folder, report }: KnownFolder,
+    { folder, report }: FolderState,
     signal: AbortSignal,
-    progress: (looked: number) => void,
+    progress: (fileCount: number) => void,
   ): Promise<FolderNames> {
     try {
       return await this.#thread.scan(folder.uri.fsPath, {
@@ -230,70 +238,75 @@ export class WorkspaceNames implements vscode.Disposable {
         progress: ({ finished }) => progress(finished),
       });
     } catch (error) {
-      if (!signal.aborted) report.failed(error);
+      if (!signal.aborted) report.recordFailure(error);
       this.#changed.fire([]);
       throw error;
     }
   }
 
-  async #look(document: vscode.TextDocument): Promise<void> {
+  async #checkDocument(document: vscode.TextDocument): Promise<void> {
     const folder = vscode.workspace.getWorkspaceFolder(document.uri);
     if (folder === undefined) return;
     const { version } = document;
-    const known = this.#knownOf(folder);
+    const state = this.#getOrCreateState(folder);
     // Until something has led to a scan there is nothing to lose, and no thread to be started for every text.
-    const isAsked = known.isScanned || known.scanning !== undefined || mayName.test(document.getText());
-    const { names, uses, skipReason } = isAsked ? await this.#namesIn(document, folder) : nothing;
+    const shouldAnalyze =
+      state.isScanned || state.scanning !== undefined || kafkaHintPattern.test(document.getText());
+    const { names, uses, skipReason } = shouldAnalyze ? await this.#namesIn(document, folder) : noNames;
     if (document.isClosed || document.version !== version) return;
-    if (skipReason === undefined) known.unchecked.delete(document.uri.toString());
-    else known.unchecked.set(document.uri.toString(), skipReason);
-    if (names.length === 0) known.files.delete(document.uri.toString());
-    else known.files.set(document.uri.toString(), { uri: document.uri, names });
-    const path = pathIn(folder, document.uri);
-    known.uses = [...known.uses.filter((use) => use.path !== path), ...uses];
-    if (known.isScanned) this.#changed.fire([document.uri, ...this.#compareUses()]);
-    else await this.#judgeAll(known);
-    if (names.length > 0) this.#scanOnce(known);
+    if (skipReason === undefined) state.unchecked.delete(document.uri.toString());
+    else state.unchecked.set(document.uri.toString(), skipReason);
+    if (names.length === 0) state.files.delete(document.uri.toString());
+    else state.files.set(document.uri.toString(), { uri: document.uri, names });
+    const path = relativePath(folder, document.uri);
+    state.uses = [...state.uses.filter((use) => use.path !== path), ...uses];
+    if (state.isScanned) this.#changed.fire([document.uri, ...this.#updateOneSidedTopics()]);
+    else await this.#checkFolder(state);
+    if (names.length > 0) this.#scanOnce(state);
   }
 
   async #namesIn(document: vscode.TextDocument, folder: vscode.WorkspaceFolder): Promise<TextNames> {
     try {
-      return await this.#thread.namesIn(folder.uri.fsPath, pathIn(folder, document.uri), document.getText());
+      return await this.#thread.namesIn(
+        folder.uri.fsPath,
+        relativePath(folder, document.uri),
+        document.getText(),
+      );
     } catch (error) {
       this.#log.warn(`The linter could not read ${document.uri.path}: ${String(error)}`);
-      return nothing;
+      return noNames;
     }
   }
 
   /** A closed document is what is on disk again. */
-  #forget(document: vscode.TextDocument): void {
-    this.#folderOf(document.uri)?.unchecked.delete(document.uri.toString());
-    if (this.#folderOf(document.uri) !== undefined) this.#changedOnDisk(document.uri);
+  #onClose(document: vscode.TextDocument): void {
+    this.#findState(document.uri)?.unchecked.delete(document.uri.toString());
+    if (this.#findState(document.uri) !== undefined) this.#scheduleRescan(document.uri);
   }
 
-  #scanOnce(known: KnownFolder): void {
-    if (!known.isScanned) void this.#scanQuietly(known);
+  #scanOnce(state: FolderState): void {
+    if (!state.isScanned) void this.#scanInBackground(state);
   }
 
   /** In the background; the status bar says so. One at a time for a folder. */
-  #scanQuietly(known: KnownFolder): Promise<void> {
-    if (known.scanning !== undefined) return known.scanning;
-    known.isStale = false;
-    known.scanning = this.#withProgress(known).finally(() => {
-      known.scanning = undefined;
+  #scanInBackground(state: FolderState): Promise<void> {
+    if (state.scanning !== undefined) return state.scanning;
+    state.isStale = false;
+    state.scanning = this.#scanWithStatusBar(state).finally(() => {
+      state.scanning = undefined;
       // Something has changed behind the scan's back.
-      if (known.isStale) this.#changedOnDisk(known.folder.uri);
+      if (state.isStale) this.#scheduleRescan(state.folder.uri);
     });
-    return known.scanning;
+    return state.scanning;
   }
 
-  async #withProgress({ folder }: KnownFolder): Promise<void> {
+  async #scanWithStatusBar({ folder }: FolderState): Promise<void> {
     const title = vscode.l10n.t('Searching for topic names');
     try {
       await vscode.window.withProgress({ location: vscode.ProgressLocation.Window, title }, (progress) =>
         this.scan(folder, {
           signal: new AbortController().signal,
-          progress: (looked) => progress.report({ message: vscode.l10n.t('{0} files', looked) }),
+          progress: (fileCount) => progress.report({ message: vscode.l10n.t('{0} files', fileCount) }),
         }),
       );
     } catch {
@@ -301,96 +314,96 @@ export class WorkspaceNames implements vscode.Disposable {
     }
   }
 
-  #changedOnDisk(uri: vscode.Uri): void {
-    const known = this.#folderOf(uri);
-    if (known === undefined || never.test(`/${pathIn(known.folder, uri)}`)) return;
-    known.isStale = true;
-    if (!known.isScanned && known.scanning === undefined) return;
+  #scheduleRescan(uri: vscode.Uri): void {
+    const state = this.#findState(uri);
+    if (state === undefined || ignoredPathPattern.test(`/${relativePath(state.folder, uri)}`)) return;
+    state.isStale = true;
+    if (!state.isScanned && state.scanning === undefined) return;
     // Whoever writes without a pause, such as a log, must not put it off for ever.
     this.#waitingSince ??= Date.now();
-    if (Date.now() - this.#waitingSince < longestWait) clearTimeout(this.#timer);
+    if (Date.now() - this.#waitingSince < maxRescanDelayMs) clearTimeout(this.#timer);
     else if (this.#timer !== undefined) return;
-    this.#timer = setTimeout(() => this.#rescan(), rescanPause);
+    this.#timer = setTimeout(() => this.#rescan(), rescanDebounceMs);
   }
 
   #rescan(): void {
     this.#timer = undefined;
     this.#waitingSince = undefined;
     for (const folder of this.#folders.values()) {
-      if (folder.isStale && folder.isScanned) void this.#scanQuietly(folder);
+      if (folder.isStale && folder.isScanned) void this.#scanInBackground(folder);
     }
   }
 
   /** Another convention holds: nothing is found anew, all is judged anew. */
-  #judgeAnew(): void {
+  #recheckAll(): void {
     for (const folder of vscode.workspace.workspaceFolders ?? []) {
-      const known = this.#knownOf(folder);
-      if (this.#conventions.teamConfig(folder.uri) !== undefined) this.#scanOnce(known);
-      void this.#judgeAll(known);
+      const state = this.#getOrCreateState(folder);
+      if (this.#conventions.teamConfig(folder.uri) !== undefined) this.#scanOnce(state);
+      void this.#checkFolder(state);
     }
   }
 
   /** Judges every name of the folder, in slices: there may be thousands, and somebody may be typing. */
-  async #judgeAll(known: KnownFolder): Promise<void> {
-    const { folder } = known;
-    const files = [...known.files.values()];
-    const used = files.flatMap(({ uri, names }) =>
-      names.map(({ name, mention }) => ({ name, mention, path: pathIn(folder, uri) })),
+  async #checkFolder(state: FolderState): Promise<void> {
+    const { folder } = state;
+    const files = [...state.files.values()];
+    const occurrences = files.flatMap(({ uri, names }) =>
+      names.map(({ name, mention }) => ({ name, mention, path: relativePath(folder, uri) })),
     );
-    const judge = this.#newJudge(folder);
-    known.judge = judge;
-    const isWanted = () => known.judge === judge;
-    await forEachInSlices(used, (one) => judge.add(one), isWanted);
+    const checker = this.#createChecker(folder);
+    state.checker = checker;
+    const isCurrent = () => state.checker === checker;
+    await forEachInSlices(occurrences, (occurrence) => checker.add(occurrence), isCurrent);
     // The judge remembers what it has said: whoever hears of the change below is answered at once.
-    await forEachInSlices(used, (one) => judge.evaluate(one), isWanted);
-    if (isWanted()) this.#changed.fire(files.map(({ uri }) => uri));
+    await forEachInSlices(occurrences, (occurrence) => checker.evaluate(occurrence), isCurrent);
+    if (isCurrent()) this.#changed.fire(files.map(({ uri }) => uri));
   }
 
-  #newJudge(folder: vscode.WorkspaceFolder): NameLinter {
+  #createChecker(folder: vscode.WorkspaceFolder): NameLinter {
     const config = this.#conventions.teamConfig(folder.uri);
     return new NameLinter({
-      conventionFor: (path) => this.#conventions.of(vscode.Uri.joinPath(folder.uri, path)),
+      conventionFor: (path) => this.#conventions.get(vscode.Uri.joinPath(folder.uri, path)),
       baseline: config?.baseline ?? new Set(),
       service: this.#conventions.service(folder.uri),
-      originOf: (name) => this.#conventions.originOf(name),
+      originOf: (name) => this.#conventions.getOrigin(name),
       hasTeamConfig: config !== undefined,
     });
   }
 
-  #folderOf(uri: vscode.Uri): KnownFolder | undefined {
+  #findState(uri: vscode.Uri): FolderState | undefined {
     const folder = vscode.workspace.getWorkspaceFolder(uri);
     return folder === undefined ? undefined : this.#folders.get(folder.uri.toString());
   }
 
-  #knownOf(folder: vscode.WorkspaceFolder): KnownFolder {
+  #getOrCreateState(folder: vscode.WorkspaceFolder): FolderState {
     const key = folder.uri.toString();
-    const known = this.#folders.get(key);
-    if (known !== undefined) return known;
-    const made: KnownFolder = {
+    const state = this.#folders.get(key);
+    if (state !== undefined) return state;
+    const created: FolderState = {
       folder,
       files: new Map(),
       uses: [],
       projects: [],
       unchecked: new Map(),
       report: new ScanReport(folder.uri, this.#log),
-      judge: undefined,
+      checker: undefined,
       isScanned: false,
       scanning: undefined,
       isStale: false,
     };
-    this.#folders.set(key, made);
-    return made;
+    this.#folders.set(key, created);
+    return created;
   }
 }
 
-function pathIn(folder: vscode.WorkspaceFolder, uri: vscode.Uri): string {
+function relativePath(folder: vscode.WorkspaceFolder, uri: vscode.Uri): string {
   return uri.path.slice(folder.uri.path.length + 1);
 }
 
-function found(
+function toFileEntries(
   folder: vscode.WorkspaceFolder,
   files: readonly FileNames[],
-): readonly (readonly [string, NamedFile])[] {
+): readonly (readonly [string, FileWithTopics])[] {
   return files.map(({ path, ...names }) => {
     const uri = vscode.Uri.joinPath(folder.uri, path);
     return [uri.toString(), { uri, ...names }];
@@ -401,9 +414,9 @@ function found(
  * Documents that are not what is on disk: unsaved ones, and those whose letters the editor may have read in
  * its own way.
  */
-function shownOtherwise(files: ReadonlyMap<string, NamedFile>): ReadonlySet<string> {
-  const shown = vscode.workspace.textDocuments.filter(
+function documentsDifferingFromDisk(files: ReadonlyMap<string, FileWithTopics>): ReadonlySet<string> {
+  const editorUris = vscode.workspace.textDocuments.filter(
     ({ isDirty, uri }) => isDirty || files.get(uri.toString())?.encoding !== undefined,
   );
-  return new Set(shown.map(({ uri }) => uri.toString()));
+  return new Set(editorUris.map(({ uri }) => uri.toString()));
 }

@@ -12,60 +12,63 @@ import type { Clusters } from '../clusters/clusters.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { readWorkspaceSchemaChoices } from '../common/schemaChoices.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
-import { placeText } from '../schemas/findSchema.ts';
-import { sentenceOf, type TopicRemark } from './marks.ts';
-import { pickFile, pickSubject } from './questions.ts';
-import { isNamedAsSchema, schemaIn } from './schemaDocument.ts';
+import { formatSubjectVersion } from '../schemas/findSchema.ts';
+import { describeStatus, type TopicNameCheck } from './marks.ts';
+import { pickSchemaFile, pickSubject } from './questions.ts';
+import { hasSchemaExtension, readDocumentSchema } from './schemaDocument.ts';
 import type { SchemaFiles } from './schemaFiles.ts';
 
-export interface FileCommandParts {
+export interface FileCommandDependencies {
   readonly clusters: Clusters;
   readonly files: SchemaFiles;
   readonly topics: KnownTopics;
-  readonly remarkOn: TopicRemark;
+  readonly checkTopicName: TopicNameCheck;
 }
 
 /** As they come: a menu passes other things than a subject. */
-type Arguments = readonly [uri?: unknown, subject?: unknown];
+type CommandArguments = readonly [uri?: unknown, subject?: unknown];
 
-interface Checked {
+interface CheckedFile {
   readonly document: vscode.TextDocument;
   readonly source: SchemaSource;
-  readonly standing: Standing;
+  readonly status: Standing;
 }
 
 export async function checkFile(
-  parts: FileCommandParts,
+  dependencies: FileCommandDependencies,
   registry: RegistryAdmin,
-  given: Arguments,
+  args: CommandArguments,
 ): Promise<void> {
-  const checked = await check(parts, registry, given);
-  if (checked !== undefined) report(checked);
+  const checked = await check(dependencies, registry, args);
+  if (checked !== undefined) showResult(checked);
 }
 
 export async function registerFile(
-  parts: FileCommandParts,
+  dependencies: FileCommandDependencies,
   registry: RegistryAdmin,
-  given: Arguments,
+  args: CommandArguments,
 ): Promise<void> {
-  const { remote } = parts.clusters;
-  const checked = await check(parts, registry, given);
+  const { remote } = dependencies.clusters;
+  const checked = await check(dependencies, registry, args);
   if (checked === undefined) return;
-  const { document, source, standing } = checked;
-  const { subject, state } = standing;
-  if (state === 'registered' || state === 'incompatible') return report(checked);
+  const { document, source, status } = checked;
+  const { subject, state } = status;
+  if (state === 'registered' || state === 'incompatible') return showResult(checked);
   const name = basename(document.fileName);
   const { missing } = await linkSource(registry, subject, source);
-  if ((remote !== undefined || missing.length > 0) && !(await confirm(name, subject, registry.url, missing)))
+  if (
+    (remote !== undefined || missing.length > 0) &&
+    !(await confirmRegister(name, subject, registry.url, missing))
+  )
     return;
   try {
     const registered = await registerSource(registry, subject, source);
-    await parts.files.remember(document, subject);
+    await dependencies.files.saveSubject(document, subject);
     void vscode.window.showInformationMessage(
-      vscode.l10n.t('Registered {0} as {1}.', name, placeText(registered)),
+      vscode.l10n.t('Registered {0} as {1}.', name, formatSubjectVersion(registered)),
     );
   } finally {
-    parts.files.registryChanged();
+    dependencies.files.registryChanged();
     // Not awaited: the caller clears a diagnostic when this command ends.
     void runCommand('eddy.schemas.refresh');
   }
@@ -73,55 +76,62 @@ export async function registerFile(
 
 /** Undefined when the user cancels, or the file has errors. */
 async function check(
-  parts: FileCommandParts,
+  dependencies: FileCommandDependencies,
   registry: RegistryAdmin,
-  given: Arguments,
-): Promise<Checked | undefined> {
-  const document = await documentOf(given);
+  args: CommandArguments,
+): Promise<CheckedFile | undefined> {
+  const document = await resolveDocument(args);
   if (document === undefined || (document.isDirty && !(await document.save()))) return undefined;
   const {
     source,
     problems: [problem],
-  } = await schemaIn(document, await readWorkspaceSchemaChoices());
+  } = await readDocumentSchema(document, await readWorkspaceSchemaChoices());
   if (problem !== undefined) {
-    await parts.files.ask(document);
+    await dependencies.files.checkAsSchema(document);
     void offerProblems(
       document,
       vscode.l10n.t('{0} has errors. {1}', basename(document.fileName), problem.message),
     );
     return undefined;
   }
-  const subject = typeof given[1] === 'string' ? given[1] : await askSubject(parts, registry, document);
+  const subject =
+    typeof args[1] === 'string' ? args[1] : await promptForSubject(dependencies, registry, document);
   if (subject === undefined) return undefined;
-  void parts.files.ask(document, subject);
+  void dependencies.files.checkAsSchema(document, subject);
   const progress = {
     location: vscode.ProgressLocation.Window,
     title: vscode.l10n.t('Comparing with {0}', subject),
   };
-  const standing = await vscode.window.withProgress(progress, () => standingOf(registry, subject, source));
-  return { document, source, standing };
+  const status = await vscode.window.withProgress(progress, () => standingOf(registry, subject, source));
+  return { document, source, status };
 }
 
 /** A subject without a file comes from the tree: the active editor may have nothing to do with it. */
-async function documentOf([given, subject]: Arguments): Promise<vscode.TextDocument | undefined> {
-  if (given instanceof vscode.Uri) return await vscode.workspace.openTextDocument(given);
+async function resolveDocument([resource, subject]: CommandArguments): Promise<
+  vscode.TextDocument | undefined
+> {
+  if (resource instanceof vscode.Uri) return await vscode.workspace.openTextDocument(resource);
   const active = vscode.window.activeTextEditor?.document;
-  if (subject === undefined && active !== undefined && isNamedAsSchema(active)) return active;
-  const uri = await pickFile();
+  if (subject === undefined && active !== undefined && hasSchemaExtension(active)) return active;
+  const uri = await pickSchemaFile();
   return uri && (await vscode.workspace.openTextDocument(uri));
 }
 
-async function askSubject(
-  { files, topics, remarkOn }: FileCommandParts,
+async function promptForSubject(
+  { files, topics, checkTopicName }: FileCommandDependencies,
   registry: RegistryAdmin,
   document: vscode.TextDocument,
 ): Promise<string | undefined> {
-  const [registered] = await Promise.all([registry.subjects(), topics.refresh(), files.look(document)]);
-  const own = files.factsOf(document)?.subjects ?? [];
-  return await pickSubject(document.uri, { own, registered, topics: topics.current }, remarkOn);
+  const [registered] = await Promise.all([registry.subjects(), topics.refresh(), files.check(document)]);
+  const fileSubjects = files.getState(document)?.subjects ?? [];
+  return await pickSubject(
+    document.uri,
+    { fileSubjects, registered, topics: topics.current },
+    checkTopicName,
+  );
 }
 
-async function confirm(
+async function confirmRegister(
   name: string,
   subject: string,
   url: string,
@@ -131,16 +141,19 @@ async function confirm(
   if (references.length > 0)
     lines.push(vscode.l10n.t('These references are registered first: {0}', references.join(', ')));
   const question = vscode.l10n.t('Register {0} in {1}?', name, subject);
-  const yes = vscode.l10n.t('Register');
+  const action = vscode.l10n.t('Register');
   return (
-    (await vscode.window.showInformationMessage(question, { modal: true, detail: lines.join('\n') }, yes)) ===
-    yes
+    (await vscode.window.showInformationMessage(
+      question,
+      { modal: true, detail: lines.join('\n') },
+      action,
+    )) === action
   );
 }
 
-function report({ document, standing }: Checked): void {
-  if (standing.state === 'incompatible') void offerProblems(document, sentenceOf(standing));
-  else void vscode.window.showInformationMessage(sentenceOf(standing));
+function showResult({ document, status }: CheckedFile): void {
+  if (status.state === 'incompatible') void offerProblems(document, describeStatus(status));
+  else void vscode.window.showInformationMessage(describeStatus(status));
 }
 
 async function offerProblems({ uri }: vscode.TextDocument, message: string): Promise<void> {

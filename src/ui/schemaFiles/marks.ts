@@ -3,18 +3,18 @@ import * as vscode from 'vscode';
 import type { Standing } from '../../client/schemas/standing.ts';
 import type { CommandId } from '../../commands/table.ts';
 import type { TextPlace } from '../../schema/schema.ts';
-import { placeText } from '../schemas/findSchema.ts';
-import type { FileFacts } from './schemaFiles.ts';
+import { formatSubjectVersion } from '../schemas/findSchema.ts';
+import type { SchemaFileState } from './schemaFiles.ts';
 
 /** What the naming linter says of the topic that a subject leads to. */
-export type TopicRemark = (subject: string) => string | undefined;
+export type TopicNameCheck = (subject: string) => string | undefined;
 
-export function linksOf(
+export function schemaFileLenses(
   { uri }: vscode.TextDocument,
-  facts: FileFacts,
+  fileState: SchemaFileState,
   isReadOnly: boolean,
 ): readonly vscode.Command[] {
-  const { subjects, standings, failure, problems } = facts;
+  const { subjects, statuses, failure, problems } = fileState;
   const link = (title: string, command: CommandId, subject?: string) => ({
     title,
     command,
@@ -36,7 +36,7 @@ export function linksOf(
     ];
   }
   if (subjects.length === 0) return register(vscode.l10n.t('Register schema…'));
-  if (standings === undefined) {
+  if (statuses === undefined) {
     return subjects.map((subject) =>
       link(
         problems.length > 0
@@ -47,83 +47,89 @@ export function linksOf(
       ),
     );
   }
-  return standings.flatMap((standing) => {
-    const isOpen = standing.state !== 'registered' && standing.state !== 'incompatible';
+  return statuses.flatMap((status) => {
+    const canRegister = status.state !== 'registered' && status.state !== 'incompatible';
     return [
-      stateLink(standing, uri),
-      ...(isOpen ? register(vscode.l10n.t('Register'), standing.subject) : []),
+      statusLens(status, uri),
+      ...(canRegister ? register(vscode.l10n.t('Register'), status.subject) : []),
     ];
   });
 }
 
-function stateLink(standing: Standing, uri: vscode.Uri): vscode.Command {
-  const { subject } = standing;
-  if (standing.state === 'new') return { title: vscode.l10n.t('{0}, not registered', subject), command: '' };
-  const place = { subject, version: standing.version };
-  const name = placeText(place);
-  const tooltip = sentenceOf(standing);
-  if (standing.state === 'registered') {
+function statusLens(status: Standing, uri: vscode.Uri): vscode.Command {
+  const { subject } = status;
+  if (status.state === 'new') return { title: vscode.l10n.t('{0}, not registered', subject), command: '' };
+  const schemaRef = { subject, version: status.version };
+  const name = formatSubjectVersion(schemaRef);
+  const tooltip = describeStatus(status);
+  if (status.state === 'registered') {
     const title =
-      standing.version === standing.latest ? name : vscode.l10n.t('{0} (latest: {1})', name, standing.latest);
-    return { title, tooltip, command: 'eddy.schemas.open', arguments: [place] };
+      status.version === status.latest ? name : vscode.l10n.t('{0} (latest: {1})', name, status.latest);
+    return { title, tooltip, command: 'eddy.schemas.open', arguments: [schemaRef] };
   }
   const title =
-    standing.state === 'incompatible'
+    status.state === 'incompatible'
       ? vscode.l10n.t('{0}, differs, incompatible', name)
       : vscode.l10n.t('{0}, differs', name);
-  return { title, tooltip, command: 'eddy.schemas.compareFile', arguments: [place, uri] };
+  return { title, tooltip, command: 'eddy.schemas.compareFile', arguments: [schemaRef, uri] };
 }
 
-export function sentenceOf(standing: Standing): string {
-  const { subject } = standing;
-  switch (standing.state) {
+export function describeStatus(status: Standing): string {
+  const { subject } = status;
+  switch (status.state) {
     case 'new':
       return vscode.l10n.t(
         'Subject "{0}" does not exist yet. This schema would be its first version.',
         subject,
       );
     case 'registered':
-      return vscode.l10n.t('This schema is already registered as {0}.', placeText(standing));
+      return vscode.l10n.t('This schema is already registered as {0}.', formatSubjectVersion(status));
     case 'compatible':
-      return vscode.l10n.t('This schema is compatible with {0}.', placeText(standing));
+      return vscode.l10n.t('This schema is compatible with {0}.', formatSubjectVersion(status));
     case 'incompatible':
       return vscode.l10n.t(
         '{0} Change the schema or the compatibility level of the subject.',
-        refusal(subject, standing.reasons[0]?.message ?? ''),
+        incompatibleText(subject, status.reasons[0]?.message ?? ''),
       );
     case 'unlinked':
       return vscode.l10n.t(
         'Compatibility is unknown, because these references are new or changed: {0}. Register them first.',
-        standing.missing.join(', '),
+        status.missing.join(', '),
       );
   }
 }
 
-function refusal(subject: string, reason: string): string {
+function incompatibleText(subject: string, reason: string): string {
   return vscode.l10n.t('Incompatible with {0}: {1}', subject, reason);
 }
 
-export function diagnosticsOf(
+export function schemaFileDiagnostics(
   document: vscode.TextDocument,
-  facts: FileFacts,
-  remarkOn: TopicRemark,
+  fileState: SchemaFileState,
+  checkTopicName: TopicNameCheck,
 ): vscode.Diagnostic[] {
-  const mark = (severity: keyof typeof vscode.DiagnosticSeverity, message: string, place?: TextPlace) => {
-    const range = place
-      ? new vscode.Range(document.positionAt(place.start), document.positionAt(place.end))
+  const createDiagnostic = (
+    severity: keyof typeof vscode.DiagnosticSeverity,
+    message: string,
+    span?: TextPlace,
+  ) => {
+    const range = span
+      ? new vscode.Range(document.positionAt(span.start), document.positionAt(span.end))
       : document.lineAt(0).range;
     return Object.assign(new vscode.Diagnostic(range, message, vscode.DiagnosticSeverity[severity]), {
       source: 'Eddy',
     });
   };
-  const refused = facts.standings?.filter((standing) => standing.state === 'incompatible') ?? [];
+  const incompatible = fileState.statuses?.filter((status) => status.state === 'incompatible') ?? [];
   return [
-    ...facts.problems.map((problem) => mark('Error', problem.message, problem)),
-    ...refused.flatMap(({ subject, reasons }) =>
-      reasons.map(({ message, place }) => mark('Warning', refusal(subject, message), place)),
+    ...fileState.problems.map((problem) => createDiagnostic('Error', problem.message, problem)),
+    ...incompatible.flatMap(({ subject, reasons }) =>
+      reasons.map(({ message, place: span }) =>
+        createDiagnostic('Warning', incompatibleText(subject, message), span),
+      ),
     ),
-    ...facts.subjects
-      .flatMap((subject) => remarkOn(subject) ?? [])
-      .map((remark) => mark('Information', remark)),
+    ...fileState.subjects
+      .flatMap((subject) => checkTopicName(subject) ?? [])
+      .map((message) => createDiagnostic('Information', message)),
   ];
 }

@@ -1,19 +1,21 @@
 /** Asks which schema file, Protobuf message and subject a command or a view is to use. */
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
-import type { TopicRemark } from './marks.ts';
-import { maybeSchema } from './schemaDocument.ts';
+import type { TopicNameCheck } from './marks.ts';
+import { mayBeSchemaFile } from './schemaDocument.ts';
 
-const mostFiles = 500;
+const maxFiles = 500;
 
 /** Of the workspace, those that are open first. */
-export async function pickFile(): Promise<vscode.Uri | undefined> {
+export async function pickSchemaFile(): Promise<vscode.Uri | undefined> {
   const title = vscode.l10n.t('Select a schema file');
-  const found = await findSchemaFiles();
-  const shown = vscode.window.visibleTextEditors.flatMap(({ document }) =>
-    maybeSchema(document) ? document.uri : [],
+  const workspaceFiles = await findSchemaFiles();
+  const visibleFiles = vscode.window.visibleTextEditors.flatMap(({ document }) =>
+    mayBeSchemaFile(document) ? document.uri : [],
   );
-  const files = new Map([...shown, ...found].map((uri) => [vscode.workspace.asRelativePath(uri), uri]));
+  const files = new Map(
+    [...visibleFiles, ...workspaceFiles].map((uri) => [vscode.workspace.asRelativePath(uri), uri]),
+  );
   const items = Array.from(files, ([description, uri]) => ({
     label: basename(uri.fsPath),
     description,
@@ -26,12 +28,12 @@ export async function pickFile(): Promise<vscode.Uri | undefined> {
 
 /** Of the workspace, by their paths. */
 export async function findSchemaFiles(): Promise<readonly vscode.Uri[]> {
-  const found = await vscode.workspace.findFiles(
+  const workspaceFiles = await vscode.workspace.findFiles(
     '**/*.{avsc,proto,schema.json}',
     '**/node_modules/**',
-    mostFiles,
+    maxFiles,
   );
-  return found.sort((one, other) => one.path.localeCompare(other.path));
+  return workspaceFiles.sort((a, b) => a.path.localeCompare(b.path));
 }
 
 export async function browseForFile(): Promise<vscode.Uri | undefined> {
@@ -39,13 +41,13 @@ export async function browseForFile(): Promise<vscode.Uri | undefined> {
   return (await vscode.window.showOpenDialog({ title: vscode.l10n.t('Select a schema file'), filters }))?.[0];
 }
 
-export async function pickMessage(messages: readonly string[]): Promise<string | undefined> {
+export async function pickMessageType(messages: readonly string[]): Promise<string | undefined> {
   return await vscode.window.showQuickPick(messages, { placeHolder: vscode.l10n.t('Select a message type') });
 }
 
 export interface SubjectChoices {
   /** Those of the file. */
-  readonly own: readonly string[];
+  readonly fileSubjects: readonly string[];
   readonly registered: readonly string[];
   readonly topics: readonly string[];
 }
@@ -53,29 +55,29 @@ export interface SubjectChoices {
 /** One of the list, or any that is typed. */
 export function pickSubject(
   file: vscode.Uri,
-  { own, registered, topics }: SubjectChoices,
-  remarkOn: TopicRemark,
+  { fileSubjects, registered, topics }: SubjectChoices,
+  checkTopicName: TopicNameCheck,
 ): Promise<string | undefined> {
   const existing = new Set(registered);
-  const ofTopics = topics.filter((topic) => !topic.startsWith('_')).map((topic) => `${topic}-value`);
-  const names = new Set([...own, ...registered.toSorted(), ...ofTopics.sort()]);
-  const itemOf = (label: string) => ({
+  const topicSubjects = topics.filter((topic) => !topic.startsWith('_')).map((topic) => `${topic}-value`);
+  const names = new Set([...fileSubjects, ...registered.toSorted(), ...topicSubjects.sort()]);
+  const toItem = (label: string) => ({
     label,
     description: existing.has(label) ? '' : vscode.l10n.t('new subject'),
   });
-  const items = Array.from(names, itemOf);
+  const items = Array.from(names, toItem);
   const picker = vscode.window.createQuickPick();
   picker.title = vscode.l10n.t('Subject for {0}', basename(file.fsPath));
   picker.placeholder = vscode.l10n.t('Select a subject or enter a name, such as orders-value');
   picker.ignoreFocusOut = true;
   picker.items = items;
   picker.onDidChangeValue((value) => {
-    const typed = value.trim();
+    const input = value.trim();
     // Part of a name is a search: Enter must not make a subject of it.
-    const isNew = typed !== '' && !names.has(typed);
+    const isNew = input !== '' && !names.has(input);
     const label = `$(add) ${vscode.l10n.t('New subject')}`;
     picker.items = isNew
-      ? [...items, { label, description: typed, detail: remarkOn(typed) ?? '', alwaysShow: true }]
+      ? [...items, { label, description: input, detail: checkTopicName(input) ?? '', alwaysShow: true }]
       : items;
   });
   return new Promise((resolve) => {

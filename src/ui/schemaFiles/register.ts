@@ -14,9 +14,9 @@ import type { Conventions } from '../naming/conventions.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
 import { findingText } from '../naming/settings.ts';
 import { checkFile, registerFile } from './fileCommands.ts';
-import { diagnosticsOf, linksOf } from './marks.ts';
-import { maybeSchema, schemaPattern } from './schemaDocument.ts';
-import { SchemaFiles, setting } from './schemaFiles.ts';
+import { schemaFileDiagnostics, schemaFileLenses } from './marks.ts';
+import { mayBeSchemaFile, schemaPattern } from './schemaDocument.ts';
+import { SchemaFiles, schemaFilesSetting } from './schemaFiles.ts';
 
 export interface SchemaFileSources {
   readonly clusters: Clusters;
@@ -24,35 +24,35 @@ export interface SchemaFileSources {
   readonly watch: RegistryWatch;
   readonly topics: KnownTopics;
   readonly conventions: Conventions;
-  readonly memory: vscode.Memento;
+  readonly workspaceState: vscode.Memento;
 }
 
 export function registerSchemaFiles({ subscriptions }: vscode.ExtensionContext, sources: SchemaFileSources) {
-  const { clusters, topics, memory } = sources;
+  const { clusters, topics, workspaceState } = sources;
   const diagnostics = vscode.languages.createDiagnosticCollection('eddy.schemaFiles');
   const changed = new vscode.EventEmitter<void>();
-  const remarkOn = (subject: string) => topicRemark(subject, sources);
-  const files: SchemaFiles = new SchemaFiles(clusters, memory, (document) => {
-    const facts = files.factsOf(document);
-    diagnostics.set(document.uri, facts && diagnosticsOf(document, facts, remarkOn));
+  const checkTopicName = (subject: string) => topicNameWarning(subject, sources);
+  const files: SchemaFiles = new SchemaFiles(clusters, workspaceState, (document) => {
+    const fileState = files.getState(document);
+    diagnostics.set(document.uri, fileState && schemaFileDiagnostics(document, fileState, checkTopicName));
     changed.fire();
   });
   const provideCodeLenses = (document: vscode.TextDocument): vscode.CodeLens[] => {
-    const facts = files.factsOf(document);
-    if (facts === undefined || clusters.current?.registry === undefined) return [];
-    const links = linksOf(document, facts, clusters.current.service.profile.readOnly === true);
+    const fileState = files.getState(document);
+    if (fileState === undefined || clusters.current?.registry === undefined) return [];
+    const links = schemaFileLenses(document, fileState, clusters.current.service.profile.readOnly === true);
     return links.map((link) => new vscode.CodeLens(new vscode.Range(0, 0, 0, 0), link));
   };
   subscriptions.push(
     diagnostics,
     changed,
-    followChanges(files, sources),
+    watchForChanges(files, sources),
     new DocumentWatch({
-      appliesTo: (document) => maybeSchema(document) || files.factsOf(document) !== undefined,
+      appliesTo: (document) => mayBeSchemaFile(document) || files.getState(document) !== undefined,
       check: (document) => {
         // Other extensions open files by the hundred without showing them.
         if (vscode.window.visibleTextEditors.some((editor) => editor.document === document))
-          void files.look(document);
+          void files.check(document);
       },
       onClose: ({ uri }) => diagnostics.delete(uri),
     }),
@@ -61,16 +61,17 @@ export function registerSchemaFiles({ subscriptions }: vscode.ExtensionContext, 
       { provideCodeLenses, onDidChangeCodeLenses: changed.event },
     ),
   );
-  const parts = { clusters, files, topics, remarkOn };
+  const dependencies = { clusters, files, topics, remarkOn: checkTopicName };
   return {
-    'eddy.schemas.checkFile': ({ registry }, uri, subject) => checkFile(parts, registry, [uri, subject]),
+    'eddy.schemas.checkFile': ({ registry }, uri, subject) =>
+      checkFile(dependencies, registry, [uri, subject]),
     'eddy.schemas.registerFile': ({ registry }, uri, subject) =>
-      registerFile(parts, registry, [uri, subject]),
+      registerFile(dependencies, registry, [uri, subject]),
   } satisfies Handlers;
 }
 
 /** The registry is not polled: files follow when the tree has read it again. */
-function followChanges(
+function watchForChanges(
   files: SchemaFiles,
   { clusters, live, watch, conventions }: SchemaFileSources,
 ): vscode.Disposable {
@@ -82,18 +83,18 @@ function followChanges(
       list = watch.known?.list;
       files.registryChanged();
     }),
-    conventions.onDidChange(() => files.lookAtShown()),
-    vscode.window.onDidChangeVisibleTextEditors(() => files.lookAtShown()),
+    conventions.onDidChange(() => files.checkVisible()),
+    vscode.window.onDidChangeVisibleTextEditors(() => files.checkVisible()),
     vscode.workspace.onDidSaveTextDocument((document) => {
-      if (maybeSchema(document)) files.lookAtShown();
+      if (mayBeSchemaFile(document)) files.checkVisible();
     }),
     vscode.workspace.onDidChangeConfiguration((event) => {
-      if (event.affectsConfiguration(setting)) files.lookAtShown();
+      if (event.affectsConfiguration(schemaFilesSetting)) files.checkVisible();
     }),
   );
 }
 
-function topicRemark(subject: string, { topics, conventions }: SchemaFileSources): string | undefined {
+function topicNameWarning(subject: string, { topics, conventions }: SchemaFileSources): string | undefined {
   const topic = topicOfSubject(subject);
   if (topic === undefined) return undefined;
   const finding = conventions.check(topic, topics.current).find(isViolation);

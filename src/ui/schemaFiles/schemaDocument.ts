@@ -14,16 +14,16 @@ export interface DocumentSchema {
   readonly isComplete: boolean;
 }
 
-export function maybeSchema({ uri }: vscode.TextDocument): boolean {
+export function mayBeSchemaFile({ uri }: vscode.TextDocument): boolean {
   return uri.scheme === 'file' && /\.(avsc|proto|json)$/.test(uri.path);
 }
 
-export function isNamedAsSchema({ uri }: vscode.TextDocument): boolean {
+export function hasSchemaExtension({ uri }: vscode.TextDocument): boolean {
   return uri.scheme === 'file' && /\.(avsc|proto|schema\.json)$/.test(uri.path);
 }
 
 /** @throws {SchemaError} when a file that it refers to cannot be read */
-export async function schemaIn(
+export async function readDocumentSchema(
   document: vscode.TextDocument,
   { protoPaths }: TopicChoices,
 ): Promise<DocumentSchema> {
@@ -32,13 +32,15 @@ export async function schemaIn(
   const root = vscode.workspace.isTrusted ? undefined : folder;
   const source = await readSchemaFile(uri.fsPath, { protoPaths, root, text: document.getText() });
   const { findSchemaProblems, referencedNames } = await import('../../schema/kinds.ts');
-  const found = new Set(source.references.map(({ name }) => name));
-  const needed = [source, ...source.references].flatMap(({ text }) => referencedNames(source.kind, text));
+  const resolvedNames = new Set(source.references.map(({ name }) => name));
+  const requiredNames = [source, ...source.references].flatMap(({ text }) =>
+    referencedNames(source.kind, text),
+  );
   // In lower case, an Avro type is a misspelled primitive rather than one of another file.
   const isTypo = (name: string) => source.kind === 'AVRO' && /(^|\.)[a-z]\w*$/.test(name);
   return {
     source,
     problems: findSchemaProblems(source),
-    isComplete: needed.every((name) => found.has(name) || isTypo(name)),
+    isComplete: requiredNames.every((name) => resolvedNames.has(name) || isTypo(name)),
   };
 }

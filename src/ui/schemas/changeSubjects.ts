@@ -1,11 +1,11 @@
 /** What changes a registry from the tree, each behind its question: compatibility levels and deletions. */
 import * as vscode from 'vscode';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
-import { placeText, type SchemaPlace, type SubjectPlace } from './findSchema.ts';
+import { formatSubjectVersion, type SchemaSelector, type SubjectSelector } from './findSchema.ts';
 
 /** Of a subject; without one, the registry's default. */
-export async function setLevel(registry: RegistryAdmin, { subject }: SchemaPlace): Promise<void> {
-  const now = await registry.level(subject);
+export async function setLevel(registry: RegistryAdmin, { subject }: SchemaSelector): Promise<void> {
+  const currentLevel = await registry.level(subject);
   const inherited =
     subject === undefined
       ? []
@@ -19,52 +19,52 @@ export async function setLevel(registry: RegistryAdmin, { subject }: SchemaPlace
   const items = [
     ...inherited,
     ...Object.entries(levelDetails()).map(([level, detail]) => ({ label: level, detail, level })),
-  ].map((item) => ({ ...item, description: item.level === now ? vscode.l10n.t('current') : '' }));
+  ].map((item) => ({ ...item, description: item.level === currentLevel ? vscode.l10n.t('current') : '' }));
   const title =
     subject === undefined
       ? vscode.l10n.t('Default compatibility level of {0}', registry.url)
       : vscode.l10n.t('Compatibility level of {0}', subject);
   const picked = await vscode.window.showQuickPick(items, { title });
-  if (picked !== undefined && picked.level !== now) await registry.setLevel(subject, picked.level);
+  if (picked !== undefined && picked.level !== currentLevel) await registry.setLevel(subject, picked.level);
 }
 
-export async function deleteSoftly(registry: RegistryAdmin, place: SubjectPlace): Promise<void> {
+export async function softDelete(registry: RegistryAdmin, schemaRef: SubjectSelector): Promise<void> {
   const question =
-    place.version === undefined
-      ? vscode.l10n.t('Delete all versions of {0}?', place.subject)
-      : vscode.l10n.t('Delete {0}?', placeText(place));
+    schemaRef.version === undefined
+      ? vscode.l10n.t('Delete all versions of {0}?', schemaRef.subject)
+      : vscode.l10n.t('Delete {0}?', formatSubjectVersion(schemaRef));
   const detail = vscode.l10n.t(
     'This is a soft delete in {0}. Existing messages can still be read. Producers that look up the schema fail until it is registered again.',
     registry.url,
   );
-  if (await isSure(question, detail, vscode.l10n.t('Delete')))
-    await registry.delete(place.subject, place.version, 'softly');
+  if (await confirm(question, detail, vscode.l10n.t('Delete')))
+    await registry.delete(schemaRef.subject, schemaRef.version, 'softly');
 }
 
-export async function deletePermanently(registry: RegistryAdmin, place: SubjectPlace): Promise<void> {
-  const question = vscode.l10n.t('Permanently delete {0}?', placeText(place));
+export async function deletePermanently(registry: RegistryAdmin, schemaRef: SubjectSelector): Promise<void> {
+  const question = vscode.l10n.t('Permanently delete {0}?', formatSubjectVersion(schemaRef));
   const detail = vscode.l10n.t(
     'Messages that use the schema can no longer be decoded, unless another subject in {0} has the same schema. This cannot be undone.',
     registry.url,
   );
-  if (await isSure(question, detail, vscode.l10n.t('Delete Permanently')))
-    await registry.delete(place.subject, place.version, 'permanently');
+  if (await confirm(question, detail, vscode.l10n.t('Delete Permanently')))
+    await registry.delete(schemaRef.subject, schemaRef.version, 'permanently');
 }
 
-async function isSure(question: string, detail: string, action: string): Promise<boolean> {
+async function confirm(question: string, detail: string, action: string): Promise<boolean> {
   return (await vscode.window.showWarningMessage(question, { modal: true, detail }, action)) === action;
 }
 
 function levelDetails(): Readonly<Record<string, string>> {
-  const ofAll = (level: string) =>
+  const transitiveDetail = (level: string) =>
     vscode.l10n.t('Like {0}, but checked against all earlier versions.', level);
   return {
     BACKWARD: vscode.l10n.t('A new version can read messages of the previous one. Update consumers first.'),
-    BACKWARD_TRANSITIVE: ofAll('BACKWARD'),
+    BACKWARD_TRANSITIVE: transitiveDetail('BACKWARD'),
     FORWARD: vscode.l10n.t('The previous version can read messages of a new one. Update producers first.'),
-    FORWARD_TRANSITIVE: ofAll('FORWARD'),
+    FORWARD_TRANSITIVE: transitiveDetail('FORWARD'),
     FULL: vscode.l10n.t('Both BACKWARD and FORWARD. Update in any order.'),
-    FULL_TRANSITIVE: ofAll('FULL'),
+    FULL_TRANSITIVE: transitiveDetail('FULL'),
     NONE: vscode.l10n.t('New versions are not checked.'),
   };
 }

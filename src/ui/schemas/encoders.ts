@@ -18,54 +18,54 @@ import { runCommand } from '../commands/runCommand.ts';
 import { readWorkspaceSchemaChoices } from '../common/schemaChoices.ts';
 import { openSchema } from './openSchema.ts';
 
-/** `register`, after which `.kafka` files are checked anew. */
-export const registerCommand = 'eddy.kafkaFile.registerSchema';
+/** `registerSchema`, after which `.kafka` files are checked anew. */
+export const registerSchemaCommand = 'eddy.kafkaFile.registerSchema';
 
 /**
  * @param document paths are relative to it; without one, or while it is not saved, to the first folder of the
  * workspace
  */
-export async function workspaceEncoder(
+export async function loadWorkspaceEncoder(
   request: EncoderRequest,
   registry: RegistryService | undefined,
   document?: vscode.Uri,
 ): Promise<LoadedEncoder> {
   return await loadEncoder(request, {
-    ...fileAccessOf(document),
+    ...getFileAccess(document),
     registry,
     choices: await readWorkspaceSchemaChoices(),
   });
 }
 
-export async function producingContext(
+export async function createProducingContext(
   { service, registry }: ClusterConnection,
   document: vscode.Uri,
 ): Promise<ProducingContext> {
-  return { ...fileAccessOf(document), service, registry, choices: await readWorkspaceSchemaChoices() };
+  return { ...getFileAccess(document), service, registry, choices: await readWorkspaceSchemaChoices() };
 }
 
 /** In Restricted Mode a document can name no file outside its workspace folder. */
-export function fileAccessOf(document?: vscode.Uri): FileAccess {
-  const folder = folderOf(document);
+export function getFileAccess(document?: vscode.Uri): FileAccess {
+  const folder = getBaseFolder(document);
   const workspace = document && vscode.workspace.getWorkspaceFolder(document)?.uri.fsPath;
   return { folder, root: vscode.workspace.isTrusted ? undefined : (workspace ?? folder), l10n: vscode.l10n };
 }
 
-export function folderOf(document?: vscode.Uri): string {
+export function getBaseFolder(document?: vscode.Uri): string {
   if (document !== undefined && document.scheme !== 'untitled') return dirname(document.fsPath);
   return vscode.workspace.workspaceFolders?.[0]?.uri.fsPath ?? homedir();
 }
 
-export function openSchemaOf({ file, registered }: TopicEncoder): Promise<void> {
+export function openEncoderSchema({ file, registered }: TopicEncoder): Promise<void> {
   return openSchema({ ...registered, file });
 }
 
-export function registerTitle({ file, subject }: ToRegister): string {
+export function registerSchemaTitle({ file, subject }: ToRegister): string {
   return file === undefined
     ? vscode.l10n.t('Register a schema in {0}…', subject)
     : vscode.l10n.t('Register {0} in {1}', basename(file), subject);
 }
 
-export async function register({ file, subject }: ToRegister): Promise<void> {
+export async function registerSchema({ file, subject }: ToRegister): Promise<void> {
   await runCommand('eddy.schemas.registerFile', file && vscode.Uri.file(file), subject);
 }

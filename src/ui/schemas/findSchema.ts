@@ -6,47 +6,53 @@ import type {
   SubjectVersion,
 } from '../../client/schemas/registryService.ts';
 
-export interface SchemaPlace {
+export interface SchemaSelector {
   readonly subject?: string;
   readonly version?: number;
   readonly id?: number;
 }
 
-export interface SubjectPlace extends SchemaPlace {
+export interface SubjectSelector extends SchemaSelector {
   readonly subject: string;
 }
 
 /** @throws {Error} when the registry has none such */
-export async function findSchema(registry: RegistryAdmin, place: SchemaPlace): Promise<RegisteredSchema> {
-  const { subject, version, id = 0 } = place;
+export async function findSchema(
+  registry: RegistryAdmin,
+  selector: SchemaSelector,
+): Promise<RegisteredSchema> {
+  const { subject, version, id = 0 } = selector;
   if (subject !== undefined && (version !== undefined || id === 0))
-    return await findVersion(registry, { ...place, subject });
-  const found = await registry.named({ type: 'id', id }, subject);
-  if (found === undefined) throw new Error(vscode.l10n.t('Schema {0} is not in the registry.', id));
-  return found;
+    return await findVersion(registry, { ...selector, subject });
+  const schema = await registry.named({ type: 'id', id }, subject);
+  if (schema === undefined) throw new Error(vscode.l10n.t('Schema {0} is not in the registry.', id));
+  return schema;
 }
 
 /**
  * Without a version the latest; of a subject that is deleted softly, its last.
  * @throws {Error} when there is none
  */
-export async function findVersion(registry: RegistryAdmin, place: SubjectPlace): Promise<SubjectVersion> {
-  const { subject } = place;
-  const present = await registry.version(subject, place.version ?? 'latest');
-  if (present !== undefined) return present;
-  const version = place.version ?? (await registry.versions(subject, true)).at(-1);
+export async function findVersion(
+  registry: RegistryAdmin,
+  selector: SubjectSelector,
+): Promise<SubjectVersion> {
+  const { subject } = selector;
+  const active = await registry.version(subject, selector.version ?? 'latest');
+  if (active !== undefined) return active;
+  const version = selector.version ?? (await registry.versions(subject, true)).at(-1);
   const deleted = version === undefined ? undefined : await registry.version(subject, version, true);
   if (deleted === undefined)
-    throw new Error(vscode.l10n.t('{0} is no longer in the registry.', placeText(place)));
+    throw new Error(vscode.l10n.t('{0} is no longer in the registry.', formatSubjectVersion(selector)));
   return deleted;
 }
 
-export function placeText({ subject, version }: SubjectPlace): string {
+export function formatSubjectVersion({ subject, version }: SubjectSelector): string {
   return version === undefined ? subject : vscode.l10n.t('{0}, version {1}', subject, version);
 }
 
 /** Copies only the fields that identify a schema. */
-export function placeIn(argument: unknown): SchemaPlace {
+export function toSchemaSelector(argument: unknown): SchemaSelector {
   const { subject, version, id }: Readonly<Record<string, unknown>> = Object(argument);
   return {
     ...(typeof subject === 'string' && { subject }),

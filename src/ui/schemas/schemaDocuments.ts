@@ -6,7 +6,7 @@ import * as vscode from 'vscode';
 import type { RegisteredSchema, RegistryAdmin } from '../../client/schemas/registryService.ts';
 import { fileNameOf } from '../../client/schemas/schemaNames.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
-import { findSchema, placeIn, type SchemaPlace, type SubjectPlace } from './findSchema.ts';
+import { findSchema, type SchemaSelector, type SubjectSelector, toSchemaSelector } from './findSchema.ts';
 
 const scheme = 'eddy-schema';
 
@@ -32,22 +32,28 @@ export class SchemaDocuments implements vscode.TextDocumentContentProvider, vsco
           address.url,
         ),
       );
-    return await textOf(registry, await findSchema(registry, placeIn(address)));
+    return await formatRegisteredSchema(registry, await findSchema(registry, toSchemaSelector(address)));
   }
 
-  async open(registry: RegistryAdmin, place: SchemaPlace): Promise<void> {
-    await vscode.window.showTextDocument(await this.#load(registry, place));
+  async open(registry: RegistryAdmin, selector: SchemaSelector): Promise<void> {
+    await vscode.window.showTextDocument(await this.#load(registry, selector));
   }
 
   /**
    * A version, or the latest, with the one before it or one that the user selects. The older one is on the
    * left.
    */
-  async compare(registry: RegistryAdmin, place: SubjectPlace, other: 'previous' | 'selected'): Promise<void> {
-    const { subject } = place;
-    const all = (await registry.versions(subject)).toSorted((a, b) => b - a);
-    const version = place.version ?? all[0] ?? 0;
-    const others = all.filter((one) => (other === 'previous' ? one < version : one !== version));
+  async compare(
+    registry: RegistryAdmin,
+    selector: SubjectSelector,
+    other: 'previous' | 'selected',
+  ): Promise<void> {
+    const { subject } = selector;
+    const versions = (await registry.versions(subject)).toSorted((a, b) => b - a);
+    const version = selector.version ?? versions[0] ?? 0;
+    const others = versions.filter((candidate) =>
+      other === 'previous' ? candidate < version : candidate !== version,
+    );
     if (others.length === 0)
       return void vscode.window.showInformationMessage(
         vscode.l10n.t('{0} has no other version to compare with.', subject),
@@ -56,12 +62,14 @@ export class SchemaDocuments implements vscode.TextDocumentContentProvider, vsco
       other === 'previous' || others.length === 1 ? others[0] : await pickVersion(version, others);
     if (second === undefined) return;
     const pair = [Math.min(version, second), Math.max(version, second)];
-    const uris = await Promise.all(pair.map((one) => this.#load(registry, { subject, version: one })));
+    const uris = await Promise.all(
+      pair.map((candidate) => this.#load(registry, { subject, version: candidate })),
+    );
     await vscode.commands.executeCommand('vscode.diff', ...uris, `${subject} v${pair.join(' ↔ v')}`);
   }
 
-  async compareFile(registry: RegistryAdmin, place: SchemaPlace, file: vscode.Uri): Promise<void> {
-    await vscode.commands.executeCommand('vscode.diff', await this.#load(registry, place), file);
+  async compareFile(registry: RegistryAdmin, selector: SchemaSelector, file: vscode.Uri): Promise<void> {
+    await vscode.commands.executeCommand('vscode.diff', await this.#load(registry, selector), file);
   }
 
   dispose(): void {
@@ -69,13 +77,13 @@ export class SchemaDocuments implements vscode.TextDocumentContentProvider, vsco
     this.#changed.dispose();
   }
 
-  async #load(registry: RegistryAdmin, place: SchemaPlace): Promise<vscode.Uri> {
-    const schema = { ...place, ...(await findSchema(registry, place)) };
+  async #load(registry: RegistryAdmin, selector: SchemaSelector): Promise<vscode.Uri> {
+    const schema = { ...selector, ...(await findSchema(registry, selector)) };
     const path = `/${fileNameOf(schema, schema.version === undefined ? '' : `.v${schema.version}`)}`;
     const uri = vscode.Uri.from({
       scheme,
       path,
-      query: JSON.stringify({ url: registry.url, ...placeIn(schema) }),
+      query: JSON.stringify({ url: registry.url, ...toSchemaSelector(schema) }),
     });
     // A cluster that has started empty gives the same numbers to other schemas.
     this.#changed.fire(uri);
@@ -87,7 +95,10 @@ export class SchemaDocuments implements vscode.TextDocumentContentProvider, vsco
 }
 
 /** Set out for people. */
-export async function textOf(registry: RegistryAdmin, schema: RegisteredSchema): Promise<string> {
+export async function formatRegisteredSchema(
+  registry: RegistryAdmin,
+  schema: RegisteredSchema,
+): Promise<string> {
   const { readableText } = await import('../../schema/kinds.ts');
   return readableText(await registry.source(schema));
 }

@@ -4,12 +4,12 @@ import * as vscode from 'vscode';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
 import { blocksFor, fileNameOf, topicOfSubject } from '../../client/schemas/schemaNames.ts';
 import { languageId } from '../common/blocks.ts';
-import { findVersion, type SubjectPlace } from './findSchema.ts';
-import { textOf } from './schemaDocuments.ts';
+import { findVersion, type SubjectSelector } from './findSchema.ts';
+import { formatRegisteredSchema } from './schemaDocuments.ts';
 
-export async function saveSchema(registry: RegistryAdmin, place: SubjectPlace): Promise<void> {
-  const schema = await findVersion(registry, place);
-  const text = await textOf(registry, schema);
+export async function saveSchema(registry: RegistryAdmin, selector: SubjectSelector): Promise<void> {
+  const schema = await findVersion(registry, selector);
+  const text = await formatRegisteredSchema(registry, schema);
   const folder = vscode.workspace.workspaceFolders?.[0]?.uri ?? vscode.Uri.file(homedir());
   const uri = await vscode.window.showSaveDialog({
     defaultUri: vscode.Uri.joinPath(folder, fileNameOf(schema)),
@@ -24,13 +24,13 @@ export async function saveSchema(registry: RegistryAdmin, place: SubjectPlace): 
     );
 }
 
-export async function generateBlocks(registry: RegistryAdmin, place: SubjectPlace): Promise<void> {
-  const schema = await findVersion(registry, place);
+export async function generateBlocks(registry: RegistryAdmin, selector: SubjectSelector): Promise<void> {
+  const schema = await findVersion(registry, selector);
   const { readSchema } = await import('../../schema/kinds.ts');
   const example = readSchema(await registry.source(schema)).example();
   const content = blocksFor(
     schema,
-    place.version !== undefined,
+    selector.version !== undefined,
     topicOfSubject(schema.subject) ?? 'my-topic',
     example,
   );

@@ -9,7 +9,7 @@ import type { RegistryWatch } from '../../clusters/live/registryWatch.ts';
 import type { Clusters } from '../clusters/clusters.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
-import { deletePermanently, deleteSoftly, setLevel } from './changeSubjects.ts';
+import { deletePermanently, setLevel, softDelete } from './changeSubjects.ts';
 import { SchemaDocuments } from './schemaDocuments.ts';
 import { generateBlocks, saveSchema } from './schemaToFile.ts';
 
@@ -33,7 +33,7 @@ export function registerSubjectCommands(
     'eddy.schemas.add': ({ place }) => runCommand('eddy.schemas.registerFile', undefined, place.subject),
     'eddy.schemas.setLevel': ({ registry, place }) => setLevel(registry, place),
     'eddy.schemas.setDefaultLevel': ({ registry }) => setLevel(registry, {}),
-    'eddy.schemas.delete': ({ registry, place }) => deleteSoftly(registry, place),
+    'eddy.schemas.delete': ({ registry, place }) => softDelete(registry, place),
     'eddy.schemas.deletePermanently': ({ registry, place }) => deletePermanently(registry, place),
     'eddy.schemas.refresh': () => watch.refresh(),
     async 'eddy.schemas.retry'() {

@@ -16,11 +16,11 @@ import type { KeyStore } from './keyStore.ts';
 
 const scheme = 'eddy-client';
 
-interface Chosen extends ChosenLogin {
+interface SetupSelection extends ChosenLogin {
   readonly format: SetupFormat;
 }
 
-const labels: Readonly<Record<SetupFormat, string>> = {
+const formatLabels: Readonly<Record<SetupFormat, string>> = {
   java: 'Java',
   spring: 'Spring Boot',
   node: 'Node.js (KafkaJS)',
@@ -28,7 +28,7 @@ const labels: Readonly<Record<SetupFormat, string>> = {
 };
 
 /** What each is usually called. */
-const files: Readonly<Record<SetupFormat, string>> = {
+const fileNames: Readonly<Record<SetupFormat, string>> = {
   java: 'client.properties',
   spring: 'application.yml',
   node: 'kafka.mjs',
@@ -40,14 +40,14 @@ export class ClientSetups implements vscode.TextDocumentContentProvider, vscode.
   readonly #keys: KeyStore;
   readonly #texts = new Map<string, string>();
   readonly #changed = new vscode.EventEmitter<vscode.Uri>();
-  readonly #registered: vscode.Disposable;
+  readonly #registration: vscode.Disposable;
 
   readonly onDidChange = this.#changed.event;
 
   constructor(clusters: Clusters, keys: KeyStore) {
     this.#clusters = clusters;
     this.#keys = keys;
-    this.#registered = vscode.workspace.registerTextDocumentContentProvider(scheme, this);
+    this.#registration = vscode.workspace.registerTextDocumentContentProvider(scheme, this);
   }
 
   provideTextDocumentContent({ path }: vscode.Uri): string {
@@ -56,7 +56,7 @@ export class ClientSetups implements vscode.TextDocumentContentProvider, vscode.
 
   dispose(): void {
     this.#changed.dispose();
-    this.#registered.dispose();
+    this.#registration.dispose();
   }
 
   /** @param user for whom, where that is known */
@@ -65,17 +65,17 @@ export class ClientSetups implements vscode.TextDocumentContentProvider, vscode.
     const connection = await this.#clusters.ensureConnection();
     if (connection === undefined) return;
     const { security } = this.#clusters.local;
-    if (hasUsers(security.settings) && security.settings.users.length === 0) return await askForUsers();
-    const chosen = await ask(security, user);
-    if (chosen === undefined) return;
+    if (hasUsers(security.settings) && security.settings.users.length === 0) return await notifyNoUsers();
+    const selected = await promptForSetup(security, user);
+    if (selected === undefined) return;
     const { bootstrapServers } = connection.service.profile;
-    const named = { caFile: this.#keys.caFile, clientFile: this.#keys.clientFile(chosen.user) };
-    const text = clientSetup(chosen.format, {
+    const paths = { caFile: this.#keys.caFile, clientFile: this.#keys.clientFile(selected.user) };
+    const text = clientSetup(selected.format, {
       bootstrapServers,
       schemaRegistryUrl: connection.registry?.url,
-      ...accessOf(security, chosen, named),
+      ...accessOf(security, selected, paths),
     });
-    const uri = vscode.Uri.from({ scheme, path: `/${files[chosen.format]}` });
+    const uri = vscode.Uri.from({ scheme, path: `/${fileNames[selected.format]}` });
     this.#texts.set(uri.path, text);
     this.#changed.fire(uri);
     const document = await vscode.workspace.openTextDocument(uri);
@@ -85,50 +85,53 @@ export class ClientSetups implements vscode.TextDocumentContentProvider, vscode.
   }
 }
 
-async function askForUsers(): Promise<void> {
+async function notifyNoUsers(): Promise<void> {
   const open = vscode.l10n.t('Open Settings');
   const message = vscode.l10n.t('The cluster has no users for applications. Add one in the settings first.');
   if ((await vscode.window.showWarningMessage(message, open)) === open)
     await vscode.commands.executeCommand('workbench.action.openSettings', 'eddy.cluster.users');
 }
 
-async function ask({ settings }: EmbeddedSecurity, user: string | undefined): Promise<Chosen | undefined> {
+async function promptForSetup(
+  { settings }: EmbeddedSecurity,
+  user: string | undefined,
+): Promise<SetupSelection | undefined> {
   const { users, mechanisms } = settings;
-  const [first = ''] = users;
+  const [firstUser = ''] = users;
   const [strongest = 'PLAIN'] = mechanisms;
-  const steps: readonly WizardStep<Chosen>[] = [
+  const steps: readonly WizardStep<SetupSelection>[] = [
     {
       isNeeded: () => hasUsers(settings) && user === undefined && users.length > 1,
-      run: async (known, place) => {
+      run: async (state, position) => {
         const choices = users.map((value) => ({ label: value, value }));
-        const answer = await promptChoice(vscode.l10n.t('User'), choices, known.user, place);
-        return mapStepResult(answer, (value) => ({ user: value }));
+        const result = await promptChoice(vscode.l10n.t('User'), choices, state.user, position);
+        return mapStepResult(result, (value) => ({ user: value }));
       },
     },
     {
       isNeeded: () => usesSasl(settings) && mechanisms.length > 1,
-      run: async (known, place) => {
+      run: async (state, position) => {
         const choices = mechanisms.map((value) => ({ label: value, value }));
         const placeholder = vscode.l10n.t('Authentication mechanism (sasl.mechanism)');
-        const answer = await promptChoice(placeholder, choices, known.mechanism, place);
-        return mapStepResult(answer, (mechanism) => ({ mechanism }));
+        const result = await promptChoice(placeholder, choices, state.mechanism, position);
+        return mapStepResult(result, (mechanism) => ({ mechanism }));
       },
     },
     {
-      run: async (known, place) => {
+      run: async (state, position) => {
         const choices = setupFormats.map((value) => ({
-          label: labels[value],
-          description: files[value],
+          label: formatLabels[value],
+          description: fileNames[value],
           value,
         }));
-        const answer = await promptChoice(vscode.l10n.t('Application'), choices, known.format, place);
-        return mapStepResult(answer, (format) => ({ format }));
+        const result = await promptChoice(vscode.l10n.t('Application'), choices, state.format, position);
+        return mapStepResult(result, (format) => ({ format }));
       },
     },
   ];
-  const known = user !== undefined && users.includes(user) ? user : first;
+  const state = user !== undefined && users.includes(user) ? user : firstUser;
   return await runWizard(vscode.l10n.t('Client Configuration'), steps, {
-    user: known,
+    user: state,
     mechanism: strongest,
     format: 'java',
   });

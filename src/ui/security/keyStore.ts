@@ -18,10 +18,10 @@ import { usesSasl, usesTls } from '../../connection/savedCluster.ts';
 
 const secretKey = 'eddy.embedded.passwords';
 const hosts = ['localhost', '127.0.0.1'];
-const day = 24 * 60 * 60_000;
-const lifetime = 3_650 * day;
+const dayMs = 24 * 60 * 60_000;
+const certificateLifetimeMs = 3_650 * dayMs;
 /** A certificate that ends sooner is replaced. */
-const leastLeft = 30 * day;
+const minRemainingValidityMs = 30 * dayMs;
 
 export class KeyStore {
   readonly #secrets: Pick<vscode.SecretStorage, 'get' | 'store'>;
@@ -44,64 +44,80 @@ export class KeyStore {
   }
 
   /** @throws {Error} when certificates cannot be written */
-  async keysFor(settings: SecuritySettings): Promise<SecurityKeys> {
+  async loadKeys(settings: SecuritySettings): Promise<SecurityKeys> {
     const users = [ownUser, ...settings.users];
     const cluster = usesTls(settings) ? await this.#clusterCertificate() : undefined;
-    const own = wantsCertificates(settings) ? users : [];
+    const certificateUsers = wantsCertificates(settings) ? users : [];
     const certificates = new Map(
       await Promise.all(
-        own.map(async (user) => [user, await certified(this.clientFile(user), user, [])] as const),
+        certificateUsers.map(
+          async (user) => [user, await loadOrCreateCertificate(this.clientFile(user), user, [])] as const,
+        ),
       ),
     );
-    const passwords = usesSasl(settings) ? await this.#passwordsOf(users) : new Map<string, string>();
+    const passwords = usesSasl(settings) ? await this.#loadPasswords(users) : new Map<string, string>();
     return { cluster, certificates, passwords };
   }
 
   async setPassword(user: string, password: string): Promise<void> {
-    await this.#secrets.store(secretKey, JSON.stringify({ ...(await this.#stored()), [user]: password }));
+    await this.#secrets.store(
+      secretKey,
+      JSON.stringify({ ...(await this.#readStoredPasswords()), [user]: password }),
+    );
   }
 
   async #clusterCertificate(): Promise<Certified> {
-    const made = await certified(join(this.#directory, 'cluster.pem'), 'Eddy', hosts);
-    if ((await readFile(this.caFile, 'utf8').catch(() => '')) !== made.cert)
-      await writeWhole(this.caFile, made.cert);
-    return made;
+    const created = await loadOrCreateCertificate(join(this.#directory, 'cluster.pem'), 'Eddy', hosts);
+    if ((await readFile(this.caFile, 'utf8').catch(() => '')) !== created.cert)
+      await writePrivateFile(this.caFile, created.cert);
+    return created;
   }
 
-  async #passwordsOf(users: readonly string[]): Promise<ReadonlyMap<string, string>> {
-    const stored = await this.#stored();
-    const all = users.map((user) => [user, stored[user] ?? randomBytes(12).toString('hex')] as const);
-    if (all.some(([user]) => stored[user] === undefined))
-      await this.#secrets.store(secretKey, JSON.stringify({ ...stored, ...Object.fromEntries(all) }));
-    return new Map(all);
+  async #loadPasswords(users: readonly string[]): Promise<ReadonlyMap<string, string>> {
+    const stored = await this.#readStoredPasswords();
+    const passwords = users.map((user) => [user, stored[user] ?? randomBytes(12).toString('hex')] as const);
+    if (passwords.some(([user]) => stored[user] === undefined))
+      await this.#secrets.store(secretKey, JSON.stringify({ ...stored, ...Object.fromEntries(passwords) }));
+    return new Map(passwords);
   }
 
-  async #stored(): Promise<Readonly<Record<string, string>>> {
+  async #readStoredPasswords(): Promise<Readonly<Record<string, string>>> {
     return JSON.parse((await this.#secrets.get(secretKey)) ?? '{}');
   }
 }
 
 /** What the file has, unless it is about to end. */
-async function certified(file: string, name: string, names: readonly string[]): Promise<Certified> {
-  const known = readCertified(await readFile(file, 'utf8').catch(() => ''));
-  if (known !== undefined) return known;
+async function loadOrCreateCertificate(
+  file: string,
+  name: string,
+  hostNames: readonly string[],
+): Promise<Certified> {
+  const existing = parseValidCertificate(await readFile(file, 'utf8').catch(() => ''));
+  if (existing !== undefined) return existing;
   const { makeCertificate } = await import('../../connection/certificate.ts');
   const now = Date.now();
-  const made = makeCertificate({ name, hosts: names, from: now - day, to: now + lifetime });
-  await writeWhole(file, made.cert + made.key);
-  return made;
+  const created = makeCertificate({
+    name,
+    hosts: hostNames,
+    from: now - dayMs,
+    to: now + certificateLifetimeMs,
+  });
+  await writePrivateFile(file, created.cert + created.key);
+  return created;
 }
 
-function readCertified(text: string): Certified | undefined {
+function parseValidCertificate(text: string): Certified | undefined {
   const [cert, key] = text.match(/-----BEGIN ([A-Z ]+)-----[^-]+-----END \1-----\n/g) ?? [];
   if (cert === undefined || key === undefined) return undefined;
-  return Date.parse(new X509Certificate(cert).validTo) > Date.now() + leastLeft ? { cert, key } : undefined;
+  return Date.parse(new X509Certificate(cert).validTo) > Date.now() + minRemainingValidityMs
+    ? { cert, key }
+    : undefined;
 }
 
 /** Another window may read it meanwhile. Only the user may. */
-async function writeWhole(file: string, text: string): Promise<void> {
+async function writePrivateFile(file: string, text: string): Promise<void> {
   await mkdir(dirname(file), { recursive: true, mode: 0o700 });
-  const partial = `${file}.${process.pid}.tmp`;
-  await writeFile(partial, text, { mode: 0o600 });
-  await rename(partial, file);
+  const tempFile = `${file}.${process.pid}.tmp`;
+  await writeFile(tempFile, text, { mode: 0o600 });
+  await rename(tempFile, file);
 }

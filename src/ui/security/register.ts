@@ -19,7 +19,7 @@ import type { KeyStore } from './keyStore.ts';
 /** As the settings are now. @throws {Error} when certificates cannot be written */
 export async function readSecurity(keys: KeyStore): Promise<EmbeddedSecurity> {
   const settings = readSecuritySettings();
-  return securityOf(settings, await keys.keysFor(settings), Date.now());
+  return securityOf(settings, await keys.loadKeys(settings), Date.now());
 }
 
 export function registerSecurity(
@@ -28,10 +28,12 @@ export function registerSecurity(
   keys: KeyStore,
 ) {
   const setups = new ClientSetups(clusters, keys);
-  const askAgain = questionOfRestart(clusters, keys, () => setups.show());
+  const offerRestart = createRestartPrompt(clusters, keys, () => setups.show());
   subscriptions.push(
     setups,
-    vscode.workspace.onDidChangeConfiguration((event) => (changesSecurity(event) ? askAgain() : undefined)),
+    vscode.workspace.onDidChangeConfiguration((event) =>
+      changesSecurity(event) ? offerRestart() : undefined,
+    ),
   );
   return {
     'eddy.cluster.showClientSetup': ({ user }) => setups.show(user),
@@ -41,43 +43,46 @@ export function registerSecurity(
       await vscode.window.showTextDocument(vscode.Uri.file(keys.caFile));
     },
     async 'eddy.cluster.setPassword'({ user }) {
-      if (await askPassword(keys, user)) await askAgain();
+      if (await promptForPassword(keys, user)) await offerRestart();
     },
   } satisfies Handlers;
 }
 
 /** Nothing restarts by itself: applications are connected. Several changes are one question. */
-function questionOfRestart(
+function createRestartPrompt(
   clusters: Clusters,
   keys: KeyStore,
   showSetup: () => Promise<void>,
 ): () => Promise<void> {
-  let isAsking = false;
+  let isPrompting = false;
   return async () => {
-    if (isAsking || clusters.local.status.kind !== 'running') return;
+    if (isPrompting || clusters.local.status.kind !== 'running') return;
     // Why it cannot be read is said by the start.
     const next = await readSecurity(keys).catch(() => undefined);
-    if (isAsking || isDeepStrictEqual(next?.listener, clusters.local.security.listener)) return;
-    isAsking = true;
+    if (isPrompting || isDeepStrictEqual(next?.listener, clusters.local.security.listener)) return;
+    isPrompting = true;
     const restart = vscode.l10n.t('Restart');
     const message = vscode.l10n.t(
       'The security settings take effect when the Kafka cluster restarts. Its topics and messages are kept.',
     );
-    const answer = await vscode.window.showInformationMessage(message, restart);
-    isAsking = false;
-    if (answer !== restart) return;
+    const choice = await vscode.window.showInformationMessage(message, restart);
+    isPrompting = false;
+    if (choice !== restart) return;
     await clusters.local.restartWithData();
     if (clusters.local.status.kind !== 'running') return;
     const show = vscode.l10n.t('Show Client Configuration');
-    const done = vscode.l10n.t('Clients now connect with {0}.', clusters.local.security.settings.protocol);
-    if ((await vscode.window.showInformationMessage(done, show)) === show) await showSetup();
+    const restartedMessage = vscode.l10n.t(
+      'Clients now connect with {0}.',
+      clusters.local.security.settings.protocol,
+    );
+    if ((await vscode.window.showInformationMessage(restartedMessage, show)) === show) await showSetup();
   };
 }
 
-async function askPassword(keys: KeyStore, given: string | undefined): Promise<boolean> {
+async function promptForPassword(keys: KeyStore, requestedUser: string | undefined): Promise<boolean> {
   const { users } = readSecuritySettings();
   const title = vscode.l10n.t('Set Password');
-  const user = given ?? (await vscode.window.showQuickPick([...users], { title }));
+  const user = requestedUser ?? (await vscode.window.showQuickPick([...users], { title }));
   if (user === undefined) return false;
   const prompt = vscode.l10n.t('Password of {0} (saved in VS Code secret storage)', user);
   const password = await vscode.window.showInputBox({ title, prompt, password: true });
@@ -87,7 +92,7 @@ async function askPassword(keys: KeyStore, given: string | undefined): Promise<b
 }
 
 /** The name of each security setting in `eddy.cluster`. */
-const names = {
+const settingNames = {
   protocol: 'securityProtocol',
   clientCertificates: 'clientCertificates',
   mechanisms: 'saslMechanisms',
@@ -99,10 +104,10 @@ const names = {
 
 function readSecuritySettings(): SecuritySettings {
   const section = vscode.workspace.getConfiguration(clusterSection);
-  const given = Object.entries(names).map(([name, setting]) => [name, section.get(setting)]);
-  return safeSettings(Object.fromEntries(given));
+  const entries = Object.entries(settingNames).map(([name, setting]) => [name, section.get(setting)]);
+  return safeSettings(Object.fromEntries(entries));
 }
 
 function changesSecurity(event: vscode.ConfigurationChangeEvent): boolean {
-  return Object.values(names).some((name) => event.affectsConfiguration(`${clusterSection}.${name}`));
+  return Object.values(settingNames).some((name) => event.affectsConfiguration(`${clusterSection}.${name}`));
 }

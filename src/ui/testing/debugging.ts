@@ -4,7 +4,7 @@ import * as vscode from 'vscode';
 import type { Action } from '../../run/actions.ts';
 import { type DebugRequest, Stepper } from '../../run/stepper.ts';
 
-const type = 'eddy';
+const debugType = 'eddy';
 
 export class Debugging implements vscode.Disposable {
   readonly #registration: vscode.Disposable;
@@ -14,14 +14,14 @@ export class Debugging implements vscode.Disposable {
   /** @param debugFile for a session that was not started here, but by F5 or Restart */
   constructor(debugFile: () => void) {
     this.#registration = vscode.Disposable.from(
-      vscode.debug.registerDebugConfigurationProvider(type, {
+      vscode.debug.registerDebugConfigurationProvider(debugType, {
         resolveDebugConfiguration: (_folder, configuration) => {
           if (this.#adapter !== undefined) return configuration;
           debugFile();
           return undefined;
         },
       }),
-      vscode.debug.registerDebugAdapterDescriptorFactory(type, {
+      vscode.debug.registerDebugAdapterDescriptorFactory(debugType, {
         createDebugAdapterDescriptor: () =>
           this.#adapter && new vscode.DebugAdapterInlineImplementation(this.#adapter),
       }),
@@ -35,7 +35,7 @@ export class Debugging implements vscode.Disposable {
     testRun: vscode.TestRun,
     cancel: () => void,
   ): Promise<Stepper | undefined> {
-    const sent = new vscode.EventEmitter<vscode.DebugProtocolMessage>();
+    const messageEmitter = new vscode.EventEmitter<vscode.DebugProtocolMessage>();
     const source = {
       name: posix.basename(uri.path),
       path: uri.scheme === 'file' ? uri.fsPath : uri.toString(),
@@ -44,16 +44,16 @@ export class Debugging implements vscode.Disposable {
       source,
       actions,
       l10n: vscode.l10n,
-      send: (message) => sent.fire(message),
+      send: (message) => messageEmitter.fire(message),
       cancel,
     });
     this.#adapter = {
-      onDidSendMessage: sent.event,
+      onDidSendMessage: messageEmitter.event,
       handleMessage: (message) => stepper.handle(message as DebugRequest),
-      dispose: () => sent.dispose(),
+      dispose: () => messageEmitter.dispose(),
     };
     try {
-      const configuration = { type, request: 'launch', name: source.name };
+      const configuration = { type: debugType, request: 'launch', name: source.name };
       if (!(await vscode.debug.startDebugging(undefined, configuration, { testRun }))) return undefined;
     } finally {
       this.#adapter = undefined;

@@ -16,11 +16,11 @@ import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess
 import { parseDocument } from '../common/blocks.ts';
 import { readWorkspaceSchemaChoices } from '../common/schemaChoices.ts';
 import type { WorkspaceEnvironments } from '../editor/environments.ts';
-import { fileAccessOf } from '../schemas/encoders.ts';
+import { getFileAccess } from '../schemas/encoders.ts';
 import type { Debugging } from './debugging.ts';
 import type { TestTree } from './testTree.ts';
 
-interface Dependencies {
+interface TestRunDependencies {
   readonly controller: vscode.TestController;
   readonly tree: TestTree;
   readonly debugging: Debugging;
@@ -33,38 +33,38 @@ interface Session {
   readonly run: vscode.TestRun;
   readonly connection: ClusterConnection;
   readonly brokers: Brokers | undefined;
-  readonly stop: AbortController;
+  readonly abortController: AbortController;
 }
 
 export class TestRuns {
-  readonly #dependencies: Dependencies;
-  readonly #allowed = new WeakSet<ClusterConnection>();
+  readonly #dependencies: TestRunDependencies;
+  readonly #confirmedConnections = new WeakSet<ClusterConnection>();
   #queue: Promise<void> = Promise.resolve();
 
-  constructor(dependencies: Dependencies) {
+  constructor(dependencies: TestRunDependencies) {
     this.#dependencies = dependencies;
   }
 
   async start(request: vscode.TestRunRequest): Promise<void> {
     const { controller, clusters } = this.#dependencies;
     const connection = await clusters.ensureConnection();
-    if (connection === undefined || !(await this.#mayRunOn(connection))) return;
+    if (connection === undefined || !(await this.#confirmCluster(connection))) return;
     const { embedded } = clusters;
     const brokers = embedded && {
       nodes: () => clusters.embedded?.nodes ?? [],
       changeNode: embedded.changeNode,
     };
     const run = controller.createTestRun(request);
-    const stop = new AbortController();
+    const abortController = new AbortController();
     const subscriptions = vscode.Disposable.from(
-      run.token.onCancellationRequested(() => stop.abort()),
-      clusters.onDidChange((current) => current !== connection && stop.abort()),
+      run.token.onCancellationRequested(() => abortController.abort()),
+      clusters.onDidChange((current) => current !== connection && abortController.abort()),
     );
     const allFiles = [...controller.items].map(([, item]) => item);
     for (const item of filesToRun(request, allFiles)) {
       this.#queue = this.#queue
-        .then(() => this.#runFile(item, { request, run, connection, brokers, stop }))
-        .catch((error: unknown) => report(run, item, [], notRun(item.label, errorMessage(error))));
+        .then(() => this.#runFile(item, { request, run, connection, brokers, abortController }))
+        .catch((error: unknown) => reportResult(run, item, [], notRun(item.label, errorMessage(error))));
     }
     await this.#queue;
     subscriptions.dispose();
@@ -75,34 +75,34 @@ export class TestRuns {
    * Run All Tests may be meant for the project's unit tests, while a production cluster happens to be
    * selected.
    */
-  async #mayRunOn(connection: ClusterConnection): Promise<boolean> {
+  async #confirmCluster(connection: ClusterConnection): Promise<boolean> {
     const { clusters } = this.#dependencies;
-    if (clusters.choices.selected === 'embedded' || this.#allowed.has(connection)) return true;
+    if (clusters.choices.selected === 'embedded' || this.#confirmedConnections.has(connection)) return true;
     const { l10n, window } = vscode;
     const question = l10n.t(
       'Run .kafka files on "{0}"? Their messages are published to this cluster.',
       connection.service.profile.name,
     );
     if (!(await window.showWarningMessage(question, { modal: true }, l10n.t('Run file')))) return false;
-    this.#allowed.add(connection);
+    this.#confirmedConnections.add(connection);
     return clusters.current === connection;
   }
 
   async #runFile(item: vscode.TestItem, session: Session): Promise<void> {
-    const { request, run, stop } = session;
-    if (item.uri === undefined || stop.signal.aborted) return run.skipped(item);
+    const { request, run, abortController } = session;
+    if (item.uri === undefined || abortController.signal.aborted) return run.skipped(item);
     const { tree, debugging } = this.#dependencies;
     const document = await vscode.workspace.openTextDocument(item.uri);
-    const context = await this.#contextOf(document, session);
+    const context = await this.#createContext(document, session);
     if (context === undefined) return run.skipped(item);
     const file = parseDocument(document);
     tree.show(item.uri, file);
     const isDebugged = request.profile?.kind === vscode.TestRunProfileKind.Debug;
     const stepper = isDebugged
-      ? await debugging.start(item.uri, actionsOf(file), run, () => stop.abort())
+      ? await debugging.start(item.uri, actionsOf(file), run, () => abortController.abort())
       : undefined;
     if (isDebugged && stepper === undefined) return run.skipped(item);
-    stop.signal.addEventListener('abort', () => stepper?.end());
+    abortController.signal.addEventListener('abort', () => stepper?.end());
     const { lastLine, tests } = planFile(item, request);
     for (const test of tests) run.enqueued(test);
     run.appendOutput(`${item.label} (${context.service.profile.name})\r\n`);
@@ -117,17 +117,18 @@ export class TestRuns {
         if (child !== undefined && tests.includes(child)) run.started(child);
       },
       after: async (result) => {
-        report(run, item, tests, result);
+        reportResult(run, item, tests, result);
         await stepper?.after(result);
       },
     }).finally(() => stepper?.end());
-    if (tests.includes(item) && countOf(results, 'errored') === 0 && !stop.signal.aborted) run.passed(item);
+    if (tests.includes(item) && countOf(results, 'errored') === 0 && !abortController.signal.aborted)
+      run.passed(item);
   }
 
   /** undefined when the user has been asked for something, and has not given it. */
-  async #contextOf(
+  async #createContext(
     document: vscode.TextDocument,
-    { connection, brokers, stop }: Session,
+    { connection, brokers, abortController }: Session,
   ): Promise<RunContext | undefined> {
     const { service, registry } = connection;
     const variables = await this.#dependencies.environments.createVariables(document, service.profile);
@@ -135,13 +136,13 @@ export class TestRuns {
     if (choices.problems[0] !== undefined) throw new Error(choices.problems[0]);
     return (
       variables && {
-        ...fileAccessOf(document.uri),
+        ...getFileAccess(document.uri),
         service,
         registry,
         brokers,
         variables,
         choices,
-        signal: stop.signal,
+        signal: abortController.signal,
       }
     );
   }
@@ -150,7 +151,7 @@ export class TestRuns {
 /**
  * @param tests the items that may get a state; an error elsewhere stops the run, so it is shown on the file
  */
-function report(
+function reportResult(
   run: vscode.TestRun,
   file: vscode.TestItem,
   tests: readonly vscode.TestItem[],

@@ -13,7 +13,7 @@ import { actionsOf } from '../../run/actions.ts';
 import { isKafkaFile, parseDocument } from '../common/blocks.ts';
 
 const pattern = '**/*.kafka';
-const typingPauseMs = 300;
+const debounceMs = 300;
 
 export class TestTree implements vscode.Disposable {
   readonly #controller: vscode.TestController;
@@ -32,21 +32,21 @@ export class TestTree implements vscode.Disposable {
       deletions,
       watcher.onDidCreate((uri) => this.#read(uri)),
       watcher.onDidChange((uri) => this.#read(uri)),
-      deletions.onDidDelete((uri) => this.#forget(uri)),
-      workspace.onDidOpenTextDocument((document) => this.#readSoon(document)),
-      workspace.onDidCloseTextDocument((document) => this.#readSoon(document)),
-      workspace.onDidChangeTextDocument(({ document }) => this.#readSoon(document)),
+      deletions.onDidDelete((uri) => this.#removeItems(uri)),
+      workspace.onDidOpenTextDocument((document) => this.#scheduleRead(document)),
+      workspace.onDidCloseTextDocument((document) => this.#scheduleRead(document)),
+      workspace.onDidChangeTextDocument(({ document }) => this.#scheduleRead(document)),
       workspace.onDidChangeWorkspaceFolders(() => this.discover()),
     );
     controller.resolveHandler = () => this.discover();
     controller.refreshHandler = () => this.discover();
-    for (const document of workspace.textDocuments) this.#readSoon(document);
+    for (const document of workspace.textDocuments) this.#scheduleRead(document);
   }
 
   async discover(): Promise<void> {
-    const found = await vscode.workspace.findFiles(pattern, '**/node_modules/**');
-    const known = [...this.#controller.items].flatMap(([, { uri }]) => uri ?? []);
-    for (const uri of [...known, ...found]) await this.#read(uri);
+    const files = await vscode.workspace.findFiles(pattern, '**/node_modules/**');
+    const listed = [...this.#controller.items].flatMap(([, { uri }]) => uri ?? []);
+    for (const uri of [...listed, ...files]) await this.#read(uri);
   }
 
   /** The file's item, as its text is now. The ids of its children are the titles of their actions. */
@@ -75,7 +75,7 @@ export class TestTree implements vscode.Disposable {
     this.#disposables.dispose();
   }
 
-  #readSoon(document: vscode.TextDocument): void {
+  #scheduleRead(document: vscode.TextDocument): void {
     // The other side of a diff is a document, too.
     if (!isKafkaFile(document) || !['file', 'untitled'].includes(document.uri.scheme)) return;
     this.#edited.add(document.uri);
@@ -83,20 +83,21 @@ export class TestTree implements vscode.Disposable {
     this.#timer = setTimeout(() => {
       for (const uri of this.#edited) void this.#read(uri);
       this.#edited.clear();
-    }, typingPauseMs);
+    }, debounceMs);
   }
 
   async #read(uri: vscode.Uri): Promise<void> {
-    const open = vscode.workspace.textDocuments.find(
+    const document0 = vscode.workspace.textDocuments.find(
       (document) => document.uri.toString() === uri.toString(),
     );
-    const file = open === undefined ? parseKafkaFile(await savedText(uri)) : parseDocument(open);
+    const file =
+      document0 === undefined ? parseKafkaFile(await readSavedText(uri)) : parseDocument(document0);
     // Also one that is misplaced: then the file is listed, and its run says what is wrong.
     if (/^--\s*@expect/m.test(file.text)) this.show(uri, file);
-    else this.#forget(uri);
+    else this.#removeItems(uri);
   }
 
-  #forget(uri: vscode.Uri): void {
+  #removeItems(uri: vscode.Uri): void {
     for (const [id] of [...this.#controller.items]) {
       if (`${id}/`.startsWith(`${uri.toString()}/`)) this.#controller.items.delete(id);
     }
@@ -104,7 +105,7 @@ export class TestTree implements vscode.Disposable {
 }
 
 /** Empty for what is gone, or is not part of the workspace. */
-async function savedText(uri: vscode.Uri): Promise<string> {
+async function readSavedText(uri: vscode.Uri): Promise<string> {
   if (vscode.workspace.getWorkspaceFolder(uri) === undefined || uri.path.includes('/node_modules/'))
     return '';
   return await vscode.workspace.fs.readFile(uri).then(

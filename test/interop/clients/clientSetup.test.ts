@@ -61,7 +61,7 @@ describe('the lines for an application', function () {
       };
       const keys = new KeyStore(storage, join(directory, 'certificates'));
       const settings = safeSettings({ users: [user], authorizer: true, allowsWithoutAcl: true, ...given });
-      const security = securityOf(settings, await keys.keysFor(settings), Date.now());
+      const security = securityOf(settings, await keys.loadKeys(settings), Date.now());
       const server = await startCluster(
         { ...serverOptions(oneBroker, directory), security: security.listener },
         { onFailure: (error) => assert.fail(String(error)), log: () => {}, memoryChanged: () => {} },

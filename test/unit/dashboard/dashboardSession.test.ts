@@ -90,7 +90,7 @@ describe('the panel session', () => {
         return running ? cluster.connection : undefined;
       },
       remote: {},
-      own: undefined,
+      embedded: undefined,
       onDidChange: (listener) => {
         connect = listener;
         return { dispose: () => undefined };

@@ -24,7 +24,7 @@ import { readRowFile } from '../../../run/rowFile.ts';
 import { newVariables } from '../../../run/variables.ts';
 import { readWorkspaceSchemaChoices } from '../../common/schemaChoices.ts';
 import { timeZoneOptions } from '../../common/timeZone.ts';
-import { fileAccessOf, workspaceEncoder } from '../../schemas/encoders.ts';
+import { getFileAccess, loadWorkspaceEncoder } from '../../schemas/encoders.ts';
 import type { KafkaFileDependencies } from '../dependencies.ts';
 import type { ClusterName, WorkspaceEnvironments } from '../environments.ts';
 import { describeTopicUsage, listTopics, readLatestMessages } from './clusterQueries.ts';
@@ -40,7 +40,7 @@ interface LookupRequest {
 
 type Loaders = {
   readonly [Name in keyof FullServiceData]: (
-    request0: LookupRequest,
+    request: LookupRequest,
   ) => ServiceData[Name] | Promise<ServiceData[Name]>;
 };
 
@@ -58,17 +58,17 @@ export class LanguageDataLoader implements vscode.Disposable {
     functions: () => this.#dependencies.templates.load(),
     clusters: () =>
       this.#dependencies.clusters.choices.all.map(({ id, name }) => (id === 'embedded' ? id : name)),
-    topics: (request0) => this.#queryCluster(request0, 'topics', listTopics),
-    groups: (request0) =>
-      this.#queryCluster(request0, 'groups', async (service) =>
+    topics: (request) => this.#queryCluster(request, 'topics', listTopics),
+    groups: (request) =>
+      this.#queryCluster(request, 'groups', async (service) =>
         (await service.groups()).map(({ groupId }) => groupId).sort(),
       ),
     subjects: ({ registry }) => registry && this.#cached('subjects', () => registry.subjects()),
-    topic: (request0) => this.#loadTopic(request0),
-    messages: (request0) => this.#loadMessages(request0),
-    schema: (request0) => this.#loadSchema(request0),
+    topic: (request) => this.#loadTopic(request),
+    messages: (request) => this.#loadMessages(request),
+    schema: (request) => this.#loadSchema(request),
     files: ({ uri }) => this.#cached(['files', uri.path], () => findNearbyFiles(uri)),
-    columns: (request0) => this.#loadColumns(request0),
+    columns: (request) => this.#loadColumns(request),
     environment: async ({ uri, cluster }) => {
       const { values, secrets } = await this.#environments.load(uri, cluster);
       return new Map<string, string | undefined>([
@@ -98,10 +98,10 @@ export class LanguageDataLoader implements vscode.Disposable {
     needed: readonly (keyof ServiceData)[],
     timeoutMs = 2000,
   ): Promise<{ readonly facts: ServiceData; readonly timedOut: boolean }> {
-    const request0 = this.#createRequest(uri, context);
+    const request = this.#createRequest(uri, context);
     const facts: ServiceData = {};
     const all = Promise.allSettled(
-      needed.map(async (name) => Object.assign(facts, { [name]: await this.#loaders[name](request0) })),
+      needed.map(async (name) => Object.assign(facts, { [name]: await this.#loaders[name](request) })),
     );
     const timedOut = await new Promise<boolean>((resolve) => {
       const timer = setTimeout(resolve, timeoutMs, true);
@@ -127,37 +127,37 @@ export class LanguageDataLoader implements vscode.Disposable {
     return { uri, context, cluster, isSelected, registry: isSelected ? current?.registry : undefined };
   }
 
-  async #loadTopic(request0: LookupRequest): Promise<ServiceData['topic']> {
-    const name = await this.#topicName(request0);
-    const topics = await this.#loaders.topics(request0);
+  async #loadTopic(request: LookupRequest): Promise<ServiceData['topic']> {
+    const name = await this.#topicName(request);
+    const topics = await this.#loaders.topics(request);
     if (name === undefined || topics === undefined) return undefined;
     const layout = topics.find((topic) => topic.name === name);
     const l10n = createFormattingLocalizer(vscode.l10n, vscode.env.language, timeZoneOptions);
     const lines =
       layout &&
-      (await this.#queryCluster(request0, `topic ${name}`, (service) =>
+      (await this.#queryCluster(request, `topic ${name}`, (service) =>
         describeTopicUsage(service, name, l10n),
       ));
     return {
       name,
-      cluster: request0.cluster.name,
-      isSelected: request0.isSelected,
+      cluster: request.cluster.name,
+      isSelected: request.isSelected,
       layout,
       lines: lines ?? [],
     };
   }
 
-  async #loadMessages(request0: LookupRequest): Promise<ServiceData['messages']> {
-    const topic = await this.#topicName(request0);
+  async #loadMessages(request: LookupRequest): Promise<ServiceData['messages']> {
+    const topic = await this.#topicName(request);
     if (topic === undefined) return undefined;
-    return await this.#queryCluster(request0, `messages ${topic}`, async (service) => {
+    return await this.#queryCluster(request, `messages ${topic}`, async (service) => {
       const workspaceChoices = await readWorkspaceSchemaChoices();
       const choices = {
         key: choiceFor(workspaceChoices, topic, 'key'),
         value: choiceFor(workspaceChoices, topic, 'value'),
       };
       const decoder = new RecordDecoder({
-        registry: request0.registry,
+        registry: request.registry,
         l10n: vscode.l10n,
         choices,
         skipsLarge: true,
@@ -166,18 +166,18 @@ export class LanguageDataLoader implements vscode.Disposable {
     });
   }
 
-  async #loadSchema(request0: LookupRequest): Promise<ServiceData['schema']> {
-    const { uri, context, registry, cluster } = request0;
+  async #loadSchema(request: LookupRequest): Promise<ServiceData['schema']> {
+    const { uri, context, registry, cluster } = request;
     const side = context.owner === 'key' ? 'key' : 'value';
     const use = context.block && findSchemaUses(context.block).find((candidate) => candidate.side === side);
     if (use === undefined) return undefined;
     const encoderRequest = {
       ...use.format,
-      topic: (await this.#topicName(request0)) ?? use.topic,
+      topic: (await this.#topicName(request)) ?? use.topic,
       side: use.side,
     };
     const loaded = await this.#cached([encoderRequest, cluster.id, uri.path], () =>
-      workspaceEncoder(encoderRequest, registry, uri),
+      loadWorkspaceEncoder(encoderRequest, registry, uri),
     );
     return loaded.failure ? loaded.local : loaded.encoder;
   }
@@ -185,7 +185,7 @@ export class LanguageDataLoader implements vscode.Disposable {
   async #loadColumns({ uri, context: { block } }: LookupRequest): Promise<ServiceData['columns']> {
     const path = block && findRowFile(block)?.text;
     if (path === undefined) return undefined;
-    const read = await this.#cached(['rows', uri.path, path], () => readRowFile(path, fileAccessOf(uri)));
+    const read = await this.#cached(['rows', uri.path, path], () => readRowFile(path, getFileAccess(uri)));
     return 'columns' in read ? read.columns : undefined;
   }
 
@@ -228,7 +228,7 @@ export class LanguageDataLoader implements vscode.Disposable {
 
 /** Returns the schema and data files of the workspace folder, nearest first. */
 async function findNearbyFiles(document: vscode.Uri): Promise<readonly string[]> {
-  const { folder } = fileAccessOf(document);
+  const { folder } = getFileAccess(document);
   const workspace = vscode.workspace.getWorkspaceFolder(document);
   // JSON files have their own search, so that they cannot use up the limit for the other types.
   const searches = ['*.{avsc,proto,csv,tsv,jsonl,ndjson}', '*.json'].map((names) =>

@@ -55,7 +55,7 @@ describe('what answers at a port', () => {
     };
     const settings = safeSettings({ protocol: 'SASL_SSL', authorizer: true, clientCertificates: true });
     const read = async () =>
-      securityOf(settings, await new KeyStore(storage, directory()).keysFor(settings), Date.now());
+      securityOf(settings, await new KeyStore(storage, directory()).loadKeys(settings), Date.now());
     server = await startCluster({ ...options, security: (await read()).listener }, host);
     const address = `127.0.0.1:${server.listening[0]?.port}`;
     const found = await probeCluster(address, (await read()).own);

@@ -15,7 +15,7 @@ describe('security of the embedded cluster', () => {
   };
   const secured = async (settings: Parameters<typeof safeSettings>[0]) => {
     const safe = safeSettings(settings);
-    return securityOf(safe, await new KeyStore(storage, directory).keysFor(safe), Date.now());
+    return securityOf(safe, await new KeyStore(storage, directory).loadKeys(safe), Date.now());
   };
 
   beforeEach(async () => {

@@ -19,8 +19,8 @@ describe('askText', () => {
   it('validates and returns a password exactly as it was entered', async () => {
     user.types = ' secret ';
     const validated = new Set<string>();
-    const problem = (text: string) => void validated.add(text);
-    const answer = await promptText({ prompt: 'Password', value: '', password: true, problem }, place);
+    const validate = (text: string) => void validated.add(text);
+    const answer = await promptText({ prompt: 'Password', value: '', password: true, validate }, place);
     assert.deepEqual(answer, { kind: 'next', value: ' secret ' });
     assert.deepEqual([...validated], [' secret ']);
   });
