@@ -1,7 +1,6 @@
 /**
- * Which convention holds where: the settings, and above them what the team has committed in
- * `.eddy/naming.json`. A file that cannot be used is a diagnostic on the file, and the last good one stays in
- * force.
+ * Resolves the naming convention for a resource. `.eddy/naming.json` overrides the settings. If that file is
+ * invalid, it gets diagnostics and its last valid version stays in effect.
  */
 
 import * as vscode from 'vscode';
@@ -16,18 +15,18 @@ import { readWorkspaceText } from './savedText.ts';
 import { scannedFolder } from './scannedFolder.ts';
 import { findingText, isEnforced, namingSection, readConvention, readService } from './settings.ts';
 
-/** One workspace folder's file. */
+/** The state of one workspace folder's `.eddy/naming.json`. */
 interface FolderConfig {
   readonly folder: vscode.WorkspaceFolder;
   readonly file: vscode.Uri;
   readonly watcher: vscode.Disposable;
-  /** The last one that could be used; undefined when there is none. */
+  /** The last valid config. Undefined if there is none. */
   config: TeamConfig | undefined;
 }
 
 export class Conventions implements vscode.Disposable {
   readonly #folders = new Map<string, FolderConfig>();
-  /** The settings' convention by folder, read once: there is one object as long as nothing changes. */
+  /** The convention from the settings, by folder. The same object is returned until the settings change. */
   readonly #settingsCache = new Map<string, NamingConvention>();
   readonly #diagnostics = vscode.languages.createDiagnosticCollection('eddy.naming.config');
   readonly #changed = new vscode.EventEmitter<void>();
@@ -36,7 +35,10 @@ export class Conventions implements vscode.Disposable {
   #origins = new TopicOrigins(
     (vscode.workspace.workspaceFolders ?? []).map((folder) => scannedFolder(folder)),
   );
-  /** What was said last, by name: a large file names the same topics again and again, at each keystroke. */
+  /**
+   * The findings for the most recent resource, by name. A large file repeats the same names, and is checked
+   * after every edit.
+   */
   #findingsCache:
     | {
         readonly resourceKey: string | undefined;
@@ -45,7 +47,7 @@ export class Conventions implements vscode.Disposable {
       }
     | undefined;
 
-  /** Fires when another convention may hold for any name. */
+  /** Fires when the findings for any name may have changed. */
   readonly onDidChange = this.#changed.event;
 
   constructor() {
@@ -60,14 +62,17 @@ export class Conventions implements vscode.Disposable {
         for (const entry of this.#folders.values()) void this.#read(entry);
         this.#changed.fire();
       }),
-      // Not every file system tells of what changes on it: what the editor shows counts in any case.
+      // Not every file system reports changes, so also follow the text in the editor.
       vscode.workspace.onDidOpenTextDocument((document) => this.#onDocumentText(document)),
       vscode.workspace.onDidChangeTextDocument(({ document }) => this.#onDocumentText(document)),
     );
     this.#syncFolders();
   }
 
-  /** The convention for a resource; that of the first folder, or the user's, without one. */
+  /**
+   * Returns the convention for a resource. Without a resource, uses the first workspace folder, or else the
+   * user settings.
+   */
   get(resource?: vscode.Uri): NamingConvention {
     const entry = this.#findFolder(resource);
     if (entry?.config === undefined) return this.#fromSettings(entry?.folder.uri ?? resource);
@@ -82,12 +87,12 @@ export class Conventions implements vscode.Disposable {
     return convention;
   }
 
-  /** The team's file, where it can be used. */
+  /** Returns the folder's last valid `.eddy/naming.json`, if any. */
   teamConfig(resource?: vscode.Uri): TeamConfig | undefined {
     return this.#findFolder(resource)?.config;
   }
 
-  /** Whether names that break the convention may not be created (illegal ones never can). */
+  /** Returns whether topics that violate the convention are rejected. Illegal names are always rejected. */
   isEnforced(resource?: vscode.Uri): boolean {
     return this.teamConfig(resource)?.enforce === true || isEnforced(resource);
   }
@@ -113,7 +118,7 @@ export class Conventions implements vscode.Disposable {
     return { service: this.service(resource), origin: this.getOrigin(name), existing };
   }
 
-  /** What there is to say of a name; nothing of the convention for one that was there before it. */
+  /** Returns the findings for a name. Names in the baseline are exempt from the convention. */
   check(name: string, existing: readonly string[], resource?: vscode.Uri): readonly NamingFinding[] {
     const resourceKey = resource?.toString();
     if (this.#findingsCache?.resourceKey !== resourceKey || this.#findingsCache?.existing !== existing) {
@@ -136,8 +141,8 @@ export class Conventions implements vscode.Disposable {
   }
 
   /**
-   * Why a topic of this name may not be created, as a sentence; undefined when it may. Illegal names and
-   * collisions are always refused, as Kafka would; the convention only when it is enforced.
+   * Returns an error message if a topic with this name must not be created. As in Kafka, illegal names and
+   * collisions are always rejected. Convention violations are rejected only if the convention is enforced.
    */
   validateNewName(name: string, existing: readonly string[], resource?: vscode.Uri): string | undefined {
     const enforced = this.isEnforced(resource);
@@ -147,17 +152,17 @@ export class Conventions implements vscode.Disposable {
     return reason === undefined ? undefined : findingText(reason);
   }
 
-  /** What the embedded cluster is to enforce; undefined = nothing. */
+  /** The policy that the embedded cluster enforces. Undefined if enforcement is off. */
   get policy(): NamingPolicy | undefined {
     return this.isEnforced() ? this.topicRules : undefined;
   }
 
-  /** What is agreed on for topics, whether it is enforced or not. */
+  /** The rules for topics, whether or not they are enforced. */
   get topicRules(): NamingPolicy {
     return { convention: this.get(), service: this.service(), baseline: this.teamConfig()?.baseline };
   }
 
-  /** The team's file has been written: it holds from now on. */
+  /** Reloads `.eddy/naming.json` after it has been written. */
   async refresh(resource: vscode.Uri): Promise<void> {
     const entry = this.#findFolder(resource);
     if (entry !== undefined) await this.#read(entry);
@@ -213,7 +218,7 @@ export class Conventions implements vscode.Disposable {
     this.#applyConfigText(entry, await readWorkspaceText(entry.file));
   }
 
-  /** Takes over what the file says, or says what is wrong with it. */
+  /** Applies the text of `.eddy/naming.json`, or reports its problems as diagnostics. */
   #applyConfigText(entry: FolderConfig, text: string | undefined): void {
     if (text === undefined) {
       this.#diagnostics.delete(entry.file);

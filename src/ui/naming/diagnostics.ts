@@ -1,7 +1,4 @@
-/**
- * What the linter says, in the editor and in Problems: every finding where its segment stands. It decides
- * nothing.
- */
+/** Publishes the linter's findings as diagnostics, each on the affected segment of the topic name. */
 
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
@@ -79,7 +76,8 @@ function toDiagnostics(occurrence: TopicOccurrence): readonly vscode.Diagnostic[
 }
 
 /**
- * The finding's segment; the whole of a name that is put together from parts, or that has no such segment.
+ * Returns the range of the finding's segment. Uses the whole name if it is built from parts or the finding
+ * has no segment.
  */
 function findingRange({ range, isVerbatim }: TopicOccurrence, { start, end }: NamingFinding): vscode.Range {
   if (!isVerbatim || start === end) return range;

@@ -1,6 +1,6 @@
 /**
- * The topic names of the connected cluster: collisions, near-duplicates, unknown topics and pick lists are
- * answered from here. It never creates a topic, and asks only when somebody wants to know.
+ * Caches the topic names of the connected cluster, for collision and near-duplicate checks, unknown topic
+ * warnings and quick picks. It fetches metadata only on demand, and never creates a topic.
  */
 
 import * as vscode from 'vscode';
@@ -16,7 +16,7 @@ export class KnownTopics implements vscode.Disposable {
   readonly #subscription: Disposable;
   #names: readonly string[] | undefined;
 
-  /** Fires when the set of names has changed. */
+  /** Fires when the set of names changes. */
   readonly onDidChange = this.#changed.event;
 
   constructor(live: LiveCluster) {
@@ -24,12 +24,15 @@ export class KnownTopics implements vscode.Disposable {
     this.#subscription = live.onDidChange(() => this.#update());
   }
 
-  /** The names as last seen, internal topics included; empty while no cluster is connected. */
+  /** The last known names, including internal topics. Empty while no cluster is connected. */
   get current(): readonly string[] {
     return this.#names ?? [];
   }
 
-  /** True once the connected cluster has answered: only then does an absent name mean an unknown topic. */
+  /**
+   * True once the cluster has responded. Until then, a missing name does not mean that the topic does not
+   * exist.
+   */
   get isLoaded(): boolean {
     return this.#names !== undefined;
   }
@@ -39,11 +42,11 @@ export class KnownTopics implements vscode.Disposable {
   }
 
   /**
-   * Asks the cluster unless the last answer is younger than three seconds; a failure keeps the last names.
-   * `force` asks after this moment: a question already under way may be answered from before a change.
+   * Fetches the names unless they are newer than `maxAgeMs`. `force` always sends a new request, because one
+   * that is already in flight may return the state before a change.
    */
   async refresh(force = false): Promise<void> {
-    // The explorer tells that a cluster does not answer; here the names simply stay as they were.
+    // On failure, keep the previous names. The Kafka view reports connection errors.
     await this.#live.refreshTopics(force ? 0 : maxAgeMs).catch(() => undefined);
   }
 

@@ -1,7 +1,7 @@
 /**
- * Topic names in documents and what is said of them, wherever they come from: `.kafka` files are read here
- * and judged beside the topics of the connected cluster, all others by the linter's thread beside the names
- * of the workspace.
+ * Finds the topic names in a document, with their findings. Names in `.kafka` files are parsed here and
+ * compared with the cluster's topics. Names in other files come from the lint thread and are compared with
+ * the other names in the workspace.
  */
 import * as vscode from 'vscode';
 import { shiftSpan } from '../../kafkaFile/syntax.ts';
@@ -13,14 +13,14 @@ import type { Conventions } from './conventions.ts';
 import type { KnownTopics } from './knownTopics.ts';
 import type { WorkspaceNames } from './workspaceNames.ts';
 
-/** A topic name in a file, with what is said about it. */
+/** One occurrence of a topic name in a file. */
 export interface TopicOccurrence {
   readonly uri: vscode.Uri;
   readonly range: vscode.Range;
   readonly name: string;
-  /** What stands there is the name and nothing else, so it can be replaced. */
+  /** True if the range contains exactly the name, so that it can be replaced. */
   readonly isVerbatim: boolean;
-  /** What makes a topic of it in another file. */
+  /** The reference in another file that shows this to be a topic name. */
   readonly through?: PlacedName['through'];
   readonly findings: readonly NamingFinding[];
 }
@@ -31,7 +31,7 @@ export interface NameSources {
   readonly names: WorkspaceNames;
 }
 
-/** The names in a `.kafka` document, which are certain, and need no thread. */
+/** Returns the topic names in a `.kafka` document. They are unambiguous, so the lint thread is not needed. */
 export function occurrencesInKafkaFile(
   document: vscode.TextDocument,
   { topics, conventions }: NameSources,
@@ -43,7 +43,8 @@ export function occurrencesInKafkaFile(
         uri: document.uri,
         name: value.text,
         isVerbatim: true,
-        // A large file has thousands of names: who wants one of the two does not wait for the other.
+        // Both are lazy, because a large file has thousands of names and a caller often needs only one of the
+        // two.
         get range() {
           return spanToRange(document, shiftSpan(value, start));
         },
@@ -54,7 +55,7 @@ export function occurrencesInKafkaFile(
   );
 }
 
-/** The names in any other file of the workspace, as far as it has been looked at. */
+/** Returns the topic names that have been found so far in a file other than a `.kafka` file. */
 export function occurrencesInSourceFile(uri: vscode.Uri, { names }: NameSources): readonly TopicOccurrence[] {
   return names.namesIn(uri).map((scanned) => ({
     uri,

@@ -1,4 +1,6 @@
-/** What may be done about a finding: rename here or everywhere, excuse the name, adopt the convention. */
+/**
+ * The quick fixes for naming findings: rename here or everywhere, ignore the name, or adopt the convention.
+ */
 
 import * as vscode from 'vscode';
 import type { CommandId } from '../../commands/table.ts';
@@ -34,7 +36,7 @@ export class NamingQuickFixes implements vscode.CodeActionProvider {
       ? suggestions.map((suggestion, index) => renameAction(document, occurrence, suggestion, index))
       : [];
     const actions = [...renameActions];
-    // Others cannot be looked through.
+    // Only folders on disk can be scanned.
     const isOnDisk = vscode.workspace.getWorkspaceFolder(document.uri)?.uri.scheme === 'file';
     const isDerived = occurrence.findings.some(({ code }) => code === 'derived-name');
     if (isOnDisk && !isDerived) {
@@ -57,7 +59,7 @@ function uniqueSuggestions({ findings }: TopicOccurrence): readonly string[] {
   return [...new Set(findings.flatMap(({ suggestion }) => (suggestion === undefined ? [] : [suggestion])))];
 }
 
-/** Segments nobody could guess become places to type in. */
+/** If the suggestion has placeholders, it is inserted as a snippet. */
 function renameAction(
   document: vscode.TextDocument,
   { range }: TopicOccurrence,

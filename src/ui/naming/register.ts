@@ -1,7 +1,4 @@
-/**
- * The topic-name linter in the editor: registers its diagnostics, quick fixes and commands. It holds no
- * behaviour.
- */
+/** Registers the diagnostics, quick fixes and commands of the topic name linter. */
 
 import * as vscode from 'vscode';
 import type { Handlers } from '../commands/register.ts';
@@ -17,7 +14,6 @@ import { scanWithProgress } from './scanWithProgress.ts';
 import { UncheckedStatus } from './uncheckedStatus.ts';
 import type { WorkspaceNames } from './workspaceNames.ts';
 
-/** All end with the extension. */
 export function registerNaming(context: vscode.ExtensionContext, sources: NameSources) {
   const incomplete = new IncompleteStatus(sources.names);
   const audits = new TopicAudits(sources.conventions);
@@ -41,11 +37,11 @@ export function registerNaming(context: vscode.ExtensionContext, sources: NameSo
   } satisfies Handlers;
 }
 
-/** Looks through all folders now, and shows what is said in Problems. */
+/** Scans all workspace folders and opens the Problems panel. */
 async function checkWorkspace(names: WorkspaceNames): Promise<void> {
   for (const folder of vscode.workspace.workspaceFolders ?? []) {
     if (!(await scanWithProgress(names, folder))) return;
   }
-  // The command that only shows Problems hides them where they have the focus.
+  // Use the focus command, because the toggle command would hide the panel if it already has the focus.
   await vscode.commands.executeCommand('workbench.panel.markers.view.focus');
 }

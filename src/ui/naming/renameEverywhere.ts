@@ -1,6 +1,6 @@
 /**
- * Renames a topic wherever the workspace names it: asks for the new name, and shows every change before it is
- * made.
+ * The Rename Topic in Workspace command. It prompts for the new name and previews all changes before they are
+ * applied.
  */
 import * as vscode from 'vscode';
 import { findPlaceholder } from '../../naming/validity.ts';
@@ -10,8 +10,8 @@ import { scanWithProgress } from './scanWithProgress.ts';
 import { findingText } from './settings.ts';
 
 /**
- * Commands may be called by anybody with anything. Without a name, the one at the cursor is meant, or it is
- * asked for.
+ * Without a valid `name` argument, uses the name at the cursor or prompts for one. Any extension can call the
+ * command.
  */
 export async function renameEverywhere(
   sources: NameSources,
@@ -45,7 +45,7 @@ export async function renameEverywhere(
   for (const { uri, encoding } of folders.flatMap((folder) => sources.names.filesIn(folder))) {
     if (encoding !== undefined && affectedUris.has(uri.toString())) await openWithDetectedEncoding(uri);
   }
-  // The editor ticks nothing that needs confirmation, and its Apply without a tick changes nothing.
+  // Refactor Preview does not preselect changes that need confirmation, so Apply alone would change nothing.
   void vscode.window.showInformationMessage(
     vscode.l10n.t('Select the changes in Refactor Preview, then select Apply.'),
   );
@@ -104,7 +104,7 @@ async function promptForNewName(
   });
 }
 
-/** Each change needs a word from the user: the editor shows them all, file by file. */
+/** Every change needs confirmation, which makes VS Code show the Refactor Preview. */
 function createRenameEdit(
   occurrences: readonly TopicOccurrence[],
   oldName: string,

@@ -1,18 +1,19 @@
 /**
- * Text files of the workspace that the linter's commands read and change, through the editor where it has
- * them.
+ * Reads and opens the workspace files that the linter's commands change. An open document takes precedence
+ * over the file on disk.
  */
 import * as vscode from 'vscode';
 import { type DecodedText, decodeText } from '../../base/decodeText.ts';
 
-/** A file's text, where it is open that of the editor; undefined when there is no such file. */
+/** Returns undefined if the file does not exist. */
 export async function readWorkspaceText(file: vscode.Uri): Promise<string | undefined> {
   return findOpenDocument(file)?.getText() ?? (await readFromDisk(file))?.text;
 }
 
 /**
- * The file in the editor, which keeps its byte order mark and line ends when it saves. Left alone, the editor
- * would take one in EUC-KR for UTF-8, and save it without its letters. Undefined when there is no such file.
+ * Opens a file as a text document, which preserves its byte order mark and line endings on save. The detected
+ * encoding is passed on, because VS Code would read EUC-KR as UTF-8 and corrupt it. Returns undefined if the
+ * file does not exist.
  */
 export async function openWithDetectedEncoding(file: vscode.Uri): Promise<vscode.TextDocument | undefined> {
   const document = findOpenDocument(file);

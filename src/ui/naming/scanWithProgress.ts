@@ -1,8 +1,8 @@
-/** Looks through a folder while somebody waits: the progress is seen, and can be cancelled. */
+/** Scans a workspace folder for topic names with a cancellable progress notification. */
 import * as vscode from 'vscode';
 import type { WorkspaceNames } from './workspaceNames.ts';
 
-/** False when it was cancelled. */
+/** Returns false if the user cancels. */
 export async function scanWithProgress(
   names: WorkspaceNames,
   folder: vscode.WorkspaceFolder,

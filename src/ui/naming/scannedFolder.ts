@@ -5,8 +5,8 @@ import type { ScannedFolder } from '../../naming/topicOrigins.ts';
 const unscanned: ScannedFolder = { origins: { serviceNames: {}, connectorRules: [] }, uses: [] };
 
 /**
- * The folder name is the last candidate for the service, also if the folder has no manifest or was not
- * scanned yet.
+ * Adds the folder name as the last candidate for the service name, even if the folder has no manifest or has
+ * not been scanned.
  */
 export function scannedFolder(
   { name }: vscode.WorkspaceFolder,

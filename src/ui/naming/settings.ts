@@ -1,6 +1,6 @@
 /**
- * The settings `eddy.naming.*` as a convention, and the sentences of findings in the user's language. Whether
- * a team's file stands above them is `conventions.ts`'s matter.
+ * Reads the `eddy.naming.*` settings and localizes findings. `conventions.ts` applies the overrides from
+ * `.eddy/naming.json`.
  */
 import * as vscode from 'vscode';
 import { defaultConvention, type NamingConvention, type NamingFinding } from '../../naming/convention.ts';
@@ -9,8 +9,8 @@ import { getNameTemplate } from '../../naming/nameTemplate.ts';
 export const namingSection = 'eddy.naming';
 
 /**
- * The convention that holds for a resource; one whose template cannot be read falls back to the default
- * template.
+ * Returns the convention from the settings for a resource. An invalid template is replaced with the default
+ * one.
  */
 export function readConvention(resource?: vscode.Uri): NamingConvention {
   const section = vscode.workspace.getConfiguration(namingSection, resource);
@@ -28,17 +28,17 @@ export function readConvention(resource?: vscode.Uri): NamingConvention {
     : convention;
 }
 
-/** Whether names that break the convention may not be created (illegal ones never can). */
+/** Returns whether topics that violate the convention are rejected. Illegal names are always rejected. */
 export function isEnforced(resource?: vscode.Uri): boolean {
   return vscode.workspace.getConfiguration(namingSection, resource).get('enforce', false);
 }
 
-/** The service to suggest for names that lack one, as the settings have it; '' when they do not say. */
+/** Returns the service name to use in suggestions, or an empty string if it is not set. */
 export function readService(resource?: vscode.Uri): string {
   return vscode.workspace.getConfiguration(namingSection, resource).get('service', '').trim();
 }
 
-/** A finding's sentence in the user's language. */
+/** Returns the localized message of a finding. */
 export function findingText(finding: NamingFinding): string {
   return vscode.l10n.t(finding.sentence.template, ...finding.sentence.values);
 }

@@ -1,6 +1,6 @@
 /**
- * The linter as the tree, Create Topic and the panel use it: the same `check` with the same convention as in
- * the editor. What is right or wrong about a name is `naming/`'s matter.
+ * Checks topic names for the tree, Create Topic and the dashboard, with the same convention as in the editor.
+ * The rules themselves are in `naming/`.
  */
 import * as vscode from 'vscode';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
@@ -21,7 +21,7 @@ export class TopicNaming implements PanelNameRules, vscode.Disposable {
   readonly #changed = new vscode.EventEmitter<void>();
   readonly #listener: vscode.Disposable;
 
-  /** Fires when topics may be marked otherwise. */
+  /** Fires when the warnings for topics may have changed. */
   readonly onDidChange = this.#changed.event;
 
   constructor(conventions: Conventions) {
@@ -38,7 +38,7 @@ export class TopicNaming implements PanelNameRules, vscode.Disposable {
     return this.#warnings.get(topic, allTopics);
   }
 
-  /** The rules for a new topic's name, as they are now. */
+  /** Returns the current rules for new topic names. */
   rules(): Omit<NameRules, 'existing'> {
     const conventions = this.#conventions;
     return {
@@ -47,10 +47,10 @@ export class TopicNaming implements PanelNameRules, vscode.Disposable {
     };
   }
 
-  /** The linter's word on a name for the panel's form; null = nothing to say. */
+  /** Checks a name for the dashboard's form. Returns null if there is nothing to report. */
   check(name: string, existing: readonly string[]): TopicNameProblem | null {
     const findings = this.#conventions.check(name, existing).filter(isViolation);
-    // A name that is still being completed is not judged.
+    // A name that still has a placeholder is not checked.
     if (name === '' || findings.length === 0 || findPlaceholder(name) !== undefined) {
       return null;
     }
@@ -64,7 +64,7 @@ export class TopicNaming implements PanelNameRules, vscode.Disposable {
     };
   }
 
-  /** Why a topic of this name may not be created; undefined when it may. */
+  /** Returns an error message if a topic with this name must not be created. */
   validateCreation(name: string, existing: readonly string[]): string | undefined {
     return this.#conventions.validateNewName(name, existing);
   }

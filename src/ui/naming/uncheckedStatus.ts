@@ -1,6 +1,6 @@
 /**
- * Says in the status of the language, where one looks who misses a warning, that the file in front is not
- * looked through.
+ * Shows a language status item if the active file is not fully checked for topic names. It explains why
+ * expected warnings are missing.
  */
 
 import * as vscode from 'vscode';

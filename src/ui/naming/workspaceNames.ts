@@ -1,7 +1,7 @@
 /**
- * The topic names of the workspace: what the linter's thread finds in open documents as they are typed, and
- * in all other files. A folder is looked through once something in it names a topic, a team config says so,
- * or somebody asks.
+ * The index of topic names in the workspace. The lint thread analyzes open documents as they are edited, and
+ * all other files on disk. A folder is first scanned when one of its documents contains a topic name, when it
+ * has a `.eddy/naming.json`, or on request.
  */
 
 import * as vscode from 'vscode';
@@ -20,13 +20,13 @@ import type { Conventions } from './conventions.ts';
 import { scannedFolder } from './scannedFolder.ts';
 import { ScanReport } from './scanReport.ts';
 
-/** After a file has changed on disk; a checkout changes many. */
+/** The delay before a rescan after a change on disk. A checkout changes many files at once. */
 const rescanDebounceMs = 2_000;
-/** After the first of changes that do not end. */
+/** Continuous changes postpone a rescan by at most this long. */
 const maxRescanDelayMs = 10_000;
-/** What stands in nearly every text that names a topic. */
+/** Matches nearly every text that contains a topic name. */
 const kafkaHintPattern = /kafka|topic|stream|messaging|destination|kcat|racecar|kaffe|\bbrod\b|\brpk\b/i;
-/** Files that name no topic, however often they change. */
+/** Files that contain no topic names. Changes to them never trigger a rescan. */
 const ignoredPathPattern =
   /\/(?:node_modules|\.git|target|dist|build)\/|\.(?:log|lock|tmp|class|png|jpe?g|gif|svg|zip|jar|map)$/;
 
@@ -36,36 +36,33 @@ export interface FileWithTopics extends Omit<FileNames, 'path'> {
   readonly uri: vscode.Uri;
 }
 
-/** What a file of the workspace has to do with a topic, and for which service. */
+/** A reference to a topic in a workspace file, with the service that the file belongs to. */
 export interface WorkspaceTopicReference extends TopicLocation {
   readonly uri: vscode.Uri;
   readonly service: string;
-  /** Relative to the service's folder. */
+  /** The path relative to the service's folder. */
   readonly pathInService: string;
 }
 
-/** What is known of one workspace folder. */
+/** The scan results for one workspace folder. */
 interface FolderState {
   readonly folder: vscode.WorkspaceFolder;
-  /** By the file's URI: open documents as they are in the editor, others as they are on disk. */
+  /** Files by URI. Open documents reflect the editor's text, and other files the text on disk. */
   files: Map<string, FileWithTopics>;
-  /** What programs do with topics. */
+  /** The places where code publishes to or consumes from topics. */
   uses: readonly PlacedUse[];
   projects: readonly string[];
   /** The last scan, without unsaved changes, so that suggestions do not change during typing. */
   lastScan?: ScannedFolder;
-  /** Open documents that were not looked at, by their URI, and why. */
+  /** The reason why each open document was skipped, by URI. */
   readonly unchecked: Map<string, TextNames['skipReason']>;
   readonly report: ScanReport;
-  /**
-   * Knows the names of the last scan; one that is being typed is judged beside them, and not remembered
-   * half-typed.
-   */
+  /** Knows the names from the last scan. A name that is being typed is compared with them, but not added. */
   checker: NameLinter | undefined;
-  /** It has been looked through. */
+  /** Whether a scan has completed. */
   isScanned: boolean;
   scanning: Promise<void> | undefined;
-  /** Something in it has changed since its last scan began. */
+  /** Whether a file has changed since the last scan started. */
   isStale: boolean;
 }
 
@@ -77,12 +74,15 @@ export class WorkspaceNames implements vscode.Disposable {
   readonly #changed = new vscode.EventEmitter<readonly vscode.Uri[]>();
   readonly #disposables = new DisposableStore();
   readonly #watch: DocumentWatch;
-  /** Of all folders: one may publish what another one reads. */
+  /**
+   * Topics that are only published or only consumed. This spans all folders, because one may publish what
+   * another consumes.
+   */
   #oneSided: ReturnType<typeof oneSidedTopics> = new Map();
   #timer: NodeJS.Timeout | undefined;
   #waitingSince: number | undefined;
 
-  /** Fires with the files whose names, or whose judgement, may have changed. */
+  /** Fires with the files whose names or findings may have changed. */
   readonly onDidChange = this.#changed.event;
 
   constructor(thread: LintThread, conventions: Conventions, log: vscode.LogOutputChannel) {
@@ -107,12 +107,12 @@ export class WorkspaceNames implements vscode.Disposable {
     this.#recheckAll();
   }
 
-  /** The names in a file as far as it has been looked at. */
+  /** Returns the topic names that have been found in a file so far. */
   namesIn(uri: vscode.Uri): readonly PlacedName[] {
     return this.#findState(uri)?.files.get(uri.toString())?.names ?? [];
   }
 
-  /** Undefined for a document that is looked at. */
+  /** Returns undefined if the document was fully analyzed. */
   getSkipReason(uri: vscode.Uri): TextNames['skipReason'] {
     return this.#findState(uri)?.unchecked.get(uri.toString());
   }
@@ -131,7 +131,7 @@ export class WorkspaceNames implements vscode.Disposable {
     });
   }
 
-  /** Every file of the folder that holds names. */
+  /** Returns the folder's files that contain topic names. */
   filesIn(folder: vscode.WorkspaceFolder): readonly FileWithTopics[] {
     return [...(this.#folders.get(folder.uri.toString())?.files.values() ?? [])];
   }
@@ -141,13 +141,13 @@ export class WorkspaceNames implements vscode.Disposable {
     return [...this.#folders.values()].map(({ report }) => report);
   }
 
-  /** Some file, that is no documentation, names a topic. */
+  /** Whether any file other than documentation contains a topic name. */
   get hasTopics(): boolean {
     const files = [...this.#folders.values()].flatMap((folder) => [...folder.files.values()]);
     return files.some(({ names }) => names.some(({ mention }) => !mention));
   }
 
-  /** Who writes to the topics of the workspace, who reads them, and what else names them. */
+  /** The producers, consumers and other references of all topics in the workspace. */
   get topicReferences(): readonly WorkspaceTopicReference[] {
     const folders = (vscode.workspace.workspaceFolders ?? []).map((folder) => this.#getOrCreateState(folder));
     const services = new ServiceResolver(
@@ -168,13 +168,13 @@ export class WorkspaceNames implements vscode.Disposable {
     });
   }
 
-  /** Looks through all folders in the background, unless they have been looked through. */
+  /** Starts a background scan of each folder that has not been scanned yet. */
   startScan(): void {
     for (const folder of vscode.workspace.workspaceFolders ?? [])
       this.#scanOnce(this.#getOrCreateState(folder));
   }
 
-  /** Looks through the folder; files that have not changed since the last time are not read again. */
+  /** Scans a folder. Files that have not changed since the last scan are not read again. */
   async scan(
     folder: vscode.WorkspaceFolder,
     { signal, progress }: { readonly signal: AbortSignal; readonly progress: (fileCount: number) => void },
@@ -210,8 +210,7 @@ export class WorkspaceNames implements vscode.Disposable {
   }
 
   /**
-   * Looks at who publishes and who reads, once all folders are known.
-   * @returns the files of which something else is to be said
+   * Recomputes the one-sided topics once all folders are scanned. Returns the files whose findings changed.
    */
   #updateOneSidedTopics(): readonly vscode.Uri[] {
     const folders = (vscode.workspace.workspaceFolders ?? []).map((folder) => this.#getOrCreateState(folder));
@@ -249,7 +248,8 @@ export class WorkspaceNames implements vscode.Disposable {
     if (folder === undefined) return;
     const { version } = document;
     const state = this.#getOrCreateState(folder);
-    // Until something has led to a scan there is nothing to lose, and no thread to be started for every text.
+    // Before the first scan, analyze only text that looks related to Kafka, so that unrelated files do not
+    // start the thread.
     const shouldAnalyze =
       state.isScanned || state.scanning !== undefined || kafkaHintPattern.test(document.getText());
     const { names, uses, skipReason } = shouldAnalyze ? await this.#namesIn(document, folder) : noNames;
@@ -278,7 +278,7 @@ export class WorkspaceNames implements vscode.Disposable {
     }
   }
 
-  /** A closed document is what is on disk again. */
+  /** After a document closes, the text on disk applies again. */
   #onClose(document: vscode.TextDocument): void {
     this.#findState(document.uri)?.unchecked.delete(document.uri.toString());
     if (this.#findState(document.uri) !== undefined) this.#scheduleRescan(document.uri);
@@ -288,13 +288,13 @@ export class WorkspaceNames implements vscode.Disposable {
     if (!state.isScanned) void this.#scanInBackground(state);
   }
 
-  /** In the background; the status bar says so. One at a time for a folder. */
+  /** Shows its progress in the status bar. Each folder has at most one background scan at a time. */
   #scanInBackground(state: FolderState): Promise<void> {
     if (state.scanning !== undefined) return state.scanning;
     state.isStale = false;
     state.scanning = this.#scanWithStatusBar(state).finally(() => {
       state.scanning = undefined;
-      // Something has changed behind the scan's back.
+      // Files changed while the scan was running.
       if (state.isStale) this.#scheduleRescan(state.folder.uri);
     });
     return state.scanning;
@@ -319,7 +319,7 @@ export class WorkspaceNames implements vscode.Disposable {
     if (state === undefined || ignoredPathPattern.test(`/${relativePath(state.folder, uri)}`)) return;
     state.isStale = true;
     if (!state.isScanned && state.scanning === undefined) return;
-    // Whoever writes without a pause, such as a log, must not put it off for ever.
+    // A file that is written continuously, such as a log, must not postpone the rescan forever.
     this.#waitingSince ??= Date.now();
     if (Date.now() - this.#waitingSince < maxRescanDelayMs) clearTimeout(this.#timer);
     else if (this.#timer !== undefined) return;
@@ -334,7 +334,10 @@ export class WorkspaceNames implements vscode.Disposable {
     }
   }
 
-  /** Another convention holds: nothing is found anew, all is judged anew. */
+  /**
+   * Checks all known names again after the convention changes. Folders that were already scanned are not
+   * scanned again.
+   */
   #recheckAll(): void {
     for (const folder of vscode.workspace.workspaceFolders ?? []) {
       const state = this.#getOrCreateState(folder);
@@ -343,7 +346,9 @@ export class WorkspaceNames implements vscode.Disposable {
     }
   }
 
-  /** Judges every name of the folder, in slices: there may be thousands, and somebody may be typing. */
+  /**
+   * Checks every name in the folder. There may be thousands, so the work is sliced to keep typing responsive.
+   */
   async #checkFolder(state: FolderState): Promise<void> {
     const { folder } = state;
     const files = [...state.files.values()];
@@ -354,7 +359,7 @@ export class WorkspaceNames implements vscode.Disposable {
     state.checker = checker;
     const isCurrent = () => state.checker === checker;
     await forEachInSlices(occurrences, (occurrence) => checker.add(occurrence), isCurrent);
-    // The judge remembers what it has said: whoever hears of the change below is answered at once.
+    // Fill the checker's cache, so that listeners of the event below get their results immediately.
     await forEachInSlices(occurrences, (occurrence) => checker.evaluate(occurrence), isCurrent);
     if (isCurrent()) this.#changed.fire(files.map(({ uri }) => uri));
   }
@@ -411,8 +416,8 @@ function toFileEntries(
 }
 
 /**
- * Documents that are not what is on disk: unsaved ones, and those whose letters the editor may have read in
- * its own way.
+ * Returns the URIs of open documents that may differ from the scanned text: those with unsaved changes, and
+ * those that VS Code may have decoded with another encoding.
  */
 function documentsDifferingFromDisk(files: ReadonlyMap<string, FileWithTopics>): ReadonlySet<string> {
   const editorUris = vscode.workspace.textDocuments.filter(

@@ -1,6 +1,6 @@
 /**
- * Check Schema File and Register Schema File. Both save the file, and ask for what their arguments leave
- * open.
+ * The Check Schema File and Register Schema File commands. Both save the file first, and prompt for any
+ * missing argument.
  */
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
@@ -25,7 +25,7 @@ export interface FileCommandDependencies {
   readonly checkTopicName: TopicNameCheck;
 }
 
-/** As they come: a menu passes other things than a subject. */
+/** Not validated yet. A menu passes a second argument that is not a subject. */
 type CommandArguments = readonly [uri?: unknown, subject?: unknown];
 
 interface CheckedFile {
@@ -74,7 +74,7 @@ export async function registerFile(
   }
 }
 
-/** Undefined when the user cancels, or the file has errors. */
+/** Returns undefined if the user cancels or the file has errors. */
 async function check(
   dependencies: FileCommandDependencies,
   registry: RegistryAdmin,
@@ -106,7 +106,10 @@ async function check(
   return { document, source, status };
 }
 
-/** A subject without a file comes from the tree: the active editor may have nothing to do with it. */
+/**
+ * A subject without a file comes from a tree row, so the active editor may be unrelated and the user is
+ * prompted.
+ */
 async function resolveDocument([resource, subject]: CommandArguments): Promise<
   vscode.TextDocument | undefined
 > {

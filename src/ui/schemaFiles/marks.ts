@@ -1,4 +1,4 @@
-/** What the editor shows of a schema file: the links above it, and its problems. */
+/** Builds the code lenses and diagnostics of a schema file. */
 import * as vscode from 'vscode';
 import type { Standing } from '../../client/schemas/standing.ts';
 import type { CommandId } from '../../commands/table.ts';
@@ -6,7 +6,7 @@ import type { TextPlace } from '../../schema/schema.ts';
 import { formatSubjectVersion } from '../schemas/findSchema.ts';
 import type { SchemaFileState } from './schemaFiles.ts';
 
-/** What the naming linter says of the topic that a subject leads to. */
+/** Returns the naming warning for the topic that a subject belongs to, if there is one. */
 export type TopicNameCheck = (subject: string) => string | undefined;
 
 export function schemaFileLenses(

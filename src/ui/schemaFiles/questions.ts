@@ -1,4 +1,4 @@
-/** Asks which schema file, Protobuf message and subject a command or a view is to use. */
+/** Quick picks for a schema file, a Protobuf message type and a subject. */
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
 import type { TopicNameCheck } from './marks.ts';
@@ -6,7 +6,7 @@ import { mayBeSchemaFile } from './schemaDocument.ts';
 
 const maxFiles = 500;
 
-/** Of the workspace, those that are open first. */
+/** Lists the workspace's schema files, with the visible ones first. */
 export async function pickSchemaFile(): Promise<vscode.Uri | undefined> {
   const title = vscode.l10n.t('Select a schema file');
   const workspaceFiles = await findSchemaFiles();
@@ -26,7 +26,7 @@ export async function pickSchemaFile(): Promise<vscode.Uri | undefined> {
   return picked === browse ? await browseForFile() : picked?.uri;
 }
 
-/** Of the workspace, by their paths. */
+/** Returns the workspace's schema files, sorted by path. */
 export async function findSchemaFiles(): Promise<readonly vscode.Uri[]> {
   const workspaceFiles = await vscode.workspace.findFiles(
     '**/*.{avsc,proto,schema.json}',
@@ -46,13 +46,13 @@ export async function pickMessageType(messages: readonly string[]): Promise<stri
 }
 
 export interface SubjectChoices {
-  /** Those of the file. */
+  /** The subjects that are associated with the file. */
   readonly fileSubjects: readonly string[];
   readonly registered: readonly string[];
   readonly topics: readonly string[];
 }
 
-/** One of the list, or any that is typed. */
+/** The user can select a subject or enter a new one. */
 export function pickSubject(
   file: vscode.Uri,
   { fileSubjects, registered, topics }: SubjectChoices,
@@ -73,7 +73,7 @@ export function pickSubject(
   picker.items = items;
   picker.onDidChangeValue((value) => {
     const input = value.trim();
-    // Part of a name is a search: Enter must not make a subject of it.
+    // The input may be only a search term, so the new subject comes last and Enter selects a match first.
     const isNew = input !== '' && !names.has(input);
     const label = `$(add) ${vscode.l10n.t('New subject')}`;
     picker.items = isNew

@@ -1,5 +1,6 @@
 /**
- * Connects schema files to the editor: when they are looked at, their links and problems, and their commands.
+ * Registers the code lenses, diagnostics and commands of schema files, and the events that trigger a new
+ * check.
  */
 
 import * as vscode from 'vscode';
@@ -50,7 +51,7 @@ export function registerSchemaFiles({ subscriptions }: vscode.ExtensionContext, 
     new DocumentWatch({
       appliesTo: (document) => mayBeSchemaFile(document) || files.getState(document) !== undefined,
       check: (document) => {
-        // Other extensions open files by the hundred without showing them.
+        // Other extensions can open hundreds of files without showing them.
         if (vscode.window.visibleTextEditors.some((editor) => editor.document === document))
           void files.check(document);
       },
@@ -70,7 +71,7 @@ export function registerSchemaFiles({ subscriptions }: vscode.ExtensionContext, 
   } satisfies Handlers;
 }
 
-/** The registry is not polled: files follow when the tree has read it again. */
+/** The registry is not polled here. Files are checked again when the tree has reloaded the subjects. */
 function watchForChanges(
   files: SchemaFiles,
   { clusters, live, watch, conventions }: SchemaFileSources,

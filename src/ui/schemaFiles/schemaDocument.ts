@@ -1,4 +1,4 @@
-/** The schema in an editor's text, with its references from the disk and its own problems. */
+/** Reads the schema in a text document, loads its references from disk and validates it. */
 import { dirname } from 'node:path';
 import * as vscode from 'vscode';
 import { readSchemaFile } from '../../client/schemas/schemaFile.ts';
@@ -10,7 +10,7 @@ export const schemaPattern = '**/*.{avsc,proto,json}';
 export interface DocumentSchema {
   readonly source: SchemaSource;
   readonly problems: readonly SchemaProblem[];
-  /** Whether all files that it refers to were found. */
+  /** Whether all referenced files were found. */
   readonly isComplete: boolean;
 }
 
@@ -22,7 +22,7 @@ export function hasSchemaExtension({ uri }: vscode.TextDocument): boolean {
   return uri.scheme === 'file' && /\.(avsc|proto|schema\.json)$/.test(uri.path);
 }
 
-/** @throws {SchemaError} when a file that it refers to cannot be read */
+/** @throws {SchemaError} If a referenced file cannot be read. */
 export async function readDocumentSchema(
   document: vscode.TextDocument,
   { protoPaths }: TopicChoices,
@@ -36,7 +36,7 @@ export async function readDocumentSchema(
   const requiredNames = [source, ...source.references].flatMap(({ text }) =>
     referencedNames(source.kind, text),
   );
-  // In lower case, an Avro type is a misspelled primitive rather than one of another file.
+  // An unknown Avro type in lower case is more likely a misspelled primitive than a type from another file.
   const isTypo = (name: string) => source.kind === 'AVRO' && /(^|\.)[a-z]\w*$/.test(name);
   return {
     source,

@@ -1,6 +1,6 @@
 /**
- * What is known of the schema files that are shown. A file's own problems follow the typing; the registry is
- * asked only about saved text.
+ * Tracks the state of the visible schema files. Syntax problems are updated as the user types. Only saved
+ * text is compared with the registry.
  */
 
 import * as vscode from 'vscode';
@@ -18,14 +18,17 @@ export const schemaFilesSetting = 'eddy.code.schemaFiles';
 export interface SchemaFileState {
   readonly problems: readonly SchemaProblem[];
   readonly subjects: readonly string[];
-  /** Of the present text; absent when the registry has not been asked about it. */
+  /**
+   * The registration status for each subject. Undefined if the current text has not been compared with the
+   * registry.
+   */
   readonly statuses?: readonly Standing[];
   readonly failure?: string;
 }
 
 const storageKey = 'schemaFiles.subjects';
 const maxSubjects = 3;
-/** Milliseconds for which the names of a registry's types are kept. */
+/** How long the type names from a registry are cached. */
 const searchCacheTtlMs = 30_000;
 
 export class SchemaFiles {
@@ -33,9 +36,9 @@ export class SchemaFiles {
   readonly #workspaceState: vscode.Memento;
   readonly #onChange: (document: vscode.TextDocument) => void;
   readonly #states = new WeakMap<vscode.TextDocument, SchemaFileState | undefined>();
-  /** The newest look at each: what an older one finds is dropped. */
+  /** A token for the latest check of each document. Results of earlier checks are discarded. */
   readonly #latestChecks = new WeakMap<vscode.TextDocument, object>();
-  /** The subject that a command was given, until the file closes. */
+  /** The subject that was passed to a command. It applies until the document closes. */
   readonly #commandSubjects = new WeakMap<vscode.TextDocument, readonly string[]>();
   #search: { readonly createdAtMs: number; readonly subjects: SubjectSearch } | undefined;
 
@@ -53,13 +56,16 @@ export class SchemaFiles {
     return this.#states.get(document);
   }
 
-  /** A command is about this file: it counts as a schema, whatever its name. */
+  /** Treats the document as a schema regardless of its name, because a command was run on it. */
   async checkAsSchema(document: vscode.TextDocument, subject?: string): Promise<void> {
     this.#commandSubjects.set(document, subject === undefined ? [] : [subject]);
     await this.check(document);
   }
 
-  /** Where a file was registered: a schema without a name would not be found again. */
+  /**
+   * Stores the subject that a file was registered under. A schema without a type name could not be matched to
+   * it otherwise.
+   */
   async saveSubject({ uri }: vscode.TextDocument, subject: string): Promise<void> {
     await this.#workspaceState.update(storageKey, { ...this.#savedSubjects, [uri.toString()]: subject });
   }
@@ -69,7 +75,7 @@ export class SchemaFiles {
     this.checkVisible();
   }
 
-  /** Those in an editor, and those in the Problems panel. */
+  /** Checks the documents that are visible or have entries in the Problems panel. */
   checkVisible(): void {
     const visible = new Set(vscode.window.visibleTextEditors.map(({ document }) => document));
     for (const document of vscode.workspace.textDocuments) {
@@ -123,7 +129,7 @@ export class SchemaFiles {
       return await this.#compare(registry, explicitSubjects, source, uri);
     const subjects =
       explicitSubjects.length > 0 ? explicitSubjects : (this.getState(document)?.subjects ?? []);
-    // Many such files have nothing to do with Kafka, and get their imports from a build tool.
+    // Many schema files are unrelated to Kafka, and get their imports from a build tool.
     const isRelevant = isAssociated || subjects.length > 0 || (isComplete && source.kind !== 'JSON');
     return isRelevant ? { problems, subjects } : undefined;
   }

@@ -1,9 +1,11 @@
-/** What changes a registry from the tree, each behind its question: compatibility levels and deletions. */
+/**
+ * The commands that set compatibility levels and delete schemas. Each prompts before it changes the registry.
+ */
 import * as vscode from 'vscode';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
 import { formatSubjectVersion, type SchemaSelector, type SubjectSelector } from './findSchema.ts';
 
-/** Of a subject; without one, the registry's default. */
+/** Sets the level of a subject, or the registry's default if no subject is given. */
 export async function setLevel(registry: RegistryAdmin, { subject }: SchemaSelector): Promise<void> {
   const currentLevel = await registry.level(subject);
   const inherited =

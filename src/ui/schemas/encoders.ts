@@ -1,4 +1,7 @@
-/** Encoders with the workspace's files and choices, and the presses that open and register their schemas. */
+/**
+ * Loads encoders with the workspace's schema files and choices, and provides the actions that open and
+ * register their schemas.
+ */
 
 import { homedir } from 'node:os';
 import { basename, dirname } from 'node:path';
@@ -18,12 +21,12 @@ import { runCommand } from '../commands/runCommand.ts';
 import { readWorkspaceSchemaChoices } from '../common/schemaChoices.ts';
 import { openSchema } from './openSchema.ts';
 
-/** `registerSchema`, after which `.kafka` files are checked anew. */
+/** Runs `registerSchema`, and then checks the `.kafka` files again. */
 export const registerSchemaCommand = 'eddy.kafkaFile.registerSchema';
 
 /**
- * @param document paths are relative to it; without one, or while it is not saved, to the first folder of the
- * workspace
+ * @param document Paths are relative to this document. If it is omitted or untitled, they are relative to the
+ * first workspace folder.
  */
 export async function loadWorkspaceEncoder(
   request: EncoderRequest,
@@ -44,7 +47,7 @@ export async function createProducingContext(
   return { ...getFileAccess(document), service, registry, choices: await readWorkspaceSchemaChoices() };
 }
 
-/** In Restricted Mode a document can name no file outside its workspace folder. */
+/** In Restricted Mode, a document cannot refer to files outside its workspace folder. */
 export function getFileAccess(document?: vscode.Uri): FileAccess {
   const folder = getBaseFolder(document);
   const workspace = document && vscode.workspace.getWorkspaceFolder(document)?.uri.fsPath;

@@ -16,7 +16,7 @@ export interface SubjectSelector extends SchemaSelector {
   readonly subject: string;
 }
 
-/** @throws {Error} when the registry has none such */
+/** @throws {Error} If the registry has no such schema. */
 export async function findSchema(
   registry: RegistryAdmin,
   selector: SchemaSelector,
@@ -30,8 +30,8 @@ export async function findSchema(
 }
 
 /**
- * Without a version the latest; of a subject that is deleted softly, its last.
- * @throws {Error} when there is none
+ * Returns the requested version, or else the latest. For a soft-deleted subject, that is its last version.
+ * @throws {Error} If there is no such version.
  */
 export async function findVersion(
   registry: RegistryAdmin,

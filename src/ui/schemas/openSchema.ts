@@ -1,4 +1,4 @@
-/** Opens a schema in an editor: its file if it has one, else its version in the registry. */
+/** Opens a schema's file, or its registered version if it has no file. */
 
 import * as vscode from 'vscode';
 import type { SchemaInfo } from '../../messages/decoded.ts';

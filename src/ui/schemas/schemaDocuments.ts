@@ -1,6 +1,6 @@
 /**
- * Registered schemas as read-only documents, alone or side by side. An address names its registry: ids mean
- * nothing in another.
+ * Shows registered schemas as read-only documents and diffs. The URI includes the registry's URL, because IDs
+ * are valid only within one registry.
  */
 import * as vscode from 'vscode';
 import type { RegisteredSchema, RegistryAdmin } from '../../client/schemas/registryService.ts';
@@ -40,8 +40,8 @@ export class SchemaDocuments implements vscode.TextDocumentContentProvider, vsco
   }
 
   /**
-   * A version, or the latest, with the one before it or one that the user selects. The older one is on the
-   * left.
+   * Compares a version, by default the latest, with the previous one or with one that the user selects. The
+   * older version is on the left.
    */
   async compare(
     registry: RegistryAdmin,
@@ -85,7 +85,7 @@ export class SchemaDocuments implements vscode.TextDocumentContentProvider, vsco
       path,
       query: JSON.stringify({ url: registry.url, ...toSchemaSelector(schema) }),
     });
-    // A cluster that has started empty gives the same numbers to other schemas.
+    // Invalidate the cached text. A cluster that restarted empty reuses IDs and versions for other schemas.
     this.#changed.fire(uri);
     const document = await vscode.workspace.openTextDocument(uri);
     if (schema.kind === 'AVRO' && document.languageId === 'plaintext')
@@ -94,7 +94,7 @@ export class SchemaDocuments implements vscode.TextDocumentContentProvider, vsco
   }
 }
 
-/** Set out for people. */
+/** Returns the schema's text, formatted for reading. */
 export async function formatRegisteredSchema(
   registry: RegistryAdmin,
   schema: RegisteredSchema,

@@ -1,4 +1,4 @@
-/** From the registry into the workspace: a schema as a file, or `.kafka` blocks that use it. */
+/** Saves a registered schema as a file, or generates `.kafka` blocks that use it. */
 import { homedir } from 'node:os';
 import * as vscode from 'vscode';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';

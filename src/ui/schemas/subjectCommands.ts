@@ -1,6 +1,6 @@
 /**
- * The commands about what is in the selected cluster's schema registry. Each works from a row of the tree,
- * most also without one.
+ * The commands for the selected cluster's schema registry. All of them work from a tree row, and most also
+ * work without one.
  */
 
 import * as vscode from 'vscode';

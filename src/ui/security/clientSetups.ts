@@ -1,5 +1,6 @@
 /**
- * The lines with which an application connects to the embedded cluster, as documents that nobody has to save.
+ * Shows the configuration that an application needs to connect to the embedded cluster, in a virtual
+ * document.
  */
 import * as vscode from 'vscode';
 import {
@@ -27,7 +28,7 @@ const formatLabels: Readonly<Record<SetupFormat, string>> = {
   python: 'Python (confluent-kafka)',
 };
 
-/** What each is usually called. */
+/** The conventional file name for each format. */
 const fileNames: Readonly<Record<SetupFormat, string>> = {
   java: 'client.properties',
   spring: 'application.yml',
@@ -59,7 +60,9 @@ export class ClientSetups implements vscode.TextDocumentContentProvider, vscode.
     this.#registration.dispose();
   }
 
-  /** @param user for whom, where that is known */
+  /**
+   * @param user The user to configure. If omitted and there are several users, the command prompts for one.
+   */
   async show(user?: string): Promise<void> {
     await this.#clusters.select('embedded');
     const connection = await this.#clusters.ensureConnection();
@@ -79,7 +82,7 @@ export class ClientSetups implements vscode.TextDocumentContentProvider, vscode.
     this.#texts.set(uri.path, text);
     this.#changed.fire(uri);
     const document = await vscode.workspace.openTextDocument(uri);
-    // Selected, so that one key copies it.
+    // Select the whole text, so that it can be copied with one shortcut.
     const selection = new vscode.Range(0, 0, text.split('\n').length, 0);
     await vscode.window.showTextDocument(document, { preview: false, selection });
   }

@@ -1,7 +1,7 @@
 /**
- * What the embedded cluster's security is made of, and stays over restarts: passwords in the editor's secret
- * storage, certificates in files that applications read. All workspaces share them. Whatever is missing is
- * made. Of VS Code it knows the types only.
+ * Stores the embedded cluster's credentials across restarts: passwords in VS Code's secret storage, and
+ * certificates in files that applications can read. All workspaces share them, and missing ones are
+ * generated. This file imports only types from VS Code.
  */
 import { randomBytes, X509Certificate } from 'node:crypto';
 import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
@@ -20,30 +20,30 @@ const secretKey = 'eddy.embedded.passwords';
 const hosts = ['localhost', '127.0.0.1'];
 const dayMs = 24 * 60 * 60_000;
 const certificateLifetimeMs = 3_650 * dayMs;
-/** A certificate that ends sooner is replaced. */
+/** A certificate that expires sooner than this is replaced. */
 const minRemainingValidityMs = 30 * dayMs;
 
 export class KeyStore {
   readonly #secrets: Pick<vscode.SecretStorage, 'get' | 'store'>;
   readonly #directory: string;
 
-  /** @param directory for the certificates */
+  /** @param directory The directory for the certificate files. */
   constructor(secrets: Pick<vscode.SecretStorage, 'get' | 'store'>, directory: string) {
     this.#secrets = secrets;
     this.#directory = directory;
   }
 
-  /** Whom clients trust: the brokers' certificate, which is its own authority. */
+  /** The file that clients must trust. It contains the brokers' self-signed certificate. */
   get caFile(): string {
     return join(this.#directory, 'ca.pem');
   }
 
-  /** A client's certificate and key. */
+  /** Returns the path of the file with a client's certificate and private key. */
   clientFile(user: string): string {
     return join(this.#directory, 'clients', `${encodeURIComponent(user).replaceAll('*', '%2A')}.pem`);
   }
 
-  /** @throws {Error} when certificates cannot be written */
+  /** @throws {Error} If the certificates cannot be written. */
   async loadKeys(settings: SecuritySettings): Promise<SecurityKeys> {
     const users = [ownUser, ...settings.users];
     const cluster = usesTls(settings) ? await this.#clusterCertificate() : undefined;
@@ -86,7 +86,7 @@ export class KeyStore {
   }
 }
 
-/** What the file has, unless it is about to end. */
+/** Returns the certificate in the file. Creates a new one if it is missing or about to expire. */
 async function loadOrCreateCertificate(
   file: string,
   name: string,
@@ -114,7 +114,10 @@ function parseValidCertificate(text: string): Certified | undefined {
     : undefined;
 }
 
-/** Another window may read it meanwhile. Only the user may. */
+/**
+ * Writes a file that only the current user can read. The write is atomic, because another window may read the
+ * file at the same time.
+ */
 async function writePrivateFile(file: string, text: string): Promise<void> {
   await mkdir(dirname(file), { recursive: true, mode: 0o700 });
   const tempFile = `${file}.${process.pid}.tmp`;

@@ -1,5 +1,6 @@
 /**
- * Security of the embedded cluster in the editor: its commands, and the question that a changed setting asks.
+ * The security commands of the embedded cluster, and the prompt to restart it after a security setting
+ * changes.
  */
 
 import { isDeepStrictEqual } from 'node:util';
@@ -16,7 +17,10 @@ import type { Handlers } from '../commands/register.ts';
 import { ClientSetups } from './clientSetups.ts';
 import type { KeyStore } from './keyStore.ts';
 
-/** As the settings are now. @throws {Error} when certificates cannot be written */
+/**
+ * Builds the security configuration from the current settings.
+ * @throws {Error} If the certificates cannot be written.
+ */
 export async function readSecurity(keys: KeyStore): Promise<EmbeddedSecurity> {
   const settings = readSecuritySettings();
   return securityOf(settings, await keys.loadKeys(settings), Date.now());
@@ -48,7 +52,10 @@ export function registerSecurity(
   } satisfies Handlers;
 }
 
-/** Nothing restarts by itself: applications are connected. Several changes are one question. */
+/**
+ * The cluster is never restarted automatically, because applications may be connected. Several changes share
+ * one prompt.
+ */
 function createRestartPrompt(
   clusters: Clusters,
   keys: KeyStore,
@@ -57,7 +64,7 @@ function createRestartPrompt(
   let isPrompting = false;
   return async () => {
     if (isPrompting || clusters.local.status.kind !== 'running') return;
-    // Why it cannot be read is said by the start.
+    // If this fails, the next start reports the error.
     const next = await readSecurity(keys).catch(() => undefined);
     if (isPrompting || isDeepStrictEqual(next?.listener, clusters.local.security.listener)) return;
     isPrompting = true;

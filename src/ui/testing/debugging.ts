@@ -1,4 +1,4 @@
-/** Gives a test run a debug session of VS Code, with a `Stepper` as its adapter. */
+/** Runs a test in a VS Code debug session, with a `Stepper` as the debug adapter. */
 import { posix } from 'node:path';
 import * as vscode from 'vscode';
 import type { Action } from '../../run/actions.ts';
@@ -8,10 +8,10 @@ const debugType = 'eddy';
 
 export class Debugging implements vscode.Disposable {
   readonly #registration: vscode.Disposable;
-  /** Of the session that is starting. */
+  /** The adapter of the session that is being started. */
   #adapter: vscode.DebugAdapter | undefined;
 
-  /** @param debugFile for a session that was not started here, but by F5 or Restart */
+  /** @param debugFile Called if VS Code starts the session, through F5 or Restart. */
   constructor(debugFile: () => void) {
     this.#registration = vscode.Disposable.from(
       vscode.debug.registerDebugConfigurationProvider(debugType, {
@@ -28,7 +28,7 @@ export class Debugging implements vscode.Disposable {
     );
   }
 
-  /** undefined when VS Code has not started a session; it has said why. */
+  /** Returns undefined if VS Code did not start the session. VS Code shows the reason. */
   async start(
     uri: vscode.Uri,
     actions: readonly Action[],
@@ -59,7 +59,7 @@ export class Debugging implements vscode.Disposable {
       this.#adapter = undefined;
     }
     await stepper.configured;
-    // By itself, VS Code shows the variables only at a breakpoint.
+    // VS Code opens the Variables view automatically only at a breakpoint.
     void vscode.commands.executeCommand('workbench.debug.action.focusVariablesView');
     return stepper;
   }

@@ -1,7 +1,4 @@
-/**
- * `.kafka` files as tests of VS Code: the Test Explorer with its Run and Debug, and the commands that do the
- * same for any file.
- */
+/** Integrates `.kafka` files with the Test Explorer, and provides the Run File and Debug File commands. */
 
 import * as vscode from 'vscode';
 import type { Handlers } from '../commands/register.ts';
@@ -30,7 +27,7 @@ export function registerTesting(
   const run = controller.createRunProfile(l10n.t('Run file'), TestRunProfileKind.Run, start, true);
   const debug = controller.createRunProfile(l10n.t('Debug file'), TestRunProfileKind.Debug, start, true);
 
-  /** @param uri of the editor whose button was pressed, which need not be the active one */
+  /** @param uri The document of the editor whose button was clicked. It may not be the active editor. */
   async function runOpenFile(profile: vscode.TestRunProfile, uri?: unknown): Promise<void> {
     const document =
       uri instanceof vscode.Uri

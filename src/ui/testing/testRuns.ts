@@ -1,6 +1,6 @@
 /**
- * Runs what the Test Explorer asks for on the selected cluster. One file runs at a time: files share topics
- * and brokers.
+ * Runs Test Explorer requests on the selected cluster. Files run one at a time, because they share topics and
+ * brokers.
  */
 
 import * as vscode from 'vscode';
@@ -72,8 +72,8 @@ export class TestRuns {
   }
 
   /**
-   * Run All Tests may be meant for the project's unit tests, while a production cluster happens to be
-   * selected.
+   * Prompts once for each remote connection. The user may have meant Run All Tests for unit tests while a
+   * production cluster is selected.
    */
   async #confirmCluster(connection: ClusterConnection): Promise<boolean> {
     const { clusters } = this.#dependencies;
@@ -125,7 +125,10 @@ export class TestRuns {
       run.passed(item);
   }
 
-  /** undefined when the user has been asked for something, and has not given it. */
+  /**
+   * Returns undefined if the variables cannot be created, for example because the user did not enter a
+   * secret.
+   */
   async #createContext(
     document: vscode.TextDocument,
     { connection, brokers, abortController }: Session,
@@ -149,7 +152,8 @@ export class TestRuns {
 }
 
 /**
- * @param tests the items that may get a state; an error elsewhere stops the run, so it is shown on the file
+ * @param tests The items whose state may be set. An error in any other block stops the run, so it is reported
+ * on the file.
  */
 function reportResult(
   run: vscode.TestRun,

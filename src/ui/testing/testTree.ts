@@ -1,7 +1,4 @@
-/**
- * The items of the Test Explorer: each `.kafka` file that has expectations, and below it the blocks that have
- * them.
- */
+/** The items of the Test Explorer: each `.kafka` file with expectations, and its blocks that have them. */
 
 import { posix } from 'node:path';
 import * as vscode from 'vscode';
@@ -25,7 +22,7 @@ export class TestTree implements vscode.Disposable {
     const { workspace } = vscode;
     this.#controller = controller;
     const watcher = workspace.createFileSystemWatcher(pattern);
-    // A folder that is deleted or renamed is one event, with the name of the folder.
+    // Deleting or renaming a folder fires one event for the folder, and none for its files.
     const deletions = workspace.createFileSystemWatcher('**', true, true, false);
     this.#disposables.addAll(
       watcher,
@@ -49,7 +46,7 @@ export class TestTree implements vscode.Disposable {
     for (const uri of [...listed, ...files]) await this.#read(uri);
   }
 
-  /** The file's item, as its text is now. The ids of its children are the titles of their actions. */
+  /** Creates or updates the item of a file. The IDs of its children are the titles of their actions. */
   show(uri: vscode.Uri, file: KafkaFile): vscode.TestItem {
     const controller = this.#controller;
     const item =
@@ -76,7 +73,7 @@ export class TestTree implements vscode.Disposable {
   }
 
   #scheduleRead(document: vscode.TextDocument): void {
-    // The other side of a diff is a document, too.
+    // Skip virtual documents, such as the original side of a diff.
     if (!isKafkaFile(document) || !['file', 'untitled'].includes(document.uri.scheme)) return;
     this.#edited.add(document.uri);
     clearTimeout(this.#timer);
@@ -92,7 +89,7 @@ export class TestTree implements vscode.Disposable {
     );
     const file =
       document0 === undefined ? parseKafkaFile(await readSavedText(uri)) : parseDocument(document0);
-    // Also one that is misplaced: then the file is listed, and its run says what is wrong.
+    // Also matches a misplaced `@expect`, so that the file is listed and running it reports the problem.
     if (/^--\s*@expect/m.test(file.text)) this.show(uri, file);
     else this.#removeItems(uri);
   }
@@ -104,7 +101,7 @@ export class TestTree implements vscode.Disposable {
   }
 }
 
-/** Empty for what is gone, or is not part of the workspace. */
+/** Returns an empty string for a file that was deleted or is outside the workspace. */
 async function readSavedText(uri: vscode.Uri): Promise<string> {
   if (vscode.workspace.getWorkspaceFolder(uri) === undefined || uri.path.includes('/node_modules/'))
     return '';
