@@ -1,7 +1,11 @@
 /** The Find in Code command, which finds the files that refer to a topic. */
 import * as vscode from 'vscode';
-import { type NameSources, occurrencesInSourceFile, type TopicOccurrence } from '../naming/places.ts';
 import { scanWithProgress } from '../naming/scanWithProgress.ts';
+import {
+  type NameSources,
+  occurrencesInSourceFile,
+  type TopicOccurrence,
+} from '../naming/topicOccurrences.ts';
 
 interface LocationItem extends vscode.QuickPickItem {
   readonly location: TopicOccurrence;

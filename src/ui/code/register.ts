@@ -7,7 +7,7 @@ import * as vscode from 'vscode';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import type { Handlers } from '../commands/register.ts';
-import type { NameSources } from '../naming/places.ts';
+import type { NameSources } from '../naming/topicOccurrences.ts';
 import { findInCode } from './findInCode.ts';
 import { TopicHover } from './topicHover.ts';
 import { TopicLenses } from './topicLenses.ts';

@@ -11,7 +11,7 @@ import { topicGroupText } from '../../sidebar/topicItems.ts';
 import { type TopicSummary, topicSizeText } from '../../sidebar/topicSummary.ts';
 import { isKafkaFile } from '../common/blocks.ts';
 import { timeZoneOptions } from '../common/timeZone.ts';
-import { type NameSources, occurrencesInDocument, type TopicOccurrence } from '../naming/places.ts';
+import { type NameSources, occurrencesInDocument, type TopicOccurrence } from '../naming/topicOccurrences.ts';
 import type { TopicWatch } from './topicWatch.ts';
 
 export class TopicHover implements vscode.HoverProvider {

@@ -12,8 +12,8 @@ import { type ServiceTopic, serviceTopics } from '../../naming/topicMap.ts';
 import { workspaceTopicsTree } from '../../sidebar/workspaceTopicsTree.ts';
 import type { Handlers } from '../commands/register.ts';
 import { TreePane } from '../explorer/treePane.ts';
-import type { NameSources } from '../naming/places.ts';
 import { scanWithProgress } from '../naming/scanWithProgress.ts';
+import type { NameSources } from '../naming/topicOccurrences.ts';
 
 const viewId = 'eddy.workspaceTopics';
 

@@ -10,7 +10,7 @@ import type { RegistryService } from '../../client/schemas/registryService.ts';
 import { SchemaCache } from '../../client/schemas/schemaCache.ts';
 import { choicesPath, type SchemaChoice } from '../../client/schemas/topicChoices.ts';
 import type { Side } from '../../schema/wire.ts';
-import { browseForFile, findSchemaFiles, pickMessageType } from '../schemaFiles/questions.ts';
+import { browseForFile, findSchemaFiles, pickMessageType } from '../schemaFiles/pickers.ts';
 
 interface DecodingOptions {
   readonly topic: string;

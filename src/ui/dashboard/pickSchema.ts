@@ -8,7 +8,7 @@ import { RegistryError, type RegistryService } from '../../client/schemas/regist
 import type { SchemaFormat } from '../../kafkaFile/schemaFormat.ts';
 import type { SchemaOrigin } from '../../schema/origin.ts';
 import type { Side } from '../../schema/wire.ts';
-import { pickMessageType, pickSchemaFile } from '../schemaFiles/questions.ts';
+import { pickMessageType, pickSchemaFile } from '../schemaFiles/pickers.ts';
 import { getBaseFolder, loadWorkspaceEncoder } from '../schemas/encoders.ts';
 
 interface SchemaItem extends vscode.QuickPickItem {

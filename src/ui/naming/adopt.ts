@@ -10,10 +10,10 @@ import {
   readTeamConfig,
   teamConfigPath,
 } from '../../naming/teamConfig.ts';
-import type { NameSources } from './places.ts';
-import { openWithDetectedEncoding, readWorkspaceText } from './savedText.ts';
 import { scanWithProgress } from './scanWithProgress.ts';
 import { namingSection, readConvention } from './settings.ts';
+import type { NameSources } from './topicOccurrences.ts';
+import { openWithDetectedEncoding, readWorkspaceText } from './workspaceText.ts';
 
 /**
  * @param resource A file in the workspace folder to use. If it is omitted, the user is prompted for a folder.

@@ -11,9 +11,9 @@ import type { NameContext, NamingConvention, NamingFinding, TopicOrigin } from '
 import { isViolation, type NamingPolicy } from '../../naming/policy.ts';
 import { conventionFor, readTeamConfig, type TeamConfig, teamConfigPath } from '../../naming/teamConfig.ts';
 import { TopicOrigins } from '../../naming/topicOrigins.ts';
-import { readWorkspaceText } from './savedText.ts';
 import { scannedFolder } from './scannedFolder.ts';
 import { findingText, isEnforced, namingSection, readConvention, readService } from './settings.ts';
+import { readWorkspaceText } from './workspaceText.ts';
 
 /** The state of one workspace folder's `.eddy/naming.json`. */
 interface FolderConfig {

@@ -5,14 +5,14 @@ import { DisposableStore } from '../../base/disposable.ts';
 import type { FindingSeverity, NamingFinding } from '../../naming/convention.ts';
 import { isKafkaFile } from '../common/blocks.ts';
 import { DocumentWatch } from '../common/documentWatch.ts';
+import { ruleLink } from './ruleLink.ts';
+import { findingText } from './settings.ts';
 import {
   type NameSources,
   occurrencesInKafkaFile,
   occurrencesInSourceFile,
   type TopicOccurrence,
-} from './places.ts';
-import { ruleLink } from './ruleLink.ts';
-import { findingText } from './settings.ts';
+} from './topicOccurrences.ts';
 
 export const diagnosticSource = 'Eddy naming';
 

@@ -6,7 +6,7 @@ import * as vscode from 'vscode';
 import type { CommandId } from '../../commands/table.ts';
 import { isCompleteSuggestion } from '../../naming/check.ts';
 import { diagnosticSource } from './diagnostics.ts';
-import { type NameSources, occurrencesInDocument, type TopicOccurrence } from './places.ts';
+import { type NameSources, occurrencesInDocument, type TopicOccurrence } from './topicOccurrences.ts';
 
 export class NamingQuickFixes implements vscode.CodeActionProvider {
   readonly #sources: NameSources;

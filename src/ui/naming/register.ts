@@ -6,11 +6,11 @@ import { adoptConvention, ignoreName } from './adopt.ts';
 import { TopicAudits } from './auditTopics.ts';
 import { NamingDiagnostics } from './diagnostics.ts';
 import { IncompleteStatus } from './incompleteStatus.ts';
-import type { NameSources } from './places.ts';
 import { NamingQuickFixes } from './quickFixes.ts';
 import { renameEverywhere } from './renameEverywhere.ts';
 import { openRule } from './ruleLink.ts';
 import { scanWithProgress } from './scanWithProgress.ts';
+import type { NameSources } from './topicOccurrences.ts';
 import { UncheckedStatus } from './uncheckedStatus.ts';
 import type { WorkspaceNames } from './workspaceNames.ts';
 

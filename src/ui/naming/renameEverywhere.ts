@@ -4,10 +4,10 @@
  */
 import * as vscode from 'vscode';
 import { findPlaceholder } from '../../naming/validity.ts';
-import { type NameSources, occurrencesInSourceFile, type TopicOccurrence } from './places.ts';
-import { openWithDetectedEncoding } from './savedText.ts';
 import { scanWithProgress } from './scanWithProgress.ts';
 import { findingText } from './settings.ts';
+import { type NameSources, occurrencesInSourceFile, type TopicOccurrence } from './topicOccurrences.ts';
+import { openWithDetectedEncoding } from './workspaceText.ts';
 
 /**
  * Without a valid `name` argument, uses the name at the cursor or prompts for one. Any extension can call the

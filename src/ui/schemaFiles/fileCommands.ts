@@ -13,8 +13,8 @@ import { runCommand } from '../commands/runCommand.ts';
 import { readWorkspaceSchemaChoices } from '../common/schemaChoices.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
 import { formatSubjectVersion } from '../schemas/findSchema.ts';
-import { describeStatus, type TopicNameCheck } from './marks.ts';
-import { pickSchemaFile, pickSubject } from './questions.ts';
+import { describeStatus, type TopicNameCheck } from './annotations.ts';
+import { pickSchemaFile, pickSubject } from './pickers.ts';
 import { hasSchemaExtension, readDocumentSchema } from './schemaDocument.ts';
 import type { SchemaFiles } from './schemaFiles.ts';
 

@@ -14,8 +14,8 @@ import { DocumentWatch } from '../common/documentWatch.ts';
 import type { Conventions } from '../naming/conventions.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
 import { findingText } from '../naming/settings.ts';
+import { schemaFileDiagnostics, schemaFileLenses } from './annotations.ts';
 import { checkFile, registerFile } from './fileCommands.ts';
-import { schemaFileDiagnostics, schemaFileLenses } from './marks.ts';
 import { mayBeSchemaFile, schemaPattern } from './schemaDocument.ts';
 import { SchemaFiles, schemaFilesSetting } from './schemaFiles.ts';
 

@@ -1,7 +1,7 @@
 /** Quick picks for a schema file, a Protobuf message type and a subject. */
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
-import type { TopicNameCheck } from './marks.ts';
+import type { TopicNameCheck } from './annotations.ts';
 import { mayBeSchemaFile } from './schemaDocument.ts';
 
 const maxFiles = 500;
