@@ -142,7 +142,7 @@ export function chooseFilter(): void {
 /**
  * Shows a record's details and pauses the list. A row that has not arrived yet is selected when it arrives.
  */
-export function select(index: number): void {
+export function selectRow(index: number): void {
   const row = state.rowAt(index);
   if (index < 0 || index >= state.total.value) {
     return;
@@ -316,7 +316,7 @@ function handleMessage(message: DashboardUpdate): void {
       break;
     case 'recordRows':
       if (state.pendingSelection.value !== null && state.rowAt(state.pendingSelection.value) !== undefined) {
-        select(state.pendingSelection.value);
+        selectRow(state.pendingSelection.value);
       }
       break;
     default:

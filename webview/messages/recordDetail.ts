@@ -17,7 +17,7 @@ import {
   copySelected,
   editAndResend,
   exportRecords,
-  select,
+  selectRow,
   sendBack,
   showAll,
 } from './messagesActions.ts';
@@ -42,7 +42,7 @@ export function renderRecordDetail(input: DetailInput): TemplateResult {
   const index = selected?.index ?? -1;
   const goToRow = (rowIndex: number): void => {
     scrollToRow(rowIndex);
-    select(rowIndex);
+    selectRow(rowIndex);
   };
   return html`<aside
     class="detail"

@@ -15,7 +15,7 @@ import { formatSize, type NumberFormatter } from '../format.ts';
 import { icon } from '../icons.ts';
 import { inlineStyle } from '../inlineStyle.ts';
 import { buildColumnStyles, renderTableHeader } from './columns.ts';
-import { handleScroll, resumeFollowing, select } from './messagesActions.ts';
+import { handleScroll, resumeFollowing, selectRow } from './messagesActions.ts';
 import * as state from './messagesState.ts';
 import { formatShortDate, formatTimeOfDay, isSameDay } from './timeFormat.ts';
 
@@ -85,7 +85,7 @@ export function onListKey(event: KeyboardEvent): boolean {
     return false;
   }
   scrollToRow(next);
-  select(next);
+  selectRow(next);
   return true;
 }
 
@@ -118,7 +118,7 @@ function renderRow(
     role="row"
     aria-rowindex=${index + 2}
     aria-selected=${isSelected ? 'true' : 'false'}
-    @click=${() => select(index)}
+    @click=${() => selectRow(index)}
   >${row === undefined ? nothing : renderCells(row, showsDate, input)}</div>`;
 }
 

@@ -297,14 +297,14 @@ describe('what a person does in the panel', () => {
     });
 
     it('selects a row that is known at once, and any other when it arrives', () => {
-      records.select(1);
+      records.selectRow(1);
       assert.deepEqual(page.last('selectRecord'), {
         type: 'selectRecord',
         position: { partition: 0, offset: 6 },
         all: false,
       });
       page.posted = [];
-      records.select(500);
+      records.selectRow(500);
       assert.deepEqual(page.posted, []);
       page.hear({ type: 'recordRows', rows: { first: 500, total: 900, items: [row(3)] } });
       assert.deepEqual(page.last('selectRecord'), {
