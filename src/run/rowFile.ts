@@ -29,7 +29,7 @@ export interface FileAccess {
   readonly l10n: Localizer;
 }
 
-type Rows = Generator<FileRow | { readonly line: number; readonly mistake: string }>;
+type Rows = Generator<FileRow | { readonly line: number; readonly error: string }>;
 
 /** Other work gets its turn after so many. */
 const rowsAtOnce = 2000;
@@ -46,7 +46,7 @@ export async function readRowFile(path: string, { folder, root, l10n }: FileAcce
     : isArray
       ? arrayRows(text)
       : lineRows(text)) {
-    if ('mistake' in row) return { failure: `${basename(path)}:${row.line}: ${row.mistake}` };
+    if ('error' in row) return { failure: `${basename(path)}:${row.line}: ${row.error}` };
     if (rows.push(row) % rowsAtOnce === 0) await pause();
   }
   const first = rows[0]?.data;
@@ -68,18 +68,18 @@ function* csvRows(text: string, l10n: Localizer): Rows {
     if (isBroken) {
       yield {
         line,
-        mistake: l10n.t('A quoted cell is not closed correctly. Write a quote inside a cell as "".'),
+        error: l10n.t('A quoted cell is not closed correctly. Write a quote inside a cell as "".'),
       };
     } else if (names === undefined) {
       const written = texts.slice(0, filled).map((name) => name.trim());
       const twice = written.find((name, index) => name !== '' && written.indexOf(name) < index);
       if (twice !== undefined)
-        yield { line, mistake: l10n.t('Two columns are named "{0}". Rename one of them.', twice) };
+        yield { line, error: l10n.t('Two columns are named "{0}". Rename one of them.', twice) };
       names = written.map(stringNode);
     } else if (filled > names.length || texts.length < names.length) {
       yield {
         line,
-        mistake: l10n.t(
+        error: l10n.t(
           'Cells in this row: {0}, in the header line: {1}. Check the separators and quotes.',
           texts.length,
           names.length,
@@ -98,13 +98,13 @@ function* lineRows(text: string): Rows {
   for (const [index, written] of text.split('\n').entries()) {
     if (written.trim() === '') continue;
     const { node, problem } = parseJson(written.trim());
-    yield { line: index + 1, ...(problem === undefined ? { data: node } : { mistake: problem.message }) };
+    yield { line: index + 1, ...(problem === undefined ? { data: node } : { error: problem.message }) };
   }
 }
 
 function* arrayRows(text: string): Rows {
   const { node, problem } = parseJson(text);
-  if (problem !== undefined) yield { line: lineNumberAt(text, problem.start), mistake: problem.message };
+  if (problem !== undefined) yield { line: lineNumberAt(text, problem.start), error: problem.message };
   const lines = new LineIndex(text);
   for (const data of node?.type === 'array' ? node.items : []) {
     yield { line: lines.lineAt(data.start) + 1, data };

@@ -24,7 +24,7 @@ export function templateFunctions(faker: Faker): TemplateFunctions {
         modules.get(module)?.has(method) === true ? Reflect.get(faker, module) : undefined;
       const run: unknown = owner === undefined ? undefined : Reflect.get(Object(owner), method);
       if (typeof run !== 'function') {
-        throw new Error(`${module}.${method} is no template function`);
+        throw new Error(`${module}.${method} is not a template function`);
       }
       return Reflect.apply(run, owner, values);
     },
