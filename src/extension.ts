@@ -15,7 +15,7 @@ import { DashboardViewState } from './dashboard/dashboardViewState.ts';
 import { Example } from './dashboard/example/example.ts';
 import { PracticePool } from './dashboard/groups/practicePool.ts';
 import { LintThread } from './host/lintThread.ts';
-import { Templates } from './run/templates.ts';
+import { TemplateFunctionLoader } from './run/templates.ts';
 import { registerActivities } from './ui/activities/activityCommands.ts';
 import { notifyStoppedActivities } from './ui/activities/stoppedNotice.ts';
 import { registerClusterCommands } from './ui/clusters/clusterCommands.ts';
@@ -69,7 +69,7 @@ export function activate(context: vscode.ExtensionContext): void {
   const activities = new Activities();
   const explorer = new Explorer(live, clusters, remotes, naming, activities, context.globalState);
   const recreationNotice = new TopicRecreationNotice(live, clusters);
-  const templates = new Templates();
+  const templates = new TemplateFunctionLoader();
   const topicsChanged = () => live.now();
   const practice = new PracticePool(activities, live);
   const example = new Example({

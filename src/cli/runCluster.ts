@@ -3,7 +3,7 @@
  * faults.
  */
 import { errorStack } from '../base/errors.ts';
-import type { Brokers, FaultRequest } from '../run/faults.ts';
+import type { BrokerControl, FaultRequest } from '../run/faults.ts';
 import { startCluster } from '../server/hosting.ts';
 import type { KafkaServer } from '../server/server.ts';
 import { printError } from './output.ts';
@@ -32,7 +32,7 @@ interface StartOptionValues {
   readonly schema?: readonly string[] | undefined;
 }
 
-export interface RunCluster extends Brokers {
+export interface RunCluster extends BrokerControl {
   readonly servers: string;
   readonly registryUrl: string | undefined;
   close(): Promise<unknown>;

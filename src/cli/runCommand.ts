@@ -8,11 +8,11 @@ import { dirname } from 'node:path';
 import { errorMessage } from '../base/errors.ts';
 import { englishLocalizer } from '../base/localizer.ts';
 import { escapeUnprintable } from '../base/textWidth.ts';
-import type { Brokers } from '../run/faults.ts';
-import { type FileResults, junitXml } from '../run/junit.ts';
-import { countOf, type Result, resultLines } from '../run/outcome.ts';
-import { insistsOnAnother } from '../run/preconditions.ts';
-import { notRun, runFile } from '../run/runFile.ts';
+import type { BrokerControl } from '../run/faults.ts';
+import { type FileResults, formatJunitXml } from '../run/junit.ts';
+import { type ActionResult, countTests, resultLines } from '../run/outcome.ts';
+import { checkClusterGuard } from '../run/preconditions.ts';
+import { notRunResult, runFile } from '../run/runFile.ts';
 import { UsageError } from '../server/usageError.ts';
 import { type ClusterArguments, parseClusterArguments, withCluster } from './clusterCommand.ts';
 import { getTerminal, ignoreBrokenPipe, printError, writeStdout } from './output.ts';
@@ -66,7 +66,7 @@ async function run(args: readonly string[]): Promise<number> {
     const { code, files } = await runAll(inputs, cluster, embedded);
     if (values.junit !== undefined) {
       await mkdir(dirname(values.junit), { recursive: true });
-      await writeFile(values.junit, junitXml(files));
+      await writeFile(values.junit, formatJunitXml(files));
     }
     return code;
   } finally {
@@ -77,7 +77,7 @@ async function run(args: readonly string[]): Promise<number> {
 async function runAll(
   inputs: readonly RunInput[],
   cluster: ClusterArguments,
-  brokers: Brokers | undefined,
+  brokers: BrokerControl | undefined,
 ): Promise<{ readonly code: number; readonly files: readonly FileResults[] }> {
   const files: FileResults[] = [];
   const stop = new AbortController();
@@ -107,7 +107,7 @@ async function runAll(
     if (
       inputs
         .flatMap(({ clusters }) => clusters)
-        .some((name) => insistsOnAnother(name, service.profile, englishLocalizer))
+        .some((name) => checkClusterGuard(name, service.profile, englishLocalizer))
     ) {
       printError(
         'for "@cluster: NAME", select the cluster with --config or --bootstrap-servers, and add --env NAME',
@@ -117,12 +117,12 @@ async function runAll(
   });
   const unreached = inputs.slice(files.length).map(({ path }) => ({
     path,
-    results: [notRun('Cluster', 'The cluster could not be used. Standard error says why.')],
+    results: [notRunResult('Cluster', 'The cluster could not be used. Standard error says why.')],
   }));
   return { code, files: [...files, ...unreached] };
 }
 
-async function printResult(path: string, result: Result): Promise<void> {
+async function printResult(path: string, result: ActionResult): Promise<void> {
   const { state, line } = result;
   const [head, ...rest] = resultLines(result);
   const lines = [
@@ -133,16 +133,16 @@ async function printResult(path: string, result: Result): Promise<void> {
   await writeStdout(lines.map((text) => `  ${text}\n`).join(''));
 }
 
-function formatSummary(results: readonly Result[]): string {
+function formatSummary(results: readonly ActionResult[]): string {
   const counts = (['passed', 'failed', 'errored', 'skipped'] as const).flatMap((state) => {
-    const count = countOf(results, state);
+    const count = countTests(results, state);
     return count === 0 ? [] : [`${count} ${state}`];
   });
   return counts.join(', ') || 'No expectations were checked.';
 }
 
-function toExitCode(results: readonly Result[]): number {
+function toExitCode(results: readonly ActionResult[]): number {
   if (results.some(({ kind }) => kind === 'problem')) return 2;
-  if (countOf(results, 'failed') > 0) return 1;
-  return countOf(results, 'errored') > 0 ? 3 : 0;
+  if (countTests(results, 'failed') > 0) return 1;
+  return countTests(results, 'errored') > 0 ? 3 : 0;
 }

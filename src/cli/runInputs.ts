@@ -9,11 +9,11 @@ import { parseKafkaFile } from '../kafkaFile/parse.ts';
 import type { KafkaFile } from '../kafkaFile/syntax.ts';
 import { clusterAt } from '../kafkaFile/variables/definitions.ts';
 import { isVariableName } from '../kafkaFile/variables/reference.ts';
-import { environmentOf, environmentsPath, readEnvironments } from '../run/environments.ts';
+import { environmentsPath, readEnvironments, selectEnvironment } from '../run/environments.ts';
 import type { RunContext } from '../run/runContext.ts';
-import { Templates } from '../run/templates.ts';
+import { TemplateFunctionLoader } from '../run/templates.ts';
 import { readTextFile } from '../run/textFile.ts';
-import { newVariables } from '../run/variables.ts';
+import { createRunVariables } from '../run/variables.ts';
 import { UsageError } from '../server/usageError.ts';
 import { findNearestChoices } from './schemaOptions.ts';
 
@@ -25,7 +25,7 @@ export interface RunInput extends Pick<RunContext, 'variables' | 'choices' | 'fo
   readonly hasEnvironment: boolean;
 }
 
-const templates = new Templates();
+const templates = new TemplateFunctionLoader();
 
 /**
  * @param name the name of the environment
@@ -73,7 +73,7 @@ async function readInput(
   ]);
   const [problem] = [...environments.problems, ...choices.problems];
   if (problem !== undefined) throw new UsageError(problem);
-  const environment = environmentOf(environments, ...(name === undefined ? [] : [name]));
+  const environment = selectEnvironment(environments, ...(name === undefined ? [] : [name]));
   const functions = callsFunctions(file) ? await templates.load() : undefined;
   return {
     path,
@@ -82,7 +82,7 @@ async function readInput(
     hasEnvironment: environment.name !== undefined,
     folder,
     choices,
-    variables: newVariables({ environment, overrides, functions, processEnvironment: process.env }),
+    variables: createRunVariables({ environment, overrides, functions, processEnvironment: process.env }),
   };
 }
 

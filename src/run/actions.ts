@@ -10,48 +10,48 @@ import {
   type Pragma,
 } from '../kafkaFile/syntax.ts';
 
-interface Placed {
+interface ActionPosition {
   /** No other action of the file has it. */
   readonly title: string;
   /** From 0. */
   readonly line: number;
 }
 
-interface BlockAction extends Placed {
+interface BlockAction extends ActionPosition {
   /** A `consumer` expects nothing. */
   readonly kind: 'producer' | 'expectation' | 'consumer';
   readonly placed: PositionedBlock;
 }
 
-export type Action = BlockAction | (Placed & { readonly kind: 'step'; readonly pragma: Pragma });
+export type RunAction = BlockAction | (ActionPosition & { readonly kind: 'step'; readonly pragma: Pragma });
 
-export function actionsOf(file: KafkaFile): readonly Action[] {
+export function listActions(file: KafkaFile): readonly RunAction[] {
   const lines = LineIndex.forEditor(file.text);
   const titles = new Set<string>();
-  const place = (name: string, offset: number): Placed => {
+  const position = (name: string, offset: number): ActionPosition => {
     let title = name;
     for (let number = 2; titles.has(title); number += 1) title = `${name} (${number})`;
     titles.add(title);
     return { title, line: lines.lineAt(offset) };
   };
-  const stepsAbove = (index: number): readonly Action[] =>
+  const stepsAbove = (index: number): readonly RunAction[] =>
     pragmasAbove(file, index)
       .filter(({ name }) => name.text === 'do')
-      .map((pragma) => ({ kind: 'step', pragma, ...place(pragma.value.text, pragma.start) }));
+      .map((pragma) => ({ kind: 'step', pragma, ...position(pragma.value.text, pragma.start) }));
   return [
-    ...file.blocks.flatMap((placed, index): readonly Action[] => [
+    ...file.blocks.flatMap((placed, index): readonly RunAction[] => [
       ...stepsAbove(index),
       {
         kind: hasExpectation(placed.block) ? 'expectation' : placed.block.kind,
         placed,
-        ...place(nameOf(placed.block), placed.start),
+        ...position(blockTitle(placed.block), placed.start),
       },
     ]),
     ...stepsAbove(file.blocks.length),
   ];
 }
 
-function nameOf(block: KafkaFileBlock): string {
+function blockTitle(block: KafkaFileBlock): string {
   const name = block.label.text || (findProperty(block, 'topic')?.value.text ?? '');
   if (!hasExpectation(block)) return `${block.kind.toUpperCase()} ${name}`;
   const expected = block.pragmas

@@ -9,17 +9,19 @@ import { plainText } from '../kafkaFile/formats.ts';
 import type { ConsumerPlan } from '../kafkaFile/plan.ts';
 import type { Side } from '../schema/wire.ts';
 
-export function consumerChoices(
+export function consumerSchemaChoices(
   plan: ConsumerPlan,
   { choices: team, folder, root }: Pick<EncoderContext, 'choices' | 'folder' | 'root'>,
 ): DecoderOptions['choices'] {
   const choose = (side: Side): SchemaChoice | undefined => {
     const format = plan[`${side}Format`];
-    const ofTeam = choiceFor(team, plan.topic.text, side);
-    if (format.name !== 'schema') return format === plainText ? ofTeam : undecoded;
-    const own = choiceOf(format.origin, folder);
+    const teamChoice = choiceFor(team, plan.topic.text, side);
+    if (format.name !== 'schema') return format === plainText ? teamChoice : undecoded;
+    const blockChoice = choiceOf(format.origin, folder);
     const choice =
-      own === undefined ? ofTeam : { ...own, protoPaths: team.protoPaths, ...(root && { root }) };
+      blockChoice === undefined
+        ? teamChoice
+        : { ...blockChoice, protoPaths: team.protoPaths, ...(root && { root }) };
     return format.message === undefined ? choice : { ...choice, message: format.message };
   };
   return { key: choose('key'), value: choose('value') };

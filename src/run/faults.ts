@@ -10,42 +10,42 @@ import type { NodeRequest, NodeStatus } from '../server/control.ts';
 
 export type FaultRequest = Exclude<NodeRequest, { type: 'injectFault' }>;
 
-export interface Brokers {
+export interface BrokerControl {
   nodes(): readonly NodeStatus[];
   changeNode(request: FaultRequest): Promise<void>;
 }
 
-type Fault = Exclude<RunStep, { verb: 'wait' }>;
+type FaultStep = Exclude<RunStep, { verb: 'wait' }>;
 
 const settleTimeoutMs = 5_000;
 const pollIntervalMs = 50;
 
-export class Faults {
-  readonly #brokers: Brokers;
+export class RunFaults {
+  readonly #brokers: BrokerControl;
   readonly #service: ClusterService;
-  readonly #before: readonly NodeStatus[];
-  readonly #touched = new Set<number | undefined>();
+  readonly #initialNodes: readonly NodeStatus[];
+  readonly #affectedBrokers = new Set<number | undefined>();
 
-  constructor(brokers: Brokers, service: ClusterService) {
+  constructor(brokers: BrokerControl, service: ClusterService) {
     this.#brokers = brokers;
     this.#service = service;
-    this.#before = brokers.nodes();
+    this.#initialNodes = brokers.nodes();
   }
 
-  async apply(fault: Fault, signal: AbortSignal): Promise<void> {
-    this.#touched.add(fault.broker);
-    await this.#brokers.changeNode(requestOf(fault));
+  async apply(fault: FaultStep, signal: AbortSignal): Promise<void> {
+    this.#affectedBrokers.add(fault.broker);
+    await this.#brokers.changeNode(toFaultRequest(fault));
     await this.#settle(signal);
   }
 
   /** A fault that a person had caused before the run stays. */
   async undo(): Promise<void> {
-    if (this.#touched.size === 0) return;
+    if (this.#affectedBrokers.size === 0) return;
     for (const { nodeId, state, drill } of this.#brokers.nodes()) {
-      const before = this.#before.find((node) => node.nodeId === nodeId);
-      if (!this.#touched.has(nodeId)) continue;
-      if (drill !== undefined) await this.#brokers.changeNode(backTo(before?.drill, nodeId));
-      if (state !== 'running' && before?.state === 'running')
+      const initial = this.#initialNodes.find((node) => node.nodeId === nodeId);
+      if (!this.#affectedBrokers.has(nodeId)) continue;
+      if (drill !== undefined) await this.#brokers.changeNode(restoreRequest(initial?.drill, nodeId));
+      if (state !== 'running' && initial?.state === 'running')
         await this.#brokers.changeNode({ type: 'startNode', nodeId });
     }
     // The next run needs a settled cluster, even if this one was cancelled.
@@ -58,29 +58,29 @@ export class Faults {
    */
   async #settle(signal: AbortSignal): Promise<void> {
     const nodes = this.#brokers.nodes();
-    const well = nodes
+    const healthy = nodes
       .filter(({ state, drill }) => state === 'running' && drill?.kind !== 'isolated')
       .map(({ nodeId }) => nodeId);
-    if (well.length <= nodes.length / 2) return;
+    if (healthy.length <= nodes.length / 2) return;
     const isSettled = ({ brokers, topics }: ClusterInfo): boolean =>
-      brokers.length === well.length &&
+      brokers.length === healthy.length &&
       topics
         .flatMap(({ partitions }) => partitions)
         .every(
           ({ leader, replicas, isr }) =>
-            leader === -1 || replicas.every((id) => isr.includes(id) === well.includes(id)),
+            leader === -1 || replicas.every((id) => isr.includes(id) === healthy.includes(id)),
         );
     const poll = () => this.#service.metadata().then(isSettled, () => false);
     await pollUntil(poll, { timeoutMs: settleTimeoutMs, delayMs: pollIntervalMs, signal });
   }
 }
 
-function backTo(drill: NodeStatus['drill'], nodeId: number): FaultRequest {
+function restoreRequest(drill: NodeStatus['drill'], nodeId: number): FaultRequest {
   if (drill?.kind === 'slow') return { type: 'slowNode', nodeId, delayMs: drill.delayMs };
   return { type: drill === undefined ? 'healNode' : 'isolateNode', nodeId };
 }
 
-function requestOf(fault: Fault): FaultRequest {
+function toFaultRequest(fault: FaultStep): FaultRequest {
   if (fault.verb === 'slow') return { type: 'slowNode', nodeId: fault.broker, delayMs: fault.ms };
   return fault.broker === undefined
     ? { type: 'healAll' }

@@ -8,9 +8,9 @@ import type { BlockResult } from '../kafkaFile/variables/scope.ts';
 import { isReadable, textOf } from '../messages/bytes.ts';
 import type { Decoded } from '../messages/decoded.ts';
 import type { ReceivedRecord } from '../messages/message.ts';
-import type { Action } from './actions.ts';
+import type { RunAction } from './actions.ts';
 
-export interface Outcome {
+export interface ActionOutcome {
   /** `failed`: an expectation is not met. `errored`: it could not be done or checked, and the run ends. */
   readonly state: 'passed' | 'failed' | 'errored' | 'skipped';
   /** Its first line can stand alone. */
@@ -19,9 +19,9 @@ export interface Outcome {
   readonly messages: readonly (readonly string[])[];
 }
 
-export interface Result extends Outcome {
+export interface ActionResult extends ActionOutcome {
   /** `problem` is a reason why the file was not run at all. */
-  readonly kind: Action['kind'] | 'problem';
+  readonly kind: RunAction['kind'] | 'problem';
   readonly title: string;
   /** From 0. */
   readonly line: number;
@@ -31,7 +31,7 @@ export interface Result extends Outcome {
 /** Why a run cannot go on, in the user's language. */
 export class RunError extends Error {}
 
-export const keptMessages = 20;
+export const maxReportedMessages = 20;
 
 /** Its place, then `name: text` for key, headers and value. */
 export function messageLines(
@@ -49,13 +49,13 @@ export function messageLines(
 
 export function recordLines(record: ReceivedRecord, l10n: Localizer): readonly string[] {
   // Not as hex, in which a secret would not be found.
-  const shown = (bytes: Uint8Array | null, decoded?: Decoded): string | null =>
+  const format = (bytes: Uint8Array | null, decoded?: Decoded): string | null =>
     bytes &&
     (decoded?.json ?? (isReadable(bytes) ? textOf(bytes) : l10n.t('(binary, bytes: {0})', bytes.length)));
   const { key, value, decoded } = record;
-  const headers = record.headers.map((header) => ({ ...header, value: shown(header.value) }));
+  const headers = record.headers.map((header) => ({ ...header, value: format(header.value) }));
   return messageLines(
-    { ...record, key: shown(key, decoded?.key), value: shown(value, decoded?.value), headers },
+    { ...record, key: format(key, decoded?.key), value: format(value, decoded?.value), headers },
     l10n,
   );
 }
@@ -63,22 +63,22 @@ export function recordLines(record: ReceivedRecord, l10n: Localizer): readonly s
 const marks = { passed: '✓', failed: '✗', errored: '✗', skipped: '-' } as const;
 
 /** For a terminal, where the control characters of a message must not act. */
-export function resultLines({ state, title, text, ms }: Result): readonly string[] {
-  const head = `${marks[state]} ${title}${ms === 0 ? '' : ` (${seconds(ms)})`}`;
+export function resultLines({ state, title, text, ms }: ActionResult): readonly string[] {
+  const head = `${marks[state]} ${title}${ms === 0 ? '' : ` (${formatSeconds(ms)})`}`;
   return [head, ...(text === '' ? [] : text.split(/\r?\n/)).map((line) => `    ${line}`)].map((line) =>
     escapeUnprintable(line),
   );
 }
 
 /** Expectations are the tests of a file; any other action counts only where it goes wrong. */
-export function isTest({ kind, state }: Result): boolean {
+export function isTestResult({ kind, state }: ActionResult): boolean {
   return kind === 'expectation' || state === 'errored';
 }
 
-export function countOf(results: readonly Result[], state: Outcome['state']): number {
-  return results.filter((result) => isTest(result) && result.state === state).length;
+export function countTests(results: readonly ActionResult[], state: ActionOutcome['state']): number {
+  return results.filter((result) => isTestResult(result) && result.state === state).length;
 }
 
-export function seconds(ms: number): string {
+export function formatSeconds(ms: number): string {
   return `${Math.round(ms) / 1000}s`;
 }

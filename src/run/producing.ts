@@ -21,11 +21,11 @@ import {
 import { type BlockResult, maskSecrets, type VariableScope } from '../kafkaFile/variables/scope.ts';
 import type { RecordToSend } from '../messages/message.ts';
 import { withEncoders } from './planEncoders.ts';
-import { insistsOnAnother, missingPartitions } from './preconditions.ts';
+import { checkClusterGuard, checkPartitionsExist } from './preconditions.ts';
 import { readRowFile } from './rowFile.ts';
-import { newSeed } from './variables.ts';
+import { randomSeed } from './variables.ts';
 
-export interface ProducingContext extends EncoderContext {
+export interface PublishContext extends EncoderContext {
   readonly service: Pick<ClusterService, 'metadata' | 'produce' | 'profile'>;
   readonly l10n: Localizer;
 }
@@ -34,7 +34,7 @@ export interface PublishOptions {
   /** How often the block is published, with all its rows. Default: 1. */
   readonly count?: number;
   readonly signal?: AbortSignal | undefined;
-  readonly onProgress?: (done: number, all: number) => void;
+  readonly onProgress?: (done: number, total: number) => void;
 }
 
 export interface PublishFailure {
@@ -53,28 +53,28 @@ export interface PublishedMessage extends BlockResult {
   readonly timestamp: number;
 }
 
-export interface Published {
+export interface BlockPublishResult {
   /** All that the cluster has acknowledged, also before a failure. */
   readonly sent: readonly SentRecord[];
-  /** The last `mostListed` of them. */
+  /** The last `maxListedMessages` of them. */
   readonly messages: readonly PublishedMessage[];
   /** Cancelling is one, too. */
   readonly failure: PublishFailure | undefined;
 }
 
 /** A block that is checked, with its rows and schemas loaded. */
-export interface ReadyProducer {
+export interface PreparedProducer {
   readonly name: string;
   readonly plan: ProducerPlan;
   /** undefined without `-- @messages:`. */
   readonly rows: readonly MessageRow[] | undefined;
   readonly scope: VariableScope;
-  readonly context: ProducingContext;
+  readonly context: PublishContext;
 }
 
 /** The number of messages that are rendered before the event loop gets a turn. */
 const batchSize = 500;
-const mostListed = 200;
+const maxListedMessages = 200;
 
 type TimedRecord = RecordToSend & { readonly timestamp: number; readonly text: RenderedMessage['text'] };
 
@@ -82,128 +82,133 @@ type TimedRecord = RecordToSend & { readonly timestamp: number; readonly text: R
 export async function publishBlock(
   block: ProducerBlock,
   scope: VariableScope,
-  context: ProducingContext,
+  context: PublishContext,
   options?: PublishOptions,
-): Promise<Published> {
-  const ready = await prepareProducer(block, scope, context);
-  return 'failure' in ready ? { sent: [], messages: [], ...ready } : await publish(ready, options);
+): Promise<BlockPublishResult> {
+  const prepared = await prepareProducer(block, scope, context);
+  return 'failure' in prepared ? { sent: [], messages: [], ...prepared } : await publish(prepared, options);
 }
 
 export async function prepareProducer(
   block: ProducerBlock,
   scope: VariableScope,
-  context: ProducingContext,
-): Promise<ReadyProducer | { readonly failure: PublishFailure }> {
-  const refusal = insistsOnAnother(scope.cluster, context.service.profile, context.l10n);
-  if (refusal !== undefined) return { failure: { message: refusal } };
+  context: PublishContext,
+): Promise<PreparedProducer | { readonly failure: PublishFailure }> {
+  const guardError = checkClusterGuard(scope.cluster, context.service.profile, context.l10n);
+  if (guardError !== undefined) return { failure: { message: guardError } };
   const planned = planProducer(block, scope.variables.functions, scope);
   if ('problems' in planned) {
     const problem = planned.error;
-    return { failure: { message: textOf(problem, scope, context.l10n), problem } };
+    return { failure: { message: formatProblem(problem, scope, context.l10n), problem } };
   }
   const { rowFile, values } = planned.plan;
-  const read =
+  const rowResult =
     rowFile === undefined
       ? { rows: values?.map((template) => ({ template })) }
       : await readRowFile(rowFile, context);
-  if ('failure' in read) return { failure: { message: maskSecrets(read.failure, scope.variables) } };
+  if ('failure' in rowResult)
+    return { failure: { message: maskSecrets(rowResult.failure, scope.variables) } };
   const loaded = await withEncoders(planned.plan, (request) => loadEncoder(request, context));
   if ('failure' in loaded) {
     return {
       failure: { message: maskSecrets(loaded.failure.message, scope.variables), schema: loaded.failure },
     };
   }
-  return { name: block.label.text, plan: loaded.plan, rows: read.rows, scope, context };
+  return { name: block.label.text, plan: loaded.plan, rows: rowResult.rows, scope, context };
 }
 
 /** Never rejects. All rows are encoded before the first is sent, so a bad row publishes nothing. */
-export async function publish(ready: ReadyProducer, options: PublishOptions = {}): Promise<Published> {
-  const { name, plan, rows, scope, context } = ready;
+export async function publish(
+  prepared: PreparedProducer,
+  options: PublishOptions = {},
+): Promise<BlockPublishResult> {
+  const { name, plan, rows, scope, context } = prepared;
   const { count = 1, signal, onProgress } = options;
-  const all = count * (rows?.length ?? 1);
+  const total = count * (rows?.length ?? 1);
   const sent: SentRecord[] = [];
-  const last: PublishedMessage[] = [];
+  const recentMessages: PublishedMessage[] = [];
   const publisher = new Publisher<TimedRecord>(context.service, {
     acks: plan.acks,
     signal,
-    onProgress: (done) => onProgress?.(done, all),
+    onProgress: (done) => onProgress?.(done, total),
     onAcknowledged: ({ text, timestamp }, result) => {
       const { topic, partition, offset } = result;
       sent.push(result);
-      if (last.push({ ...text, topic, partition, offset, timestamp }) > mostListed) last.shift();
+      if (recentMessages.push({ ...text, topic, partition, offset, timestamp }) > maxListedMessages)
+        recentMessages.shift();
     },
   });
-  const end = (failure?: PublishFailure): Published => {
-    const result = last.at(-1);
+  const finish = (failure?: PublishFailure): BlockPublishResult => {
+    const result = recentMessages.at(-1);
     if (result !== undefined && failure === undefined) scope.variables.results.set(name, result);
     else scope.variables.results.delete(name);
-    return { sent, messages: last.map((message) => shown(message, scope)), failure };
+    return { sent, messages: recentMessages.map((message) => maskMessage(message, scope)), failure };
   };
   // Counted up: among 100,000 random seeds two are the same as a rule, and so would be their UUIDs.
-  const seed = newSeed();
+  const seed = randomSeed();
   try {
-    while (publisher.sent < all && publisher.failure === undefined) {
-      const size = rows?.length ?? Math.min(batchSize, all - publisher.sent);
-      const made = await makeMessages(ready, size, seed + publisher.sent, signal);
-      if ('message' in made) return end(made);
-      await publisher.send(withTimestamps(made, plan));
+    while (publisher.sent < total && publisher.failure === undefined) {
+      const size = rows?.length ?? Math.min(batchSize, total - publisher.sent);
+      const messages = await renderMessages(prepared, size, seed + publisher.sent, signal);
+      if ('message' in messages) return finish(messages);
+      await publisher.send(withTimestamps(messages, plan));
     }
-    if (publisher.failure === undefined) return end();
-    if (publisher.failure.batch.length === 0) return end(cancelled(context.l10n));
+    if (publisher.failure === undefined) return finish();
+    if (publisher.failure.batch.length === 0) return finish(cancelled(context.l10n));
     throw publisher.failure.error;
   } catch (thrown) {
     const error = toKafkaError(thrown);
-    const message = await reasonOf(error, ready);
-    return end({ message: maskSecrets(message, scope.variables), error });
+    const message = await describeError(error, prepared);
+    return finish({ message: maskSecrets(message, scope.variables), error });
   }
 }
 
 /** Lazy, so that a record gets its timestamp when its batch is sent. */
-function* withTimestamps(made: readonly RenderedMessage[], plan: ProducerPlan): Generator<TimedRecord> {
-  for (const { record, text } of made) yield { ...record, text, timestamp: plan.timestamp ?? Date.now() };
+function* withTimestamps(messages: readonly RenderedMessage[], plan: ProducerPlan): Generator<TimedRecord> {
+  for (const { record, text } of messages) yield { ...record, text, timestamp: plan.timestamp ?? Date.now() };
 }
 
 /** Kafka has one error for a missing topic and a missing partition. */
-async function reasonOf(
+async function describeError(
   error: KafkaError,
-  { plan, context: { service, l10n } }: ReadyProducer,
+  { plan, context: { service, l10n } }: PreparedProducer,
 ): Promise<string> {
   const cluster =
     error.name === 'UNKNOWN_TOPIC_OR_PARTITION' ? await service.metadata().catch(() => undefined) : undefined;
   const topic = cluster?.topics.find(({ name }) => name === plan.topic.text);
-  return missingPartitions(plan.partition, topic, l10n) ?? failureOf(error, plan.topic.text, l10n).message;
+  return checkPartitionsExist(plan.partition, topic, l10n) ?? failureOf(error, plan.topic.text, l10n).message;
 }
 
-async function makeMessages(
-  { plan, rows, scope, context: { l10n } }: ReadyProducer,
+async function renderMessages(
+  { plan, rows, scope, context: { l10n } }: PreparedProducer,
   count: number,
   seed: number,
   signal: AbortSignal | undefined,
 ): Promise<readonly RenderedMessage[] | PublishFailure> {
-  const made: RenderedMessage[] = [];
+  const messages: RenderedMessage[] = [];
   for (let index = 0; index < count; index += 1) {
     const row = rows?.[index];
-    const read = renderMessage(plan, scope, row, seed + index, Date.now());
-    if ('problem' in read) {
-      const message = textOf(read.problem, scope, l10n);
+    const rendered = renderMessage(plan, scope, row, seed + index, Date.now());
+    if ('problem' in rendered) {
+      const message = formatProblem(rendered.problem, scope, l10n);
       if (row === undefined) return { message };
-      const place =
+      const location =
         'line' in row
           ? `${basename(plan.rowFile ?? '')}:${row.line}`
           : l10n.t('Message {0} of {1}', index + 1, count);
-      return { message: `${place}: ${message}` };
+      return { message: `${location}: ${message}` };
     }
-    if (made.push(read.value) % batchSize === 0) await pause();
+    if (messages.push(rendered.value) % batchSize === 0) await pause();
     if (signal?.aborted) return cancelled(l10n);
   }
-  return made;
+  return messages;
 }
 
 function cancelled(l10n: Localizer): PublishFailure {
   return { message: l10n.t('Publishing was cancelled.'), isCancelled: true };
 }
 
-function textOf(
+function formatProblem(
   { template, values }: KafkaFileProblem,
   { variables }: VariableScope,
   l10n: Localizer,
@@ -211,8 +216,8 @@ function textOf(
   return maskSecrets(l10n.t(template, ...values), variables);
 }
 
-function shown(message: PublishedMessage, { variables }: VariableScope): PublishedMessage {
-  const hide = (text: string | null): string | null => text && maskSecrets(text, variables);
-  const headers = message.headers.map(({ key, value }) => ({ key, value: hide(value) }));
-  return { ...message, key: hide(message.key), value: hide(message.value), headers };
+function maskMessage(message: PublishedMessage, { variables }: VariableScope): PublishedMessage {
+  const mask = (text: string | null): string | null => text && maskSecrets(text, variables);
+  const headers = message.headers.map(({ key, value }) => ({ key, value: mask(value) }));
+  return { ...message, key: mask(message.key), value: mask(message.value), headers };
 }

@@ -10,35 +10,35 @@ import type { ConsumerPlan } from '../kafkaFile/plan.ts';
 
 /** True when the block's group is joined: it has one, and leaves partitions and offsets to it. */
 export function joinsGroup(plan: ConsumerPlan): boolean {
-  return plan.group !== undefined && !choosesPlace(plan);
+  return plan.group !== undefined && !usesManualAssignment(plan);
 }
 
-/** True when exact offsets are needed before reading: `readingOptions` then wants them. */
-export function choosesPlace(plan: ConsumerPlan): boolean {
+/** True when exact offsets are needed before reading: `toConsumeOptions` then wants them. */
+export function usesManualAssignment(plan: ConsumerPlan): boolean {
   return plan.partitions !== undefined || typeof plan.from === 'number';
 }
 
 /** What to ask of the client; `offsets` are those of the topic's partitions. */
-export function readingOptions(plan: ConsumerPlan, offsets: readonly PartitionOffsets[]): ConsumeOptions {
+export function toConsumeOptions(plan: ConsumerPlan, offsets: readonly PartitionOffsets[]): ConsumeOptions {
   const topics = [plan.topic.text];
   const from = plan.from === 'earliest' ? 'earliest' : 'latest';
-  if (!choosesPlace(plan)) {
+  if (!usesManualAssignment(plan)) {
     return { groupId: plan.group, topics, from };
   }
   const partitions = offsets
     .filter(({ partition }) => plan.partitions === undefined || plan.partitions.includes(partition))
     .map(
-      (each): PartitionOffset => ({
-        topic: each.topic,
-        partition: each.partition,
-        offset: startOf(plan, each),
+      (range): PartitionOffset => ({
+        topic: range.topic,
+        partition: range.partition,
+        offset: startOffset(plan, range),
       }),
     );
   return { topics, from, partitions };
 }
 
 /** An offset that is gone or not there yet would end the reading: the nearest one is meant. */
-function startOf({ from }: ConsumerPlan, { low, high }: PartitionOffsets): number {
+function startOffset({ from }: ConsumerPlan, { low, high }: PartitionOffsets): number {
   switch (from) {
     case 'earliest':
       return low;
@@ -50,15 +50,21 @@ function startOf({ from }: ConsumerPlan, { low, high }: PartitionOffsets): numbe
 }
 
 /** One line on what is read and how, for the head of the output. */
-export function readingHeader(plan: ConsumerPlan, cluster: string, l10n: Localizer): string {
+export function describeConsumer(plan: ConsumerPlan, cluster: string, l10n: Localizer): string {
   const from = typeof plan.from === 'number' ? l10n.t('offset {0}', plan.from) : plan.from;
   const partitions =
     plan.partitions === undefined
       ? l10n.t('all partitions')
       : l10n.t('partitions {0}', plan.partitions.join(', '));
-  const what = l10n.t('Reading {0} on {1}, {2}, starting at {3}', plan.topic.text, cluster, partitions, from);
+  const summary = l10n.t(
+    'Reading {0} on {1}, {2}, starting at {3}',
+    plan.topic.text,
+    cluster,
+    partitions,
+    from,
+  );
   if (joinsGroup(plan)) {
-    return `${what}. ${l10n.t('Joined group "{0}". Reading resumes at its committed offsets.', plan.group ?? '')}`;
+    return `${summary}. ${l10n.t('Joined group "{0}". Reading resumes at its committed offsets.', plan.group ?? '')}`;
   }
   const reason =
     plan.group === undefined
@@ -67,5 +73,5 @@ export function readingHeader(plan: ConsumerPlan, cluster: string, l10n: Localiz
           'This consumer does not join group "{0}", because the block sets partitions or an offset.',
           plan.group,
         );
-  return `${what}. ${reason}`;
+  return `${summary}. ${reason}`;
 }

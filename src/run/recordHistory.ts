@@ -4,13 +4,13 @@
  */
 import type { Localizer } from '../base/localizer.ts';
 import type { ReceivedRecord } from '../messages/message.ts';
-import { type RecordFormats, recordText } from './recordText.ts';
+import { formatRecord, type RecordFormats } from './recordText.ts';
 
-const mostRecordsAtOnce = 200;
-const mostEntries = 1000;
-const mostCharacters = 1_000_000;
+const maxBurstRecords = 200;
+const maxEntries = 1000;
+const maxCharacters = 1_000_000;
 
-interface Entry {
+interface HistoryEntry {
   text: string;
   /** Gives the text with what schemas make of the record; undefined once that is done. */
   decode?: (() => Promise<string>) | undefined;
@@ -19,10 +19,10 @@ interface Entry {
 export class RecordHistory {
   readonly #l10n: Localizer;
   #formats: RecordFormats;
-  #waiting: ReceivedRecord[] = [];
+  #pending: ReceivedRecord[] = [];
   #skipped = 0;
-  #entries: readonly Entry[] = [];
-  #removed = false;
+  #entries: readonly HistoryEntry[] = [];
+  #isTruncated = false;
 
   constructor(formats: RecordFormats, l10n: Localizer) {
     this.#formats = formats;
@@ -31,24 +31,24 @@ export class RecordHistory {
 
   /** How the records that come from now on are written. */
   set formats(formats: RecordFormats) {
-    this.#take();
+    this.#flushPending();
     this.#formats = formats;
   }
 
   add(record: ReceivedRecord): void {
-    this.#waiting.push(record);
-    if (this.#waiting.length >= 2 * mostRecordsAtOnce) {
-      this.#skipped += this.#waiting.length - mostRecordsAtOnce;
-      this.#waiting = this.#waiting.slice(-mostRecordsAtOnce);
+    this.#pending.push(record);
+    if (this.#pending.length >= 2 * maxBurstRecords) {
+      this.#skipped += this.#pending.length - maxBurstRecords;
+      this.#pending = this.#pending.slice(-maxBurstRecords);
     }
   }
 
   /** A line of ours, after the records that came before it; the same line is not said twice in a row. */
-  remark(text: string): void {
-    this.#take();
+  addNote(text: string): void {
+    this.#flushPending();
     const entry = `— ${text}`;
     if (this.#entries.at(-1)?.text !== entry) {
-      this.#keep([{ text: entry }]);
+      this.#append([{ text: entry }]);
     }
   }
 
@@ -56,47 +56,49 @@ export class RecordHistory {
    * Everything that is kept. Records are only put into words here, so that those nobody sees cost nothing.
    */
   async text(): Promise<string> {
-    this.#take();
+    this.#flushPending();
     const entries = this.#entries;
     for (const entry of entries) {
       if (entry.decode === undefined) continue;
       entry.text = await entry.decode();
       entry.decode = undefined;
     }
-    const head = this.#removed ? [`— ${this.#l10n.t('Older messages were removed from this view.')}`] : [];
+    const head = this.#isTruncated
+      ? [`— ${this.#l10n.t('Older messages were removed from this view.')}`]
+      : [];
     return `${[...head, ...entries.map(({ text }) => text)].join('\n')}\n`;
   }
 
-  #take(): void {
-    const records = this.#waiting.slice(-mostRecordsAtOnce);
-    const skipped = this.#skipped + this.#waiting.length - records.length;
-    this.#waiting = [];
+  #flushPending(): void {
+    const records = this.#pending.slice(-maxBurstRecords);
+    const skipped = this.#skipped + this.#pending.length - records.length;
+    this.#pending = [];
     this.#skipped = 0;
     const note =
       skipped === 0
         ? []
         : [`— ${this.#l10n.t('{0} more messages arrived at once and are not shown.', skipped)}`];
-    this.#keep([...note.map((text) => ({ text })), ...records.map((record) => this.#entryOf(record))]);
+    this.#append([...note.map((text) => ({ text })), ...records.map((record) => this.#createEntry(record))]);
   }
 
-  #entryOf(record: ReceivedRecord): Entry {
+  #createEntry(record: ReceivedRecord): HistoryEntry {
     const formats = this.#formats;
     const decode = async (): Promise<string> => {
       const [decoded = record] = (await formats.decoder?.decode([record])) ?? [];
-      return recordText(decoded, formats, this.#l10n);
+      return formatRecord(decoded, formats, this.#l10n);
     };
-    return { text: recordText(record, formats, this.#l10n), decode };
+    return { text: formatRecord(record, formats, this.#l10n), decode };
   }
 
-  #keep(entries: readonly Entry[]): void {
+  #append(entries: readonly HistoryEntry[]): void {
     const all = [...this.#entries, ...entries];
     let characters = 0;
     let first = all.length;
-    while (first > 0 && all.length - first < mostEntries && characters <= mostCharacters) {
+    while (first > 0 && all.length - first < maxEntries && characters <= maxCharacters) {
       first -= 1;
       characters += all[first]?.text.length ?? 0;
     }
-    this.#removed ||= first > 0;
+    this.#isTruncated ||= first > 0;
     this.#entries = first === 0 ? all : all.slice(first);
   }
 }

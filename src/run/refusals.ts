@@ -12,18 +12,18 @@ import { clusterAt } from '../kafkaFile/variables/definitions.ts';
 import { undefinedVariableProblems } from '../kafkaFile/variables/problems.ts';
 import { mayBeText } from '../kafkaFile/variables/reference.ts';
 import type { RunVariables } from '../kafkaFile/variables/scope.ts';
-import type { Action } from './actions.ts';
+import type { RunAction } from './actions.ts';
 import { expressionProblems } from './expecting/expressions.ts';
-import { insistsOnAnother } from './preconditions.ts';
+import { checkClusterGuard } from './preconditions.ts';
 import type { RunContext } from './runContext.ts';
 
-export interface Refusal {
+export interface RunBlocker {
   /** From 0. */
   readonly line: number;
   readonly text: string;
 }
 
-const leavesOut: readonly ProblemCode[] = [
+const blockingWarnings: readonly ProblemCode[] = [
   'block-keyword',
   'block-not-separated',
   'pragma-in-value',
@@ -31,11 +31,11 @@ const leavesOut: readonly ProblemCode[] = [
   'property-unknown',
 ];
 
-export function refusalsOf(
+export function findRunBlockers(
   file: KafkaFile,
-  actions: readonly Action[],
+  actions: readonly RunAction[],
   context: RunContext,
-): readonly Refusal[] {
+): readonly RunBlocker[] {
   const { l10n, variables } = context;
   const lines = LineIndex.forEditor(file.text);
   const problems = [
@@ -43,20 +43,20 @@ export function refusalsOf(
     ...expressionProblems(file),
     ...missingVariables(file, variables),
   ]
-    .filter(({ severity, code }) => severity === 'error' || leavesOut.includes(code))
-    .sort((one, other) => one.start - other.start)
+    .filter(({ severity, code }) => severity === 'error' || blockingWarnings.includes(code))
+    .sort((a, b) => a.start - b.start)
     .map(({ start, template, values }) => ({ line: lines.lineAt(start), text: l10n.t(template, ...values) }));
   if (problems.length > 0) return problems;
-  const lost = lostLines(file, actions);
-  if (lost.length > 0) {
+  const ignored = findIgnoredLines(file, actions);
+  if (ignored.length > 0) {
     const text = l10n.t(
       'This line would be ignored. Write "-- @expect" inside a CONSUMER block and "-- @do:" after "###", at the start of a line.',
     );
-    return lost.map((line) => ({ line, text }));
+    return ignored.map((line) => ({ line, text }));
   }
   if (actions.length === 0) return [{ line: 0, text: l10n.t('The file has no PRODUCER or CONSUMER block.') }];
   for (const action of actions) {
-    const text = wrongCluster(file, action, context);
+    const text = checkCluster(file, action, context);
     if (text !== undefined) return [{ line: action.line, text }];
   }
   return [];
@@ -69,14 +69,15 @@ function missingVariables(
 ): readonly KafkaFileProblem[] {
   return undefinedVariableProblems(file, [...overrides.keys(), ...environment.keys(), ...secrets.keys()])
     .filter(({ values: [name = ''] }) => !mayBeText({ name }))
-    .map((found) => ({ ...found, severity: 'error' }));
+    .map((warning) => ({ ...warning, severity: 'error' }));
 }
 
 /** Without its `@`, only what cannot be prose. */
-const checkOrStep = /^([ \t]*)(?:-*[ \t]*@[ \t]*(?:expect|do\b)|--[ \t]*expect(?:-none|-count|:.*[=!]=))/gim;
+const expectationOrStep =
+  /^([ \t]*)(?:-*[ \t]*@[ \t]*(?:expect|do\b)|--[ \t]*expect(?:-none|-count|:.*[=!]=))/gim;
 
 /** Lines that look like an expectation or a step, and are none where they stand. */
-function lostLines({ text }: KafkaFile, actions: readonly Action[]): readonly number[] {
+function findIgnoredLines({ text }: KafkaFile, actions: readonly RunAction[]): readonly number[] {
   const used = new Set(
     actions.flatMap((action) => {
       if (action.kind === 'step') return [action.pragma.start];
@@ -87,22 +88,22 @@ function lostLines({ text }: KafkaFile, actions: readonly Action[]): readonly nu
     }),
   );
   const lines = LineIndex.forEditor(text);
-  return [...normalizeLookalikes(text).matchAll(checkOrStep)]
+  return [...normalizeLookalikes(text).matchAll(expectationOrStep)]
     .filter(({ index, 1: indent = '' }) => !used.has(index + indent.length))
     .map(({ index }) => lines.lineAt(index));
 }
 
-function wrongCluster(
+function checkCluster(
   file: KafkaFile,
-  action: Action,
+  action: RunAction,
   { service, brokers, l10n }: RunContext,
 ): string | undefined {
-  const other = insistsOnAnother(
+  const guardError = checkClusterGuard(
     clusterAt(file, action.kind === 'step' ? undefined : action.placed),
     service.profile,
     l10n,
   );
-  if (other !== undefined || action.kind !== 'step') return other;
+  if (guardError !== undefined || action.kind !== 'step') return guardError;
   const { text } = action.pragma.value;
   const step = readStep(text);
   if ('problem' in step || step.value.verb === 'wait') return undefined;

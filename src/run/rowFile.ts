@@ -29,16 +29,16 @@ export interface FileAccess {
   readonly l10n: Localizer;
 }
 
-type Rows = Generator<FileRow | { readonly line: number; readonly error: string }>;
+type RowGenerator = Generator<FileRow | { readonly line: number; readonly error: string }>;
 
 /** Other work gets its turn after so many. */
-const rowsAtOnce = 2000;
+const rowsPerSlice = 2000;
 
 /** Never rejects. `columns` are those of the first row. */
 export async function readRowFile(path: string, { folder, root, l10n }: FileAccess): Promise<RowFile> {
-  const read = await readTextFile(resolve(folder, path), root, l10n);
-  if ('failure' in read) return read;
-  const { text } = read;
+  const file = await readTextFile(resolve(folder, path), root, l10n);
+  if ('failure' in file) return file;
+  const { text } = file;
   const isArray = /\.json$/i.test(path) && /^\s*\[/.test(text);
   const rows: FileRow[] = [];
   for (const row of /\.[ct]sv$/i.test(path)
@@ -47,7 +47,7 @@ export async function readRowFile(path: string, { folder, root, l10n }: FileAcce
       ? arrayRows(text)
       : lineRows(text)) {
     if ('error' in row) return { failure: `${basename(path)}:${row.line}: ${row.error}` };
-    if (rows.push(row) % rowsAtOnce === 0) await pause();
+    if (rows.push(row) % rowsPerSlice === 0) await pause();
   }
   const first = rows[0]?.data;
   if (first === undefined)
@@ -55,7 +55,7 @@ export async function readRowFile(path: string, { folder, root, l10n }: FileAcce
   return { rows, columns: first.type === 'object' ? first.members.map(({ name }) => name.value) : [] };
 }
 
-function* csvRows(text: string, l10n: Localizer): Rows {
+function* csvRows(text: string, l10n: Localizer): RowGenerator {
   let names: readonly JsonString[] | undefined;
   // The separator is read from the header line, so Excel's "sep=;" and empty lines above it are left out.
   const table = text.replace(/^sep=.(?=\r?\n)/, '').replace(/^\s*\n/, '');
@@ -63,20 +63,20 @@ function* csvRows(text: string, l10n: Localizer): Rows {
   for (const { cells, isBroken, ...row } of rowsOf(table)) {
     const line = row.line + skipped;
     const texts = cells.map((cell) => cell.text);
-    const filled = texts.findLastIndex((cell) => cell.trim() !== '') + 1;
-    if (filled === 0) continue;
+    const cellCount = texts.findLastIndex((cell) => cell.trim() !== '') + 1;
+    if (cellCount === 0) continue;
     if (isBroken) {
       yield {
         line,
         error: l10n.t('A quoted cell is not closed correctly. Write a quote inside a cell as "".'),
       };
     } else if (names === undefined) {
-      const written = texts.slice(0, filled).map((name) => name.trim());
-      const twice = written.find((name, index) => name !== '' && written.indexOf(name) < index);
-      if (twice !== undefined)
-        yield { line, error: l10n.t('Two columns are named "{0}". Rename one of them.', twice) };
-      names = written.map(stringNode);
-    } else if (filled > names.length || texts.length < names.length) {
+      const columnNames = texts.slice(0, cellCount).map((name) => name.trim());
+      const duplicate = columnNames.find((name, index) => name !== '' && columnNames.indexOf(name) < index);
+      if (duplicate !== undefined)
+        yield { line, error: l10n.t('Two columns are named "{0}". Rename one of them.', duplicate) };
+      names = columnNames.map(stringNode);
+    } else if (cellCount > names.length || texts.length < names.length) {
       yield {
         line,
         error: l10n.t(
@@ -94,15 +94,15 @@ function* csvRows(text: string, l10n: Localizer): Rows {
   }
 }
 
-function* lineRows(text: string): Rows {
-  for (const [index, written] of text.split('\n').entries()) {
-    if (written.trim() === '') continue;
-    const { node, problem } = parseJson(written.trim());
+function* lineRows(text: string): RowGenerator {
+  for (const [index, lineText] of text.split('\n').entries()) {
+    if (lineText.trim() === '') continue;
+    const { node, problem } = parseJson(lineText.trim());
     yield { line: index + 1, ...(problem === undefined ? { data: node } : { error: problem.message }) };
   }
 }
 
-function* arrayRows(text: string): Rows {
+function* arrayRows(text: string): RowGenerator {
   const { node, problem } = parseJson(text);
   if (problem !== undefined) yield { line: lineNumberAt(text, problem.start), error: problem.message };
   const lines = new LineIndex(text);

@@ -10,60 +10,60 @@ import { diagnoseBlock } from '../kafkaFile/diagnose.ts';
 import { readStep } from '../kafkaFile/steps.ts';
 import type { KafkaFile, ProducerBlock } from '../kafkaFile/syntax.ts';
 import { maskSecrets, scopeAt, type VariableScope } from '../kafkaFile/variables/scope.ts';
-import { type Action, actionsOf } from './actions.ts';
-import { beginningOf, checkBlock } from './expecting/checking.ts';
-import { Faults } from './faults.ts';
-import { keptMessages, messageLines, type Outcome, type Result } from './outcome.ts';
+import { listActions, type RunAction } from './actions.ts';
+import { captureStartOffsets, checkExpectation } from './expecting/checking.ts';
+import { RunFaults } from './faults.ts';
+import { type ActionOutcome, type ActionResult, maxReportedMessages, messageLines } from './outcome.ts';
 import { publishBlock } from './producing.ts';
-import { refusalsOf } from './refusals.ts';
+import { findRunBlockers } from './refusals.ts';
 import type { RunContext } from './runContext.ts';
 
 export interface RunOptions {
   /** The run ends with the action on this line. */
   readonly lastLine?: number | undefined;
   /** The run waits for both. */
-  before?(action: Action): Promise<void> | void;
-  after?(result: Result): Promise<void> | void;
+  before?(action: RunAction): Promise<void> | void;
+  after?(result: ActionResult): Promise<void> | void;
 }
 
-interface Run {
+interface RunState {
   readonly file: KafkaFile;
   readonly context: RunContext;
-  readonly faults: Faults | undefined;
+  readonly faults: RunFaults | undefined;
   /** Asked for before the first action. */
-  beginning?: readonly PartitionOffset[];
+  startOffsets?: readonly PartitionOffset[];
 }
 
-const longestText = 4_000;
+const maxTextLength = 4_000;
 
 /** A result for each action, or for each reason why the file was not run. No text of them has a secret. */
 export async function runFile(
   file: KafkaFile,
   context: RunContext,
   options: RunOptions = {},
-): Promise<readonly Result[]> {
+): Promise<readonly ActionResult[]> {
   const { lastLine = Number.POSITIVE_INFINITY } = options;
   const { l10n, signal, brokers, service } = context;
-  const results: Result[] = [];
-  const report = async (result: Result): Promise<void> => {
-    const shown = showable(result, context);
-    results.push(shown);
-    await options.after?.(shown);
+  const results: ActionResult[] = [];
+  const report = async (result: ActionResult): Promise<void> => {
+    const sanitized = sanitizeResult(result, context);
+    results.push(sanitized);
+    await options.after?.(sanitized);
   };
-  const actions = actionsOf(file);
-  for (const { line, text } of refusalsOf(file, actions, context))
-    await report(notRun(l10n.t('Line {0}', line + 1), text, line));
+  const actions = listActions(file);
+  for (const { line, text } of findRunBlockers(file, actions, context))
+    await report(notRunResult(l10n.t('Line {0}', line + 1), text, line));
   if (results.length > 0) return results;
-  const run: Run = { file, context, faults: brokers && new Faults(brokers, service) };
+  const run: RunState = { file, context, faults: brokers && new RunFaults(brokers, service) };
   let hasErrored = false;
   try {
     for (const action of actions.filter(({ line }) => line <= lastLine)) {
       const { kind, title, line } = action;
       if (!hasErrored && !signal.aborted) await options.before?.(action);
       const started = performance.now();
-      const outcome: Outcome = hasErrored
-        ? said('skipped', l10n.t('Not run because of an earlier error.'))
-        : await attempt(action, run);
+      const outcome: ActionOutcome = hasErrored
+        ? createOutcome('skipped', l10n.t('Not run because of an earlier error.'))
+        : await tryAction(action, run);
       hasErrored ||= outcome.state === 'errored';
       await report({
         ...outcome,
@@ -79,63 +79,74 @@ export async function runFile(
   return results;
 }
 
-export function notRun(title: string, text: string, line = 0): Result {
-  return { ...said('errored', text), kind: 'problem', title, line, ms: 0 };
+export function notRunResult(title: string, text: string, line = 0): ActionResult {
+  return { ...createOutcome('errored', text), kind: 'problem', title, line, ms: 0 };
 }
 
-async function attempt(action: Action, run: Run): Promise<Outcome> {
+async function tryAction(action: RunAction, run: RunState): Promise<ActionOutcome> {
   const { signal, l10n } = run.context;
-  const outcome = await perform(action, run).catch((error: unknown) => said('errored', errorMessage(error)));
+  const outcome = await performAction(action, run).catch((error: unknown) =>
+    createOutcome('errored', errorMessage(error)),
+  );
   return outcome.state === 'errored' && signal.aborted
-    ? said('skipped', l10n.t('The run was cancelled.'))
+    ? createOutcome('skipped', l10n.t('The run was cancelled.'))
     : outcome;
 }
 
-async function perform(action: Action, run: Run): Promise<Outcome> {
+async function performAction(action: RunAction, run: RunState): Promise<ActionOutcome> {
   const { file, context } = run;
   const { signal, l10n, variables } = context;
   signal.throwIfAborted();
-  run.beginning ??= await beginningOf(file, context);
+  run.startOffsets ??= await captureStartOffsets(file, context);
   if (action.kind === 'step') {
     const step = readStep(action.pragma.value.text);
-    if ('problem' in step) return said('errored', l10n.t(step.problem.template, ...step.problem.values));
+    if ('problem' in step)
+      return createOutcome('errored', l10n.t(step.problem.template, ...step.problem.values));
     await (step.value.verb === 'wait'
       ? sleep(step.value.ms, undefined, { signal })
       : run.faults?.apply(step.value, signal));
-    return said('passed', '');
+    return createOutcome('passed', '');
   }
-  if (action.kind === 'consumer') return said('skipped', l10n.t('The block has no expectation.'));
+  if (action.kind === 'consumer') return createOutcome('skipped', l10n.t('The block has no expectation.'));
   const { block } = action.placed;
   const scope = scopeAt(file, action.placed, variables);
   const outcome =
     block.kind === 'producer'
       ? await produce(block, scope, context)
-      : await checkBlock(block, scope, run.beginning, context);
+      : await checkExpectation(block, scope, run.startOffsets, context);
   const warnings = diagnoseBlock(block, variables.functions)
     .filter(({ severity }) => severity === 'warning')
     .map(({ template, values }) => l10n.t('Warning: {0}', l10n.t(template, ...values)));
   return { ...outcome, text: [outcome.text, ...new Set(warnings)].join('\n') };
 }
 
-async function produce(block: ProducerBlock, scope: VariableScope, context: RunContext): Promise<Outcome> {
+async function produce(
+  block: ProducerBlock,
+  scope: VariableScope,
+  context: RunContext,
+): Promise<ActionOutcome> {
   const { l10n, signal } = context;
   const { sent, messages, failure } = await publishBlock(block, scope, context, { signal });
   const count = sent[0] && l10n.t('Messages published to {0}: {1}.', sent[0].topic, sent.length);
   return {
     state: failure === undefined ? 'passed' : 'errored',
     text: [failure?.message, count].filter((line) => line !== undefined).join('\n'),
-    messages: messages.slice(-keptMessages).map((message) => messageLines(message, l10n)),
+    messages: messages.slice(-maxReportedMessages).map((message) => messageLines(message, l10n)),
   };
 }
 
-function said(state: Outcome['state'], text: string): Outcome {
+function createOutcome(state: ActionOutcome['state'], text: string): ActionOutcome {
   return { state, text, messages: [] };
 }
 
-function showable(result: Result, { variables }: RunContext): Result {
-  const show = (whole: string): string => {
-    const text = maskSecrets(whole, variables);
-    return text.length > longestText ? `${text.slice(0, longestText)}…` : text;
+function sanitizeResult(result: ActionResult, { variables }: RunContext): ActionResult {
+  const sanitize = (original: string): string => {
+    const text = maskSecrets(original, variables);
+    return text.length > maxTextLength ? `${text.slice(0, maxTextLength)}…` : text;
   };
-  return { ...result, text: show(result.text), messages: result.messages.map((lines) => lines.map(show)) };
+  return {
+    ...result,
+    text: sanitize(result.text),
+    messages: result.messages.map((lines) => lines.map(sanitize)),
+  };
 }

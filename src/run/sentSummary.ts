@@ -3,9 +3,9 @@
 import type { Localizer } from '../base/localizer.ts';
 import type { SentRecord } from '../client/model.ts';
 
-const mostPartitions = 3;
+const maxPartitions = 3;
 
-export function sentSummary(sent: readonly SentRecord[], l10n: Localizer): string {
+export function summarizeSent(sent: readonly SentRecord[], l10n: Localizer): string {
   const [first] = sent;
   if (first === undefined) {
     return l10n.t('nothing sent');
@@ -16,14 +16,14 @@ export function sentSummary(sent: readonly SentRecord[], l10n: Localizer): strin
   if (sent.length === 1) {
     return l10n.t('partition {0}, offset {1}', first.partition, first.offset);
   }
-  const ranges = rangesOf(sent);
-  const shown = ranges.slice(0, mostPartitions).map(({ partition, from, to }) => {
+  const ranges = offsetRanges(sent);
+  const labels = ranges.slice(0, maxPartitions).map(({ partition, from, to }) => {
     const offsets = from === to ? String(from) : `${from}–${to}`;
     return `${partition}: ${offsets}`;
   });
   const more =
-    ranges.length > mostPartitions ? [l10n.t('{0} more partitions', ranges.length - mostPartitions)] : [];
-  return l10n.t('{0} messages, {1}', sent.length, [...shown, ...more].join(', '));
+    ranges.length > maxPartitions ? [l10n.t('{0} more partitions', ranges.length - maxPartitions)] : [];
+  return l10n.t('{0} messages, {1}', sent.length, [...labels, ...more].join(', '));
 }
 
 interface OffsetRange {
@@ -32,12 +32,12 @@ interface OffsetRange {
   readonly to: number;
 }
 
-function rangesOf(sent: readonly SentRecord[]): readonly OffsetRange[] {
+function offsetRanges(sent: readonly SentRecord[]): readonly OffsetRange[] {
   const ranges = new Map<number, OffsetRange>();
   for (const { partition, offset } of sent) {
-    const known = ranges.get(partition);
-    const from = Math.min(known?.from ?? offset, offset);
-    ranges.set(partition, { partition, from, to: Math.max(known?.to ?? offset, offset) });
+    const range = ranges.get(partition);
+    const from = Math.min(range?.from ?? offset, offset);
+    ranges.set(partition, { partition, from, to: Math.max(range?.to ?? offset, offset) });
   }
   return [...ranges.values()].sort((a, b) => a.partition - b.partition);
 }

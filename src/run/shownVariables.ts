@@ -4,7 +4,7 @@ import { referenceAt } from '../kafkaFile/variables/reference.ts';
 import { maskSecrets, type RunVariables, scopeAt } from '../kafkaFile/variables/scope.ts';
 import { substituteText } from '../kafkaFile/variables/substitute.ts';
 
-export function shownVariables(
+export function getDebugVariables(
   file: KafkaFile,
   block: PositionedBlock,
   variables: RunVariables,
@@ -19,8 +19,8 @@ export function shownVariables(
   ];
   return new Map(
     names.flatMap((name) => {
-      const read = substituteText(`{{${name}}}`, scope);
-      return 'value' in read ? [[name, maskSecrets(read.value, variables)]] : [];
+      const result = substituteText(`{{${name}}}`, scope);
+      return 'value' in result ? [[name, maskSecrets(result.value, variables)]] : [];
     }),
   );
 }

@@ -3,8 +3,8 @@
  * variables and what was sent and read so far. It knows the Debug Adapter Protocol, and no `vscode`.
  */
 import type { Localizer } from '../base/localizer.ts';
-import type { Action } from './actions.ts';
-import { type Result, resultLines } from './outcome.ts';
+import type { RunAction } from './actions.ts';
+import { type ActionResult, resultLines } from './outcome.ts';
 
 export interface DebugRequest {
   readonly seq: number;
@@ -18,9 +18,9 @@ export interface DebugRequest {
   };
 }
 
-export interface StepperOptions {
+export interface RunDebugAdapterOptions {
   readonly source: { readonly name: string; readonly path: string };
-  readonly actions: readonly Action[];
+  readonly actions: readonly RunAction[];
   readonly l10n: Localizer;
   send(message: object): void;
   /** The user has stopped the session. */
@@ -33,63 +33,69 @@ interface Variable {
   readonly variablesReference: number;
 }
 
-type Place = Pick<Action, 'title' | 'line'>;
+type StopLocation = Pick<RunAction, 'title' | 'line'>;
 
 const threadId = 1;
 
-export class Stepper {
-  readonly #options: StepperOptions;
-  readonly #done: Variable[] = [];
+export class RunDebugAdapter {
+  readonly #options: RunDebugAdapterOptions;
+  readonly #results: Variable[] = [];
   /** By `variablesReference`, of which 0 is none. */
-  readonly #lists: (readonly Variable[])[] = [[]];
+  readonly #variableLists: (readonly Variable[])[] = [[]];
   #variables: ReadonlyMap<string, string> = new Map();
   #breakpoints: readonly (number | undefined)[] = [];
-  #place: Place = { title: '', line: 0 };
+  #location: StopLocation = { title: '', line: 0 };
   #mode: 'stepping' | 'running' | 'ended' = 'running';
   #sequence = 0;
-  #release = (): void => {};
+  #resume = (): void => {};
   /** Resolves when the editor has sent its breakpoints. */
-  readonly configured = this.#hold();
+  readonly configured = this.#waitForResume();
 
-  constructor(options: StepperOptions) {
+  constructor(options: RunDebugAdapterOptions) {
     this.#options = options;
   }
 
-  async before(action: Action, variables = this.#variables): Promise<void> {
+  async before(action: RunAction, variables = this.#variables): Promise<void> {
     this.#variables = variables;
     if (this.#breakpoints.includes(action.line)) await this.#stop(action, 'breakpoint');
     else if (this.#mode === 'stepping') await this.#stop(action, 'step');
   }
 
-  async after(result: Result): Promise<void> {
+  async after(result: ActionResult): Promise<void> {
     const { title, text, state, messages, kind } = result;
-    const children = messages.map(([place = '', ...fields]) =>
-      this.#variable(
-        place,
+    const children = messages.map(([position = '', ...fields]) =>
+      this.#createVariable(
+        position,
         '',
-        fields.map((field) => this.#field(field)),
+        fields.map((field) => this.#parseField(field)),
       ),
     );
-    this.#done.push(this.#variable(title, text.split('\n')[0] ?? '', children));
-    this.#event('output', { category: 'stdout', output: `${resultLines(result).join('\n')}\n` });
+    this.#results.push(this.#createVariable(title, text.split('\n')[0] ?? '', children));
+    this.#sendEvent('output', { category: 'stdout', output: `${resultLines(result).join('\n')}\n` });
     if (kind !== 'problem' && (state === 'failed' || state === 'errored'))
       await this.#stop(result, 'exception', text);
   }
 
   end(): void {
-    if (this.#mode !== 'ended') this.#event('terminated');
+    if (this.#mode !== 'ended') this.#sendEvent('terminated');
     this.#mode = 'ended';
-    this.#release();
+    this.#resume();
   }
 
   handle(request: DebugRequest): void {
     const { seq, command } = request;
-    this.#send({ type: 'response', request_seq: seq, command, success: true, body: this.#answer(request) });
-    if (command === 'initialize') this.#event('initialized');
-    else if (this.#mode !== 'ended') this.#steer(command);
+    this.#send({
+      type: 'response',
+      request_seq: seq,
+      command,
+      success: true,
+      body: this.#createResponseBody(request),
+    });
+    if (command === 'initialize') this.#sendEvent('initialized');
+    else if (this.#mode !== 'ended') this.#handleControlCommand(command);
   }
 
-  #steer(command: string): void {
+  #handleControlCommand(command: string): void {
     switch (command) {
       case 'pause':
         this.#mode = 'stepping';
@@ -113,37 +119,39 @@ export class Stepper {
       default:
         return;
     }
-    this.#release();
+    this.#resume();
   }
 
-  #answer({ command, arguments: given = {} }: DebugRequest): object {
+  #createResponseBody({ command, arguments: args = {} }: DebugRequest): object {
     const { source, l10n } = this.#options;
     switch (command) {
       case 'initialize':
         return { supportsConfigurationDoneRequest: true };
       case 'setBreakpoints':
-        return { breakpoints: this.#setBreakpoints(given) };
+        return { breakpoints: this.#setBreakpoints(args) };
       case 'threads':
         return { threads: [{ id: threadId, name: source.name }] };
       case 'stackTrace':
         return {
           totalFrames: 1,
-          stackFrames: [{ id: 1, name: this.#place.title, source, line: this.#place.line + 1, column: 1 }],
+          stackFrames: [
+            { id: 1, name: this.#location.title, source, line: this.#location.line + 1, column: 1 },
+          ],
         };
       case 'scopes': {
-        const variables = [...this.#variables].map(([name, value]) => this.#variable(name, value));
+        const variables = [...this.#variables].map(([name, value]) => this.#createVariable(name, value));
         const scopes = [
-          this.#variable(l10n.t('Published and read'), '', this.#done),
-          this.#variable(l10n.t('Variables'), '', variables),
+          this.#createVariable(l10n.t('Published and read'), '', this.#results),
+          this.#createVariable(l10n.t('Variables'), '', variables),
         ];
         return { scopes: scopes.filter(({ variablesReference }) => variablesReference > 0) };
       }
       case 'variables':
-        return { variables: this.#lists[given.variablesReference ?? 0] ?? [] };
+        return { variables: this.#variableLists[args.variablesReference ?? 0] ?? [] };
       case 'evaluate': {
-        const name = given.expression ?? '';
+        const name = args.expression ?? '';
         // Copy Value asks for the value itself.
-        const isCopy = given.context === 'variables' || given.context === 'clipboard';
+        const isCopy = args.context === 'variables' || args.context === 'clipboard';
         const result = isCopy ? name : (this.#variables.get(name) ?? l10n.t('not a variable of this block'));
         return { result, variablesReference: 0 };
       }
@@ -164,30 +172,34 @@ export class Stepper {
     );
   }
 
-  async #stop(place: Place, reason: string, text?: string): Promise<void> {
+  async #stop(location: StopLocation, reason: string, text?: string): Promise<void> {
     if (this.#mode === 'ended') return;
-    this.#place = place;
-    const held = this.#hold();
-    this.#event('stopped', { reason, threadId, text, allThreadsStopped: true });
-    await held;
+    this.#location = location;
+    const resumed = this.#waitForResume();
+    this.#sendEvent('stopped', { reason, threadId, text, allThreadsStopped: true });
+    await resumed;
   }
 
-  #hold(): Promise<void> {
+  #waitForResume(): Promise<void> {
     return new Promise((resolve) => {
-      this.#release = resolve;
+      this.#resume = resolve;
     });
   }
 
-  #field(line: string): Variable {
+  #parseField(line: string): Variable {
     const colon = line.indexOf(': ');
-    return this.#variable(line.slice(0, colon), line.slice(colon + 2));
+    return this.#createVariable(line.slice(0, colon), line.slice(colon + 2));
   }
 
-  #variable(name: string, value: string, children: readonly Variable[] = []): Variable {
-    return { name, value, variablesReference: children.length === 0 ? 0 : this.#lists.push(children) - 1 };
+  #createVariable(name: string, value: string, children: readonly Variable[] = []): Variable {
+    return {
+      name,
+      value,
+      variablesReference: children.length === 0 ? 0 : this.#variableLists.push(children) - 1,
+    };
   }
 
-  #event(event: string, body: object = {}): void {
+  #sendEvent(event: string, body: object = {}): void {
     this.#send({ type: 'event', event, body });
   }
 

@@ -6,11 +6,11 @@ import type { Faker } from '@faker-js/faker';
 import type { TemplateFunctions } from '../kafkaFile/template.ts';
 
 /** The modules of faker and their methods; calling one that is not listed throws. */
-export function templateFunctions(faker: Faker): TemplateFunctions {
+export function createTemplateFunctions(faker: Faker): TemplateFunctions {
   const modules = new Map<string, ReadonlySet<string>>();
   for (const [name, module] of Object.entries(faker)) {
-    const methods = methodsOf(module);
-    if (methods.size > 0 && !internal.has(name)) {
+    const methods = listMethods(module);
+    if (methods.size > 0 && !internalModules.has(name)) {
       modules.set(name, methods);
     }
   }
@@ -32,9 +32,9 @@ export function templateFunctions(faker: Faker): TemplateFunctions {
 }
 
 /** Not modules of random data: settings of the generator itself, and its definitions. */
-const internal = new Set(['definitions', 'fakerCore', 'rawDefinitions']);
+const internalModules = new Set(['definitions', 'fakerCore', 'rawDefinitions']);
 
-function methodsOf(module: unknown): ReadonlySet<string> {
+function listMethods(module: unknown): ReadonlySet<string> {
   const methods = new Set<string>();
   let owner: unknown = module;
   while (typeof owner === 'object' && owner !== null && owner !== Object.prototype) {

@@ -1,8 +1,8 @@
 /** Loads faker once, when a file first needs it: half a megabyte that most sessions never do. */
 import type { TemplateFunctions } from '../kafkaFile/template.ts';
-import { templateFunctions } from './templateFunctions.ts';
+import { createTemplateFunctions } from './templateFunctions.ts';
 
-export class Templates {
+export class TemplateFunctionLoader {
   #functions: TemplateFunctions | undefined;
   #loading: Promise<TemplateFunctions> | undefined;
 
@@ -18,7 +18,7 @@ export class Templates {
 
   async #load(): Promise<TemplateFunctions> {
     const { faker } = await import('@faker-js/faker/locale/en');
-    this.#functions = templateFunctions(faker);
+    this.#functions = createTemplateFunctions(faker);
     return this.#functions;
   }
 }

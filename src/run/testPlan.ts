@@ -34,7 +34,7 @@ export function planFile<Item extends TestNode<Item>>(
   file: Item,
   request: TestRequest<Item>,
 ): FilePlan<Item> {
-  const lastLine = lastLineOf(file, request);
+  const lastLine = lastRequestedLine(file, request);
   const children = [...file.children].map(([, child]) => child);
   const tests = (children.length === 0 ? [file] : children).filter(
     (test) => (test.range?.start.line ?? 0) <= lastLine && !isExcluded(test, request),
@@ -42,7 +42,7 @@ export function planFile<Item extends TestNode<Item>>(
   return { lastLine, tests };
 }
 
-function lastLineOf<Item extends TestNode<Item>>(file: Item, request: TestRequest<Item>): number {
+function lastRequestedLine<Item extends TestNode<Item>>(file: Item, request: TestRequest<Item>): number {
   const { include } = request;
   if (include === undefined || include.includes(file)) return Number.POSITIVE_INFINITY;
   const lines = include

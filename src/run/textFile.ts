@@ -4,7 +4,7 @@ import { decodeText } from '../base/decodeText.ts';
 import type { Localizer } from '../base/localizer.ts';
 import { isInside } from '../client/schemas/schemaFile.ts';
 
-const mostMegabytes = 20;
+const maxMegabytes = 20;
 
 /** @param root no file outside it is read, not through a link either */
 export async function readTextFile(
@@ -21,13 +21,13 @@ export async function readTextFile(
         ),
       };
     }
-    const found = await stat(path);
-    if (found.size > mostMegabytes * 2 ** 20) {
+    const stats = await stat(path);
+    if (stats.size > maxMegabytes * 2 ** 20) {
       return {
-        failure: l10n.t('{0} is larger than {1} MB. Split it into several files.', path, mostMegabytes),
+        failure: l10n.t('{0} is larger than {1} MB. Split it into several files.', path, maxMegabytes),
       };
     }
-    const decoded = found.isFile() ? decodeText(await readFile(path)) : undefined;
+    const decoded = stats.isFile() ? decodeText(await readFile(path)) : undefined;
     return decoded ?? { failure: l10n.t('{0} is not a text file. Save it as text in UTF-8.', path) };
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;

@@ -10,7 +10,7 @@ export interface VariableSources
 }
 
 /** One for each run of a file. */
-export function newVariables(sources: VariableSources = {}): RunVariables {
+export function createRunVariables(sources: VariableSources = {}): RunVariables {
   const { environment, processEnvironment, storedSecrets, overrides = new Map<string, string>() } = sources;
   const secrets = storedSecrets ?? new Map(Object.entries(processEnvironment ?? {}));
   return {
@@ -21,11 +21,11 @@ export function newVariables(sources: VariableSources = {}): RunVariables {
     results: sources.results ?? new Map(),
     generated: new Map(),
     functions: sources.functions,
-    seed: newSeed(),
+    seed: randomSeed(),
     now: Date.now(),
   };
 }
 
-export function newSeed(): number {
+export function randomSeed(): number {
   return Math.floor(Math.random() * 2 ** 31);
 }

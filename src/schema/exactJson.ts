@@ -6,23 +6,23 @@
 import { limits, type SchemaProblem } from './schema.ts';
 
 /** Where a value stands in its text. Of values that were made, not read, both are 0. */
-export interface JsonPlace {
+export interface JsonRange {
   readonly start: number;
   readonly end: number;
 }
 
 export type JsonNode = JsonNull | JsonBoolean | JsonNumber | JsonString | JsonArray | JsonObject;
 
-export interface JsonNull extends JsonPlace {
+export interface JsonNull extends JsonRange {
   readonly type: 'null';
 }
 
-export interface JsonBoolean extends JsonPlace {
+export interface JsonBoolean extends JsonRange {
   readonly type: 'boolean';
   readonly value: boolean;
 }
 
-export interface JsonNumber extends JsonPlace {
+export interface JsonNumber extends JsonRange {
   readonly type: 'number';
   /** A bigint where it is whole and beyond 2^53; else the nearest double. */
   readonly value: number | bigint;
@@ -30,17 +30,17 @@ export interface JsonNumber extends JsonPlace {
   readonly text: string;
 }
 
-export interface JsonString extends JsonPlace {
+export interface JsonString extends JsonRange {
   readonly type: 'string';
   readonly value: string;
 }
 
-export interface JsonArray extends JsonPlace {
+export interface JsonArray extends JsonRange {
   readonly type: 'array';
   readonly items: readonly JsonNode[];
 }
 
-export interface JsonObject extends JsonPlace {
+export interface JsonObject extends JsonRange {
   readonly type: 'object';
   /** In the order of the text; a name may be there twice. */
   readonly members: readonly JsonMember[];
@@ -68,9 +68,9 @@ export type ParsedJson =
 /** Reads one value; a text that is no JSON gives the first problem. */
 export function parseJson(text: string): ParsedJson {
   try {
-    return { node: new Parser(text).parse() };
+    return { node: new JsonParser(text).parse() };
   } catch (error) {
-    if (error instanceof JsonFault) return { problem: error.problem };
+    if (error instanceof JsonSyntaxError) return { problem: error.problem };
     throw error;
   }
 }
@@ -83,14 +83,14 @@ export function printJson(node: JsonNode, layout: 'line' | 'lines' = 'line'): st
 }
 
 /** For `printJson`. Numbers that JSON does not have become text: "NaN", "Infinity". */
-export function nodeOf(value: JsonValue): JsonNode {
+export function toJsonNode(value: JsonValue): JsonNode {
   if (value === null) return { type: 'null', start: 0, end: 0 };
   if (typeof value === 'boolean') return { type: 'boolean', value, start: 0, end: 0 };
   if (typeof value === 'string') return stringNode(value);
   if (typeof value === 'number' || typeof value === 'bigint') return numberNode(value);
-  if (isArray(value)) return arrayNode(value.map(nodeOf));
+  if (isArray(value)) return arrayNode(value.map(toJsonNode));
   return objectNode(
-    Object.entries(value).map(([name, of]) => ({ name: stringNode(name), value: nodeOf(of) })),
+    Object.entries(value).map(([name, member]) => ({ name: stringNode(name), value: toJsonNode(member) })),
   );
 }
 
@@ -109,32 +109,32 @@ export function stringNode(value: string): JsonString {
 export function numberNode(value: number | bigint): JsonNumber | JsonString {
   if (typeof value === 'number' && !Number.isFinite(value)) return stringNode(String(value));
   const text = Object.is(value, -0) ? '-0.0' : String(value);
-  return { type: 'number', value: numberOf(text, Number(value)), text, start: 0, end: 0 };
+  return { type: 'number', value: exactNumber(text, Number(value)), text, start: 0, end: 0 };
 }
 
 /** Plain values; of a name that is there twice the last one counts, as in `JSON.parse`. */
-export function plainValue(node: JsonNode): JsonValue {
+export function toPlainValue(node: JsonNode): JsonValue {
   switch (node.type) {
     case 'null':
       return null;
     case 'array':
-      return node.items.map(plainValue);
+      return node.items.map(toPlainValue);
     case 'object':
-      return Object.fromEntries(node.members.map(({ name, value }) => [name.value, plainValue(value)]));
+      return Object.fromEntries(node.members.map(({ name, value }) => [name.value, toPlainValue(value)]));
     default:
       return node.value;
   }
 }
 
 /** The value of a name in an object; undefined in all else. */
-export function memberOf(node: JsonNode, name: string): JsonNode | undefined {
+export function getMember(node: JsonNode, name: string): JsonNode | undefined {
   if (node.type !== 'object') return undefined;
   return node.members.findLast((member) => member.name.value === name)?.value;
 }
 
-/** @param near the nearest double */
-function numberOf(text: string, near: number): number | bigint {
-  return Number.isSafeInteger(near) || /[.eE]/.test(text) ? near : BigInt(text);
+/** @param approximation the nearest double */
+function exactNumber(text: string, approximation: number): number | bigint {
+  return Number.isSafeInteger(approximation) || /[.eE]/.test(text) ? approximation : BigInt(text);
 }
 
 /** `Array.isArray` does not know arrays that are readonly. */
@@ -158,36 +158,36 @@ function print(node: JsonNode, newLine: string | undefined, parts: string[]): vo
       parts.push(JSON.stringify(node.value));
       return;
     case 'array':
-      printAll('[]', node.items, newLine, parts, (item, inner) => print(item, inner, parts));
+      printItems('[]', node.items, newLine, parts, (item, inner) => print(item, inner, parts));
       return;
     case 'object':
-      printAll('{}', node.members, newLine, parts, ({ name, value }, inner) => {
+      printItems('{}', node.members, newLine, parts, ({ name, value }, inner) => {
         parts.push(JSON.stringify(name.value), inner === undefined ? ':' : ': ');
         print(value, inner, parts);
       });
   }
 }
 
-function printAll<T>(
+function printItems<T>(
   brackets: '[]' | '{}',
-  all: readonly T[],
+  items: readonly T[],
   newLine: string | undefined,
   parts: string[],
-  printOne: (one: T, newLine: string | undefined) => void,
+  printItem: (item: T, newLine: string | undefined) => void,
 ): void {
   const inner = newLine === undefined ? undefined : `${newLine}  `;
   parts.push(brackets.charAt(0));
-  all.forEach((one, index) => {
+  items.forEach((item, index) => {
     if (index > 0) parts.push(',');
     if (inner !== undefined) parts.push(inner);
-    printOne(one, inner);
+    printItem(item, inner);
   });
-  if (newLine !== undefined && all.length > 0) parts.push(newLine);
+  if (newLine !== undefined && items.length > 0) parts.push(newLine);
   parts.push(brackets.charAt(1));
 }
 
 /** Leaves the parser at the first problem. */
-class JsonFault extends Error {
+class JsonSyntaxError extends Error {
   readonly problem: SchemaProblem;
 
   constructor(problem: SchemaProblem) {
@@ -199,9 +199,9 @@ class JsonFault extends Error {
 /** To turn more digits into a bigint would take long. */
 const maxDigits = 1000;
 
-class Parser {
+class JsonParser {
   readonly #text: string;
-  #at = 0;
+  #position = 0;
   #nodes = 0;
 
   constructor(text: string) {
@@ -209,108 +209,108 @@ class Parser {
   }
 
   parse(): JsonNode {
-    const node = this.#value(0);
+    const node = this.#parseValue(0);
     this.#skipSpace();
-    if (this.#at < this.#text.length) this.#fail('the end of the text', this.#text.length);
+    if (this.#position < this.#text.length) this.#fail('the end of the text', this.#text.length);
     return node;
   }
 
-  #value(depth: number): JsonNode {
+  #parseValue(depth: number): JsonNode {
     this.#skipSpace();
     if (depth > limits.depth) this.#fail(`at most ${limits.depth} levels`);
     if (++this.#nodes > limits.nodes) this.#fail(`at most ${limits.nodes} values`);
-    const start = this.#at;
+    const start = this.#position;
     switch (this.#text[start]) {
       case '{':
-        return this.#object(depth);
+        return this.#parseObject(depth);
       case '[':
-        return this.#array(depth);
+        return this.#parseArray(depth);
       case '"':
-        return this.#string();
+        return this.#parseString();
       default:
-        return this.#word(start) ?? this.#number(start);
+        return this.#parseKeyword(start) ?? this.#parseNumber(start);
     }
   }
 
-  #object(depth: number): JsonObject {
-    const start = this.#at++;
+  #parseObject(depth: number): JsonObject {
+    const start = this.#position++;
     const members: JsonMember[] = [];
-    while (!this.#closes('}', members.length)) {
+    while (!this.#consumeCloseOrComma('}', members.length)) {
       this.#skipSpace();
-      if (this.#text[this.#at] !== '"') this.#fail('a name in double quotes');
-      const name = this.#string();
+      if (this.#text[this.#position] !== '"') this.#fail('a name in double quotes');
+      const name = this.#parseString();
       this.#skipSpace();
-      if (this.#text[this.#at] !== ':') this.#fail('a colon after the name');
-      this.#at++;
-      members.push({ name, value: this.#value(depth + 1) });
+      if (this.#text[this.#position] !== ':') this.#fail('a colon after the name');
+      this.#position++;
+      members.push({ name, value: this.#parseValue(depth + 1) });
     }
-    return { type: 'object', members, start, end: this.#at };
+    return { type: 'object', members, start, end: this.#position };
   }
 
-  #array(depth: number): JsonArray {
-    const start = this.#at++;
+  #parseArray(depth: number): JsonArray {
+    const start = this.#position++;
     const items: JsonNode[] = [];
-    while (!this.#closes(']', items.length)) items.push(this.#value(depth + 1));
-    return { type: 'array', items, start, end: this.#at };
+    while (!this.#consumeCloseOrComma(']', items.length)) items.push(this.#parseValue(depth + 1));
+    return { type: 'array', items, start, end: this.#position };
   }
 
   /** Goes past the bracket that closes, or past the comma before the next one. */
-  #closes(bracket: string, count: number): boolean {
+  #consumeCloseOrComma(bracket: string, count: number): boolean {
     this.#skipSpace();
-    const found = this.#text[this.#at];
-    if (found === bracket) {
-      this.#at++;
+    const character = this.#text[this.#position];
+    if (character === bracket) {
+      this.#position++;
       return true;
     }
     if (count === 0) return false;
-    if (found !== ',') this.#fail(`a comma or ${bracket}`);
-    this.#at++;
+    if (character !== ',') this.#fail(`a comma or ${bracket}`);
+    this.#position++;
     return false;
   }
 
-  #string(): JsonString {
-    const start = this.#at++;
-    let escapes = false;
+  #parseString(): JsonString {
+    const start = this.#position++;
+    let hasEscapes = false;
     for (;;) {
-      const code = this.#text.charCodeAt(this.#at);
+      const code = this.#text.charCodeAt(this.#position);
       if (code === 0x22) break;
       if (code === 0x5c) {
-        escapes = true;
-        this.#escape();
+        hasEscapes = true;
+        this.#skipEscape();
       } else if (code >= 0x20) {
-        this.#at++;
+        this.#position++;
       } else if (Number.isNaN(code) || code === 0x0a || code === 0x0d) {
-        this.#fail('a double quote that ends the text', this.#at, start);
+        this.#fail('a double quote that ends the text', this.#position, start);
       } else {
         this.#fail(`\\u${code.toString(16).padStart(4, '0')} for this character`);
       }
     }
-    const end = ++this.#at;
-    const value = escapes
+    const end = ++this.#position;
+    const value = hasEscapes
       ? (JSON.parse(this.#text.slice(start, end)) as string)
       : this.#text.slice(start + 1, end - 1);
     return { type: 'string', value, start, end };
   }
 
-  #escape(): void {
-    const length = escapePattern.exec(this.#text.slice(this.#at, this.#at + 6))?.[0].length;
+  #skipEscape(): void {
+    const length = escapePattern.exec(this.#text.slice(this.#position, this.#position + 6))?.[0].length;
     if (length === undefined) {
-      this.#fail('two backslashes for one, or an escape such as \\n or \\u00e9', this.#at + 2);
+      this.#fail('two backslashes for one, or an escape such as \\n or \\u00e9', this.#position + 2);
     }
-    this.#at += length;
+    this.#position += length;
   }
 
-  #word(start: number): JsonNull | JsonBoolean | undefined {
-    const word = wordPattern.exec(this.#text.slice(start, start + 6))?.[0];
+  #parseKeyword(start: number): JsonNull | JsonBoolean | undefined {
+    const word = keywordPattern.exec(this.#text.slice(start, start + 6))?.[0];
     if (word === undefined) return undefined;
     const end = start + word.length;
-    this.#at = end;
+    this.#position = end;
     return word === 'null'
       ? { type: 'null', start, end }
       : { type: 'boolean', value: word === 'true', start, end };
   }
 
-  #number(start: number): JsonNumber {
+  #parseNumber(start: number): JsonNumber {
     numberPattern.lastIndex = start;
     const text = numberPattern.exec(this.#text)?.[0];
     const end = start + (text?.length ?? 0);
@@ -321,32 +321,32 @@ class Parser {
       );
     }
     if (text.length > maxDigits) this.#fail(`a number of at most ${maxDigits} digits`, end);
-    this.#at = end;
-    return { type: 'number', value: numberOf(text, Number(text)), text, start, end };
+    this.#position = end;
+    return { type: 'number', value: exactNumber(text, Number(text)), text, start, end };
   }
 
   #skipSpace(): void {
     for (;;) {
-      const code = this.#text.charCodeAt(this.#at);
+      const code = this.#text.charCodeAt(this.#position);
       if (code !== 0x20 && code !== 0x0a && code !== 0x0d && code !== 0x09) return;
-      this.#at++;
+      this.#position++;
     }
   }
 
   #endOfWord(): number {
-    const word = /^[\w.+-]+/.exec(this.#text.slice(this.#at, this.#at + maxDigits))?.[0];
-    return this.#at + (word?.length ?? 1);
+    const word = /^[\w.+-]+/.exec(this.#text.slice(this.#position, this.#position + maxDigits))?.[0];
+    return this.#position + (word?.length ?? 1);
   }
 
   /** At the end of the text the problem stands on the last character, so that an editor can show it. */
-  #fail(expected: string, end = this.#at + 1, start = this.#at): never {
+  #fail(expected: string, end = this.#position + 1, start = this.#position): never {
     const { length } = this.#text;
     const from = Math.max(0, Math.min(start, length - 1));
     const to = Math.max(from, Math.min(end, length));
-    throw new JsonFault({ start: from, end: to, message: `Invalid JSON: expected ${expected}.` });
+    throw new JsonSyntaxError({ start: from, end: to, message: `Invalid JSON: expected ${expected}.` });
   }
 }
 
 const escapePattern = /^\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4})/;
-const wordPattern = /^(?:null|true|false)(?!\w)/;
+const keywordPattern = /^(?:null|true|false)(?!\w)/;
 const numberPattern = /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y;

@@ -2,7 +2,7 @@
  * What Avro and JSON Schema share because their schemas are JSON: the tree of a text, pointers into it, and
  * an order of names.
  */
-import { arrayNode, type JsonNode, memberOf, objectNode, parseJson, printJson } from './exactJson.ts';
+import { arrayNode, getMember, type JsonNode, objectNode, parseJson, printJson } from './exactJson.ts';
 import { SchemaError, type SchemaSource } from './schema.ts';
 
 /** @throws {SchemaError} when the text is no JSON */
@@ -21,7 +21,7 @@ export function textOf(node: JsonNode | undefined): string | undefined {
 }
 
 function childOf(node: JsonNode, step: string): JsonNode | undefined {
-  return node.type === 'array' ? node.items[Number(step)] : memberOf(node, step);
+  return node.type === 'array' ? node.items[Number(step)] : getMember(node, step);
 }
 
 /** The value at the end of a path, or the last one on it that is there. */

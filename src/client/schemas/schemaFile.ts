@@ -5,7 +5,7 @@
 import { readdir, readFile, realpath, stat } from 'node:fs/promises';
 import { basename, dirname, extname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { decodeText } from '../../base/decodeText.ts';
-import { memberOf, parseJson } from '../../schema/exactJson.ts';
+import { getMember, parseJson } from '../../schema/exactJson.ts';
 import { limits, SchemaError, type SchemaKind, type SchemaSource } from '../../schema/schema.ts';
 
 export interface SchemaFileOptions {
@@ -94,7 +94,7 @@ function kindOf({ path, text }: TextFile): SchemaKind {
 function avroNameOf(text: string): string | undefined {
   const { node } = parseJson(text);
   const [type, space, name] = ['type', 'namespace', 'name'].map((member) => {
-    const value = node && memberOf(node, member);
+    const value = node && getMember(node, member);
     return value?.type === 'string' ? value.value : undefined;
   });
   if (name === undefined || !/^(record|error|enum|fixed)$/.test(type ?? '')) return undefined;

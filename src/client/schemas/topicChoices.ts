@@ -7,7 +7,7 @@ import { readFile, stat } from 'node:fs/promises';
 import { join, relative, resolve, sep } from 'node:path';
 import { decodeText } from '../../base/decodeText.ts';
 import { lineNumberAt } from '../../base/lineIndex.ts';
-import { type JsonNode, memberOf, parseJson, plainValue } from '../../schema/exactJson.ts';
+import { getMember, type JsonNode, parseJson, toPlainValue } from '../../schema/exactJson.ts';
 import type { SchemaOrigin } from '../../schema/origin.ts';
 import type { Side } from '../../schema/wire.ts';
 
@@ -83,7 +83,7 @@ export function parseTopicChoices(text: string, root: string): TopicChoices {
   if (problem !== undefined) refuse(problem, problem.message);
   else if (node.type !== 'object') refuse(node, 'Expected an object with "topics".');
   const listed = (name: string): readonly JsonNode[] => {
-    const list = node && memberOf(node, name);
+    const list = node && getMember(node, name);
     if (list === undefined) return [];
     return list.type === 'array' ? list.items : refuse(list, `"${name}" must be a list.`);
   };
@@ -136,7 +136,7 @@ async function choicesIn(root: string): Promise<TopicChoices> {
 }
 
 function choicesOfEntry(entry: JsonNode, refuse: Refuse): readonly TopicChoice[] {
-  const topic = memberOf(entry, 'topic');
+  const topic = getMember(entry, 'topic');
   if (entry.type !== 'object' || topic?.type !== 'string') {
     return refuse(entry, 'Expected an object with a "topic".');
   }
@@ -175,7 +175,7 @@ function writtenChoice(node: JsonNode, refuse: Refuse): readonly WrittenChoice[]
     }
     if (!fits(value)) return refuse(value, `"${name.value}" must be ${expected}.`);
   }
-  return [plainValue(node) as WrittenChoice];
+  return [toPlainValue(node) as WrittenChoice];
 }
 
 /** By search: as a regular expression, many stars would take exponential time. */

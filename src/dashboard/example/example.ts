@@ -8,7 +8,7 @@ import type { ClusterService } from '../../client/clusterService.ts';
 import { PublishSchedule } from '../../client/produce/publishSchedule.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
 import { planProducerText } from '../../kafkaFile/producerText.ts';
-import type { Templates } from '../../run/templates.ts';
+import type { TemplateFunctionLoader } from '../../run/templates.ts';
 import { exampleGroup, type PracticePool } from '../groups/practicePool.ts';
 import type { WorkspaceState } from '../messages/savedFilters.ts';
 import { publish } from '../publish/publishing.ts';
@@ -36,7 +36,7 @@ export interface ExampleDependencies {
   readonly activities: Activities;
   /** Stores the ID of the example's topic, because the cluster's data may be persisted across sessions. */
   readonly workspaceState: WorkspaceState;
-  readonly templates: Pick<Templates, 'load'>;
+  readonly templates: Pick<TemplateFunctionLoader, 'load'>;
   every(intervalMs: number, tick: () => void): () => void;
   topicsChanged(): Promise<unknown>;
 }

@@ -2,7 +2,14 @@
  * Substitutes the values of a scope into templates. Values are plain data, so braces in them are never parsed
  * as templates.
  */
-import { type JsonNode, memberOf, nodeOf, parseJson, printJson, stringNode } from '../../schema/exactJson.ts';
+import {
+  getMember,
+  type JsonNode,
+  parseJson,
+  printJson,
+  stringNode,
+  toJsonNode,
+} from '../../schema/exactJson.ts';
 import { createProblem, type KafkaFileProblem, truncateText, type ValueOrProblem } from '../syntax.ts';
 import {
   parseTemplate,
@@ -234,7 +241,7 @@ function resolveBlockResult(result: BlockResult, reference: VariableReference): 
   if (text !== null && rest.length > 0)
     return selectPath(parseJson(text).node ?? stringNode(text), rest, reference);
   const headers = Object.fromEntries(result.headers.map(({ key, value }) => [key, value]));
-  return selectPath(nodeOf({ ...result, headers }), reference.path, reference);
+  return selectPath(toJsonNode({ ...result, headers }), reference.path, reference);
 }
 
 const maxListedFields = 12;
@@ -250,7 +257,7 @@ function selectPath(
 ): ValueOrProblem<string> {
   let node = root;
   for (const segment of path) {
-    const next = node.type === 'array' ? node.items[Number(segment)] : memberOf(node, segment);
+    const next = node.type === 'array' ? node.items[Number(segment)] : getMember(node, segment);
     if (next === undefined) {
       const names =
         node.type === 'object' ? node.members.slice(0, maxListedFields).map(({ name }) => name.value) : [];

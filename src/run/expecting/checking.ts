@@ -12,12 +12,12 @@ import {
 } from '../../kafkaFile/syntax.ts';
 import { scopeAt, type VariableScope } from '../../kafkaFile/variables/scope.ts';
 import { substituteText } from '../../kafkaFile/variables/substitute.ts';
-import { type Outcome, RunError, recordLines } from '../outcome.ts';
+import { type ActionOutcome, RunError, recordLines } from '../outcome.ts';
 import type { RunContext } from '../runContext.ts';
-import { decodingFor } from './decoding.ts';
+import { createDecoder } from './decoding.ts';
 import { readConditions } from './expressions.ts';
-import { Tally } from './tally.ts';
-import { offsetsOf, retryRequest } from './topicEnds.ts';
+import { MatchCounter } from './tally.ts';
+import { fetchTopicOffsets, retryRequest } from './topicEnds.ts';
 import { TopicWatch } from './topicWatch.ts';
 
 type Offsets = readonly PartitionOffset[];
@@ -26,7 +26,7 @@ type Offsets = readonly PartitionOffset[];
  * Where the topics of the expectations end now; all topics, if a name depends on a block that has yet to run.
  * @throws {KafkaError}
  */
-export async function beginningOf(file: KafkaFile, context: RunContext): Promise<Offsets> {
+export async function captureStartOffsets(file: KafkaFile, context: RunContext): Promise<Offsets> {
   const names = file.blocks
     .filter(({ block }) => hasExpectation(block))
     .map((placed) =>
@@ -35,7 +35,7 @@ export async function beginningOf(file: KafkaFile, context: RunContext): Promise
         scopeAt(file, placed, context.variables),
       ),
     );
-  return await offsetsNow(
+  return await fetchCurrentOffsets(
     (topic) => names.some((name) => 'problem' in name || name.value === topic),
     'latest',
     context,
@@ -43,19 +43,19 @@ export async function beginningOf(file: KafkaFile, context: RunContext): Promise
 }
 
 /** @throws {RunError} when it cannot be told whether they are met */
-export async function checkBlock(
+export async function checkExpectation(
   block: ConsumerBlock,
   scope: VariableScope,
-  beginning: Offsets,
+  startOffsets: Offsets,
   context: RunContext,
-): Promise<Outcome> {
+): Promise<ActionOutcome> {
   const { service, signal, l10n } = context;
-  const sure = <T>(read: ValueOrProblem<T>): T => {
-    if ('value' in read) return read.value;
-    throw new RunError(l10n.t(read.problem.template, ...read.problem.values));
+  const unwrap = <T>(result: ValueOrProblem<T>): T => {
+    if ('value' in result) return result.value;
+    throw new RunError(l10n.t(result.problem.template, ...result.problem.values));
   };
   const planned = planConsumer(block, scope);
-  const plan = sure('plan' in planned ? { value: planned.plan } : { problem: planned.error });
+  const plan = unwrap('plan' in planned ? { value: planned.plan } : { problem: planned.error });
   const {
     topic: { text: topic },
     partitions,
@@ -63,15 +63,15 @@ export async function checkBlock(
   if (partitions?.length === 0)
     throw new RunError(l10n.t('The block does not select any partition. Check "partitions:".'));
   const expectation = readExpectation(block);
-  const group = expectation.group && sure(substituteText(expectation.group.text, scope));
-  const tally = new Tally(
-    expectation.expressions.flatMap((expression) => sure(readConditions(expression, scope))),
+  const group = expectation.group && unwrap(substituteText(expectation.group.text, scope));
+  const tally = new MatchCounter(
+    expectation.expressions.flatMap((expression) => unwrap(readConditions(expression, scope))),
     expectation,
   );
   try {
     const starts = [
-      ...(await startsOf(plan, beginning, context)),
-      ...(await committedBy(group, context)),
+      ...(await resolveStartOffsets(plan, startOffsets, context)),
+      ...(await fetchCommittedOffsets(group, context)),
     ].filter((start) => start.topic === topic && partitions?.includes(start.partition) !== false);
     const watch = new TopicWatch({
       service,
@@ -79,7 +79,7 @@ export async function checkBlock(
       partitions,
       starts,
       tally,
-      decode: decodingFor(plan, context),
+      decode: createDecoder(plan, context),
       signal,
       l10n,
     });
@@ -97,29 +97,29 @@ export async function checkBlock(
   };
 }
 
-async function startsOf(
+async function resolveStartOffsets(
   { topic, from }: ConsumerPlan,
-  beginning: Offsets,
+  startOffsets: Offsets,
   context: RunContext,
 ): Promise<Offsets> {
-  if (from === 'latest') return beginning;
-  const oldest = await offsetsNow((name) => name === topic.text, 'earliest', context);
+  if (from === 'latest') return startOffsets;
+  const oldest = await fetchCurrentOffsets((name) => name === topic.text, 'earliest', context);
   return from === 'earliest'
     ? oldest
     : oldest.map((start) => ({ ...start, offset: Math.max(start.offset, from) }));
 }
 
-function offsetsNow(
-  isWanted: (topic: string) => boolean,
-  place: 'earliest' | 'latest',
+function fetchCurrentOffsets(
+  includesTopic: (topic: string) => boolean,
+  position: 'earliest' | 'latest',
   { service, signal }: RunContext,
 ): Promise<Offsets> {
   return retryRequest(async () => {
     const { topics } = await service.metadata();
-    return await offsetsOf(
+    return await fetchTopicOffsets(
       service,
-      topics.filter(({ name }) => isWanted(name)),
-      place,
+      topics.filter(({ name }) => includesTopic(name)),
+      position,
     );
   }, signal);
 }
@@ -128,7 +128,7 @@ function offsetsNow(
  * The group is not joined: a member would see only its share of the partitions, and take that from the
  * service under test.
  */
-async function committedBy(
+async function fetchCommittedOffsets(
   group: string | undefined,
   { service, signal, l10n }: RunContext,
 ): Promise<Offsets> {

@@ -20,7 +20,7 @@ export function expressionProblems(file: KafkaFile): readonly KafkaFileProblem[]
       if (name.text !== 'expect' || value.text === '') return [];
       // A template can give any type, as `value` can.
       const compiled = compileExpression(value.text.replace(/\{\{.{1,500}?\}\}/g, 'value'));
-      return 'error' in compiled ? [shiftProblem(problemOf(compiled.error, value), start)] : [];
+      return 'error' in compiled ? [shiftProblem(toProblem(compiled.error, value), start)] : [];
     }),
   );
 }
@@ -29,16 +29,16 @@ export function readConditions(
   expression: TextSpan,
   scope: VariableScope,
 ): ValueOrProblem<readonly Condition[]> {
-  const filled = substituteText(expression.text, scope, 'expression');
-  if ('problem' in filled) return filled;
-  const compiled = compileConditions(filled.value);
+  const substituted = substituteText(expression.text, scope, 'expression');
+  if ('problem' in substituted) return substituted;
+  const compiled = compileConditions(substituted.value);
   if ('conditions' in compiled) return { value: compiled.conditions };
   const template =
     'With its variables, the condition is {0}, which is not valid. Put text variables in quotes.';
-  return { problem: createProblem('pragma', 'error', expression, template, filled.value) };
+  return { problem: createProblem('pragma', 'error', expression, template, substituted.value) };
 }
 
-function problemOf({ kind, detail }: FilterError, expression: TextSpan): KafkaFileProblem {
+function toProblem({ kind, detail }: FilterError, expression: TextSpan): KafkaFileProblem {
   const template =
     kind === 'result'
       ? 'The condition must be true or false, but its type is {0}.'

@@ -7,36 +7,36 @@ import type { Expectation } from '../../kafkaFile/expectation.ts';
 import { type Condition, fieldText } from '../../messages/conditions.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { longestJson } from '../../messages/recordFields.ts';
-import { keptMessages, recordLines, seconds } from '../outcome.ts';
+import { formatSeconds, maxReportedMessages, recordLines } from '../outcome.ts';
 
-type Wanted = Pick<Expectation, 'count' | 'withinMs'>;
+type ExpectedCount = Pick<Expectation, 'count' | 'withinMs'>;
 
-export class Tally {
+export class MatchCounter {
   readonly #conditions: readonly Condition[];
-  readonly #wanted: Wanted;
+  readonly #expected: ExpectedCount;
   readonly #matches: StoredRecord[] = [];
-  #read = 0;
-  #matched = 0;
+  #readCount = 0;
+  #matchCount = 0;
   #lastMatch: StoredRecord | undefined;
   #nearest: { readonly record: StoredRecord; readonly score: number } | undefined;
   /** The first message that may or may not match. */
-  #doubtful: StoredRecord | undefined;
+  #firstUndetermined: StoredRecord | undefined;
 
-  constructor(conditions: readonly Condition[], wanted: Wanted) {
+  constructor(conditions: readonly Condition[], expected: ExpectedCount) {
     this.#conditions = conditions;
-    this.#wanted = wanted;
+    this.#expected = expected;
   }
 
   add(record: StoredRecord): void {
-    this.#read += 1;
-    const results = this.#conditions.map((condition) => judge(condition, record));
+    this.#readCount += 1;
+    const results = this.#conditions.map((condition) => evaluate(condition, record));
     if (results.every((result) => result === true)) {
-      this.#matched += 1;
+      this.#matchCount += 1;
       this.#lastMatch = record;
-      if (this.#matches.length < keptMessages) this.#matches.push(record);
+      if (this.#matches.length < maxReportedMessages) this.#matches.push(record);
       return;
     }
-    if (!results.includes(false)) this.#doubtful ??= record;
+    if (!results.includes(false)) this.#firstUndetermined ??= record;
     // Among messages with as many true conditions, the first condition decides: it usually says which message
     // is meant.
     const score = results.filter((result) => result === true).length + (results[0] === true ? 0.5 : 0);
@@ -45,28 +45,35 @@ export class Tally {
 
   /** No further message can change the result. */
   get isDecided(): boolean {
-    return this.#matched > (this.#wanted.count ?? 0);
+    return this.#matchCount > (this.#expected.count ?? 0);
   }
 
   get isMet(): boolean {
-    const { count } = this.#wanted;
-    return count === undefined ? this.#matched > 0 : this.#matched === count && this.#doubtful === undefined;
+    const { count } = this.#expected;
+    return count === undefined
+      ? this.#matchCount > 0
+      : this.#matchCount === count && this.#firstUndetermined === undefined;
   }
 
   /** The first that match, else the nearest. */
   get messages(): readonly StoredRecord[] {
-    return this.#matched > 0 || this.isMet || this.#nearest === undefined
+    return this.#matchCount > 0 || this.isMet || this.#nearest === undefined
       ? this.#matches
       : [this.#nearest.record];
   }
 
   /** A sentence, and below it the message that explains a failure. */
   report(topic: string, l10n: Localizer): string {
-    const counts = l10n.t('Messages read from {0}: {1}, matching: {2}.', topic, this.#read, this.#matched);
+    const counts = l10n.t(
+      'Messages read from {0}: {1}, matching: {2}.',
+      topic,
+      this.#readCount,
+      this.#matchCount,
+    );
     if (this.isMet) return counts;
-    const { sentence, title, record } = this.#failure(l10n);
+    const { sentence, title, record } = this.#describeFailure(l10n);
     if (record === undefined) return `${sentence}\n${counts}`;
-    const reasons = this.#conditions.flatMap((condition) => whyNot(condition, record, l10n) ?? []);
+    const reasons = this.#conditions.flatMap((condition) => explainMismatch(condition, record, l10n) ?? []);
     return [
       sentence,
       counts,
@@ -75,27 +82,27 @@ export class Tally {
     ].join('\n');
   }
 
-  #failure(l10n: Localizer): { sentence: string; title: string; record: StoredRecord | undefined } {
-    const { count, withinMs } = this.#wanted;
+  #describeFailure(l10n: Localizer): { sentence: string; title: string; record: StoredRecord | undefined } {
+    const { count, withinMs } = this.#expected;
     const nearest = { title: l10n.t('Nearest message:'), record: this.#nearest?.record };
     if (count === undefined)
-      return { ...nearest, sentence: l10n.t('No message matched within {0}.', seconds(withinMs)) };
-    if (this.#matched < count) {
+      return { ...nearest, sentence: l10n.t('No message matched within {0}.', formatSeconds(withinMs)) };
+    if (this.#matchCount < count) {
       return {
         ...nearest,
         sentence: l10n.t(
           '{0} of {1} expected messages arrived within {2}.',
-          this.#matched,
+          this.#matchCount,
           count,
-          seconds(withinMs),
+          formatSeconds(withinMs),
         ),
       };
     }
     const title = l10n.t('Unexpected message:');
-    if (this.#matched === count) {
+    if (this.#matchCount === count) {
       return {
         title,
-        record: this.#doubtful,
+        record: this.#firstUndetermined,
         sentence: l10n.t('The count is unknown because a message could not be evaluated.'),
       };
     }
@@ -111,7 +118,7 @@ export class Tally {
  * True, false, or why it is neither. Bytes that were not decoded have no fields, so `!has(value.error)` must
  * not hold for them.
  */
-function judge({ test, fields }: Condition, record: StoredRecord): boolean | string {
+function evaluate({ test, fields }: Condition, record: StoredRecord): boolean | string {
   for (const side of ['key', 'value'] as const) {
     const reason = record.decoded?.[side]?.reason;
     if (reason !== undefined && fields.some((field) => field.startsWith(side))) return reason;
@@ -123,16 +130,16 @@ function judge({ test, fields }: Condition, record: StoredRecord): boolean | str
   return typeof result === 'boolean' ? result : result.reason;
 }
 
-function whyNot(condition: Condition, record: StoredRecord, l10n: Localizer): string | undefined {
-  const result = judge(condition, record);
+function explainMismatch(condition: Condition, record: StoredRecord, l10n: Localizer): string | undefined {
+  const result = evaluate(condition, record);
   if (result === true) return undefined;
   if (result !== false) return l10n.t('cannot be evaluated: {0} ({1})', condition.text, result);
-  const found = condition.fields.flatMap((field) => {
+  const actualValues = condition.fields.flatMap((field) => {
     const text = fieldText(field, record);
     return text === undefined ? [] : [l10n.t('{0} is {1}', field, text)];
   });
   return l10n.t(
     'false: {0}',
-    found.length === 0 ? condition.text : `${condition.text} (${found.join(', ')})`,
+    actualValues.length === 0 ? condition.text : `${condition.text} (${actualValues.join(', ')})`,
   );
 }

@@ -9,35 +9,36 @@ import { KafkaError, localError } from '../../client/errors.ts';
 import type { PartitionOffset, TopicInfo } from '../../client/model.ts';
 
 /** So long (ms) a cluster may take to elect leaders, and to deliver what it has. */
-export const usualPatienceMs = 15_000;
-export const lookEveryMs = 100;
+export const defaultTimeoutMs = 15_000;
+export const pollIntervalMs = 100;
 
 /** @throws {KafkaError} */
-export async function offsetsOf(
+export async function fetchTopicOffsets(
   service: ClusterService,
   topics: readonly TopicInfo[],
-  place: 'earliest' | 'latest',
+  position: 'earliest' | 'latest',
   isolation: Isolation = 'read_uncommitted',
 ): Promise<readonly PartitionOffset[]> {
   const partitions = topics.flatMap(({ name, partitions }) =>
     partitions.map(({ partition }) => ({ topic: name, partition })),
   );
-  const { items, failures } = await service.admin.offsetsForTimes(partitions, place, { isolation });
+  const { items, failures } = await service.admin.offsetsForTimes(partitions, position, { isolation });
   if (failures[0] !== undefined) throw failures[0].error;
-  const known = items.flatMap(({ topic, partition, offset }) =>
+  const offsets = items.flatMap(({ topic, partition, offset }) =>
     offset === undefined ? [] : [{ topic, partition, offset }],
   );
-  if (known.length < partitions.length) throw localError('NETWORK', 'A partition did not return its offset.');
-  return known;
+  if (offsets.length < partitions.length)
+    throw localError('NETWORK', 'A partition did not return its offset.');
+  return offsets;
 }
 
 /** Retries a request while it fails with a retriable Kafka error. */
 export async function retryRequest<T>(
   work: () => Promise<T>,
   signal: AbortSignal,
-  timeoutMs = usualPatienceMs,
+  timeoutMs = defaultTimeoutMs,
 ): Promise<T> {
-  return await retry(work, { timeoutMs, delayMs: lookEveryMs, signal, isRetriable });
+  return await retry(work, { timeoutMs, delayMs: pollIntervalMs, signal, isRetriable });
 }
 
 export function isRetriable(error: unknown): boolean {

@@ -11,54 +11,64 @@ import { KafkaError } from '../../client/errors.ts';
 import type { PartitionOffset, TopicInfo } from '../../client/model.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { RunError } from '../outcome.ts';
-import { missingPartitions } from '../preconditions.ts';
-import type { Tally } from './tally.ts';
-import { isRetriable, lookEveryMs, offsetsOf, retryRequest, usualPatienceMs } from './topicEnds.ts';
+import { checkPartitionsExist } from '../preconditions.ts';
+import type { MatchCounter } from './tally.ts';
+import {
+  defaultTimeoutMs,
+  fetchTopicOffsets,
+  isRetriable,
+  pollIntervalMs,
+  retryRequest,
+} from './topicEnds.ts';
 
-export interface WatchOptions {
+export interface TopicWatchOptions {
   readonly service: ClusterService;
   readonly topic: string;
   /** undefined = all, also those that are added meanwhile. */
   readonly partitions: readonly number[] | undefined;
   /** A partition that is not among them is new, and is read from offset 0. */
   readonly starts: readonly PartitionOffset[];
-  readonly tally: Pick<Tally, 'add' | 'isDecided'>;
+  readonly tally: Pick<MatchCounter, 'add' | 'isDecided'>;
   decode(records: readonly StoredRecord[]): Promise<readonly StoredRecord[]>;
   readonly signal: AbortSignal;
   readonly l10n: Localizer;
-  readonly patienceMs?: number;
+  readonly timeoutMs?: number;
 }
 
 export class TopicWatch {
-  readonly #options: WatchOptions;
+  readonly #options: TopicWatchOptions;
   /** The next offset of each partition. */
-  readonly #next: Map<number, number>;
+  readonly #nextOffsets: Map<number, number>;
   #topic: TopicInfo | undefined;
 
-  constructor(options: WatchOptions) {
+  constructor(options: TopicWatchOptions) {
     this.#options = options;
-    this.#next = new Map(options.starts.map(({ partition, offset }) => [partition, offset]));
+    this.#nextOffsets = new Map(options.starts.map(({ partition, offset }) => [partition, offset]));
   }
 
   /** Behind the last message that was counted. */
   get positions(): readonly PartitionOffset[] {
-    return [...this.#next].map(([partition, offset]) => ({ topic: this.#options.topic, partition, offset }));
+    return [...this.#nextOffsets].map(([partition, offset]) => ({
+      topic: this.#options.topic,
+      partition,
+      offset,
+    }));
   }
 
   /** Until the tally is decided, or has all that was written in that time. @throws {KafkaError | RunError} */
-  async watch(ms: number): Promise<void> {
-    const { tally, signal, patienceMs, l10n, topic } = this.#options;
-    const deadline = performance.now() + ms;
+  async watch(durationMs: number): Promise<void> {
+    const { tally, signal, timeoutMs, l10n, topic } = this.#options;
+    const deadline = performance.now() + durationMs;
     while (performance.now() < deadline) {
       await this.#catchUp('read_committed').catch((error: unknown) => {
         if (!isRetriable(error)) throw error;
       });
       if (tally.isDecided) return;
-      await sleep(lookEveryMs, undefined, { signal });
+      await sleep(pollIntervalMs, undefined, { signal });
     }
     // Behind an open transaction there may be committed messages: the last look waits for it.
     this.#topic = undefined;
-    if (await retryRequest(() => this.#catchUp('read_uncommitted'), signal, patienceMs)) return;
+    if (await retryRequest(() => this.#catchUp('read_uncommitted'), signal, timeoutMs)) return;
     throw new RunError(
       l10n.t('Topic "{0}" does not exist. Check its name, or create it before the run.', topic),
     );
@@ -69,28 +79,28 @@ export class TopicWatch {
     this.#topic ??= await this.#describe();
     if (this.#topic === undefined) return false;
     const { service, l10n } = this.#options;
-    const ends = await offsetsOf(service, [this.#topic], 'latest', isolation);
-    const cut = ends.find(({ partition, offset }) => offset < (this.#next.get(partition) ?? 0));
-    if (cut !== undefined && isolation === 'read_uncommitted') {
+    const ends = await fetchTopicOffsets(service, [this.#topic], 'latest', isolation);
+    const truncated = ends.find(({ partition, offset }) => offset < (this.#nextOffsets.get(partition) ?? 0));
+    if (truncated !== undefined && isolation === 'read_uncommitted') {
       throw new RunError(
         l10n.t(
           'Partition {0} of "{1}" ends before the offset to read from. Check "from:", and whether the topic was recreated.',
-          cut.partition,
-          cut.topic,
+          truncated.partition,
+          truncated.topic,
         ),
       );
     }
-    const ahead = ends.filter(({ partition, offset }) => offset > (this.#next.get(partition) ?? 0));
-    if (ahead.length > 0) await this.#readTo(ahead);
+    const unread = ends.filter(({ partition, offset }) => offset > (this.#nextOffsets.get(partition) ?? 0));
+    if (unread.length > 0) await this.#readTo(unread);
     return true;
   }
 
   async #describe(): Promise<TopicInfo | undefined> {
     const { service, topic: name, partitions, l10n } = this.#options;
-    const topic = (await service.metadata()).topics.find((one) => one.name === name);
+    const topic = (await service.metadata()).topics.find((candidate) => candidate.name === name);
     if (topic === undefined || topic.partitions.length === 0) return undefined;
     if (partitions === undefined) return topic;
-    const missing = missingPartitions(partitions, topic, l10n);
+    const missing = checkPartitionsExist(partitions, topic, l10n);
     if (missing !== undefined) throw new RunError(missing);
     return {
       ...topic,
@@ -99,13 +109,13 @@ export class TopicWatch {
   }
 
   async #readTo(ends: readonly PartitionOffset[]): Promise<void> {
-    const { service, tally, signal, l10n, topic, patienceMs = usualPatienceMs } = this.#options;
+    const { service, tally, signal, l10n, topic, timeoutMs = defaultTimeoutMs } = this.#options;
     const ranges = ends.map((end) => ({
       ...end,
-      offset: this.#next.get(end.partition) ?? 0,
+      offset: this.#nextOffsets.get(end.partition) ?? 0,
       until: end.offset,
     }));
-    const open = new Set(ends.map(({ partition }) => partition));
+    const pendingPartitions = new Set(ends.map(({ partition }) => partition));
     let failure: KafkaError | undefined;
     const stop = (): void => void reading.close();
     const reading = await service.read(
@@ -116,9 +126,9 @@ export class TopicWatch {
           timer.refresh();
           if (tally.isDecided) stop();
         },
-        onEnd: ({ partition }) => open.delete(partition),
+        onEnd: ({ partition }) => pendingPartitions.delete(partition),
         onError: (error) => {
-          if (error.retriable && !skipsMessages.includes(error.name)) return;
+          if (error.retriable && !dataLossErrors.includes(error.name)) return;
           failure ??= new KafkaError({
             code: error.code,
             name: error.name,
@@ -129,7 +139,7 @@ export class TopicWatch {
         },
       },
     );
-    const timer = setTimeout(stop, patienceMs);
+    const timer = setTimeout(stop, timeoutMs);
     signal.addEventListener('abort', stop);
     await reading.done;
     clearTimeout(timer);
@@ -137,16 +147,16 @@ export class TopicWatch {
     signal.throwIfAborted();
     if (tally.isDecided) return;
     if (failure !== undefined) throw failure;
-    if (open.size > 0) {
+    if (pendingPartitions.size > 0) {
       throw new RunError(
         l10n.t(
           'Partition {0} of "{1}" could not be read to its end. Check for stopped brokers and open transactions.',
-          [...open].join(', '),
+          [...pendingPartitions].join(', '),
           topic,
         ),
       );
     }
-    for (const { partition, offset } of ends) this.#next.set(partition, offset);
+    for (const { partition, offset } of ends) this.#nextOffsets.set(partition, offset);
   }
 
   async #count(records: readonly StoredRecord[]): Promise<void> {
@@ -154,10 +164,10 @@ export class TopicWatch {
     for (const record of await decode(records)) {
       if (tally.isDecided) return;
       tally.add(record);
-      this.#next.set(record.partition, record.offset + 1);
+      this.#nextOffsets.set(record.partition, record.offset + 1);
     }
   }
 }
 
 /** The client reads on after these, but not where it was. */
-const skipsMessages: readonly string[] = ['OFFSET_OUT_OF_RANGE', 'CORRUPT_MESSAGE'];
+const dataLossErrors: readonly string[] = ['OFFSET_OUT_OF_RANGE', 'CORRUPT_MESSAGE'];

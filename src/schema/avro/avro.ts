@@ -3,9 +3,9 @@
 import { parseJson, printJson } from '../exactJson.ts';
 import { type Encoded, type Schema, SchemaError, type SchemaReference } from '../schema.ts';
 import { decodeAvro } from './decode.ts';
-import { Encoder } from './encode.ts';
-import { exampleOfAvro } from './example.ts';
-import { fieldsAt } from './fields.ts';
+import { AvroEncoder } from './encode.ts';
+import { createAvroExample } from './example.ts';
+import { avroFieldsAt } from './fields.ts';
 import { parseAvroSchema } from './parseSchema.ts';
 
 /**
@@ -21,13 +21,13 @@ export function readAvro(text: string, references: readonly SchemaReference[]): 
       const { node, problem } = parseJson(json);
       if (problem !== undefined) return { problems: [problem] };
       try {
-        return new Encoder().encode(type, node);
+        return new AvroEncoder().encode(type, node);
       } catch (error) {
         if (!(error instanceof SchemaError)) throw error;
         return { problems: [{ start: node.start, end: node.end, message: `The value ${error.message}.` }] };
       }
     },
-    fieldsAt: (path) => fieldsAt(type, path),
-    example: () => printJson(exampleOfAvro(type), 'lines'),
+    fieldsAt: (path) => avroFieldsAt(type, path),
+    example: () => printJson(createAvroExample(type), 'lines'),
   };
 }

@@ -6,24 +6,24 @@ import { SchemaError } from '../schema.ts';
 
 export class AvroReader {
   readonly buffer: Buffer;
-  #at = 0;
+  #position = 0;
 
   constructor(bytes: Uint8Array) {
     this.buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length);
   }
 
   get remaining(): number {
-    return this.buffer.length - this.#at;
+    return this.buffer.length - this.#position;
   }
 
   /** Goes past some bytes. @returns where they begin */
   skip(length: number): number {
-    const start = this.#at;
+    const start = this.#position;
     if (length > this.remaining) {
       const missing = length - this.remaining;
       throw new SchemaError(`ends ${missing} ${missing === 1 ? 'byte' : 'bytes'} too early`);
     }
-    this.#at += length;
+    this.#position += length;
     return start;
   }
 
@@ -39,12 +39,12 @@ export class AvroReader {
       low += (byte & 0x7f) * weight;
       if (byte < 0x80) return low % 2 === 0 ? low / 2 : -(low + 1) / 2;
     }
-    let all = BigInt(low);
+    let zigzag = BigInt(low);
     for (let shift = 49n; shift < 70n; shift += 7n) {
       const byte = this.byte();
-      all |= BigInt(byte & 0x7f) << shift;
+      zigzag |= BigInt(byte & 0x7f) << shift;
       if (byte < 0x80) {
-        const value = BigInt.asIntN(64, (all >> 1n) ^ -(all & 1n));
+        const value = BigInt.asIntN(64, (zigzag >> 1n) ^ -(zigzag & 1n));
         return Number.isSafeInteger(Number(value)) ? Number(value) : value;
       }
     }
@@ -87,12 +87,12 @@ export class AvroWriter {
   }
 
   /** Forgets what was written behind this length. */
-  cut(length: number): void {
+  truncate(length: number): void {
     this.#length = length;
   }
 
   /** A copy that belongs to the caller. */
-  written(): Uint8Array {
+  toBytes(): Uint8Array {
     return new Uint8Array(this.#buffer.subarray(0, this.#length));
   }
 
@@ -108,8 +108,8 @@ export class AvroWriter {
       this.byte(rest);
       return;
     }
-    const whole = BigInt(value);
-    let rest = BigInt.asUintN(64, (whole << 1n) ^ (whole >> 63n));
+    const bigValue = BigInt(value);
+    let rest = BigInt.asUintN(64, (bigValue << 1n) ^ (bigValue >> 63n));
     for (; rest > 0x7fn; rest >>= 7n) this.byte(Number(rest & 0x7fn) | 0x80);
     this.byte(Number(rest));
   }
@@ -134,9 +134,9 @@ export class AvroWriter {
     this.#buffer.set(bytes, at);
   }
 
-  #grow(by: number): number {
+  #grow(length: number): number {
     const at = this.#length;
-    this.#length += by;
+    this.#length += length;
     if (this.#length > this.#buffer.length) {
       const larger = Buffer.allocUnsafe(Math.max(this.#length, 2 * this.#buffer.length));
       larger.set(this.#buffer);

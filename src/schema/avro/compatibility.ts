@@ -10,7 +10,7 @@ import {
   type AvroFixed,
   type AvroRecord,
   type AvroType,
-  nameOfType,
+  avroTypeName,
   withoutNamespace,
 } from './types.ts';
 
@@ -33,7 +33,7 @@ export function findAvroIncompatibilities(
   reader: AvroType,
   writer: AvroType,
 ): readonly AvroIncompatibility[] {
-  return new Comparison().compare(reader, writer, '');
+  return new CompatibilityChecker().compare(reader, writer, '');
 }
 
 /** What a reader takes for another type: an int is read as a long, for example. */
@@ -45,105 +45,109 @@ const promotions: Readonly<Partial<Record<AvroType['type'], readonly AvroType['t
   bytes: ['string'],
 };
 
-class Comparison {
+class CompatibilityChecker {
   /** By reader, then writer. A pair that is being compared counts as compatible: so circles end. */
-  readonly #known = new Map<AvroType, Map<AvroType, readonly AvroIncompatibility[]>>();
+  readonly #cache = new Map<AvroType, Map<AvroType, readonly AvroIncompatibility[]>>();
   #depth = 0;
 
-  compare(reader: AvroType, writer: AvroType, at: string): readonly AvroIncompatibility[] {
-    const ofReader = this.#known.get(reader) ?? new Map<AvroType, readonly AvroIncompatibility[]>();
-    this.#known.set(reader, ofReader);
-    const known = ofReader.get(writer);
-    if (known !== undefined) return known;
+  compare(reader: AvroType, writer: AvroType, path: string): readonly AvroIncompatibility[] {
+    const readerCache = this.#cache.get(reader) ?? new Map<AvroType, readonly AvroIncompatibility[]>();
+    this.#cache.set(reader, readerCache);
+    const cached = readerCache.get(writer);
+    if (cached !== undefined) return cached;
     if (++this.#depth > 3 * limits.depth)
       throw new SchemaError('Avro: the schemas have too many levels to compare.');
-    ofReader.set(writer, []);
-    const found = this.#differences(reader, writer, at);
-    ofReader.set(writer, found);
+    readerCache.set(writer, []);
+    const incompatibilities = this.#differences(reader, writer, path);
+    readerCache.set(writer, incompatibilities);
     this.#depth--;
-    return found;
+    return incompatibilities;
   }
 
-  #differences(reader: AvroType, writer: AvroType, at: string): readonly AvroIncompatibility[] {
+  #differences(reader: AvroType, writer: AvroType, path: string): readonly AvroIncompatibility[] {
     if (writer.type === 'union') {
       return writer.branches.flatMap((branch, index) =>
         reader.type === 'union'
-          ? this.#inUnion(reader.branches, branch, `${at}/${index}`)
-          : this.compare(reader, branch, `${at}/${index}`),
+          ? this.#compareWithUnion(reader.branches, branch, `${path}/${index}`)
+          : this.compare(reader, branch, `${path}/${index}`),
       );
     }
-    if (reader.type === 'union') return this.#inUnion(reader.branches, writer, at);
+    if (reader.type === 'union') return this.#compareWithUnion(reader.branches, writer, path);
     if (reader.type === 'array' && writer.type === 'array') {
-      return this.compare(reader.items, writer.items, `${at}/items`);
+      return this.compare(reader.items, writer.items, `${path}/items`);
     }
     if (reader.type === 'map' && writer.type === 'map') {
-      return this.compare(reader.values, writer.values, `${at}/values`);
+      return this.compare(reader.values, writer.values, `${path}/values`);
     }
     if (reader.type === 'record' && writer.type === 'record') {
-      const written = new Map(writer.fields.map((field) => [field.name, field.type]));
+      const writerFields = new Map(writer.fields.map((field) => [field.name, field.type]));
       const fields = reader.fields.flatMap((field, index) =>
-        this.#field(field, written, `${at}/fields/${index}`),
+        this.#compareField(field, writerFields, `${path}/fields/${index}`),
       );
-      return [...nameMismatch(reader, writer, at), ...fields];
+      return [...nameMismatch(reader, writer, path), ...fields];
     }
     if (reader.type === 'enum' && writer.type === 'enum') {
-      return [...nameMismatch(reader, writer, at), ...missingSymbols(reader, writer, at)];
+      return [...nameMismatch(reader, writer, path), ...missingSymbols(reader, writer, path)];
     }
     if (reader.type === 'fixed' && writer.type === 'fixed') {
-      return [...nameMismatch(reader, writer, at), ...sizeMismatch(reader, writer, at)];
+      return [...nameMismatch(reader, writer, path), ...sizeMismatch(reader, writer, path)];
     }
     if (reader.type === writer.type || promotions[writer.type]?.includes(reader.type)) return [];
-    const message = `${nameOfType(writer)} cannot be read as ${nameOfType(reader)}.`;
-    return [incompatibility('TYPE_MISMATCH', at, message)];
+    const message = `${avroTypeName(writer)} cannot be read as ${avroTypeName(reader)}.`;
+    return [incompatibility('TYPE_MISMATCH', path, message)];
   }
 
-  #inUnion(branches: readonly AvroType[], writer: AvroType, at: string): readonly AvroIncompatibility[] {
+  #compareWithUnion(
+    branches: readonly AvroType[],
+    writer: AvroType,
+    path: string,
+  ): readonly AvroIncompatibility[] {
     if (branches.some((branch) => this.compare(branch, writer, '').length === 0)) return [];
-    const message = `The union has no branch that can read ${nameOfType(writer)}.`;
-    return [incompatibility('MISSING_UNION_BRANCH', at, message)];
+    const message = `The union has no branch that can read ${avroTypeName(writer)}.`;
+    return [incompatibility('MISSING_UNION_BRANCH', path, message)];
   }
 
-  #field(
+  #compareField(
     field: AvroField,
-    written: ReadonlyMap<string, AvroType>,
-    at: string,
+    writerFields: ReadonlyMap<string, AvroType>,
+    path: string,
   ): readonly AvroIncompatibility[] {
     const type = [field.name, ...field.aliases]
-      .map((name) => written.get(name))
-      .find((known) => known !== undefined);
-    if (type !== undefined) return this.compare(field.type, type, `${at}/type`);
+      .map((name) => writerFields.get(name))
+      .find((candidate) => candidate !== undefined);
+    if (type !== undefined) return this.compare(field.type, type, `${path}/type`);
     if (field.default !== undefined) return [];
     const message = `The field "${field.name}" has no default, and the writer does not have it.`;
     // Apache Avro then looks at an enum's own default, and reports the type.
     if (field.type.type === 'enum' && field.type.default !== undefined) {
-      return [incompatibility('TYPE_MISMATCH', `${at}/type`, message)];
+      return [incompatibility('TYPE_MISMATCH', `${path}/type`, message)];
     }
-    return [incompatibility('READER_FIELD_MISSING_DEFAULT_VALUE', at, message)];
+    return [incompatibility('READER_FIELD_MISSING_DEFAULT_VALUE', path, message)];
   }
 }
 
-type Named = AvroRecord | AvroEnum | AvroFixed;
+type NamedType = AvroRecord | AvroEnum | AvroFixed;
 
 /** Namespaces may differ. */
-function nameMismatch(reader: Named, writer: Named, at: string): readonly AvroIncompatibility[] {
+function nameMismatch(reader: NamedType, writer: NamedType, path: string): readonly AvroIncompatibility[] {
   const isSame = withoutNamespace(reader.name) === withoutNamespace(writer.name);
   if (isSame || reader.aliases.includes(writer.name)) return [];
   const message = `${writer.name} was renamed to ${reader.name} without an alias.`;
-  return [incompatibility('NAME_MISMATCH', `${at}/name`, message)];
+  return [incompatibility('NAME_MISMATCH', `${path}/name`, message)];
 }
 
-function missingSymbols(reader: AvroEnum, writer: AvroEnum, at: string): readonly AvroIncompatibility[] {
-  const known = new Set(reader.symbols);
-  const missing = writer.symbols.filter((symbol) => !known.has(symbol));
-  if (missing.length === 0 || (reader.default !== undefined && known.has(reader.default))) return [];
+function missingSymbols(reader: AvroEnum, writer: AvroEnum, path: string): readonly AvroIncompatibility[] {
+  const readerSymbols = new Set(reader.symbols);
+  const missing = writer.symbols.filter((symbol) => !readerSymbols.has(symbol));
+  if (missing.length === 0 || (reader.default !== undefined && readerSymbols.has(reader.default))) return [];
   const message = `${reader.name} has no default and lacks the symbols ${missing.slice(0, 10).join(', ')}.`;
-  return [incompatibility('MISSING_ENUM_SYMBOLS', `${at}/symbols`, message)];
+  return [incompatibility('MISSING_ENUM_SYMBOLS', `${path}/symbols`, message)];
 }
 
-function sizeMismatch(reader: AvroFixed, writer: AvroFixed, at: string): readonly AvroIncompatibility[] {
+function sizeMismatch(reader: AvroFixed, writer: AvroFixed, path: string): readonly AvroIncompatibility[] {
   if (reader.size === writer.size) return [];
   const message = `${reader.name} has ${reader.size} bytes, but ${writer.size} were written.`;
-  return [incompatibility('FIXED_SIZE_MISMATCH', `${at}/size`, message)];
+  return [incompatibility('FIXED_SIZE_MISMATCH', `${path}/size`, message)];
 }
 
 function incompatibility(

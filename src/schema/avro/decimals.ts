@@ -4,7 +4,7 @@
 export const maxDigits = 1000;
 
 /** @returns undefined for more bytes than `maxDigits` can need */
-export function showDecimal(bytes: Buffer, scale: number): string | undefined {
+export function formatDecimal(bytes: Buffer, scale: number): string | undefined {
   if (bytes.length > maxDigits) return undefined;
   const value =
     bytes.length === 0 ? 0n : BigInt.asIntN(bytes.length * 8, BigInt(`0x${bytes.toString('hex')}`));
@@ -15,7 +15,7 @@ export function showDecimal(bytes: Buffer, scale: number): string | undefined {
 }
 
 /** The number without its point; undefined for what is no such number, or has too many digits. */
-export function readDecimal(text: string, precision: number, scale: number): bigint | undefined {
+export function parseDecimal(text: string, precision: number, scale: number): bigint | undefined {
   const [, sign, whole = '', fraction = ''] = /^(-?)(\d{1,1000})(?:\.(\d{1,1000}))?$/.exec(text) ?? [];
   if (sign === undefined || fraction.length > scale) return undefined;
   const digits = whole + fraction.padEnd(scale, '0');

@@ -6,26 +6,26 @@ import {
   arrayNode,
   type JsonMember,
   type JsonNode,
-  nodeOf,
   numberNode,
   objectNode,
   stringNode,
+  toJsonNode,
 } from '../exactJson.ts';
 import { limits, SchemaError } from '../schema.ts';
 import { AvroReader } from './bytes.ts';
-import { showDecimal } from './decimals.ts';
-import { Encoder } from './encode.ts';
-import { showTime } from './times.ts';
+import { formatDecimal } from './decimals.ts';
+import { AvroEncoder } from './encode.ts';
+import { formatTime } from './times.ts';
 import type { AvroFixed, AvroPrimitive, AvroRecord, AvroType, AvroUnion } from './types.ts';
 
 /** @throws {SchemaError} */
 export function decodeAvro(type: AvroType, bytes: Uint8Array): JsonNode {
-  return new Decoder(bytes).decode(type);
+  return new AvroDecoder(bytes).decode(type);
 }
 
-class Decoder {
+class AvroDecoder {
   readonly #reader: AvroReader;
-  readonly #encoder = new Encoder();
+  readonly #encoder = new AvroEncoder();
   /** Fields, keys and places in lists on the way to what is read. */
   readonly #path: (string | number)[] = [];
   #nodes = 0;
@@ -42,7 +42,7 @@ class Decoder {
       return node;
     } catch (error) {
       if (!(error instanceof SchemaError)) throw error;
-      throw new SchemaError(`Avro: ${this.#place()} ${error.message}.`);
+      throw new SchemaError(`Avro: ${this.#formatPath()} ${error.message}.`);
     }
   }
 
@@ -51,21 +51,21 @@ class Decoder {
     switch (type.type) {
       case 'array': {
         const items: JsonNode[] = [];
-        this.#blocks(() => items.push(this.#readAt(items.length, type.items)));
+        this.#readBlocks(() => items.push(this.#readAt(items.length, type.items)));
         return arrayNode(items);
       }
       case 'map': {
         const members: JsonMember[] = [];
-        this.#blocks(() => {
+        this.#readBlocks(() => {
           const key = this.#reader.text();
           members.push({ name: stringNode(key), value: this.#readAt(key, type.values) });
         });
         return objectNode(members);
       }
       case 'record':
-        return this.#record(type);
+        return this.#readRecord(type);
       case 'union':
-        return this.#union(type);
+        return this.#readUnion(type);
       case 'enum': {
         const index = this.#reader.int();
         const symbol = type.symbols[index];
@@ -78,24 +78,24 @@ class Decoder {
         return bytesNode(type, this.#reader.buffer.subarray(start, start + type.size));
       }
       default:
-        return this.#primitive(type);
+        return this.#readPrimitive(type);
     }
   }
 
-  #primitive(type: AvroPrimitive): JsonNode {
+  #readPrimitive(type: AvroPrimitive): JsonNode {
     const reader = this.#reader;
     switch (type.type) {
       case 'null':
-        return nodeOf(null);
+        return toJsonNode(null);
       case 'boolean': {
         const byte = reader.byte();
         if (byte > 1) throw new SchemaError(`has byte ${byte} where 0 or 1 stands for a boolean`);
-        return nodeOf(byte === 1);
+        return toJsonNode(byte === 1);
       }
       case 'int':
       case 'long': {
         const number = type.type === 'int' ? reader.int() : reader.long();
-        const time = type.logical && showTime(number, type.logical);
+        const time = type.logical && formatTime(number, type.logical);
         return time === undefined ? numberNode(number) : stringNode(time);
       }
       case 'float':
@@ -109,7 +109,7 @@ class Decoder {
     }
   }
 
-  #record(type: AvroRecord): JsonNode {
+  #readRecord(type: AvroRecord): JsonNode {
     return objectNode(
       type.fields.map((field) => ({
         name: stringNode(field.name),
@@ -118,25 +118,25 @@ class Decoder {
     );
   }
 
-  #union(type: AvroUnion): JsonNode {
+  #readUnion(type: AvroUnion): JsonNode {
     const index = this.#reader.int();
     const branch = type.branches[index];
     if (branch === undefined) {
       throw new SchemaError(`has branch ${index} of a union that has ${type.branches.length}`);
     }
-    return this.#encoder.inUnion(type, branch, this.#read(branch));
+    return this.#encoder.wrapUnionValue(type, branch, this.#read(branch));
   }
 
-  #readAt(step: string | number, type: AvroType): JsonNode {
+  #readAt(segment: string | number, type: AvroType): JsonNode {
     if (this.#path.length >= limits.depth) throw new SchemaError(`has more than ${limits.depth} levels`);
-    this.#path.push(step);
+    this.#path.push(segment);
     const node = this.#read(type);
     this.#path.pop();
     return node;
   }
 
   /** Lists and maps stand in blocks, each with its count; the last one has 0. */
-  #blocks(readOne: () => void): void {
+  #readBlocks(readItem: () => void): void {
     let total = 0;
     for (;;) {
       let count = Number(this.#reader.long());
@@ -148,15 +148,17 @@ class Decoder {
       }
       total += count;
       if (total > limits.items) throw new SchemaError(`has more than ${limits.items} items`);
-      for (; count > 0; count--) readOne();
+      for (; count > 0; count--) readItem();
     }
   }
 
   /** Such as `customer.tags[3]`. */
-  #place(): string {
-    const place = this.#path.map((step) => (typeof step === 'number' ? `[${step}]` : `.${step}`)).join('');
-    const shown = place.startsWith('.') ? place.slice(1) : place;
-    return shown === '' ? 'the value' : shown.slice(0, 200);
+  #formatPath(): string {
+    const path = this.#path
+      .map((segment) => (typeof segment === 'number' ? `[${segment}]` : `.${segment}`))
+      .join('');
+    const trimmed = path.startsWith('.') ? path.slice(1) : path;
+    return trimmed === '' ? 'the value' : trimmed.slice(0, 200);
   }
 }
 
@@ -166,7 +168,7 @@ function bytesNode(type: AvroPrimitive | AvroFixed, bytes: Buffer): JsonNode {
     return stringNode(bytes.toString('hex').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-'));
   }
   if (type.logical?.name !== 'decimal') return stringNode(bytes.toString('latin1'));
-  const decimal = showDecimal(bytes, type.logical.scale);
+  const decimal = formatDecimal(bytes, type.logical.scale);
   if (decimal === undefined)
     throw new SchemaError(`is a decimal of ${bytes.length} bytes, which is too long`);
   return stringNode(decimal);

@@ -6,25 +6,25 @@ import {
   type JsonMember,
   type JsonNode,
   type JsonObject,
-  type JsonPlace,
+  type JsonRange,
   objectNode,
   stringNode,
 } from '../exactJson.ts';
 import { type Encoded, limits, SchemaError, type SchemaProblem } from '../schema.ts';
 import { AvroWriter } from './bytes.ts';
-import { type AvroScalar, oneOf, realOf, writeScalar } from './scalars.ts';
+import { type AvroScalar, formatAlternatives, parseFloatNode, writeScalar } from './scalars.ts';
 import {
   type AvroField,
   type AvroMap,
   type AvroRecord,
   type AvroType,
   type AvroUnion,
-  nameOfType,
+  avroTypeName,
   withoutNamespace,
 } from './types.ts';
 
 /** One way to read a value of a union. */
-interface Choice {
+interface UnionCandidate {
   readonly branch: AvroType;
   /** The value, without the wrapper. */
   readonly node: JsonNode;
@@ -38,13 +38,13 @@ const maxDepth = 3 * limits.depth;
 const maxSteps = 5 * limits.nodes;
 
 /** The messages of what it throws go on after "The value". */
-export class Encoder {
+export class AvroEncoder {
   readonly #writer = new AvroWriter();
   #problems: SchemaProblem[] = [];
   /** What did not fit when it was tried: unions in unions would else be tried again and again. */
-  readonly #misfits = new Map<JsonNode, Map<AvroType, readonly SchemaProblem[]>>();
+  readonly #failedAttempts = new Map<JsonNode, Map<AvroType, readonly SchemaProblem[]>>();
   /** How many defaults stand around what is written. Their JSON knows no logical types and no wrappers. */
-  #defaults = 0;
+  #defaultDepth = 0;
   #steps = 0;
   #depth = 0;
 
@@ -52,7 +52,7 @@ export class Encoder {
   encode(type: AvroType, node: JsonNode): Encoded {
     this.#write(type, node);
     if (this.#problems.length > 0) return { problems: this.#problems.slice(0, maxProblems) };
-    return { bytes: this.#writer.written() };
+    return { bytes: this.#writer.toBytes() };
   }
 
   /**
@@ -60,11 +60,11 @@ export class Encoder {
    * @returns undefined when it does not fit
    */
   encodeDefault(type: AvroType, node: JsonNode): Uint8Array | undefined {
-    this.#defaults++;
+    this.#defaultDepth++;
     const fits = this.#tryToWrite(type, node);
-    this.#defaults--;
-    const bytes = fits ? this.#writer.written() : undefined;
-    this.#writer.cut(0);
+    this.#defaultDepth--;
+    const bytes = fits ? this.#writer.toBytes() : undefined;
+    this.#writer.truncate(0);
     return bytes;
   }
 
@@ -72,18 +72,18 @@ export class Encoder {
    * A decoded value as it stands in a union: in a wrapper only where it would else be taken for another
    * branch.
    */
-  inUnion(union: AvroUnion, branch: AvroType, node: JsonNode): JsonNode {
-    for (const choice of this.#choices(union, node)) {
-      if (choice.branch === branch && choice.node === node) return node;
-      const fits = this.#tryToWrite(choice.branch, choice.node);
-      this.#writer.cut(0);
+  wrapUnionValue(union: AvroUnion, branch: AvroType, node: JsonNode): JsonNode {
+    for (const candidate of this.#unionCandidates(union, node)) {
+      if (candidate.branch === branch && candidate.node === node) return node;
+      const fits = this.#tryToWrite(candidate.branch, candidate.node);
+      this.#writer.truncate(0);
       if (fits) break;
     }
-    return objectNode([{ name: stringNode(nameOfType(branch)), value: node }]);
+    return objectNode([{ name: stringNode(avroTypeName(branch)), value: node }]);
   }
 
   #write(type: AvroType, node: JsonNode): void {
-    this.#count(1);
+    this.#addSteps(1);
     if (++this.#depth > maxDepth) throw new SchemaError('has defaults that contain too many others');
     this.#writeParts(type, node);
     this.#depth--;
@@ -92,149 +92,153 @@ export class Encoder {
   #writeParts(type: AvroType, node: JsonNode): void {
     switch (type.type) {
       case 'array':
-        if (node.type !== 'array') this.#expected('a list', node);
-        else this.#block(node.items, (item) => this.#write(type.items, item));
+        if (node.type !== 'array') this.#reportExpected('a list', node);
+        else this.#writeBlock(node.items, (item) => this.#write(type.items, item));
         return;
       case 'map':
-        if (node.type !== 'object') this.#expected('an object', node);
-        else this.#block(node.members, (member) => this.#entry(type, member));
+        if (node.type !== 'object') this.#reportExpected('an object', node);
+        else this.#writeBlock(node.members, (member) => this.#writeMapEntry(type, member));
         return;
       case 'record':
-        if (node.type !== 'object') this.#expected(`an object with the fields of ${type.name}`, node);
-        else this.#record(type, node);
+        if (node.type !== 'object') this.#reportExpected(`an object with the fields of ${type.name}`, node);
+        else this.#writeRecord(type, node);
         return;
       case 'union':
-        this.#union(type, node);
+        this.#writeUnion(type, node);
         return;
       default:
-        this.#scalar(type, node);
+        this.#writeScalar(type, node);
     }
   }
 
-  #count(steps: number): void {
+  #addSteps(steps: number): void {
     this.#steps += steps;
     if (this.#steps > maxSteps) throw new SchemaError('has too many ways to fit its unions');
   }
 
-  #scalar(type: AvroScalar, node: JsonNode): void {
-    const expected = writeScalar(this.#writer, type, node, this.#defaults > 0);
-    if (expected !== undefined) this.#expected(expected, node);
+  #writeScalar(type: AvroScalar, node: JsonNode): void {
+    const expected = writeScalar(this.#writer, type, node, this.#defaultDepth > 0);
+    if (expected !== undefined) this.#reportExpected(expected, node);
   }
 
-  #entry(type: AvroMap, { name, value }: JsonMember): void {
-    this.#scalar({ type: 'string' }, name);
+  #writeMapEntry(type: AvroMap, { name, value }: JsonMember): void {
+    this.#writeScalar({ type: 'string' }, name);
     this.#write(type.values, value);
   }
 
-  #block<T>(all: readonly T[], writeOne: (one: T) => void): void {
-    if (all.length > 0) this.#writer.long(all.length);
-    for (const one of all) {
+  #writeBlock<T>(items: readonly T[], writeItem: (item: T) => void): void {
+    if (items.length > 0) this.#writer.long(items.length);
+    for (const item of items) {
       if (this.#problems.length > maxProblems) return;
-      writeOne(one);
+      writeItem(item);
     }
     this.#writer.byte(0);
   }
 
-  #record(type: AvroRecord, node: JsonObject): void {
-    const given = new Map(node.members.map((member) => [member.name.value, member.value]));
-    let known = 0;
+  #writeRecord(type: AvroRecord, node: JsonObject): void {
+    const values = new Map(node.members.map((member) => [member.name.value, member.value]));
+    let matchedCount = 0;
     for (const field of type.fields) {
-      const value = given.get(field.name);
+      const value = values.get(field.name);
       if (value === undefined) {
-        this.#missing(field, node);
+        this.#writeDefault(field, node);
       } else {
-        known++;
+        matchedCount++;
         this.#write(field.type, value);
       }
     }
-    if (known === node.members.length) return;
+    if (matchedCount === node.members.length) return;
     const names = new Set(type.fields.map((field) => field.name));
     for (const { name, value } of node.members) {
       if (!names.has(name.value)) {
-        this.#problem(
+        this.#report(
           name,
-          `${type.name} has no field ${JSON.stringify(name.value)}. Use ${oneOf([...names])}.`,
+          `${type.name} has no field ${JSON.stringify(name.value)}. Use ${formatAlternatives([...names])}.`,
         );
-      } else if (given.get(name.value) !== value) {
-        this.#problem(name, `The field ${JSON.stringify(name.value)} appears twice. Remove one.`);
+      } else if (values.get(name.value) !== value) {
+        this.#report(name, `The field ${JSON.stringify(name.value)} appears twice. Remove one.`);
       }
     }
   }
 
-  #missing(field: AvroField, { start }: JsonNode): void {
+  #writeDefault(field: AvroField, { start }: JsonNode): void {
     const brace = { start, end: start + 1 };
     if (field.default === undefined) {
-      this.#problem(brace, `The field "${field.name}" is missing, and it has no default.`);
+      this.#report(brace, `The field "${field.name}" is missing, and it has no default.`);
       return;
     }
-    this.#defaults++;
+    this.#defaultDepth++;
     const fits = this.#tryToWrite(field.type, field.default);
-    this.#defaults--;
-    if (!fits) this.#problem(brace, `The field "${field.name}" is missing, and its default does not fit.`);
+    this.#defaultDepth--;
+    if (!fits) this.#report(brace, `The field "${field.name}" is missing, and its default does not fit.`);
   }
 
-  #union(type: AvroUnion, node: JsonNode): void {
-    const choices = this.#choices(type, node);
-    const [first] = choices;
+  #writeUnion(type: AvroUnion, node: JsonNode): void {
+    const candidates = this.#unionCandidates(type, node);
+    const [first] = candidates;
     if (first === undefined) {
-      this.#expected(oneOf(type.branches.map(nameOfType)), node);
+      this.#reportExpected(formatAlternatives(type.branches.map(avroTypeName)), node);
       return;
     }
-    if (choices.length === 1) {
+    if (candidates.length === 1) {
       this.#writer.long(type.branches.indexOf(first.branch));
       this.#write(first.branch, first.node);
       return;
     }
-    for (const { branch, node: value } of choices) {
+    for (const { branch, node: value } of candidates) {
       const { length } = this.#writer;
       this.#writer.long(type.branches.indexOf(branch));
       if (this.#tryToWrite(branch, value)) return;
-      this.#writer.cut(length);
+      this.#writer.truncate(length);
     }
     // The branch with the fewest problems is most likely the one that was meant.
-    const misfits = choices.map((choice) => this.#misfits.get(choice.node)?.get(choice.branch) ?? []);
-    this.#problems.push(...misfits.reduce((best, next) => (next.length < best.length ? next : best)));
+    const failures = candidates.map(
+      (candidate) => this.#failedAttempts.get(candidate.node)?.get(candidate.branch) ?? [],
+    );
+    this.#problems.push(...failures.reduce((best, next) => (next.length < best.length ? next : best)));
   }
 
-  #choices(union: AvroUnion, node: JsonNode): readonly Choice[] {
-    this.#count(union.branches.length);
-    const plain = union.branches.filter((branch) => takes(branch, node)).map((branch) => ({ branch, node }));
-    const [member, other] = node.type === 'object' && this.#defaults === 0 ? node.members : [];
+  #unionCandidates(union: AvroUnion, node: JsonNode): readonly UnionCandidate[] {
+    this.#addSteps(union.branches.length);
+    const plain = union.branches
+      .filter((branch) => mayMatch(branch, node))
+      .map((branch) => ({ branch, node }));
+    const [member, other] = node.type === 'object' && this.#defaultDepth === 0 ? node.members : [];
     if (member === undefined || other !== undefined) return plain;
     const name = member.name.value;
     const wrapped =
-      union.branches.find((branch) => nameOfType(branch) === name) ??
+      union.branches.find((branch) => avroTypeName(branch) === name) ??
       union.branches.find((branch) => 'name' in branch && withoutNamespace(branch.name) === name);
     return wrapped === undefined ? plain : [{ branch: wrapped, node: member.value }, ...plain];
   }
 
   /** Writes a value that fits, and else nothing. */
   #tryToWrite(type: AvroType, node: JsonNode): boolean {
-    const known = this.#misfits.get(node);
-    if (known?.has(type)) return false;
+    const failures = this.#failedAttempts.get(node);
+    if (failures?.has(type)) return false;
     const { length } = this.#writer;
-    const before = this.#problems;
+    const outerProblems = this.#problems;
     this.#problems = [];
     this.#write(type, node);
-    const found = this.#problems;
-    this.#problems = before;
-    if (found.length === 0) return true;
-    this.#writer.cut(length);
-    this.#misfits.set(node, (known ?? new Map()).set(type, found));
+    const problems = this.#problems;
+    this.#problems = outerProblems;
+    if (problems.length === 0) return true;
+    this.#writer.truncate(length);
+    this.#failedAttempts.set(node, (failures ?? new Map()).set(type, problems));
     return false;
   }
 
-  #expected(what: string, node: JsonNode): void {
-    this.#problem(node, `Expected ${what}.`);
+  #reportExpected(expected: string, node: JsonNode): void {
+    this.#report(node, `Expected ${expected}.`);
   }
 
-  #problem({ start, end }: JsonPlace, message: string): void {
+  #report({ start, end }: JsonRange, message: string): void {
     this.#problems.push({ start, end, message });
   }
 }
 
 /** Whether a value may be of a type, by its looks alone. */
-function takes(type: AvroType, node: JsonNode): boolean {
+function mayMatch(type: AvroType, node: JsonNode): boolean {
   switch (type.type) {
     case 'null':
     case 'boolean':
@@ -245,7 +249,7 @@ function takes(type: AvroType, node: JsonNode): boolean {
       return node.type === 'number' || (node.type === 'string' && type.logical !== undefined);
     case 'float':
     case 'double':
-      return realOf(node) !== undefined;
+      return parseFloatNode(node) !== undefined;
     case 'bytes':
     case 'fixed':
       return node.type === 'string' || (node.type === 'number' && type.logical?.name === 'decimal');

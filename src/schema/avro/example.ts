@@ -2,17 +2,17 @@
  * The smallest value that is valid: defaults, the first branch that is not null, one item a list. Recursion
  * ends where it can.
  */
-import { arrayNode, type JsonNode, nodeOf, numberNode, objectNode, stringNode } from '../exactJson.ts';
+import { arrayNode, type JsonNode, numberNode, objectNode, stringNode, toJsonNode } from '../exactJson.ts';
 import { SchemaError } from '../schema.ts';
 import { decodeAvro } from './decode.ts';
-import { Encoder } from './encode.ts';
+import { AvroEncoder } from './encode.ts';
 import { sampleTime } from './times.ts';
 import type { AvroField, AvroPrimitive, AvroRecord, AvroType } from './types.ts';
 
 /** @throws {SchemaError} when no value is valid, or each is huge */
-export function exampleOfAvro(type: AvroType): JsonNode {
+export function createAvroExample(type: AvroType): JsonNode {
   try {
-    const example = new Examples().of(type);
+    const example = new ExampleBuilder().build(type);
     if (example === undefined) throw new SchemaError('would contain itself without end');
     return example;
   } catch (error) {
@@ -25,21 +25,21 @@ export function exampleOfAvro(type: AvroType): JsonNode {
 const maxNodes = 10_000;
 const maxRecords = 50;
 
-class Examples {
-  readonly #encoder = new Encoder();
-  readonly #inside = new Set<AvroRecord>();
+class ExampleBuilder {
+  readonly #encoder = new AvroEncoder();
+  readonly #enclosingRecords = new Set<AvroRecord>();
   #nodes = 0;
 
   /** @returns undefined where a record would contain itself without end */
-  of(type: AvroType): JsonNode | undefined {
+  build(type: AvroType): JsonNode | undefined {
     if (++this.#nodes > maxNodes) throw new SchemaError(`would have more than ${maxNodes} values`);
     switch (type.type) {
       case 'array': {
-        const item = this.of(type.items);
+        const item = this.build(type.items);
         return arrayNode(item === undefined ? [] : [item]);
       }
       case 'map': {
-        const value = this.of(type.values);
+        const value = this.build(type.values);
         return objectNode(value === undefined ? [] : [{ name: stringNode('key'), value }]);
       }
       case 'record':
@@ -49,8 +49,8 @@ class Examples {
           (a, b) => Number(a.type === 'null') - Number(b.type === 'null'),
         );
         for (const branch of nullsLast) {
-          const value = this.of(branch);
-          if (value !== undefined) return this.#encoder.inUnion(type, branch, value);
+          const value = this.build(branch);
+          if (value !== undefined) return this.#encoder.wrapUnionValue(type, branch, value);
         }
         return undefined;
       }
@@ -65,12 +65,12 @@ class Examples {
   }
 
   #record(type: AvroRecord): JsonNode | undefined {
-    if (this.#inside.has(type)) return undefined;
-    if (this.#inside.size > maxRecords)
+    if (this.#enclosingRecords.has(type)) return undefined;
+    if (this.#enclosingRecords.size > maxRecords)
       throw new SchemaError(`would have more than ${maxRecords} records inside each other`);
-    this.#inside.add(type);
-    const values = type.fields.map((field) => this.#defaultOf(field) ?? this.of(field.type));
-    this.#inside.delete(type);
+    this.#enclosingRecords.add(type);
+    const values = type.fields.map((field) => this.#defaultValue(field) ?? this.build(field.type));
+    this.#enclosingRecords.delete(type);
     const members = type.fields.flatMap(({ name }, index) => {
       const value = values[index];
       return value === undefined ? [] : [{ name: stringNode(name), value }];
@@ -79,7 +79,7 @@ class Examples {
   }
 
   /** As a value has it: a schema writes defaults of decimals and dates as bytes and numbers. */
-  #defaultOf(field: AvroField): JsonNode | undefined {
+  #defaultValue(field: AvroField): JsonNode | undefined {
     const bytes = field.default && this.#encoder.encodeDefault(field.type, field.default);
     return bytes && decodeAvro(field.type, bytes);
   }
@@ -91,9 +91,9 @@ function primitive(primitive: AvroPrimitive): JsonNode {
   if (time !== undefined) return stringNode(time);
   switch (type) {
     case 'null':
-      return nodeOf(null);
+      return toJsonNode(null);
     case 'boolean':
-      return nodeOf(false);
+      return toJsonNode(false);
     case 'string':
       return stringNode(logical?.name === 'uuid' ? '00000000-0000-0000-0000-000000000000' : '');
     case 'bytes':

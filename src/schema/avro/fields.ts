@@ -1,23 +1,28 @@
 /** The fields of an Avro schema at a path into its JSON. */
 import type { SchemaField } from '../schema.ts';
-import { type AvroType, nameOfType, withoutNamespace } from './types.ts';
+import { type AvroType, avroTypeName, withoutNamespace } from './types.ts';
 
-export function fieldsAt(root: AvroType, path: readonly string[]): readonly SchemaField[] {
+export function avroFieldsAt(root: AvroType, path: readonly string[]): readonly SchemaField[] {
   return path
-    .reduce((types, name) => [...new Set(types.flatMap((type) => below(type, name)))], alternatives(root))
+    .reduce(
+      (types, name) => [...new Set(types.flatMap((type) => childTypes(type, name)))],
+      alternatives(root),
+    )
     .flatMap((type) => (type.type === 'record' ? type.fields : []))
     .map(({ name, type }) => ({
       name,
-      type: typeText(type),
-      symbols: alternatives(type).flatMap((one) => (one.type === 'enum' ? one.symbols : [])),
+      type: formatType(type),
+      symbols: alternatives(type).flatMap((candidate) =>
+        candidate.type === 'enum' ? candidate.symbols : [],
+      ),
     }));
 }
 
 /** The name is that of a field, a key of a map, or a branch of a union. */
-function below(type: AvroType, name: string): readonly AvroType[] {
+function childTypes(type: AvroType, name: string): readonly AvroType[] {
   if (type.type === 'map') return alternatives(type.values);
   if (type.type !== 'record') return [];
-  const field = type.fields.find((one) => one.name === name);
+  const field = type.fields.find((candidate) => candidate.name === name);
   if (field !== undefined) return alternatives(field.type);
   return type.name === name ? [type] : [];
 }
@@ -27,8 +32,8 @@ function alternatives(type: AvroType): readonly AvroType[] {
   return type.type === 'array' ? alternatives(type.items) : [type];
 }
 
-function typeText(type: AvroType): string {
-  if (type.type === 'union') return type.branches.map(typeText).join(' | ');
-  if (type.type === 'array') return `array<${typeText(type.items)}>`;
-  return ('logical' in type && type.logical?.name) || withoutNamespace(nameOfType(type));
+function formatType(type: AvroType): string {
+  if (type.type === 'union') return type.branches.map(formatType).join(' | ');
+  if (type.type === 'array') return `array<${formatType(type.items)}>`;
+  return ('logical' in type && type.logical?.name) || withoutNamespace(avroTypeName(type));
 }

@@ -2,70 +2,79 @@
  * An Avro schema's JSON with every name in full. Clients write one schema in many ways, and these become
  * equal.
  */
-import { arrayNode, type JsonNode, type JsonObject, memberOf, objectNode, stringNode } from '../exactJson.ts';
+import {
+  arrayNode,
+  getMember,
+  type JsonNode,
+  type JsonObject,
+  objectNode,
+  stringNode,
+} from '../exactJson.ts';
 import { textOf } from '../jsonText.ts';
 import { fullName } from './parseSchema.ts';
 import { primitives } from './types.ts';
 
-export class FullNames {
+export class NameQualifier {
   readonly node: JsonNode;
   /** Types that the schema uses and does not define. */
-  readonly foreign: string[] = [];
+  readonly externalNames: string[] = [];
   readonly #defined = new Set<string>(primitives);
 
   constructor(schema: JsonNode) {
-    this.node = this.#type(schema, '');
+    this.node = this.#qualifyType(schema, '');
   }
 
-  #type(node: JsonNode, space: string): JsonNode {
-    if (node.type === 'string') return stringNode(this.#use(node.value, space));
-    if (node.type === 'array') return arrayNode(node.items.map((item) => this.#type(item, space)));
-    const type = memberOf(node, 'type');
+  #qualifyType(node: JsonNode, namespace: string): JsonNode {
+    if (node.type === 'string') return stringNode(this.#resolveName(node.value, namespace));
+    if (node.type === 'array') return arrayNode(node.items.map((item) => this.#qualifyType(item, namespace)));
+    const type = getMember(node, 'type');
     if (node.type !== 'object' || type === undefined) return node;
     switch (textOf(type)) {
       case 'array':
-        return this.#within(node, 'items', space);
+        return this.#qualifyMember(node, 'items', namespace);
       case 'map':
-        return this.#within(node, 'values', space);
+        return this.#qualifyMember(node, 'values', namespace);
       case 'record':
       case 'error':
       case 'enum':
       case 'fixed':
-        return this.#definition(node, space);
+        return this.#qualifyDefinition(node, namespace);
       default:
-        return node.members.length === 1 ? this.#type(type, space) : this.#within(node, 'type', space);
+        return node.members.length === 1
+          ? this.#qualifyType(type, namespace)
+          : this.#qualifyMember(node, 'type', namespace);
     }
   }
 
-  #use(name: string, space: string): string {
-    const full = fullName(name, space);
-    const known = [full, name].find((one) => this.#defined.has(one));
-    if (known === undefined) this.foreign.push(full);
+  #resolveName(name: string, namespace: string): string {
+    const full = fullName(name, namespace);
+    const known = [full, name].find((candidate) => this.#defined.has(candidate));
+    if (known === undefined) this.externalNames.push(full);
     return known ?? full;
   }
 
-  #definition(node: JsonObject, around: string): JsonNode {
+  #qualifyDefinition(node: JsonObject, enclosingNamespace: string): JsonNode {
     const name = fullName(
-      textOf(memberOf(node, 'name')) ?? '',
-      textOf(memberOf(node, 'namespace')) ?? around,
+      textOf(getMember(node, 'name')) ?? '',
+      textOf(getMember(node, 'namespace')) ?? enclosingNamespace,
     );
-    const space = name.slice(0, Math.max(0, name.lastIndexOf('.')));
+    const namespace = name.slice(0, Math.max(0, name.lastIndexOf('.')));
     this.#defined.add(name);
     const bare = objectNode(node.members.filter((member) => member.name.value !== 'namespace'));
-    const named = changed(bare, 'name', () => stringNode(name));
-    return changed(named, 'fields', (fields) =>
+    const named = mapMember(bare, 'name', () => stringNode(name));
+    return mapMember(named, 'fields', (fields) =>
       fields.type === 'array'
-        ? arrayNode(fields.items.map((field) => this.#within(field, 'type', space)))
+        ? arrayNode(fields.items.map((field) => this.#qualifyMember(field, 'type', namespace)))
         : fields,
     );
   }
 
-  #within(node: JsonNode, member: string, space: string): JsonNode {
-    return changed(node, member, (type) => this.#type(type, space));
+  #qualifyMember(node: JsonNode, member: string, namespace: string): JsonNode {
+    return mapMember(node, member, (type) => this.#qualifyType(type, namespace));
   }
 }
 
-function changed(node: JsonNode, member: string, change: (value: JsonNode) => JsonNode): JsonNode {
+function mapMember(node: JsonNode, member: string, change: (value: JsonNode) => JsonNode): JsonNode {
   if (node.type !== 'object') return node;
   return objectNode(
     node.members.map(({ name, value }) => ({ name, value: name.value === member ? change(value) : value })),

@@ -2,22 +2,22 @@
  * Which logical type a part of an Avro schema has. One that is unknown or does not fit its type is none, as
  * Avro has it.
  */
-import { type JsonNode, memberOf } from '../exactJson.ts';
+import { getMember, type JsonNode } from '../exactJson.ts';
 import { maxDigits } from './decimals.ts';
 import type { AvroType, LogicalType } from './types.ts';
 
 /** @param size of a `fixed` */
-export function logicalTypeOf(
+export function readLogicalType(
   node: JsonNode,
   type: AvroType['type'],
   size?: number,
 ): LogicalType | undefined {
-  const name = memberOf(node, 'logicalType');
+  const name = getMember(node, 'logicalType');
   if (name?.type !== 'string') return undefined;
-  if (!fitting.has(`${name.value} ${type}`)) return undefined;
+  if (!validCombinations.has(`${name.value} ${type}`)) return undefined;
   switch (name.value) {
     case 'decimal':
-      return decimalOf(node);
+      return readDecimalType(node);
     case 'uuid':
       return type === 'string' || size === 16 ? { name: 'uuid' } : undefined;
     case 'date':
@@ -30,7 +30,7 @@ export function logicalTypeOf(
   }
 }
 
-const fitting: ReadonlySet<string> = new Set([
+const validCombinations: ReadonlySet<string> = new Set([
   'decimal bytes',
   'decimal fixed',
   'uuid string',
@@ -46,13 +46,13 @@ const fitting: ReadonlySet<string> = new Set([
   'local-timestamp-nanos long',
 ]);
 
-function decimalOf(node: JsonNode): LogicalType | undefined {
-  const precision = countOf(memberOf(node, 'precision'));
-  const scale = memberOf(node, 'scale') === undefined ? 0 : countOf(memberOf(node, 'scale'));
+function readDecimalType(node: JsonNode): LogicalType | undefined {
+  const precision = readNonNegativeInteger(getMember(node, 'precision'));
+  const scale = getMember(node, 'scale') === undefined ? 0 : readNonNegativeInteger(getMember(node, 'scale'));
   if (precision === undefined || precision === 0 || precision > maxDigits) return undefined;
   return scale === undefined || scale > precision ? undefined : { name: 'decimal', precision, scale };
 }
 
-function countOf(node: JsonNode | undefined): number | undefined {
+function readNonNegativeInteger(node: JsonNode | undefined): number | undefined {
   return node?.type === 'number' && /^\d+$/.test(node.text) ? Number(node.value) : undefined;
 }

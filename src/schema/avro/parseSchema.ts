@@ -3,11 +3,11 @@
  * stand in registries. What others made wrong, and Avro ignores, is ignored here too: a logical type that
  * does not fit its type.
  */
-import { type JsonNode, type JsonString, memberOf, parseJson, printJson } from '../exactJson.ts';
+import { getMember, type JsonNode, type JsonString, parseJson, printJson } from '../exactJson.ts';
 import { textOf } from '../jsonText.ts';
 import { limits, SchemaError, type SchemaReference, type TextPlace } from '../schema.ts';
-import { logicalTypeOf } from './logicalTypes.ts';
-import { type AvroField, type AvroRecord, type AvroType, nameOfType, primitives } from './types.ts';
+import { readLogicalType } from './logicalTypes.ts';
+import { type AvroField, type AvroRecord, type AvroType, avroTypeName, primitives } from './types.ts';
 
 /**
  * @throws {SchemaError} when the text is no Avro schema, or uses a type that neither it nor a reference has
@@ -16,14 +16,14 @@ export function parseAvroSchema(text: string, references: readonly SchemaReferen
   return new SchemaParser(references).parse(text);
 }
 
-interface Scope {
+interface ParseScope {
   /** The namespace of names without one. */
-  readonly space: string;
+  readonly namespace: string;
   /** What this text has defined, by full names. */
   readonly defined: Map<string, JsonNode>;
 }
 
-interface Named {
+interface TypeNames {
   readonly name: string;
   readonly aliases: readonly string[];
 }
@@ -39,7 +39,7 @@ class SchemaParser {
   readonly #path: string[] = [];
   #depth = 0;
   /** While a reference is read: where the schema's own text uses it. */
-  #use: TextPlace | undefined;
+  #referenceSite: TextPlace | undefined;
 
   constructor(references: readonly SchemaReference[]) {
     this.#references = [...references];
@@ -48,155 +48,169 @@ class SchemaParser {
   parse(text: string): AvroType {
     const { node, problem } = parseJson(text);
     if (problem !== undefined) this.#fail(problem.message, problem);
-    return this.#type(node, { space: '', defined: new Map() });
+    return this.#parseType(node, { namespace: '', defined: new Map() });
   }
 
-  #type(node: JsonNode, scope: Scope): AvroType {
+  #parseType(node: JsonNode, scope: ParseScope): AvroType {
     if (++this.#depth > limits.depth) this.#fail(`more than ${limits.depth} nested types`, node);
-    const type = this.#anyType(node, scope);
+    const type = this.#parseTypeNode(node, scope);
     this.#depth--;
     return type;
   }
 
-  #anyType(node: JsonNode, scope: Scope): AvroType {
-    if (node.type === 'string') return this.#named(node, scope.space);
+  #parseTypeNode(node: JsonNode, scope: ParseScope): AvroType {
+    if (node.type === 'string') return this.#resolveName(node, scope.namespace);
     if (node.type === 'array')
-      return this.#union(
+      return this.#createUnion(
         node,
-        node.items.map((item) => this.#type(item, scope)),
+        node.items.map((item) => this.#parseType(item, scope)),
       );
     if (node.type !== 'object') this.#fail('expected a type: a name, a list or an object', node);
-    const type = memberOf(node, 'type');
+    const type = getMember(node, 'type');
     if (type === undefined) this.#fail('"type" is missing', node);
-    if (type.type !== 'string') return this.#type(type, scope);
+    if (type.type !== 'string') return this.#parseType(type, scope);
     switch (type.value) {
       case 'array':
-        return { type: 'array', items: this.#type(this.#member(node, 'items'), scope) };
+        return { type: 'array', items: this.#parseType(this.#requireMember(node, 'items'), scope) };
       case 'map':
-        return { type: 'map', values: this.#type(this.#member(node, 'values'), scope) };
+        return { type: 'map', values: this.#parseType(this.#requireMember(node, 'values'), scope) };
       case 'record':
       case 'error':
       case 'enum':
       case 'fixed':
-        return this.#definition(node, type.value, scope);
+        return this.#parseDefinition(node, type.value, scope);
       default: {
-        const found = this.#named(type, scope.space);
-        const logical = logicalTypeOf(node, found.type);
-        return logical === undefined || 'name' in found ? found : ({ ...found, logical } as AvroType);
+        const resolved = this.#resolveName(type, scope.namespace);
+        const logical = readLogicalType(node, resolved.type);
+        return logical === undefined || 'name' in resolved
+          ? resolved
+          : ({ ...resolved, logical } as AvroType);
       }
     }
   }
 
-  #union(node: JsonNode, branches: readonly AvroType[]): AvroType {
+  #createUnion(node: JsonNode, branches: readonly AvroType[]): AvroType {
     if (branches.some((branch) => branch.type === 'union'))
       this.#fail('a union directly contains another union', node);
     if (branches.length > maxBranches) this.#fail(`a union has more than ${maxBranches} branches`, node);
-    const names = branches.map(nameOfType);
-    const twice = names.find((name, index) => names.indexOf(name) !== index);
-    if (twice !== undefined) this.#fail(`a union contains ${twice} twice`, node);
+    const names = branches.map(avroTypeName);
+    const duplicate = names.find((name, index) => names.indexOf(name) !== index);
+    if (duplicate !== undefined) this.#fail(`a union contains ${duplicate} twice`, node);
     return { type: 'union', branches };
   }
 
-  #named(node: JsonString, space: string): AvroType {
+  #resolveName(node: JsonString, namespace: string): AvroType {
     const name = node.value;
     const primitive = primitives.find((known) => known === name);
     if (primitive !== undefined) return { type: primitive };
-    const full = fullName(name, space);
+    const full = fullName(name, namespace);
     for (;;) {
-      const found = this.#types.get(full) ?? this.#types.get(name);
-      if (found !== undefined) return found;
-      const same = this.#references.findIndex((one) => one.name === full || one.name === name);
-      const [reference] = this.#references.splice(Math.max(same, 0), 1);
+      const resolved = this.#types.get(full) ?? this.#types.get(name);
+      if (resolved !== undefined) return resolved;
+      const matchIndex = this.#references.findIndex(
+        (candidate) => candidate.name === full || candidate.name === name,
+      );
+      const [reference] = this.#references.splice(Math.max(matchIndex, 0), 1);
       if (reference === undefined)
         this.#fail(`unknown type ${JSON.stringify(name)}. Define it, or add a reference to its schema`, node);
       this.#path.push(reference.name);
-      const use = this.#use;
-      this.#use ??= node;
+      const outerSite = this.#referenceSite;
+      this.#referenceSite ??= node;
       this.parse(reference.text);
-      this.#use = use;
+      this.#referenceSite = outerSite;
       this.#path.pop();
     }
   }
 
-  #definition(node: JsonNode, type: 'record' | 'error' | 'enum' | 'fixed', around: Scope): AvroType {
-    const name = fullName(this.#text(node, 'name'), textOf(memberOf(node, 'namespace')) ?? around.space);
-    const other = around.defined.get(name);
+  #parseDefinition(
+    node: JsonNode,
+    type: 'record' | 'error' | 'enum' | 'fixed',
+    outerScope: ParseScope,
+  ): AvroType {
+    const name = fullName(
+      this.#requireString(node, 'name'),
+      textOf(getMember(node, 'namespace')) ?? outerScope.namespace,
+    );
+    const other = outerScope.defined.get(name);
     // Apache Avro accepts one definition twice.
     if (other && printJson(other) !== printJson(node))
-      this.#fail(`${name} has two different definitions`, this.#member(node, 'name'));
-    around.defined.set(name, node);
-    const space = name.slice(0, Math.max(0, name.lastIndexOf('.')));
-    const aliases = textsOf(memberOf(node, 'aliases')).map((alias) => fullName(alias, space));
+      this.#fail(`${name} has two different definitions`, this.#requireMember(node, 'name'));
+    outerScope.defined.set(name, node);
+    const namespace = name.slice(0, Math.max(0, name.lastIndexOf('.')));
+    const aliases = stringItems(getMember(node, 'aliases')).map((alias) => fullName(alias, namespace));
     this.#path.push(name);
-    let made: AvroType;
-    if (type === 'enum') made = this.#enum(node, { name, aliases });
-    else if (type === 'fixed') made = this.#fixed(node, { name, aliases });
-    else made = this.#record(node, { name, aliases }, { ...around, space });
+    let parsed: AvroType;
+    if (type === 'enum') parsed = this.#parseEnum(node, { name, aliases });
+    else if (type === 'fixed') parsed = this.#parseFixed(node, { name, aliases });
+    else parsed = this.#parseRecord(node, { name, aliases }, { ...outerScope, namespace });
     this.#path.pop();
-    this.#types.set(name, made);
-    return made;
+    this.#types.set(name, parsed);
+    return parsed;
   }
 
-  #enum(node: JsonNode, named: Named): AvroType {
-    const symbols = textsOf(this.#member(node, 'symbols'));
+  #parseEnum(node: JsonNode, named: TypeNames): AvroType {
+    const symbols = stringItems(this.#requireMember(node, 'symbols'));
     const indexes = new Map(symbols.map((symbol, index) => [symbol, index]));
-    return { type: 'enum', ...named, symbols, indexes, default: textOf(memberOf(node, 'default')) };
+    return { type: 'enum', ...named, symbols, indexes, default: textOf(getMember(node, 'default')) };
   }
 
-  #fixed(node: JsonNode, named: Named): AvroType {
-    const size = this.#member(node, 'size');
+  #parseFixed(node: JsonNode, named: TypeNames): AvroType {
+    const size = this.#requireMember(node, 'size');
     if (size.type !== 'number' || typeof size.value !== 'number' || !/^\d+$/.test(size.text)) {
       this.#fail('"size" must be a whole number', size);
     }
-    return { type: 'fixed', ...named, size: size.value, logical: logicalTypeOf(node, 'fixed', size.value) };
+    return { type: 'fixed', ...named, size: size.value, logical: readLogicalType(node, 'fixed', size.value) };
   }
 
-  #record(node: JsonNode, named: Named, scope: Scope): AvroType {
+  #parseRecord(node: JsonNode, named: TypeNames, scope: ParseScope): AvroType {
     const record: AvroRecord = { type: 'record', ...named, fields: [] };
     this.#types.set(named.name, record);
-    record.fields = this.#fields(node, scope);
+    record.fields = this.#parseFields(node, scope);
     return record;
   }
 
-  #fields(node: JsonNode, scope: Scope): readonly AvroField[] {
-    const list = this.#member(node, 'fields');
+  #parseFields(node: JsonNode, scope: ParseScope): readonly AvroField[] {
+    const list = this.#requireMember(node, 'fields');
     if (list.type !== 'array') this.#fail('"fields" must be a list', list);
     const names = new Set<string>();
     return list.items.map((field) => {
-      const name = this.#text(field, 'name');
-      if (names.has(name)) this.#fail(`the field ${name} appears twice`, this.#member(field, 'name'));
+      const name = this.#requireString(field, 'name');
+      if (names.has(name)) this.#fail(`the field ${name} appears twice`, this.#requireMember(field, 'name'));
       names.add(name);
       this.#path.push(name);
-      const type = this.#type(this.#member(field, 'type'), scope);
+      const type = this.#parseType(this.#requireMember(field, 'type'), scope);
       this.#path.pop();
       return {
         name,
-        aliases: textsOf(memberOf(field, 'aliases')),
+        aliases: stringItems(getMember(field, 'aliases')),
         type,
-        default: memberOf(field, 'default'),
+        default: getMember(field, 'default'),
       };
     });
   }
 
-  #member(node: JsonNode, name: string): JsonNode {
-    return memberOf(node, name) ?? this.#fail(`"${name}" is missing`, memberOf(node, 'name') ?? node);
+  #requireMember(node: JsonNode, name: string): JsonNode {
+    return getMember(node, name) ?? this.#fail(`"${name}" is missing`, getMember(node, 'name') ?? node);
   }
 
-  #text(node: JsonNode, name: string): string {
-    return textOf(this.#member(node, name)) || this.#fail(`"${name}" must be text`, this.#member(node, name));
+  #requireString(node: JsonNode, name: string): string {
+    return (
+      textOf(this.#requireMember(node, name)) ||
+      this.#fail(`"${name}" must be text`, this.#requireMember(node, name))
+    );
   }
 
-  #fail(message: string, place: TextPlace): never {
-    const where = this.#path.length > 0 ? `${this.#path.join(', ')}: ` : '';
+  #fail(message: string, range: TextPlace): never {
+    const prefix = this.#path.length > 0 ? `${this.#path.join(', ')}: ` : '';
     const end = message.endsWith('.') ? '' : '.';
-    throw new SchemaError(`Invalid Avro schema: ${where}${message}${end}`, this.#use ?? place);
+    throw new SchemaError(`Invalid Avro schema: ${prefix}${message}${end}`, this.#referenceSite ?? range);
   }
 }
 
-export function fullName(name: string, space: string): string {
-  return name.includes('.') || space === '' ? name : `${space}.${name}`;
+export function fullName(name: string, namespace: string): string {
+  return name.includes('.') || namespace === '' ? name : `${namespace}.${name}`;
 }
 
-function textsOf(node: JsonNode | undefined): readonly string[] {
+function stringItems(node: JsonNode | undefined): readonly string[] {
   return node?.type === 'array' ? node.items.flatMap((item) => textOf(item) ?? []) : [];
 }

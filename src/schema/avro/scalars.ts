@@ -1,8 +1,8 @@
 /** Values without parts, from JSON to Avro's bytes. */
 import type { JsonNode } from '../exactJson.ts';
 import type { AvroWriter } from './bytes.ts';
-import { decimalBytes, readDecimal } from './decimals.ts';
-import { readTime, sampleTime } from './times.ts';
+import { decimalBytes, parseDecimal } from './decimals.ts';
+import { parseTime, sampleTime } from './times.ts';
 import type { AvroEnum, AvroFixed, AvroPrimitive, LogicalType } from './types.ts';
 
 export type AvroScalar = AvroPrimitive | AvroEnum | AvroFixed;
@@ -26,24 +26,24 @@ export function writeScalar(
       writer.byte(node.value ? 1 : 0);
       return undefined;
     case 'int':
-      return writeWhole(writer, 32, logical, node);
+      return writeInteger(writer, 32, logical, node);
     case 'long':
-      return writeWhole(writer, 64, logical, node);
+      return writeInteger(writer, 64, logical, node);
     case 'float':
     case 'double':
-      return writeReal(writer, type.type, node);
+      return writeFloatingPoint(writer, type.type, node);
     case 'string':
       return writeText(writer, logical, node);
     case 'enum': {
       const index = node.type === 'string' ? type.indexes.get(node.value) : undefined;
-      if (index === undefined) return oneOf(type.symbols, JSON.stringify);
+      if (index === undefined) return formatAlternatives(type.symbols, JSON.stringify);
       writer.long(index);
       return undefined;
     }
     case 'bytes':
     case 'fixed': {
       const size = type.type === 'fixed' ? type.size : undefined;
-      const bytes = bytesOf(node, logical, size);
+      const bytes = toBytes(node, logical, size);
       if (typeof bytes === 'string') return bytes;
       if (size === undefined) writer.bytes(bytes);
       else writer.fixed(bytes);
@@ -53,30 +53,33 @@ export function writeScalar(
 }
 
 /** JSON has no numbers for the three that stand as text. */
-export function realOf(node: JsonNode): number | undefined {
+export function parseFloatNode(node: JsonNode): number | undefined {
   if (node.type === 'number') return Number(node.value);
-  const isReal = node.type === 'string' && /^(NaN|-?Infinity)$/.test(node.value);
-  return isReal ? Number(node.value) : undefined;
+  const isSpecial = node.type === 'string' && /^(NaN|-?Infinity)$/.test(node.value);
+  return isSpecial ? Number(node.value) : undefined;
 }
 
 /** Such as `"A", "B" or "C"`. */
-export function oneOf(names: readonly string[], show = (name: string): string => name): string {
-  const some = names.slice(0, 10).map(show);
-  const last = names.length > some.length ? `${names.length - some.length} others` : some.pop();
-  return some.length === 0 ? `${last}` : `${some.join(', ')} or ${last}`;
+export function formatAlternatives(
+  names: readonly string[],
+  format = (name: string): string => name,
+): string {
+  const listed = names.slice(0, 10).map(format);
+  const last = names.length > listed.length ? `${names.length - listed.length} others` : listed.pop();
+  return listed.length === 0 ? `${last}` : `${listed.join(', ')} or ${last}`;
 }
 
 const uuidPattern = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 
-function writeWhole(
+function writeInteger(
   writer: AvroWriter,
   bits: 32 | 64,
   logical: LogicalType | undefined,
   node: JsonNode,
 ): string | undefined {
   let value: bigint | undefined;
-  if (node.type === 'string' && logical !== undefined) value = readTime(node.value, logical);
-  else if (node.type === 'number' && isWhole(node.value)) value = BigInt(node.value);
+  if (node.type === 'string' && logical !== undefined) value = parseTime(node.value, logical);
+  else if (node.type === 'number' && isInteger(node.value)) value = BigInt(node.value);
   if (value !== undefined && BigInt.asIntN(bits, value) === value) {
     writer.long(value);
     return undefined;
@@ -85,8 +88,12 @@ function writeWhole(
   return sample === undefined ? `a whole number of at most ${bits} bits` : `a time such as "${sample}"`;
 }
 
-function writeReal(writer: AvroWriter, type: 'float' | 'double', node: JsonNode): string | undefined {
-  const value = realOf(node);
+function writeFloatingPoint(
+  writer: AvroWriter,
+  type: 'float' | 'double',
+  node: JsonNode,
+): string | undefined {
+  const value = parseFloatNode(node);
   const stored = value !== undefined && type === 'float' ? Math.fround(value) : value;
   if (stored === undefined || (node.type === 'number' && !Number.isFinite(stored))) {
     return `a number that fits a ${type}`;
@@ -104,7 +111,7 @@ function writeText(writer: AvroWriter, logical: LogicalType | undefined, node: J
 }
 
 /** The bytes, or what was expected. @param size of a `fixed` */
-function bytesOf(
+function toBytes(
   node: JsonNode,
   logical: LogicalType | undefined,
   size: number | undefined,
@@ -112,7 +119,7 @@ function bytesOf(
   if (logical?.name === 'decimal') {
     const { precision, scale } = logical;
     const text = node.type === 'number' ? node.text : node.type === 'string' ? node.value : '';
-    const value = readDecimal(text, precision, scale);
+    const value = parseDecimal(text, precision, scale);
     const bytes = value === undefined ? undefined : decimalBytes(value, size);
     return bytes ?? `a decimal number with at most ${precision} digits, ${scale} of them after the point`;
   }
@@ -125,6 +132,6 @@ function bytesOf(
   return `${size === undefined ? 'bytes' : `${size} bytes`} as text: a character from \\u0000 to \\u00ff for each`;
 }
 
-function isWhole(value: number | bigint): boolean {
+function isInteger(value: number | bigint): boolean {
   return typeof value === 'bigint' || Number.isSafeInteger(value);
 }

@@ -2,39 +2,39 @@
 import type { LogicalType } from './types.ts';
 
 /** @returns undefined for what is no time, or lies where no date can show it */
-export function showTime(value: number | bigint, logical: LogicalType): string | undefined {
-  if (logical.name === 'date') return dateTime(BigInt(value) * secondsADay)?.slice(0, -9);
+export function formatTime(value: number | bigint, logical: LogicalType): string | undefined {
+  if (logical.name === 'date') return formatDateTime(BigInt(value) * secondsPerDay)?.slice(0, -9);
   if (!('digits' in logical)) return undefined;
   const unit = 10n ** BigInt(logical.digits);
   const part = ((BigInt(value) % unit) + unit) % unit;
   const seconds = (BigInt(value) - part) / unit;
   const fraction = `.${String(part).padStart(logical.digits, '0')}`;
   if (logical.name === 'time') {
-    const isInDay = seconds >= 0n && seconds < secondsADay;
-    return isInDay ? `${dateTime(seconds)?.slice(-8)}${fraction}` : undefined;
+    const isInDay = seconds >= 0n && seconds < secondsPerDay;
+    return isInDay ? `${formatDateTime(seconds)?.slice(-8)}${fraction}` : undefined;
   }
-  const text = dateTime(seconds);
+  const text = formatDateTime(seconds);
   return text && `${text}${fraction}${logical.name === 'timestamp' ? 'Z' : ''}`;
 }
 
 /** @returns undefined for a text that is no such time */
-export function readTime(text: string, logical: LogicalType): bigint | undefined {
+export function parseTime(text: string, logical: LogicalType): bigint | undefined {
   if (logical.name === 'date') {
-    const seconds = secondsOf(text, '00:00:00');
-    return seconds && seconds / secondsADay;
+    const seconds = toEpochSeconds(text, '00:00:00');
+    return seconds && seconds / secondsPerDay;
   }
   if (!('digits' in logical)) return undefined;
-  const moment = logical.name === 'time' ? `1970-01-01T${text}` : text;
-  const [, date, time = '', fraction = '', zone] = momentPattern.exec(moment) ?? [];
+  const dateTimeText = logical.name === 'time' ? `1970-01-01T${text}` : text;
+  const [, date, time = '', fraction = '', zone] = dateTimePattern.exec(dateTimeText) ?? [];
   if (date === undefined || fraction.length > logical.digits) return undefined;
   if ((zone === undefined) === (logical.name === 'timestamp')) return undefined;
-  const seconds = secondsOf(date, time.length === 5 ? `${time}:00` : time);
+  const seconds = toEpochSeconds(date, time.length === 5 ? `${time}:00` : time);
   if (seconds === undefined) return undefined;
   const unit = 10n ** BigInt(logical.digits);
-  return (seconds - offsetOf(zone)) * unit + BigInt(fraction.padEnd(logical.digits, '0'));
+  return (seconds - zoneOffsetSeconds(zone)) * unit + BigInt(fraction.padEnd(logical.digits, '0'));
 }
 
-/** A text that `readTime` takes; undefined for what is no time. */
+/** A text that `parseTime` takes; undefined for what is no time. */
 export function sampleTime(logical: LogicalType | undefined): string | undefined {
   const sample = '2026-01-01T12:00:00.000000000';
   if (logical?.name === 'date') return sample.slice(0, 10);
@@ -44,27 +44,27 @@ export function sampleTime(logical: LogicalType | undefined): string | undefined
   return sample.slice(0, end) + (logical.name === 'timestamp' ? 'Z' : '');
 }
 
-const secondsADay = 86_400n;
+const secondsPerDay = 86_400n;
 /** How far JavaScript's dates reach, each way. */
-const lastSecond = 8_640_000_000_000n;
-const momentPattern =
+const maxEpochSeconds = 8_640_000_000_000n;
+const dateTimePattern =
   /^(\d{4}-\d\d-\d\d|[+-]\d{6}-\d\d-\d\d)[T ](\d\d:\d\d(?::\d\d)?)(?:\.(\d{1,9}))?(Z|[+-]\d\d:?\d\d)?$/;
 
 /** Such as `2026-01-31T12:00:00`. */
-function dateTime(seconds: bigint): string | undefined {
-  if (seconds > lastSecond || seconds < -lastSecond) return undefined;
+function formatDateTime(seconds: bigint): string | undefined {
+  if (seconds > maxEpochSeconds || seconds < -maxEpochSeconds) return undefined;
   return new Date(Number(seconds) * 1000).toISOString().slice(0, -5);
 }
 
 /** In UTC. `Date.parse` alone takes February 30 for March 2. */
-function secondsOf(date: string, time: string): bigint | undefined {
+function toEpochSeconds(date: string, time: string): bigint | undefined {
   const milliseconds = Date.parse(`${date}T${time}Z`);
   if (Number.isNaN(milliseconds)) return undefined;
   const seconds = BigInt(milliseconds / 1000);
-  return dateTime(seconds) === `${date}T${time}` ? seconds : undefined;
+  return formatDateTime(seconds) === `${date}T${time}` ? seconds : undefined;
 }
 
-function offsetOf(zone: string | undefined): bigint {
+function zoneOffsetSeconds(zone: string | undefined): bigint {
   const [, sign, hours = '0', minutes = '0'] = /^([+-])(\d\d):?(\d\d)$/.exec(zone ?? '') ?? [];
   const seconds = BigInt(hours) * 3600n + BigInt(minutes) * 60n;
   return sign === '-' ? -seconds : seconds;

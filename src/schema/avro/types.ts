@@ -21,14 +21,14 @@ export interface AvroMap {
   readonly values: AvroType;
 }
 
-interface Named {
+interface NamedType {
   /** With its namespace. */
   readonly name: string;
   /** Full names that this type had, or is read for. */
   readonly aliases: readonly string[];
 }
 
-export interface AvroEnum extends Named {
+export interface AvroEnum extends NamedType {
   readonly type: 'enum';
   readonly symbols: readonly string[];
   /** Where each symbol stands among them. */
@@ -37,13 +37,13 @@ export interface AvroEnum extends Named {
   readonly default: string | undefined;
 }
 
-export interface AvroFixed extends Named {
+export interface AvroFixed extends NamedType {
   readonly type: 'fixed';
   readonly size: number;
   readonly logical?: LogicalType | undefined;
 }
 
-export interface AvroRecord extends Named {
+export interface AvroRecord extends NamedType {
   readonly type: 'record';
   /** Filled after the record has its name, which its own fields may use. */
   fields: readonly AvroField[];
@@ -75,7 +75,7 @@ export type LogicalType =
     };
 
 /** What Avro's JSON calls a type in a union: `{"shop.Card": …}`, `{"long": 5}`. */
-export function nameOfType(type: AvroType): string {
+export function avroTypeName(type: AvroType): string {
   return 'name' in type ? type.name : type.type;
 }
 

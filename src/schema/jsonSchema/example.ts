@@ -2,13 +2,13 @@
  * A small value of a JSON Schema: of a few guesses, the first that is valid. Where none is, as with most
  * patterns, the first guess stays, and checking it shows the person what to change.
  */
-import { arrayNode, type JsonNode, memberOf, nodeOf, objectNode, stringNode } from '../exactJson.ts';
+import { arrayNode, getMember, type JsonNode, objectNode, stringNode, toJsonNode } from '../exactJson.ts';
 import { anything, type Subschema } from './subschema.ts';
 import { Validator } from './validate.ts';
 import { formats } from './values.ts';
 
 export function exampleOf(schema: Subschema): JsonNode {
-  return new Examples().of(schema) ?? nodeOf(null);
+  return new Examples().of(schema) ?? toJsonNode(null);
 }
 
 /** After so many subschemas, only what is required is added. */
@@ -43,8 +43,8 @@ class Examples {
   }
 
   *#guesses(schema: Subschema): Generator<JsonNode | undefined> {
-    const examples = memberOf(schema.node, 'examples');
-    yield memberOf(schema.node, 'default');
+    const examples = getMember(schema.node, 'examples');
+    yield getMember(schema.node, 'default');
     if (examples?.type === 'array') yield* examples.items;
     yield* schema.choices ?? [];
     const parts = [...schema.list('$ref'), ...schema.list('allOf')].map((part) => this.of(part));
@@ -73,9 +73,9 @@ class Examples {
         [1, 2, 3].map((least) => stringNode(one.repeat(Math.max(least, length)))),
       );
     } else if (type === 'number' || type === 'integer') {
-      yield* numbersOf(schema).map(nodeOf);
+      yield* numbersOf(schema).map(toJsonNode);
     } else {
-      yield nodeOf(type === 'boolean' ? false : null);
+      yield toJsonNode(type === 'boolean' ? false : null);
     }
   }
 

@@ -3,7 +3,7 @@
  * it is read.
  */
 
-import { memberOf, parseJson, printJson } from '../exactJson.ts';
+import { getMember, parseJson, printJson } from '../exactJson.ts';
 import { readableJson, textOf, treeOf, withSortedNames } from '../jsonText.ts';
 import type { Kind } from '../kind.ts';
 import { type Encoded, SchemaError, type SchemaSource } from '../schema.ts';
@@ -19,7 +19,7 @@ export const jsonSchema: Kind = {
     const parsed = parse(source);
     return {
       kind: 'JSON',
-      name: textOf(memberOf(parsed.root.node, 'title')),
+      name: textOf(getMember(parsed.root.node, 'title')),
       decode,
       encode: (json) => encode(parsed, json),
       fieldsAt: (path) => fieldsAt(parsed.root, path),

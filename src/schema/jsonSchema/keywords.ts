@@ -1,7 +1,7 @@
 /**
  * The keywords of JSON Schema that constrain a value, what each must hold, and their forms in older drafts.
  */
-import { type JsonMember, type JsonNode, type JsonObject, memberOf } from '../exactJson.ts';
+import { getMember, type JsonMember, type JsonNode, type JsonObject } from '../exactJson.ts';
 import { bounds, typeNames } from './subschema.ts';
 
 export interface Keyword {
@@ -74,12 +74,12 @@ export function modernMembers(node: JsonObject, isOld: boolean): ReadonlyMap<str
     members.delete(from);
     if (member !== undefined) members.set(to, member);
   };
-  if (memberOf(node, 'items')?.type === 'array') {
+  if (getMember(node, 'items')?.type === 'array') {
     rename('items', 'prefixItems');
     rename('additionalItems', 'items');
   }
   for (const end of ['Minimum', 'Maximum']) {
-    const flag = memberOf(node, `exclusive${end}`);
+    const flag = getMember(node, `exclusive${end}`);
     if (flag?.type !== 'boolean') continue;
     members.delete(`exclusive${end}`);
     if (flag.value) rename(end.toLowerCase(), `exclusive${end}`);

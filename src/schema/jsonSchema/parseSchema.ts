@@ -3,10 +3,10 @@
  * downloaded.
  */
 import {
+  getMember,
   type JsonMember,
   type JsonNode,
   type JsonString,
-  memberOf,
   objectNode,
   parseJson,
   stringNode,
@@ -54,7 +54,7 @@ export class ParsedSchema {
   }
 
   #document(node: JsonNode, reference: string | undefined): Subschema {
-    const isOld = !/\/draft\/20/.test(textOf(memberOf(node, '$schema')) ?? '');
+    const isOld = !/\/draft\/20/.test(textOf(getMember(node, '$schema')) ?? '');
     const uri = resolved(reference ?? '', 'schema:/');
     const resource: Resource = { uri, node, anchors: new Map(), isOld, reference };
     this.#resources.set(uri, resource).set(reference ?? uri, resource);
@@ -79,7 +79,7 @@ export class ParsedSchema {
   }
 
   #identify(node: JsonNode, around: Resource): Resource {
-    const [id, fragment] = textOf(memberOf(node, '$id') ?? memberOf(node, 'id'))?.split('#') ?? [];
+    const [id, fragment] = textOf(getMember(node, '$id') ?? getMember(node, 'id'))?.split('#') ?? [];
     let resource = around;
     if (id) {
       const anchors = node === around.node ? around.anchors : new Map();
@@ -88,8 +88,8 @@ export class ParsedSchema {
     }
     for (const anchor of [
       fragment,
-      textOf(memberOf(node, '$anchor')),
-      textOf(memberOf(node, '$dynamicAnchor')),
+      textOf(getMember(node, '$anchor')),
+      textOf(getMember(node, '$dynamicAnchor')),
     ]) {
       if (anchor) resource.anchors.set(anchor, node);
     }

@@ -2,7 +2,7 @@
  * A JSON Schema that has been read: the keywords of draft 2020-12 whatever its own draft, and each `$ref`
  * resolved.
  */
-import { type JsonNode, nodeOf } from '../exactJson.ts';
+import { type JsonNode, toJsonNode } from '../exactJson.ts';
 import type { TextPlace } from '../schema.ts';
 
 export class Subschema {
@@ -68,7 +68,7 @@ export class Subschema {
   }
 }
 
-export const anything = new Subschema(nodeOf(true));
+export const anything = new Subschema(toJsonNode(true));
 
 export const typeNames: readonly string[] = [
   'object',

@@ -1,5 +1,5 @@
 /** Checks a value against a JSON Schema, and says where each problem stands in the value's text. */
-import { oneOf } from '../avro/scalars.ts';
+import { formatAlternatives } from '../avro/scalars.ts';
 import {
   type JsonArray,
   type JsonMember,
@@ -38,7 +38,7 @@ class Outcome {
 
   refuseType(node: JsonNode, types: readonly string[]): void {
     this.expectedTypes = types;
-    this.refuse(node, `Expected ${oneOf(types)}, found ${node.type}.`);
+    this.refuse(node, `Expected ${formatAlternatives(types)}, found ${node.type}.`);
   }
 
   add(problems: readonly SchemaProblem[]): void {
@@ -101,7 +101,10 @@ export class Validator {
     if (known.has(this.identity(node))) return;
     const shown = choices.map((choice) => printJson(choice));
     this.budget.spend(shown.join().length / 4);
-    outcome.refuse(node, shown.length === 0 ? '"enum" allows no value.' : `Expected ${oneOf(shown)}.`);
+    outcome.refuse(
+      node,
+      shown.length === 0 ? '"enum" allows no value.' : `Expected ${formatAlternatives(shown)}.`,
+    );
   }
 
   #bounds(schema: Subschema, node: JsonNode, outcome: Outcome): void {

@@ -2,7 +2,7 @@
  * A value of a message that shows every field once: one item a list, the first field of a oneof. Recursion
  * ends where it begins.
  */
-import { arrayNode, type JsonNode, nodeOf, objectNode, stringNode } from '../exactJson.ts';
+import { arrayNode, type JsonNode, objectNode, stringNode, toJsonNode } from '../exactJson.ts';
 import { type DescField, type DescMessage, ScalarType } from './library.ts';
 import { scalarNode } from './scalars.ts';
 import { formOf } from './wellKnown.ts';
@@ -25,9 +25,9 @@ class Examples {
     if (form === 'text' && text !== undefined) return stringNode(text);
     const [only] = desc.fields;
     if (form === 'wrapper' && only !== undefined) return this.#one(only);
-    if (form === 'value') return nodeOf(null);
-    if (form === 'list') return nodeOf([]);
-    if (form !== 'message') return nodeOf({});
+    if (form === 'value') return toJsonNode(null);
+    if (form === 'list') return toJsonNode([]);
+    if (form !== 'message') return toJsonNode({});
     this.#inside.add(desc);
     const members = desc.fields
       .filter((field) => field.oneof === undefined || field.oneof.fields[0] === field)
@@ -54,7 +54,7 @@ class Examples {
     this.#nodes++;
     if (field.message !== undefined) return this.message(field.message);
     if (field.enum !== undefined) {
-      return nodeOf(
+      return toJsonNode(
         field.enum.typeName === 'google.protobuf.NullValue' ? null : (field.enum.values[0]?.name ?? 0),
       );
     }

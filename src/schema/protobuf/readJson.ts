@@ -1,5 +1,5 @@
 /** ProtoJSON of a person → a message, or problems at their places. */
-import { type JsonMember, type JsonNode, type JsonPlace, type JsonString, printJson } from '../exactJson.ts';
+import { type JsonMember, type JsonNode, type JsonRange, type JsonString, printJson } from '../exactJson.ts';
 import type { SchemaProblem } from '../schema.ts';
 import {
   type DescEnum,
@@ -52,7 +52,7 @@ export class JsonReader {
     }
   }
 
-  #report({ start, end }: JsonPlace, message: string): void {
+  #report({ start, end }: JsonRange, message: string): void {
     this.problems.push({ start, end, message });
   }
 
@@ -66,7 +66,7 @@ export class JsonReader {
     return message;
   }
 
-  #members(message: ReflectMessage, members: readonly JsonMember[], { start }: JsonPlace): void {
+  #members(message: ReflectMessage, members: readonly JsonMember[], { start }: JsonRange): void {
     const { desc } = message;
     const seen = new Set<string>();
     for (const { name, value } of members) {

@@ -1,5 +1,5 @@
 /** Single values in ProtoJSON: whole numbers of 64 bits are text, bytes are base64. */
-import { type JsonNode, nodeOf, stringNode } from '../exactJson.ts';
+import { type JsonNode, stringNode, toJsonNode } from '../exactJson.ts';
 import { base64Decode, base64Encode, ScalarType } from './library.ts';
 
 export type Scalar = string | number | bigint | boolean | Uint8Array;
@@ -7,7 +7,7 @@ export type Scalar = string | number | bigint | boolean | Uint8Array;
 export function scalarNode(type: ScalarType, value: Scalar): JsonNode {
   if (value instanceof Uint8Array) return stringNode(base64Encode(value));
   if (typeof value === 'bigint') return stringNode(String(value));
-  return nodeOf(type === ScalarType.FLOAT && typeof value === 'number' ? shortestFloat(value) : value);
+  return toJsonNode(type === ScalarType.FLOAT && typeof value === 'number' ? shortestFloat(value) : value);
 }
 
 const maxFloat = (2 - 2 ** -23) * 2 ** 127;

@@ -2,7 +2,14 @@
  * A message → ProtoJSON. Fields stand in the order of the schema, also those that have no presence and are
  * empty. What the schema does not know is counted, and bytes in an `Any` of an unknown type stay as they are.
  */
-import { arrayNode, type JsonMember, type JsonNode, nodeOf, objectNode, stringNode } from '../exactJson.ts';
+import {
+  arrayNode,
+  type JsonMember,
+  type JsonNode,
+  objectNode,
+  stringNode,
+  toJsonNode,
+} from '../exactJson.ts';
 import { limits, SchemaError } from '../schema.ts';
 import {
   type DescEnum,
@@ -38,7 +45,7 @@ export class JsonWriter {
         return textNode(message) ?? this.#fields(message, depth);
       case 'wrapper':
       case 'list':
-        return this.#onlyField(message, depth) ?? nodeOf(null);
+        return this.#onlyField(message, depth) ?? toJsonNode(null);
       case 'value':
         return this.#value(message, depth);
       case 'struct':
@@ -101,7 +108,7 @@ export class JsonWriter {
   /** Of `google.protobuf.Value`: whichever of its fields is set. */
   #value(message: ReflectMessage, depth: number): JsonNode {
     const field = message.fields.find((one) => message.isSet(one));
-    return field === undefined ? nodeOf(null) : this.#field(message, field, depth);
+    return field === undefined ? toJsonNode(null) : this.#field(message, field, depth);
   }
 
   #any(message: ReflectMessage, depth: number): JsonNode {
@@ -127,7 +134,7 @@ export class JsonWriter {
     const all = toJson(desc, message, { registry: this.#registry }) as Readonly<Record<string, never>>;
     return Object.entries(all)
       .filter(([name]) => name.startsWith('['))
-      .map(([name, value]) => ({ name: stringNode(name), value: nodeOf(value) }));
+      .map(([name, value]) => ({ name: stringNode(name), value: toJsonNode(value) }));
   }
 }
 
@@ -140,13 +147,13 @@ function isShown(message: ReflectMessage, field: DescField): boolean {
 /** undefined for a date or a duration that JSON has no text for: it then stands there with its fields. */
 function textNode({ desc, message }: ReflectMessage): JsonNode | undefined {
   try {
-    return nodeOf(toJson(desc, message) as string);
+    return toJsonNode(toJson(desc, message) as string);
   } catch {
     return undefined;
   }
 }
 
 function enumNode(type: DescEnum, value: number): JsonNode {
-  if (type.typeName === 'google.protobuf.NullValue') return nodeOf(null);
-  return nodeOf(type.value[value]?.jsonName ?? value);
+  if (type.typeName === 'google.protobuf.NullValue') return toJsonNode(null);
+  return toJsonNode(type.value[value]?.jsonName ?? value);
 }

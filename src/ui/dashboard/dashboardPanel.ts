@@ -21,8 +21,8 @@ import type { PracticePool } from '../../dashboard/groups/practicePool.ts';
 import type { TopicNameRules } from '../../dashboard/publish/inspectDraft.ts';
 import { createLargeValueStore, type LargeValueStore } from '../../dashboard/publish/largeValueStore.ts';
 import { dashboardStrings } from '../../dashboard/strings.ts';
-import { problemText } from '../../run/recordText.ts';
-import type { Templates } from '../../run/templates.ts';
+import { localizeProblem } from '../../run/recordText.ts';
+import type { TemplateFunctionLoader } from '../../run/templates.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { readClusterSettings } from '../clusters/settings.ts';
 import type { Handlers } from '../commands/register.ts';
@@ -40,7 +40,7 @@ import { topicSchemas } from './topicSchemas.ts';
 export interface DashboardDependencies {
   readonly live: LiveCluster;
   readonly clusters: ClusterAccess;
-  readonly templates: Templates;
+  readonly templates: TemplateFunctionLoader;
   readonly practice: PracticePool;
   readonly example: Example;
   readonly activities: Activities;
@@ -216,7 +216,7 @@ function createSession(
     startCluster: async () => await runCommand('eddy.cluster.start'),
     explainNaming: dependencies.openNamingSettings,
     loadTemplates: () => dependencies.templates.load(),
-    problemText: (problem) => problemText(problem, vscode.l10n),
+    problemText: (problem) => localizeProblem(problem, vscode.l10n),
     formSchemas: {
       l10n: vscode.l10n,
       load: loadWorkspaceEncoder,

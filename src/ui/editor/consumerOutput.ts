@@ -50,7 +50,7 @@ export class ConsumerOutput {
 
   /** Appends a status line after the records received so far. */
   appendLine(text: string): void {
-    this.#history.remark(text);
+    this.#history.addNote(text);
     this.#scheduleRefresh();
   }
 

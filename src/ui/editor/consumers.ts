@@ -14,9 +14,9 @@ import { failureOf } from '../../connection/failure.ts';
 import { type ConsumerPlan, planConsumer } from '../../kafkaFile/plan.ts';
 import type { ConsumerBlock } from '../../kafkaFile/syntax.ts';
 import type { RunVariables, VariableScope } from '../../kafkaFile/variables/scope.ts';
-import { consumerChoices } from '../../run/consumerChoices.ts';
-import { missingPartitions } from '../../run/preconditions.ts';
-import { choosesPlace, readingHeader, readingOptions } from '../../run/reading.ts';
+import { consumerSchemaChoices } from '../../run/consumerChoices.ts';
+import { checkPartitionsExist } from '../../run/preconditions.ts';
+import { describeConsumer, toConsumeOptions, usesManualAssignment } from '../../run/reading.ts';
 import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
 import { type BlockReference, blockId } from '../common/blocks.ts';
 import { type OpenBlock, openBlock } from '../common/openBlock.ts';
@@ -85,7 +85,7 @@ export class Consumers implements vscode.Disposable {
     }
     await this.#topics.refresh(true);
     const topic = this.#topics.topic(plan.topic.text);
-    const partitionError = missingPartitions(plan.partitions, topic, vscode.l10n);
+    const partitionError = checkPartitionsExist(plan.partitions, topic, vscode.l10n);
     if (partitionError !== undefined) {
       await vscode.window.showErrorMessage(partitionError);
       return;
@@ -158,15 +158,15 @@ export class Consumers implements vscode.Disposable {
     );
     output.startRun(
       { ...plan, decoder, variables, utc: showsUtc() },
-      readingHeader(plan, service.profile.name, vscode.l10n),
+      describeConsumer(plan, service.profile.name, vscode.l10n),
     );
     for (const problem of workspaceChoices.problems) output.appendLine(problem);
     await output.show();
     const effectivePlan = topicExists ? plan : await this.#awaitTopic(starting, plan);
     if (effectivePlan === undefined) return;
     try {
-      const offsets = choosesPlace(effectivePlan) ? await service.offsets([topic]) : [];
-      const consumption = await service.consume(readingOptions(effectivePlan, offsets), {
+      const offsets = usesManualAssignment(effectivePlan) ? await service.offsets([topic]) : [];
+      const consumption = await service.consume(toConsumeOptions(effectivePlan, offsets), {
         onRecord: (record) => output.appendRecord(record),
         onError: (error) => {
           // After a cluster restart, the same IDs may refer to different schemas.
@@ -203,7 +203,7 @@ export class Consumers implements vscode.Disposable {
     const isStillWaiting = (): boolean => this.#running.get(blockId(reference)) === waiting;
     const topic = await awaitTopic(connection.service, name, isStillWaiting);
     if (topic === undefined) return undefined;
-    const partitionError = missingPartitions(plan.partitions, topic, vscode.l10n);
+    const partitionError = checkPartitionsExist(plan.partitions, topic, vscode.l10n);
     if (partitionError !== undefined) {
       this.#finish(waiting, partitionError);
       return undefined;
@@ -291,6 +291,6 @@ function consumerDecoder(
   workspaceChoices: TopicChoices,
   registry: RegistryService | undefined,
 ): RecordDecoder {
-  const choices = consumerChoices(plan, { ...getFileAccess(file), choices: workspaceChoices });
+  const choices = consumerSchemaChoices(plan, { ...getFileAccess(file), choices: workspaceChoices });
   return new RecordDecoder({ registry, l10n: vscode.l10n, choices, skipsLarge: true });
 }

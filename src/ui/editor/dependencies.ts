@@ -1,7 +1,7 @@
 /** The services that `extension.ts` passes to `registerKafkaFiles`. */
 
 import type { Activities } from '../../clusters/live/activities.ts';
-import type { Templates } from '../../run/templates.ts';
+import type { TemplateFunctionLoader } from '../../run/templates.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import type { Conventions } from '../naming/conventions.ts';
 import type { KnownTopics } from '../naming/knownTopics.ts';
@@ -11,7 +11,7 @@ export interface KafkaFileDependencies {
   /** Shared with `registerNaming`. */
   readonly topics: KnownTopics;
   readonly conventions: Conventions;
-  readonly templates: Templates;
+  readonly templates: TemplateFunctionLoader;
   /** Scheduled producers and consumers are listed as running activities. */
   readonly activities: Activities;
   /** Returns whether the cluster creates topics automatically, or undefined if that is unknown. */

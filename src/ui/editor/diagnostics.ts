@@ -19,9 +19,9 @@ import {
 import type { TemplateFunctions } from '../../kafkaFile/template.ts';
 import { clusterAt } from '../../kafkaFile/variables/definitions.ts';
 import { expressionProblems } from '../../run/expecting/expressions.ts';
-import { insistsOnAnother } from '../../run/preconditions.ts';
-import { problemText } from '../../run/recordText.ts';
-import type { Templates } from '../../run/templates.ts';
+import { checkClusterGuard } from '../../run/preconditions.ts';
+import { localizeProblem } from '../../run/recordText.ts';
+import type { TemplateFunctionLoader } from '../../run/templates.ts';
 import { isKafkaFile, parseDocument } from '../common/blocks.ts';
 import { DocumentWatch } from '../common/documentWatch.ts';
 import { spanToRange } from '../common/openBlock.ts';
@@ -37,13 +37,13 @@ const maxSyncBlocks = 1000;
 
 export class KafkaFileDiagnostics implements vscode.CodeActionProvider, vscode.Disposable {
   readonly #dependencies: KafkaFileDependencies;
-  readonly #templates: Templates;
+  readonly #templates: TemplateFunctionLoader;
   readonly #owner: LensOwner;
   readonly #collection = vscode.languages.createDiagnosticCollection('eddy.kafkaFile');
   readonly #watch: DocumentWatch;
   readonly #disposables = new DisposableStore();
 
-  constructor(dependencies: KafkaFileDependencies, templates: Templates, owner: LensOwner) {
+  constructor(dependencies: KafkaFileDependencies, templates: TemplateFunctionLoader, owner: LensOwner) {
     this.#dependencies = dependencies;
     this.#templates = templates;
     this.#owner = owner;
@@ -109,7 +109,7 @@ export class KafkaFileDiagnostics implements vscode.CodeActionProvider, vscode.D
     const unknown = file.blocks.flatMap((entry) => {
       const topic = findProperty(entry.block, 'topic')?.value;
       if (!topic?.text || topic.text.includes('{{') || existingTopics.has(topic.text)) return [];
-      const usesOtherCluster = profile && insistsOnAnother(clusterAt(file, entry), profile, vscode.l10n);
+      const usesOtherCluster = profile && checkClusterGuard(clusterAt(file, entry), profile, vscode.l10n);
       return usesOtherCluster ? [] : [shiftSpan(topic, entry.start)];
     });
     return unknown.slice(0, maxDiagnostics).map((topic) => {
@@ -167,7 +167,7 @@ function limitProblems(problems: readonly KafkaFileProblem[]): readonly KafkaFil
 function toDiagnostic(document: vscode.TextDocument, problem: KafkaFileProblem): vscode.Diagnostic {
   const diagnostic = new vscode.Diagnostic(
     spanToRange(document, problem),
-    problemText(problem, vscode.l10n),
+    localizeProblem(problem, vscode.l10n),
     toDiagnosticSeverity(problem.severity),
   );
   diagnostic.source = source;

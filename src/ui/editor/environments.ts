@@ -20,12 +20,12 @@ import { referencedSecrets } from '../../kafkaFile/variables/secrets.ts';
 import {
   type Environment,
   type Environments,
-  environmentOf,
   environmentsPath,
   readEnvironments,
+  selectEnvironment,
 } from '../../run/environments.ts';
-import { insistsOnAnother } from '../../run/preconditions.ts';
-import { newVariables } from '../../run/variables.ts';
+import { checkClusterGuard } from '../../run/preconditions.ts';
+import { createRunVariables } from '../../run/variables.ts';
 import { parseDocument } from '../common/blocks.ts';
 import type { OpenBlock } from '../common/openBlock.ts';
 import { getFileAccess } from '../schemas/encoders.ts';
@@ -72,7 +72,7 @@ export class WorkspaceEnvironments implements vscode.Disposable {
   async load(document: vscode.Uri, cluster = this.#selectedCluster()): Promise<ClusterEnvironment> {
     const { folder, root, l10n } = getFileAccess(document);
     const environments = await readEnvironments(folder, l10n, root);
-    return { ...environments, ...environmentOf(environments, cluster.name, cluster.id), cluster };
+    return { ...environments, ...selectEnvironment(environments, cluster.name, cluster.id), cluster };
   }
 
   /**
@@ -91,7 +91,7 @@ export class WorkspaceEnvironments implements vscode.Disposable {
       void showEnvironmentsError(environment);
       return undefined;
     }
-    const declared = newVariables({ environment });
+    const declared = createRunVariables({ environment });
     const requiredSecrets = (block === undefined ? file.blocks : [block]).flatMap((entry) =>
       referencedSecrets(file.text.slice(entry.start, entry.end), scopeAt(file, entry, declared)),
     );
@@ -103,7 +103,7 @@ export class WorkspaceEnvironments implements vscode.Disposable {
       if (value !== undefined) storedSecrets.set(name, value);
       else if (isNeeded) return undefined;
     }
-    return newVariables({
+    return createRunVariables({
       environment,
       storedSecrets,
       processEnvironment: vscode.workspace.isTrusted ? process.env : undefined,
@@ -120,7 +120,7 @@ export class WorkspaceEnvironments implements vscode.Disposable {
     located: OpenBlock<KafkaFileBlock>,
     profile: ClusterProfile,
   ): Promise<VariableScope | undefined> {
-    const clusterError = insistsOnAnother(clusterAt(located.file, located), profile, vscode.l10n);
+    const clusterError = checkClusterGuard(clusterAt(located.file, located), profile, vscode.l10n);
     if (clusterError !== undefined) {
       void vscode.window.showErrorMessage(clusterError);
       return undefined;

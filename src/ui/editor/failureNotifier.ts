@@ -8,7 +8,7 @@ import { type KafkaError, toKafkaError } from '../../client/errors.ts';
 import type { EncoderFailure } from '../../client/schemas/encoder.ts';
 import { type Failure, failureOf } from '../../connection/failure.ts';
 import type { KafkaFileBlock, KafkaFileProblem } from '../../kafkaFile/syntax.ts';
-import { problemText } from '../../run/recordText.ts';
+import { localizeProblem } from '../../run/recordText.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { readClusterSettings } from '../clusters/settings.ts';
 import { runCommand } from '../commands/runCommand.ts';
@@ -69,7 +69,7 @@ export class FailureNotifier {
   /** Shows a problem in the file, with a button that goes to its line. */
   async showProblem(problem: KafkaFileProblem, block: OpenBlock<KafkaFileBlock>): Promise<void> {
     const goToLine = vscode.l10n.t('Go to Line');
-    const message = problemText(problem, vscode.l10n);
+    const message = localizeProblem(problem, vscode.l10n);
     if ((await vscode.window.showErrorMessage(message, goToLine)) === goToLine)
       await revealProblem(problem, block);
   }

@@ -5,7 +5,7 @@ import { DisposableStore } from '../../base/disposable.ts';
 import { type KafkaFile, shiftSpan } from '../../kafkaFile/syntax.ts';
 import { clusterAt } from '../../kafkaFile/variables/definitions.ts';
 import { findRowFile } from '../../kafkaFile/variables/rows.ts';
-import { insistsOnAnother } from '../../run/preconditions.ts';
+import { checkClusterGuard } from '../../run/preconditions.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { isKafkaFile, type KeyedBlock, keyedBlocks, parseDocument } from '../common/blocks.ts';
 import { spanToRange } from '../common/openBlock.ts';
@@ -100,7 +100,7 @@ export class LensProvider implements vscode.CodeLensProvider, vscode.Disposable 
       producer: this.#producers.state(reference),
       consumer: this.#consumers.state(reference),
       cluster: profile?.name,
-      otherCluster: profile && insistsOnAnother(requiredCluster, profile, vscode.l10n) && requiredCluster,
+      otherCluster: profile && checkClusterGuard(requiredCluster, profile, vscode.l10n) && requiredCluster,
       rowsInFile: rows && 'count' in rows ? rows.count : undefined,
     };
     return toCodeLenses(range, createBlockLenses(block, reference, state, vscode.l10n));

@@ -7,7 +7,7 @@ import type { SentRecord } from '../../client/model.ts';
 import { Publisher } from '../../client/produce/publisher.ts';
 import type { RecordToSend } from '../../messages/message.ts';
 import { jsonLinesOf } from '../../messages/messageFile.ts';
-import { sentSummary } from '../../run/sentSummary.ts';
+import { summarizeSent } from '../../run/sentSummary.ts';
 import type { ClusterConnection } from '../clusters/clusterAccess.ts';
 import { withDelayedProgress } from '../common/progress.ts';
 import type { KafkaFileDependencies } from './dependencies.ts';
@@ -78,7 +78,7 @@ async function send(
       () => void send(connection, topic, pending, failures),
     );
   }
-  const published = vscode.l10n.t('Published to {0}: {1}', topic, sentSummary(sent, vscode.l10n));
+  const published = vscode.l10n.t('Published to {0}: {1}', topic, summarizeSent(sent, vscode.l10n));
   vscode.window.setStatusBarMessage(`$(check) ${published}`, 8000);
 }
 

@@ -13,17 +13,17 @@ import { plainText } from '../../kafkaFile/formats.ts';
 import { type ProducerPlan, planProducer } from '../../kafkaFile/plan.ts';
 import type { ProducerBlock } from '../../kafkaFile/syntax.ts';
 import { clusterAt } from '../../kafkaFile/variables/definitions.ts';
-import { insistsOnAnother, missingPartitions } from '../../run/preconditions.ts';
+import { checkClusterGuard, checkPartitionsExist } from '../../run/preconditions.ts';
 import {
-  type Published,
+  type BlockPublishResult,
+  type PreparedProducer,
   type PublishFailure,
   type PublishOptions,
   prepareProducer,
   publish,
-  type ReadyProducer,
 } from '../../run/producing.ts';
-import { problemText } from '../../run/recordText.ts';
-import { sentSummary } from '../../run/sentSummary.ts';
+import { localizeProblem } from '../../run/recordText.ts';
+import { summarizeSent } from '../../run/sentSummary.ts';
 import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
 import { checkWritable } from '../commands/checkWritable.ts';
 import { type BlockReference, blockId } from '../common/blocks.ts';
@@ -47,7 +47,7 @@ interface RunningSchedule {
 }
 
 /** A block that has passed its checks and has a connection. */
-interface PreparedBlock extends ReadyProducer {
+interface PreparedBlock extends PreparedProducer {
   readonly located: OpenBlock<ProducerBlock>;
   readonly connection: ClusterConnection;
 }
@@ -128,7 +128,7 @@ export class Producers implements vscode.Disposable {
         return;
       }
       for (const problem of findAccidentalContent(ready.located.block))
-        this.#appendLog(`${topic}: ${problemText(problem, vscode.l10n)}`);
+        this.#appendLog(`${topic}: ${localizeProblem(problem, vscode.l10n)}`);
     } finally {
       this.#updateState(reference, { sending: false });
     }
@@ -230,7 +230,7 @@ export class Producers implements vscode.Disposable {
     const { profile } = connection.service;
     // If the block requires another cluster, `createScope` reports that. Making this cluster writable would
     // not help.
-    const isForThisCluster = !insistsOnAnother(clusterAt(located.file, located), profile, vscode.l10n);
+    const isForThisCluster = !checkClusterGuard(clusterAt(located.file, located), profile, vscode.l10n);
     if (isForThisCluster && !checkWritable({ profile })) return undefined;
     const scope = await this.#environments.createScope(located, profile);
     if (scope === undefined) return undefined;
@@ -256,7 +256,7 @@ export class Producers implements vscode.Disposable {
     const name = plan.topic.text;
     await this.#topics.refresh(!this.#topics.current.includes(name));
     const topic = this.#topics.topic(name);
-    const partitionError = missingPartitions(plan.partition, topic, vscode.l10n);
+    const partitionError = checkPartitionsExist(plan.partition, topic, vscode.l10n);
     if (partitionError !== undefined) {
       await vscode.window.showErrorMessage(partitionError);
       return false;
@@ -286,13 +286,17 @@ export class Producers implements vscode.Disposable {
   /**
    * Publishes, and updates the log and the lens with the messages that were sent, even if a later one failed.
    */
-  async #send(reference: BlockReference, ready: PreparedBlock, options?: PublishOptions): Promise<Published> {
+  async #send(
+    reference: BlockReference,
+    ready: PreparedBlock,
+    options?: PublishOptions,
+  ): Promise<BlockPublishResult> {
     const topic = ready.plan.topic.text;
     const time = ready.plan.timestamp ?? Date.now();
     const published = await publish(ready, options);
     const { sent, failure } = published;
     if (sent.length > 0) {
-      const lastResult = sentSummary(sent, vscode.l10n);
+      const lastResult = summarizeSent(sent, vscode.l10n);
       if (ready.connection === this.#clusters.current)
         this.#updateState(reference, {
           lastResult,

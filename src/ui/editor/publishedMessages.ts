@@ -4,11 +4,11 @@ import type { Localizer } from '../../base/localizer.ts';
 import type { SentRecord } from '../../client/model.ts';
 import type { MessagesStart } from '../../dashboard/dashboardProtocol.ts';
 import { plainText } from '../../kafkaFile/formats.ts';
-import type { Published } from '../../run/producing.ts';
-import { recordText } from '../../run/recordText.ts';
+import type { BlockPublishResult } from '../../run/producing.ts';
+import { formatRecord } from '../../run/recordText.ts';
 
 export function formatPublishedMessages(
-  { sent, messages }: Published,
+  { sent, messages }: BlockPublishResult,
   utc: boolean,
   l10n: Localizer,
 ): string {
@@ -16,7 +16,7 @@ export function formatPublishedMessages(
   const entries = messages.map((message) => {
     const headers = message.headers.map(({ key, value }) => ({ key, value: toBytes(value) }));
     const record = { ...message, key: toBytes(message.key), value: toBytes(message.value), headers };
-    return recordText(record, { keyFormat: plainText, valueFormat: plainText, utc }, l10n);
+    return formatRecord(record, { keyFormat: plainText, valueFormat: plainText, utc }, l10n);
   });
   const note = `— ${l10n.t('Only the last {0} messages are listed.', messages.length)}`;
   return [...(sent.length > messages.length ? [note] : []), ...entries].join('\n');

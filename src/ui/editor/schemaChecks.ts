@@ -16,7 +16,7 @@ import { isVerbatim, type PositionedBlock, type Span, shiftSpan } from '../../ka
 import type { TemplateFunctions } from '../../kafkaFile/template.ts';
 import { clusterAt } from '../../kafkaFile/variables/definitions.ts';
 import { inlineRows } from '../../kafkaFile/variables/rows.ts';
-import { insistsOnAnother } from '../../run/preconditions.ts';
+import { checkClusterGuard } from '../../run/preconditions.ts';
 import type { ClusterConnection } from '../clusters/clusterAccess.ts';
 import type { Handlers } from '../commands/register.ts';
 import { isKafkaFile, languageId, parseDocument } from '../common/blocks.ts';
@@ -216,7 +216,7 @@ export class SchemaChecks
   #connection(document: vscode.TextDocument, entry: PositionedBlock): ClusterConnection | undefined {
     const { current } = this.#dependencies.clusters;
     const requiredCluster = clusterAt(parseDocument(document), entry);
-    return current && insistsOnAnother(requiredCluster, current.service.profile, vscode.l10n) === undefined
+    return current && checkClusterGuard(requiredCluster, current.service.profile, vscode.l10n) === undefined
       ? current
       : undefined;
   }

@@ -7,7 +7,7 @@ import { createProblem, type KafkaFile, type KafkaFileProblem, shiftSpan } from 
 import { undefinedVariableProblems, unknownColumnProblems } from '../../kafkaFile/variables/problems.ts';
 import { mayHaveVariables } from '../../kafkaFile/variables/reference.ts';
 import { findRowFile } from '../../kafkaFile/variables/rows.ts';
-import { problemText } from '../../run/recordText.ts';
+import { localizeProblem } from '../../run/recordText.ts';
 import { isKafkaFile, languageId, parseDocument } from '../common/blocks.ts';
 import { DocumentWatch } from '../common/documentWatch.ts';
 import { spanToRange } from '../common/openBlock.ts';
@@ -61,7 +61,7 @@ function toDiagnostic(document: vscode.TextDocument, item: KafkaFileProblem): vs
   const severity = vscode.DiagnosticSeverity[item.severity === 'error' ? 'Error' : 'Warning'];
   const diagnostic = new vscode.Diagnostic(
     spanToRange(document, item),
-    problemText(item, vscode.l10n),
+    localizeProblem(item, vscode.l10n),
     severity,
   );
   return Object.assign(diagnostic, { source: 'Eddy', code: item.code });

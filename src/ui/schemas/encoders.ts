@@ -14,7 +14,7 @@ import {
   type ToRegister,
 } from '../../client/schemas/encoder.ts';
 import type { RegistryService } from '../../client/schemas/registryService.ts';
-import type { ProducingContext } from '../../run/producing.ts';
+import type { PublishContext } from '../../run/producing.ts';
 import type { FileAccess } from '../../run/rowFile.ts';
 import type { ClusterConnection } from '../clusters/clusterAccess.ts';
 import { runCommand } from '../commands/runCommand.ts';
@@ -43,7 +43,7 @@ export async function loadWorkspaceEncoder(
 export async function createProducingContext(
   { service, registry }: ClusterConnection,
   document: vscode.Uri,
-): Promise<ProducingContext> {
+): Promise<PublishContext> {
   return { ...getFileAccess(document), service, registry, choices: await readWorkspaceSchemaChoices() };
 }
 

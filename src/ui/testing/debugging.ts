@@ -1,8 +1,8 @@
-/** Runs a test in a VS Code debug session, with a `Stepper` as the debug adapter. */
+/** Runs a test in a VS Code debug session, with a `RunDebugAdapter` as the debug adapter. */
 import { posix } from 'node:path';
 import * as vscode from 'vscode';
-import type { Action } from '../../run/actions.ts';
-import { type DebugRequest, Stepper } from '../../run/stepper.ts';
+import type { RunAction } from '../../run/actions.ts';
+import { type DebugRequest, RunDebugAdapter } from '../../run/stepper.ts';
 
 const debugType = 'eddy';
 
@@ -31,16 +31,16 @@ export class Debugging implements vscode.Disposable {
   /** Returns undefined if VS Code did not start the session. VS Code shows the reason. */
   async start(
     uri: vscode.Uri,
-    actions: readonly Action[],
+    actions: readonly RunAction[],
     testRun: vscode.TestRun,
     cancel: () => void,
-  ): Promise<Stepper | undefined> {
+  ): Promise<RunDebugAdapter | undefined> {
     const messageEmitter = new vscode.EventEmitter<vscode.DebugProtocolMessage>();
     const source = {
       name: posix.basename(uri.path),
       path: uri.scheme === 'file' ? uri.fsPath : uri.toString(),
     };
-    const stepper = new Stepper({
+    const stepper = new RunDebugAdapter({
       source,
       actions,
       l10n: vscode.l10n,

@@ -5,12 +5,12 @@
 
 import * as vscode from 'vscode';
 import { errorMessage } from '../../base/errors.ts';
-import { actionsOf } from '../../run/actions.ts';
-import type { Brokers } from '../../run/faults.ts';
-import { countOf, type Result, resultLines } from '../../run/outcome.ts';
+import { listActions } from '../../run/actions.ts';
+import type { BrokerControl } from '../../run/faults.ts';
+import { type ActionResult, countTests, resultLines } from '../../run/outcome.ts';
 import type { RunContext } from '../../run/runContext.ts';
-import { notRun, runFile } from '../../run/runFile.ts';
-import { shownVariables } from '../../run/shownVariables.ts';
+import { notRunResult, runFile } from '../../run/runFile.ts';
+import { getDebugVariables } from '../../run/shownVariables.ts';
 import { filesToRun, planFile } from '../../run/testPlan.ts';
 import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
 import { parseDocument } from '../common/blocks.ts';
@@ -32,7 +32,7 @@ interface Session {
   readonly request: vscode.TestRunRequest;
   readonly run: vscode.TestRun;
   readonly connection: ClusterConnection;
-  readonly brokers: Brokers | undefined;
+  readonly brokers: BrokerControl | undefined;
   readonly abortController: AbortController;
 }
 
@@ -64,7 +64,9 @@ export class TestRuns {
     for (const item of filesToRun(request, allFiles)) {
       this.#queue = this.#queue
         .then(() => this.#runFile(item, { request, run, connection, brokers, abortController }))
-        .catch((error: unknown) => reportResult(run, item, [], notRun(item.label, errorMessage(error))));
+        .catch((error: unknown) =>
+          reportResult(run, item, [], notRunResult(item.label, errorMessage(error))),
+        );
     }
     await this.#queue;
     subscriptions.dispose();
@@ -99,7 +101,7 @@ export class TestRuns {
     tree.show(item.uri, file);
     const isDebugged = request.profile?.kind === vscode.TestRunProfileKind.Debug;
     const stepper = isDebugged
-      ? await debugging.start(item.uri, actionsOf(file), run, () => abortController.abort())
+      ? await debugging.start(item.uri, listActions(file), run, () => abortController.abort())
       : undefined;
     if (isDebugged && stepper === undefined) return run.skipped(item);
     abortController.signal.addEventListener('abort', () => stepper?.end());
@@ -111,7 +113,7 @@ export class TestRuns {
       before: async (action) => {
         await stepper?.before(
           action,
-          action.kind === 'step' ? undefined : shownVariables(file, action.placed, context.variables),
+          action.kind === 'step' ? undefined : getDebugVariables(file, action.placed, context.variables),
         );
         const child = item.children.get(action.title);
         if (child !== undefined && tests.includes(child)) run.started(child);
@@ -121,7 +123,7 @@ export class TestRuns {
         await stepper?.after(result);
       },
     }).finally(() => stepper?.end());
-    if (tests.includes(item) && countOf(results, 'errored') === 0 && !abortController.signal.aborted)
+    if (tests.includes(item) && countTests(results, 'errored') === 0 && !abortController.signal.aborted)
       run.passed(item);
   }
 
@@ -159,7 +161,7 @@ function reportResult(
   run: vscode.TestRun,
   file: vscode.TestItem,
   tests: readonly vscode.TestItem[],
-  result: Result,
+  result: ActionResult,
 ): void {
   const { state, title, text, line, ms } = result;
   const child = file.children.get(title);

@@ -6,7 +6,7 @@ import { decodeText } from '../../base/decodeText.ts';
 import { DisposableStore } from '../../base/disposable.ts';
 import { parseKafkaFile } from '../../kafkaFile/parse.ts';
 import type { KafkaFile } from '../../kafkaFile/syntax.ts';
-import { actionsOf } from '../../run/actions.ts';
+import { listActions } from '../../run/actions.ts';
 import { isKafkaFile, parseDocument } from '../common/blocks.ts';
 
 const pattern = '**/*.kafka';
@@ -55,7 +55,7 @@ export class TestTree implements vscode.Disposable {
     item.description = posix.dirname(vscode.workspace.asRelativePath(uri)).replace(/^\.$/, '');
     item.range = new vscode.Range(0, 0, 0, 0);
     item.children.replace(
-      actionsOf(file)
+      listActions(file)
         .filter(({ kind }) => kind === 'expectation')
         .map(({ title, line }) => {
           const child = item.children.get(title) ?? controller.createTestItem(title, title, uri);
@@ -84,11 +84,11 @@ export class TestTree implements vscode.Disposable {
   }
 
   async #read(uri: vscode.Uri): Promise<void> {
-    const document0 = vscode.workspace.textDocuments.find(
+    const openDocument = vscode.workspace.textDocuments.find(
       (document) => document.uri.toString() === uri.toString(),
     );
     const file =
-      document0 === undefined ? parseKafkaFile(await readSavedText(uri)) : parseDocument(document0);
+      openDocument === undefined ? parseKafkaFile(await readSavedText(uri)) : parseDocument(openDocument);
     // Also matches a misplaced `@expect`, so that the file is listed and running it reports the problem.
     if (/^--\s*@expect/m.test(file.text)) this.show(uri, file);
     else this.#removeItems(uri);

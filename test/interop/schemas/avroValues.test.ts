@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { readAvro } from '../../../src/schema/avro/avro.ts';
-import { parseJson, plainValue } from '../../../src/schema/exactJson.ts';
+import { parseJson, toPlainValue } from '../../../src/schema/exactJson.ts';
 import type { Schema } from '../../../src/schema/schema.ts';
 import { linesOf, run } from '../clients/command.ts';
 import { pythonFolder, pythonForSchemas } from '../pythonEnvironment.ts';
@@ -36,7 +36,7 @@ describe('Avro values of fastavro', function () {
 
 function plain(json: string): unknown {
   const { node } = parseJson(json);
-  return node && plainValue(node);
+  return node && toPlainValue(node);
 }
 
 function encoded(schema: Schema, json: string): string {

@@ -6,7 +6,7 @@ import { faker } from '@faker-js/faker/locale/en';
 import { diagnose } from '../../../src/kafkaFile/diagnose.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
 import { clockVariables, keywords, pragmas, properties } from '../../../src/kafkaFile/vocabulary.ts';
-import { templateFunctions } from '../../../src/run/templateFunctions.ts';
+import { createTemplateFunctions } from '../../../src/run/templateFunctions.ts';
 
 interface Snippet {
   readonly prefix: string;
@@ -38,7 +38,7 @@ describe('snippets', () => {
   for (const snippet of snippets) {
     it(`${snippet.prefix} inserts a file without problems`, () => {
       const file = parseKafkaFile(inserted(snippet));
-      assert.deepEqual(diagnose(file, templateFunctions(faker)), []);
+      assert.deepEqual(diagnose(file, createTemplateFunctions(faker)), []);
       const isBlock = !['comment', 'separator'].includes(snippet.prefix);
       assert.equal(file.blocks.length, isBlock ? 1 : 0);
     });

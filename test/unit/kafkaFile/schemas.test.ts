@@ -11,7 +11,7 @@ import { renderRecord } from '../../../src/kafkaFile/render.ts';
 import { schemaExampleText } from '../../../src/kafkaFile/schemaExample.ts';
 import { writeSchemaFormat } from '../../../src/kafkaFile/schemaFormat.ts';
 import { findSchemaUses, parseSchemaFormat, tryEncoding } from '../../../src/kafkaFile/schemaUses.ts';
-import { templateFunctions } from '../../../src/run/templateFunctions.ts';
+import { createTemplateFunctions } from '../../../src/run/templateFunctions.ts';
 import { readSchema } from '../../../src/schema/kinds.ts';
 import { countingFunctions } from './functions.ts';
 
@@ -134,7 +134,7 @@ describe('an example', () => {
       const text = schemaExampleText(schema, side, true);
       assert.equal(text.match(/\{\{/g)?.length, texts.length + 4);
       assert.match(text, /"KR"/);
-      assert.ok('bytes' in (tryEncoding(text, schema, 0, templateFunctions(faker)) ?? {}), text);
+      assert.ok('bytes' in (tryEncoding(text, schema, 0, createTemplateFunctions(faker)) ?? {}), text);
     }
   });
 });

@@ -11,8 +11,8 @@ import {
 import { referenceAt } from '../../../src/kafkaFile/variables/reference.ts';
 import { scopeAt } from '../../../src/kafkaFile/variables/scope.ts';
 import { substituteText } from '../../../src/kafkaFile/variables/substitute.ts';
-import { templateFunctions } from '../../../src/run/templateFunctions.ts';
-import { newVariables } from '../../../src/run/variables.ts';
+import { createTemplateFunctions } from '../../../src/run/templateFunctions.ts';
+import { createRunVariables } from '../../../src/run/variables.ts';
 import { countingFunctions } from './functions.ts';
 
 const head = 'PRODUCER created\ntopic: t\n';
@@ -54,7 +54,7 @@ describe('variables', () => {
   );
   const [at] = file.blocks;
   assert.ok(at);
-  const scope = scopeAt(file, at, newVariables());
+  const scope = scopeAt(file, at, createRunVariables());
 
   it('are filled into a consumer', () => {
     assert.ok(at.block.kind === 'consumer');
@@ -78,7 +78,7 @@ describe('variables', () => {
   });
 
   it('hide no template function', () => {
-    const calls = [...templateFunctions(faker).modules].flatMap(([module, methods]) =>
+    const calls = [...createTemplateFunctions(faker).modules].flatMap(([module, methods]) =>
       [...methods].map((method) => `{{${module}.${method}}}`),
     );
     assert.deepEqual(

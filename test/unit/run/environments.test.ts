@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
-import { environmentOf, parseEnvironments } from '../../../src/run/environments.ts';
+import { parseEnvironments, selectEnvironment } from '../../../src/run/environments.ts';
 import { variablesLens } from '../../../src/ui/editor/fileVariables.ts';
 
 const parse = (text: string) => parseEnvironments(text, 'e.json', englishLocalizer);
@@ -11,12 +11,12 @@ const all = parse('{"$schema":"x","$shared":{"n":1.50,"token":"test"},"Prod":{"t
 
 describe('environments', () => {
   it('lay the set of a cluster over the shared one', () => {
-    assert.deepEqual(environmentOf(all, 'other', 'prod'), {
+    assert.deepEqual(selectEnvironment(all, 'other', 'prod'), {
       name: 'Prod',
       values: new Map([['n', '1.50']]),
       secrets: ['token'],
     });
-    const { name, values } = environmentOf(all, 'other');
+    const { name, values } = selectEnvironment(all, 'other');
     assert.deepEqual([name, values.get('token'), all.problems], [undefined, 'test', []]);
   });
 
@@ -26,7 +26,7 @@ describe('environments', () => {
   }
 
   it('stand above a file that has variables', () => {
-    const environment = { ...all, ...environmentOf(all, 'prod'), cluster: { id: '1', name: 'prod' } };
+    const environment = { ...all, ...selectEnvironment(all, 'prod'), cluster: { id: '1', name: 'prod' } };
     const title = (text: string) =>
       variablesLens(parseKafkaFile(text), '', environment, englishLocalizer)[0]?.title;
     assert.equal(

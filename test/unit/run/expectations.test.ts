@@ -10,9 +10,9 @@ import { compileConditions } from '../../../src/messages/conditions.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
 import { errorCodes } from '../../../src/protocol/errors.ts';
 import { readConditions } from '../../../src/run/expecting/expressions.ts';
-import { Tally } from '../../../src/run/expecting/tally.ts';
+import { MatchCounter } from '../../../src/run/expecting/tally.ts';
 import { TopicWatch } from '../../../src/run/expecting/topicWatch.ts';
-import { newVariables } from '../../../src/run/variables.ts';
+import { createRunVariables } from '../../../src/run/variables.ts';
 
 function conditionsOf(expression: string) {
   const compiled = compileConditions(expression);
@@ -31,8 +31,12 @@ function message(value: unknown, more: Partial<StoredRecord> = {}): StoredRecord
   } as StoredRecord;
 }
 
-function tallyOf(expression: string, count: number | undefined, ...records: readonly StoredRecord[]): Tally {
-  const tally = new Tally(conditionsOf(expression), { count, withinMs: 500 });
+function tallyOf(
+  expression: string,
+  count: number | undefined,
+  ...records: readonly StoredRecord[]
+): MatchCounter {
+  const tally = new MatchCounter(conditionsOf(expression), { count, withinMs: 500 });
   for (const record of records) tally.add(record);
   return tally;
 }
@@ -57,7 +61,7 @@ describe('the conditions of an expression', () => {
 
 describe('a variable without quotes in a condition', () => {
   const read = (day: string) => {
-    const variables = newVariables({ overrides: new Map([['day', day]]) });
+    const variables = createRunVariables({ overrides: new Map([['day', day]]) });
     const scope = { variables, definitions: [], producers: new Map(), cluster: undefined };
     return readConditions({ text: 'value.day == {{day}}', start: 0, end: 20 }, scope);
   };
@@ -118,7 +122,7 @@ describe('a watch of a topic', () => {
   async function watch(
     read: (handlers: ReadHandlers) => unknown,
     ends: object = endingAt(5),
-  ): Promise<Tally> {
+  ): Promise<MatchCounter> {
     const service = {
       metadata: async () => ({ topics: [{ name: 'orders', partitions: [place] }] }),
       admin: { offsetsForTimes: async () => ends },
@@ -139,7 +143,7 @@ describe('a watch of a topic', () => {
       decode: async (records) => records,
       signal,
       l10n: englishLocalizer,
-      patienceMs: 0,
+      timeoutMs: 0,
     }).watch(0);
     return tally;
   }

@@ -1,7 +1,7 @@
 /** What a run takes back at its end. */
 import assert from 'node:assert/strict';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
-import { type FaultRequest, Faults } from '../../../src/run/faults.ts';
+import { type FaultRequest, RunFaults } from '../../../src/run/faults.ts';
 import type { NodeStatus } from '../../../src/server/control.ts';
 
 describe('the faults of a run', () => {
@@ -15,7 +15,7 @@ describe('the faults of a run', () => {
         drill = { kind: 'isolated' };
       },
     };
-    const faults = new Faults(brokers, {} as ClusterService);
+    const faults = new RunFaults(brokers, {} as ClusterService);
     await faults.apply({ verb: 'isolate', broker: 1 }, new AbortController().signal);
     await faults.undo();
     assert.deepEqual(requests.slice(1), [{ type: 'slowNode', nodeId: 1, delayMs: 50 }]);

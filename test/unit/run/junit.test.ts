@@ -1,15 +1,15 @@
 /** The JUnit report of `eddy run`. */
 import assert from 'node:assert/strict';
-import { junitXml } from '../../../src/run/junit.ts';
-import type { Result } from '../../../src/run/outcome.ts';
+import { formatJunitXml } from '../../../src/run/junit.ts';
+import type { ActionResult } from '../../../src/run/outcome.ts';
 
-function result(state: Result['state'], text = ''): Result {
+function result(state: ActionResult['state'], text = ''): ActionResult {
   return { kind: 'expectation', state, text, title: state, line: 0, ms: 250, messages: [] };
 }
 
 describe('the JUnit report', () => {
   it('counts the results of each file and of all files', () => {
-    const xml = junitXml([
+    const xml = formatJunitXml([
       { path: 'a.kafka', results: [result('passed'), result('failed')] },
       { path: 'b.kafka', results: [result('errored'), result('skipped')] },
     ]);
@@ -25,12 +25,14 @@ describe('the JUnit report', () => {
   });
 
   it('numbers lines from 1, and uses the first line of a failure as its message', () => {
-    const xml = junitXml([{ path: 'a.kafka', results: [result('failed', 'first\nsecond')] }]);
+    const xml = formatJunitXml([{ path: 'a.kafka', results: [result('failed', 'first\nsecond')] }]);
     assert.match(xml, / line="1" time="0.250">\s*<failure message="first">first\nsecond<\/failure>/);
   });
 
   it('escapes markup, and replaces characters that XML cannot contain', () => {
-    const xml = junitXml([{ path: 'a.kafka', results: [result('errored', '<a b="&">\u0000\ud800한😀')] }]);
+    const xml = formatJunitXml([
+      { path: 'a.kafka', results: [result('errored', '<a b="&">\u0000\ud800한😀')] },
+    ]);
     assert.ok(xml.includes('<error message="&lt;a b=&quot;&amp;&quot;&gt;\ufffd\ufffd한😀">'), xml);
   });
 });

@@ -12,12 +12,12 @@ import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
 import { scopeAt } from '../../../src/kafkaFile/variables/scope.ts';
 import type { RecordToSend } from '../../../src/messages/message.ts';
 import {
-  type ProducingContext,
-  type Published,
+  type BlockPublishResult,
+  type PublishContext,
   type PublishOptions,
   publishBlock,
 } from '../../../src/run/producing.ts';
-import { newVariables, type VariableSources } from '../../../src/run/variables.ts';
+import { createRunVariables, type VariableSources } from '../../../src/run/variables.ts';
 import { formatPublishedMessages, messagesStartFor } from '../../../src/ui/editor/publishedMessages.ts';
 import { countingFunctions } from '../kafkaFile/functions.ts';
 
@@ -27,13 +27,13 @@ let folder: string;
 
 interface RunOptions extends VariableSources, PublishOptions {
   readonly root?: string;
-  readonly produce?: ProducingContext['service']['produce'];
+  readonly produce?: PublishContext['service']['produce'];
 }
 
 /** Publishes every block of a text to a cluster "dev" with one partition. */
 async function run(text: string, options: RunOptions = {}) {
   const records: RecordToSend[] = [];
-  const service: ProducingContext['service'] = {
+  const service: PublishContext['service'] = {
     profile: { id: '1', name: 'dev', bootstrapServers: [] },
     metadata: () => assert.fail('Publishing does not need it.'),
     produce:
@@ -57,8 +57,8 @@ async function run(text: string, options: RunOptions = {}) {
     l10n: englishLocalizer,
   };
   const file = parseKafkaFile(text);
-  const variables = newVariables({ functions: countingFunctions(), environment, ...options });
-  const published: Published[] = [];
+  const variables = createRunVariables({ functions: countingFunctions(), environment, ...options });
+  const published: BlockPublishResult[] = [];
   for (const at of file.blocks) {
     assert.ok(at.block.kind === 'producer');
     published.push(await publishBlock(at.block, scopeAt(file, at, variables), context, options));

@@ -6,8 +6,8 @@ import { KafkaError } from '../../../src/client/errors.ts';
 import { failureOf } from '../../../src/connection/failure.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
 import { type ConsumerPlan, planConsumer } from '../../../src/kafkaFile/plan.ts';
-import { insistsOnAnother, missingPartitions } from '../../../src/run/preconditions.ts';
-import { joinsGroup, readingHeader, readingOptions } from '../../../src/run/reading.ts';
+import { checkClusterGuard, checkPartitionsExist } from '../../../src/run/preconditions.ts';
+import { describeConsumer, joinsGroup, toConsumeOptions } from '../../../src/run/reading.ts';
 
 function plan(...lines: readonly string[]): ConsumerPlan {
   const [block] = parseKafkaFile(lines.join('\n')).blocks.map(({ block }) => block);
@@ -35,9 +35,9 @@ const topic = { name: 't', id: 'x', internal: false, partitions };
 
 describe('reading', () => {
   it('joins the group when partitions and offsets are left to it', () => {
-    const options = readingOptions(plan('CONSUMER g', 'topic: t', 'from: earliest'), []);
+    const options = toConsumeOptions(plan('CONSUMER g', 'topic: t', 'from: earliest'), []);
     assert.deepEqual(options, { groupId: 'g', topics: ['t'], from: 'earliest' });
-    assert.deepEqual(readingOptions(plan('CONSUMER', 'topic: t'), []), {
+    assert.deepEqual(toConsumeOptions(plan('CONSUMER', 'topic: t'), []), {
       groupId: undefined,
       topics: ['t'],
       from: 'latest',
@@ -46,7 +46,7 @@ describe('reading', () => {
 
   it('reads named partitions by itself, from the place the block says', () => {
     const starts = (from: string) =>
-      readingOptions(
+      toConsumeOptions(
         plan('CONSUMER g', 'topic: t', `from: ${from}`, 'partitions: 0-1'),
         offsets,
       ).partitions?.map(({ partition, offset }) => [partition, offset]);
@@ -59,16 +59,19 @@ describe('reading', () => {
       [1, 7],
     ]);
     assert.ok(!joinsGroup(plan('CONSUMER g', 'topic: t', 'partitions: 0')));
-    assert.equal(readingOptions(plan('CONSUMER g', 'topic: t', 'partitions: 0'), offsets).groupId, undefined);
+    assert.equal(
+      toConsumeOptions(plan('CONSUMER g', 'topic: t', 'partitions: 0'), offsets).groupId,
+      undefined,
+    );
   });
 
   it('an offset beyond what a partition holds becomes the nearest one', () => {
-    const options = readingOptions(plan('CONSUMER', 'topic: t', 'from: 8'), offsets);
+    const options = toConsumeOptions(plan('CONSUMER', 'topic: t', 'from: 8'), offsets);
     assert.deepEqual(
       options.partitions?.map(({ offset }) => offset),
       [8, 7, 0],
     );
-    const low = readingOptions(plan('CONSUMER', 'topic: t', 'from: 2'), offsets);
+    const low = toConsumeOptions(plan('CONSUMER', 'topic: t', 'from: 2'), offsets);
     assert.deepEqual(
       low.partitions?.map(({ offset }) => offset),
       [2, 5, 0],
@@ -76,12 +79,13 @@ describe('reading', () => {
   });
 
   it('names partitions the topic lacks', () => {
-    assert.match(missingPartitions([1, 2, 3, 4], topic, englishLocalizer) ?? '', /no partition 3, 4\./);
-    assert.equal(missingPartitions(undefined, topic, englishLocalizer), undefined);
+    assert.match(checkPartitionsExist([1, 2, 3, 4], topic, englishLocalizer) ?? '', /no partition 3, 4\./);
+    assert.equal(checkPartitionsExist(undefined, topic, englishLocalizer), undefined);
   });
 
   it('says in its head what it does to the group', () => {
-    const head = (...lines: readonly string[]) => readingHeader(plan(...lines), 'Embedded', englishLocalizer);
+    const head = (...lines: readonly string[]) =>
+      describeConsumer(plan(...lines), 'Embedded', englishLocalizer);
     assert.equal(
       head('CONSUMER g', 'topic: t'),
       'Reading t on Embedded, all partitions, starting at latest. Joined group "g". Reading resumes at its committed offsets.',
@@ -101,19 +105,19 @@ describe('preconditions', () => {
   const profile = { id: 'embedded', name: 'Embedded cluster', bootstrapServers: [] };
 
   it('a block that names a cluster runs on no other', () => {
-    assert.equal(insistsOnAnother(undefined, profile, englishLocalizer), undefined);
-    assert.equal(insistsOnAnother('Embedded', profile, englishLocalizer), undefined);
-    assert.equal(insistsOnAnother('embedded cluster', profile, englishLocalizer), undefined);
+    assert.equal(checkClusterGuard(undefined, profile, englishLocalizer), undefined);
+    assert.equal(checkClusterGuard('Embedded', profile, englishLocalizer), undefined);
+    assert.equal(checkClusterGuard('embedded cluster', profile, englishLocalizer), undefined);
     assert.match(
-      insistsOnAnother('staging', profile, englishLocalizer) ?? '',
+      checkClusterGuard('staging', profile, englishLocalizer) ?? '',
       /This block is for cluster "staging", but "Embedded cluster" is selected\./,
     );
   });
 
   it('a partition must exist, as far as the topic is known', () => {
-    assert.equal(missingPartitions(2, topic, englishLocalizer), undefined);
-    assert.equal(missingPartitions(9, undefined, englishLocalizer), undefined);
-    assert.match(missingPartitions(3, topic, englishLocalizer) ?? '', /Topic "t" has no partition 3\./);
+    assert.equal(checkPartitionsExist(2, topic, englishLocalizer), undefined);
+    assert.equal(checkPartitionsExist(9, undefined, englishLocalizer), undefined);
+    assert.match(checkPartitionsExist(3, topic, englishLocalizer) ?? '', /Topic "t" has no partition 3\./);
   });
 });
 

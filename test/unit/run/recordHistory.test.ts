@@ -39,11 +39,11 @@ async function summary(history: RecordHistory): Promise<readonly string[]> {
 describe('the history of a consumer', () => {
   it('keeps records and remarks in order', async () => {
     const history = new RecordHistory(formats, englishLocalizer);
-    history.remark('begin');
-    history.remark('begin');
+    history.addNote('begin');
+    history.addNote('begin');
     history.add(record(1));
     history.add(record(2));
-    history.remark('end');
+    history.addNote('end');
     history.add(record(3));
     assert.deepEqual(await summary(history), ['— begin', '1', '2', '— end', '3']);
     assert.deepEqual(await summary(history), await summary(history));
@@ -91,7 +91,7 @@ describe('the history of a consumer', () => {
     const history = new RecordHistory({ ...formats, decoder }, englishLocalizer);
     history.add({ ...record(1), value: bytes(`00 00000001 ${avroOrder}`) });
     history.add({ ...record(2), value: bytes('00 00000009 02') });
-    history.remark('end');
+    history.addNote('end');
     assert.match(
       await history.text(),
       /value: \{"id":9007199254740993,"name":"Kim"\}\n.*\n.*00 09 02\n +Not decoded: Schema 9 is not in the registry\.\n— end/,

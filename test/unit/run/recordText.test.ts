@@ -4,8 +4,8 @@ import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
 import { plainText } from '../../../src/kafkaFile/formats.ts';
 import type { ReceivedRecord } from '../../../src/messages/message.ts';
-import { recordText } from '../../../src/run/recordText.ts';
-import { sentSummary } from '../../../src/run/sentSummary.ts';
+import { formatRecord } from '../../../src/run/recordText.ts';
+import { summarizeSent } from '../../../src/run/sentSummary.ts';
 
 const record: ReceivedRecord = {
   topic: 'orders',
@@ -31,7 +31,7 @@ const formats = { keyFormat: plainText, valueFormat: plainText };
 describe('a consumed record', () => {
   it('shows place, time, key, headers and value', () => {
     assert.equal(
-      recordText(record, formats, englishLocalizer),
+      formatRecord(record, formats, englishLocalizer),
       [
         'partition 2  offset 41  2026-11-02 09:05:07.042',
         '    key: order-1',
@@ -45,7 +45,7 @@ describe('a consumed record', () => {
 
   it('has its time in UTC when that is chosen, and none when it has none', () => {
     const first = (timestamp: number, utc: boolean) =>
-      recordText({ ...record, timestamp }, { ...formats, utc }, englishLocalizer).split('\n')[0];
+      formatRecord({ ...record, timestamp }, { ...formats, utc }, englishLocalizer).split('\n')[0];
     assert.equal(
       first(Date.UTC(2026, 10, 2, 9, 5), true),
       'partition 2  offset 41  2026-11-02 09:05:00.000 UTC',
@@ -54,32 +54,32 @@ describe('a consumed record', () => {
   });
 
   it('leaves out what is not there, and names a tombstone', () => {
-    const text = recordText({ ...record, key: null, headers: [], value: null }, formats, englishLocalizer);
+    const text = formatRecord({ ...record, key: null, headers: [], value: null }, formats, englishLocalizer);
     assert.deepEqual(text.split('\n').slice(1), ['    value: (tombstone)']);
   });
 
   it('hides what has the format none, and says when bytes do not fit', () => {
     const none = { keyFormat: { name: 'none' }, valueFormat: { name: 'long' } } as const;
-    const lines = recordText({ ...record, headers: [] }, none, englishLocalizer).split('\n');
+    const lines = formatRecord({ ...record, headers: [] }, none, englishLocalizer).split('\n');
     assert.deepEqual(lines.slice(1), ['    value: A long value must be 8 bytes long, but this one has 13.']);
   });
 
   it('cuts a huge value', () => {
-    const text = recordText({ ...record, value: Buffer.alloc(1_000_000, 'x') }, formats, englishLocalizer);
+    const text = formatRecord({ ...record, value: Buffer.alloc(1_000_000, 'x') }, formats, englishLocalizer);
     assert.ok(text.length < 20_000);
     assert.match(text, /\(first 16384 of 1000000 bytes\)$/);
   });
 
   it('says that a message has no timestamp', () => {
     assert.match(
-      recordText({ ...record, timestamp: -1 }, formats, englishLocalizer),
+      formatRecord({ ...record, timestamp: -1 }, formats, englishLocalizer),
       /^partition 2 {2}offset 41 {2}no timestamp\n/,
     );
   });
 
   it('bears a timestamp no calendar knows', () => {
     assert.match(
-      recordText({ ...record, timestamp: 1e18 }, formats, englishLocalizer),
+      formatRecord({ ...record, timestamp: 1e18 }, formats, englishLocalizer),
       /^partition 2 {2}offset 41 {2}1000000000000000000\n/,
     );
   });
@@ -87,7 +87,7 @@ describe('a consumed record', () => {
 
 describe('sent records', () => {
   const sent = (...places: readonly (readonly [number, number])[]) =>
-    sentSummary(
+    summarizeSent(
       places.map(([partition, offset]) => ({ topic: 't', partition, offset, inSync: 3, replicas: 3 })),
       englishLocalizer,
     );

@@ -4,7 +4,7 @@ import { englishLocalizer } from '../../../src/base/localizer.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
 import type { RunContext } from '../../../src/run/runContext.ts';
 import { runFile } from '../../../src/run/runFile.ts';
-import { newVariables } from '../../../src/run/variables.ts';
+import { createRunVariables } from '../../../src/run/variables.ts';
 
 const consumer = 'CONSUMER\ntopic: a\n';
 const producer = 'PRODUCER\ntopic: a\n';
@@ -41,7 +41,12 @@ describe('a file is not run', () => {
     it(`with ${JSON.stringify(text)}`, async () => {
       const service = { profile: { id: 'a', name: 'staging' } };
       const { signal } = new AbortController();
-      const context = { service, signal, l10n: englishLocalizer, variables: newVariables() } as RunContext;
+      const context = {
+        service,
+        signal,
+        l10n: englishLocalizer,
+        variables: createRunVariables(),
+      } as RunContext;
       const [first] = await runFile(parseKafkaFile(text), context);
       assert.deepEqual([first?.kind, first?.title], ['problem', `Line ${line}`]);
       assert.match(first?.text ?? '', reason);

@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
-import { actionsOf } from '../../../src/run/actions.ts';
-import { Stepper } from '../../../src/run/stepper.ts';
+import { listActions } from '../../../src/run/actions.ts';
+import { RunDebugAdapter } from '../../../src/run/stepper.ts';
 
-const actions = actionsOf(
+const actions = listActions(
   parseKafkaFile('-- @do: kill 2\nCONSUMER a\ntopic: a\n-- @expect-none\n-- @do: kill 2\n'),
 );
 const source = { name: 'a.kafka', path: '/a.kafka' };
@@ -23,7 +23,7 @@ async function stops(
     seen.push(title);
     setImmediate(() => stepper.handle({ seq: 3, command }));
   };
-  const stepper = new Stepper({
+  const stepper = new RunDebugAdapter({
     source,
     actions,
     l10n: englishLocalizer,

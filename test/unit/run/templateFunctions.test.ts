@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { faker } from '@faker-js/faker/locale/en';
 import { parseTemplate, renderTemplate, unknownCallProblems } from '../../../src/kafkaFile/template.ts';
-import { templateFunctions } from '../../../src/run/templateFunctions.ts';
+import { createTemplateFunctions } from '../../../src/run/templateFunctions.ts';
 
-const functions = templateFunctions(faker);
+const functions = createTemplateFunctions(faker);
 
 function render(text: string, seed = 1): string {
   functions.seed(seed);

@@ -2,12 +2,12 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import {
+  getMember,
   type JsonNode,
-  memberOf,
-  nodeOf,
   parseJson,
-  plainValue,
   printJson,
+  toJsonNode,
+  toPlainValue,
 } from '../../../src/schema/exactJson.ts';
 
 function read(text: string): JsonNode {
@@ -28,7 +28,7 @@ describe('exact JSON', () => {
     for (const text of ['9223372036854775807', '-0.0', '1.10', '0.1234567890123456789', '1e400', '[1E+2]']) {
       assert.equal(printJson(read(text)), text);
     }
-    assert.deepEqual(plainValue(read('[9007199254740991, 9007199254740993, -0, 1e2]')), [
+    assert.deepEqual(toPlainValue(read('[9007199254740991, 9007199254740993, -0, 1e2]')), [
       9007199254740991,
       9007199254740993n,
       -0,
@@ -40,25 +40,25 @@ describe('exact JSON', () => {
     const text = ' {"a": [1, "two"], "b" : null}';
     const node = read(text);
     const shown = (part: JsonNode | undefined): string => text.slice(part?.start, part?.end);
-    const list = memberOf(node, 'a');
+    const list = getMember(node, 'a');
     assert.equal(shown(list), '[1, "two"]');
     assert.deepEqual(list?.type === 'array' && list.items.map(shown), ['1', '"two"']);
-    assert.equal(shown(memberOf(node, 'b')), 'null');
+    assert.equal(shown(getMember(node, 'b')), 'null');
   });
 
   it('keeps the order of names, and __proto__ as a name like any other', () => {
     const text = '{"10":1,"2":2,"__proto__":{"polluted":true}}';
     assert.equal(printJson(read(text)), text);
-    const value = plainValue(read(text));
+    const value = toPlainValue(read(text));
     assert.ok(Object.hasOwn(Object(value), '__proto__'));
     assert.equal(Object.getPrototypeOf(value), Object.prototype);
-    assert.equal(memberOf(read('{}'), '__proto__'), undefined);
+    assert.equal(getMember(read('{}'), '__proto__'), undefined);
   });
 
   it('sets out as JSON.stringify does', () => {
     const value = { a: [1, { b: [] }], c: {}, d: 'é\n' };
-    assert.equal(printJson(nodeOf(value), 'lines'), JSON.stringify(value, null, 2));
-    assert.equal(printJson(nodeOf([Number.NaN, 2n ** 80n])), '["NaN",1208925819614629174706176]');
+    assert.equal(printJson(toJsonNode(value), 'lines'), JSON.stringify(value, null, 2));
+    assert.equal(printJson(toJsonNode([Number.NaN, 2n ** 80n])), '["NaN",1208925819614629174706176]');
   });
 
   it('reads what JSON.parse reads, and refuses what it refuses', () => {

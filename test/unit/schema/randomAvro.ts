@@ -16,7 +16,7 @@ export function randomAvro(random: GeneratorValue): RandomAvro {
   const [schema, write] = new Maker(random).record(4);
   const writer = new AvroWriter();
   write(writer);
-  return { schema: JSON.stringify(schema), bytes: writer.written() };
+  return { schema: JSON.stringify(schema), bytes: writer.toBytes() };
 }
 
 const anyLong = fc.oneof(

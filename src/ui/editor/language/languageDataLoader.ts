@@ -21,7 +21,7 @@ import { findRowFile } from '../../../kafkaFile/variables/rows.ts';
 import { scopeAt } from '../../../kafkaFile/variables/scope.ts';
 import { substituteText } from '../../../kafkaFile/variables/substitute.ts';
 import { readRowFile } from '../../../run/rowFile.ts';
-import { newVariables } from '../../../run/variables.ts';
+import { createRunVariables } from '../../../run/variables.ts';
 import { readWorkspaceSchemaChoices } from '../../common/schemaChoices.ts';
 import { timeZoneOptions } from '../../common/timeZone.ts';
 import { getFileAccess, loadWorkspaceEncoder } from '../../schemas/encoders.ts';
@@ -194,7 +194,7 @@ export class LanguageDataLoader implements vscode.Disposable {
     const entry = file.blocks[index];
     const rawTopic = entry && findProperty(entry.block, 'topic')?.value.text;
     if (entry === undefined || !rawTopic) return undefined;
-    const variables = newVariables({ environment: await this.#environments.load(uri, cluster) });
+    const variables = createRunVariables({ environment: await this.#environments.load(uri, cluster) });
     const filled = substituteText(rawTopic, scopeAt(file, entry, variables));
     return 'value' in filled ? filled.value : undefined;
   }

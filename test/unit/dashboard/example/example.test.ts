@@ -5,7 +5,7 @@ import { Activities } from '../../../../src/clusters/live/activities.ts';
 import { Example, type ExampleConnection } from '../../../../src/dashboard/example/example.ts';
 import { PracticePool } from '../../../../src/dashboard/groups/practicePool.ts';
 import type { RecordToSend } from '../../../../src/messages/message.ts';
-import { Templates } from '../../../../src/run/templates.ts';
+import { TemplateFunctionLoader } from '../../../../src/run/templates.ts';
 import { useFakeClock } from '../../fakeClock.ts';
 import { FakeConsumer } from '../fakeCluster.ts';
 
@@ -51,7 +51,7 @@ describe('the example', () => {
         get: (key) => kept.get(key),
         update: async (key, value) => void kept.set(key, value),
       },
-      templates: new Templates(),
+      templates: new TemplateFunctionLoader(),
       every: (_milliseconds, tick) => {
         ticks.push(tick);
         return () => void ticks.splice(ticks.indexOf(tick), 1);

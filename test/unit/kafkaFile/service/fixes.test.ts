@@ -11,7 +11,7 @@ import { planConsumer, planProducer } from '../../../../src/kafkaFile/plan.ts';
 import { renderExample } from '../../../../src/kafkaFile/service/examples.ts';
 import { getQuickFixes } from '../../../../src/kafkaFile/service/fixes.ts';
 import { scopeAt } from '../../../../src/kafkaFile/variables/scope.ts';
-import { newVariables } from '../../../../src/run/variables.ts';
+import { createRunVariables } from '../../../../src/run/variables.ts';
 import { consumer, functions, producer } from './support.ts';
 
 const problems = (text: string) => diagnose(parseKafkaFile(text), functions);
@@ -53,7 +53,7 @@ describe('pragmas without effect', () => {
   const runs = (text: string) => {
     const file = parseKafkaFile(text);
     return file.blocks.map((at) => {
-      const scope = scopeAt(file, at, newVariables());
+      const scope = scopeAt(file, at, createRunVariables());
       return (
         'plan' in
         (at.block.kind === 'producer'

@@ -3,11 +3,11 @@ import { faker } from '@faker-js/faker/locale/en';
 import { parseKafkaFile } from '../../../../src/kafkaFile/parse.ts';
 import { type CursorContext, contextAt } from '../../../../src/kafkaFile/service/cursorContext.ts';
 import type { ServiceData } from '../../../../src/kafkaFile/service/serviceData.ts';
-import { templateFunctions } from '../../../../src/run/templateFunctions.ts';
+import { createTemplateFunctions } from '../../../../src/run/templateFunctions.ts';
 
 export const producer = 'PRODUCER p\ntopic: orders\n';
 export const consumer = 'CONSUMER g\ntopic: orders\n';
-export const functions = templateFunctions(faker);
+export const functions = createTemplateFunctions(faker);
 
 const layout = { name: 'orders', partitions: 3, replicas: 2 };
 
