@@ -1,4 +1,4 @@
-/** What a run of a file consists of: its blocks and steps in their order. Pure. */
+/** Lists the actions of a run: the blocks and steps of a file, in order. */
 import { LineIndex } from '../base/lineIndex.ts';
 import { hasExpectation, isExpectation } from '../kafkaFile/expectation.ts';
 import { pragmasAbove } from '../kafkaFile/outerPragmas.ts';
@@ -11,14 +11,14 @@ import {
 } from '../kafkaFile/syntax.ts';
 
 interface ActionPosition {
-  /** No other action of the file has it. */
+  /** A title that is unique within the file. */
   readonly title: string;
-  /** From 0. */
+  /** The zero-based line number. */
   readonly line: number;
 }
 
 interface BlockAction extends ActionPosition {
-  /** A `consumer` expects nothing. */
+  /** `consumer` is a CONSUMER block without an expectation. */
   readonly kind: 'producer' | 'expectation' | 'consumer';
   readonly placed: PositionedBlock;
 }

@@ -1,6 +1,6 @@
 /**
- * The schemas of a consumer block: those that its formats name, else the team's, else those that the messages
- * name.
+ * Selects the schemas for a consumer block. The block's formats take precedence, then the team's
+ * configuration, and then the schema IDs in the messages.
  */
 import type { EncoderContext } from '../client/schemas/encoder.ts';
 import { type DecoderOptions, undecoded } from '../client/schemas/recordDecoder.ts';

@@ -1,5 +1,6 @@
 /**
- * Reads `.eddy/environments.json`: a set of variables for each cluster. Of a secret it holds only the name.
+ * Reads `.eddy/environments.json`, which defines a set of variables for each cluster. For secrets, the file
+ * only contains the names.
  */
 
 import { existsSync } from 'node:fs';
@@ -12,28 +13,30 @@ import { getMember, type JsonNode, type JsonRange, parseJson, printJson } from '
 import { readTextFile } from './textFile.ts';
 
 export const environmentsPath = '.eddy/environments.json';
-/** The set that every cluster has. */
+/** The set that applies to every cluster. */
 const sharedSetName = '$shared';
 
 export interface Environment {
-  /** As the file spells it; undefined when it has no set of that name, and only the shared one applies. */
+  /**
+   * The name as written in the file. Undefined if no set matches, in which case only the shared set applies.
+   */
   readonly name: string | undefined;
   readonly values: ReadonlyMap<string, string>;
   readonly secrets: readonly string[];
 }
 
 export interface Environments {
-  /** undefined when there is no file. */
+  /** Undefined if there is no file. */
   readonly path: string | undefined;
-  /** By name; null is a secret. */
+  /** The variable sets by name. A null value marks a secret. */
   readonly sets: ReadonlyMap<string, ReadonlyMap<string, string | null>>;
-  /** Each with path and line. */
+  /** Error messages, each with a path and line number. */
   readonly problems: readonly string[];
 }
 
 /**
- * The nearest file in or above a folder. Never rejects.
- * @param root no file outside it is read
+ * Reads the nearest file in or above a folder. Never rejects.
+ * @param root If set, files outside of this folder are not read.
  */
 export async function readEnvironments(
   folder: string,
@@ -87,7 +90,10 @@ export function parseEnvironments(text: string, path: string, l10n: Localizer): 
   return { path, sets: new Map(sets), problems };
 }
 
-/** The shared set, and over it that of the first of these names that has one. Case does not matter. */
+/**
+ * Returns the shared set merged with the set of the first matching name, which takes precedence. Names are
+ * case-insensitive.
+ */
 export function selectEnvironment({ sets }: Environments, ...names: readonly string[]): Environment {
   const [name] = names.flatMap((requested) =>
     [...sets.keys()].filter((setName) => setName.toLowerCase() === requested.toLowerCase()),

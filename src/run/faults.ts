@@ -1,6 +1,6 @@
 /**
- * Does the steps of a run to the brokers of the embedded cluster, and takes back at its end what is left of
- * them.
+ * Applies the fault steps of a run to the brokers of the embedded cluster, and reverts them when the run
+ * ends.
  */
 import { pollUntil } from '../base/retry.ts';
 import type { ClusterService } from '../client/clusterService.ts';
@@ -38,7 +38,7 @@ export class RunFaults {
     await this.#settle(signal);
   }
 
-  /** A fault that a person had caused before the run stays. */
+  /** Reverts the faults of this run. Faults that existed before the run remain. */
   async undo(): Promise<void> {
     if (this.#affectedBrokers.size === 0) return;
     for (const { nodeId, state, drill } of this.#brokers.nodes()) {
@@ -53,8 +53,8 @@ export class RunFaults {
   }
 
   /**
-   * Waits until leaders have moved and replicas are in sync, so that a file does the same on a fast and on a
-   * slow machine. Without a majority nothing will change.
+   * Waits until leaders have moved and replicas are in sync, so that a file behaves the same on fast and slow
+   * machines. Without a majority, nothing can change and it returns immediately.
    */
   async #settle(signal: AbortSignal): Promise<void> {
     const nodes = this.#brokers.nodes();

@@ -1,6 +1,6 @@
 /**
- * The results of runs as JUnit XML: a suite for each file, a case for each expectation and for whatever ended
- * a run. Pure.
+ * Formats run results as JUnit XML. Each file is a suite. Each expectation, and each error that ended a run,
+ * is a test case.
  */
 import { type ActionResult, countTests, isTestResult, resultLines } from './outcome.ts';
 
@@ -57,7 +57,7 @@ function attributes(values: Attributes): string {
 
 const entities: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
 
-/** XML 1.0 has no way to write most control characters. */
+/** Escapes text for XML. Most control characters are replaced, because XML 1.0 cannot represent them. */
 function escapeXml(text: string): string {
   return text.replace(
     /[&<>"]|[^\t\n\r -\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu,

@@ -1,6 +1,6 @@
 /**
- * What became of one block or step of a run, in the words that the terminal, JUnit, the Test Explorer and the
- * debugger show. Pure.
+ * The result of a block or step in a run, and its formatting for the terminal, JUnit, the Test Explorer and
+ * the debugger.
  */
 import type { Localizer } from '../base/localizer.ts';
 import { escapeUnprintable } from '../base/textWidth.ts';
@@ -11,29 +11,35 @@ import type { ReceivedRecord } from '../messages/message.ts';
 import type { RunAction } from './actions.ts';
 
 export interface ActionOutcome {
-  /** `failed`: an expectation is not met. `errored`: it could not be done or checked, and the run ends. */
+  /**
+   * `failed` means that an expectation is not met. `errored` means that the action could not be run or
+   * checked, which ends the run.
+   */
   readonly state: 'passed' | 'failed' | 'errored' | 'skipped';
-  /** Its first line can stand alone. */
+  /** The description. Its first line is a complete summary. */
   readonly text: string;
-  /** The `messageLines` of some that were sent, or that matched. */
+  /** Some of the published or matching messages, formatted by `messageLines`. */
   readonly messages: readonly (readonly string[])[];
 }
 
 export interface ActionResult extends ActionOutcome {
-  /** `problem` is a reason why the file was not run at all. */
+  /** `problem` is an error that prevented the whole file from running. */
   readonly kind: RunAction['kind'] | 'problem';
   readonly title: string;
-  /** From 0. */
+  /** The zero-based line number. */
   readonly line: number;
   readonly ms: number;
 }
 
-/** Why a run cannot go on, in the user's language. */
+/** An error that ends a run. Its message is localized. */
 export class RunError extends Error {}
 
 export const maxReportedMessages = 20;
 
-/** Its place, then `name: text` for key, headers and value. */
+/**
+ * Formats a message as its partition and offset, followed by `name: text` lines for the key, headers and
+ * value.
+ */
 export function messageLines(
   { partition, offset, key, value, headers }: BlockResult,
   l10n: Localizer,
@@ -48,7 +54,7 @@ export function messageLines(
 }
 
 export function recordLines(record: ReceivedRecord, l10n: Localizer): readonly string[] {
-  // Not as hex, in which a secret would not be found.
+  // Binary data is not shown as hex, because secrets could not be masked in it.
   const format = (bytes: Uint8Array | null, decoded?: Decoded): string | null =>
     bytes &&
     (decoded?.json ?? (isReadable(bytes) ? textOf(bytes) : l10n.t('(binary, bytes: {0})', bytes.length)));
@@ -62,7 +68,7 @@ export function recordLines(record: ReceivedRecord, l10n: Localizer): readonly s
 
 const marks = { passed: '✓', failed: '✗', errored: '✗', skipped: '-' } as const;
 
-/** For a terminal, where the control characters of a message must not act. */
+/** Formats a result for a terminal, with the control characters of messages made printable. */
 export function resultLines({ state, title, text, ms }: ActionResult): readonly string[] {
   const head = `${marks[state]} ${title}${ms === 0 ? '' : ` (${formatSeconds(ms)})`}`;
   return [head, ...(text === '' ? [] : text.split(/\r?\n/)).map((line) => `    ${line}`)].map((line) =>
@@ -70,7 +76,10 @@ export function resultLines({ state, title, text, ms }: ActionResult): readonly 
   );
 }
 
-/** Expectations are the tests of a file; any other action counts only where it goes wrong. */
+/**
+ * Returns true if the result counts as a test. Expectations always do, and other actions only if they
+ * errored.
+ */
 export function isTestResult({ kind, state }: ActionResult): boolean {
   return kind === 'expectation' || state === 'errored';
 }

@@ -1,8 +1,8 @@
-/** Gives a plan the encoders of its schema formats, for blocks and for the form alike. */
+/** Loads the schema encoders of a plan, for both blocks and the Publish form. */
 import type { EncoderFailure, EncoderRequest, LoadedEncoder } from '../client/schemas/encoder.ts';
 import type { ProducerPlan } from '../kafkaFile/plan.ts';
 
-/** A null key or value needs no schema. */
+/** Returns the plan with its encoders. A null key or value needs no schema. */
 export async function withEncoders(
   plan: ProducerPlan,
   load: (request: EncoderRequest) => Promise<LoadedEncoder>,

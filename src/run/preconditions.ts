@@ -1,11 +1,11 @@
-/** What must hold between a block and the cluster before it runs, said before anything is sent. Pure. */
+/** Checks that a block can run on the selected cluster before anything is sent. */
 
 import type { Localizer } from '../base/localizer.ts';
 import type { ClusterProfile, TopicInfo } from '../client/model.ts';
 
 /**
- * A block with `-- @cluster: x` runs on x only: a record for production must not land elsewhere, or the
- * reverse.
+ * Returns an error message if `-- @cluster:` names a different cluster. This keeps test messages out of
+ * production, and the reverse.
  */
 export function checkClusterGuard(
   cluster: string | undefined,
@@ -27,7 +27,9 @@ export function checkClusterGuard(
       );
 }
 
-/** Names those that the topic does not have; a topic nobody has seen yet may have them. */
+/**
+ * Returns an error message that lists the partitions that the topic lacks. An unknown topic passes the check.
+ */
 export function checkPartitionsExist(
   requested: number | readonly number[] | undefined,
   topic: TopicInfo | undefined,

@@ -1,6 +1,6 @@
 /**
- * Publishes a PRODUCER block with its variables, rows and schemas: for a lens, the Test Explorer and the
- * command line alike.
+ * Publishes a PRODUCER block with its variables, rows and schemas. CodeLens actions, the Test Explorer and
+ * the command line all use it.
  */
 import { basename } from 'node:path';
 import { setImmediate as pause } from 'node:timers/promises';
@@ -31,54 +31,54 @@ export interface PublishContext extends EncoderContext {
 }
 
 export interface PublishOptions {
-  /** How often the block is published, with all its rows. Default: 1. */
+  /** How many times to publish the block with all its rows. Defaults to 1. */
   readonly count?: number;
   readonly signal?: AbortSignal | undefined;
   readonly onProgress?: (done: number, total: number) => void;
 }
 
 export interface PublishFailure {
-  /** Ready to be shown: translated, and without secrets. */
+  /** The localized message, with secrets masked. */
   readonly message: string;
-  /** A mistake in the block, at its place there. */
+  /** An error in the block, with offsets relative to the block. */
   readonly problem?: KafkaFileProblem;
   readonly schema?: EncoderFailure;
   readonly error?: KafkaError;
-  /** Between two requests, so `sent` is all that has arrived. */
+  /** Set if publishing was cancelled between two requests. `sent` then lists every message that arrived. */
   readonly isCancelled?: true;
 }
 
-/** Its texts are without secrets. */
+/** A published message, with secrets masked. */
 export interface PublishedMessage extends BlockResult {
   readonly timestamp: number;
 }
 
 export interface BlockPublishResult {
-  /** All that the cluster has acknowledged, also before a failure. */
+  /** All records that the cluster acknowledged, even if a later one failed. */
   readonly sent: readonly SentRecord[];
-  /** The last `maxListedMessages` of them. */
+  /** The last `maxListedMessages` of the sent messages. */
   readonly messages: readonly PublishedMessage[];
-  /** Cancelling is one, too. */
+  /** Also set if publishing was cancelled. */
   readonly failure: PublishFailure | undefined;
 }
 
-/** A block that is checked, with its rows and schemas loaded. */
+/** A validated block with its rows and schemas loaded. */
 export interface PreparedProducer {
   readonly name: string;
   readonly plan: ProducerPlan;
-  /** undefined without `-- @messages:`. */
+  /** Undefined if the block has no `-- @messages:`. */
   readonly rows: readonly MessageRow[] | undefined;
   readonly scope: VariableScope;
   readonly context: PublishContext;
 }
 
-/** The number of messages that are rendered before the event loop gets a turn. */
+/** The number of messages to render before yielding to the event loop. */
 const batchSize = 500;
 const maxListedMessages = 200;
 
 type TimedRecord = RecordToSend & { readonly timestamp: number; readonly text: RenderedMessage['text'] };
 
-/** Afterwards, other blocks of the run can name its last message. */
+/** Prepares and publishes a block. Later blocks of the run can refer to its last message. */
 export async function publishBlock(
   block: ProducerBlock,
   scope: VariableScope,
@@ -117,7 +117,10 @@ export async function prepareProducer(
   return { name: block.label.text, plan: loaded.plan, rows: rowResult.rows, scope, context };
 }
 
-/** Never rejects. All rows are encoded before the first is sent, so a bad row publishes nothing. */
+/**
+ * Publishes a prepared block. Never rejects. All rows are encoded before the first is sent, so an invalid row
+ * publishes nothing.
+ */
 export async function publish(
   prepared: PreparedProducer,
   options: PublishOptions = {},
@@ -144,7 +147,8 @@ export async function publish(
     else scope.variables.results.delete(name);
     return { sent, messages: recentMessages.map((message) => maskMessage(message, scope)), failure };
   };
-  // Counted up: among 100,000 random seeds two are the same as a rule, and so would be their UUIDs.
+  // Seeds are consecutive, because 100,000 random seeds would probably contain a duplicate and produce
+  // duplicate UUIDs.
   const seed = randomSeed();
   try {
     while (publisher.sent < total && publisher.failure === undefined) {
@@ -163,12 +167,15 @@ export async function publish(
   }
 }
 
-/** Lazy, so that a record gets its timestamp when its batch is sent. */
+/** Adds timestamps lazily, so that a record gets the time at which its batch is sent. */
 function* withTimestamps(messages: readonly RenderedMessage[], plan: ProducerPlan): Generator<TimedRecord> {
   for (const { record, text } of messages) yield { ...record, text, timestamp: plan.timestamp ?? Date.now() };
 }
 
-/** Kafka has one error for a missing topic and a missing partition. */
+/**
+ * Explains a produce error. Kafka uses the same code for a missing topic and a missing partition, so this
+ * checks the metadata.
+ */
 async function describeError(
   error: KafkaError,
   { plan, context: { service, l10n } }: PreparedProducer,

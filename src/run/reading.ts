@@ -1,6 +1,6 @@
 /**
- * How a consumer block reads: as a member of its group, or, when it names partitions or an offset, by
- * itself, since Kafka gives group members their partitions and offsets. Pure.
+ * Decides how a consumer block reads. It joins its group unless it specifies partitions or an offset, because
+ * Kafka assigns both to group members.
  */
 
 import type { Localizer } from '../base/localizer.ts';
@@ -8,17 +8,20 @@ import type { ConsumeOptions } from '../client/clusterService.ts';
 import type { PartitionOffset, PartitionOffsets } from '../client/model.ts';
 import type { ConsumerPlan } from '../kafkaFile/plan.ts';
 
-/** True when the block's group is joined: it has one, and leaves partitions and offsets to it. */
+/** Returns true if the block has a group and specifies neither partitions nor an offset. */
 export function joinsGroup(plan: ConsumerPlan): boolean {
   return plan.group !== undefined && !usesManualAssignment(plan);
 }
 
-/** True when exact offsets are needed before reading: `toConsumeOptions` then wants them. */
+/**
+ * Returns true if the block specifies partitions or an offset. `toConsumeOptions` then needs the partition
+ * offsets.
+ */
 export function usesManualAssignment(plan: ConsumerPlan): boolean {
   return plan.partitions !== undefined || typeof plan.from === 'number';
 }
 
-/** What to ask of the client; `offsets` are those of the topic's partitions. */
+/** Returns the client options for a plan. `offsets` has the offset range of each partition of the topic. */
 export function toConsumeOptions(plan: ConsumerPlan, offsets: readonly PartitionOffsets[]): ConsumeOptions {
   const topics = [plan.topic.text];
   const from = plan.from === 'earliest' ? 'earliest' : 'latest';
@@ -37,7 +40,10 @@ export function toConsumeOptions(plan: ConsumerPlan, offsets: readonly Partition
   return { topics, from, partitions };
 }
 
-/** An offset that is gone or not there yet would end the reading: the nearest one is meant. */
+/**
+ * Returns the offset to start at. It is clamped to the partition's range, because an offset out of range
+ * would stop the consumer.
+ */
 function startOffset({ from }: ConsumerPlan, { low, high }: PartitionOffsets): number {
   switch (from) {
     case 'earliest':
@@ -49,7 +55,7 @@ function startOffset({ from }: ConsumerPlan, { low, high }: PartitionOffsets): n
   }
 }
 
-/** One line on what is read and how, for the head of the output. */
+/** Returns the first line of the output, which describes what is read and how. */
 export function describeConsumer(plan: ConsumerPlan, cluster: string, l10n: Localizer): string {
   const from = typeof plan.from === 'number' ? l10n.t('offset {0}', plan.from) : plan.from;
   const partitions =

@@ -1,6 +1,6 @@
 /**
- * The newest part of what a consumer has received, as text. Bounded, whatever arrives: a burst keeps its
- * newest records and counts the others, and old entries go.
+ * The most recent output of a consumer, as text. Its size is bounded: a burst retains only its newest records
+ * and counts the rest, and old entries are dropped.
  */
 import type { Localizer } from '../base/localizer.ts';
 import type { ReceivedRecord } from '../messages/message.ts';
@@ -12,7 +12,7 @@ const maxCharacters = 1_000_000;
 
 interface HistoryEntry {
   text: string;
-  /** Gives the text with what schemas make of the record; undefined once that is done. */
+  /** Returns the text after decoding the record with its schemas. Undefined once that is done. */
   decode?: (() => Promise<string>) | undefined;
 }
 
@@ -29,7 +29,7 @@ export class RecordHistory {
     this.#l10n = l10n;
   }
 
-  /** How the records that come from now on are written. */
+  /** Sets the formats for records that arrive from now on. */
   set formats(formats: RecordFormats) {
     this.#flushPending();
     this.#formats = formats;
@@ -43,7 +43,7 @@ export class RecordHistory {
     }
   }
 
-  /** A line of ours, after the records that came before it; the same line is not said twice in a row. */
+  /** Adds a status line after the records received so far. Consecutive duplicates are dropped. */
   addNote(text: string): void {
     this.#flushPending();
     const entry = `— ${text}`;
@@ -53,7 +53,7 @@ export class RecordHistory {
   }
 
   /**
-   * Everything that is kept. Records are only put into words here, so that those nobody sees cost nothing.
+   * Returns the whole history. Records are only decoded here, so those that are never displayed cost little.
    */
   async text(): Promise<string> {
     this.#flushPending();

@@ -1,6 +1,4 @@
-/**
- * A consumed record as a few readable lines. Pure: words come through the localizer, bytes by their formats.
- */
+/** Formats a consumed record as a few readable lines. */
 
 import type { Localizer } from '../base/localizer.ts';
 import type { RecordDecoder } from '../client/schemas/recordDecoder.ts';
@@ -16,19 +14,22 @@ type DisplayRecord = Omit<ReceivedRecord, 'batch'>;
 export interface RecordFormats {
   readonly keyFormat: DataFormat;
   readonly valueFormat: DataFormat;
-  /** For whoever puts records into words: `formatRecord` takes them decoded. */
+  /** The decoder that callers apply first, because `formatRecord` expects decoded records. */
   readonly decoder?: Pick<RecordDecoder, 'decode'>;
-  /** Times are in UTC, else local. */
+  /** If true, times are in UTC instead of local time. */
   readonly utc?: boolean;
-  /** Their secrets are hidden. */
+  /** The variables whose secrets are masked. */
   readonly variables?: Pick<RunVariables, 'secrets'> | undefined;
 }
 
-/** More of one value than this is a matter for the Messages view. */
+/** Longer values are truncated. The Messages view can show them in full. */
 const maxTextBytes = 16_384;
 const maxHexBytes = 256;
 
-/** Partition, offset and time on the first line; key, headers and value below, as far as there are any. */
+/**
+ * Formats the partition, offset and time on the first line, followed by the key, headers and value if
+ * present.
+ */
 export function formatRecord(record: DisplayRecord, formats: RecordFormats, l10n: Localizer): string {
   const position = l10n.t('partition {0}  offset {1}', record.partition, record.offset);
   const lines = [`${position}  ${formatTimestamp(record.timestamp, formats.utc, l10n)}`];
@@ -90,10 +91,10 @@ function formatHeaders({ headers }: DisplayRecord): string | undefined {
         .join(', ');
 }
 
-/** With milliseconds: records of one burst are told apart by them. */
+/** Formats a timestamp with milliseconds, which distinguish the records of a burst. */
 function formatTimestamp(timestamp: number, utc = false, l10n: Localizer): string {
   if (timestamp < 0) return l10n.t('no timestamp');
-  // The moment whose time of day in UTC is the local one of this.
+  // Shift the timestamp so that formatting it in UTC shows the local time.
   const local = timestamp - new Date(timestamp).getTimezoneOffset() * 60_000;
   const date = new Date(utc ? timestamp : local);
   if (Number.isNaN(date.getTime())) return String(timestamp);
@@ -103,7 +104,7 @@ function formatTimestamp(timestamp: number, utc = false, l10n: Localizer): strin
     .replace('Z', utc ? ' UTC' : '');
 }
 
-/** A problem's sentence in the user's language. */
+/** Returns the message of a problem in the user's language. */
 export function localizeProblem(problem: KafkaFileProblem, l10n: Localizer): string {
   return l10n.t(problem.template, ...problem.values);
 }

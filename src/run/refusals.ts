@@ -1,6 +1,6 @@
 /**
- * Why a file is not run at all, found before anything is sent. A warning is among them where a part of the
- * file would be left out.
+ * Finds the problems that prevent a file from running, before anything is sent. These include warnings that
+ * would cause part of the file to be skipped.
  */
 import { LineIndex } from '../base/lineIndex.ts';
 import { diagnose } from '../kafkaFile/diagnose.ts';
@@ -18,7 +18,7 @@ import { checkClusterGuard } from './preconditions.ts';
 import type { RunContext } from './runContext.ts';
 
 export interface RunBlocker {
-  /** From 0. */
+  /** The zero-based line number. */
   readonly line: number;
   readonly text: string;
 }
@@ -62,7 +62,10 @@ export function findRunBlockers(
   return [];
 }
 
-/** The editor only warns of them, since it does not know what a run will be given. */
+/**
+ * Reports undefined variables as errors. The editor only warns, because it does not know which values a run
+ * will receive.
+ */
 function missingVariables(
   file: KafkaFile,
   { overrides, environment, secrets }: RunVariables,
@@ -72,11 +75,14 @@ function missingVariables(
     .map((warning) => ({ ...warning, severity: 'error' }));
 }
 
-/** Without its `@`, only what cannot be prose. */
+/**
+ * Matches lines that look like an expectation or a step. Without the `@`, it only matches forms that cannot
+ * be prose.
+ */
 const expectationOrStep =
   /^([ \t]*)(?:-*[ \t]*@[ \t]*(?:expect|do\b)|--[ \t]*expect(?:-none|-count|:.*[=!]=))/gim;
 
-/** Lines that look like an expectation or a step, and are none where they stand. */
+/** Returns the lines that look like an expectation or a step but have no effect where they are. */
 function findIgnoredLines({ text }: KafkaFile, actions: readonly RunAction[]): readonly number[] {
   const used = new Set(
     actions.flatMap((action) => {

@@ -1,6 +1,6 @@
 /**
- * The rows of a file that `-- @messages:` names: CSV with a header line, JSON Lines, or a JSON array. One bad
- * row refuses the file.
+ * Reads the data file of `-- @messages:`: CSV with a header line, JSON Lines or a JSON array. One invalid row
+ * rejects the whole file.
  */
 
 import { basename, resolve } from 'node:path';
@@ -12,7 +12,7 @@ import { type JsonNode, type JsonString, objectNode, parseJson, stringNode } fro
 import { readTextFile } from './textFile.ts';
 
 interface FileRow {
-  /** From 1. */
+  /** The one-based line number. */
   readonly line: number;
   readonly data: JsonNode;
 }
@@ -22,19 +22,19 @@ export type RowFile =
   | { readonly failure: string };
 
 export interface FileAccess {
-  /** Paths are relative to it. */
+  /** The base folder for relative paths. */
   readonly folder: string;
-  /** No file is read outside it. */
+  /** If set, files outside of this folder are not read. */
   readonly root?: string | undefined;
   readonly l10n: Localizer;
 }
 
 type RowGenerator = Generator<FileRow | { readonly line: number; readonly error: string }>;
 
-/** Other work gets its turn after so many. */
+/** The number of rows to parse before yielding to the event loop. */
 const rowsPerSlice = 2000;
 
-/** Never rejects. `columns` are those of the first row. */
+/** Reads all rows. Never rejects. `columns` lists the fields of the first row. */
 export async function readRowFile(path: string, { folder, root, l10n }: FileAccess): Promise<RowFile> {
   const file = await readTextFile(resolve(folder, path), root, l10n);
   if ('failure' in file) return file;
@@ -57,7 +57,8 @@ export async function readRowFile(path: string, { folder, root, l10n }: FileAcce
 
 function* csvRows(text: string, l10n: Localizer): RowGenerator {
   let names: readonly JsonString[] | undefined;
-  // The separator is read from the header line, so Excel's "sep=;" and empty lines above it are left out.
+  // The separator is detected from the header line, so remove Excel's "sep=;" line and any empty lines above
+  // the header.
   const table = text.replace(/^sep=.(?=\r?\n)/, '').replace(/^\s*\n/, '');
   const skipped = lineNumberAt(text, text.length - table.length) - 1;
   for (const { cells, isBroken, ...row } of rowsOf(table)) {

@@ -1,4 +1,4 @@
-/** What the command line and the editor hand to a run. Types only. */
+/** The dependencies that the command line and the editor pass to a run. */
 import type { ClusterService } from '../client/clusterService.ts';
 import type { RunVariables } from '../kafkaFile/variables/scope.ts';
 import type { BrokerControl } from './faults.ts';
@@ -6,7 +6,7 @@ import type { PublishContext } from './producing.ts';
 
 export interface RunContext extends PublishContext {
   readonly service: ClusterService;
-  /** undefined on any cluster but the embedded one. */
+  /** Only defined for the embedded cluster. */
   readonly brokers: BrokerControl | undefined;
   readonly variables: RunVariables;
   readonly signal: AbortSignal;

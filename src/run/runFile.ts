@@ -1,6 +1,6 @@
 /**
- * Runs the blocks and steps of a file in their order, for the command line and the Test Explorer. It goes on
- * after an expectation that is not met, and skips the rest after an error.
+ * Runs the blocks and steps of a file in order, for the command line and the Test Explorer. It continues
+ * after a failed expectation, and skips the remaining actions after an error.
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -19,9 +19,9 @@ import { findRunBlockers } from './refusals.ts';
 import type { RunContext } from './runContext.ts';
 
 export interface RunOptions {
-  /** The run ends with the action on this line. */
+  /** The run ends after the action on this line. */
   readonly lastLine?: number | undefined;
-  /** The run waits for both. */
+  /** Hooks around each action. The run awaits both. */
   before?(action: RunAction): Promise<void> | void;
   after?(result: ActionResult): Promise<void> | void;
 }
@@ -30,13 +30,16 @@ interface RunState {
   readonly file: KafkaFile;
   readonly context: RunContext;
   readonly faults: RunFaults | undefined;
-  /** Asked for before the first action. */
+  /** The end offsets, fetched before the first action. */
   startOffsets?: readonly PartitionOffset[];
 }
 
 const maxTextLength = 4_000;
 
-/** A result for each action, or for each reason why the file was not run. No text of them has a secret. */
+/**
+ * Returns a result for each action, or for each problem that prevented the run. Secrets are masked in the
+ * results.
+ */
 export async function runFile(
   file: KafkaFile,
   context: RunContext,

@@ -1,4 +1,4 @@
-/** Where records have gone, in a few words: `partition 0, offset 12`, or ranges per partition. Pure. */
+/** Summarizes where records were written, as `partition 0, offset 12` or as offset ranges per partition. */
 
 import type { Localizer } from '../base/localizer.ts';
 import type { SentRecord } from '../client/model.ts';

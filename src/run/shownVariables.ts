@@ -1,4 +1,7 @@
-/** What a debugger shows at a block: the variables in its scope, and what else its templates name. */
+/**
+ * Computes the variables that the debugger shows for a block: those in its scope, and any other values that
+ * its templates refer to.
+ */
 import type { KafkaFile, PositionedBlock } from '../kafkaFile/syntax.ts';
 import { referenceAt } from '../kafkaFile/variables/reference.ts';
 import { maskSecrets, type RunVariables, scopeAt } from '../kafkaFile/variables/scope.ts';
@@ -9,7 +12,7 @@ export function getDebugVariables(
   block: PositionedBlock,
   variables: RunVariables,
 ): ReadonlyMap<string, string> {
-  // Looking at a variable must not fix its value for the run.
+  // Use a copy, so that inspecting a variable does not fix its value for the run.
   const scope = scopeAt(file, block, { ...variables, generated: new Map(variables.generated) });
   const text = file.text.slice(block.start, block.end);
   const names = [

@@ -1,6 +1,6 @@
 /**
- * The debug adapter of one run. It holds the run before a block or step and after a failure, and shows the
- * variables and what was sent and read so far. It knows the Debug Adapter Protocol, and no `vscode`.
+ * The debug adapter for one run. It pauses before a block or step and after a failure, and shows the
+ * variables and the messages so far. It implements the Debug Adapter Protocol without depending on `vscode`.
  */
 import type { Localizer } from '../base/localizer.ts';
 import type { RunAction } from './actions.ts';
@@ -23,7 +23,7 @@ export interface RunDebugAdapterOptions {
   readonly actions: readonly RunAction[];
   readonly l10n: Localizer;
   send(message: object): void;
-  /** The user has stopped the session. */
+  /** Called when the user stops the session. */
   cancel(): void;
 }
 
@@ -40,7 +40,7 @@ const threadId = 1;
 export class RunDebugAdapter {
   readonly #options: RunDebugAdapterOptions;
   readonly #results: Variable[] = [];
-  /** By `variablesReference`, of which 0 is none. */
+  /** Child variables by `variablesReference`. The reference 0 means no children. */
   readonly #variableLists: (readonly Variable[])[] = [[]];
   #variables: ReadonlyMap<string, string> = new Map();
   #breakpoints: readonly (number | undefined)[] = [];
@@ -101,7 +101,7 @@ export class RunDebugAdapter {
         this.#mode = 'stepping';
         return;
       case 'configurationDone':
-        // Without breakpoints, debugging would be the same as running.
+        // Without breakpoints, start in stepping mode. Otherwise debugging would be the same as running.
         this.#mode = this.#breakpoints.length === 0 ? 'stepping' : 'running';
         break;
       case 'next':
@@ -150,7 +150,7 @@ export class RunDebugAdapter {
         return { variables: this.#variableLists[args.variablesReference ?? 0] ?? [] };
       case 'evaluate': {
         const name = args.expression ?? '';
-        // Copy Value asks for the value itself.
+        // Copy Value sends the value itself as the expression.
         const isCopy = args.context === 'variables' || args.context === 'clipboard';
         const result = isCopy ? name : (this.#variables.get(name) ?? l10n.t('not a variable of this block'));
         return { result, variablesReference: 0 };
@@ -160,7 +160,7 @@ export class RunDebugAdapter {
     }
   }
 
-  /** One inside a block moves to its first line. */
+  /** Sets the breakpoints. A breakpoint inside a block moves to the block's first line. */
   #setBreakpoints({ source, breakpoints = [] }: NonNullable<DebugRequest['arguments']>): readonly object[] {
     if (source?.path !== this.#options.source.path) return breakpoints.map(() => ({ verified: false }));
     const { actions } = this.#options;

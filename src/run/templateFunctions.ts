@@ -1,11 +1,11 @@
 /**
- * faker as template functions: what it offers, found by looking, and calls by name that cannot reach
- * anything else. faker itself is handed in, since it is a bundle of its own; see `templates.ts`.
+ * Exposes faker as template functions. Methods are discovered by reflection, and only those can be called.
+ * The caller passes faker in because it is a separate bundle (see `templates.ts`).
  */
 import type { Faker } from '@faker-js/faker';
 import type { TemplateFunctions } from '../kafkaFile/template.ts';
 
-/** The modules of faker and their methods; calling one that is not listed throws. */
+/** Wraps faker's modules and methods. Calling an unlisted method throws. */
 export function createTemplateFunctions(faker: Faker): TemplateFunctions {
   const modules = new Map<string, ReadonlySet<string>>();
   for (const [name, module] of Object.entries(faker)) {
@@ -31,7 +31,7 @@ export function createTemplateFunctions(faker: Faker): TemplateFunctions {
   };
 }
 
-/** Not modules of random data: settings of the generator itself, and its definitions. */
+/** Properties of faker that hold its settings and definitions instead of generating data. */
 const internalModules = new Set(['definitions', 'fakerCore', 'rawDefinitions']);
 
 function listMethods(module: unknown): ReadonlySet<string> {

@@ -1,4 +1,4 @@
-/** Loads faker once, when a file first needs it: half a megabyte that most sessions never do. */
+/** Loads faker once, on first use. It is half a megabyte, and most sessions never need it. */
 import type { TemplateFunctions } from '../kafkaFile/template.ts';
 import { createTemplateFunctions } from './templateFunctions.ts';
 
@@ -6,7 +6,7 @@ export class TemplateFunctionLoader {
   #functions: TemplateFunctions | undefined;
   #loading: Promise<TemplateFunctions> | undefined;
 
-  /** The functions when they have been loaded. */
+  /** The functions, or undefined if they are not loaded yet. */
   get loaded(): TemplateFunctions | undefined {
     return this.#functions;
   }

@@ -1,4 +1,6 @@
-/** Decides which `.kafka` files a request of the Test Explorer runs, how far, and which tests it reports. */
+/**
+ * Decides which `.kafka` files a Test Explorer request runs, up to which line, and which tests it reports.
+ */
 
 /** The part of `vscode.TestItem` that matters here: a file, or an expectation in it. */
 export interface TestNode<Item> {
@@ -17,7 +19,10 @@ export interface TestRequest<Item> {
 export interface FilePlan<Item> {
   /** An expectation depends on everything above it, so the file runs down to the last requested one. */
   readonly lastLine: number;
-  /** The items that get a state. VS Code counts each, so the file is one only if it has no expectation. */
+  /**
+   * The items that receive a result. VS Code counts each of them, so the file itself is only included if it
+   * has no expectations.
+   */
   readonly tests: readonly Item[];
 }
 

@@ -1,4 +1,4 @@
-/** Reads a file that a `.kafka` file depends on, however it was saved. */
+/** Reads a text file that a `.kafka` file depends on, and detects its encoding. */
 import { readFile, stat } from 'node:fs/promises';
 import { decodeText } from '../base/decodeText.ts';
 import type { Localizer } from '../base/localizer.ts';
@@ -6,7 +6,10 @@ import { isInside } from '../client/schemas/schemaFile.ts';
 
 const maxMegabytes = 20;
 
-/** @param root no file outside it is read, not through a link either */
+/**
+ * Returns the text of a file, or a localized error message.
+ * @param root If set, files outside of this folder are not read, even through a symbolic link.
+ */
 export async function readTextFile(
   path: string,
   root: string | undefined,

@@ -1,15 +1,18 @@
-/** The variables that a run begins with. */
+/** Creates the initial variables of a run. */
 import type { RunVariables } from '../kafkaFile/variables/scope.ts';
 import type { Environment } from './environments.ts';
 
 export interface VariableSources
   extends Partial<Pick<RunVariables, 'overrides' | 'processEnvironment' | 'functions' | 'results'>> {
   readonly environment?: Environment | undefined;
-  /** The editor's. Without it, a secret is the environment variable of its name. */
+  /**
+   * The secrets from the editor's storage. If omitted, each secret is read from the environment variable with
+   * the same name.
+   */
   readonly storedSecrets?: ReadonlyMap<string, string>;
 }
 
-/** One for each run of a file. */
+/** Creates the variables. Each run of a file needs its own instance. */
 export function createRunVariables(sources: VariableSources = {}): RunVariables {
   const { environment, processEnvironment, storedSecrets, overrides = new Map<string, string>() } = sources;
   const secrets = storedSecrets ?? new Map(Object.entries(processEnvironment ?? {}));

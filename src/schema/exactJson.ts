@@ -1,11 +1,10 @@
 /**
- * JSON with every digit and with places: text becomes a tree that knows where each value stands, and a tree
- * becomes text again. `JSON.parse` would lose digits of a long, the places, and the order of names such as
- * "10".
+ * A lossless JSON parser and printer. `JSON.parse` would lose the digits of large integers, the source
+ * positions, and the order of names such as "10".
  */
 import { limits, type SchemaProblem } from './schema.ts';
 
-/** Where a value stands in its text. Of values that were made, not read, both are 0. */
+/** The position of a value in its text. Both offsets are 0 for nodes that were not parsed. */
 export interface JsonRange {
   readonly start: number;
   readonly end: number;
@@ -24,9 +23,9 @@ export interface JsonBoolean extends JsonRange {
 
 export interface JsonNumber extends JsonRange {
   readonly type: 'number';
-  /** A bigint where it is whole and beyond 2^53; else the nearest double. */
+  /** A bigint for an integer beyond 2^53, or else the nearest double. */
   readonly value: number | bigint;
-  /** All its digits. */
+  /** The exact source text. */
   readonly text: string;
 }
 
@@ -42,7 +41,7 @@ export interface JsonArray extends JsonRange {
 
 export interface JsonObject extends JsonRange {
   readonly type: 'object';
-  /** In the order of the text; a name may be there twice. */
+  /** The members in source order. Names may repeat. */
   readonly members: readonly JsonMember[];
 }
 
@@ -51,7 +50,7 @@ export interface JsonMember {
   readonly value: JsonNode;
 }
 
-/** The same as plain values. Objects may have a property `__proto__` of their own. */
+/** JSON as plain values. An object may have an own property named `__proto__`. */
 export type JsonValue =
   | null
   | boolean
@@ -65,7 +64,7 @@ export type ParsedJson =
   | { readonly node: JsonNode; readonly problem?: undefined }
   | { readonly node?: undefined; readonly problem: SchemaProblem };
 
-/** Reads one value; a text that is no JSON gives the first problem. */
+/** Parses one JSON value. Invalid JSON yields the first problem. */
 export function parseJson(text: string): ParsedJson {
   try {
     return { node: new JsonParser(text).parse() };
@@ -75,14 +74,14 @@ export function parseJson(text: string): ParsedJson {
   }
 }
 
-/** JSON text on one line, or set out over several with two spaces for each level. */
+/** Prints JSON on one line, or on several lines with an indentation of two spaces. */
 export function printJson(node: JsonNode, layout: 'line' | 'lines' = 'line'): string {
   const parts: string[] = [];
   print(node, layout === 'line' ? undefined : '\n', parts);
   return parts.join('');
 }
 
-/** For `printJson`. Numbers that JSON does not have become text: "NaN", "Infinity". */
+/** Converts a plain value to a node. Non-finite numbers become strings, such as "NaN" and "Infinity". */
 export function toJsonNode(value: JsonValue): JsonNode {
   if (value === null) return { type: 'null', start: 0, end: 0 };
   if (typeof value === 'boolean') return { type: 'boolean', value, start: 0, end: 0 };
@@ -112,7 +111,7 @@ export function numberNode(value: number | bigint): JsonNumber | JsonString {
   return { type: 'number', value: exactNumber(text, Number(value)), text, start: 0, end: 0 };
 }
 
-/** Plain values; of a name that is there twice the last one counts, as in `JSON.parse`. */
+/** Converts a node to a plain value. For duplicate names the last one wins, as in `JSON.parse`. */
 export function toPlainValue(node: JsonNode): JsonValue {
   switch (node.type) {
     case 'null':
@@ -126,23 +125,23 @@ export function toPlainValue(node: JsonNode): JsonValue {
   }
 }
 
-/** The value of a name in an object; undefined in all else. */
+/** Returns the value of an object member. Returns undefined if it is missing or the node is not an object. */
 export function getMember(node: JsonNode, name: string): JsonNode | undefined {
   if (node.type !== 'object') return undefined;
   return node.members.findLast((member) => member.name.value === name)?.value;
 }
 
-/** @param approximation the nearest double */
+/** @param approximation The nearest double. */
 function exactNumber(text: string, approximation: number): number | bigint {
   return Number.isSafeInteger(approximation) || /[.eE]/.test(text) ? approximation : BigInt(text);
 }
 
-/** `Array.isArray` does not know arrays that are readonly. */
+/** A type guard, because `Array.isArray` does not narrow readonly arrays. */
 function isArray(value: JsonValue): value is readonly JsonValue[] {
   return Array.isArray(value);
 }
 
-/** @param newLine the line break with the indent of the node's own line; undefined for all on one line */
+/** @param newLine A line break followed by the current indentation, or undefined to print on one line. */
 function print(node: JsonNode, newLine: string | undefined, parts: string[]): void {
   switch (node.type) {
     case 'null':
@@ -186,7 +185,7 @@ function printItems<T>(
   parts.push(brackets.charAt(1));
 }
 
-/** Leaves the parser at the first problem. */
+/** Aborts the parser at the first problem. */
 class JsonSyntaxError extends Error {
   readonly problem: SchemaProblem;
 
@@ -196,7 +195,7 @@ class JsonSyntaxError extends Error {
   }
 }
 
-/** To turn more digits into a bigint would take long. */
+/** Longer numbers are too slow to convert to a bigint. */
 const maxDigits = 1000;
 
 class JsonParser {
@@ -254,7 +253,10 @@ class JsonParser {
     return { type: 'array', items, start, end: this.#position };
   }
 
-  /** Goes past the bracket that closes, or past the comma before the next one. */
+  /**
+   * Consumes the closing bracket and returns true, or consumes the comma before the next item and returns
+   * false.
+   */
   #consumeCloseOrComma(bracket: string, count: number): boolean {
     this.#skipSpace();
     const character = this.#text[this.#position];
@@ -338,7 +340,9 @@ class JsonParser {
     return this.#position + (word?.length ?? 1);
   }
 
-  /** At the end of the text the problem stands on the last character, so that an editor can show it. */
+  /**
+   * Throws a syntax error. At the end of the text it marks the last character, so that an editor can show it.
+   */
   #fail(expected: string, end = this.#position + 1, start = this.#position): never {
     const { length } = this.#text;
     const from = Math.max(0, Math.min(start, length - 1));

@@ -1,4 +1,4 @@
-/** Checks the expectations of a CONSUMER block against what has arrived since the run began. */
+/** Checks the expectation of a CONSUMER block against the messages that arrived since the run started. */
 import { toKafkaError } from '../../client/errors.ts';
 import type { PartitionOffset } from '../../client/model.ts';
 import { failureOf } from '../../connection/failure.ts';
@@ -23,7 +23,8 @@ import { TopicWatch } from './topicWatch.ts';
 type Offsets = readonly PartitionOffset[];
 
 /**
- * Where the topics of the expectations end now; all topics, if a name depends on a block that has yet to run.
+ * Returns the current end offsets of the topics that have expectations. If a topic name depends on a block
+ * that has not run yet, all topics are included.
  * @throws {KafkaError}
  */
 export async function captureStartOffsets(file: KafkaFile, context: RunContext): Promise<Offsets> {
@@ -42,7 +43,10 @@ export async function captureStartOffsets(file: KafkaFile, context: RunContext):
   );
 }
 
-/** @throws {RunError} when it cannot be told whether they are met */
+/**
+ * Reads the topic and reports whether the expectation is met.
+ * @throws {RunError} If the result cannot be determined.
+ */
 export async function checkExpectation(
   block: ConsumerBlock,
   scope: VariableScope,
@@ -125,8 +129,8 @@ function fetchCurrentOffsets(
 }
 
 /**
- * The group is not joined: a member would see only its share of the partitions, and take that from the
- * service under test.
+ * Returns the committed offsets of a group without joining it. A member would only see its own partitions,
+ * and would take them from the service under test.
  */
 async function fetchCommittedOffsets(
   group: string | undefined,

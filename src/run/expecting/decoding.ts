@@ -1,6 +1,6 @@
 /**
- * Lets conditions see keys and values as the block's formats say: JSON by a schema, a number for `long`, text
- * in its encoding.
+ * Decodes keys and values for conditions according to the block's formats: JSON for a schema, a number for
+ * `long`, and text for a string encoding.
  */
 
 import type { Localizer } from '../../base/localizer.ts';

@@ -1,4 +1,4 @@
-/** The expressions of `@expect`: checked as they are written, and compiled with their variables. Pure. */
+/** Validates `@expect` expressions as written, and compiles them after substituting their variables. */
 import {
   createProblem,
   type KafkaFile,
@@ -18,7 +18,7 @@ export function expressionProblems(file: KafkaFile): readonly KafkaFileProblem[]
   return file.blocks.flatMap(({ start, block }) =>
     block.pragmas.flatMap(({ name, value }) => {
       if (name.text !== 'expect' || value.text === '') return [];
-      // A template can give any type, as `value` can.
+      // Substitute `value` for each template, because both can have any type.
       const compiled = compileExpression(value.text.replace(/\{\{.{1,500}?\}\}/g, 'value'));
       return 'error' in compiled ? [shiftProblem(toProblem(compiled.error, value), start)] : [];
     }),

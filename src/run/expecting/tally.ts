@@ -1,7 +1,4 @@
-/**
- * Counts the messages that match an expectation, and says why it is not met. It keeps only a few of them.
- * Pure.
- */
+/** Counts the messages that match an expectation, and explains a failure. It retains only a few messages. */
 import type { Localizer } from '../../base/localizer.ts';
 import type { Expectation } from '../../kafkaFile/expectation.ts';
 import { type Condition, fieldText } from '../../messages/conditions.ts';
@@ -19,7 +16,7 @@ export class MatchCounter {
   #matchCount = 0;
   #lastMatch: StoredRecord | undefined;
   #nearest: { readonly record: StoredRecord; readonly score: number } | undefined;
-  /** The first message that may or may not match. */
+  /** The first message for which a condition could not be evaluated and none was false. */
   #firstUndetermined: StoredRecord | undefined;
 
   constructor(conditions: readonly Condition[], expected: ExpectedCount) {
@@ -37,13 +34,12 @@ export class MatchCounter {
       return;
     }
     if (!results.includes(false)) this.#firstUndetermined ??= record;
-    // Among messages with as many true conditions, the first condition decides: it usually says which message
-    // is meant.
+    // The first condition breaks ties, because it usually identifies the intended message.
     const score = results.filter((result) => result === true).length + (results[0] === true ? 0.5 : 0);
     if (score >= (this.#nearest?.score ?? 0)) this.#nearest = { record, score };
   }
 
-  /** No further message can change the result. */
+  /** True if no further message can change the result. */
   get isDecided(): boolean {
     return this.#matchCount > (this.#expected.count ?? 0);
   }
@@ -55,14 +51,14 @@ export class MatchCounter {
       : this.#matchCount === count && this.#firstUndetermined === undefined;
   }
 
-  /** The first that match, else the nearest. */
+  /** The first matching messages, or the nearest one if the expectation failed without a match. */
   get messages(): readonly StoredRecord[] {
     return this.#matchCount > 0 || this.isMet || this.#nearest === undefined
       ? this.#matches
       : [this.#nearest.record];
   }
 
-  /** A sentence, and below it the message that explains a failure. */
+  /** Returns a summary, followed by the message that explains a failure. */
   report(topic: string, l10n: Localizer): string {
     const counts = l10n.t(
       'Messages read from {0}: {1}, matching: {2}.',
@@ -115,8 +111,8 @@ export class MatchCounter {
 }
 
 /**
- * True, false, or why it is neither. Bytes that were not decoded have no fields, so `!has(value.error)` must
- * not hold for them.
+ * Returns true, false, or the reason why the condition cannot be evaluated. Undecoded bytes have no fields,
+ * so `!has(value.error)` must not be true for them.
  */
 function evaluate({ test, fields }: Condition, record: StoredRecord): boolean | string {
   for (const side of ['key', 'value'] as const) {

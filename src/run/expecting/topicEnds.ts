@@ -1,6 +1,6 @@
 /**
- * Where topics end. An answer has every partition or is an error: a partition that is left out could hide a
- * message.
+ * Fetches the start or end offsets of topics. A partial response is an error, because a missing partition
+ * could hide a message.
  */
 import { retry } from '../../base/retry.ts';
 import type { Isolation } from '../../client/adminService.ts';
@@ -8,11 +8,14 @@ import type { ClusterService } from '../../client/clusterService.ts';
 import { KafkaError, localError } from '../../client/errors.ts';
 import type { PartitionOffset, TopicInfo } from '../../client/model.ts';
 
-/** So long (ms) a cluster may take to elect leaders, and to deliver what it has. */
+/** How long a cluster may take to elect leaders and deliver its messages. */
 export const defaultTimeoutMs = 15_000;
 export const pollIntervalMs = 100;
 
-/** @throws {KafkaError} */
+/**
+ * Returns the earliest or latest offset of every partition of the topics.
+ * @throws {KafkaError}
+ */
 export async function fetchTopicOffsets(
   service: ClusterService,
   topics: readonly TopicInfo[],

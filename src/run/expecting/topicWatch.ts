@@ -1,6 +1,6 @@
 /**
- * Reads what arrives in a topic for a while. Silence proves nothing, so at the end it asks where every
- * partition ends and reads up to there: either all messages were seen, or it throws.
+ * Reads the messages that arrive in a topic within a time limit. Receiving nothing proves nothing, so at the
+ * end it fetches the end offsets and reads up to them. It either sees all messages or throws.
  */
 
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -24,9 +24,9 @@ import {
 export interface TopicWatchOptions {
   readonly service: ClusterService;
   readonly topic: string;
-  /** undefined = all, also those that are added meanwhile. */
+  /** Undefined means all partitions, including those that are added later. */
   readonly partitions: readonly number[] | undefined;
-  /** A partition that is not among them is new, and is read from offset 0. */
+  /** The start offsets. A partition that is not listed is new and is read from offset 0. */
   readonly starts: readonly PartitionOffset[];
   readonly tally: Pick<MatchCounter, 'add' | 'isDecided'>;
   decode(records: readonly StoredRecord[]): Promise<readonly StoredRecord[]>;
@@ -37,7 +37,7 @@ export interface TopicWatchOptions {
 
 export class TopicWatch {
   readonly #options: TopicWatchOptions;
-  /** The next offset of each partition. */
+  /** The next offset to read in each partition. */
   readonly #nextOffsets: Map<number, number>;
   #topic: TopicInfo | undefined;
 
@@ -46,7 +46,7 @@ export class TopicWatch {
     this.#nextOffsets = new Map(options.starts.map(({ partition, offset }) => [partition, offset]));
   }
 
-  /** Behind the last message that was counted. */
+  /** The offsets after the last counted messages. */
   get positions(): readonly PartitionOffset[] {
     return [...this.#nextOffsets].map(([partition, offset]) => ({
       topic: this.#options.topic,
@@ -55,7 +55,10 @@ export class TopicWatch {
     }));
   }
 
-  /** Until the tally is decided, or has all that was written in that time. @throws {KafkaError | RunError} */
+  /**
+   * Reads until the result is decided, or until all messages written within the duration are counted.
+   * @throws {KafkaError | RunError}
+   */
   async watch(durationMs: number): Promise<void> {
     const { tally, signal, timeoutMs, l10n, topic } = this.#options;
     const deadline = performance.now() + durationMs;
@@ -66,7 +69,7 @@ export class TopicWatch {
       if (tally.isDecided) return;
       await sleep(pollIntervalMs, undefined, { signal });
     }
-    // Behind an open transaction there may be committed messages: the last look waits for it.
+    // Committed messages may follow an open transaction, so the final read waits for the transaction to end.
     this.#topic = undefined;
     if (await retryRequest(() => this.#catchUp('read_uncommitted'), signal, timeoutMs)) return;
     throw new RunError(
@@ -74,7 +77,10 @@ export class TopicWatch {
     );
   }
 
-  /** False while there is no such topic. @param isolation says where partitions end */
+  /**
+   * Reads up to the current end offsets. Returns false if the topic does not exist.
+   * @param isolation Determines which end offsets are used.
+   */
   async #catchUp(isolation: Isolation): Promise<boolean> {
     this.#topic ??= await this.#describe();
     if (this.#topic === undefined) return false;
@@ -169,5 +175,5 @@ export class TopicWatch {
   }
 }
 
-/** The client reads on after these, but not where it was. */
+/** After these errors the client continues at a different offset, so messages may be skipped. */
 const dataLossErrors: readonly string[] = ['OFFSET_OUT_OF_RANGE', 'CORRUPT_MESSAGE'];

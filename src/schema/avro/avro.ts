@@ -1,4 +1,4 @@
-/** An Avro schema as Eddy uses one of any kind. */
+/** Implements the `Schema` interface for Avro. */
 
 import { parseJson, printJson } from '../exactJson.ts';
 import { type Encoded, type Schema, SchemaError, type SchemaReference } from '../schema.ts';
@@ -9,7 +9,8 @@ import { avroFieldsAt } from './fields.ts';
 import { parseAvroSchema } from './parseSchema.ts';
 
 /**
- * @throws {SchemaError} when the text is no Avro schema, or uses a type that neither it nor a reference has
+ * @throws {SchemaError} If the text is not an Avro schema, or uses a type that neither it nor a reference
+ * defines.
  */
 export function readAvro(text: string, references: readonly SchemaReference[]): Schema {
   const type = parseAvroSchema(text, references);

@@ -1,4 +1,4 @@
-/** Avro as one of the kinds of schemas. */
+/** The Avro implementation of the operations that each schema type provides. */
 import { getMember, type JsonNode, printJson } from '../exactJson.ts';
 import { nodeAt, readableJson, textOf, treeOf, withSortedNames } from '../jsonText.ts';
 import type { Kind } from '../kind.ts';
@@ -30,7 +30,10 @@ function parseSource({ text, references }: SchemaSource): AvroType {
   return parseAvroSchema(text, references);
 }
 
-/** At the name of the innermost field. A message about a type gets that name, too. */
+/**
+ * Locates an incompatibility at the name of the innermost field. A message about the field's type is prefixed
+ * with that name.
+ */
 function locateIncompatibility(incompatibility: AvroIncompatibility, reader: JsonNode): Incompatibility {
   const path = incompatibility.location.split('/').slice(1);
   const field = path.lastIndexOf('fields');

@@ -1,7 +1,4 @@
-/**
- * Avro's numbers and lengths in bytes. The reader believes no length: each is checked against the bytes that
- * remain.
- */
+/** Reads and writes Avro's binary primitives. The reader checks every length against the remaining bytes. */
 import { SchemaError } from '../schema.ts';
 
 export class AvroReader {
@@ -16,7 +13,7 @@ export class AvroReader {
     return this.buffer.length - this.#position;
   }
 
-  /** Goes past some bytes. @returns where they begin */
+  /** Skips bytes and returns the offset of the first one. */
   skip(length: number): number {
     const start = this.#position;
     if (length > this.remaining) {
@@ -31,7 +28,7 @@ export class AvroReader {
     return this.buffer.readUInt8(this.skip(1));
   }
 
-  /** A bigint beyond 2^53. */
+  /** Reads a long. Returns a bigint if the value is beyond 2^53. */
   long(): number | bigint {
     let low = 0;
     for (let weight = 1; weight < 2 ** 49; weight *= 128) {
@@ -58,7 +55,7 @@ export class AvroReader {
     return value;
   }
 
-  /** Bytes whose length stands before them. */
+  /** Reads length-prefixed bytes. */
   bytes(): Buffer {
     const length = this.length();
     const start = this.skip(length);
@@ -86,12 +83,12 @@ export class AvroWriter {
     return this.#length;
   }
 
-  /** Forgets what was written behind this length. */
+  /** Discards everything that was written after this length. */
   truncate(length: number): void {
     this.#length = length;
   }
 
-  /** A copy that belongs to the caller. */
+  /** Returns a copy of the written bytes. */
   toBytes(): Uint8Array {
     return new Uint8Array(this.#buffer.subarray(0, this.#length));
   }

@@ -1,7 +1,6 @@
 /**
- * Whether what was written with one Avro schema can be read with another, by Avro's rules of schema
- * resolution. Kinds and places are those of Apache Avro's `SchemaCompatibility`, which registries answer
- * with.
+ * Checks whether data written with one Avro schema can be read with another, by Avro's schema resolution
+ * rules. Types and locations match Apache Avro's `SchemaCompatibility`, which registries return.
  */
 import { limits, SchemaError } from '../schema.ts';
 import {
@@ -22,13 +21,13 @@ export interface AvroIncompatibility {
     | 'READER_FIELD_MISSING_DEFAULT_VALUE'
     | 'TYPE_MISMATCH'
     | 'MISSING_UNION_BRANCH';
-  /** A JSON pointer into the reader's schema; in a union of the writer, with the number of its branch. */
+  /** A JSON pointer into the reader's schema. For a writer's union, it includes the branch index. */
   readonly location: string;
-  /** For people. */
+  /** A human-readable description. */
   readonly message: string;
 }
 
-/** @returns none when the reader can read all that the writer may have written */
+/** Returns an empty list if the reader can read everything that the writer can write. */
 export function findAvroIncompatibilities(
   reader: AvroType,
   writer: AvroType,
@@ -36,7 +35,7 @@ export function findAvroIncompatibilities(
   return new CompatibilityChecker().compare(reader, writer, '');
 }
 
-/** What a reader takes for another type: an int is read as a long, for example. */
+/** The reader types that each writer type can be promoted to. For example, an int can be read as a long. */
 const promotions: Readonly<Partial<Record<AvroType['type'], readonly AvroType['type'][]>>> = {
   int: ['long', 'float', 'double'],
   long: ['float', 'double'],
@@ -46,7 +45,10 @@ const promotions: Readonly<Partial<Record<AvroType['type'], readonly AvroType['t
 };
 
 class CompatibilityChecker {
-  /** By reader, then writer. A pair that is being compared counts as compatible: so circles end. */
+  /**
+   * Results by reader and writer. A pair counts as compatible while it is being compared, which terminates
+   * cycles.
+   */
   readonly #cache = new Map<AvroType, Map<AvroType, readonly AvroIncompatibility[]>>();
   #depth = 0;
 
@@ -118,7 +120,7 @@ class CompatibilityChecker {
     if (type !== undefined) return this.compare(field.type, type, `${path}/type`);
     if (field.default !== undefined) return [];
     const message = `The field "${field.name}" has no default, and the writer does not have it.`;
-    // Apache Avro then looks at an enum's own default, and reports the type.
+    // In this case Apache Avro considers the enum's own default and reports a type mismatch.
     if (field.type.type === 'enum' && field.type.default !== undefined) {
       return [incompatibility('TYPE_MISMATCH', `${path}/type`, message)];
     }
@@ -128,7 +130,7 @@ class CompatibilityChecker {
 
 type NamedType = AvroRecord | AvroEnum | AvroFixed;
 
-/** Namespaces may differ. */
+/** Compares the names. The namespaces may differ. */
 function nameMismatch(reader: NamedType, writer: NamedType, path: string): readonly AvroIncompatibility[] {
   const isSame = withoutNamespace(reader.name) === withoutNamespace(writer.name);
   if (isSame || reader.aliases.includes(writer.name)) return [];

@@ -1,9 +1,11 @@
-/** Avro's decimals: bytes of a whole number, and where its point stands. As text they keep every digit. */
+/**
+ * Converts Avro decimals, which are an unscaled integer and a scale, to and from text without losing digits.
+ */
 
-/** More would take long to turn into text. */
+/** Larger numbers are too slow to convert to text. */
 export const maxDigits = 1000;
 
-/** @returns undefined for more bytes than `maxDigits` can need */
+/** Formats a decimal. Returns undefined if it has more than `maxDigits` bytes. */
 export function formatDecimal(bytes: Buffer, scale: number): string | undefined {
   if (bytes.length > maxDigits) return undefined;
   const value =
@@ -14,7 +16,7 @@ export function formatDecimal(bytes: Buffer, scale: number): string | undefined 
   return value < 0n ? `-${text}` : text;
 }
 
-/** The number without its point; undefined for what is no such number, or has too many digits. */
+/** Returns the unscaled value. Returns undefined if the text is not a decimal or has too many digits. */
 export function parseDecimal(text: string, precision: number, scale: number): bigint | undefined {
   const [, sign, whole = '', fraction = ''] = /^(-?)(\d{1,1000})(?:\.(\d{1,1000}))?$/.exec(text) ?? [];
   if (sign === undefined || fraction.length > scale) return undefined;
@@ -23,7 +25,10 @@ export function parseDecimal(text: string, precision: number, scale: number): bi
   return BigInt(sign + digits);
 }
 
-/** As few bytes as hold the value, or exactly `size`; undefined where these are too few. */
+/**
+ * Encodes a value in as few bytes as possible, or in exactly `size` bytes. Returns undefined if it does not
+ * fit.
+ */
 export function decimalBytes(value: bigint, size: number | undefined): Buffer | undefined {
   let length = size ?? 1;
   while (BigInt.asIntN(length * 8, value) !== value) {

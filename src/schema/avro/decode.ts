@@ -1,6 +1,6 @@
 /**
- * Avro's bytes become a JSON tree. Bytes of another schema, or hostile ones, end with a reason that names the
- * field.
+ * Decodes Avro bytes to a JSON tree. Malformed bytes, or bytes from another schema, cause an error that names
+ * the field.
  */
 import {
   arrayNode,
@@ -26,7 +26,7 @@ export function decodeAvro(type: AvroType, bytes: Uint8Array): JsonNode {
 class AvroDecoder {
   readonly #reader: AvroReader;
   readonly #encoder = new AvroEncoder();
-  /** Fields, keys and places in lists on the way to what is read. */
+  /** The field names, map keys and array indexes that lead to the current value. */
   readonly #path: (string | number)[] = [];
   #nodes = 0;
 
@@ -135,7 +135,7 @@ class AvroDecoder {
     return node;
   }
 
-  /** Lists and maps stand in blocks, each with its count; the last one has 0. */
+  /** Reads an array or map. It is encoded as blocks that each start with a count. A count of 0 ends it. */
   #readBlocks(readItem: () => void): void {
     let total = 0;
     for (;;) {
@@ -143,7 +143,7 @@ class AvroDecoder {
       if (count === 0) return;
       if (count < 0) {
         count = -count;
-        // The block's size in bytes, for readers that want to skip it.
+        // Ignore the block's size in bytes, which is only needed to skip the block.
         this.#reader.long();
       }
       total += count;
@@ -152,7 +152,7 @@ class AvroDecoder {
     }
   }
 
-  /** Such as `customer.tags[3]`. */
+  /** Formats the current path, such as `customer.tags[3]`. */
   #formatPath(): string {
     const path = this.#path
       .map((segment) => (typeof segment === 'number' ? `[${segment}]` : `.${segment}`))
@@ -162,7 +162,7 @@ class AvroDecoder {
   }
 }
 
-/** As Avro's own JSON has bytes: a character for each. */
+/** Converts bytes to JSON. Without a logical type, each byte is one character, as in Avro's JSON encoding. */
 function bytesNode(type: AvroPrimitive | AvroFixed, bytes: Buffer): JsonNode {
   if (type.logical?.name === 'uuid') {
     return stringNode(bytes.toString('hex').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-'));
@@ -174,7 +174,7 @@ function bytesNode(type: AvroPrimitive | AvroFixed, bytes: Buffer): JsonNode {
   return stringNode(decimal);
 }
 
-/** 0.1 rather than 0.10000000149011612: the fewest digits that give the same float again. */
+/** Returns the shortest decimal that yields the same float, such as 0.1 instead of 0.10000000149011612. */
 function shortestFloat(value: number): number {
   for (let digits = 6; digits < 9; digits++) {
     const short = Number(value.toPrecision(digits));

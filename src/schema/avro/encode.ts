@@ -1,6 +1,6 @@
 /**
- * JSON of a person becomes Avro's bytes, or problems at their places. In a union a value stands plainly, and
- * then takes the first branch that fits, or in Avro's wrapper: `{"shop.Card": {…}}`.
+ * Encodes JSON as Avro bytes, or returns problems with their positions. A union value is either plain, and
+ * then uses the first matching branch, or in Avro's wrapper: `{"shop.Card": {…}}`.
  */
 import {
   type JsonMember,
@@ -23,42 +23,42 @@ import {
   withoutNamespace,
 } from './types.ts';
 
-/** One way to read a value of a union. */
+/** One possible interpretation of a union value. */
 interface UnionCandidate {
   readonly branch: AvroType;
-  /** The value, without the wrapper. */
+  /** The value without its wrapper. */
   readonly node: JsonNode;
 }
 
-/** More are of no use to a person. */
+/** More problems than this would not help the user. */
 const maxProblems = 100;
-/** A value has two for each level of its JSON, where a union stands. Only defaults can have more. */
+/** Each JSON level adds two levels if it has a union. Only defaults can nest deeper. */
 const maxDepth = 3 * limits.depth;
-/** Enough for a value of any allowed size whose unions are small. */
+/** Enough for a value of the maximum size, if its unions are small. */
 const maxSteps = 5 * limits.nodes;
 
-/** The messages of what it throws go on after "The value". */
+/** Encodes values. The messages of thrown errors continue the sentence "The value …". */
 export class AvroEncoder {
   readonly #writer = new AvroWriter();
   #problems: SchemaProblem[] = [];
-  /** What did not fit when it was tried: unions in unions would else be tried again and again. */
+  /** Caches failed attempts. Otherwise nested unions would be tried repeatedly. */
   readonly #failedAttempts = new Map<JsonNode, Map<AvroType, readonly SchemaProblem[]>>();
-  /** How many defaults stand around what is written. Their JSON knows no logical types and no wrappers. */
+  /**
+   * The number of defaults that enclose the current value. Defaults use neither logical types nor union
+   * wrappers.
+   */
   #defaultDepth = 0;
   #steps = 0;
   #depth = 0;
 
-  /** @throws {SchemaError} when that takes too long */
+  /** @throws {SchemaError} If encoding exceeds the step or depth limit. */
   encode(type: AvroType, node: JsonNode): Encoded {
     this.#write(type, node);
     if (this.#problems.length > 0) return { problems: this.#problems.slice(0, maxProblems) };
     return { bytes: this.#writer.toBytes() };
   }
 
-  /**
-   * The bytes of a field's default, which is a part of the schema.
-   * @returns undefined when it does not fit
-   */
+  /** Encodes a field's default from the schema. Returns undefined if it does not match the type. */
   encodeDefault(type: AvroType, node: JsonNode): Uint8Array | undefined {
     this.#defaultDepth++;
     const fits = this.#tryToWrite(type, node);
@@ -69,8 +69,8 @@ export class AvroEncoder {
   }
 
   /**
-   * A decoded value as it stands in a union: in a wrapper only where it would else be taken for another
-   * branch.
+   * Returns the JSON for a decoded union value. It is only wrapped if the plain value would select a
+   * different branch.
    */
   wrapUnionValue(union: AvroUnion, branch: AvroType, node: JsonNode): JsonNode {
     for (const candidate of this.#unionCandidates(union, node)) {
@@ -191,7 +191,7 @@ export class AvroEncoder {
       if (this.#tryToWrite(branch, value)) return;
       this.#writer.truncate(length);
     }
-    // The branch with the fewest problems is most likely the one that was meant.
+    // The branch with the fewest problems is most likely the intended one.
     const failures = candidates.map(
       (candidate) => this.#failedAttempts.get(candidate.node)?.get(candidate.branch) ?? [],
     );
@@ -212,7 +212,7 @@ export class AvroEncoder {
     return wrapped === undefined ? plain : [{ branch: wrapped, node: member.value }, ...plain];
   }
 
-  /** Writes a value that fits, and else nothing. */
+  /** Writes the value if it matches the type. Otherwise writes nothing and returns false. */
   #tryToWrite(type: AvroType, node: JsonNode): boolean {
     const failures = this.#failedAttempts.get(node);
     if (failures?.has(type)) return false;
@@ -237,7 +237,7 @@ export class AvroEncoder {
   }
 }
 
-/** Whether a value may be of a type, by its looks alone. */
+/** Returns true if the value's JSON type is plausible for the Avro type, without checking its content. */
 function mayMatch(type: AvroType, node: JsonNode): boolean {
   switch (type.type) {
     case 'null':

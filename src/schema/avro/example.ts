@@ -1,6 +1,6 @@
 /**
- * The smallest value that is valid: defaults, the first branch that is not null, one item a list. Recursion
- * ends where it can.
+ * Creates a minimal valid example: it uses defaults, the first non-null branch of a union and one item per
+ * array. Recursion stops as early as possible.
  */
 import { arrayNode, type JsonNode, numberNode, objectNode, stringNode, toJsonNode } from '../exactJson.ts';
 import { SchemaError } from '../schema.ts';
@@ -9,7 +9,7 @@ import { AvroEncoder } from './encode.ts';
 import { sampleTime } from './times.ts';
 import type { AvroField, AvroPrimitive, AvroRecord, AvroType } from './types.ts';
 
-/** @throws {SchemaError} when no value is valid, or each is huge */
+/** @throws {SchemaError} If no valid value exists, or if it would be too large. */
 export function createAvroExample(type: AvroType): JsonNode {
   try {
     const example = new ExampleBuilder().build(type);
@@ -21,7 +21,7 @@ export function createAvroExample(type: AvroType): JsonNode {
   }
 }
 
-/** A person reads the example: more than this is of no use. */
+/** A larger example would not be readable. */
 const maxNodes = 10_000;
 const maxRecords = 50;
 
@@ -30,7 +30,7 @@ class ExampleBuilder {
   readonly #enclosingRecords = new Set<AvroRecord>();
   #nodes = 0;
 
-  /** @returns undefined where a record would contain itself without end */
+  /** Returns undefined if a record would contain itself infinitely. */
   build(type: AvroType): JsonNode | undefined {
     if (++this.#nodes > maxNodes) throw new SchemaError(`would have more than ${maxNodes} values`);
     switch (type.type) {
@@ -78,7 +78,10 @@ class ExampleBuilder {
     return members.length < type.fields.length ? undefined : objectNode(members);
   }
 
-  /** As a value has it: a schema writes defaults of decimals and dates as bytes and numbers. */
+  /**
+   * Returns a field's default in the notation of values. A schema writes decimal and date defaults as bytes
+   * and numbers.
+   */
   #defaultValue(field: AvroField): JsonNode | undefined {
     const bytes = field.default && this.#encoder.encodeDefault(field.type, field.default);
     return bytes && decodeAvro(field.type, bytes);

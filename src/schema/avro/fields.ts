@@ -1,4 +1,4 @@
-/** The fields of an Avro schema at a path into its JSON. */
+/** Lists the fields of an Avro schema at a JSON path. */
 import type { SchemaField } from '../schema.ts';
 import { type AvroType, avroTypeName, withoutNamespace } from './types.ts';
 
@@ -18,7 +18,7 @@ export function avroFieldsAt(root: AvroType, path: readonly string[]): readonly 
     }));
 }
 
-/** The name is that of a field, a key of a map, or a branch of a union. */
+/** Returns the types below a name, which can be a field name, a map key or a union branch. */
 function childTypes(type: AvroType, name: string): readonly AvroType[] {
   if (type.type === 'map') return alternatives(type.values);
   if (type.type !== 'record') return [];

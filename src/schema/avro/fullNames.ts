@@ -1,6 +1,6 @@
 /**
- * An Avro schema's JSON with every name in full. Clients write one schema in many ways, and these become
- * equal.
+ * Rewrites an Avro schema's JSON with fully qualified names, so that different spellings of the same schema
+ * become equal.
  */
 import {
   arrayNode,
@@ -16,7 +16,7 @@ import { primitives } from './types.ts';
 
 export class NameQualifier {
   readonly node: JsonNode;
-  /** Types that the schema uses and does not define. */
+  /** The types that the schema uses but does not define. */
   readonly externalNames: string[] = [];
   readonly #defined = new Set<string>(primitives);
 

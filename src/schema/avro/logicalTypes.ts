@@ -1,12 +1,9 @@
-/**
- * Which logical type a part of an Avro schema has. One that is unknown or does not fit its type is none, as
- * Avro has it.
- */
+/** Reads the logical type of an Avro type. As in Avro, an unknown or mismatched logical type is ignored. */
 import { getMember, type JsonNode } from '../exactJson.ts';
 import { maxDigits } from './decimals.ts';
 import type { AvroType, LogicalType } from './types.ts';
 
-/** @param size of a `fixed` */
+/** @param size The size, if the type is `fixed`. */
 export function readLogicalType(
   node: JsonNode,
   type: AvroType['type'],

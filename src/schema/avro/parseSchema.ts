@@ -1,7 +1,6 @@
 /**
- * The text of an Avro schema becomes types. Odd names such as `my-order` are taken as they are: such schemas
- * stand in registries. What others made wrong, and Avro ignores, is ignored here too: a logical type that
- * does not fit its type.
+ * Parses an Avro schema into types. Invalid names such as `my-order` are accepted, because registries contain
+ * such schemas. As in Avro, a logical type that does not match its type is ignored.
  */
 import { getMember, type JsonNode, type JsonString, parseJson, printJson } from '../exactJson.ts';
 import { textOf } from '../jsonText.ts';
@@ -10,16 +9,17 @@ import { readLogicalType } from './logicalTypes.ts';
 import { type AvroField, type AvroRecord, type AvroType, avroTypeName, primitives } from './types.ts';
 
 /**
- * @throws {SchemaError} when the text is no Avro schema, or uses a type that neither it nor a reference has
+ * @throws {SchemaError} If the text is not an Avro schema, or uses a type that neither it nor a reference
+ * defines.
  */
 export function parseAvroSchema(text: string, references: readonly SchemaReference[]): AvroType {
   return new SchemaParser(references).parse(text);
 }
 
 interface ParseScope {
-  /** The namespace of names without one. */
+  /** The namespace for unqualified names. */
   readonly namespace: string;
-  /** What this text has defined, by full names. */
+  /** The definitions in the current text, by full name. */
   readonly defined: Map<string, JsonNode>;
 }
 
@@ -28,17 +28,17 @@ interface TypeNames {
   readonly aliases: readonly string[];
 }
 
-/** Each value of a union is compared with each branch. */
+/** Limits the cost, because each union value is compared with every branch. */
 const maxBranches = 1000;
 
 class SchemaParser {
   readonly #types = new Map<string, AvroType>();
-  /** Those that no type was looked for in yet. */
+  /** The references that have not been parsed yet. */
   readonly #references: SchemaReference[];
-  /** The records and fields around, for messages. */
+  /** The names of the enclosing records and fields, for error messages. */
   readonly #path: string[] = [];
   #depth = 0;
-  /** While a reference is read: where the schema's own text uses it. */
+  /** While a reference is parsed, this is the position in the main schema that uses it. */
   #referenceSite: TextPlace | undefined;
 
   constructor(references: readonly SchemaReference[]) {
@@ -132,7 +132,7 @@ class SchemaParser {
       textOf(getMember(node, 'namespace')) ?? outerScope.namespace,
     );
     const other = outerScope.defined.get(name);
-    // Apache Avro accepts one definition twice.
+    // Apache Avro allows a definition to be repeated if it is identical.
     if (other && printJson(other) !== printJson(node))
       this.#fail(`${name} has two different definitions`, this.#requireMember(node, 'name'));
     outerScope.defined.set(name, node);

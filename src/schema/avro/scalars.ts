@@ -1,4 +1,4 @@
-/** Values without parts, from JSON to Avro's bytes. */
+/** Encodes scalar JSON values as Avro bytes. */
 import type { JsonNode } from '../exactJson.ts';
 import type { AvroWriter } from './bytes.ts';
 import { decimalBytes, parseDecimal } from './decimals.ts';
@@ -8,8 +8,9 @@ import type { AvroEnum, AvroFixed, AvroPrimitive, LogicalType } from './types.ts
 export type AvroScalar = AvroPrimitive | AvroEnum | AvroFixed;
 
 /**
- * @param inDefault the JSON of defaults knows no logical types
- * @returns what was expected, where the value does not fit; it then has written nothing
+ * Writes a scalar value.
+ * @param inDefault True inside a default, which does not use logical types.
+ * @returns A description of the expected value if the node does not match. Nothing is written in that case.
  */
 export function writeScalar(
   writer: AvroWriter,
@@ -52,14 +53,14 @@ export function writeScalar(
   }
 }
 
-/** JSON has no numbers for the three that stand as text. */
+/** Reads a floating-point value. NaN and the infinities are strings, because JSON has no numbers for them. */
 export function parseFloatNode(node: JsonNode): number | undefined {
   if (node.type === 'number') return Number(node.value);
   const isSpecial = node.type === 'string' && /^(NaN|-?Infinity)$/.test(node.value);
   return isSpecial ? Number(node.value) : undefined;
 }
 
-/** Such as `"A", "B" or "C"`. */
+/** Formats a list such as `"A", "B" or "C"`. */
 export function formatAlternatives(
   names: readonly string[],
   format = (name: string): string => name,
@@ -110,7 +111,10 @@ function writeText(writer: AvroWriter, logical: LogicalType | undefined, node: J
   return undefined;
 }
 
-/** The bytes, or what was expected. @param size of a `fixed` */
+/**
+ * Returns the bytes, or a description of the expected value.
+ * @param size The size, if the type is `fixed`.
+ */
 function toBytes(
   node: JsonNode,
   logical: LogicalType | undefined,

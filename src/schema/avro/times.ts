@@ -1,7 +1,7 @@
-/** Avro's dates and times, which are numbers, as ISO 8601 writes them. */
+/** Converts Avro's numeric dates and times to and from ISO 8601. */
 import type { LogicalType } from './types.ts';
 
-/** @returns undefined for what is no time, or lies where no date can show it */
+/** Returns undefined if the logical type is not a date or time, or if the value is out of range. */
 export function formatTime(value: number | bigint, logical: LogicalType): string | undefined {
   if (logical.name === 'date') return formatDateTime(BigInt(value) * secondsPerDay)?.slice(0, -9);
   if (!('digits' in logical)) return undefined;
@@ -17,7 +17,7 @@ export function formatTime(value: number | bigint, logical: LogicalType): string
   return text && `${text}${fraction}${logical.name === 'timestamp' ? 'Z' : ''}`;
 }
 
-/** @returns undefined for a text that is no such time */
+/** Returns undefined if the text is not valid for the logical type. */
 export function parseTime(text: string, logical: LogicalType): bigint | undefined {
   if (logical.name === 'date') {
     const seconds = toEpochSeconds(text, '00:00:00');
@@ -34,7 +34,7 @@ export function parseTime(text: string, logical: LogicalType): bigint | undefine
   return (seconds - zoneOffsetSeconds(zone)) * unit + BigInt(fraction.padEnd(logical.digits, '0'));
 }
 
-/** A text that `parseTime` takes; undefined for what is no time. */
+/** Returns an example that `parseTime` accepts, or undefined if the logical type is not a date or time. */
 export function sampleTime(logical: LogicalType | undefined): string | undefined {
   const sample = '2026-01-01T12:00:00.000000000';
   if (logical?.name === 'date') return sample.slice(0, 10);
@@ -45,18 +45,18 @@ export function sampleTime(logical: LogicalType | undefined): string | undefined
 }
 
 const secondsPerDay = 86_400n;
-/** How far JavaScript's dates reach, each way. */
+/** The range of a JavaScript date in either direction. */
 const maxEpochSeconds = 8_640_000_000_000n;
 const dateTimePattern =
   /^(\d{4}-\d\d-\d\d|[+-]\d{6}-\d\d-\d\d)[T ](\d\d:\d\d(?::\d\d)?)(?:\.(\d{1,9}))?(Z|[+-]\d\d:?\d\d)?$/;
 
-/** Such as `2026-01-31T12:00:00`. */
+/** Formats epoch seconds, such as `2026-01-31T12:00:00`. */
 function formatDateTime(seconds: bigint): string | undefined {
   if (seconds > maxEpochSeconds || seconds < -maxEpochSeconds) return undefined;
   return new Date(Number(seconds) * 1000).toISOString().slice(0, -5);
 }
 
-/** In UTC. `Date.parse` alone takes February 30 for March 2. */
+/** Parses a UTC date and time. The result is verified because `Date.parse` reads February 30 as March 2. */
 function toEpochSeconds(date: string, time: string): bigint | undefined {
   const milliseconds = Date.parse(`${date}T${time}Z`);
   if (Number.isNaN(milliseconds)) return undefined;

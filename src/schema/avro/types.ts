@@ -1,6 +1,6 @@
 /**
- * An Avro schema with its names resolved: each use of a named type is the same object, so recursive ones are
- * circles.
+ * The types of a parsed Avro schema. Every use of a named type is the same object, so recursive types form
+ * cycles.
  */
 import type { JsonNode } from '../exactJson.ts';
 
@@ -22,18 +22,18 @@ export interface AvroMap {
 }
 
 interface NamedType {
-  /** With its namespace. */
+  /** The full name, including the namespace. */
   readonly name: string;
-  /** Full names that this type had, or is read for. */
+  /** Other full names that match this type during schema resolution. */
   readonly aliases: readonly string[];
 }
 
 export interface AvroEnum extends NamedType {
   readonly type: 'enum';
   readonly symbols: readonly string[];
-  /** Where each symbol stands among them. */
+  /** The index of each symbol. */
   readonly indexes: ReadonlyMap<string, number>;
-  /** What a reader takes for a symbol that it does not know. */
+  /** The symbol that a reader substitutes for an unknown one. */
   readonly default: string | undefined;
 }
 
@@ -45,7 +45,7 @@ export interface AvroFixed extends NamedType {
 
 export interface AvroRecord extends NamedType {
   readonly type: 'record';
-  /** Filled after the record has its name, which its own fields may use. */
+  /** Set after the record is registered, because its fields may refer to it. */
   fields: readonly AvroField[];
 }
 
@@ -53,7 +53,7 @@ export interface AvroField {
   readonly name: string;
   readonly aliases: readonly string[];
   readonly type: AvroType;
-  /** As it stands in the schema; undefined where there is none. */
+  /** The default as written in the schema, or undefined if there is none. */
   readonly default: JsonNode | undefined;
 }
 
@@ -70,11 +70,11 @@ export type LogicalType =
   | { readonly name: 'uuid' | 'date' }
   | {
       readonly name: 'time' | 'timestamp' | 'local-timestamp';
-      /** Digits after the second: 3, 6 or 9. */
+      /** The number of fractional second digits: 3, 6 or 9. */
       readonly digits: number;
     };
 
-/** What Avro's JSON calls a type in a union: `{"shop.Card": …}`, `{"long": 5}`. */
+/** Returns the name that Avro's JSON encoding uses for a union branch: `{"shop.Card": …}`, `{"long": 5}`. */
 export function avroTypeName(type: AvroType): string {
   return 'name' in type ? type.name : type.type;
 }
