@@ -4,7 +4,7 @@
  */
 import type { Localizer } from '../base/localizer.ts';
 import type { ReceivedRecord } from '../messages/message.ts';
-import { formatRecord, type RecordFormats } from './recordText.ts';
+import { formatRecord, type RecordFormats } from './formatRecord.ts';
 
 const maxBurstRecords = 200;
 const maxEntries = 1000;

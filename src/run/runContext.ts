@@ -2,7 +2,7 @@
 import type { ClusterService } from '../client/clusterService.ts';
 import type { RunVariables } from '../kafkaFile/variables/scope.ts';
 import type { BrokerControl } from './faults.ts';
-import type { PublishContext } from './producing.ts';
+import type { PublishContext } from './publishBlock.ts';
 
 export interface RunContext extends PublishContext {
   readonly service: ClusterService;

@@ -11,11 +11,11 @@ import { readStep } from '../kafkaFile/steps.ts';
 import type { KafkaFile, ProducerBlock } from '../kafkaFile/syntax.ts';
 import { maskSecrets, scopeAt, type VariableScope } from '../kafkaFile/variables/scope.ts';
 import { listActions, type RunAction } from './actions.ts';
-import { captureStartOffsets, checkExpectation } from './expecting/checking.ts';
+import { captureStartOffsets, checkExpectation } from './expecting/checkExpectation.ts';
 import { RunFaults } from './faults.ts';
 import { type ActionOutcome, type ActionResult, maxReportedMessages, messageLines } from './outcome.ts';
-import { publishBlock } from './producing.ts';
-import { findRunBlockers } from './refusals.ts';
+import { publishBlock } from './publishBlock.ts';
+import { findRunBlockers } from './runBlockers.ts';
 import type { RunContext } from './runContext.ts';
 
 export interface RunOptions {

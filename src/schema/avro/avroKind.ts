@@ -5,7 +5,7 @@ import type { Kind } from '../kind.ts';
 import type { Incompatibility, SchemaSource } from '../schema.ts';
 import { readAvro } from './avro.ts';
 import { type AvroIncompatibility, findAvroIncompatibilities } from './compatibility.ts';
-import { NameQualifier } from './fullNames.ts';
+import { NameQualifier } from './nameQualifier.ts';
 import { parseAvroSchema } from './parseSchema.ts';
 import type { AvroType } from './types.ts';
 

@@ -21,7 +21,7 @@ import type { PracticePool } from '../../dashboard/groups/practicePool.ts';
 import type { TopicNameRules } from '../../dashboard/publish/inspectDraft.ts';
 import { createLargeValueStore, type LargeValueStore } from '../../dashboard/publish/largeValueStore.ts';
 import { dashboardStrings } from '../../dashboard/strings.ts';
-import { localizeProblem } from '../../run/recordText.ts';
+import { localizeProblem } from '../../run/formatRecord.ts';
 import type { TemplateFunctionLoader } from '../../run/templates.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { readClusterSettings } from '../clusters/settings.ts';

@@ -6,8 +6,8 @@
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
 import type { ReceivedRecord } from '../../messages/message.ts';
+import type { RecordFormats } from '../../run/formatRecord.ts';
 import { RecordHistory } from '../../run/recordHistory.ts';
-import type { RecordFormats } from '../../run/recordText.ts';
 
 const scheme = 'eddy-consumer';
 /** Each refresh sends the whole text to the editor, and faster updates would be unreadable anyway. */

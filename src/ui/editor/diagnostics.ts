@@ -18,9 +18,9 @@ import {
 } from '../../kafkaFile/syntax.ts';
 import type { TemplateFunctions } from '../../kafkaFile/template.ts';
 import { clusterAt } from '../../kafkaFile/variables/definitions.ts';
-import { expressionProblems } from '../../run/expecting/expressions.ts';
+import { expressionProblems } from '../../run/expectations/expressions.ts';
+import { localizeProblem } from '../../run/formatRecord.ts';
 import { checkClusterGuard } from '../../run/preconditions.ts';
-import { localizeProblem } from '../../run/recordText.ts';
 import type { TemplateFunctionLoader } from '../../run/templates.ts';
 import { isKafkaFile, parseDocument } from '../common/blocks.ts';
 import { DocumentWatch } from '../common/documentWatch.ts';

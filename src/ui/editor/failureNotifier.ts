@@ -8,7 +8,7 @@ import { type KafkaError, toKafkaError } from '../../client/errors.ts';
 import type { EncoderFailure } from '../../client/schemas/encoder.ts';
 import { type Failure, failureOf } from '../../connection/failure.ts';
 import type { KafkaFileBlock, KafkaFileProblem } from '../../kafkaFile/syntax.ts';
-import { localizeProblem } from '../../run/recordText.ts';
+import { localizeProblem } from '../../run/formatRecord.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { readClusterSettings } from '../clusters/settings.ts';
 import { runCommand } from '../commands/runCommand.ts';

@@ -13,6 +13,7 @@ import { plainText } from '../../kafkaFile/formats.ts';
 import { type ProducerPlan, planProducer } from '../../kafkaFile/plan.ts';
 import type { ProducerBlock } from '../../kafkaFile/syntax.ts';
 import { clusterAt } from '../../kafkaFile/variables/definitions.ts';
+import { localizeProblem } from '../../run/formatRecord.ts';
 import { checkClusterGuard, checkPartitionsExist } from '../../run/preconditions.ts';
 import {
   type BlockPublishResult,
@@ -21,8 +22,7 @@ import {
   type PublishOptions,
   prepareProducer,
   publish,
-} from '../../run/producing.ts';
-import { localizeProblem } from '../../run/recordText.ts';
+} from '../../run/publishBlock.ts';
 import { summarizeSent } from '../../run/sentSummary.ts';
 import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
 import { checkWritable } from '../commands/checkWritable.ts';

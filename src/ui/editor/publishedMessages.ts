@@ -4,8 +4,8 @@ import type { Localizer } from '../../base/localizer.ts';
 import type { SentRecord } from '../../client/model.ts';
 import type { MessagesStart } from '../../dashboard/dashboardProtocol.ts';
 import { plainText } from '../../kafkaFile/formats.ts';
-import type { BlockPublishResult } from '../../run/producing.ts';
-import { formatRecord } from '../../run/recordText.ts';
+import { formatRecord } from '../../run/formatRecord.ts';
+import type { BlockPublishResult } from '../../run/publishBlock.ts';
 
 export function formatPublishedMessages(
   { sent, messages }: BlockPublishResult,

@@ -7,7 +7,7 @@ import { createProblem, type KafkaFile, type KafkaFileProblem, shiftSpan } from 
 import { undefinedVariableProblems, unknownColumnProblems } from '../../kafkaFile/variables/problems.ts';
 import { mayHaveVariables } from '../../kafkaFile/variables/reference.ts';
 import { findRowFile } from '../../kafkaFile/variables/rows.ts';
-import { localizeProblem } from '../../run/recordText.ts';
+import { localizeProblem } from '../../run/formatRecord.ts';
 import { isKafkaFile, languageId, parseDocument } from '../common/blocks.ts';
 import { DocumentWatch } from '../common/documentWatch.ts';
 import { spanToRange } from '../common/openBlock.ts';

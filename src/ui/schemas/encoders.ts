@@ -14,7 +14,7 @@ import {
   type ToRegister,
 } from '../../client/schemas/encoder.ts';
 import type { RegistryService } from '../../client/schemas/registryService.ts';
-import type { PublishContext } from '../../run/producing.ts';
+import type { PublishContext } from '../../run/publishBlock.ts';
 import type { FileAccess } from '../../run/rowFile.ts';
 import type { ClusterConnection } from '../clusters/clusterAccess.ts';
 import { runCommand } from '../commands/runCommand.ts';

@@ -2,7 +2,7 @@
 import { posix } from 'node:path';
 import * as vscode from 'vscode';
 import type { RunAction } from '../../run/actions.ts';
-import { type DebugRequest, RunDebugAdapter } from '../../run/stepper.ts';
+import { type DebugRequest, RunDebugAdapter } from '../../run/runDebugAdapter.ts';
 
 const debugType = 'eddy';
 

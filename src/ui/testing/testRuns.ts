@@ -6,11 +6,11 @@
 import * as vscode from 'vscode';
 import { errorMessage } from '../../base/errors.ts';
 import { listActions } from '../../run/actions.ts';
+import { getDebugVariables } from '../../run/debugVariables.ts';
 import type { BrokerControl } from '../../run/faults.ts';
 import { type ActionResult, countTests, resultLines } from '../../run/outcome.ts';
 import type { RunContext } from '../../run/runContext.ts';
 import { notRunResult, runFile } from '../../run/runFile.ts';
-import { getDebugVariables } from '../../run/shownVariables.ts';
 import { filesToRun, planFile } from '../../run/testPlan.ts';
 import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
 import { parseDocument } from '../common/blocks.ts';

@@ -9,9 +9,9 @@ import { brokerError } from '../../../src/client/errors.ts';
 import { compileConditions } from '../../../src/messages/conditions.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
 import { errorCodes } from '../../../src/protocol/errors.ts';
-import { readConditions } from '../../../src/run/expecting/expressions.ts';
-import { MatchCounter } from '../../../src/run/expecting/tally.ts';
-import { TopicWatch } from '../../../src/run/expecting/topicWatch.ts';
+import { readConditions } from '../../../src/run/expectations/expressions.ts';
+import { TopicWatch } from '../../../src/run/expectations/topicWatch.ts';
+import { MatchCounter } from '../../../src/run/expecting/matchCounter.ts';
 import { createRunVariables } from '../../../src/run/variables.ts';
 
 function conditionsOf(expression: string) {

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
 import { plainText } from '../../../src/kafkaFile/formats.ts';
 import type { ReceivedRecord } from '../../../src/messages/message.ts';
-import { formatRecord } from '../../../src/run/recordText.ts';
+import { formatRecord } from '../../../src/run/formatRecord.ts';
 import { summarizeSent } from '../../../src/run/sentSummary.ts';
 
 const record: ReceivedRecord = {

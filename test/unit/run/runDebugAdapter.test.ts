@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
 import { listActions } from '../../../src/run/actions.ts';
-import { RunDebugAdapter } from '../../../src/run/stepper.ts';
+import { RunDebugAdapter } from '../../../src/run/runDebugAdapter.ts';
 
 const actions = listActions(
   parseKafkaFile('-- @do: kill 2\nCONSUMER a\ntopic: a\n-- @expect-none\n-- @do: kill 2\n'),

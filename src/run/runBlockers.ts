@@ -13,7 +13,7 @@ import { undefinedVariableProblems } from '../kafkaFile/variables/problems.ts';
 import { mayBeText } from '../kafkaFile/variables/reference.ts';
 import type { RunVariables } from '../kafkaFile/variables/scope.ts';
 import type { RunAction } from './actions.ts';
-import { expressionProblems } from './expecting/expressions.ts';
+import { expressionProblems } from './expectations/expressions.ts';
 import { checkClusterGuard } from './preconditions.ts';
 import type { RunContext } from './runContext.ts';
 

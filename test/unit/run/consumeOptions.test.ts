@@ -6,8 +6,8 @@ import { KafkaError } from '../../../src/client/errors.ts';
 import { failureOf } from '../../../src/connection/failure.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
 import { type ConsumerPlan, planConsumer } from '../../../src/kafkaFile/plan.ts';
+import { describeConsumer, joinsGroup, toConsumeOptions } from '../../../src/run/consumeOptions.ts';
 import { checkClusterGuard, checkPartitionsExist } from '../../../src/run/preconditions.ts';
-import { describeConsumer, joinsGroup, toConsumeOptions } from '../../../src/run/reading.ts';
 
 function plan(...lines: readonly string[]): ConsumerPlan {
   const [block] = parseKafkaFile(lines.join('\n')).blocks.map(({ block }) => block);

@@ -16,7 +16,7 @@ import {
   type PublishContext,
   type PublishOptions,
   publishBlock,
-} from '../../../src/run/producing.ts';
+} from '../../../src/run/publishBlock.ts';
 import { createRunVariables, type VariableSources } from '../../../src/run/variables.ts';
 import { formatPublishedMessages, messagesStartFor } from '../../../src/ui/editor/publishedMessages.ts';
 import { countingFunctions } from '../kafkaFile/functions.ts';
