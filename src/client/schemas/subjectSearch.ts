@@ -39,10 +39,10 @@ export class SubjectSearch {
     const all = await this.#subjects;
     const words = [name.split(/[:.]/).at(-1), basename(path).split('.')[0]].map(lettersOf);
     const likely = all.filter(
-      (one) => all.length <= mostRead || words.some((word) => lettersOf(one).includes(word)),
+      (subject) => all.length <= mostRead || words.some((word) => lettersOf(subject).includes(word)),
     );
     const found: string[] = [];
-    for (const subject of likely.sort((one, other) => one.length - other.length).slice(0, mostRead)) {
+    for (const subject of likely.sort((a, b) => a.length - b.length).slice(0, mostRead)) {
       if (!this.#names.has(subject)) this.#names.set(subject, this.#read(subject));
       if ((await this.#names.get(subject)) === name) found.push(subject);
     }

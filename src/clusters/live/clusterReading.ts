@@ -35,7 +35,7 @@ export type ClusterParts = Pick<ClusterReading, 'offsets' | 'groups' | 'moves' |
 export type ReadableCluster = Pick<
   ClusterService,
   'metadata' | 'offsets' | 'describeGroups' | 'describeGroup'
-> & { readonly admin: Pick<AdminService, 'describeMoves' | 'describeOpenTransactions'> };
+> & { readonly admin: Pick<AdminService, 'listReassignments' | 'describeOpenTransactions'> };
 
 /**
  * @param shown topics whose offsets are wanted

@@ -92,7 +92,7 @@ describe('the moves of partitions', () => {
   const moves = [{ topic: orders, partition: 0, to: [9], from: [1] }];
   const service = {
     ...clusterWith([], async (groupId) => group(groupId)),
-    admin: { describeMoves: async () => moves },
+    admin: { listReassignments: async () => moves },
   };
   const read = async (isr: readonly number[], changes: Partial<ClusterInfo> = {}) => {
     const topics = [topic(orders, [partition(0, { replicas: [1, 9], isr })])];

@@ -31,7 +31,7 @@ function selectCluster(overrides: object = {}, readOnly = false): void {
   const service = {
     profile: { id: 'staging', name: 'staging', readOnly },
     metadata: async () => ({ topics: [{ name: 'orders', internal: false, partitions: [] }] }),
-    admin: { describeMoves: async () => moves },
+    admin: { listReassignments: async () => moves },
     ...overrides,
   };
   mock.method(Clusters.prototype, 'ensure', async () => ({ service }));
