@@ -5,7 +5,7 @@ import { englishLocalizer } from '../base/localizer.ts';
 import { escapeUnprintable } from '../base/textWidth.ts';
 import { RecordDecoder } from '../client/schemas/recordDecoder.ts';
 import type { RegistryService } from '../client/schemas/registryService.ts';
-import { choiceFor, choiceOf, type SchemaChoice } from '../client/schemas/topicChoices.ts';
+import { findTopicChoice, originToChoice, type SchemaChoice } from '../client/schemas/topicChoices.ts';
 import type { StoredRecord } from '../messages/message.ts';
 import { readOrigin } from '../schema/origin.ts';
 import type { Side } from '../schema/wire.ts';
@@ -36,8 +36,8 @@ export async function createDecoding(
     const { schema, message } = query.schemas[side];
     const choice =
       schema === undefined
-        ? choiceFor(teamChoices, query.topic, side)
-        : { ...choiceOf(readOrigin(schema), resolve()), protoPaths: teamChoices.protoPaths };
+        ? findTopicChoice(teamChoices, query.topic, side)
+        : { ...originToChoice(readOrigin(schema), resolve()), protoPaths: teamChoices.protoPaths };
     if (schema !== undefined && choice?.file !== undefined && !existsSync(choice.file)) {
       throw new UsageError(`--${side}-schema ${schema}: there is no such file`);
     }
@@ -52,10 +52,10 @@ export async function createDecoding(
   const decode: Decoding['decode'] = async (records) => {
     const decoded = await decoder.decode(records);
     for (const record of decoded) reportFailures(record, reported);
-    const { trouble } = decoder;
-    if (trouble !== undefined && !reported.has(trouble)) {
-      reported.add(trouble);
-      printError(escapeUnprintable(trouble));
+    const { schemaProblem } = decoder;
+    if (schemaProblem !== undefined && !reported.has(schemaProblem)) {
+      reported.add(schemaProblem);
+      printError(escapeUnprintable(schemaProblem));
     }
     return decoded;
   };

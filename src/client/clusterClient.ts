@@ -85,7 +85,7 @@ export class ClusterClient implements ClusterService {
     { isolation }: IsolationOption = {},
   ): Promise<readonly PartitionOffsets[]> {
     const open = this.#open();
-    const cluster = await open.recent();
+    const cluster = await open.cachedMetadata();
     const requested = new Set(topics);
     const partitions = cluster.topics
       .filter((topic) => requested.has(topic.name))
@@ -127,13 +127,13 @@ export class ClusterClient implements ClusterService {
 
   async groups(): Promise<readonly GroupSummary[]> {
     const open = this.#open();
-    const listed = await listGroups(open.wire, (await open.recent()).brokers);
+    const listed = await listGroups(open.wire, (await open.cachedMetadata()).brokers);
     return listed.map(({ groupId, state, protocolType }) => ({ groupId, state, protocolType }));
   }
 
   async describeGroups(): Promise<readonly GroupDetail[]> {
     const open = this.#open();
-    const listed = await listGroups(open.wire, (await open.recent()).brokers);
+    const listed = await listGroups(open.wire, (await open.cachedMetadata()).brokers);
     return await withOffsets(open, await describeListedGroups(open.wire, listed));
   }
 
@@ -217,7 +217,7 @@ async function withOffsets(
   open: OpenCluster,
   groups: readonly GroupState[],
 ): Promise<readonly GroupDetail[]> {
-  const cluster = await open.recent();
+  const cluster = await open.cachedMetadata();
   const requested = new Map<string, TopicPartition>();
   for (const item of groups.flatMap(listGroupPartitions)) {
     requested.set(partitionKey(item.topic, item.partition), item);

@@ -13,8 +13,8 @@ import type { ClusterInfo, ClusterProfile } from './model.ts';
 import { RecordSender } from './produce/recordSender.ts';
 
 /** Milliseconds. A view that asks several things in a row gets them about one moment. */
-const clusterAge = 500;
-const settleTimeout = 5_000;
+const metadataMaxAgeMs = 500;
+const propagationTimeoutMs = 5_000;
 
 export class OpenCluster {
   readonly wire: Wire;
@@ -26,7 +26,7 @@ export class OpenCluster {
   readonly sender: RecordSender;
   readonly #produceWire: Wire;
   readonly #controller: ControllerWatch;
-  #recent: { readonly at: number; readonly cluster: ClusterInfo } | undefined;
+  #cached: { readonly at: number; readonly cluster: ClusterInfo } | undefined;
 
   /** Connects nowhere yet. @param hasMajority when somebody knows better than what the cluster tells */
   constructor(profile: ClusterProfile, clientId: string, hasMajority?: () => boolean) {
@@ -39,51 +39,52 @@ export class OpenCluster {
   }
 
   async metadata(): Promise<ClusterInfo> {
-    const known = await this.#controller.leader(this.wire.brokers);
-    const leader = known === 'refused' ? undefined : known;
+    const quorumLeader = await this.#controller.leader(this.wire.brokers);
+    const leader = quorumLeader === 'refused' ? undefined : quorumLeader;
     // Nobody knows sooner what has changed; a broker that is cut off from the others would never know.
-    const address = this.#recent?.cluster.brokers.find(({ id }) => id === leader);
+    const address = this.#cached?.cluster.brokers.find(({ id }) => id === leader);
     this.wire.preferred = address;
     this.#produceWire.preferred = address;
     const described = await describeAllTopics(this.wire).catch((error: unknown) => {
       // It has died since: the others know what becomes of the cluster.
-      if (this.#recent === undefined || toKafkaError(error).name !== 'NETWORK') throw error;
+      if (this.#cached === undefined || toKafkaError(error).name !== 'NETWORK') throw error;
       this.wire.preferred = undefined;
       return describeAllTopics(this.wire);
     });
     const brokers = described.brokers.map((broker) =>
       this.wire.isUnreachable(broker) ? { ...broker, unreachable: true } : broker,
     );
-    const controller = known === undefined ? { hasQuorum: false as const } : controllerAs(known);
+    const controller =
+      quorumLeader === undefined ? { hasQuorum: false as const } : toControllerFields(quorumLeader);
     const silence = this.#controller.isSilent ? { controllerId: -1, isQuorumSilent: true } : {};
     const cluster = { ...described, brokers, ...controller, ...silence };
-    this.#recent = { at: Date.now(), cluster };
+    this.#cached = { at: Date.now(), cluster };
     return cluster;
   }
 
   /** The cluster as it was at most a moment ago. */
-  async recent(): Promise<ClusterInfo> {
-    const recent = this.#recent;
-    return recent !== undefined && Date.now() - recent.at < clusterAge
-      ? recent.cluster
+  async cachedMetadata(): Promise<ClusterInfo> {
+    const cached = this.#cached;
+    return cached !== undefined && Date.now() - cached.at < metadataMaxAgeMs
+      ? cached.cluster
       : await this.metadata();
   }
 
   /**
    * Topics are the controller's; when it moved, the next Metadata says where to.
    * @param send is told whether it has been sent before and only its answer may have been lost
-   * @param isQuestion it changes nothing: who was the controller last may be asked
+   * @param isReadOnly it changes nothing: who was the controller last may be asked
    */
-  async atController<Answer>(
-    send: (controller: BrokerAddress, mayBeDone: boolean) => Promise<Answer>,
-    isQuestion = false,
-  ): Promise<Answer> {
+  async withController<Result>(
+    send: (controller: BrokerAddress, mayBeDone: boolean) => Promise<Result>,
+    isReadOnly = false,
+  ): Promise<Result> {
     let mayBeDone = false;
     let isSent = false;
-    const sendOnce = async (attempt: number): Promise<Answer> => {
+    const sendOnce = async (attempt: number): Promise<Result> => {
       isSent = false;
-      const known = isQuestion && attempt === 1 ? this.#recent?.cluster : undefined;
-      const { brokers, controllerId } = known ?? (await this.metadata());
+      const cached = isReadOnly && attempt === 1 ? this.#cached?.cluster : undefined;
+      const { brokers, controllerId } = cached ?? (await this.metadata());
       const controller = brokers.find((broker) => broker.id === controllerId) ?? brokers[0];
       isSent = true;
       return await send(controller ?? { host: '', port: 0 }, mayBeDone);
@@ -101,9 +102,9 @@ export class OpenCluster {
    * A change reaches the brokers one by one; waits until the one we ask has it, but not for ever. It is made,
    * even if nobody answers now.
    */
-  async settled(done: (cluster: ClusterInfo) => boolean): Promise<void> {
+  async waitForMetadata(done: (cluster: ClusterInfo) => boolean): Promise<void> {
     const isSettled = () => this.metadata().then(done, () => false);
-    await pollUntil(isSettled, { timeoutMs: settleTimeout, delayMs: 50, signal: this.wire.signal });
+    await pollUntil(isSettled, { timeoutMs: propagationTimeoutMs, delayMs: 50, signal: this.wire.signal });
   }
 
   async close(): Promise<void> {
@@ -112,6 +113,8 @@ export class OpenCluster {
 }
 
 /** Without ZooKeeper, Metadata names any broker: that is worse than none. */
-function controllerAs(known: number | 'refused'): Pick<ClusterInfo, 'controllerId' | 'controllerRefused'> {
-  return known === 'refused' ? { controllerId: -1, controllerRefused: true } : { controllerId: known };
+function toControllerFields(
+  leader: number | 'refused',
+): Pick<ClusterInfo, 'controllerId' | 'controllerRefused'> {
+  return leader === 'refused' ? { controllerId: -1, controllerRefused: true } : { controllerId: leader };
 }

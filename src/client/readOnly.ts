@@ -8,7 +8,7 @@ import { localError } from './errors.ts';
 
 /** The same cluster; every call that changes it is rejected with `READ_ONLY`, and with that reason. */
 export function readOnlyService(service: ClusterService, reason: string): ClusterService {
-  const refuse = (): Promise<never> => Promise.reject(localError('READ_ONLY', reason));
+  const reject = (): Promise<never> => Promise.reject(localError('READ_ONLY', reason));
   const admin: AdminService = {
     describeTopicConfigs: (...args) => service.admin.describeTopicConfigs(...args),
     describeBrokerConfigs: (...args) => service.admin.describeBrokerConfigs(...args),
@@ -21,21 +21,21 @@ export function readOnlyService(service: ClusterService, reason: string): Cluste
     describeLogDirs: (...args) => service.admin.describeLogDirs(...args),
     describeProducers: (...args) => service.admin.describeProducers(...args),
     describeOpenTransactions: (...args) => service.admin.describeOpenTransactions(...args),
-    alterTopicConfigs: refuse,
-    alterBrokerConfigs: refuse,
-    createPartitions: refuse,
-    deleteRecords: refuse,
-    cancelReassignments: refuse,
-    electPreferredLeaders: refuse,
-    alterGroupOffsets: refuse,
-    deleteGroupOffsets: refuse,
-    alterShareOffsets: refuse,
-    deleteShareOffsets: refuse,
-    deleteGroups: refuse,
-    removeMembers: refuse,
-    abortTransaction: refuse,
-    createAcls: refuse,
-    deleteAcls: refuse,
+    alterTopicConfigs: reject,
+    alterBrokerConfigs: reject,
+    createPartitions: reject,
+    deleteRecords: reject,
+    cancelReassignments: reject,
+    electPreferredLeaders: reject,
+    alterGroupOffsets: reject,
+    deleteGroupOffsets: reject,
+    alterShareOffsets: reject,
+    deleteShareOffsets: reject,
+    deleteGroups: reject,
+    removeMembers: reject,
+    abortTransaction: reject,
+    createAcls: reject,
+    deleteAcls: reject,
   };
   return {
     profile: service.profile,
@@ -49,11 +49,11 @@ export function readOnlyService(service: ClusterService, reason: string): Cluste
     read: (...args) => service.read(...args),
     // Browsing leaves no trace; a member of a group commits offsets.
     consume: (options, handlers) =>
-      options.groupId === undefined ? service.consume(options, handlers) : refuse(),
+      options.groupId === undefined ? service.consume(options, handlers) : reject(),
     ownTopics: service.ownTopics,
-    createTopic: refuse,
-    deleteTopics: refuse,
-    produce: refuse,
+    createTopic: reject,
+    deleteTopics: reject,
+    produce: reject,
     close: () => service.close(),
   };
 }

@@ -5,7 +5,7 @@
 import { generateKeyPairSync, randomBytes, sign } from 'node:crypto';
 
 /** PEM texts. */
-export interface Certified {
+export interface CertificatePair {
   readonly cert: string;
   readonly key: string;
 }
@@ -20,7 +20,7 @@ export interface CertificateRequest {
   readonly to: number;
 }
 
-export function makeCertificate({ name, hosts, from, to }: CertificateRequest): Certified {
+export function createCertificate({ name, hosts, from, to }: CertificateRequest): CertificatePair {
   const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
   const algorithm = sequence(objectId(ecdsaWithSha256));
   const subject = sequence(der(tags.set, sequence(objectId(commonName), text(name))));
@@ -38,8 +38,8 @@ export function makeCertificate({ name, hosts, from, to }: CertificateRequest): 
     der(tags.extensions, sequence(...extensions(hosts))),
   );
   const signature = sign('sha256', content, privateKey);
-  const whole = sequence(content, algorithm, der(tags.bitString, Buffer.from([0]), signature));
-  return { cert: pem(whole), key: String(privateKey.export({ type: 'pkcs8', format: 'pem' })) };
+  const certificate = sequence(content, algorithm, der(tags.bitString, Buffer.from([0]), signature));
+  return { cert: pem(certificate), key: String(privateKey.export({ type: 'pkcs8', format: 'pem' })) };
 }
 
 const tags = {
@@ -115,8 +115,8 @@ function text(value: string): Buffer {
 }
 
 /** Two digits are enough for the year until 2049. */
-function time(milliseconds: number): Buffer {
-  const digits = `${new Date(milliseconds).toISOString().replace(/\D/g, '').slice(0, 14)}Z`;
+function time(timeMs: number): Buffer {
+  const digits = `${new Date(timeMs).toISOString().replace(/\D/g, '').slice(0, 14)}Z`;
   return digits < '2050'
     ? der(tags.utcTime, Buffer.from(digits.slice(2)))
     : der(tags.generalizedTime, Buffer.from(digits));

@@ -27,7 +27,7 @@ interface TokenLogin {
   readonly username: string;
 }
 
-export function clientSetup(format: SetupFormat, access: ClientAccess): string {
+export function generateClientSetup(format: SetupFormat, access: ClientAccess): string {
   const lines = writers[format](access);
   return `${lines.join('\n')}\n`;
 }
@@ -35,7 +35,7 @@ export function clientSetup(format: SetupFormat, access: ClientAccess): string {
 const writers: Readonly<Record<SetupFormat, (access: ClientAccess) => readonly string[]>> = {
   java: (access) => [
     ...javaNotes(access),
-    ...javaSettings(access).map(([name, value]) => `${name}=${propertiesText(value)}`),
+    ...javaSettings(access).map(([name, value]) => `${name}=${escapeProperty(value)}`),
   ],
   spring: springLines,
   node: nodeLines,
@@ -44,16 +44,16 @@ const writers: Readonly<Record<SetupFormat, (access: ClientAccess) => readonly s
 
 type Setting = readonly [name: string, value: string];
 
-function protocolOf({ tls, login }: ClientAccess): string {
+function securityProtocol({ tls, login }: ClientAccess): string {
   return `${login === undefined ? '' : 'SASL_'}${tls === undefined ? 'PLAINTEXT' : 'SSL'}`;
 }
 
 function javaSettings(access: ClientAccess): readonly Setting[] {
   const { bootstrapServers, tls, login, schemaRegistryUrl } = access;
-  const own = tls?.clientFile;
+  const clientFile = tls?.clientFile;
   return [
     ['bootstrap.servers', bootstrapServers.join(',')],
-    ['security.protocol', protocolOf(access)],
+    ['security.protocol', securityProtocol(access)],
     ...(login === undefined
       ? []
       : ([
@@ -66,11 +66,11 @@ function javaSettings(access: ClientAccess): readonly Setting[] {
           ['ssl.truststore.type', 'PEM'],
           ['ssl.truststore.location', tls.caFile],
         ] as const)),
-    ...(own === undefined
+    ...(clientFile === undefined
       ? []
       : ([
           ['ssl.keystore.type', 'PEM'],
-          ['ssl.keystore.location', own],
+          ['ssl.keystore.location', clientFile],
         ] as const)),
     ...(schemaRegistryUrl === undefined ? [] : [['schema.registry.url', schemaRegistryUrl] as const]),
   ];
@@ -95,7 +95,7 @@ function jaasConfig(login: PasswordLogin | TokenLogin): string {
 }
 
 /** Java reads the file as ISO 8859-1. */
-function propertiesText(text: string): string {
+function escapeProperty(text: string): string {
   const escaped = text.replaceAll('\\', '\\\\').replace(/^ /, '\\ ');
   return escaped.replace(
     /[^ -~]/g,
@@ -111,25 +111,25 @@ function springLines(access: ClientAccess): readonly string[] {
     '  kafka:',
     `    bootstrap-servers: ${servers?.[1]}`,
     '    properties:',
-    ...others.map(([name, value]) => `      ${name}: ${/^[\w-]+$/.test(value) ? value : yamlText(value)}`),
+    ...others.map(([name, value]) => `      ${name}: ${/^[\w-]+$/.test(value) ? value : yamlString(value)}`),
   ];
 }
 
-function yamlText(text: string): string {
+function yamlString(text: string): string {
   return `'${text.replaceAll("'", "''")}'`;
 }
 
 function nodeLines({ bootstrapServers, tls, login }: ClientAccess): readonly string[] {
-  const read = (file: string): string => `readFileSync(${literal(file)})`;
-  const own = tls?.clientFile;
+  const read = (file: string): string => `readFileSync(${stringLiteral(file)})`;
+  const clientFile = tls?.clientFile;
   return [
     ...(tls === undefined ? [] : ["import { readFileSync } from 'node:fs';"]),
     "import { Kafka } from 'kafkajs';",
     '',
     'export const kafka = new Kafka({',
-    `  brokers: [${bootstrapServers.map(literal).join(', ')}],`,
+    `  brokers: [${bootstrapServers.map(stringLiteral).join(', ')}],`,
     ...(tls === undefined ? [] : ['  ssl: {', `    ca: ${read(tls.caFile)},`]),
-    ...(own === undefined ? [] : [`    cert: ${read(own)},`, `    key: ${read(own)},`]),
+    ...(clientFile === undefined ? [] : [`    cert: ${read(clientFile)},`, `    key: ${read(clientFile)},`]),
     ...(tls === undefined ? [] : ['  },']),
     ...(login === undefined ? [] : nodeLogin(login)),
     '});',
@@ -137,13 +137,13 @@ function nodeLines({ bootstrapServers, tls, login }: ClientAccess): readonly str
 }
 
 function nodeLogin(login: PasswordLogin | TokenLogin): readonly string[] {
-  const username = literal(login.username);
+  const username = stringLiteral(login.username);
   if (login.mechanism !== 'OAUTHBEARER')
     return [
       '  sasl: {',
-      `    mechanism: ${literal(login.mechanism.toLowerCase())},`,
+      `    mechanism: ${stringLiteral(login.mechanism.toLowerCase())},`,
       `    username: ${username},`,
-      `    password: ${literal(login.password)},`,
+      `    password: ${stringLiteral(login.password)},`,
       '  },',
     ];
   return [
@@ -162,20 +162,20 @@ function nodeLogin(login: PasswordLogin | TokenLogin): readonly string[] {
 /** librdkafka's settings, as confluent-kafka takes them. */
 function pythonLines(access: ClientAccess): readonly string[] {
   const { bootstrapServers, tls, login } = access;
-  const own = tls?.clientFile;
+  const clientFile = tls?.clientFile;
   const settings: readonly Setting[] = [
     ['bootstrap.servers', bootstrapServers.join(',')],
-    ['security.protocol', protocolOf(access)],
+    ['security.protocol', securityProtocol(access)],
     ...(login === undefined ? [] : pythonLogin(login)),
     ...(tls === undefined ? [] : ([['ssl.ca.location', tls.caFile]] as const)),
-    ...(own === undefined
+    ...(clientFile === undefined
       ? []
       : ([
-          ['ssl.certificate.location', own],
-          ['ssl.key.location', own],
+          ['ssl.certificate.location', clientFile],
+          ['ssl.key.location', clientFile],
         ] as const)),
   ];
-  return ['config = {', ...settings.map(([name, value]) => `    '${name}': ${literal(value)},`), '}'];
+  return ['config = {', ...settings.map(([name, value]) => `    '${name}': ${stringLiteral(value)},`), '}'];
 }
 
 function pythonLogin(login: PasswordLogin | TokenLogin): readonly Setting[] {
@@ -190,7 +190,7 @@ function pythonLogin(login: PasswordLogin | TokenLogin): readonly Setting[] {
 }
 
 /** In single quotes, for JavaScript and Python alike. */
-function literal(text: string): string {
+function stringLiteral(text: string): string {
   const escaped = JSON.stringify(text).slice(1, -1).replaceAll('\\"', '"').replaceAll("'", "\\'");
   return `'${escaped}'`;
 }

@@ -4,7 +4,7 @@ import type { Localizer } from '../base/localizer.ts';
 import type { ProtocolFinding } from '../client/doctor.ts';
 import type { CertificateResult, TestResult } from './examination.ts';
 
-export function findingText(finding: TestResult, l10n: Localizer): string {
+export function formatFinding(finding: TestResult, l10n: Localizer): string {
   switch (finding.kind) {
     case 'well':
       return l10n.t('Connected. Brokers: {0}. Cluster ID: {1}.', finding.brokers, finding.clusterId);
@@ -29,7 +29,7 @@ export function findingText(finding: TestResult, l10n: Localizer): string {
         'Broker {0} advertises the address {1}, which your machine cannot reach. Set advertised.listeners on the broker to a reachable address. ({2})',
         finding.broker,
         finding.address,
-        findingText(finding.why, l10n),
+        formatFinding(finding.why, l10n),
       );
     case 'kafka':
       return l10n.t('The brokers returned {0}: {1}', finding.name, finding.message);
@@ -40,11 +40,11 @@ export function findingText(finding: TestResult, l10n: Localizer): string {
     case 'notTested':
       return l10n.t('Connection test failed: {0}', finding.reason);
     default:
-      return protocolText(finding, l10n);
+      return formatProtocolFinding(finding, l10n);
   }
 }
 
-function protocolText(finding: ProtocolFinding | CertificateResult, l10n: Localizer): string {
+function formatProtocolFinding(finding: ProtocolFinding | CertificateResult, l10n: Localizer): string {
   switch (finding.kind) {
     case 'wantsTls':
       return l10n.t('{0} requires TLS. Select SSL or SASL_SSL as the security protocol.', finding.server);
@@ -79,15 +79,18 @@ function protocolText(finding: ProtocolFinding | CertificateResult, l10n: Locali
             finding.offered.join(', '),
           );
     case 'loginRefused':
-      return l10n.t('Authentication failed: {0} Check the user name and password.', ended(finding.reason));
+      return l10n.t(
+        'Authentication failed: {0} Check the user name and password.',
+        withPeriod(finding.reason),
+      );
     case 'loginFailed':
       return l10n.t('The login failed: {0}', finding.reason);
     default:
-      return certificateText(finding, l10n);
+      return formatCertificateFinding(finding, l10n);
   }
 }
 
-function certificateText(finding: CertificateResult, l10n: Localizer): string {
+function formatCertificateFinding(finding: CertificateResult, l10n: Localizer): string {
   switch (finding.kind) {
     case 'unknownAuthority':
       return l10n.t(
@@ -129,6 +132,6 @@ function certificateText(finding: CertificateResult, l10n: Localizer): string {
 }
 
 /** Brokers leave the full stop out. */
-function ended(sentence: string): string {
+function withPeriod(sentence: string): string {
   return /[.!?]$/.test(sentence) ? sentence : `${sentence}.`;
 }

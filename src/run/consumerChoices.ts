@@ -3,8 +3,8 @@
  * configuration, and then the schema IDs in the messages.
  */
 import type { EncoderContext } from '../client/schemas/encoder.ts';
-import { type DecoderOptions, undecoded } from '../client/schemas/recordDecoder.ts';
-import { choiceFor, choiceOf, type SchemaChoice } from '../client/schemas/topicChoices.ts';
+import { type DecoderOptions, noDecodingChoice } from '../client/schemas/recordDecoder.ts';
+import { findTopicChoice, originToChoice, type SchemaChoice } from '../client/schemas/topicChoices.ts';
 import { plainText } from '../kafkaFile/formats.ts';
 import type { ConsumerPlan } from '../kafkaFile/plan.ts';
 import type { Side } from '../schema/wire.ts';
@@ -15,9 +15,9 @@ export function consumerSchemaChoices(
 ): DecoderOptions['choices'] {
   const choose = (side: Side): SchemaChoice | undefined => {
     const format = plan[`${side}Format`];
-    const teamChoice = choiceFor(team, plan.topic.text, side);
-    if (format.name !== 'schema') return format === plainText ? teamChoice : undecoded;
-    const blockChoice = choiceOf(format.origin, folder);
+    const teamChoice = findTopicChoice(team, plan.topic.text, side);
+    if (format.name !== 'schema') return format === plainText ? teamChoice : noDecodingChoice;
+    const blockChoice = originToChoice(format.origin, folder);
     const choice =
       blockChoice === undefined
         ? teamChoice

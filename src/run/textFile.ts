@@ -2,7 +2,7 @@
 import { readFile, stat } from 'node:fs/promises';
 import { decodeText } from '../base/decodeText.ts';
 import type { Localizer } from '../base/localizer.ts';
-import { isInside } from '../client/schemas/schemaFile.ts';
+import { isInsideRoot } from '../client/schemas/schemaFile.ts';
 
 const maxMegabytes = 20;
 
@@ -16,7 +16,7 @@ export async function readTextFile(
   l10n: Localizer,
 ): Promise<{ readonly text: string } | { readonly failure: string }> {
   try {
-    if (!(await isInside(path, root))) {
+    if (!(await isInsideRoot(path, root))) {
       return {
         failure: l10n.t(
           '{0} is outside the workspace and is not read in Restricted Mode. Trust the workspace first.',

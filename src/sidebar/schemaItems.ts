@@ -3,7 +3,7 @@
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import { addTo } from '../base/multimap.ts';
 import type { SubjectReference } from '../client/schemas/registryService.ts';
-import { topicOfSubject } from '../client/schemas/schemaNames.ts';
+import { topicForSubject } from '../client/schemas/schemaNames.ts';
 import type { KnownRegistry, KnownVersion } from '../clusters/live/registryWatch.ts';
 import { kindNames } from '../schema/schema.ts';
 import { joinLabels } from './labels.ts';
@@ -85,7 +85,7 @@ export function topicSubjectNodes(
 ): (topic: string) => readonly TreeNode[] {
   const byTopic = new Map<string, string[]>();
   for (const subject of registry?.list?.subjects ?? []) {
-    const topic = topicOfSubject(subject);
+    const topic = topicForSubject(subject);
     if (topic !== undefined) addTo(byTopic, topic, subject);
   }
   return (topic) =>

@@ -120,7 +120,7 @@ export async function alterTopicConfigs(
   change: ConfigChange,
   options: ValidateOption = {},
 ): Promise<void> {
-  await open.atController((controller) =>
+  await open.withController((controller) =>
     alter(open.wire, controller, { resourceType: resourceTypes.topic, resourceName: topic }, change, options),
   );
 }
@@ -247,7 +247,7 @@ async function waitForPropagation(
 }
 
 async function brokerAddress(open: OpenCluster, id: number): Promise<BrokerAddress> {
-  const cluster = await open.recent();
+  const cluster = await open.cachedMetadata();
   const broker = cluster.brokers.find((candidate) => candidate.id === id);
   if (broker === undefined) {
     throw localError('NETWORK', `Broker ${id} is not running. Start it and try again.`);

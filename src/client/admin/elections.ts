@@ -16,7 +16,7 @@ export async function electPreferredLeaders(
   topic?: string,
 ): Promise<PartitionResults<TopicPartition>> {
   const topicPartitions = topic === undefined ? null : [await fetchPartitions(open, topic)];
-  return await open.atController(async (controller) => {
+  return await open.withController(async (controller) => {
     const request = { electionType: preferredElection, topicPartitions, timeoutMs };
     const response = await open.wire.request(electLeadersApi, controller, request);
     open.wire.check(response.errorCode, null, { operation: 'Alter' });

@@ -67,7 +67,7 @@ export async function offsetsForTimes(
 
 export async function describeQuorum(open: OpenCluster): Promise<QuorumInfo> {
   const topics = [{ topicName: metadataTopic, partitions: [{ partitionIndex: 0 }] }];
-  return await open.atController(async (controller) => {
+  return await open.withController(async (controller) => {
     const response = await open.quorumWire.request(describeQuorumApi, controller, { topics });
     open.wire.check(response.errorCode, response.errorMessage, describeCluster);
     const quorum = response.topics[0]?.partitions[0];
@@ -112,7 +112,7 @@ export async function describeLogDirs(
 ): Promise<PartialResult<number, readonly LogDir[]>> {
   const values = new Map<number, readonly LogDir[]>();
   const errors = new Map<number, KafkaError>();
-  const cluster = await open.recent();
+  const cluster = await open.cachedMetadata();
   const requested = topics && new Set(topics);
   const request =
     requested &&

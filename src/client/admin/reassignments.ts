@@ -11,7 +11,7 @@ import type { OpenCluster } from '../openCluster.ts';
 const timeoutMs = 10_000;
 
 export async function listReassignments(open: OpenCluster): Promise<readonly PartitionReassignmentInfo[]> {
-  return await open.atController(async (controller) => {
+  return await open.withController(async (controller) => {
     const response = await open.wire.request(listPartitionReassignmentsApi, controller, { timeoutMs });
     open.wire.check(response.errorCode, response.errorMessage, { operation: 'Describe' });
     return response.topics.flatMap(({ name: topic, partitions }) =>
@@ -33,7 +33,7 @@ export async function cancelReassignments(
     name: topic,
     partitions: items.map(({ partition }) => ({ partitionIndex: partition, replicas: null })),
   }));
-  return await open.atController(async (controller, mayBeDone) => {
+  return await open.withController(async (controller, mayBeDone) => {
     const response = await open.wire.request(alterPartitionReassignmentsApi, controller, {
       timeoutMs,
       topics,

@@ -25,8 +25,8 @@ export async function createTopic(
     replicationFactor: topic.replicationFactor,
     configs: Object.entries(topic.configs ?? {}).map(([name, value]) => ({ name, value })),
   };
-  const existed = findTopicInfo(await open.recent(), topic.name) !== undefined;
-  await open.atController(async (controller, mayBeDone) => {
+  const existed = findTopicInfo(await open.cachedMetadata(), topic.name) !== undefined;
+  await open.withController(async (controller, mayBeDone) => {
     const response = await open.wire.request(createTopicsApi, controller, {
       topics: [request],
       timeoutMs,
@@ -48,8 +48,8 @@ export async function createTopic(
  * and is ignored.
  */
 export async function deleteTopics(open: OpenCluster, names: readonly string[]): Promise<void> {
-  const ids = new Map((await open.recent()).topics.map(({ name, id }) => [name, id]));
-  await open.atController(async (controller, mayBeDone) => {
+  const ids = new Map((await open.cachedMetadata()).topics.map(({ name, id }) => [name, id]));
+  await open.withController(async (controller, mayBeDone) => {
     const response = await open.wire.request(deleteTopicsApi, controller, { topicNames: names, timeoutMs });
     const isAlreadyDeleted = (code: number): boolean =>
       mayBeDone && code === errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
@@ -61,7 +61,7 @@ export async function deleteTopics(open: OpenCluster, names: readonly string[]):
   });
   const stillExists = ({ name, id }: TopicInfo): boolean =>
     names.includes(name) && (ids.get(name) ?? id) === id;
-  await open.settled((cluster) => !cluster.topics.some(stillExists));
+  await open.waitForMetadata((cluster) => !cluster.topics.some(stillExists));
 }
 
 /** Resolves when the new partitions appear in the metadata and have leaders. */
@@ -72,7 +72,7 @@ export async function createPartitions(
   { validateOnly = false }: ValidateOption = {},
 ): Promise<void> {
   const request = { name: topic, count: total, assignments: null };
-  await open.atController(async (controller, mayBeDone) => {
+  await open.withController(async (controller, mayBeDone) => {
     const response = await open.wire.request(createPartitionsApi, controller, {
       topics: [request],
       timeoutMs,
@@ -80,7 +80,7 @@ export async function createPartitions(
     });
     const result = response.results[0];
     if (mayBeDone && result?.errorCode === errorCodes.INVALID_PARTITIONS) {
-      const currentCount = findTopicInfo(await open.recent(), topic)?.partitions.length;
+      const currentCount = findTopicInfo(await open.cachedMetadata(), topic)?.partitions.length;
       if (currentCount === total) return;
     }
     open.wire.check(result?.errorCode ?? -1, result?.errorMessage, { operation: 'Alter', topic });
@@ -106,7 +106,7 @@ export async function deleteRecords(
 
 /** A `count` of -1 stands for the cluster's default partition count. */
 async function waitForPartitions(open: OpenCluster, topic: string, count: number): Promise<void> {
-  await open.settled((cluster) => {
+  await open.waitForMetadata((cluster) => {
     const partitions = findTopicInfo(cluster, topic)?.partitions ?? [];
     return partitions.length >= Math.max(count, 1) && partitions.every((partition) => partition.leader >= 0);
   });

@@ -33,7 +33,7 @@ export async function describeOpenTransactions(
   open: OpenCluster,
   minAgeMs: number,
 ): Promise<readonly OpenTransaction[]> {
-  const { brokers } = await open.recent();
+  const { brokers } = await open.cachedMetadata();
   const settled = await Promise.allSettled(
     brokers.map((broker) => listOpenTransactions(open.wire, broker, minAgeMs)),
   );

@@ -49,7 +49,7 @@ async function queryOnce<Item extends TopicPartition, Result extends TopicPartit
   items: readonly Item[],
   query: (broker: BrokerInfo, items: readonly Item[]) => Promise<PartitionResults<Result>>,
 ): Promise<PartitionResults<Result>> {
-  const cluster = await open.recent();
+  const cluster = await open.cachedMetadata();
   const byLeader = groupByBroker(items, (item) => findPartitionLeader(cluster, item.topic, item.partition));
   const queried = new Set(byLeader.flatMap((group) => group.items));
   const leaderless = items.filter((item) => !queried.has(item));

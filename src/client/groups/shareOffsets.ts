@@ -28,13 +28,13 @@ export async function describeShareOffsets(
   wire: Wire,
   broker: BrokerAddress,
   groupIds: readonly string[],
-  serves: GroupErrorCheck,
+  isDescribed: GroupErrorCheck,
 ): Promise<ReadonlyMap<string, readonly ShareProgress[]>> {
   if (groupIds.length === 0) return new Map();
   const groups = groupIds.map((groupId) => ({ groupId, topics: null }));
-  const answer = await wire.request(describeShareGroupOffsetsApi, broker, { groups });
+  const response = await wire.request(describeShareGroupOffsetsApi, broker, { groups });
   return new Map(
-    answer.groups.filter(serves).map(({ groupId, topics }) => [
+    response.groups.filter(isDescribed).map(({ groupId, topics }) => [
       groupId,
       topics.flatMap(({ topicName: topic, partitions }) =>
         partitions
@@ -58,9 +58,9 @@ export async function alterShareOffsets(
     partitions: items.map(({ partition, offset }) => ({ partitionIndex: partition, startOffset: offset })),
   }));
   return await withCoordinator(wire, groupId, 'Read', async (coordinator) => {
-    const answer = await coordinator.request(alterShareGroupOffsetsApi, { groupId, topics });
-    coordinator.check(answer.errorCode);
-    const responses = answer.responses.map(({ topicName: name, partitions }) => ({ name, partitions }));
+    const response = await coordinator.request(alterShareGroupOffsetsApi, { groupId, topics });
+    coordinator.check(response.errorCode);
+    const responses = response.responses.map(({ topicName: name, partitions }) => ({ name, partitions }));
     return toPartitionResults(wire, responses, 'Read', () => ({}));
   });
 }
@@ -73,8 +73,8 @@ export async function deleteShareOffsets(
 ): Promise<void> {
   await withCoordinator(wire, groupId, 'Delete', async (coordinator) => {
     const body = { groupId, topics: topics.map((topicName) => ({ topicName })) };
-    const answer = await coordinator.request(deleteShareGroupOffsetsApi, body);
-    coordinator.check(answer.errorCode);
-    for (const { errorCode, topicName } of answer.responses) coordinator.check(errorCode, topicName);
+    const response = await coordinator.request(deleteShareGroupOffsetsApi, body);
+    coordinator.check(response.errorCode);
+    for (const { errorCode, topicName } of response.responses) coordinator.check(errorCode, topicName);
   });
 }

@@ -12,7 +12,7 @@ import type { ClusterService } from '../clusterService.ts';
 import { Publisher } from './publisher.ts';
 
 /** Milliseconds of reading after which others have their turn. */
-const stretch = 20;
+const sliceMs = 20;
 
 /** The first line that is refused ends it; undefined when it was cancelled. */
 export async function readMessages(
@@ -24,20 +24,20 @@ export async function readMessages(
   | undefined
 > {
   const messages: MessageToSend[] = [];
-  let began = performance.now();
-  for (const read of messagesIn(text)) {
-    if ('refusal' in read) return read;
-    messages.push(read.message);
-    if (performance.now() - began > stretch) {
+  let sliceStartMs = performance.now();
+  for (const parsed of messagesIn(text)) {
+    if ('refusal' in parsed) return parsed;
+    messages.push(parsed.message);
+    if (performance.now() - sliceStartMs > sliceMs) {
       await turn();
       if (signal.aborted) return undefined;
-      began = performance.now();
+      sliceStartMs = performance.now();
     }
   }
   return { messages };
 }
 
-export interface Sending {
+export interface SendMessagesOptions {
   readonly service: Pick<ClusterService, 'produce'>;
   readonly topic: string;
   readonly messages: readonly MessageToSend[];
@@ -49,7 +49,7 @@ export interface Sending {
   onAcknowledged?(index: number): void;
 }
 
-export interface Outcome {
+export interface SendMessagesResult {
   /** That the cluster has acknowledged. */
   readonly sent: number;
   /** The error, and how many messages of the failed batch were acknowledged or may have been written. */
@@ -57,12 +57,12 @@ export interface Outcome {
 }
 
 /** Sends the messages in order. Cancellation is not a failure. */
-export async function sendMessages(sending: Sending): Promise<Outcome> {
-  const { service, topic, messages, keepsPartitions, signal, onProgress } = sending;
+export async function sendMessages(options: SendMessagesOptions): Promise<SendMessagesResult> {
+  const { service, topic, messages, keepsPartitions, signal, onProgress } = options;
   const publisher = new Publisher<RecordToSend & { readonly index: number }>(service, {
     signal,
     onProgress,
-    onAcknowledged: ({ index }) => sending.onAcknowledged?.(index),
+    onAcknowledged: ({ index }) => options.onAcknowledged?.(index),
   });
   function* records() {
     for (const [index, message] of messages.entries()) {
@@ -76,21 +76,21 @@ export async function sendMessages(sending: Sending): Promise<Outcome> {
   return { sent, failure: { message: error.message, unsure: batch.length - acknowledged, acknowledged } };
 }
 
-const shownRows = 5;
-const shownLength = 90;
+const maxPreviewRows = 5;
+const maxPreviewLength = 90;
 
 /** The first messages, one a line. */
-export function firstRows(messages: readonly MessageToSend[], l10n: FormattingLocalizer): string {
-  const rows = messages.slice(0, shownRows).map(({ key, value }) => {
-    const text = value === null ? l10n.t('(tombstone)') : shown(value);
-    return key === undefined ? text : `${shown(key)} → ${text}`;
+export function formatPreviewRows(messages: readonly MessageToSend[], l10n: FormattingLocalizer): string {
+  const rows = messages.slice(0, maxPreviewRows).map(({ key, value }) => {
+    const text = value === null ? l10n.t('(tombstone)') : formatPreview(value);
+    return key === undefined ? text : `${formatPreview(key)} → ${text}`;
   });
-  return [...rows, ...(messages.length > shownRows ? ['…'] : [])].join('\n');
+  return [...rows, ...(messages.length > maxPreviewRows ? ['…'] : [])].join('\n');
 }
 
-function shown(bytes: Uint8Array): string {
-  const part = wholeCharacters(bytes.subarray(0, shownLength * 4));
+function formatPreview(bytes: Uint8Array): string {
+  const part = wholeCharacters(bytes.subarray(0, maxPreviewLength * 4));
   const text = isReadable(part) ? textOf(part).replace(/\s+/g, ' ') : hexOf(bytes, 24);
   if (text === '') return '""';
-  return text.length > shownLength ? `${text.slice(0, shownLength)}…` : text;
+  return text.length > maxPreviewLength ? `${text.slice(0, maxPreviewLength)}…` : text;
 }

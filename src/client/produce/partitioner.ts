@@ -51,16 +51,16 @@ export class StickyPartition {
 export function murmur2(data: Uint8Array): number {
   const multiplier = 0x5bd1e995;
   const view = new DataView(data.buffer, data.byteOffset, data.byteLength);
-  const whole = data.length & ~3;
+  const alignedLength = data.length & ~3;
   let hash = 0x9747b28c ^ data.length;
-  for (let at = 0; at < whole; at += 4) {
-    let block = Math.imul(view.getInt32(at, true), multiplier);
+  for (let index = 0; index < alignedLength; index += 4) {
+    let block = Math.imul(view.getInt32(index, true), multiplier);
     block = Math.imul(block ^ (block >>> 24), multiplier);
     hash = Math.imul(hash, multiplier) ^ block;
   }
-  if (whole < data.length) {
-    for (let at = data.length - 1; at >= whole; at--) {
-      hash ^= (data[at] ?? 0) << (8 * (at - whole));
+  if (alignedLength < data.length) {
+    for (let index = data.length - 1; index >= alignedLength; index--) {
+      hash ^= (data[index] ?? 0) << (8 * (index - alignedLength));
     }
     hash = Math.imul(hash, multiplier);
   }

@@ -7,7 +7,7 @@ import type { ClusterService, ProduceOptions } from '../clusterService.ts';
 import { type KafkaError, toKafkaError } from '../errors.ts';
 import type { SentRecord } from '../model.ts';
 import { SendError } from './sendError.ts';
-import { cancelled } from './sendPatience.ts';
+import { cancelledError } from './sendPatience.ts';
 
 export interface PublisherOptions<Item> extends ProduceOptions {
   /** Default: 500, so that progress stays visible. */
@@ -55,9 +55,9 @@ export class Publisher<Item extends RecordToSend = RecordToSend> {
   async send(records: Iterable<Item>): Promise<void> {
     if (this.failure !== undefined) return;
     const { maxBatchRecords = 500, maxBatchBytes = 512 * 1024, signal } = this.#options;
-    for (const batch of batchesOf(records, maxBatchRecords, maxBatchBytes)) {
+    for (const batch of splitIntoBatches(records, maxBatchRecords, maxBatchBytes)) {
       this.failure = signal?.aborted
-        ? { error: cancelled(), batch: [], acknowledged: 0, rejected: undefined }
+        ? { error: cancelledError(), batch: [], acknowledged: 0, rejected: undefined }
         : await this.#sendBatch(batch);
       if (this.failure !== undefined) return;
       this.#options.onProgress?.(this.sent);
@@ -83,7 +83,7 @@ export class Publisher<Item extends RecordToSend = RecordToSend> {
   }
 }
 
-function* batchesOf<Item extends RecordToSend>(
+function* splitIntoBatches<Item extends RecordToSend>(
   records: Iterable<Item>,
   maxRecords: number,
   maxBytes: number,

@@ -24,35 +24,35 @@ import type { Wire } from '../connection/wire.ts';
 import { brokerError, type KafkaError, toKafkaError } from '../errors.ts';
 import type { Acks, ClusterInfo, SentRecord } from '../model.ts';
 import { partitionForKey, StickyPartition } from './partitioner.ts';
-import { type Batch, firstHalf, refusedIn, secondHalf, toNewRecord } from './sendBatch.ts';
+import { firstHalf, type PartitionBatch, rejectedRecordIndex, secondHalf, toNewRecord } from './sendBatch.ts';
 import { SendError } from './sendError.ts';
-import { inTurn, SendPatience } from './sendPatience.ts';
+import { runAfter, SendCancellation } from './sendPatience.ts';
 
 /** A record that cannot be delivered in this time (ms) fails. */
-const deliveryTimeout = 15_000;
+const deliveryTimeoutMs = 15_000;
 /** A topic that does not exist is waited for so long (ms), since the cluster may create it by being asked. */
-const creationTimeout = 4_000;
+const topicCreationTimeoutMs = 4_000;
 /** Under Kafka's default `message.max.bytes` of 1 MB even when a round's records all go to one partition. */
-const roundBytes = 512 * 1024;
-const recordOverhead = 70;
+const maxRoundBytes = 512 * 1024;
+const recordOverheadBytes = 70;
 
 /** As the Produce request writes them. */
 const acksInRequest: Readonly<Record<Acks, number>> = { all: -1, '1': 1, '0': 0 };
 
-interface Attempt {
-  readonly failed: readonly Batch[];
+interface AttemptResult {
+  readonly failed: readonly PartitionBatch[];
   readonly error: KafkaError | undefined;
   /** Refused for their size, with more than one record: in halves they may pass. */
-  readonly tooLarge: readonly Batch[];
+  readonly tooLarge: readonly PartitionBatch[];
 }
 
-const oversize: ReadonlySet<number> = new Set([
+const tooLargeErrors: ReadonlySet<number> = new Set([
   errorCodes.MESSAGE_TOO_LARGE,
   errorCodes.RECORD_LIST_TOO_LARGE,
 ]);
 
-interface Sending extends ProduceOptions {
-  readonly patience: SendPatience;
+interface SendContext extends ProduceOptions {
+  readonly cancellation: SendCancellation;
 }
 
 interface ProducerId {
@@ -61,7 +61,7 @@ interface ProducerId {
 }
 
 /** As whom we write to one partition, and the next sequence number there. */
-interface Writer extends ProducerId {
+interface PartitionWriter extends ProducerId {
   sequence: number;
 }
 
@@ -72,7 +72,7 @@ export class RecordSender {
    * Each keeps its identity until its own partition does not take it any more: another one would hide what
    * was written before.
    */
-  readonly #writers = new Map<string, Writer>();
+  readonly #writers = new Map<string, PartitionWriter>();
   /** For partitions that have no writer. */
   #producer: ProducerId | undefined;
   #tail: Promise<unknown> = Promise.resolve();
@@ -90,35 +90,35 @@ export class RecordSender {
    */
   send(records: readonly RecordToSend[], options: ProduceOptions = {}): Promise<readonly SentRecord[]> {
     const before = this.#tail;
-    const sent = inTurn(before, options.signal, () => this.#sendPatiently(records, options));
+    const sent = runAfter(before, options.signal, () => this.#sendCancellable(records, options));
     // One that is cancelled before its turn lets nobody else go first.
     this.#tail = Promise.allSettled([before, sent]);
     return sent;
   }
 
-  async #sendPatiently(
+  async #sendCancellable(
     records: readonly RecordToSend[],
     options: ProduceOptions,
   ): Promise<readonly SentRecord[]> {
-    const patience = new SendPatience({
+    const cancellation = new SendCancellation({
       signal: options.signal,
       hasMajority: this.#hasMajority,
-      giveUp: (reason) => this.#wire.disconnect(reason),
+      onCancel: (reason) => this.#wire.disconnect(reason),
     });
     try {
-      return await this.#send(records, { ...options, patience });
+      return await this.#send(records, { ...options, cancellation });
     } finally {
-      patience.close();
+      cancellation.close();
     }
   }
 
-  async #send(records: readonly RecordToSend[], options: Sending): Promise<readonly SentRecord[]> {
+  async #send(records: readonly RecordToSend[], options: SendContext): Promise<readonly SentRecord[]> {
     const names = [...new Set(records.map((record) => record.topic))];
-    const cluster = await this.#existing(names, options.patience);
+    const cluster = await this.#waitForTopics(names, options.cancellation);
     const sent: SentRecord[] = new Array(records.length);
     try {
       for (let start = 0; start < records.length; ) {
-        const { batches, next } = this.#round(records, start, cluster);
+        const { batches, next } = this.#nextRound(records, start, cluster);
         await this.#deliver(batches, options, cluster, sent);
         start = next;
       }
@@ -130,15 +130,15 @@ export class RecordSender {
   }
 
   /** Waits until every topic exists; asking creates it where the cluster allows that. */
-  async #existing(topics: readonly string[], patience: SendPatience): Promise<ClusterInfo> {
-    const deadline = Date.now() + creationTimeout;
-    let isLost = false;
+  async #waitForTopics(topics: readonly string[], cancellation: SendCancellation): Promise<ClusterInfo> {
+    const deadline = Date.now() + topicCreationTimeoutMs;
+    let hasRetried = false;
     for (;;) {
-      patience.check();
+      cancellation.throwIfCancelled();
       const described = await describeCluster(this.#wire, topics, true).catch((error: unknown) => {
         // A connection that the broker has closed meanwhile fails the next request, and that only.
-        if (isLost || !toKafkaError(error).retriable) throw error;
-        isLost = true;
+        if (hasRetried || !toKafkaError(error).retriable) throw error;
+        hasRetried = true;
       });
       if (described === undefined) continue;
       const { cluster, errors } = described;
@@ -150,30 +150,30 @@ export class RecordSender {
       if (!error.retriable || Date.now() > deadline) {
         throw topicError(error, name, 'Write');
       }
-      await patience.pause(100);
+      await cancellation.pause(100);
     }
   }
 
   /** The next records that fit into one round, placed in partitions. */
-  #round(
+  #nextRound(
     records: readonly RecordToSend[],
     start: number,
     cluster: ClusterInfo,
-  ): { readonly batches: readonly Batch[]; readonly next: number } {
-    const batches: Batch[] = [];
-    const partitionsOf = new Map<string, Batch[]>();
+  ): { readonly batches: readonly PartitionBatch[]; readonly next: number } {
+    const batches: PartitionBatch[] = [];
+    const batchesByTopic = new Map<string, PartitionBatch[]>();
     let bytes = 0;
     let index = start;
     for (; index < records.length; index++) {
       const record = records[index] as RecordToSend;
-      const size = recordOverhead + (record.key?.length ?? 0) + (record.value?.length ?? 0);
-      if (bytes > 0 && bytes + size > roundBytes) {
+      const size = recordOverheadBytes + (record.key?.length ?? 0) + (record.value?.length ?? 0);
+      if (bytes > 0 && bytes + size > maxRoundBytes) {
         break;
       }
       bytes += size;
-      const partition = this.#place(record, index, size, cluster);
-      const partitions = partitionsOf.get(record.topic) ?? [];
-      partitionsOf.set(record.topic, partitions);
+      const partition = this.#choosePartition(record, index, size, cluster);
+      const partitions = batchesByTopic.get(record.topic) ?? [];
+      batchesByTopic.set(record.topic, partitions);
       let batch = partitions[partition];
       if (batch === undefined) {
         batch = { topic: record.topic, partition, indexes: [], messages: [] };
@@ -189,7 +189,7 @@ export class RecordSender {
     return { batches, next: index };
   }
 
-  #place(record: RecordToSend, index: number, size: number, cluster: ClusterInfo): number {
+  #choosePartition(record: RecordToSend, index: number, size: number, cluster: ClusterInfo): number {
     const count = cluster.topics.find((topic) => topic.name === record.topic)?.partitions.length ?? 0;
     if (record.partition !== undefined) {
       if (record.partition < 0 || record.partition >= count || !Number.isInteger(record.partition)) {
@@ -208,38 +208,38 @@ export class RecordSender {
 
   /** Sends until every batch is acknowledged as `acks` asks, one fails for good, or time is up. */
   async #deliver(
-    batches: readonly Batch[],
-    options: Sending,
-    known: ClusterInfo,
+    batches: readonly PartitionBatch[],
+    options: SendContext,
+    initialCluster: ClusterInfo,
     sent: SentRecord[],
   ): Promise<void> {
-    const { acks = 'all', onRetry, patience } = options;
-    const deadline = Date.now() + deliveryTimeout;
+    const { acks = 'all', onRetry, cancellation } = options;
+    const deadline = Date.now() + deliveryTimeoutMs;
     const topics = [...new Set(batches.map(({ topic }) => topic))];
-    let cluster = known;
-    let waiting = batches;
-    let renewed = false;
+    let cluster = initialCluster;
+    let pending = batches;
+    let hasRenewedProducer = false;
     for (let attempt = 0; ; attempt++) {
-      const { failed, error, tooLarge } = await this.#attempt(waiting, acks, cluster, sent);
+      const { failed, error, tooLarge } = await this.#attempt(pending, acks, cluster, sent);
       for (const half of tooLarge.length === 0 ? [] : [firstHalf, secondHalf]) {
         await this.#deliver(tooLarge.map(half), options, cluster, sent);
       }
       if (error === undefined) {
         return;
       }
-      const isOver = patience.reason !== undefined || !error.retriable || Date.now() > deadline;
-      if (lostState.has(error.name) && !renewed) renewed = true;
-      else if (isOver) throw this.#abandoned(failed, error);
+      const isFinal = cancellation.reason !== undefined || !error.retriable || Date.now() > deadline;
+      if (producerStateErrors.has(error.name) && !hasRenewedProducer) hasRenewedProducer = true;
+      else if (isFinal) throw this.#abandon(failed, error);
       onRetry?.(error);
-      waiting = failed;
-      await patience.pause(Math.min(100 * 2 ** attempt, 1_000));
-      if (patience.reason === undefined) cluster = await this.#described(topics, cluster);
-      if (patience.reason !== undefined) throw this.#abandoned(failed, patience.reason);
+      pending = failed;
+      await cancellation.pause(Math.min(100 * 2 ** attempt, 1_000));
+      if (cancellation.reason === undefined) cluster = await this.#refreshMetadata(topics, cluster);
+      if (cancellation.reason !== undefined) throw this.#abandon(failed, cancellation.reason);
     }
   }
 
   /** As it is now, or as it was when nobody answers. */
-  async #described(topics: readonly string[], before: ClusterInfo): Promise<ClusterInfo> {
+  async #refreshMetadata(topics: readonly string[], before: ClusterInfo): Promise<ClusterInfo> {
     return await describeCluster(this.#wire, topics).then(
       ({ cluster }) => cluster,
       () => before,
@@ -247,43 +247,49 @@ export class RecordSender {
   }
 
   /** What became of them is unknown: their numbers must not be used again. */
-  #abandoned(batches: readonly Batch[], reason: KafkaError): KafkaError {
+  #abandon(batches: readonly PartitionBatch[], reason: KafkaError): KafkaError {
     for (const batch of batches) this.#forgetWriter(batch);
     return reason;
   }
 
   async #attempt(
-    batches: readonly Batch[],
+    batches: readonly PartitionBatch[],
     acks: Acks,
     cluster: ClusterInfo,
     sent: SentRecord[],
-  ): Promise<Attempt> {
-    const failed: Batch[] = [];
-    const tooLarge: Batch[] = [];
+  ): Promise<AttemptResult> {
+    const failed: PartitionBatch[] = [];
+    const tooLarge: PartitionBatch[] = [];
     let error: KafkaError | undefined;
-    const fail = (batch: Batch, reason: KafkaError): void => {
-      if (oversize.has(reason.code) && batch.messages.length > 1) {
+    const fail = (batch: PartitionBatch, reason: KafkaError): void => {
+      if (tooLargeErrors.has(reason.code) && batch.messages.length > 1) {
         tooLarge.push(batch);
         return;
       }
       failed.push(batch);
-      if (lostState.has(reason.name)) this.#forgetWriter(batch);
+      if (producerStateErrors.has(reason.name)) this.#forgetWriter(batch);
       error = error === undefined || error.retriable ? reason : error;
     };
     const byLeader = groupByBroker(batches, (batch) =>
       findPartitionLeader(cluster, batch.topic, batch.partition),
     );
-    const led = new Set(byLeader.flatMap((group) => group.items));
-    for (const batch of batches.filter((candidate) => !led.has(candidate))) {
+    const withLeader = new Set(byLeader.flatMap((group) => group.items));
+    for (const batch of batches.filter((candidate) => !withLeader.has(candidate))) {
       fail(batch, this.#wire.error(5) as KafkaError);
     }
-    const acknowledge = (batch: Batch, base: number): void => {
+    const acknowledge = (batch: PartitionBatch, baseOffset: number): void => {
       const { topic, partition } = batch;
-      const known = findPartitionInfo(cluster, topic, partition);
-      const inSync = known?.isr.length ?? 0;
-      const replicas = known?.replicas.length ?? 0;
-      for (const [at, index] of batch.indexes.entries()) {
-        sent[index] = { topic, partition, offset: base < 0 ? -1 : base + at, inSync, replicas };
+      const info = findPartitionInfo(cluster, topic, partition);
+      const inSync = info?.isr.length ?? 0;
+      const replicas = info?.replicas.length ?? 0;
+      for (const [batchIndex, index] of batch.indexes.entries()) {
+        sent[index] = {
+          topic,
+          partition,
+          offset: baseOffset < 0 ? -1 : baseOffset + batchIndex,
+          inSync,
+          replicas,
+        };
       }
     };
     const requests = byLeader.map(({ broker, items }) =>
@@ -299,16 +305,16 @@ export class RecordSender {
 
   async #request(
     broker: BrokerAddress,
-    batches: readonly Batch[],
+    batches: readonly PartitionBatch[],
     acks: Acks,
-    acknowledge: (batch: Batch, base: number) => void,
-    fail: (batch: Batch, reason: KafkaError) => void,
+    acknowledge: (batch: PartitionBatch, baseOffset: number) => void,
+    fail: (batch: PartitionBatch, reason: KafkaError) => void,
   ): Promise<void> {
-    const writers = new Map<Batch, Writer>();
-    for (const batch of acks === 'all' ? batches : []) writers.set(batch, await this.#writerTo(batch));
+    const writers = new Map<PartitionBatch, PartitionWriter>();
+    for (const batch of acks === 'all' ? batches : []) writers.set(batch, await this.#getWriter(batch));
     const body = {
       acks: acksInRequest[acks],
-      timeoutMs: deliveryTimeout,
+      timeoutMs: deliveryTimeoutMs,
       topicData: groupByTopic(batches).map(({ topic, items }) => ({
         name: topic,
         topicId: zeroUuid,
@@ -325,29 +331,29 @@ export class RecordSender {
     }
     const { responses: topics } = await this.#wire.request(produceApi, broker, body);
     for (const batch of batches) {
-      const answers = topics.find((topic) => topic.name === batch.topic)?.partitionResponses;
-      const answer = answers?.find((partition) => partition.index === batch.partition);
-      const detail = answer?.recordErrors[0]?.batchIndexErrorMessage ?? answer?.errorMessage;
-      const needed = { operation: 'Write', topic: batch.topic } as const;
-      const error = this.#wire.error(answer?.errorCode ?? -1, detail, needed);
+      const results = topics.find((topic) => topic.name === batch.topic)?.partitionResponses;
+      const result = results?.find((partition) => partition.index === batch.partition);
+      const detail = result?.recordErrors[0]?.batchIndexErrorMessage ?? result?.errorMessage;
+      const permission = { operation: 'Write', topic: batch.topic } as const;
+      const error = this.#wire.error(result?.errorCode ?? -1, detail, permission);
       if (error !== undefined) {
-        fail(batch, new SendError(error, refusedIn(batch, answer?.recordErrors[0]?.batchIndex)));
+        fail(batch, new SendError(error, rejectedRecordIndex(batch, result?.recordErrors[0]?.batchIndex)));
         continue;
       }
       const writer = writers.get(batch);
       if (writer !== undefined) writer.sequence += batch.messages.length;
-      acknowledge(batch, answer?.baseOffset ?? -1);
+      acknowledge(batch, result?.baseOffset ?? -1);
     }
   }
 
-  async #writerTo({ topic, partition }: Batch): Promise<Writer> {
+  async #getWriter({ topic, partition }: PartitionBatch): Promise<PartitionWriter> {
     const key = partitionKey(topic, partition);
     const writer = this.#writers.get(key) ?? { ...(await this.#producerId()), sequence: 0 };
     this.#writers.set(key, writer);
     return writer;
   }
 
-  #forgetWriter({ topic, partition }: Batch): void {
+  #forgetWriter({ topic, partition }: PartitionBatch): void {
     this.#writers.delete(partitionKey(topic, partition));
     this.#producer = undefined;
   }
@@ -362,7 +368,7 @@ export class RecordSender {
       // Who may write to the topic may do so without an identity, too; who may not is told so then.
       const isForbidden = errorCode === errorCodes.CLUSTER_AUTHORIZATION_FAILED;
       if (!isForbidden) this.#wire.check(errorCode);
-      this.#producer ??= isForbidden ? nobody : { id, epoch };
+      this.#producer ??= isForbidden ? noProducerId : { id, epoch };
     }
     return this.#producer;
   }
@@ -372,13 +378,17 @@ export class RecordSender {
  * A producer without an identity, as brokers know it: idempotence is for acks=all only, and for who may have
  * it.
  */
-const nobody: ProducerId = { id: -1, epoch: -1 };
+const noProducerId: ProducerId = { id: -1, epoch: -1 };
 
 /** The broker no longer knows the producer: a new identity may try again. */
-const lostState = new Set(['OUT_OF_ORDER_SEQUENCE_NUMBER', 'UNKNOWN_PRODUCER_ID', 'INVALID_PRODUCER_EPOCH']);
+const producerStateErrors = new Set([
+  'OUT_OF_ORDER_SEQUENCE_NUMBER',
+  'UNKNOWN_PRODUCER_ID',
+  'INVALID_PRODUCER_EPOCH',
+]);
 
-function encode({ messages: records }: Batch, writer: Writer | undefined): Buffer {
-  if (writer === undefined || writer.id === nobody.id) return encodeBatch({ records });
+function encode({ messages: records }: PartitionBatch, writer: PartitionWriter | undefined): Buffer {
+  if (writer === undefined || writer.id === noProducerId.id) return encodeBatch({ records });
   const { id: producerId, epoch: producerEpoch, sequence: baseSequence } = writer;
   return encodeBatch({ records, producerId, producerEpoch, baseSequence });
 }

@@ -5,7 +5,7 @@
 import type { RecordToSend } from '../../messages/message.ts';
 import type { NewRecord } from '../../protocol/records.ts';
 
-export interface Batch {
+export interface PartitionBatch {
   readonly topic: string;
   readonly partition: number;
   /** Position of each record in what the caller sent. */
@@ -14,20 +14,27 @@ export interface Batch {
 }
 
 /** Brokers name the record of some faults, and of one alone it is plain. */
-export function refusedIn({ indexes }: Batch, at = indexes.length === 1 ? 0 : -1): number | undefined {
-  return indexes[at];
+export function rejectedRecordIndex(
+  { indexes }: PartitionBatch,
+  batchIndex = indexes.length === 1 ? 0 : -1,
+): number | undefined {
+  return indexes[batchIndex];
 }
 
-export function firstHalf(batch: Batch): Batch {
-  return part(batch, 0, Math.ceil(batch.messages.length / 2));
+export function firstHalf(batch: PartitionBatch): PartitionBatch {
+  return sliceBatch(batch, 0, Math.ceil(batch.messages.length / 2));
 }
 
-export function secondHalf(batch: Batch): Batch {
-  return part(batch, Math.ceil(batch.messages.length / 2), batch.messages.length);
+export function secondHalf(batch: PartitionBatch): PartitionBatch {
+  return sliceBatch(batch, Math.ceil(batch.messages.length / 2), batch.messages.length);
 }
 
-function part({ indexes, messages, ...place }: Batch, from: number, to: number): Batch {
-  return { ...place, indexes: indexes.slice(from, to), messages: messages.slice(from, to) };
+function sliceBatch(
+  { indexes, messages, ...topicPartition }: PartitionBatch,
+  from: number,
+  to: number,
+): PartitionBatch {
+  return { ...topicPartition, indexes: indexes.slice(from, to), messages: messages.slice(from, to) };
 }
 
 export function toNewRecord(record: RecordToSend): NewRecord {

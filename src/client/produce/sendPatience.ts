@@ -6,10 +6,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { type KafkaError, localError } from '../errors.ts';
 
 /** Milliseconds: one broker may acknowledge what it leads alone, and does so in less. */
-const withoutMajorityMs = 1_500;
-const lookEveryMs = 250;
+const maxNoMajorityMs = 1_500;
+const checkIntervalMs = 250;
 
-interface PatienceOptions {
+interface SendCancellationOptions {
   readonly signal: AbortSignal | undefined;
   /**
    * True as long as nobody knows better: then the deadlines of the client hold. Asked only of sends that
@@ -17,45 +17,45 @@ interface PatienceOptions {
    */
   readonly hasMajority: () => boolean;
   /** Called once, when it is over. */
-  readonly giveUp: (reason: KafkaError) => void;
+  readonly onCancel: (reason: KafkaError) => void;
 }
 
-export class SendPatience {
-  readonly #options: PatienceOptions;
+export class SendCancellation {
+  readonly #options: SendCancellationOptions;
   readonly #pauses = new AbortController();
-  readonly #cancel = (): void => this.#end(cancelled());
-  readonly #looks: NodeJS.Timeout;
-  #without = 0;
+  readonly #cancel = (): void => this.#end(cancelledError());
+  readonly #majorityTimer: NodeJS.Timeout;
+  #noMajorityMs = 0;
   /** Why it is over; undefined while it lasts. */
   reason: KafkaError | undefined;
 
-  constructor(options: PatienceOptions) {
+  constructor(options: SendCancellationOptions) {
     const { signal, hasMajority } = options;
     this.#options = options;
-    this.#looks = setInterval(() => this.#look(hasMajority()), lookEveryMs);
+    this.#majorityTimer = setInterval(() => this.#checkMajority(hasMajority()), checkIntervalMs);
     if (signal?.aborted === true) this.#cancel();
     else signal?.addEventListener('abort', this.#cancel);
   }
 
   /** @throws {KafkaError} the reason when it is over */
-  check(): void {
+  throwIfCancelled(): void {
     if (this.reason !== undefined) throw this.reason;
   }
 
   /** Until the next attempt; ends early when it is over. */
-  async pause(milliseconds: number): Promise<void> {
-    await sleep(milliseconds, undefined, { signal: this.#pauses.signal }).catch(() => undefined);
+  async pause(delayMs: number): Promise<void> {
+    await sleep(delayMs, undefined, { signal: this.#pauses.signal }).catch(() => undefined);
   }
 
   /** The send has ended. */
   close(): void {
-    clearInterval(this.#looks);
+    clearInterval(this.#majorityTimer);
     this.#options.signal?.removeEventListener('abort', this.#cancel);
   }
 
-  #look(hasMajority: boolean): void {
-    this.#without = hasMajority ? 0 : this.#without + lookEveryMs;
-    if (this.#without >= withoutMajorityMs) this.#end(noMajority());
+  #checkMajority(hasMajority: boolean): void {
+    this.#noMajorityMs = hasMajority ? 0 : this.#noMajorityMs + checkIntervalMs;
+    if (this.#noMajorityMs >= maxNoMajorityMs) this.#end(noMajorityError());
   }
 
   #end(reason: KafkaError): void {
@@ -63,33 +63,33 @@ export class SendPatience {
     this.reason = reason;
     this.close();
     this.#pauses.abort();
-    this.#options.giveUp(reason);
+    this.#options.onCancel(reason);
   }
 }
 
 /** Takes its turn behind `before`; whoever cancels it sooner does not wait for that. */
-export async function inTurn<Answer>(
+export async function runAfter<Result>(
   before: Promise<unknown>,
   signal: AbortSignal | undefined,
-  begin: () => Promise<Answer>,
-): Promise<Answer> {
-  if (signal === undefined) return await before.then(begin);
-  const turn = new AbortController();
+  start: () => Promise<Result>,
+): Promise<Result> {
+  if (signal === undefined) return await before.then(start);
+  const listening = new AbortController();
   const cancel = new Promise<never>((_, reject) => {
-    const refuse = (): void => reject(cancelled());
-    if (signal.aborted) refuse();
-    else signal.addEventListener('abort', refuse, { signal: turn.signal });
+    const onAbort = (): void => reject(cancelledError());
+    if (signal.aborted) onAbort();
+    else signal.addEventListener('abort', onAbort, { signal: listening.signal });
   });
   await Promise.race([before, cancel]);
-  turn.abort();
-  return await begin();
+  listening.abort();
+  return await start();
 }
 
-export function cancelled(): KafkaError {
+export function cancelledError(): KafkaError {
   return localError('CANCELLED', 'Cancelled. What was not confirmed may have been written all the same.');
 }
 
-function noMajority(): KafkaError {
+function noMajorityError(): KafkaError {
   const message =
     'No majority: no leader can be elected, so the message cannot be acknowledged. Start a stopped broker, then try again.';
   return localError('NO_MAJORITY', message);

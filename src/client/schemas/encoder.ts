@@ -12,7 +12,13 @@ import { isProtobuf } from './frameBody.ts';
 import { lookUpSource } from './registerSource.ts';
 import { RegistryError, type RegistryService, type SubjectVersion } from './registryService.ts';
 import { readSchemaFile } from './schemaFile.ts';
-import { choiceFor, choiceOf, choicesPath, type SchemaChoice, type TopicChoices } from './topicChoices.ts';
+import {
+  choicesPath,
+  findTopicChoice,
+  originToChoice,
+  type SchemaChoice,
+  type TopicChoices,
+} from './topicChoices.ts';
 
 export interface EncoderRequest extends WantedSchema {
   readonly topic: string;
@@ -39,7 +45,7 @@ export interface TopicEncoder extends Pick<Schema, 'kind' | 'name' | 'encode' | 
   readonly id: number | undefined;
 }
 
-export type ToRegister = NonNullable<EncoderFailure['toRegister']>;
+export type RegistrationHint = NonNullable<EncoderFailure['toRegister']>;
 
 export interface EncoderFailure {
   /** `registry`: it did not answer as it should, so the schema may well be right. */
@@ -56,20 +62,20 @@ export type LoadedEncoder =
 
 export async function loadEncoder(request: EncoderRequest, context: EncoderContext): Promise<LoadedEncoder> {
   const { registry, l10n } = context;
-  const choice = choose(request, context);
-  const { file, frame, mistake, subject = `${request.topic}-${request.side}` } = choice;
-  const wanted = { ...request, message: request.message ?? choice.message };
+  const choice = chooseSchema(request, context);
+  const { file, frame, problem, subject = `${request.topic}-${request.side}` } = choice;
+  const requested = { ...request, message: request.message ?? choice.message };
   let local: TopicEncoder | undefined;
   try {
-    if (mistake !== undefined) throw new SchemaError(mistake);
+    if (problem !== undefined) throw new SchemaError(problem);
     if (frame === 'glue') {
       throw new SchemaError(
         l10n.t('{0} sets the frame "glue" for this topic, which Eddy can read but not write.', choicesPath),
       );
     }
     const source = file === undefined ? undefined : await readSchemaFile(file, choice);
-    local = source && { ...(await encoderOf(source, wanted, context)), file };
-    if (local !== undefined && (await isBare(choice, subject, registry))) return { encoder: local };
+    local = source && { ...(await createEncoder(source, requested, context)), file };
+    if (local !== undefined && (await isUnframed(choice, subject, registry))) return { encoder: local };
     if (registry === undefined) {
       const message = l10n.t(
         'The cluster has no schema registry. Add one, or use a schema file without a registry.',
@@ -79,10 +85,10 @@ export async function loadEncoder(request: EncoderRequest, context: EncoderConte
     const registered = await (source === undefined
       ? registry.version(subject, choice.version ?? 'latest')
       : lookUpSource(registry, subject, source));
-    if (registered === undefined) return { failure: await notFound(choice, subject, context), local };
+    if (registered === undefined) return { failure: await notFoundFailure(choice, subject, context), local };
     // Protobuf's indexes count in the schema as it is registered, which may not be as the file has it.
     const id = frame === 'none' ? undefined : registered.id;
-    const encoder = await encoderOf(await registry.source(registered), wanted, context, id);
+    const encoder = await createEncoder(await registry.loadSource(registered), requested, context, id);
     return { encoder: { ...encoder, file, registered } };
   } catch (error) {
     if (!(error instanceof SchemaError || error instanceof RegistryError)) throw error;
@@ -92,33 +98,33 @@ export async function loadEncoder(request: EncoderRequest, context: EncoderConte
 }
 
 /** What the request names; where it names nothing, what the team has chosen for the topic. */
-function choose(
+function chooseSchema(
   { origin, topic, side }: EncoderRequest,
   { choices, folder, root }: EncoderContext,
-): SchemaChoice & { readonly mistake?: string | undefined } {
-  const ofTeam = choiceFor(choices, topic, side);
-  const named = choiceOf(origin, folder);
+): SchemaChoice & { readonly problem?: string | undefined } {
+  const teamChoice = findTopicChoice(choices, topic, side);
+  const named = originToChoice(origin, folder);
   if (origin.type === 'subject') {
     if (named !== undefined) return named;
     // The entry that could not be read may be this topic's.
-    if (ofTeam === undefined) return { mistake: choices.problems[0] };
-    if (ofTeam.file !== undefined || ofTeam.subject !== undefined) return ofTeam;
+    if (teamChoice === undefined) return { problem: choices.problems[0] };
+    if (teamChoice.file !== undefined || teamChoice.subject !== undefined) return teamChoice;
     // With neither, its frame only says how to read.
-    return ofTeam.message === undefined ? {} : { message: ofTeam.message };
+    return teamChoice.message === undefined ? {} : { message: teamChoice.message };
   }
   return {
     ...named,
     frame: origin.type === 'file' ? 'none' : 'confluent',
     protoPaths: choices.protoPaths,
     ...(root !== undefined && { root }),
-    ...(ofTeam?.subject !== undefined && { subject: ofTeam.subject }),
+    ...(teamChoice?.subject !== undefined && { subject: teamChoice.subject }),
   };
 }
 
 /**
  * A team's file without a word on frames gets one when the topic has a subject: its consumers expect it then.
  */
-async function isBare(
+async function isUnframed(
   choice: SchemaChoice,
   subject: string,
   registry: RegistryService | undefined,
@@ -127,7 +133,7 @@ async function isBare(
   return registry === undefined || (await registry.versions(subject)).length === 0;
 }
 
-async function notFound(
+async function notFoundFailure(
   { file, version }: SchemaChoice,
   subject: string,
   { registry, l10n }: EncoderContext,
@@ -155,7 +161,7 @@ async function notFound(
   return { cause: 'schema', message, toRegister };
 }
 
-async function encoderOf(
+async function createEncoder(
   source: SchemaSource,
   { kind = source.kind, message }: WantedSchema,
   { registry, l10n }: EncoderContext,

@@ -8,37 +8,46 @@ import type { ProtobufSchema } from '../../schema/protobuf/protobuf.ts';
 import { type Schema, SchemaError } from '../../schema/schema.ts';
 import { type Frame, readMessageIndexes } from '../../schema/wire.ts';
 
-export interface Body {
+export interface FrameBody {
   readonly schema: Schema;
   readonly bytes: Uint8Array;
 }
 
-const mostInflated = 16 * 1024 * 1024;
+const maxInflatedBytes = 16 * 1024 * 1024;
 
 export function isProtobuf(schema: Schema): schema is ProtobufSchema {
   return schema.kind === 'PROTOBUF';
 }
 
 /**
- * @param whole the key or value
+ * @param keyOrValue the key or value
  * @param message chosen by a person: it wins over the one that the frame names
  * @throws when the frame is damaged, or the schema has no such message
  */
-export function bodyOf(schema: Schema, whole: Uint8Array, frame: Frame | undefined, message?: string): Body {
+export function extractFrameBody(
+  schema: Schema,
+  keyOrValue: Uint8Array,
+  frame: Frame | undefined,
+  message?: string,
+): FrameBody {
   const bytes = frame?.compressed
-    ? inflateSync(frame.body, { maxOutputLength: mostInflated })
-    : (frame?.body ?? whole);
+    ? inflateSync(frame.body, { maxOutputLength: maxInflatedBytes })
+    : (frame?.body ?? keyOrValue);
   if (!isProtobuf(schema)) return { schema, bytes };
-  const named = frame && (glueMessage(schema, frame, bytes) ?? apicurioMessage(schema, bytes));
+  const named = frame && (readGlueMessage(schema, frame, bytes) ?? readApicurioMessage(schema, bytes));
   const indexed = frame && named === undefined && hasIndexes(frame) ? readMessageIndexes(frame) : undefined;
   const body = named?.body ?? indexed?.body ?? bytes;
   const name = message ?? named?.name;
-  if (name !== undefined) return { schema: remembered(schema, name, () => schema.of(name)), bytes: body };
+  if (name !== undefined)
+    return { schema: cachedMessageSchema(schema, name, () => schema.of(name)), bytes: body };
   if (indexed === undefined) return { schema, bytes };
   const { indexes } = indexed;
   const find = (): Schema => schema.at(indexes, body);
   // Clients count nested messages in two ways, so there each body decides.
-  return { schema: indexes.length > 1 ? find() : remembered(schema, indexes.join(), find), bytes: body };
+  return {
+    schema: indexes.length > 1 ? find() : cachedMessageSchema(schema, indexes.join(), find),
+    bytes: body,
+  };
 }
 
 function hasIndexes({ schema }: Frame): boolean {
@@ -51,7 +60,11 @@ interface NamedBody {
 }
 
 /** A varint: the place of the message among all of the file, sorted by name. */
-function glueMessage({ messages }: ProtobufSchema, frame: Frame, bytes: Uint8Array): NamedBody | undefined {
+function readGlueMessage(
+  { messages }: ProtobufSchema,
+  frame: Frame,
+  bytes: Uint8Array,
+): NamedBody | undefined {
   if (frame.schema.type !== 'glue') return undefined;
   const [low = 0, high = 0] = bytes;
   const index = low < 0x80 ? low : low - 0x80 + high * 0x80;
@@ -62,20 +75,20 @@ function glueMessage({ messages }: ProtobufSchema, frame: Frame, bytes: Uint8Arr
 }
 
 /** A length, and a small message whose first field is the short name. */
-function apicurioMessage({ messages }: ProtobufSchema, bytes: Uint8Array): NamedBody | undefined {
+function readApicurioMessage({ messages }: ProtobufSchema, bytes: Uint8Array): NamedBody | undefined {
   const [length = 0, tag, nameLength] = bytes;
   if (tag !== 0x0a || nameLength !== length - 2) return undefined;
-  const short = textOf(bytes.subarray(3, 1 + length));
-  const name = messages.find((full) => `.${full}`.endsWith(`.${short}`));
+  const shortName = textOf(bytes.subarray(3, 1 + length));
+  const name = messages.find((full) => `.${full}`.endsWith(`.${shortName}`));
   return name === undefined ? undefined : { name, body: bytes.subarray(1 + length) };
 }
 
 /** To prepare a message takes longer than to decode one. */
-const prepared = new WeakMap<Schema, Map<string, Schema>>();
+const messageSchemas = new WeakMap<Schema, Map<string, Schema>>();
 
-function remembered(file: Schema, key: string, prepare: () => Schema): Schema {
-  const messages = prepared.get(file) ?? new Map<string, Schema>();
+function cachedMessageSchema(file: Schema, key: string, prepare: () => Schema): Schema {
+  const messages = messageSchemas.get(file) ?? new Map<string, Schema>();
   const schema = messages.get(key) ?? prepare();
-  prepared.set(file, messages.set(key, schema));
+  messageSchemas.set(file, messages.set(key, schema));
   return schema;
 }

@@ -4,19 +4,19 @@
  */
 import type { LoadedEncoder } from './encoder.ts';
 
-const freshMilliseconds = 10_000;
+const maxAgeMs = 10_000;
 
 export class RecentEncoders {
   readonly #loaded = new Map<string, Promise<LoadedEncoder>>();
-  #since = 0;
+  #loadedAtMs = 0;
 
   /** @param key all that the result depends on, as plain data */
   get(key: unknown, now: number, load: () => Promise<LoadedEncoder>): Promise<LoadedEncoder> {
-    if (now - this.#since > freshMilliseconds) this.clear();
-    if (this.#loaded.size === 0) this.#since = now;
-    const name = JSON.stringify(key);
-    const loaded = this.#loaded.get(name) ?? load();
-    this.#loaded.set(name, loaded);
+    if (now - this.#loadedAtMs > maxAgeMs) this.clear();
+    if (this.#loaded.size === 0) this.#loadedAtMs = now;
+    const cacheKey = JSON.stringify(key);
+    const loaded = this.#loaded.get(cacheKey) ?? load();
+    this.#loaded.set(cacheKey, loaded);
     return loaded;
   }
 

@@ -12,9 +12,9 @@ import { parseJson, printJson } from '../../schema/exactJson.ts';
 import type { SchemaOrigin } from '../../schema/origin.ts';
 import { SchemaError } from '../../schema/schema.ts';
 import { type Frame, readFrame, type Side } from '../../schema/wire.ts';
-import { type Body, bodyOf, isProtobuf } from './frameBody.ts';
-import { type CacheOptions, type Lookup, SchemaCache } from './schemaCache.ts';
-import { isOfTeam, type SchemaChoice } from './topicChoices.ts';
+import { extractFrameBody, type FrameBody, isProtobuf } from './frameBody.ts';
+import { type CacheOptions, SchemaCache, type SchemaLookup } from './schemaCache.ts';
+import { isTeamChoice, type SchemaChoice } from './topicChoices.ts';
 
 type SideChoices = { readonly [side in Side]?: SchemaChoice | undefined };
 
@@ -25,7 +25,7 @@ export interface DecoderOptions extends CacheOptions {
 }
 
 /** One key or value, with what is too costly to find out of each. */
-export interface Inspected {
+export interface InspectedPayload {
   readonly decoded: Decoded;
   /** Protobuf fields that are not in the schema, and so not in the JSON. */
   readonly unknownFields: number;
@@ -36,17 +36,17 @@ export interface Inspected {
 }
 
 /** The choice that turns decoding off. */
-export const undecoded = { frame: 'none' } as const;
+export const noDecodingChoice = { frame: 'none' } as const;
 
-interface Attempt {
+interface DecodeAttempt {
   readonly decoded: Decoded;
-  readonly body?: Body;
+  readonly body?: FrameBody;
   readonly frame?: Frame | undefined;
 }
 
 const largeBytes = 1024 * 1024;
 /** Milliseconds of work before others have their turn. */
-const stretch = 12;
+const sliceMs = 12;
 
 export class RecordDecoder {
   readonly #options: DecoderOptions;
@@ -58,8 +58,8 @@ export class RecordDecoder {
   }
 
   /** What is wrong with the registry or with a chosen schema, even if messages are decoded without it. */
-  get trouble(): string | undefined {
-    return this.#schemas.trouble;
+  get schemaProblem(): string | undefined {
+    return this.#schemas.lastProblem;
   }
 
   /** For when the connection was lost: a cluster that starts empty gives the same ids to other schemas. */
@@ -69,14 +69,14 @@ export class RecordDecoder {
 
   /**
    * The records in their order, as copies where there is something to say.
-   * @param goOn false = the rest is given back as it is
+   * @param shouldContinue false = the rest is given back as it is
    */
   async decode<Record extends ReceivedRecord>(
     records: readonly Record[],
-    goOn: () => boolean = () => true,
+    shouldContinue: () => boolean = () => true,
   ): Promise<readonly Record[]> {
     const all = [...records];
-    let until = performance.now() + stretch;
+    let sliceEndMs = performance.now() + sliceMs;
     for (const [index, record] of records.entries()) {
       if (
         record.decoded === undefined &&
@@ -84,55 +84,56 @@ export class RecordDecoder {
         !this.#hasSchema(record, 'value')
       )
         continue;
-      if (!goOn()) break;
-      const key = await this.#listed(record, 'key');
-      const value = await this.#listed(record, 'value');
+      if (!shouldContinue()) break;
+      const key = await this.#decodeForList(record, 'key');
+      const value = await this.#decodeForList(record, 'value');
       all[index] = { ...record, decoded: (key ?? value) && { key, value } };
-      if (performance.now() < until) continue;
+      if (performance.now() < sliceEndMs) continue;
       await turn();
-      until = performance.now() + stretch;
+      sliceEndMs = performance.now() + sliceMs;
     }
     return all;
   }
 
   /** Whatever its size; undefined where nothing says that it has a schema. */
-  async inspect(record: ReceivedRecord, side: Side): Promise<Inspected | undefined> {
-    const attempt = await this.#attempt(record, side);
-    if (attempt === undefined) return undefined;
-    const { decoded, body, frame } = attempt;
+  async inspect(record: ReceivedRecord, side: Side): Promise<InspectedPayload | undefined> {
+    const result = await this.#decodeSide(record, side);
+    if (result === undefined) return undefined;
+    const { decoded, body, frame } = result;
     const protobuf = body && isProtobuf(body.schema) ? body.schema : undefined;
     const messages = protobuf?.messages ?? [];
     if (body === undefined || decoded.json === undefined || frame?.json) {
       return { decoded, messages, unknownFields: 0, origin: undefined };
     }
     const unknownFields = protobuf?.unknownFields(body.bytes) ?? 0;
-    const again = body.schema.encode(decoded.json);
+    const reencoded = body.schema.encode(decoded.json);
     // A key in other bytes would go to another partition.
     const isSame =
-      again.problems === undefined && (side === 'value' || bufferOf(again.bytes).equals(body.bytes));
-    const origin = isSame && unknownFields === 0 ? await this.#originOf(record, side, attempt) : undefined;
+      reencoded.problems === undefined && (side === 'value' || bufferOf(reencoded.bytes).equals(body.bytes));
+    const origin = isSame && unknownFields === 0 ? await this.#findOrigin(record, side, result) : undefined;
     return { decoded, messages, unknownFields, origin };
   }
 
   #hasSchema(record: ReceivedRecord, side: Side): boolean {
     const choice = this.#options.choices[side];
     return (
-      record[side] !== null && (choice?.file ?? choice?.subject ?? this.#frameOf(record, side)) !== undefined
+      record[side] !== null &&
+      (choice?.file ?? choice?.subject ?? this.#readFrame(record, side)) !== undefined
     );
   }
 
-  #frameOf(record: ReceivedRecord, side: Side): Frame | undefined {
+  #readFrame(record: ReceivedRecord, side: Side): Frame | undefined {
     const { choices, registry } = this.#options;
     const bytes = record[side];
     if (bytes === null || choices[side]?.frame === 'none') return undefined;
     return readFrame(side, bytes, record.headers, registry?.idBytes);
   }
 
-  async #listed(record: ReceivedRecord, side: Side): Promise<Decoded | undefined> {
+  async #decodeForList(record: ReceivedRecord, side: Side): Promise<Decoded | undefined> {
     const { skipsLarge, l10n } = this.#options;
     const size = record[side]?.length ?? 0;
     if (!skipsLarge || size <= largeBytes || !this.#hasSchema(record, side)) {
-      const decoded = (await this.#attempt(record, side))?.decoded;
+      const decoded = (await this.#decodeSide(record, side))?.decoded;
       // A few bytes can stand for a list of a million items.
       if (!skipsLarge || (decoded?.json?.length ?? 0) <= 16_384 + 100 * size) return decoded;
     }
@@ -140,67 +141,69 @@ export class RecordDecoder {
   }
 
   /** Where the chosen schema does not fit, the message may be of an older version, which it names. */
-  async #attempt(record: ReceivedRecord, side: Side): Promise<Attempt | undefined> {
+  async #decodeSide(record: ReceivedRecord, side: Side): Promise<DecodeAttempt | undefined> {
     const bytes = record[side];
     if (bytes === null) return undefined;
     const choice = this.#options.choices[side];
-    const frame = this.#frameOf(record, side);
-    const chosen = choice && (await this.#asChosen(choice, bytes, frame));
+    const frame = this.#readFrame(record, side);
+    const chosen = choice && (await this.#decodeWithChoice(choice, bytes, frame));
     if (frame === undefined) return chosen;
     if (choice !== undefined && chosen?.decoded.json !== undefined)
-      return isOfTeam(choice) ? await this.#asWritten(chosen, `${record.topic}-${side}`) : chosen;
-    const lookup = await this.#schemas.named(frame.schema, `${record.topic}-${side}`);
+      return isTeamChoice(choice)
+        ? await this.#preferWriterSchema(chosen, `${record.topic}-${side}`)
+        : chosen;
+    const lookup = await this.#schemas.getByName(frame.schema, `${record.topic}-${side}`);
     const named = attempt(lookup, bytes, frame, chosen === undefined ? choice?.message : undefined);
     if (named.decoded.json !== undefined) return named;
     // Kafka's long begins like a frame, and many keys are one.
     const isLong = side === 'key' && bytes.length === 8 && frame.body !== bytes;
-    return chosen ?? (isLong ? undefined : (asPlainJson(frame) ?? named));
+    return chosen ?? (isLong ? undefined : (decodePlainJson(frame) ?? named));
   }
 
   /**
    * Avro's bytes have no names: another version of the type may fit them, and show values in the wrong
    * fields.
    */
-  async #asWritten(chosen: Attempt, subject: string): Promise<Attempt> {
+  async #preferWriterSchema(chosen: DecodeAttempt, subject: string): Promise<DecodeAttempt> {
     const { frame, decoded } = chosen;
     if (frame === undefined || decoded.schema?.kind !== 'AVRO') return chosen;
-    const named = attempt(await this.#schemas.named(frame.schema, subject), frame.body, frame);
+    const named = attempt(await this.#schemas.getByName(frame.schema, subject), frame.body, frame);
     const { json, schema } = named.decoded;
     return json !== undefined && schema?.kind === 'AVRO' && schema.name === decoded.schema.name
       ? named
       : chosen;
   }
 
-  async #asChosen(
+  async #decodeWithChoice(
     choice: SchemaChoice,
     bytes: Uint8Array,
     frame: Frame | undefined,
-  ): Promise<Attempt | undefined> {
+  ): Promise<DecodeAttempt | undefined> {
     const { message } = choice;
-    const lookup = await this.#schemas.chosen(choice);
+    const lookup = await this.#schemas.getByChoice(choice);
     if (lookup === undefined) return undefined;
-    const found = frame === undefined ? 'none' : frame.schema.type === 'glue' ? 'glue' : 'confluent';
-    if (choice.frame !== undefined && choice.frame !== found) {
+    const actualFrame = frame === undefined ? 'none' : frame.schema.type === 'glue' ? 'glue' : 'confluent';
+    if (choice.frame !== undefined && choice.frame !== actualFrame) {
       const { l10n } = this.#options;
       return { decoded: { reason: l10n.t('The bytes do not start with the frame "{0}".', choice.frame) } };
     }
     const framed = attempt(lookup, bytes, frame, message);
     if (framed.decoded.json !== undefined || frame === undefined || choice.frame !== undefined) return framed;
     // Bare Avro begins like a frame when its first field is null or 0.
-    const bare = attempt(lookup, bytes, undefined, message);
-    return bare.decoded.json === undefined ? framed : bare;
+    const unframed = attempt(lookup, bytes, undefined, message);
+    return unframed.decoded.json === undefined ? framed : unframed;
   }
 
   /** Eddy writes a file's bytes bare, and a subject's behind Confluent's frame. */
-  async #originOf(
+  async #findOrigin(
     record: ReceivedRecord,
     side: Side,
-    { decoded, frame }: Attempt,
+    { decoded, frame }: DecodeAttempt,
   ): Promise<SchemaOrigin | undefined> {
     const path = decoded.schema?.file;
     if (frame === undefined) return path === undefined ? undefined : { type: 'file', path };
     if (frame.schema.type !== 'id' || frame.named || this.#options.registry?.idBytes !== 4) return undefined;
-    const lookup = await this.#schemas.named(frame.schema, `${record.topic}-${side}`);
+    const lookup = await this.#schemas.getByName(frame.schema, `${record.topic}-${side}`);
     const named = attempt(lookup, frame.body, frame).decoded;
     const { subject, version, name } = named.schema ?? {};
     // A schema that was chosen may read the bytes in another way than the one they name.
@@ -209,14 +212,19 @@ export class RecordDecoder {
   }
 }
 
-function attempt(lookup: Lookup, bytes: Uint8Array, frame: Frame | undefined, message?: string): Attempt {
+function attempt(
+  lookup: SchemaLookup,
+  bytes: Uint8Array,
+  frame: Frame | undefined,
+  message?: string,
+): DecodeAttempt {
   if ('reason' in lookup) return { decoded: lookup };
-  let body: Body = { schema: lookup.schema, bytes };
+  let body: FrameBody = { schema: lookup.schema, bytes };
   let schema = lookup.info;
   try {
-    body = bodyOf(lookup.schema, bytes, frame, message);
+    body = extractFrameBody(lookup.schema, bytes, frame, message);
     if (body.schema.name !== schema.name) schema = { ...schema, name: body.schema.name };
-    const json = frame?.json ? oneLine(body.bytes) : body.schema.decode(body.bytes);
+    const json = frame?.json ? toSingleLineJson(body.bytes) : body.schema.decode(body.bytes);
     return { decoded: { json, schema }, body, frame };
   } catch (error) {
     return { decoded: { reason: errorMessage(error), schema }, body };
@@ -224,12 +232,12 @@ function attempt(lookup: Lookup, bytes: Uint8Array, frame: Frame | undefined, me
 }
 
 /** Behind the frame of a JSON Schema stands JSON, which needs no schema to be read. */
-function asPlainJson({ body, json }: Frame): Attempt | undefined {
+function decodePlainJson({ body, json }: Frame): DecodeAttempt | undefined {
   const node = body[0] === 0x7b && !json ? parseJson(textOf(body)).node : undefined;
   return node && { decoded: { json: printJson(node), schema: { kind: 'JSON' } } };
 }
 
-function oneLine(json: Uint8Array): string {
+function toSingleLineJson(json: Uint8Array): string {
   const { node, problem } = parseJson(textOf(json));
   if (problem !== undefined) throw new SchemaError(problem.message);
   return printJson(node);

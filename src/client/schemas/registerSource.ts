@@ -50,8 +50,8 @@ class Linker {
   readonly #source: SchemaSource;
   readonly #call: 'lookUp' | 'register';
   /** By name; undefined for one that is missing. */
-  readonly #done = new Map<string, SubjectReference | undefined>();
-  readonly #begun = new Set<string>();
+  readonly #resolved = new Map<string, SubjectReference | undefined>();
+  readonly #started = new Set<string>();
 
   constructor(registry: Registry, source: SchemaSource, call: 'lookUp' | 'register') {
     this.#registry = registry;
@@ -62,27 +62,29 @@ class Linker {
   async link(subject: string, text: string): Promise<NewSchema & { readonly isComplete: boolean }> {
     const { referencedNames } = await import('../../schema/kinds.ts');
     const { kind, references: all } = this.#source;
-    const needed = referencedNames(kind, text).flatMap((name) => all.find((one) => one.name === name) ?? []);
+    const needed = referencedNames(kind, text).flatMap(
+      (name) => all.find((reference) => reference.name === name) ?? [],
+    );
     const latest = needed.length > 0 ? await this.#registry.version(subject, 'latest') : undefined;
     for (const reference of needed) {
-      const before = latest?.references.find(({ name }) => name === reference.name);
-      await this.#resolve(reference, before?.subject ?? reference.name);
+      const previous = latest?.references.find(({ name }) => name === reference.name);
+      await this.#resolve(reference, previous?.subject ?? reference.name);
     }
-    const references = needed.flatMap(({ name }) => this.#done.get(name) ?? []);
+    const references = needed.flatMap(({ name }) => this.#resolved.get(name) ?? []);
     return { kind, text, references, isComplete: references.length === needed.length };
   }
 
   async #resolve({ name, text }: SchemaReference, subject: string): Promise<void> {
-    if (this.#done.has(name)) return;
-    if (this.#begun.has(name)) {
+    if (this.#resolved.has(name)) return;
+    if (this.#started.has(name)) {
       throw new SchemaError(
         `${name} is part of a cycle of references, which a registry cannot store. Move the types into one file.`,
       );
     }
-    this.#begun.add(name);
+    this.#started.add(name);
     const schema = await this.link(subject, text);
-    const found = schema.isComplete ? await this.#registry[this.#call](subject, schema) : undefined;
-    if (found === undefined) this.missing.push(subject);
-    this.#done.set(name, found && { name, subject, version: found.version });
+    const registered = schema.isComplete ? await this.#registry[this.#call](subject, schema) : undefined;
+    if (registered === undefined) this.missing.push(subject);
+    this.#resolved.set(name, registered && { name, subject, version: registered.version });
   }
 }

@@ -4,59 +4,61 @@
  */
 import type { RegisteredSchema, SubjectReference, SubjectVersion } from './registryService.ts';
 
-export type Reader<Value> = (json: unknown) => Value | undefined;
+export type ResponseReader<Value> = (json: unknown) => Value | undefined;
 type Fields = Readonly<Record<string, unknown>>;
 
-export const readText: Reader<string> = (json) => (typeof json === 'string' ? json : undefined);
-export const readNumber: Reader<number> = (json) => (typeof json === 'number' ? json : undefined);
+export const readText: ResponseReader<string> = (json) => (typeof json === 'string' ? json : undefined);
+export const readNumber: ResponseReader<number> = (json) => (typeof json === 'number' ? json : undefined);
 
-export function listOf<Item>(read: Reader<Item>): Reader<readonly Item[]> {
+export function listReader<Item>(read: ResponseReader<Item>): ResponseReader<readonly Item[]> {
   return (json) => {
     const items = Array.isArray(json) ? json.map(read) : undefined;
     return items?.every((item) => item !== undefined) ? items : undefined;
   };
 }
 
-export const readPlace: Reader<Pick<SubjectVersion, 'subject' | 'version'>> = (json) => {
+export const readSubjectAndVersion: ResponseReader<Pick<SubjectVersion, 'subject' | 'version'>> = (json) => {
   const { subject, version }: Fields = Object(json);
   return typeof subject === 'string' && typeof version === 'number' ? { subject, version } : undefined;
 };
 
-const readReference: Reader<SubjectReference> = (json) => {
+const readReference: ResponseReader<SubjectReference> = (json) => {
   const { name }: Fields = Object(json);
-  const place = readPlace(json);
-  return typeof name === 'string' ? place && { name, ...place } : undefined;
+  const location = readSubjectAndVersion(json);
+  return typeof name === 'string' ? location && { name, ...location } : undefined;
 };
 
 /** Apicurio's own API has artifacts for subjects, and versions as texts. */
-export const readArtifactReference: Reader<SubjectReference> = (json) => {
+export const readArtifactReference: ResponseReader<SubjectReference> = (json) => {
   const { name, artifactId, version }: Fields = Object(json);
   return readReference({ name, subject: artifactId, version: Number(version) });
 };
 
-export const readRegistered: Reader<RegisteredSchema> = (json) => {
-  const { schema: text, schemaType, references: written, id }: Fields = Object(json);
-  const kind = (['AVRO', 'JSON', 'PROTOBUF'] as const).find((one) => one === (schemaType ?? 'AVRO'));
-  const references = listOf(readReference)(written ?? []);
+export const readRegistered: ResponseReader<RegisteredSchema> = (json) => {
+  const { schema: text, schemaType, references: rawReferences, id }: Fields = Object(json);
+  const kind = (['AVRO', 'JSON', 'PROTOBUF'] as const).find(
+    (candidate) => candidate === (schemaType ?? 'AVRO'),
+  );
+  const references = listReader(readReference)(rawReferences ?? []);
   if (typeof text !== 'string' || kind === undefined || references === undefined) return undefined;
-  return { kind, text, references, ...(typeof id === 'number' && { id }), ...readPlace(json) };
+  return { kind, text, references, ...(typeof id === 'number' && { id }), ...readSubjectAndVersion(json) };
 };
 
-export const readVersion: Reader<SubjectVersion> = (json) => {
+export const readVersion: ResponseReader<SubjectVersion> = (json) => {
   const schema = readRegistered(json);
-  const place = readPlace(json);
-  return schema?.id === undefined ? undefined : place && { ...schema, ...place, id: schema.id };
+  const location = readSubjectAndVersion(json);
+  return schema?.id === undefined ? undefined : location && { ...schema, ...location, id: schema.id };
 };
 
-export const readIncompatibilities: Reader<readonly string[]> = (json) => {
+export const readIncompatibilities: ResponseReader<readonly string[]> = (json) => {
   const { is_compatible: isCompatible, messages }: Fields = Object(json);
   if (typeof isCompatible !== 'boolean') return undefined;
   if (isCompatible) return [];
-  const reasons = listOf(readText)(messages) ?? [];
+  const reasons = listReader(readText)(messages) ?? [];
   return reasons.length > 0 ? reasons : ['The schema is incompatible. The registry returned no reason.'];
 };
 
-export const readLevel: Reader<string> = (json) => {
+export const readLevel: ResponseReader<string> = (json) => {
   const { compatibilityLevel, compatibility }: Fields = Object(json);
   return readText(compatibilityLevel ?? compatibility);
 };

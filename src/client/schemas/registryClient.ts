@@ -6,18 +6,24 @@ import type { SchemaKind, SchemaSource } from '../../schema/schema.ts';
 import type { SchemaName } from '../../schema/wire.ts';
 import type { RegistryProfile } from '../model.ts';
 import {
-  listOf,
-  type Reader,
+  listReader,
+  type ResponseReader,
   readArtifactReference,
   readIncompatibilities,
   readLevel,
   readNumber,
-  readPlace,
   readRegistered,
+  readSubjectAndVersion,
   readText,
   readVersion,
 } from './registryAnswers.ts';
-import { type Answer, errorCode, type Method, refusal, send } from './registryHttp.ts';
+import {
+  type Method,
+  type RegistryResponse,
+  registryErrorCode,
+  sendRegistryRequest,
+  toRegistryError,
+} from './registryHttp.ts';
 import {
   type NewSchema,
   type RegisteredSchema,
@@ -44,12 +50,15 @@ export class RegistryClient implements RegistryAdmin {
   }
 
   async subjects(withDeleted = false): Promise<readonly string[]> {
-    return this.#read(await this.#get(`/subjects${withDeleted ? '?deleted=true' : ''}`), listOf(readText));
+    return this.#read(
+      await this.#get(`/subjects${withDeleted ? '?deleted=true' : ''}`),
+      listReader(readText),
+    );
   }
 
   async versions(subject: string, withDeleted = false): Promise<readonly number[]> {
-    const answer = await this.#get(`${pathOf(subject)}/versions${withDeleted ? '?deleted=true' : ''}`);
-    return this.#readIfFound(answer, listOf(readNumber)) ?? [];
+    const response = await this.#get(`${subjectPath(subject)}/versions${withDeleted ? '?deleted=true' : ''}`);
+    return this.#readIfFound(response, listReader(readNumber)) ?? [];
   }
 
   async version(
@@ -57,30 +66,30 @@ export class RegistryClient implements RegistryAdmin {
     version: number | 'latest',
     withDeleted = false,
   ): Promise<SubjectVersion | undefined> {
-    const answer = await this.#get(
-      `${pathOf(subject)}/versions/${version}${withDeleted ? '?deleted=true' : ''}`,
+    const response = await this.#get(
+      `${subjectPath(subject)}/versions/${version}${withDeleted ? '?deleted=true' : ''}`,
     );
-    return this.#readIfFound(answer, readVersion);
+    return this.#readIfFound(response, readVersion);
   }
 
-  async named(name: SchemaName, subject?: string): Promise<RegisteredSchema | undefined> {
+  async findSchema(name: SchemaName, subject?: string): Promise<RegisteredSchema | undefined> {
     switch (name.type) {
       case 'id':
       case 'contentId': {
         // What Apicurio 2 writes in 8 bytes is a global id.
         if (name.type === 'id' && this.idBytes === 8 && apicurioPath.test(this.url))
-          return await this.#ofApicurio(name.id);
+          return await this.#fetchByGlobalId(name.id);
         const schema = this.#readIfFound(await this.#get(`/schemas/ids/${name.id}`), readRegistered);
-        return schema && (await this.#placed({ ...schema, id: name.id }, subject));
+        return schema && (await this.#withSubject({ ...schema, id: name.id }, subject));
       }
       case 'guid': {
-        const answer = await this.#get(`/schemas/guids/${name.guid}`);
-        return isUnknown(answer)
+        const response = await this.#get(`/schemas/guids/${name.guid}`);
+        return isNotFound(response)
           ? undefined
-          : await this.#placed(this.#read(answer, readRegistered), subject);
+          : await this.#withSubject(this.#read(response, readRegistered), subject);
       }
       case 'globalId':
-        return await this.#ofApicurio(name.id);
+        return await this.#fetchByGlobalId(name.id);
       case 'glue':
       case 'azure':
         return undefined;
@@ -88,7 +97,7 @@ export class RegistryClient implements RegistryAdmin {
   }
 
   /** A reference stands behind those that it refers to. */
-  async source(schema: NewSchema): Promise<SchemaSource> {
+  async loadSource(schema: NewSchema): Promise<SchemaSource> {
     const seen = new Set<string>();
     const references: { readonly name: string; readonly text: string }[] = [];
     const follow = async (from: NewSchema): Promise<void> => {
@@ -96,14 +105,14 @@ export class RegistryClient implements RegistryAdmin {
         if (seen.has(name)) continue;
         if (seen.add(name).size > maxReferences)
           throw new RegistryError('refused', `The schema has more than ${maxReferences} references.`);
-        const found = await this.version(subject, version, true);
-        if (found === undefined)
+        const reference = await this.version(subject, version, true);
+        if (reference === undefined)
           throw new RegistryError(
             'refused',
             `The schema refers to version ${version} of ${subject}, which is not in the registry.`,
           );
-        await follow(found);
-        references.push({ name, text: found.text });
+        await follow(reference);
+        references.push({ name, text: reference.text });
       }
     };
     await follow(schema);
@@ -111,28 +120,34 @@ export class RegistryClient implements RegistryAdmin {
   }
 
   async lookUp(subject: string, schema: NewSchema): Promise<SubjectVersion | undefined> {
-    return this.#readIfFound(await send(this.#profile, 'POST', pathOf(subject), bodyOf(schema)), readVersion);
+    return this.#readIfFound(
+      await sendRegistryRequest(this.#profile, 'POST', subjectPath(subject), toRequestBody(schema)),
+      readVersion,
+    );
   }
 
-  async incompatibilities(subject: string, schema: NewSchema): Promise<readonly string[]> {
-    const ask = (versions: string) =>
-      send(
+  async checkCompatibility(subject: string, schema: NewSchema): Promise<readonly string[]> {
+    const check = (versions: string) =>
+      sendRegistryRequest(
         this.#profile,
         'POST',
-        `/compatibility${pathOf(subject)}/${versions}?verbose=true`,
-        bodyOf(schema),
+        `/compatibility${subjectPath(subject)}/${versions}?verbose=true`,
+        toRequestBody(schema),
       );
-    const ofAll = await ask('versions');
+    const allVersionsResponse = await check('versions');
     return (
-      this.#readIfFound(isUnknown(ofAll) ? await ask('versions/latest') : ofAll, readIncompatibilities) ?? []
+      this.#readIfFound(
+        isNotFound(allVersionsResponse) ? await check('versions/latest') : allVersionsResponse,
+        readIncompatibilities,
+      ) ?? []
     );
   }
 
   async register(subject: string, schema: NewSchema): Promise<SubjectVersion> {
-    const answer = await this.#change('POST', `${pathOf(subject)}/versions`, bodyOf(schema));
+    const response = await this.#change('POST', `${subjectPath(subject)}/versions`, toRequestBody(schema));
     // Older registries answer with the id alone.
     const registered =
-      readVersion({ ...Object(answer.json), subject }) ?? (await this.lookUp(subject, schema));
+      readVersion({ ...Object(response.json), subject }) ?? (await this.lookUp(subject, schema));
     if (registered !== undefined) return registered;
     throw new RegistryError(
       'refused',
@@ -141,86 +156,93 @@ export class RegistryClient implements RegistryAdmin {
   }
 
   async level(subject?: string): Promise<string | undefined> {
-    const answer = await this.#get(configOf(subject));
-    return isUnknown(answer) ? undefined : this.#read(answer, (json) => ({ level: readLevel(json) })).level;
+    const response = await this.#get(configPath(subject));
+    return isNotFound(response)
+      ? undefined
+      : this.#read(response, (json) => ({ level: readLevel(json) })).level;
   }
 
   async setLevel(subject: string | undefined, level: string | undefined): Promise<void> {
-    if (level === undefined) await this.#change('DELETE', configOf(subject));
-    else await this.#change('PUT', configOf(subject), { compatibility: level });
+    if (level === undefined) await this.#change('DELETE', configPath(subject));
+    else await this.#change('PUT', configPath(subject), { compatibility: level });
   }
 
-  async delete(subject: string, version: number | undefined, how: 'softly' | 'permanently'): Promise<void> {
-    const path = version === undefined ? pathOf(subject) : `${pathOf(subject)}/versions/${version}`;
-    await this.#change('DELETE', how === 'permanently' ? `${path}?permanent=true` : path);
+  async delete(subject: string, version: number | undefined, mode: 'softly' | 'permanently'): Promise<void> {
+    const path = version === undefined ? subjectPath(subject) : `${subjectPath(subject)}/versions/${version}`;
+    await this.#change('DELETE', mode === 'permanently' ? `${path}?permanent=true` : path);
   }
 
   /**
    * With its subject and version. A schema decodes without them, so a registry that does not tell is no
    * failure.
    */
-  async #placed(schema: RegisteredSchema, wanted: string | undefined): Promise<RegisteredSchema> {
-    const isPlaced = schema.subject !== undefined && schema.subject === (wanted ?? schema.subject);
-    if (isPlaced || schema.id === undefined) return schema;
-    const answer = await this.#get(`/schemas/ids/${schema.id}/versions`).catch(() => undefined);
-    const places = listOf(readPlace)(answer?.json) ?? [];
-    return { ...schema, ...(places.find(({ subject }) => subject === wanted) ?? places[0]) };
+  async #withSubject(
+    schema: RegisteredSchema,
+    preferredSubject: string | undefined,
+  ): Promise<RegisteredSchema> {
+    const hasSubject =
+      schema.subject !== undefined && schema.subject === (preferredSubject ?? schema.subject);
+    if (hasSubject || schema.id === undefined) return schema;
+    const response = await this.#get(`/schemas/ids/${schema.id}/versions`).catch(() => undefined);
+    const locations = listReader(readSubjectAndVersion)(response?.json) ?? [];
+    return { ...schema, ...(locations.find(({ subject }) => subject === preferredSubject) ?? locations[0]) };
   }
 
   /**
    * The ids of Apicurio's compatible API are content ids: only its own API, beside that one, has the global
    * ones.
    */
-  async #ofApicurio(globalId: number): Promise<RegisteredSchema | undefined> {
+  async #fetchByGlobalId(globalId: number): Promise<RegisteredSchema | undefined> {
     const url = this.url.replace(apicurioPath, '/apis/registry/v2');
     if (url === this.url) return undefined;
-    const get = (rest: string) => send({ ...this.#profile, url }, 'GET', `/ids/globalIds/${globalId}${rest}`);
+    const get = (rest: string) =>
+      sendRegistryRequest({ ...this.#profile, url }, 'GET', `/ids/globalIds/${globalId}${rest}`);
     const [content, references] = await Promise.all([get(''), get('/references')]);
-    if (isUnknown(content)) return undefined;
+    if (isNotFound(content)) return undefined;
     return {
-      kind: this.#read(content, kindOf),
+      kind: this.#read(content, detectKind),
       text: content.text,
-      references: listOf(readArtifactReference)(references.json) ?? [],
+      references: listReader(readArtifactReference)(references.json) ?? [],
     };
   }
 
-  #get(path: string): Promise<Answer> {
-    return send(this.#profile, 'GET', path);
+  #get(path: string): Promise<RegistryResponse> {
+    return sendRegistryRequest(this.#profile, 'GET', path);
   }
 
-  async #change(method: Method, path: string, body?: object): Promise<Answer> {
+  async #change(method: Method, path: string, body?: object): Promise<RegistryResponse> {
     if (this.#readOnlyReason !== undefined) throw new RegistryError('readOnly', this.#readOnlyReason);
-    const answer = await send(this.#profile, method, path, body);
-    return this.#read(answer, () => answer);
+    const response = await sendRegistryRequest(this.#profile, method, path, body);
+    return this.#read(response, () => response);
   }
 
-  #read<Value>(answer: Answer, read: Reader<Value>): Value {
-    const value = answer.status < 300 ? read(answer.json) : undefined;
-    if (value === undefined) throw refusal(this.url, answer);
+  #read<Value>(response: RegistryResponse, read: ResponseReader<Value>): Value {
+    const value = response.status < 300 ? read(response.json) : undefined;
+    if (value === undefined) throw toRegistryError(this.url, response);
     return value;
   }
 
   /** Only a registry's own 404 says that something is not there: any other comes of a wrong URL. */
-  #readIfFound<Value>(answer: Answer, read: Reader<Value>): Value | undefined {
-    return /^404\d\d$/.test(String(errorCode(answer))) ? undefined : this.#read(answer, read);
+  #readIfFound<Value>(response: RegistryResponse, read: ResponseReader<Value>): Value | undefined {
+    return /^404\d\d$/.test(String(registryErrorCode(response))) ? undefined : this.#read(response, read);
   }
 }
 
 /** The registry has no such thing, or no such route. */
-function isUnknown({ status }: Answer): boolean {
+function isNotFound({ status }: RegistryResponse): boolean {
   return status === 404 || status === 405;
 }
 
-function pathOf(subject: string): string {
+function subjectPath(subject: string): string {
   return `/subjects/${encodeURIComponent(subject)}`;
 }
 
-function configOf(subject: string | undefined): string {
+function configPath(subject: string | undefined): string {
   return subject === undefined ? '/config' : `/config/${encodeURIComponent(subject)}`;
 }
 
 /** Registries that have only Avro refuse the other fields. */
-function bodyOf({ kind, text, references }: NewSchema): object {
+function toRequestBody({ kind, text, references }: NewSchema): object {
   return {
     schema: text,
     ...(kind !== 'AVRO' && { schemaType: kind }),
@@ -228,7 +250,7 @@ function bodyOf({ kind, text, references }: NewSchema): object {
   };
 }
 
-function kindOf(json: unknown): SchemaKind {
+function detectKind(json: unknown): SchemaKind {
   if (json === undefined) return 'PROTOBUF';
   return ['$schema', '$id', 'properties'].some((keyword) => keyword in Object(json)) ? 'JSON' : 'AVRO';
 }

@@ -12,7 +12,7 @@ import { RegistryError } from './registryService.ts';
 
 export type Method = 'GET' | 'POST' | 'PUT' | 'DELETE';
 
-export interface Answer {
+export interface RegistryResponse {
   readonly status: number;
   readonly text: string;
   /** Undefined when the text is not JSON. */
@@ -27,12 +27,12 @@ const maxMebibytes = 32;
  * @param path behind the registry's URL; sent as it is, so that a subject named `..` leads nowhere else
  * @throws {RegistryError} when there is no answer
  */
-export async function send(
+export async function sendRegistryRequest(
   profile: RegistryProfile,
   method: Method,
   path: string,
   body?: object,
-): Promise<Answer> {
+): Promise<RegistryResponse> {
   if (profile.tlsProblem !== undefined)
     throw new RegistryError(
       'unauthorized',
@@ -49,33 +49,33 @@ export async function send(
     const isSecure = protocol === 'https:';
     const { request } = isSecure ? await import('node:https') : await import('node:http');
     const address = { host: hostname.replace(/^\[|\]$/g, ''), port: Number(port || (isSecure ? 443 : 80)) };
-    const where = isSecure ? toNodeTlsOptions(profile.tls ?? {}, address) : address;
+    const connection = isSecure ? toNodeTlsOptions(profile.tls ?? {}, address) : address;
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
-      request({ ...where, method, path: pathname.replace(/\/+$/, '') + path, headers, signal }, resolve)
+      request({ ...connection, method, path: pathname.replace(/\/+$/, '') + path, headers, signal }, resolve)
         .on('error', reject)
         .end(body && JSON.stringify(body));
     });
-    const text = await textOf(response);
-    return { status: response.statusCode ?? 0, text, json: parsed(text) };
+    const text = await readBody(response);
+    return { status: response.statusCode ?? 0, text, json: tryParseJson(text) };
   } catch (error) {
     const reason = signal.aborted
       ? `No response in ${timeoutSeconds} seconds.`
-      : reasonOf(error as NodeJS.ErrnoException);
+      : explainNetworkError(error as NodeJS.ErrnoException);
     throw new RegistryError('unreachable', `Cannot reach the schema registry ${profile.url}. ${reason}`);
   }
 }
 
 /** Confluent's `error_code`, such as 40401. */
-export function errorCode({ json }: Answer): unknown {
+export function registryErrorCode({ json }: RegistryResponse): unknown {
   return Object(json).error_code;
 }
 
 /** For an answer that is not the one that was hoped for. */
-export function refusal(url: string, answer: Answer): RegistryError {
-  const { status, json } = answer;
+export function toRegistryError(url: string, response: RegistryResponse): RegistryError {
+  const { status, json } = response;
   const { message }: { readonly message?: unknown } = Object(json);
   const registry = `The schema registry ${url}`;
-  const said = typeof message === 'string' ? message.slice(0, 2_000) : undefined;
+  const detail = typeof message === 'string' ? message.slice(0, 2_000) : undefined;
   if (status === 401)
     return new RegistryError(
       'unauthorized',
@@ -84,20 +84,20 @@ export function refusal(url: string, answer: Answer): RegistryError {
   if (status === 403)
     return new RegistryError(
       'unauthorized',
-      `${registry} denied access (HTTP 403). ${said ?? 'Check the permissions of the login.'}`,
+      `${registry} denied access (HTTP 403). ${detail ?? 'Check the permissions of the login.'}`,
     );
   if (status >= 500 || status === 429)
     return new RegistryError(
       'unreachable',
-      `${registry} is not available (HTTP ${status}). ${said ?? 'Try again later.'}`,
+      `${registry} is not available (HTTP ${status}). ${detail ?? 'Try again later.'}`,
     );
   if (status >= 300 && status < 400)
     return new RegistryError(
       'refused',
       `${registry} redirects to another URL (HTTP ${status}). Use that URL instead.`,
     );
-  if (status >= 400 && said !== undefined && errorCode(answer) !== 404)
-    return new RegistryError(status === 409 ? 'incompatible' : 'refused', said);
+  if (status >= 400 && detail !== undefined && registryErrorCode(response) !== 404)
+    return new RegistryError(status === 409 ? 'incompatible' : 'refused', detail);
   return new RegistryError(
     'refused',
     `The response of ${url} is not that of a schema registry (HTTP ${status}). Check the URL. For Apicurio, it ends with /apis/ccompat/v7.`,
@@ -125,7 +125,7 @@ async function loginHeaders({
   };
 }
 
-async function textOf(response: AsyncIterable<Buffer>): Promise<string> {
+async function readBody(response: AsyncIterable<Buffer>): Promise<string> {
   const chunks: Buffer[] = [];
   let size = 0;
   for await (const chunk of response) {
@@ -136,7 +136,7 @@ async function textOf(response: AsyncIterable<Buffer>): Promise<string> {
   return Buffer.concat(chunks).toString();
 }
 
-function parsed(text: string): unknown {
+function tryParseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
@@ -163,6 +163,6 @@ const reasons: readonly (readonly [code: RegExp, reason: string])[] = [
   ],
 ];
 
-function reasonOf({ code = '', message }: NodeJS.ErrnoException): string {
+function explainNetworkError({ code = '', message }: NodeJS.ErrnoException): string {
   return reasons.find(([pattern]) => pattern.test(code))?.[1] ?? (message || code);
 }

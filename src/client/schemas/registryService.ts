@@ -19,13 +19,13 @@ export interface RegistryService {
    * The schema that a frame names; undefined when the registry has none such.
    * @param subject the one to name, if the schema is in several
    */
-  named(name: SchemaName, subject?: string): Promise<RegisteredSchema | undefined>;
+  findSchema(name: SchemaName, subject?: string): Promise<RegisteredSchema | undefined>;
   /** With the texts of its references, in depth. */
-  source(schema: NewSchema): Promise<SchemaSource>;
+  loadSource(schema: NewSchema): Promise<SchemaSource>;
   /** The version of the subject that is this schema, if any. */
   lookUp(subject: string, schema: NewSchema): Promise<SubjectVersion | undefined>;
   /** Why the subject would refuse the schema as its next version; none when it would accept it. */
-  incompatibilities(subject: string, schema: NewSchema): Promise<readonly string[]>;
+  checkCompatibility(subject: string, schema: NewSchema): Promise<readonly string[]>;
   register(subject: string, schema: NewSchema): Promise<SubjectVersion>;
 }
 
@@ -44,7 +44,7 @@ export interface RegistryAdmin extends RegistryService {
   /** Without a level, the subject has the default again. */
   setLevel(subject: string | undefined, level: string | undefined): Promise<void>;
   /** One version, or the whole subject. Only what is deleted softly can be deleted permanently. */
-  delete(subject: string, version: number | undefined, how: 'softly' | 'permanently'): Promise<void>;
+  delete(subject: string, version: number | undefined, mode: 'softly' | 'permanently'): Promise<void>;
 }
 
 export interface NewSchema {

@@ -23,32 +23,32 @@ export interface KnownSchema {
   readonly info: SchemaInfo;
 }
 
-export type Lookup = KnownSchema | { readonly reason: string };
+export type SchemaLookup = KnownSchema | { readonly reason: string };
 
-interface Entry {
-  readonly lookup: Promise<Lookup>;
-  until: number;
+interface CacheEntry {
+  readonly lookup: Promise<SchemaLookup>;
+  expiresAtMs: number;
 }
 
-const keptSchemas = 200;
+const maxEntries = 200;
 /**
  * Milliseconds for which a failure, a file and a latest version hold. What an id names holds until `clear`.
  */
-const holdsFor = 30_000;
-const patienceSeconds = 5;
+const ttlMs = 30_000;
+const timeoutSeconds = 5;
 /** In that time. Bytes that only look like frames, such as Kafka's longs, name another id in each message. */
-const mostMisses = 20;
+const maxMisses = 20;
 
 export class SchemaCache {
   /** The last failure of the registry, or of a schema that was chosen. */
-  trouble: string | undefined;
+  lastProblem: string | undefined;
   readonly #options: CacheOptions;
   readonly #now: () => number;
   /** The one used last stands last. */
-  readonly #entries = new Map<string, Entry>();
+  readonly #entries = new Map<string, CacheEntry>();
   /** By subject: when the last ids were not found. */
   readonly #misses = new Map<string, readonly number[]>();
-  #restsUntil = 0;
+  #backoffUntilMs = 0;
 
   constructor(options: CacheOptions) {
     this.#options = options;
@@ -56,43 +56,43 @@ export class SchemaCache {
   }
 
   /** @param subject the topic's own */
-  async named(name: SchemaName, subject: string): Promise<Lookup> {
+  async getByName(name: SchemaName, subject: string): Promise<SchemaLookup> {
     const { l10n, registry } = this.#options;
     const id = 'id' in name ? name.id : 'guid' in name ? name.guid : name.uuid;
     if (name.type === 'glue' || name.type === 'azure') {
-      const home = name.type === 'glue' ? 'AWS Glue' : 'Azure Schema Registry';
+      const registryName = name.type === 'glue' ? 'AWS Glue' : 'Azure Schema Registry';
       return {
-        reason: l10n.t('Schema {0} is in {1}, which Eddy cannot query. Use a schema file.', id, home),
+        reason: l10n.t('Schema {0} is in {1}, which Eddy cannot query. Use a schema file.', id, registryName),
       };
     }
     if (registry === undefined) {
       return { reason: l10n.t('The bytes name schema {0}, but no schema registry is configured.', id) };
     }
     const key = `${subject} ${name.type} ${id}`;
-    const known = this.#known(key);
-    if (known !== undefined) return await known;
-    const misses = (this.#misses.get(subject) ?? []).filter((at) => at > this.#now() - holdsFor);
-    if (misses.length >= mostMisses) {
+    const cached = this.#getCached(key);
+    if (cached !== undefined) return await cached;
+    const misses = (this.#misses.get(subject) ?? []).filter((missedAtMs) => missedAtMs > this.#now() - ttlMs);
+    if (misses.length >= maxMisses) {
       return {
-        reason: l10n.t('The schema was not requested, because {0} other IDs were not found.', mostMisses),
+        reason: l10n.t('The schema was not requested, because {0} other IDs were not found.', maxMisses),
       };
     }
-    const load = async (): Promise<Lookup> => {
+    const load = async (): Promise<SchemaLookup> => {
       this.#misses.set(subject, [...misses, this.#now()]);
-      const found = await this.#fetch(registry, () => registry.named(name, subject));
-      if (found !== undefined) this.#misses.set(subject, misses);
-      return found ?? { reason: l10n.t('Schema {0} is not in the registry.', id) };
+      const schema = await this.#fetch(registry, () => registry.findSchema(name, subject));
+      if (schema !== undefined) this.#misses.set(subject, misses);
+      return schema ?? { reason: l10n.t('Schema {0} is not in the registry.', id) };
     };
-    return this.#resting() ?? (await this.#keep(key, load, true));
+    return this.#backoffFailure() ?? (await this.#loadAndCache(key, load, true));
   }
 
   /** undefined for a choice that leaves the schema to each message. */
-  async chosen(choice: SchemaChoice): Promise<Lookup | undefined> {
+  async getByChoice(choice: SchemaChoice): Promise<SchemaLookup | undefined> {
     const { file, subject, version = 'latest' } = choice;
-    let lookup: Lookup | undefined;
-    if (file !== undefined) lookup = await this.#ofFile(file, choice);
-    else if (subject !== undefined) lookup = await this.#ofSubject(subject, version);
-    if (lookup !== undefined && 'reason' in lookup) this.trouble ??= lookup.reason;
+    let lookup: SchemaLookup | undefined;
+    if (file !== undefined) lookup = await this.#getByFile(file, choice);
+    else if (subject !== undefined) lookup = await this.#getBySubject(subject, version);
+    if (lookup !== undefined && 'reason' in lookup) this.lastProblem ??= lookup.reason;
     return lookup;
   }
 
@@ -101,7 +101,7 @@ export class SchemaCache {
     this.#misses.clear();
   }
 
-  async #ofSubject(subject: string, version: number | 'latest'): Promise<Lookup> {
+  async #getBySubject(subject: string, version: number | 'latest'): Promise<SchemaLookup> {
     const { l10n, registry } = this.#options;
     if (registry === undefined) {
       return {
@@ -109,84 +109,90 @@ export class SchemaCache {
       };
     }
     const key = `${subject} version ${version}`;
-    const load = async (): Promise<Lookup> =>
+    const load = async (): Promise<SchemaLookup> =>
       (await this.#fetch(registry, () => registry.version(subject, version))) ?? {
         reason: l10n.t('Subject "{0}" (version: {1}) is not in the registry.', subject, version),
       };
-    return await (this.#known(key) ?? this.#resting() ?? this.#keep(key, load, version !== 'latest'));
+    return await (this.#getCached(key) ??
+      this.#backoffFailure() ??
+      this.#loadAndCache(key, load, version !== 'latest'));
   }
 
-  async #ofFile(file: string, { root, protoPaths = [] }: SchemaChoice): Promise<Lookup> {
-    const load = async (): Promise<Lookup> => {
+  async #getByFile(file: string, { root, protoPaths = [] }: SchemaChoice): Promise<SchemaLookup> {
+    const load = async (): Promise<SchemaLookup> => {
       const source = await readSchemaFile(file, { protoPaths, root });
       return await compile(source, { file }).catch((error: Error) => ({
         reason: `${basename(file)}: ${error.message}`,
       }));
     };
-    return await (this.#known(file) ?? this.#keep(file, load, false));
+    return await (this.#getCached(file) ?? this.#loadAndCache(file, load, false));
   }
 
-  #known(key: string): Promise<Lookup> | undefined {
+  #getCached(key: string): Promise<SchemaLookup> | undefined {
     const entry = this.#entries.get(key);
     this.#entries.delete(key);
-    if (entry === undefined || entry.until <= this.#now()) return undefined;
+    if (entry === undefined || entry.expiresAtMs <= this.#now()) return undefined;
     this.#entries.set(key, entry);
     return entry.lookup;
   }
 
-  async #keep(key: string, load: () => Promise<Lookup>, isFixed: boolean): Promise<Lookup> {
-    const entry: Entry = {
+  async #loadAndCache(
+    key: string,
+    load: () => Promise<SchemaLookup>,
+    isImmutable: boolean,
+  ): Promise<SchemaLookup> {
+    const entry: CacheEntry = {
       lookup: load().catch((error: Error) => ({ reason: error.message })),
-      until: Number.POSITIVE_INFINITY,
+      expiresAtMs: Number.POSITIVE_INFINITY,
     };
     const [oldest = key] = this.#entries.keys();
-    if (this.#entries.set(key, entry).size > keptSchemas) this.#entries.delete(oldest);
+    if (this.#entries.set(key, entry).size > maxEntries) this.#entries.delete(oldest);
     const lookup = await entry.lookup;
-    if (!isFixed || 'reason' in lookup) entry.until = this.#now() + holdsFor;
+    if (!isImmutable || 'reason' in lookup) entry.expiresAtMs = this.#now() + ttlMs;
     return lookup;
   }
 
-  #resting(): Lookup | undefined {
-    return this.trouble !== undefined && this.#now() < this.#restsUntil
-      ? { reason: this.trouble }
+  #backoffFailure(): SchemaLookup | undefined {
+    return this.lastProblem !== undefined && this.#now() < this.#backoffUntilMs
+      ? { reason: this.lastProblem }
       : undefined;
   }
 
   async #fetch(
     registry: RegistryService,
-    ask: () => Promise<RegisteredSchema | undefined>,
+    request: () => Promise<RegisteredSchema | undefined>,
   ): Promise<KnownSchema | undefined> {
     try {
-      const found = await this.#inTime(ask(), registry);
-      if (found === undefined) return undefined;
-      const { id, subject, version } = found;
-      return await compile(await registry.source(found), { id, subject, version });
+      const schema = await this.#withTimeout(request(), registry);
+      if (schema === undefined) return undefined;
+      const { id, subject, version } = schema;
+      return await compile(await registry.loadSource(schema), { id, subject, version });
     } catch (error) {
-      if (error instanceof RegistryError) this.trouble = error.message;
+      if (error instanceof RegistryError) this.lastProblem = error.message;
       if (error instanceof RegistryError && error.failure !== 'refused') {
         // A wrong password, tried again and again, may lock its account.
-        this.#restsUntil =
-          error.failure === 'unauthorized' ? Number.POSITIVE_INFINITY : this.#now() + holdsFor;
+        this.#backoffUntilMs =
+          error.failure === 'unauthorized' ? Number.POSITIVE_INFINITY : this.#now() + ttlMs;
       }
       throw error;
     }
   }
 
-  #inTime<Answer>(answer: Promise<Answer>, { url }: RegistryService): Promise<Answer> {
+  #withTimeout<Result>(pending: Promise<Result>, { url }: RegistryService): Promise<Result> {
     const { l10n } = this.#options;
-    const reason = l10n.t('The schema registry {0} did not respond in {1} seconds.', url, patienceSeconds);
+    const reason = l10n.t('The schema registry {0} did not respond in {1} seconds.', url, timeoutSeconds);
     return new Promise((resolve, reject) => {
       const timer = setTimeout(
         () => reject(new RegistryError('unreachable', reason)),
-        patienceSeconds * 1_000,
+        timeoutSeconds * 1_000,
       );
-      void answer.then(resolve, reject).finally(() => clearTimeout(timer));
+      void pending.then(resolve, reject).finally(() => clearTimeout(timer));
     });
   }
 }
 
-async function compile(source: SchemaSource, place: Omit<SchemaInfo, 'kind'>): Promise<KnownSchema> {
+async function compile(source: SchemaSource, origin: Omit<SchemaInfo, 'kind'>): Promise<KnownSchema> {
   const { readSchema } = await import('../../schema/kinds.ts');
   const schema = readSchema(source);
-  return { schema, info: { kind: schema.kind, name: schema.name, ...place } };
+  return { schema, info: { kind: schema.kind, name: schema.name, ...origin } };
 }

@@ -23,24 +23,30 @@ export interface SchemaFileOptions {
 export async function readSchemaFile(path: string, options: SchemaFileOptions = {}): Promise<SchemaSource> {
   const { referencedNames } = await import('../../schema/kinds.ts');
   const main: TextFile = { path: resolve(path), text: options.text ?? (await readText(path, options.root)) };
-  const kind = options.kind ?? kindOf(main);
+  const kind = options.kind ?? detectKind(main);
   const search = new ReferenceSearch(kind, dirname(main.path), options);
-  const found = new Map<string, TextFile>();
+  const references = new Map<string, TextFile>();
   const files = [main];
   for (const file of files) {
     for (const name of referencedNames(kind, file.text)) {
-      const at = await search.find(name, file.path);
-      const known = found.get(name);
-      if (at === undefined || known?.path === at) continue;
+      const referencePath = await search.find(name, file.path);
+      const known = references.get(name);
+      if (referencePath === undefined || known?.path === referencePath) continue;
       if (known !== undefined) {
-        throw new SchemaError(`"${name}" refers to both ${known.path} and ${at}. Rename one of the files.`);
+        throw new SchemaError(
+          `"${name}" refers to both ${known.path} and ${referencePath}. Rename one of the files.`,
+        );
       }
-      const reference = { path: at, text: await readText(at, options.root) };
-      found.set(name, reference);
+      const reference = { path: referencePath, text: await readText(referencePath, options.root) };
+      references.set(name, reference);
       files.push(reference);
     }
   }
-  return { kind, text: main.text, references: Array.from(found, ([name, { text }]) => ({ name, text })) };
+  return {
+    kind,
+    text: main.text,
+    references: Array.from(references, ([name, { text }]) => ({ name, text })),
+  };
 }
 
 interface TextFile {
@@ -71,77 +77,84 @@ class ReferenceSearch {
     const { root, protoPaths = [] } = this.#options;
     switch (this.#kind) {
       case 'AVRO':
-        this.#avroFiles ??= avroFilesIn(this.#folder, root);
+        this.#avroFiles ??= indexAvroFiles(this.#folder, root);
         return (await this.#avroFiles).get(name);
       case 'PROTOBUF':
-        return await firstFile(
-          [...upwards(this.#folder), ...protoPaths].map((folder) => join(folder, name)),
+        return await findFirstFile(
+          [...ancestorFolders(this.#folder), ...protoPaths].map((folder) => join(folder, name)),
           root,
         );
       case 'JSON':
-        return await firstFile([join(dirname(from), URL.canParse(name) ? basename(name) : name)], root);
+        return await findFirstFile([join(dirname(from), URL.canParse(name) ? basename(name) : name)], root);
     }
   }
 }
 
 /** Avro schemas are often saved as `.json`, too. */
-function kindOf({ path, text }: TextFile): SchemaKind {
+function detectKind({ path, text }: TextFile): SchemaKind {
   const extension = extname(path).toLowerCase();
   if (extension === '.proto') return 'PROTOBUF';
-  return extension === '.avsc' || avroNameOf(text) !== undefined ? 'AVRO' : 'JSON';
+  return extension === '.avsc' || readAvroName(text) !== undefined ? 'AVRO' : 'JSON';
 }
 
-function avroNameOf(text: string): string | undefined {
+function readAvroName(text: string): string | undefined {
   const { node } = parseJson(text);
-  const [type, space, name] = ['type', 'namespace', 'name'].map((member) => {
+  const [type, namespace, name] = ['type', 'namespace', 'name'].map((member) => {
     const value = node && getMember(node, member);
     return value?.type === 'string' ? value.value : undefined;
   });
   if (name === undefined || !/^(record|error|enum|fixed)$/.test(type ?? '')) return undefined;
-  return space && !name.includes('.') ? `${space}.${name}` : name;
+  return namespace && !name.includes('.') ? `${namespace}.${name}` : name;
 }
 
 /** The `.avsc` files in and below a folder by the type that each defines; of two, the nearer one. */
-async function avroFilesIn(top: string, root: string | undefined): Promise<ReadonlyMap<string, string>> {
+async function indexAvroFiles(top: string, root: string | undefined): Promise<ReadonlyMap<string, string>> {
   const files = new Map<string, string>();
   const folders = [top];
   for (const folder of folders) {
     const entries = await readdir(folder, { withFileTypes: true }).catch(() => []);
-    const inner = entries.filter((entry) => entry.isDirectory() && !/^(\.|node_modules$)/.test(entry.name));
-    folders.push(...inner.slice(0, maxAvroFolders - folders.length).map(({ name }) => join(folder, name)));
+    const subfolders = entries.filter(
+      (entry) => entry.isDirectory() && !/^(\.|node_modules$)/.test(entry.name),
+    );
+    folders.push(
+      ...subfolders.slice(0, maxAvroFolders - folders.length).map(({ name }) => join(folder, name)),
+    );
     for (const entry of entries.filter(({ name }) => name.endsWith('.avsc'))) {
       const path = join(folder, entry.name);
-      const name = avroNameOf(await readText(path, root).catch(() => ''));
+      const name = readAvroName(await readText(path, root).catch(() => ''));
       if (name !== undefined && !files.has(name)) files.set(name, path);
     }
   }
   return files;
 }
 
-function upwards(folder: string): readonly string[] {
-  return dirname(folder) === folder ? [folder] : [folder, ...upwards(dirname(folder))];
+function ancestorFolders(folder: string): readonly string[] {
+  return dirname(folder) === folder ? [folder] : [folder, ...ancestorFolders(dirname(folder))];
 }
 
-async function firstFile(paths: readonly string[], root: string | undefined): Promise<string | undefined> {
+async function findFirstFile(
+  paths: readonly string[],
+  root: string | undefined,
+): Promise<string | undefined> {
   for (const path of paths) {
-    const found = await stat(path).catch(() => undefined);
-    if (found?.isFile() && (await isInside(path, root))) return path;
+    const stats = await stat(path).catch(() => undefined);
+    if (stats?.isFile() && (await isInsideRoot(path, root))) return path;
   }
   return undefined;
 }
 
-export async function isInside(path: string, root: string | undefined): Promise<boolean> {
+export async function isInsideRoot(path: string, root: string | undefined): Promise<boolean> {
   if (root === undefined) return true;
-  const way = relative(await realpath(root), await realpath(path));
-  return way.split(sep)[0] !== '..' && !isAbsolute(way);
+  const relativePath = relative(await realpath(root), await realpath(path));
+  return relativePath.split(sep)[0] !== '..' && !isAbsolute(relativePath);
 }
 
 async function readText(path: string, root: string | undefined): Promise<string> {
   try {
-    if (!(await isInside(path, root))) throw new Error(`it is outside ${root}. Move it into that folder`);
-    const found = await stat(path);
-    if (!found.isFile()) throw new Error('it is not a file');
-    if (found.size > limits.characters) throw new Error(`it has more than ${limits.characters} bytes`);
+    if (!(await isInsideRoot(path, root))) throw new Error(`it is outside ${root}. Move it into that folder`);
+    const stats = await stat(path);
+    if (!stats.isFile()) throw new Error('it is not a file');
+    if (stats.size > limits.characters) throw new Error(`it has more than ${limits.characters} bytes`);
     const decoded = decodeText(await readFile(path));
     if (decoded === undefined) throw new Error('it is not a text file');
     return decoded.text;

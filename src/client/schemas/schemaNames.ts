@@ -11,7 +11,7 @@ const extensions: Readonly<Record<SchemaKind, string>> = {
 };
 
 /** Without folders, whatever the subject is called. */
-export function fileNameOf({ kind, subject, id }: RegisteredSchema, suffix = ''): string {
+export function schemaFileName({ kind, subject, id }: RegisteredSchema, suffix = ''): string {
   const name = (subject ?? `schema-${id}`).replace(/\.(avsc|proto|(schema\.)?json)$/, '');
   return `${name.replaceAll(/[^\p{L}\p{N}_.-]/gu, '_')}${suffix}.${extensions[kind]}`;
 }
@@ -20,12 +20,12 @@ export function fileNameOf({ kind, subject, id }: RegisteredSchema, suffix = '')
  * Of `orders-value`, `orders-key` and `orders-shop.Order`. A record's name is known by its capital:
  * `orders-eu` is none.
  */
-export function topicOfSubject(subject: string): string | undefined {
+export function topicForSubject(subject: string): string | undefined {
   return /^([\w.-]+)-(?:key|value|(?:\w+\.)*[A-Z]\w*)$/.exec(subject)?.[1];
 }
 
 /** A producer and a consumer. @param example JSON text over several lines */
-export function blocksFor(
+export function createKafkaBlocks(
   { kind, subject, version }: SubjectVersion,
   isPinned: boolean,
   topic: string,

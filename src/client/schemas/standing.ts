@@ -7,45 +7,50 @@ import { type Incompatibility, SchemaError, type SchemaSource, type TextPlace } 
 import { linkSource } from './registerSource.ts';
 import type { RegistryAdmin } from './registryService.ts';
 
-export type Standing = { readonly subject: string } & (
+export type RegistrationStatus = { readonly subject: string } & (
   | { readonly state: 'new' }
   | { readonly state: 'registered'; readonly version: number; readonly latest: number }
   | { readonly state: 'compatible'; readonly version: number }
-  | { readonly state: 'incompatible'; readonly version: number; readonly reasons: readonly Reason[] }
+  | {
+      readonly state: 'incompatible';
+      readonly version: number;
+      readonly reasons: readonly IncompatibilityReason[];
+    }
   /** A registry compares only schemas whose references it has. */
   | { readonly state: 'unlinked'; readonly version: number; readonly missing: readonly string[] }
 );
 
-interface Reason {
+interface IncompatibilityReason {
   readonly message: string;
   readonly place?: TextPlace | undefined;
 }
 
-export async function standingOf(
+export async function getRegistrationStatus(
   registry: RegistryAdmin,
   subject: string,
   source: SchemaSource,
-): Promise<Standing> {
+): Promise<RegistrationStatus> {
   const latest = await registry.version(subject, 'latest');
   if (latest === undefined) return { subject, state: 'new' };
   const { version } = latest;
   const { schema, missing } = await linkSource(registry, subject, source);
   if (missing.length > 0) return { subject, state: 'unlinked', version, missing };
-  const same = await registry.lookUp(subject, schema);
-  if (same !== undefined) return { subject, state: 'registered', version: same.version, latest: version };
-  const messages = await registry.incompatibilities(subject, schema);
+  const existing = await registry.lookUp(subject, schema);
+  if (existing !== undefined)
+    return { subject, state: 'registered', version: existing.version, latest: version };
+  const messages = await registry.checkCompatibility(subject, schema);
   if (messages.length === 0) return { subject, state: 'compatible', version };
-  const own = (await checksBackward(registry, subject))
-    ? await compare(source, await registry.source(latest))
+  const local = (await checksBackward(registry, subject))
+    ? await compare(source, await registry.loadSource(latest))
     : [];
-  return { subject, state: 'incompatible', version, reasons: placed(messages, own) };
+  return { subject, state: 'incompatible', version, reasons: locateReasons(messages, local) };
 }
 
 /** A login may be allowed to read schemas and not levels. */
 async function checksBackward(registry: RegistryAdmin, subject: string): Promise<boolean> {
   const level = await registry
     .level(subject)
-    .then((own) => own ?? registry.level())
+    .then((subjectLevel) => subjectLevel ?? registry.level())
     .catch(() => undefined);
   return !level?.startsWith('FORWARD');
 }
@@ -61,10 +66,14 @@ async function compare(reader: SchemaSource, writer: SchemaSource): Promise<read
 }
 
 /** The verdict is the registry's, but it names no places. Those come from Eddy's own comparison. */
-function placed(messages: readonly string[], own: readonly Incompatibility[]): readonly Reason[] {
-  const shown = own.filter(
-    ({ type, message }) => type !== 'KEYWORD_NOT_COMPARED' || messages.some((one) => one.endsWith(message)),
+function locateReasons(
+  messages: readonly string[],
+  local: readonly Incompatibility[],
+): readonly IncompatibilityReason[] {
+  const shown = local.filter(
+    ({ type, message }) =>
+      type !== 'KEYWORD_NOT_COMPARED' || messages.some((remote) => remote.endsWith(message)),
   );
-  const others = messages.filter((one) => !shown.some(({ message }) => one.endsWith(message)));
+  const others = messages.filter((remote) => !shown.some(({ message }) => remote.endsWith(message)));
   return [...shown, ...others.map((message) => ({ message }))];
 }

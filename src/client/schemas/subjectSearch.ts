@@ -9,15 +9,15 @@ import type { TopicChoices } from './topicChoices.ts';
 
 /** Undefined when no choice names the file. A pattern of topics leads to no subject. */
 export function chosenSubjects({ choices }: TopicChoices, path: string): readonly string[] | undefined {
-  const own = choices.filter(({ file }) => file !== undefined && relative(file, path) === '');
-  if (own.length === 0) return undefined;
-  return own.flatMap(
+  const matching = choices.filter(({ file }) => file !== undefined && relative(file, path) === '');
+  if (matching.length === 0) return undefined;
+  return matching.flatMap(
     ({ subject, topic, side }) => subject ?? (topic.includes('*') ? [] : `${topic}-${side}`),
   );
 }
 
 /** Each takes a request, and hosted registries limit their rate. */
-const mostRead = 20;
+const maxSubjectsToRead = 20;
 
 /** It keeps what it has read: make a new one when the registry may have changed. */
 export class SubjectSearch {
@@ -33,27 +33,28 @@ export class SubjectSearch {
    * Those whose latest version has the same type. Of many, only those named like the type or file are read.
    */
   async find(source: SchemaSource, path: string): Promise<readonly string[]> {
-    const name = await typeNameOf(source);
+    const name = await readTypeName(source);
     if (name === undefined) return [];
     this.#subjects ??= this.#registry.subjects();
     const all = await this.#subjects;
-    const words = [name.split(/[:.]/).at(-1), basename(path).split('.')[0]].map(lettersOf);
-    const likely = all.filter(
-      (subject) => all.length <= mostRead || words.some((word) => lettersOf(subject).includes(word)),
+    const words = [name.split(/[:.]/).at(-1), basename(path).split('.')[0]].map(normalizeName);
+    const candidates = all.filter(
+      (subject) =>
+        all.length <= maxSubjectsToRead || words.some((word) => normalizeName(subject).includes(word)),
     );
-    const found: string[] = [];
-    for (const subject of likely.sort((a, b) => a.length - b.length).slice(0, mostRead)) {
+    const matches: string[] = [];
+    for (const subject of candidates.sort((a, b) => a.length - b.length).slice(0, maxSubjectsToRead)) {
       if (!this.#names.has(subject)) this.#names.set(subject, this.#read(subject));
-      if ((await this.#names.get(subject)) === name) found.push(subject);
+      if ((await this.#names.get(subject)) === name) matches.push(subject);
     }
-    return found;
+    return matches;
   }
 
   /** A login may list subjects that it may not read. */
   async #read(subject: string): Promise<string | undefined> {
     try {
       const latest = await this.#registry.version(subject, 'latest');
-      return latest && (await typeNameOf(await this.#registry.source(latest)));
+      return latest && (await readTypeName(await this.#registry.loadSource(latest)));
     } catch (error) {
       if (error instanceof RegistryError && error.failure !== 'unreachable') return undefined;
       throw error;
@@ -62,7 +63,7 @@ export class SubjectSearch {
 }
 
 /** Such as `AVRO:shop.Order`. */
-async function typeNameOf(source: SchemaSource): Promise<string | undefined> {
+async function readTypeName(source: SchemaSource): Promise<string | undefined> {
   const { readSchema } = await import('../../schema/kinds.ts');
   try {
     const { kind, name } = readSchema(source);
@@ -73,6 +74,6 @@ async function typeNameOf(source: SchemaSource): Promise<string | undefined> {
   }
 }
 
-function lettersOf(text = ''): string {
+function normalizeName(text = ''): string {
   return text.toLowerCase().replaceAll(/[-_. ]/g, '');
 }

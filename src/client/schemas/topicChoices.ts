@@ -14,7 +14,7 @@ import type { Side } from '../../schema/wire.ts';
 export const choicesPath = '.eddy/schemas.json';
 
 /** Without `file` and `subject`, the schema is the one that each message names. */
-export interface WrittenChoice {
+export interface SchemaChoiceEntry {
   readonly file?: string;
   /** With `file`: where that is registered. Without: the schema to use. */
   readonly subject?: string;
@@ -27,7 +27,7 @@ export interface WrittenChoice {
 }
 
 /** All paths are absolute. */
-export interface SchemaChoice extends WrittenChoice {
+export interface SchemaChoice extends SchemaChoiceEntry {
   /** No file is read outside it. */
   readonly root?: string;
   readonly protoPaths?: readonly string[];
@@ -50,19 +50,26 @@ export interface TopicChoices {
 export const noChoices: TopicChoices = { choices: [], protoPaths: [], problems: [] };
 
 /** The topic's own entry, else the first pattern that matches. */
-export function choiceFor({ choices }: TopicChoices, topic: string, side: Side): TopicChoice | undefined {
-  const ofSide = choices.filter((choice) => choice.side === side);
-  return ofSide.find((one) => one.topic === topic) ?? ofSide.find((one) => matches(one.topic, topic));
+export function findTopicChoice(
+  { choices }: TopicChoices,
+  topic: string,
+  side: Side,
+): TopicChoice | undefined {
+  const sideChoices = choices.filter((choice) => choice.side === side);
+  return (
+    sideChoices.find((choice) => choice.topic === topic) ??
+    sideChoices.find((choice) => matchesPattern(choice.topic, topic))
+  );
 }
 
 /** Whether it comes from the file, not from one person. */
-export function isOfTeam(choice: SchemaChoice): choice is TopicChoice {
+export function isTeamChoice(choice: SchemaChoice): choice is TopicChoice {
   return 'topic' in choice;
 }
 
 /** Of these folders, in their order. A folder need not have the file. Never rejects. */
 export async function readTopicChoices(roots: readonly string[]): Promise<TopicChoices> {
-  const all = await Promise.all(roots.map(choicesIn));
+  const all = await Promise.all(roots.map(readChoicesFile));
   return {
     choices: all.flatMap(({ choices }) => choices),
     protoPaths: all.flatMap(({ protoPaths }) => protoPaths),
@@ -73,26 +80,31 @@ export async function readTopicChoices(roots: readonly string[]): Promise<TopicC
 /** @param root the folder that has `.eddy` */
 export function parseTopicChoices(text: string, root: string): TopicChoices {
   const problems: string[] = [];
-  const refuse: Refuse = ({ start }, message) => {
-    if (problems.length < mostProblems) {
+  const report: ReportProblem = ({ start }, message) => {
+    if (problems.length < maxProblems) {
       problems.push(`${choicesPath}:${lineNumberAt(text, start)}: ${message}`);
     }
     return [];
   };
   const { node, problem } = parseJson(text.trim() === '' ? '{}' : text);
-  if (problem !== undefined) refuse(problem, problem.message);
-  else if (node.type !== 'object') refuse(node, 'Expected an object with "topics".');
-  const listed = (name: string): readonly JsonNode[] => {
+  if (problem !== undefined) report(problem, problem.message);
+  else if (node.type !== 'object') report(node, 'Expected an object with "topics".');
+  const readList = (name: string): readonly JsonNode[] => {
     const list = node && getMember(node, name);
     if (list === undefined) return [];
-    return list.type === 'array' ? list.items : refuse(list, `"${name}" must be a list.`);
+    return list.type === 'array' ? list.items : report(list, `"${name}" must be a list.`);
   };
-  const protoPaths = listed('protoPaths').flatMap((path) =>
-    path.type === 'string' ? [resolve(root, path.value)] : refuse(path, 'Expected the path of a folder.'),
+  const protoPaths = readList('protoPaths').flatMap((path) =>
+    path.type === 'string' ? [resolve(root, path.value)] : report(path, 'Expected the path of a folder.'),
   );
-  const choices = listed('topics')
-    .flatMap((entry) => choicesOfEntry(entry, refuse))
-    .map((one) => ({ ...one, ...(one.file && { file: resolve(root, one.file) }), root, protoPaths }));
+  const choices = readList('topics')
+    .flatMap((entry) => parseTopicEntry(entry, report))
+    .map((choice) => ({
+      ...choice,
+      ...(choice.file && { file: resolve(root, choice.file) }),
+      root,
+      protoPaths,
+    }));
   return { choices, protoPaths, problems };
 }
 
@@ -101,28 +113,28 @@ export function withChoice(text: string, root: string, choice: TopicChoice): str
   const { topic, side, subject, version, message, frame } = choice;
   const file = choice.file && relative(root, choice.file).replaceAll(sep, '/');
   const isFileOnly = file !== undefined && (subject ?? message ?? frame) === undefined;
-  const written = isFileOnly ? file : { file, subject, version, message, frame };
+  const entryValue = isFileOnly ? file : { file, subject, version, message, frame };
   const content: { readonly topics?: readonly { readonly topic: string }[] } = JSON.parse(
     text.trim() || '{}',
   );
   const topics = [...(content.topics ?? [])];
   const index = topics.findIndex((entry) => entry.topic === topic);
-  topics[index < 0 ? topics.length : index] = { topic, ...topics[index], [side]: written };
+  topics[index < 0 ? topics.length : index] = { topic, ...topics[index], [side]: entryValue };
   return `${JSON.stringify({ ...content, topics }, null, 2)}\n`;
 }
 
 /** What a `.kafka` file or the command line names; undefined where that is no more than "the registry". */
-export function choiceOf(origin: SchemaOrigin, folder: string): SchemaChoice | undefined {
+export function originToChoice(origin: SchemaOrigin, folder: string): SchemaChoice | undefined {
   if (origin.type !== 'subject') return { file: resolve(folder, origin.path) };
   const { subject, version } = origin;
   return subject === undefined ? undefined : { subject, ...(version !== 'latest' && { version }) };
 }
 
-const mostProblems = 10;
+const maxProblems = 10;
 
-type Refuse = (place: { readonly start: number }, message: string) => never[];
+type ReportProblem = (node: { readonly start: number }, message: string) => never[];
 
-async function choicesIn(root: string): Promise<TopicChoices> {
+async function readChoicesFile(root: string): Promise<TopicChoices> {
   try {
     const path = join(root, choicesPath);
     const decoded = (await stat(path)).isFile() ? decodeText(await readFile(path)) : undefined;
@@ -135,16 +147,16 @@ async function choicesIn(root: string): Promise<TopicChoices> {
   }
 }
 
-function choicesOfEntry(entry: JsonNode, refuse: Refuse): readonly TopicChoice[] {
+function parseTopicEntry(entry: JsonNode, report: ReportProblem): readonly TopicChoice[] {
   const topic = getMember(entry, 'topic');
   if (entry.type !== 'object' || topic?.type !== 'string') {
-    return refuse(entry, 'Expected an object with a "topic".');
+    return report(entry, 'Expected an object with a "topic".');
   }
   return entry.members.flatMap(({ name, value }) => {
     const side = name.value;
     if (side === 'topic') return [];
-    if (side !== 'key' && side !== 'value') return refuse(name, `Expected "key" or "value", not "${side}".`);
-    return writtenChoice(value, refuse).map((choice) => ({ ...choice, topic: topic.value, side }));
+    if (side !== 'key' && side !== 'value') return report(name, `Expected "key" or "value", not "${side}".`);
+    return parseChoiceEntry(value, report).map((choice) => ({ ...choice, topic: topic.value, side }));
   });
 }
 
@@ -165,29 +177,29 @@ const properties = new Map<string, readonly [fits: (node: JsonNode) => boolean, 
   ],
 ]);
 
-function writtenChoice(node: JsonNode, refuse: Refuse): readonly WrittenChoice[] {
+function parseChoiceEntry(node: JsonNode, report: ReportProblem): readonly SchemaChoiceEntry[] {
   if (node.type === 'string' && node.value !== '') return [{ file: node.value }];
-  if (node.type !== 'object') return refuse(node, 'Expected the path of a schema file, or an object.');
+  if (node.type !== 'object') return report(node, 'Expected the path of a schema file, or an object.');
   for (const { name, value } of node.members) {
-    const [fits, expected] = properties.get(name.value) ?? [];
-    if (fits === undefined) {
-      return refuse(name, `Expected one of ${[...properties.keys()].join(', ')}, not "${name.value}".`);
+    const [isValid, expected] = properties.get(name.value) ?? [];
+    if (isValid === undefined) {
+      return report(name, `Expected one of ${[...properties.keys()].join(', ')}, not "${name.value}".`);
     }
-    if (!fits(value)) return refuse(value, `"${name.value}" must be ${expected}.`);
+    if (!isValid(value)) return report(value, `"${name.value}" must be ${expected}.`);
   }
-  return [toPlainValue(node) as WrittenChoice];
+  return [toPlainValue(node) as SchemaChoiceEntry];
 }
 
 /** By search: as a regular expression, many stars would take exponential time. */
-function matches(pattern: string, topic: string): boolean {
+function matchesPattern(pattern: string, topic: string): boolean {
   const [first = '', ...others] = pattern.split('*');
   const last = others.pop();
   if (last === undefined || !topic.startsWith(first)) return false;
-  let at = first.length;
+  let position = first.length;
   for (const part of others) {
-    const found = topic.indexOf(part, at);
-    if (found < 0) return false;
-    at = found + part.length;
+    const partIndex = topic.indexOf(part, position);
+    if (partIndex < 0) return false;
+    position = partIndex + part.length;
   }
-  return topic.slice(at).endsWith(last);
+  return topic.slice(position).endsWith(last);
 }

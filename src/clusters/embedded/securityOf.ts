@@ -6,7 +6,7 @@
 
 import { signToken } from '../../client/auth/signToken.ts';
 import type { ClusterSecurity, SaslOptions } from '../../client/model.ts';
-import type { Certified } from '../../connection/certificate.ts';
+import type { CertificatePair } from '../../connection/certificate.ts';
 import type { ClientAccess } from '../../connection/clientSetup.ts';
 import {
   type SecurityProtocol,
@@ -28,8 +28,8 @@ export interface SecuritySettings {
 
 /** What is kept, by user. */
 export interface SecurityKeys {
-  readonly cluster: Certified | undefined;
-  readonly certificates: ReadonlyMap<string, Certified>;
+  readonly cluster: CertificatePair | undefined;
+  readonly certificates: ReadonlyMap<string, CertificatePair>;
   readonly passwords: ReadonlyMap<string, string>;
 }
 

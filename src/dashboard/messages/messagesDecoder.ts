@@ -1,6 +1,6 @@
 /** Decodes the records of the Messages view with the schemas of the current topic. */
 import type { Disposable } from '../../base/disposable.ts';
-import type { Inspected, RecordDecoder } from '../../client/schemas/recordDecoder.ts';
+import type { InspectedPayload, RecordDecoder } from '../../client/schemas/recordDecoder.ts';
 import type { SchemaInfo } from '../../messages/decoded.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import type { Side } from '../../schema/wire.ts';
@@ -24,7 +24,7 @@ export interface TopicSchemas {
   onDidSave(listener: () => void): Disposable;
 }
 
-export type InspectedSides = { readonly [side in Side]?: Inspected | undefined };
+export type InspectedSides = { readonly [side in Side]?: InspectedPayload | undefined };
 
 export class MessagesDecoder {
   readonly #schemas: TopicSchemas;
@@ -38,7 +38,7 @@ export class MessagesDecoder {
 
   /** A problem that affects the decoding of more than one message, or null. */
   get problem(): string | null {
-    return this.#current?.decoder.trouble ?? this.#current?.problems[0] ?? null;
+    return this.#current?.decoder.schemaProblem ?? this.#current?.problems[0] ?? null;
   }
 
   /** Creates a new decoder, which discards all cached schemas and failures. */

@@ -3,7 +3,7 @@
  * caller provides the dialogs.
  */
 
-import { type Outcome, sendMessages } from '../../client/produce/fileMessages.ts';
+import { type SendMessagesResult, sendMessages } from '../../client/produce/fileMessages.ts';
 import { originalTopicOf, sentBack, tellsOfError } from '../../messages/deadLetter.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { byAge } from '../../messages/recordList.ts';
@@ -33,7 +33,7 @@ export interface SendBackPlan {
   readonly hasErrorHeaders: boolean;
 }
 
-export interface SendBackResult extends Outcome {
+export interface SendBackResult extends SendMessagesResult {
   readonly topic: string;
   readonly count: number;
 }

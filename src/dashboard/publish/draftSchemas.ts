@@ -7,8 +7,8 @@ import type { Localizer } from '../../base/localizer.ts';
 import type {
   EncoderRequest,
   LoadedEncoder,
+  RegistrationHint,
   TopicEncoder,
-  ToRegister,
 } from '../../client/schemas/encoder.ts';
 import { RecentEncoders } from '../../client/schemas/recentEncoders.ts';
 import type { RegistryService } from '../../client/schemas/registryService.ts';
@@ -33,7 +33,7 @@ export interface FormSchemas {
     registry: RegistryService | undefined,
   ): Promise<Omit<SchemaFormat, 'name'> | undefined>;
   open(encoder: TopicEncoder): Promise<void>;
-  register(schema: ToRegister): Promise<void>;
+  register(schema: RegistrationHint): Promise<void>;
 }
 
 type Frame = Pick<DashboardFrame, 'connection' | 'post' | 'now'>;

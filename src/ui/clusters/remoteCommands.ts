@@ -3,7 +3,7 @@
 import { nanoid } from 'nanoid';
 import * as vscode from 'vscode';
 import { type ClusterDraft, isComplete } from '../../connection/clusterDraft.ts';
-import { findingText } from '../../connection/doctorWords.ts';
+import { formatFinding } from '../../connection/doctorWords.ts';
 import { testCluster } from '../../connection/examination.ts';
 import { registryDraft } from '../../connection/registryDraft.ts';
 import type { SavedCluster, SecretField } from '../../connection/savedCluster.ts';
@@ -223,7 +223,10 @@ async function testConnection(
   );
   const isHealthy = findings.some(({ kind }) => kind === 'well');
   const locationHint = isHealthy ? undefined : elsewhereText(saved, remotes.currentLocation, vscode.l10n);
-  const lines = [...findings.map((finding) => findingText(finding, vscode.l10n)), locationHint ?? []].flat();
+  const lines = [
+    ...findings.map((finding) => formatFinding(finding, vscode.l10n)),
+    locationHint ?? [],
+  ].flat();
   for (const line of lines) log.info(`${saved.name}: ${line}`);
   const registryFailure = findings.find((finding) => finding.kind === 'registryFailed');
   if (isHealthy && registryFailure !== undefined) return { failed: 'registry', text: registryFailure.reason };

@@ -5,7 +5,7 @@
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
 import { isProtobuf } from '../../client/schemas/frameBody.ts';
-import { undecoded } from '../../client/schemas/recordDecoder.ts';
+import { noDecodingChoice } from '../../client/schemas/recordDecoder.ts';
 import type { RegistryService } from '../../client/schemas/registryService.ts';
 import { SchemaCache } from '../../client/schemas/schemaCache.ts';
 import { choicesPath, type SchemaChoice } from '../../client/schemas/topicChoices.ts';
@@ -67,7 +67,7 @@ function generalItems({ userChoice, current, messageTypes }: DecodingOptions): r
     },
     {
       label: `${checkIcon(userChoice?.frame === 'none' && !userChoice.file && !userChoice.subject)} ${vscode.l10n.t('Do not decode')}`,
-      pick: () => undecoded,
+      pick: () => noDecodingChoice,
     },
   ];
   if (messageTypes.length > 1) {
@@ -130,7 +130,10 @@ async function validateChoice(
   choice: SchemaChoice,
   { registry, protoPaths }: DecodingOptions,
 ): Promise<DecodingSelection | undefined> {
-  const lookup = await new SchemaCache({ registry, l10n: vscode.l10n }).chosen({ ...choice, protoPaths });
+  const lookup = await new SchemaCache({ registry, l10n: vscode.l10n }).getByChoice({
+    ...choice,
+    protoPaths,
+  });
   if (lookup !== undefined && 'reason' in lookup) {
     void vscode.window.showErrorMessage(lookup.reason);
     return undefined;

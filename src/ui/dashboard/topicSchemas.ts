@@ -7,8 +7,8 @@ import * as vscode from 'vscode';
 import { RecordDecoder } from '../../client/schemas/recordDecoder.ts';
 import type { RegistryService } from '../../client/schemas/registryService.ts';
 import {
-  choiceFor,
   choicesPath,
+  findTopicChoice,
   type SchemaChoice,
   type TopicChoices,
 } from '../../client/schemas/topicChoices.ts';
@@ -33,7 +33,7 @@ export function topicSchemas(
   ): SchemaChoice | undefined => {
     const userChoice = getUserChoice(topic, side);
     return userChoice === undefined
-      ? choiceFor(workspaceChoices, topic, side)
+      ? findTopicChoice(workspaceChoices, topic, side)
       : { ...userChoice, protoPaths: workspaceChoices.protoPaths };
   };
   /** Whether the most recent decoder uses schema files. */

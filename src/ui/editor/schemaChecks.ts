@@ -7,7 +7,7 @@
 import { resolve } from 'node:path';
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
-import type { EncoderFailure, TopicEncoder, ToRegister } from '../../client/schemas/encoder.ts';
+import type { EncoderFailure, RegistrationHint, TopicEncoder } from '../../client/schemas/encoder.ts';
 import { RecentEncoders } from '../../client/schemas/recentEncoders.ts';
 import { callsFunctions } from '../../kafkaFile/diagnose.ts';
 import { schemaExampleText } from '../../kafkaFile/schemaExample.ts';
@@ -74,7 +74,7 @@ export class SchemaChecks
       watch.checkAll();
     };
     this.commands = {
-      [registerSchemaCommand]: (schema) => registerSchema(schema as ToRegister).finally(recheckAll),
+      [registerSchemaCommand]: (schema) => registerSchema(schema as RegistrationHint).finally(recheckAll),
       [openCommand]: (start, side) => this.#open(start, side),
     };
     const language = { language: languageId };

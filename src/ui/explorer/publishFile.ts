@@ -8,7 +8,12 @@ import * as vscode from 'vscode';
 import { type DecodedText, decodeText, encodingNames } from '../../base/decodeText.ts';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
-import { firstRows, type Outcome, readMessages, sendMessages } from '../../client/produce/fileMessages.ts';
+import {
+  formatPreviewRows,
+  readMessages,
+  type SendMessagesResult,
+  sendMessages,
+} from '../../client/produce/fileMessages.ts';
 import type { Refusal } from '../../messages/jsonLine.ts';
 import type { MessageToSend } from '../../messages/message.ts';
 import { runCommand } from '../commands/runCommand.ts';
@@ -96,7 +101,7 @@ async function confirmPublish(
           topic,
           service.profile.name,
         );
-  const detail = [firstRows(messages, l10n), ...(isGuessed ? [encodingNote] : [])].join('\n\n');
+  const detail = [formatPreviewRows(messages, l10n), ...(isGuessed ? [encodingNote] : [])].join('\n\n');
   const actions = canKeepPartitions && partitions > 1 ? [publish, keep] : [publish];
   const choice = await vscode.window.showInformationMessage(question, { modal: true, detail }, ...actions);
   return choice === undefined ? undefined : choice === keep;
@@ -106,7 +111,7 @@ async function send(
   { service, topic, l10n }: PublishTarget,
   messages: readonly MessageToSend[],
   keepsPartitions: boolean,
-): Promise<Outcome> {
+): Promise<SendMessagesResult> {
   return await withProgress(l10n.t('Publishing to {0}', topic), (signal, progress) => {
     const onProgress = createCountReporter(progress, messages.length, l10n);
     return sendMessages({ service, topic, messages, keepsPartitions, signal, onProgress });
@@ -114,7 +119,7 @@ async function send(
 }
 
 function notifyResult(
-  { sent, failure }: Outcome,
+  { sent, failure }: SendMessagesResult,
   messageCount: number,
   { topic, l10n }: PublishTarget,
 ): void {

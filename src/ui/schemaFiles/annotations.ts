@@ -1,6 +1,6 @@
 /** Builds the code lenses and diagnostics of a schema file. */
 import * as vscode from 'vscode';
-import type { Standing } from '../../client/schemas/standing.ts';
+import type { RegistrationStatus } from '../../client/schemas/standing.ts';
 import type { CommandId } from '../../commands/table.ts';
 import type { TextPlace } from '../../schema/schema.ts';
 import { formatSubjectVersion } from '../schemas/findSchema.ts';
@@ -56,7 +56,7 @@ export function schemaFileLenses(
   });
 }
 
-function statusLens(status: Standing, uri: vscode.Uri): vscode.Command {
+function statusLens(status: RegistrationStatus, uri: vscode.Uri): vscode.Command {
   const { subject } = status;
   if (status.state === 'new') return { title: vscode.l10n.t('{0}, not registered', subject), command: '' };
   const schemaRef = { subject, version: status.version };
@@ -74,7 +74,7 @@ function statusLens(status: Standing, uri: vscode.Uri): vscode.Command {
   return { title, tooltip, command: 'eddy.schemas.compareFile', arguments: [schemaRef, uri] };
 }
 
-export function describeStatus(status: Standing): string {
+export function describeStatus(status: RegistrationStatus): string {
   const { subject } = status;
   switch (status.state) {
     case 'new':

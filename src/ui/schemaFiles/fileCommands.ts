@@ -6,7 +6,7 @@ import { basename } from 'node:path';
 import * as vscode from 'vscode';
 import { linkSource, registerSource } from '../../client/schemas/registerSource.ts';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
-import { type Standing, standingOf } from '../../client/schemas/standing.ts';
+import { getRegistrationStatus, type RegistrationStatus } from '../../client/schemas/standing.ts';
 import type { SchemaSource } from '../../schema/schema.ts';
 import type { Clusters } from '../clusters/clusters.ts';
 import { runCommand } from '../commands/runCommand.ts';
@@ -31,7 +31,7 @@ type CommandArguments = readonly [uri?: unknown, subject?: unknown];
 interface CheckedFile {
   readonly document: vscode.TextDocument;
   readonly source: SchemaSource;
-  readonly status: Standing;
+  readonly status: RegistrationStatus;
 }
 
 export async function checkFile(
@@ -102,7 +102,9 @@ async function check(
     location: vscode.ProgressLocation.Window,
     title: vscode.l10n.t('Comparing with {0}', subject),
   };
-  const status = await vscode.window.withProgress(progress, () => standingOf(registry, subject, source));
+  const status = await vscode.window.withProgress(progress, () =>
+    getRegistrationStatus(registry, subject, source),
+  );
   return { document, source, status };
 }
 

@@ -4,7 +4,7 @@
  */
 
 import * as vscode from 'vscode';
-import { topicOfSubject } from '../../client/schemas/schemaNames.ts';
+import { topicForSubject } from '../../client/schemas/schemaNames.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import type { RegistryWatch } from '../../clusters/live/registryWatch.ts';
 import { isViolation } from '../../naming/policy.ts';
@@ -96,7 +96,7 @@ function watchForChanges(
 }
 
 function topicNameWarning(subject: string, { topics, conventions }: SchemaFileSources): string | undefined {
-  const topic = topicOfSubject(subject);
+  const topic = topicForSubject(subject);
   if (topic === undefined) return undefined;
   const finding = conventions.check(topic, topics.current).find(isViolation);
   return finding && vscode.l10n.t('Topic name: {0}', findingText(finding));

@@ -6,7 +6,7 @@
 import * as vscode from 'vscode';
 import { errorMessage } from '../../base/errors.ts';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
-import { type Standing, standingOf } from '../../client/schemas/standing.ts';
+import { getRegistrationStatus, type RegistrationStatus } from '../../client/schemas/standing.ts';
 import { chosenSubjects, SubjectSearch } from '../../client/schemas/subjectSearch.ts';
 import type { SchemaProblem, SchemaSource } from '../../schema/schema.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
@@ -22,7 +22,7 @@ export interface SchemaFileState {
    * The registration status for each subject. Undefined if the current text has not been compared with the
    * registry.
    */
-  readonly statuses?: readonly Standing[];
+  readonly statuses?: readonly RegistrationStatus[];
   readonly failure?: string;
 }
 
@@ -147,7 +147,9 @@ export class SchemaFiles {
     try {
       if (explicitSubjects.length === 0)
         subjects = (await this.#search.subjects.find(source, uri.fsPath)).slice(0, maxSubjects);
-      const statuses = await Promise.all(subjects.map((subject) => standingOf(registry, subject, source)));
+      const statuses = await Promise.all(
+        subjects.map((subject) => getRegistrationStatus(registry, subject, source)),
+      );
       return { problems: [], subjects, statuses };
     } catch (error) {
       this.#search = undefined;

@@ -10,8 +10,8 @@ import {
   type EncoderRequest,
   type LoadedEncoder,
   loadEncoder,
+  type RegistrationHint,
   type TopicEncoder,
-  type ToRegister,
 } from '../../client/schemas/encoder.ts';
 import type { RegistryService } from '../../client/schemas/registryService.ts';
 import type { PublishContext } from '../../run/publishBlock.ts';
@@ -63,12 +63,12 @@ export function openEncoderSchema({ file, registered }: TopicEncoder): Promise<v
   return openSchema({ ...registered, file });
 }
 
-export function registerSchemaTitle({ file, subject }: ToRegister): string {
+export function registerSchemaTitle({ file, subject }: RegistrationHint): string {
   return file === undefined
     ? vscode.l10n.t('Register a schema in {0}…', subject)
     : vscode.l10n.t('Register {0} in {1}', basename(file), subject);
 }
 
-export async function registerSchema({ file, subject }: ToRegister): Promise<void> {
+export async function registerSchema({ file, subject }: RegistrationHint): Promise<void> {
   await runCommand('eddy.schemas.registerFile', file && vscode.Uri.file(file), subject);
 }

@@ -24,7 +24,7 @@ export async function findSchema(
   const { subject, version, id = 0 } = selector;
   if (subject !== undefined && (version !== undefined || id === 0))
     return await findVersion(registry, { ...selector, subject });
-  const schema = await registry.named({ type: 'id', id }, subject);
+  const schema = await registry.findSchema({ type: 'id', id }, subject);
   if (schema === undefined) throw new Error(vscode.l10n.t('Schema {0} is not in the registry.', id));
   return schema;
 }

@@ -4,7 +4,7 @@
  */
 import * as vscode from 'vscode';
 import type { RegisteredSchema, RegistryAdmin } from '../../client/schemas/registryService.ts';
-import { fileNameOf } from '../../client/schemas/schemaNames.ts';
+import { schemaFileName } from '../../client/schemas/schemaNames.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 import { findSchema, type SchemaSelector, type SubjectSelector, toSchemaSelector } from './findSchema.ts';
 
@@ -79,7 +79,7 @@ export class SchemaDocuments implements vscode.TextDocumentContentProvider, vsco
 
   async #load(registry: RegistryAdmin, selector: SchemaSelector): Promise<vscode.Uri> {
     const schema = { ...selector, ...(await findSchema(registry, selector)) };
-    const path = `/${fileNameOf(schema, schema.version === undefined ? '' : `.v${schema.version}`)}`;
+    const path = `/${schemaFileName(schema, schema.version === undefined ? '' : `.v${schema.version}`)}`;
     const uri = vscode.Uri.from({
       scheme,
       path,
@@ -100,7 +100,7 @@ export async function formatRegisteredSchema(
   schema: RegisteredSchema,
 ): Promise<string> {
   const { readableText } = await import('../../schema/kinds.ts');
-  return readableText(await registry.source(schema));
+  return readableText(await registry.loadSource(schema));
 }
 
 async function pickVersion(version: number, others: readonly number[]): Promise<number | undefined> {

@@ -2,7 +2,7 @@
 import { homedir } from 'node:os';
 import * as vscode from 'vscode';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
-import { blocksFor, fileNameOf, topicOfSubject } from '../../client/schemas/schemaNames.ts';
+import { createKafkaBlocks, schemaFileName, topicForSubject } from '../../client/schemas/schemaNames.ts';
 import { languageId } from '../common/blocks.ts';
 import { findVersion, type SubjectSelector } from './findSchema.ts';
 import { formatRegisteredSchema } from './schemaDocuments.ts';
@@ -12,7 +12,7 @@ export async function saveSchema(registry: RegistryAdmin, selector: SubjectSelec
   const text = await formatRegisteredSchema(registry, schema);
   const folder = vscode.workspace.workspaceFolders?.[0]?.uri ?? vscode.Uri.file(homedir());
   const uri = await vscode.window.showSaveDialog({
-    defaultUri: vscode.Uri.joinPath(folder, fileNameOf(schema)),
+    defaultUri: vscode.Uri.joinPath(folder, schemaFileName(schema)),
   });
   if (uri === undefined) return;
   await vscode.workspace.fs.writeFile(uri, new TextEncoder().encode(`${text.trimEnd()}\n`));
@@ -27,11 +27,11 @@ export async function saveSchema(registry: RegistryAdmin, selector: SubjectSelec
 export async function generateBlocks(registry: RegistryAdmin, selector: SubjectSelector): Promise<void> {
   const schema = await findVersion(registry, selector);
   const { readSchema } = await import('../../schema/kinds.ts');
-  const example = readSchema(await registry.source(schema)).example();
-  const content = blocksFor(
+  const example = readSchema(await registry.loadSource(schema)).example();
+  const content = createKafkaBlocks(
     schema,
     selector.version !== undefined,
-    topicOfSubject(schema.subject) ?? 'my-topic',
+    topicForSubject(schema.subject) ?? 'my-topic',
     example,
   );
   await vscode.window.showTextDocument(

@@ -9,7 +9,7 @@ import {
   type EmbeddedSecurity,
   hasUsers,
 } from '../../clusters/embedded/securityOf.ts';
-import { clientSetup, type SetupFormat, setupFormats } from '../../connection/clientSetup.ts';
+import { generateClientSetup, type SetupFormat, setupFormats } from '../../connection/clientSetup.ts';
 import { usesSasl } from '../../connection/savedCluster.ts';
 import type { Clusters } from '../clusters/clusters.ts';
 import { mapStepResult, promptChoice, runWizard, type WizardStep } from '../common/wizard.ts';
@@ -73,7 +73,7 @@ export class ClientSetups implements vscode.TextDocumentContentProvider, vscode.
     if (selected === undefined) return;
     const { bootstrapServers } = connection.service.profile;
     const paths = { caFile: this.#keys.caFile, clientFile: this.#keys.clientFile(selected.user) };
-    const text = clientSetup(selected.format, {
+    const text = generateClientSetup(selected.format, {
       bootstrapServers,
       schemaRegistryUrl: connection.registry?.url,
       ...accessOf(security, selected, paths),

@@ -13,7 +13,7 @@ import {
   type SecuritySettings,
   wantsCertificates,
 } from '../../clusters/embedded/securityOf.ts';
-import type { Certified } from '../../connection/certificate.ts';
+import type { CertificatePair } from '../../connection/certificate.ts';
 import { usesSasl, usesTls } from '../../connection/savedCluster.ts';
 
 const secretKey = 'eddy.embedded.passwords';
@@ -66,7 +66,7 @@ export class KeyStore {
     );
   }
 
-  async #clusterCertificate(): Promise<Certified> {
+  async #clusterCertificate(): Promise<CertificatePair> {
     const created = await loadOrCreateCertificate(join(this.#directory, 'cluster.pem'), 'Eddy', hosts);
     if ((await readFile(this.caFile, 'utf8').catch(() => '')) !== created.cert)
       await writePrivateFile(this.caFile, created.cert);
@@ -91,12 +91,12 @@ async function loadOrCreateCertificate(
   file: string,
   name: string,
   hostNames: readonly string[],
-): Promise<Certified> {
+): Promise<CertificatePair> {
   const existing = parseValidCertificate(await readFile(file, 'utf8').catch(() => ''));
   if (existing !== undefined) return existing;
-  const { makeCertificate } = await import('../../connection/certificate.ts');
+  const { createCertificate } = await import('../../connection/certificate.ts');
   const now = Date.now();
-  const created = makeCertificate({
+  const created = createCertificate({
     name,
     hosts: hostNames,
     from: now - dayMs,
@@ -106,7 +106,7 @@ async function loadOrCreateCertificate(
   return created;
 }
 
-function parseValidCertificate(text: string): Certified | undefined {
+function parseValidCertificate(text: string): CertificatePair | undefined {
   const [cert, key] = text.match(/-----BEGIN ([A-Z ]+)-----[^-]+-----END \1-----\n/g) ?? [];
   if (cert === undefined || key === undefined) return undefined;
   return Date.parse(new X509Certificate(cert).validTo) > Date.now() + minRemainingValidityMs

@@ -10,7 +10,7 @@ import type { Kafka } from 'kafkajs';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import { accessOf, safeSettings, securityOf } from '../../../src/clusters/embedded/securityOf.ts';
 import { serverOptions } from '../../../src/clusters/embedded/serverOptions.ts';
-import { clientSetup, type SetupFormat, setupFormats } from '../../../src/connection/clientSetup.ts';
+import { generateClientSetup, type SetupFormat, setupFormats } from '../../../src/connection/clientSetup.ts';
 import { startCluster } from '../../../src/server/hosting.ts';
 import { KeyStore } from '../../../src/ui/security/keyStore.ts';
 import { cleanUp } from '../../conformance/support.ts';
@@ -78,7 +78,7 @@ describe('the lines for an application', function () {
       const files = { caFile: keys.caFile, clientFile: keys.clientFile(name) };
       const access = { bootstrapServers, ...accessOf(security, { user: name, mechanism }, files) };
       const pathOf = (format: SetupFormat): string => join(directory, fileNames[format]);
-      for (const format of setupFormats) await writeFile(pathOf(format), clientSetup(format, access));
+      for (const format of setupFormats) await writeFile(pathOf(format), generateClientSetup(format, access));
       const seen = [`topics=${topic}`];
       const [java, other] = await Promise.all([
         runJava(classPath, 'Setups', [pathOf('java'), pathOf('spring')]),

@@ -61,8 +61,8 @@ describe('publish with a schema', () => {
   });
 
   it('does not take bytes that were not decoded for an object that fits', async () => {
-    const source = async () => ({ kind: 'JSON', text: '{}', references: [] }) as const;
-    const encoders = await loadLineEncoders(values, 'orders', { ...listedRegistry, source });
+    const loadSource = async () => ({ kind: 'JSON', text: '{}', references: [] }) as const;
+    const encoders = await loadLineEncoders(values, 'orders', { ...listedRegistry, loadSource });
     const lines = [
       '{"value":{"base64":"AA=="},"exactValue":"old"}',
       '{"value":"[1]","exactValue":"old"}',

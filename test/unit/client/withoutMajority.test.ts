@@ -7,7 +7,7 @@ import { EventEmitter, once } from 'node:events';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import type { SendError } from '../../../src/client/produce/sendError.ts';
-import { SendPatience } from '../../../src/client/produce/sendPatience.ts';
+import { SendCancellation } from '../../../src/client/produce/sendPatience.ts';
 import { areMajority } from '../../../src/clusters/embedded/majority.ts';
 import { initProducerIdApi } from '../../../src/protocol/messages/initProducerId.ts';
 import { produceApi } from '../../../src/protocol/messages/produce.ts';
@@ -96,15 +96,19 @@ describe('the wait for a majority', () => {
 
   it('ends after 1.5 s without a majority, and restarts when the majority returns', async () => {
     let hasMajority = false;
-    const send = new SendPatience({ signal: undefined, hasMajority: () => hasMajority, giveUp: () => {} });
+    const send = new SendCancellation({
+      signal: undefined,
+      hasMajority: () => hasMajority,
+      onCancel: () => {},
+    });
     await clock.advance(1_250);
     hasMajority = true;
     await clock.advance(250);
     hasMajority = false;
     await clock.advance(1_499);
-    send.check();
+    send.throwIfCancelled();
     await clock.advance(1);
-    assert.throws(() => send.check(), { name: 'NO_MAJORITY' });
+    assert.throws(() => send.throwIfCancelled(), { name: 'NO_MAJORITY' });
   });
 });
 

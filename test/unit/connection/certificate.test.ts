@@ -7,13 +7,13 @@ import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { connect, createServer } from 'node:tls';
-import { makeCertificate } from '../../../src/connection/certificate.ts';
+import { createCertificate } from '../../../src/connection/certificate.ts';
 
 const [from, to] = [Date.parse('2020-01-02T03:04:05Z'), Date.parse('2060-01-02T03:04:05Z')];
 
 describe('a certificate that Eddy makes', () => {
-  const server = makeCertificate({ name: 'Eddy', hosts: ['localhost', '127.0.0.1'], from, to });
-  const client = makeCertificate({ name: 'anna, =ü', hosts: [], from, to });
+  const server = createCertificate({ name: 'Eddy', hosts: ['localhost', '127.0.0.1'], from, to });
+  const client = createCertificate({ name: 'anna, =ü', hosts: [], from, to });
 
   it('says whose it is, where and how long', () => {
     const read = new X509Certificate(server.cert);

@@ -1,6 +1,6 @@
 /** The lines to paste; that clients take them is proven by the interop tests. */
 import assert from 'node:assert/strict';
-import { clientSetup } from '../../../src/connection/clientSetup.ts';
+import { generateClientSetup } from '../../../src/connection/clientSetup.ts';
 import { importCluster } from '../../../src/connection/import/clientProperties.ts';
 import { readProperties } from '../../../src/connection/import/propertiesFile.ts';
 
@@ -10,7 +10,7 @@ const odd = { username: 'anna "ü"', password: `a\\b"c'd ;=€` };
 describe('client setup', () => {
   it('is one line for a cluster without security', () => {
     assert.equal(
-      clientSetup('java', { bootstrapServers }),
+      generateClientSetup('java', { bootstrapServers }),
       'bootstrap.servers=127.0.0.1:9092,127.0.0.1:9093\nsecurity.protocol=PLAINTEXT\n',
     );
   });
@@ -18,7 +18,7 @@ describe('client setup', () => {
   it('is what the import reads, whatever the password holds', () => {
     const login = { mechanism: 'SCRAM-SHA-512', ...odd } as const;
     const tls = { caFile: 'C:\\Users\\me\\ca.pem', clientFile: '/home/me/app.pem' };
-    const text = clientSetup('java', { bootstrapServers, tls, login });
+    const text = generateClientSetup('java', { bootstrapServers, tls, login });
     assert.match(text, /^[\n -~]+$/);
     const [document] = readProperties({ name: 'client.properties', text });
     const settings = new Map([...(document ?? [])].map(([name, { text: value }]) => [name, value]));
@@ -32,20 +32,24 @@ describe('client setup', () => {
 
   it('names the schema registry for Java and Spring', () => {
     const access = { bootstrapServers, schemaRegistryUrl: 'http://127.0.0.1:8081' };
-    assert.ok(clientSetup('java', access).endsWith('\nschema.registry.url=http://127.0.0.1:8081\n'));
-    assert.ok(clientSetup('spring', access).endsWith("      schema.registry.url: 'http://127.0.0.1:8081'\n"));
+    assert.ok(generateClientSetup('java', access).endsWith('\nschema.registry.url=http://127.0.0.1:8081\n'));
+    assert.ok(
+      generateClientSetup('spring', access).endsWith("      schema.registry.url: 'http://127.0.0.1:8081'\n"),
+    );
   });
 
   it('is JavaScript that runs, and Python that has the same texts', async () => {
     const login = { mechanism: 'PLAIN', ...odd } as const;
-    const text = clientSetup('node', { bootstrapServers, login });
+    const text = generateClientSetup('node', { bootstrapServers, login });
     const code = text.replace(
       /^import .*$/m,
       'class Kafka { constructor(options) { this.options = options; } }',
     );
     const { kafka } = await import(`data:text/javascript,${encodeURIComponent(code)}`);
     assert.deepEqual(kafka.options, { brokers: bootstrapServers, sasl: { mechanism: 'plain', ...odd } });
-    const line = /'sasl\.password': ('.*'),/.exec(clientSetup('python', { bootstrapServers, login }))?.[1];
+    const line = /'sasl\.password': ('.*'),/.exec(
+      generateClientSetup('python', { bootstrapServers, login }),
+    )?.[1];
     assert.ok(text.includes(`password: ${line},`));
   });
 });

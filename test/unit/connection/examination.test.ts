@@ -1,7 +1,7 @@
 /** The test of a cluster says what is at fault: a file, this machine, or the cluster. */
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
-import { findingText } from '../../../src/connection/doctorWords.ts';
+import { formatFinding } from '../../../src/connection/doctorWords.ts';
 import { testCluster } from '../../../src/connection/examination.ts';
 import { profileOf, type SavedCluster } from '../../../src/connection/savedCluster.ts';
 import { words } from '../sidebar/support.ts';
@@ -20,7 +20,7 @@ describe('the test of a cluster', () => {
   it('names the file that cannot be read', async () => {
     const results = await testCluster(() => profileOf(saved, {}, (path) => readFile(path, 'utf8')));
     assert.deepEqual(results, [{ kind: 'unreadableFile', file: '/no/such/ca.pem', reason: 'ENOENT' }]);
-    assert.match(results.map((one) => findingText(one, words)).join(), /\/no\/such\/ca\.pem.*ENOENT/);
+    assert.match(results.map((one) => formatFinding(one, words)).join(), /\/no\/such\/ca\.pem.*ENOENT/);
   });
 
   it('blames no certificate for what the editor does not give', async () => {

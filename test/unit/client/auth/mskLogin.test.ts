@@ -8,7 +8,7 @@ import { createIamPayload, parseMskRegion } from '../../../../src/client/auth/ms
 import { Wire } from '../../../../src/client/connection/wire.ts';
 import { diagnose } from '../../../../src/client/doctor.ts';
 import type { ClusterProfile, IamOptions } from '../../../../src/client/model.ts';
-import { findingText } from '../../../../src/connection/doctorWords.ts';
+import { formatFinding } from '../../../../src/connection/doctorWords.ts';
 import { metadataApi } from '../../../../src/protocol/messages/metadata.ts';
 import { saslAuthenticateApi } from '../../../../src/protocol/messages/saslAuthenticate.ts';
 import { saslHandshakeApi } from '../../../../src/protocol/messages/saslHandshake.ts';
@@ -157,7 +157,7 @@ describe('a broker of Amazon MSK', () => {
     );
     const [finding] = await diagnose(profileWith(login));
     assert.ok(finding?.kind === 'loginFailed');
-    assert.match(findingText(finding, words), /^The login failed: The broker rejected the AWS credentials/);
+    assert.match(formatFinding(finding, words), /^The login failed: The broker rejected the AWS credentials/);
   });
 
   it('is sent nothing when its region or the keys are unknown', async () => {

@@ -3,7 +3,11 @@
 import assert from 'node:assert/strict';
 import { createFormattingLocalizer } from '../../../../src/base/formattingLocalizer.ts';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
-import { firstRows, readMessages, sendMessages } from '../../../../src/client/produce/fileMessages.ts';
+import {
+  formatPreviewRows,
+  readMessages,
+  sendMessages,
+} from '../../../../src/client/produce/fileMessages.ts';
 import type { MessageToSend, RecordToSend } from '../../../../src/messages/message.ts';
 
 const message = (value: string | null, parts: Partial<MessageToSend> = {}): MessageToSend => ({
@@ -75,7 +79,10 @@ describe('messages of a file', () => {
 
   it('show their first rows', () => {
     const l10n = createFormattingLocalizer(englishLocalizer, 'en');
-    const rows = firstRows([message('a\n  b', { key: Buffer.from('k') }), message(null), ...many], l10n);
+    const rows = formatPreviewRows(
+      [message('a\n  b', { key: Buffer.from('k') }), message(null), ...many],
+      l10n,
+    );
     assert.deepEqual(rows.split('\n'), ['k → a b', '(tombstone)', '0', '1', '2', '…']);
   });
 });

@@ -29,9 +29,9 @@ export const listedRegistry: RegistryService = {
   version: async (subject, version) =>
     of(subject).findLast((one) => version === 'latest' || one.version === version),
   lookUp: async (subject, { text }) => of(subject).find((one) => one.text === text),
-  source: async ({ kind, text }) => ({ kind, text, references: [] }),
+  loadSource: async ({ kind, text }) => ({ kind, text, references: [] }),
   subjects: () => assert.fail('subjects'),
-  named: () => assert.fail('named'),
-  incompatibilities: () => assert.fail('incompatibilities'),
+  findSchema: () => assert.fail('named'),
+  checkCompatibility: () => assert.fail('incompatibilities'),
   register: () => assert.fail('register'),
 };

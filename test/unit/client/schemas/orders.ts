@@ -45,7 +45,7 @@ export class FakeRegistry extends RegistryClient {
     super({ url: '' });
   }
 
-  override async named(name: SchemaName): Promise<SubjectVersion | undefined> {
+  override async findSchema(name: SchemaName): Promise<SubjectVersion | undefined> {
     this.requests++;
     if (this.failure !== undefined) throw new RegistryError(this.failure, this.failure);
     return schemas.find(({ id }) => id === ('id' in name ? name.id : 1));

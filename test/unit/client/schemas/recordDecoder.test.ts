@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { deflateSync } from 'node:zlib';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
-import { RecordDecoder, undecoded } from '../../../../src/client/schemas/recordDecoder.ts';
+import { noDecodingChoice, RecordDecoder } from '../../../../src/client/schemas/recordDecoder.ts';
 import type { SchemaChoice, TopicChoice } from '../../../../src/client/schemas/topicChoices.ts';
 import type { StoredRecord } from '../../../../src/messages/message.ts';
 import { record } from '../../dashboard/messages/story.ts';
@@ -95,7 +95,7 @@ describe('the decoder of records', () => {
     assert.equal(await shown(message(avroOrder), decoder({ subject: 'orders-value' })), orderJson);
     assert.equal(await shown(message(framedProto), decoder({ message: 'shop.Refund' })), '{"full":false}');
     assert.equal(await shown(message(framedProto), byFile('order.avsc')), protoJson);
-    assert.equal(await shown(message(framedAvro), decoder(undecoded)), '');
+    assert.equal(await shown(message(framedAvro), decoder(noDecodingChoice)), '');
   });
 
   it("reads Avro with the version that wrote it, though the team's file fits the bytes", async () => {
@@ -113,7 +113,7 @@ describe('the decoder of records', () => {
   it('takes the schema that an id has after a restart', async () => {
     const one = decoder();
     assert.equal(await shown(message(framedAvro), one), orderJson);
-    registry.named = () => registry.version('nulls');
+    registry.findSchema = () => registry.version('nulls');
     one.forgetSchemas();
     assert.equal(await shown(message('00 00000001 0200'), one), '[null]');
   });
@@ -121,7 +121,7 @@ describe('the decoder of records', () => {
   it('tells of a chosen file that is missing, though the registry has the schema', async () => {
     const one = byFile('gone.avsc');
     assert.equal(await shown(message(framedAvro), one), orderJson);
-    assert.match(one.trouble ?? '', /gone\.avsc/);
+    assert.match(one.schemaProblem ?? '', /gone\.avsc/);
   });
 
   it('reads framed JSON without its schema', async () => {
@@ -169,7 +169,7 @@ describe('the decoder of records', () => {
       const one = decoder();
       registry.failure = failure;
       await one.decode([message(framedAvro), message(framedProto)]);
-      assert.deepEqual([registry.requests, one.trouble], [1, failure]);
+      assert.deepEqual([registry.requests, one.schemaProblem], [1, failure]);
       registry.failure = undefined;
       now += 30_000;
       assert.equal(await shown(message(framedAvro), one), later);

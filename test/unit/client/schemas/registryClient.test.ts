@@ -8,7 +8,7 @@ import { createServer, type IncomingMessage, type Server } from 'node:http';
 import { createServer as createSecureServer, type ServerOptions } from 'node:https';
 import type { AddressInfo } from 'node:net';
 import { RegistryClient } from '../../../../src/client/schemas/registryClient.ts';
-import { makeCertificate } from '../../../../src/connection/certificate.ts';
+import { createCertificate } from '../../../../src/connection/certificate.ts';
 
 const schema = { kind: 'AVRO', text: '"int"', references: [] } as const;
 const stored = { subject: 's', version: 2, id: 7, schema: schema.text };
@@ -69,7 +69,7 @@ describe('registry client', () => {
   });
 
   it('checks the certificate, and shows its own', async () => {
-    const made = makeCertificate({
+    const made = createCertificate({
       name: 'registry',
       hosts: ['127.0.0.1'],
       from: Date.now() - 60_000,
@@ -109,10 +109,10 @@ describe('registry client', () => {
       'GET /schemas/ids/7': { schema: schema.text },
     });
     assert.equal((await client.register('s', schema)).version, 2);
-    assert.equal((await client.incompatibilities('s', schema)).length, 1);
-    assert.deepEqual(await client.incompatibilities('new', schema), []);
-    assert.deepEqual(await client.named({ type: 'id', id: 7 }), { ...schema, id: 7 });
-    assert.equal(await client.named({ type: 'guid', guid: 'a' }), undefined);
+    assert.equal((await client.checkCompatibility('s', schema)).length, 1);
+    assert.deepEqual(await client.checkCompatibility('new', schema), []);
+    assert.deepEqual(await client.findSchema({ type: 'id', id: 7 }), { ...schema, id: 7 });
+    assert.equal(await client.findSchema({ type: 'guid', guid: 'a' }), undefined);
   });
 
   it('names the wanted subject of a schema that is in several', async () => {
@@ -120,7 +120,7 @@ describe('registry client', () => {
       'GET /schemas/ids/7': stored,
       'GET /schemas/ids/7/versions': [stored, { subject: 't', version: 5 }],
     });
-    assert.deepEqual(await client.named({ type: 'id', id: 7 }, 't'), {
+    assert.deepEqual(await client.findSchema({ type: 'id', id: 7 }, 't'), {
       ...schema,
       id: 7,
       subject: 't',
@@ -134,7 +134,7 @@ describe('registry client', () => {
       'GET /subjects/a/versions/1?deleted=true': { ...stored, ...to('b') },
       'GET /subjects/b/versions/1?deleted=true': { ...stored, ...to('a') },
     });
-    const { references } = await client.source({ ...schema, ...to('a') });
+    const { references } = await client.loadSource({ ...schema, ...to('a') });
     assert.deepEqual(
       references.map(({ name }) => name),
       ['b', 'a'],
@@ -144,7 +144,7 @@ describe('registry client', () => {
   it("asks Apicurio's own API for an id of 8 bytes", async () => {
     const url = await serve({ 'GET /apis/registry/v2/ids/globalIds/3': 'message A {}' });
     const client = new RegistryClient({ url: `${url}/apis/ccompat/v7`, idBytes: 8 });
-    assert.deepEqual(await client.named({ type: 'id', id: 3 }), {
+    assert.deepEqual(await client.findSchema({ type: 'id', id: 3 }), {
       kind: 'PROTOBUF',
       text: 'message A {}',
       references: [],

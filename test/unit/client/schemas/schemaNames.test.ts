@@ -1,6 +1,6 @@
 /** Names of files and `.kafka` blocks that are made of subjects. */
 import assert from 'node:assert/strict';
-import { blocksFor, fileNameOf } from '../../../../src/client/schemas/schemaNames.ts';
+import { createKafkaBlocks, schemaFileName } from '../../../../src/client/schemas/schemaNames.ts';
 
 const schema = {
   kind: 'PROTOBUF',
@@ -13,21 +13,27 @@ const schema = {
 
 describe('names of schemas', () => {
   it('makes a file name without folders', () => {
-    assert.equal(fileNameOf({ ...schema, subject: 'shared/money.proto' }, '.v3'), 'shared_money.v3.proto');
+    assert.equal(
+      schemaFileName({ ...schema, subject: 'shared/money.proto' }, '.v3'),
+      'shared_money.v3.proto',
+    );
   });
 
   it('names the subject in a block only where the topic does not lead to it', () => {
-    assert.match(blocksFor(schema, false, 'orders', '{}'), /value-format: protobuf\n\{\}/);
-    assert.match(blocksFor(schema, true, 'orders', '{}'), /value-schema: orders-value 3\n/);
-    assert.match(blocksFor(schema, false, 'other', '{}'), /value-schema: orders-value latest\n/);
+    assert.match(createKafkaBlocks(schema, false, 'orders', '{}'), /value-format: protobuf\n\{\}/);
+    assert.match(createKafkaBlocks(schema, true, 'orders', '{}'), /value-schema: orders-value 3\n/);
+    assert.match(createKafkaBlocks(schema, false, 'other', '{}'), /value-schema: orders-value latest\n/);
   });
 
   it('does not let a subject pass for a file', () => {
-    assert.match(blocksFor({ ...schema, subject: 'money.proto' }, false, 'a', '{}'), /money.proto latest\n/);
+    assert.match(
+      createKafkaBlocks({ ...schema, subject: 'money.proto' }, false, 'a', '{}'),
+      /money.proto latest\n/,
+    );
   });
 
   it('puts a key on one line', () => {
-    const text = blocksFor({ ...schema, subject: 'orders-key' }, false, 'orders', '{\n  "id": 0\n}');
+    const text = createKafkaBlocks({ ...schema, subject: 'orders-key' }, false, 'orders', '{\n  "id": 0\n}');
     assert.match(text, /key-format: protobuf\nkey: \{ "id": 0 \}\n/);
   });
 });

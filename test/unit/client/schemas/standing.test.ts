@@ -10,7 +10,7 @@ import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { lookUpSource, registerSource } from '../../../../src/client/schemas/registerSource.ts';
 import { RegistryClient } from '../../../../src/client/schemas/registryClient.ts';
-import { standingOf } from '../../../../src/client/schemas/standing.ts';
+import { getRegistrationStatus } from '../../../../src/client/schemas/standing.ts';
 import { chosenSubjects, SubjectSearch } from '../../../../src/client/schemas/subjectSearch.ts';
 import { parseTopicChoices } from '../../../../src/client/schemas/topicChoices.ts';
 import type { Refusal } from '../../../../src/registry/refusal.ts';
@@ -62,7 +62,7 @@ describe('a local schema and its subject', () => {
   });
 
   it('is new, compatible, registered or incompatible', async () => {
-    const standing = (type: string) => standingOf(registry, subject, record('Order', type));
+    const standing = (type: string) => getRegistrationStatus(registry, subject, record('Order', type));
     assert.equal((await standing('int')).state, 'new');
     await registerSource(registry, subject, record('Order', 'int'));
     assert.equal((await standing('long')).state, 'compatible');
@@ -83,7 +83,7 @@ describe('a local schema and its subject', () => {
       references: [{ name: 'Money', subject: 'money', version: 1 }],
     });
     const changed = record('Order', 'Money', record('Money', 'long'));
-    assert.deepEqual(await standingOf(registry, subject, changed), {
+    assert.deepEqual(await getRegistrationStatus(registry, subject, changed), {
       subject,
       state: 'unlinked',
       version: 1,

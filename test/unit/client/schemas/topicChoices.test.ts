@@ -1,7 +1,11 @@
 /** What `.eddy/schemas.json` says of a topic, what is wrong in it, and how a choice is written into it. */
 import assert from 'node:assert/strict';
 import { join, resolve } from 'node:path';
-import { choiceFor, parseTopicChoices, withChoice } from '../../../../src/client/schemas/topicChoices.ts';
+import {
+  findTopicChoice,
+  parseTopicChoices,
+  withChoice,
+} from '../../../../src/client/schemas/topicChoices.ts';
 
 const root = resolve('shop');
 
@@ -12,9 +16,9 @@ describe('the schema choices of a team', () => {
       { topic: 'orders.eu.v1', value: { subject: 'eu', version: 2 } },
     ];
     const team = parseTopicChoices(JSON.stringify({ topics, protoPaths: ['proto'] }), root);
-    assert.equal(choiceFor(team, 'orders.eu.v1', 'value')?.subject, 'eu');
-    assert.equal(choiceFor(team, 'orders.eu.v1', 'key')?.file, join(root, 'key.avsc'));
-    assert.equal(choiceFor(team, 'orders.v1', 'value'), undefined);
+    assert.equal(findTopicChoice(team, 'orders.eu.v1', 'value')?.subject, 'eu');
+    assert.equal(findTopicChoice(team, 'orders.eu.v1', 'key')?.file, join(root, 'key.avsc'));
+    assert.equal(findTopicChoice(team, 'orders.v1', 'value'), undefined);
     assert.deepEqual([team.protoPaths, team.problems], [[join(root, 'proto')], []]);
   });
 
