@@ -1,43 +1,43 @@
 /**
- * What a cluster looks like from outside, embedded and remote alike: plain data that the explorer,
- * the panel and the tests share. No behaviour and no imports.
+ * The client's data model for embedded and remote clusters, shared by the explorer, the dashboard and the
+ * tests. It contains only types and has no imports.
  */
 
 /**
- * Where a cluster is, what to call it, and how to get in. It holds secrets: it is never stored, shown or
- * logged as a whole.
+ * A cluster's address, name and credentials. It contains secrets, so never store, show or log it as a whole.
  */
 export interface ClusterProfile {
-  /** Stable id: `embedded`, or a nanoid for clusters the user added. */
+  /** A stable ID: `embedded`, or a nanoid for clusters that the user added. */
   readonly id: string;
   readonly name: string;
   /** `host:port` of at least one broker. */
   readonly bootstrapServers: readonly string[];
   readonly security?: ClusterSecurity;
-  /** Nothing may be written or changed, whatever the user presses. */
+  /** If true, all writes and changes are rejected. */
   readonly readOnly?: boolean;
   readonly schemaRegistry?: RegistryProfile;
 }
 
-/** Where a schema registry is, and how to get in. */
+/** A schema registry's address and credentials. */
 export interface RegistryProfile {
-  /** Without credentials. */
+  /** The URL, without credentials. */
   readonly url: string;
   readonly login?:
     | { readonly username: string; readonly password: string }
     | Extract<SaslOptions, BearerOptions>;
   readonly tls?: TlsOptions;
-  /** Why `tls` is missing. No request is sent then. */
+  /** The reason why the TLS settings could not be loaded. If set, no request is sent. */
   readonly tlsProblem?: string;
-  /** What Confluent Cloud requires beside a token. */
+  /** Confluent Cloud requires these in addition to a token. */
   readonly logicalCluster?: string | undefined;
   readonly identityPool?: string | undefined;
-  /** Apicurio 2 writes ids of 8 bytes. */
+  /** Apicurio 2 writes 8-byte schema IDs. */
   readonly idBytes?: 8 | undefined;
 }
 
 /**
- * Kafka's `security.protocol` in two halves: without `tls` it is PLAINTEXT, without `sasl` nobody logs in.
+ * The two parts of Kafka's `security.protocol`. Without `tls`, the connection is plaintext. Without `sasl`,
+ * there is no login.
  */
 export interface ClusterSecurity {
   readonly tls?: TlsOptions;
@@ -45,19 +45,17 @@ export interface ClusterSecurity {
 }
 
 export interface TlsOptions {
-  /** PEM texts. Without `ca` the certificates that Node.js trusts. */
+  /** `ca`, `cert` and `key` are PEM text. Without `ca`, the default CAs of Node.js are trusted. */
   readonly ca?: string;
   readonly cert?: string;
   readonly key?: string;
-  /** Of `key`. */
+  /** The passphrase of `key`. */
   readonly passphrase?: string;
-  /** The name the certificate must have, where it is not the broker's address. */
+  /** The name expected in the certificate, if it differs from the broker's address. */
   readonly serverName?: string;
-  /**
-   * Any name will do, if only the authority is right: Kafka's empty `ssl.endpoint.identification.algorithm`.
-   */
+  /** Skips host name verification, like an empty `ssl.endpoint.identification.algorithm` in Kafka. */
   readonly anyName?: boolean;
-  /** Believes any certificate: to find out whether TLS is spoken at all, never to send anything. */
+  /** Accepts any certificate. Used only to detect whether a server uses TLS, never to send data. */
   readonly insecure?: boolean;
 }
 
@@ -68,37 +66,39 @@ export type SaslOptions =
       readonly password: string;
     }
   | (BearerOptions & { readonly token: string })
-  /** A token is fetched with client credentials (RFC 6749, 4.4) when one is needed. */
+  /** The token is fetched on demand with client credentials (RFC 6749, 4.4). */
   | (BearerOptions & {
       readonly tokenEndpoint: string;
       readonly clientId: string;
       readonly clientSecret: string;
       readonly scope?: string;
-      /** Kafka's `sasl.oauthbearer.header.urlencode`, but true where nothing is said. */
+      /** Kafka's `sasl.oauthbearer.header.urlencode`, except that it defaults to true. */
       readonly headerUrlencode?: boolean;
     })
   | IamOptions;
 
 interface BearerOptions {
   readonly mechanism: 'OAUTHBEARER';
-  /** What the broker is told beside the token (RFC 7628, 3.1), e.g. `logicalCluster`. */
+  /** SASL extensions that are sent with the token (RFC 7628, 3.1), e.g. `logicalCluster`. */
   readonly extensions?: Readonly<Record<string, string>>;
 }
 
-/** Amazon MSK. Without keys and profile they are taken from where Amazon's own tools would take them. */
+/**
+ * Amazon MSK IAM authentication. Without `keys` or `profile`, credentials are resolved as in the AWS tools.
+ */
 export interface IamOptions {
   readonly mechanism: 'AWS_MSK_IAM';
   readonly keys?: AwsKeys;
-  /** Of the files that Amazon's tools share. */
+  /** A profile in the shared AWS config files. */
   readonly profile?: string;
-  /** For brokers whose names do not tell it. */
+  /** Used if the broker's host name does not contain a region. */
   readonly region?: string;
 }
 
 export interface AwsKeys {
   readonly accessKeyId: string;
   readonly secretAccessKey: string;
-  /** Of temporary keys. */
+  /** Set for temporary credentials. */
   readonly sessionToken?: string | undefined;
 }
 
@@ -107,7 +107,7 @@ export interface BrokerInfo {
   readonly host: string;
   readonly port: number;
   readonly rack: string | undefined;
-  /** The cluster lists it, and the last connection to it failed. */
+  /** True if the broker is in the metadata but the last connection attempt failed. */
   readonly unreachable?: boolean;
 }
 
@@ -119,7 +119,7 @@ export interface PartitionInfo {
   readonly replicas: readonly number[];
   readonly isr: readonly number[];
   readonly offlineReplicas: readonly number[];
-  /** KafkaError name when this partition could not be described, e.g. `LEADER_NOT_AVAILABLE`. */
+  /** The error name if the partition could not be described, e.g. `LEADER_NOT_AVAILABLE`. */
   readonly error: string | undefined;
 }
 
@@ -132,15 +132,16 @@ export interface TopicInfo {
 
 export interface ClusterInfo {
   readonly clusterId: string;
-  /** -1 = there is none, or nobody says. */
+  /** -1 if there is no controller or it is unknown. */
   readonly controllerId: number;
-  /** Who is the controller may not be asked: that takes Describe on the cluster. */
+  /** True if the controller is unknown because the user lacks the Describe permission on the cluster. */
   readonly controllerRefused?: boolean;
   /**
-   * Brokers answer, but none has said for seconds who is the controller: there is no majority to elect one.
+   * True if brokers respond but none has reported a controller for several seconds, which means that the
+   * majority is lost.
    */
   readonly isQuorumSilent?: boolean;
-  /** False where there is no quorum to ask (before Kafka 3.3, ZooKeeper). */
+  /** False before Kafka 3.3 and on ZooKeeper clusters, where the quorum cannot be described. */
   readonly hasQuorum?: false;
   readonly brokers: readonly BrokerInfo[];
   readonly topics: readonly TopicInfo[];
@@ -155,7 +156,7 @@ export interface PartitionOffset extends TopicPartition {
   readonly offset: number;
 }
 
-/** Offsets of one partition; `low` is the log start offset, `high` the high watermark. */
+/** The offsets of a partition: `low` is the log start offset, and `high` is the high watermark. */
 export interface PartitionOffsets extends TopicPartition {
   readonly low: number;
   readonly high: number;
@@ -176,70 +177,70 @@ export interface GroupMember {
   readonly clientId: string;
   readonly host: string;
   readonly assignment: readonly { readonly topic: string; readonly partitions: readonly number[] }[];
-  /** Of a static member (KIP-345). */
+  /** Set for a static member (KIP-345). */
   readonly groupInstanceId?: string | undefined;
-  /** What it asked for when it joined; undefined when the group's protocol is not the consumers'. */
+  /** Undefined if the group's protocol type is not `consumer`. */
   readonly subscribedTopics?: readonly string[] | undefined;
-  /** Its `client.rack`, where it told one. */
+  /** The member's `client.rack`, if set. */
   readonly rackId?: string | undefined;
-  /** The epoch it has reached. A classic group's generation cannot be known from outside. */
+  /** The member epoch. Kafka does not expose the generation of a classic group. */
   readonly epoch?: number | undefined;
-  /** KIP-848: what it still has and shall give up, before the next owner gets it. */
+  /** The partitions that the member must release before they go to their next owner (KIP-848). */
   readonly revoking?: GroupMember['assignment'] | undefined;
-  /** KIP-848: the regular expression that it has subscribed to. */
+  /** The regular expression that the member subscribed with (KIP-848). */
   readonly subscribedPattern?: string | undefined;
-  /** KIP-848: it still speaks the classic protocol, while its group changes over. */
+  /** True if the member still uses the classic protocol while its group migrates (KIP-848). */
   readonly isClassic?: boolean | undefined;
-  /** Of an application of Kafka Streams (KIP-1071). */
+  /** The tasks of a Kafka Streams member (KIP-1071). */
   readonly tasks?: StreamsTasks | undefined;
-  /** `application.server` of Kafka Streams, `host:port`. */
+  /** The `application.server` of a Kafka Streams member, as `host:port`. */
   readonly endpoint?: string | undefined;
 }
 
-/** By the names that Kafka Streams gives them: `0_1` is partition 1 of subtopology 0. */
+/** Task IDs as in Kafka Streams: `0_1` is partition 1 of subtopology 0. */
 export interface StreamsTasks {
   readonly active: readonly string[];
   readonly standby: readonly string[];
-  /** Standby tasks that are to become active elsewhere once they have caught up. */
+  /** Standby tasks that will become active once they have caught up. */
   readonly warmup: readonly string[];
 }
 
-/** A part of a topology whose tasks run by themselves. */
+/** A part of a topology whose tasks run independently. */
 export interface Subtopology {
   readonly id: string;
   readonly sourceTopics: readonly string[];
-  /** Internal topics that it reads, and that another part writes. */
+  /** Internal topics that this subtopology reads and another one writes. */
   readonly repartitionTopics: readonly string[];
-  /** Internal topics that keep its state. */
+  /** Internal topics that back its state stores. */
   readonly changelogTopics: readonly string[];
 }
 
 export interface GroupPartition {
   readonly topic: string;
   readonly partition: number;
-  /** The log start offset; undefined while the partition has no leader, as is its end. */
+  /** The log start offset. Like `end`, it is undefined while the partition has no leader. */
   readonly start: number | undefined;
   /** The partition's high watermark. */
   readonly end: number | undefined;
-  /** undefined when the group has committed nothing here. */
+  /** Undefined if the group has no committed offset for this partition. */
   readonly committed: number | undefined;
-  /** Of a share group, which commits nothing: every record before it is done with. */
+  /** The start offset of a share group, which commits no offsets. All records before it are complete. */
   readonly startOffset?: number | undefined;
   /**
-   * What is not committed and can still be read, as a distance of offsets; undefined where nobody can say
-   * (`lag.ts`). A share group's cluster counts it.
+   * The number of uncommitted offsets that can still be read, if known (see `lag.ts`). For a share group, the
+   * broker computes it.
    */
   readonly lag: number | undefined;
-  /** What was removed before the group had read it. */
+  /** The number of offsets that were deleted before the group read them. */
   readonly removed: number;
-  /** The member that owns the partition now; of a share group one of those that read it. */
+  /** The partition's current owner. For a share group, one of the members that read it. */
   readonly memberId: string | undefined;
 }
 
 export interface GroupDetail extends GroupSummary {
   /**
-   * Why it could not be described: then it is as its coordinator lists it, and its members and offsets are
-   * not known.
+   * Set if the group could not be described. Only the fields from ListGroups are then valid, and members and
+   * offsets are unknown.
    */
   readonly failure?: { readonly name: string; readonly message: string; readonly retriable: boolean };
   /** The chosen assignor, e.g. `range`. */
@@ -247,30 +248,31 @@ export interface GroupDetail extends GroupSummary {
   readonly coordinator: number;
   /** `consumer` is the protocol of KIP-848, `share` of KIP-932, `streams` of KIP-1071. */
   readonly type?: 'classic' | 'consumer' | 'share' | 'streams' | undefined;
-  /** The group's epoch. A classic group's generation cannot be known from outside. */
+  /** The group epoch. Kafka does not expose the generation of a classic group. */
   readonly epoch?: number | undefined;
-  /** Of an application of Kafka Streams; undefined while it cannot be told. */
+  /** The topology of a Kafka Streams group, if available. */
   readonly topology?: readonly Subtopology[] | undefined;
   readonly members: readonly GroupMember[];
   readonly partitions: readonly GroupPartition[];
 }
 
-/** Kafka's `acks`: who has to have a record before it counts as sent. With `0` no broker answers at all. */
+/**
+ * Kafka's `acks`: which replicas must have a record before it is acknowledged. With `0`, the broker does not
+ * respond.
+ */
 export type Acks = 'all' | '1' | '0';
 
 export interface SentRecord {
   readonly topic: string;
   readonly partition: number;
-  /** -1 when nobody said: acks=0. */
+  /** -1 with acks=0. */
   readonly offset: number;
-  /** Replicas that were in sync when it was sent, as the metadata had it, of all of them. */
+  /** The number of in-sync replicas, out of `replicas`, according to the metadata at the time of sending. */
   readonly inSync: number;
   readonly replicas: number;
 }
 
-/**
- * The first offset whose record has a timestamp at or after the one asked for; undefined when there is none.
- */
+/** The first offset with a timestamp at or after the requested one, or undefined if there is none. */
 export interface OffsetForTime extends TopicPartition {
   readonly offset: number | undefined;
 }

@@ -1,6 +1,6 @@
 /**
- * The open connections to a cluster, and what it looked like a moment ago. Everything the client does builds
- * on this; it must not know what it is asked for.
+ * Holds the connections to a cluster and a short-lived metadata cache. All client calls build on it, and it
+ * has no knowledge of them.
  */
 import { pollUntil, retry } from '../base/retry.ts';
 import type { BrokerAddress } from './connection/brokerConnection.ts';
@@ -12,23 +12,23 @@ import { KafkaError, toKafkaError } from './errors.ts';
 import type { ClusterInfo, ClusterProfile } from './model.ts';
 import { RecordSender } from './produce/recordSender.ts';
 
-/** Milliseconds. A view that asks several things in a row gets them about one moment. */
+/** Lets consecutive calls from a view share one metadata snapshot. */
 const metadataMaxAgeMs = 500;
 const propagationTimeoutMs = 5_000;
 
 export class OpenCluster {
   readonly wire: Wire;
-  /**
-   * For questions to the quorum: they wait while there is none, and so does what follows them on their
-   * connection.
-   */
+  /** Separate connections for DescribeQuorum, which blocks its connection while the quorum has no leader. */
   readonly quorumWire: Wire;
   readonly sender: RecordSender;
   readonly #produceWire: Wire;
   readonly #controller: ControllerWatch;
   #cached: { readonly at: number; readonly cluster: ClusterInfo } | undefined;
 
-  /** Connects nowhere yet. @param hasMajority when somebody knows better than what the cluster tells */
+  /**
+   * Connections are opened on first use.
+   * @param hasMajority overrides the detection through the protocol, if the caller knows the state
+   */
   constructor(profile: ClusterProfile, clientId: string, hasMajority?: () => boolean) {
     this.wire = new Wire(profile, { clientId });
     this.#produceWire = new Wire(profile, { clientId, requestTimeoutMs: 20_000 });
@@ -41,12 +41,12 @@ export class OpenCluster {
   async metadata(): Promise<ClusterInfo> {
     const quorumLeader = await this.#controller.leader(this.wire.brokers);
     const leader = quorumLeader === 'refused' ? undefined : quorumLeader;
-    // Nobody knows sooner what has changed; a broker that is cut off from the others would never know.
+    // The controller has the newest metadata. A partitioned broker would keep returning stale data.
     const address = this.#cached?.cluster.brokers.find(({ id }) => id === leader);
     this.wire.preferred = address;
     this.#produceWire.preferred = address;
     const described = await describeAllTopics(this.wire).catch((error: unknown) => {
-      // It has died since: the others know what becomes of the cluster.
+      // The preferred broker went down, so another broker is tried.
       if (this.#cached === undefined || toKafkaError(error).name !== 'NETWORK') throw error;
       this.wire.preferred = undefined;
       return describeAllTopics(this.wire);
@@ -62,7 +62,7 @@ export class OpenCluster {
     return cluster;
   }
 
-  /** The cluster as it was at most a moment ago. */
+  /** Returns the cached metadata, or fetches it if it is older than `metadataMaxAgeMs`. */
   async cachedMetadata(): Promise<ClusterInfo> {
     const cached = this.#cached;
     return cached !== undefined && Date.now() - cached.at < metadataMaxAgeMs
@@ -71,9 +71,10 @@ export class OpenCluster {
   }
 
   /**
-   * Topics are the controller's; when it moved, the next Metadata says where to.
-   * @param send is told whether it has been sent before and only its answer may have been lost
-   * @param isReadOnly it changes nothing: who was the controller last may be asked
+   * Sends a request to the controller. If the controller moved, it refreshes the metadata and retries.
+   * @param send its `mayBeDone` argument is true if an earlier attempt may have succeeded but its response
+   * was lost
+   * @param isReadOnly if true, the first attempt may use the last known controller
    */
   async withController<Result>(
     send: (controller: BrokerAddress, mayBeDone: boolean) => Promise<Result>,
@@ -99,8 +100,8 @@ export class OpenCluster {
   }
 
   /**
-   * A change reaches the brokers one by one; waits until the one we ask has it, but not for ever. It is made,
-   * even if nobody answers now.
+   * Polls the metadata until `done` returns true or the timeout expires, because a change reaches the brokers
+   * one by one. Errors are ignored, since the change has already succeeded.
    */
   async waitForMetadata(done: (cluster: ClusterInfo) => boolean): Promise<void> {
     const isSettled = () => this.metadata().then(done, () => false);
@@ -112,7 +113,9 @@ export class OpenCluster {
   }
 }
 
-/** Without ZooKeeper, Metadata names any broker: that is worse than none. */
+/**
+ * On KRaft clusters, Metadata names a random broker as the controller, so "unknown" is the better fallback.
+ */
 function toControllerFields(
   leader: number | 'refused',
 ): Pick<ClusterInfo, 'controllerId' | 'controllerRefused'> {

@@ -1,12 +1,9 @@
-/**
- * A cluster that nothing is written to: whatever would change it is refused here, so that no view can forget
- * it.
- */
+/** Wraps a cluster service to make it read-only. Changes are rejected here, so that no view has to check. */
 import type { AdminService } from './adminService.ts';
 import type { ClusterService } from './clusterService.ts';
 import { localError } from './errors.ts';
 
-/** The same cluster; every call that changes it is rejected with `READ_ONLY`, and with that reason. */
+/** Every call that would change the cluster rejects with `READ_ONLY` and `reason`. */
 export function readOnlyService(service: ClusterService, reason: string): ClusterService {
   const reject = (): Promise<never> => Promise.reject(localError('READ_ONLY', reason));
   const admin: AdminService = {
@@ -47,7 +44,7 @@ export function readOnlyService(service: ClusterService, reason: string): Cluste
     describeGroup: (...args) => service.describeGroup(...args),
     describeGroups: () => service.describeGroups(),
     read: (...args) => service.read(...args),
-    // Browsing leaves no trace; a member of a group commits offsets.
+    // Reading without a group changes nothing, but a group member commits offsets.
     consume: (options, handlers) =>
       options.groupId === undefined ? service.consume(options, handlers) : reject(),
     ownTopics: service.ownTopics,

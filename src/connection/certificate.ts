@@ -1,21 +1,21 @@
 /**
- * Certificates for tests (X.509, RFC 5280). Each has signed itself, and is its own authority: whoever trusts
- * it trusts nothing else, and there is no key with which others could be signed.
+ * Creates self-signed X.509 certificates for tests (RFC 5280). Each is its own trust anchor and cannot sign
+ * others, so trusting it trusts nothing else.
  */
 import { generateKeyPairSync, randomBytes, sign } from 'node:crypto';
 
-/** PEM texts. */
+/** A certificate and its private key, as PEM text. */
 export interface CertificatePair {
   readonly cert: string;
   readonly key: string;
 }
 
 export interface CertificateRequest {
-  /** The common name, by which a broker knows a client: `User:CN=name`. */
+  /** The common name. A broker derives the principal `User:CN=name` from it. */
   readonly name: string;
-  /** Where a server is reached: host names and IPv4 addresses. */
+  /** The server's host names and IPv4 addresses. */
   readonly hosts: readonly string[];
-  /** Milliseconds since the epoch. */
+  /** The validity period, in milliseconds since the epoch. */
   readonly from: number;
   readonly to: number;
 }
@@ -25,7 +25,7 @@ export function createCertificate({ name, hosts, from, to }: CertificateRequest)
   const algorithm = sequence(objectId(ecdsaWithSha256));
   const subject = sequence(der(tags.set, sequence(objectId(commonName), text(name))));
   const serial = randomBytes(16);
-  // Positive, and without an empty byte in front.
+  // Makes the serial number positive, without a leading zero byte.
   serial[0] = 0x40 | ((serial[0] ?? 0) & 0x3f);
   const content = sequence(
     der(tags.version, integer(Buffer.from([2]))),
@@ -53,14 +53,14 @@ const tags = {
   generalizedTime: 0x18,
   sequence: 0x30,
   set: 0x31,
-  /** Those of a certificate's own parts. */
+  /** Context-specific tags of X.509. */
   version: 0xa0,
   extensions: 0xa3,
   dnsName: 0x82,
   ipAddress: 0x87,
 } as const;
 
-/** In the bytes that DER has for them. */
+/** Object identifiers, as DER-encoded hex. */
 const ecdsaWithSha256 = '2a8648ce3d040302';
 const commonName = '550403';
 const basicConstraints = '551d13';
@@ -70,7 +70,7 @@ const serverAuth = '2b06010505070301';
 const clientAuth = '2b06010505070302';
 
 /**
- * Without a key usage: OpenSSL would want it to allow the signing of certificates, as this one signs itself.
+ * Key usage is omitted. For a self-signed certificate, OpenSSL would require it to allow certificate signing.
  */
 function extensions(hosts: readonly string[]): readonly Buffer[] {
   const names = hosts.map((host) =>
@@ -114,7 +114,7 @@ function text(value: string): Buffer {
   return der(tags.utf8String, Buffer.from(value));
 }
 
-/** Two digits are enough for the year until 2049. */
+/** Dates up to 2049 use UTCTime, which has a two-digit year. */
 function time(timeMs: number): Buffer {
   const digits = `${new Date(timeMs).toISOString().replace(/\D/g, '').slice(0, 14)}Z`;
   return digits < '2050'

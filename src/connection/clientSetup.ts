@@ -1,6 +1,6 @@
 /**
- * The lines with which an application connects to a cluster, ready to paste: for Java, Spring Boot, Node.js
- * and Python. What `import/` reads, the other way round. Pure.
+ * Generates ready-to-paste connection settings for Java, Spring Boot, Node.js and Python. It is the reverse
+ * of `import/`.
  */
 
 export const setupFormats = ['java', 'spring', 'node', 'python'] as const;
@@ -8,10 +8,13 @@ export type SetupFormat = (typeof setupFormats)[number];
 
 export interface ClientAccess {
   readonly bootstrapServers: readonly string[];
-  /** PEM files. The client's own has certificate and key, where the cluster wants one. */
+  /** Paths of PEM files. `clientFile` holds the client certificate and key, if the cluster requires one. */
   readonly tls?: { readonly caFile: string; readonly clientFile?: string };
   readonly login?: PasswordLogin | TokenLogin;
-  /** Java's serializers read it among the client's settings; the others have a client of their own for it. */
+  /**
+   * Used only for Java, whose serializers read it from the client settings. Other languages have a separate
+   * registry client.
+   */
   readonly schemaRegistryUrl?: string | undefined;
 }
 
@@ -21,7 +24,7 @@ interface PasswordLogin {
   readonly password: string;
 }
 
-/** The client makes tokens without a signature. */
+/** The client creates unsigned tokens. */
 interface TokenLogin {
   readonly mechanism: 'OAUTHBEARER';
   readonly username: string;
@@ -76,7 +79,7 @@ function javaSettings(access: ClientAccess): readonly Setting[] {
   ];
 }
 
-/** Kafka's client names it as optional, so that build tools leave it out. */
+/** Kafka's client declares Jackson as an optional dependency, so build tools omit it. */
 function javaNotes({ login }: ClientAccess): readonly string[] {
   return login?.mechanism === 'OAUTHBEARER'
     ? ['# OAUTHBEARER needs com.fasterxml.jackson.core:jackson-databind on the class path.']
@@ -94,7 +97,7 @@ function jaasConfig(login: PasswordLogin | TokenLogin): string {
   return module(login.mechanism === 'PLAIN' ? 'plain.Plain' : 'scram.Scram', options);
 }
 
-/** Java reads the file as ISO 8859-1. */
+/** Escapes non-ASCII characters, because Java reads the file as ISO 8859-1. */
 function escapeProperty(text: string): string {
   const escaped = text.replaceAll('\\', '\\\\').replace(/^ /, '\\ ');
   return escaped.replace(
@@ -159,7 +162,7 @@ function nodeLogin(login: PasswordLogin | TokenLogin): readonly string[] {
   ];
 }
 
-/** librdkafka's settings, as confluent-kafka takes them. */
+/** Generates librdkafka settings for confluent-kafka. */
 function pythonLines(access: ClientAccess): readonly string[] {
   const { bootstrapServers, tls, login } = access;
   const clientFile = tls?.clientFile;
@@ -189,7 +192,7 @@ function pythonLogin(login: PasswordLogin | TokenLogin): readonly Setting[] {
   return [mechanism, ['sasl.username', login.username], ['sasl.password', login.password]];
 }
 
-/** In single quotes, for JavaScript and Python alike. */
+/** Returns a single-quoted string that is valid in JavaScript and Python. */
 function stringLiteral(text: string): string {
   const escaped = JSON.stringify(text).slice(1, -1).replaceAll('\\"', '"').replaceAll("'", "\\'");
   return `'${escaped}'`;

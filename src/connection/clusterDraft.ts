@@ -1,4 +1,4 @@
-/** A cluster while it is asked about: what was answered so far, and whether that is enough. Pure. */
+/** The state of a cluster while the user adds or edits it, and checks for whether it is complete. */
 import {
   awsRegionOf,
   type SavedCluster,
@@ -9,19 +9,22 @@ import {
 
 export interface ClusterDraft {
   readonly saved: SavedCluster;
-  /** What was answered about secrets so far. */
+  /** The secrets that the user has entered or removed so far. */
   readonly secrets: SecretChanges;
-  /** The secrets that are stored from before. */
+  /** The secrets that are already stored. */
   readonly stored: ReadonlySet<SecretField>;
 }
 
-/** Whether there will be such a secret, as far as is known. */
+/** Returns true if the secret will exist after the draft is saved. */
 export function hasSecret({ secrets, stored }: ClusterDraft, field: SecretField): boolean {
   const change = secrets[field];
   return change === undefined ? stored.has(field) : change !== null;
 }
 
-/** Whether URL-encoding may change the client id or the secret; a stored secret is not looked at. */
+/**
+ * Returns true if URL encoding may change the client ID or secret. A stored secret is not read, so it always
+ * counts.
+ */
 export function dependsOnEncoding({ saved, secrets, stored }: ClusterDraft): boolean {
   const { clientSecret } = secrets;
   if (typeof clientSecret !== 'string' && stored.has('clientSecret')) return true;
@@ -29,7 +32,7 @@ export function dependsOnEncoding({ saved, secrets, stored }: ClusterDraft): boo
   return encodeURIComponent(login) !== login;
 }
 
-/** Whether nothing that is needed to connect has to be asked for. */
+/** Returns true if the draft has everything that is needed to connect. */
 export function isComplete(draft: ClusterDraft): boolean {
   const { saved } = draft;
   if (saved.bootstrapServers.length === 0) return false;

@@ -1,4 +1,4 @@
-/** What the connection doctor found, in a sentence with the next step. Pure. */
+/** Formats each finding of a connection test as a message with a suggested fix. */
 
 import type { Localizer } from '../base/localizer.ts';
 import type { ProtocolFinding } from '../client/doctor.ts';
@@ -131,7 +131,7 @@ function formatCertificateFinding(finding: CertificateResult, l10n: Localizer): 
   }
 }
 
-/** Brokers leave the full stop out. */
+/** Broker messages often lack the final period. */
 function withPeriod(sentence: string): string {
   return /[.!?]$/.test(sentence) ? sentence : `${sentence}.`;
 }

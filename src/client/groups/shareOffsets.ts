@@ -1,7 +1,7 @@
 /**
- * How far share groups are (KIP-932). They commit no offsets: of each partition there is a start offset,
- * before which every record is done with, and behind it some may be done with, too. Only the cluster can say
- * how many are left.
+ * Reads and changes the progress of share groups (KIP-932). They commit no offsets. Each partition has a
+ * start offset: all records before it are complete, and some after it may be. Only the broker can count the
+ * remaining records.
  */
 import { alterShareGroupOffsetsApi } from '../../protocol/messages/alterShareGroupOffsets.ts';
 import { deleteShareGroupOffsetsApi } from '../../protocol/messages/deleteShareGroupOffsets.ts';
@@ -16,13 +16,13 @@ import { withCoordinator } from './groupAdmin.ts';
 import type { GroupErrorCheck } from './groupKinds.ts';
 
 export interface ShareProgress extends PartitionOffset {
-  /** Records that are not done with; undefined before Kafka 4.2. */
+  /** The number of records that are not complete. Undefined before Kafka 4.2. */
   readonly lag: number | undefined;
 }
 
 /**
  * @param broker the groups' coordinator
- * @returns by group id; a partition that nobody has read yet is left out
+ * @returns the progress by group ID, without partitions that were never read
  */
 export async function describeShareOffsets(
   wire: Wire,
@@ -47,7 +47,7 @@ export async function describeShareOffsets(
   );
 }
 
-/** A group that has members refuses, with `NON_EMPTY_GROUP`. */
+/** Fails with `NON_EMPTY_GROUP` if the group has members. */
 export async function alterShareOffsets(
   wire: Wire,
   groupId: string,
@@ -65,7 +65,10 @@ export async function alterShareOffsets(
   });
 }
 
-/** The group forgets whole topics. @throws {KafkaError} `NON_EMPTY_GROUP` while it has members */
+/**
+ * Deletes the group's offsets for whole topics.
+ * @throws {KafkaError} `NON_EMPTY_GROUP` if the group has members
+ */
 export async function deleteShareOffsets(
   wire: Wire,
   groupId: string,

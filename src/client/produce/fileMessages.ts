@@ -1,6 +1,6 @@
 /**
- * Messages of a file on their way to a topic: read whole before the first is sent, then sent in pieces. Knows
- * no dialogs.
+ * Publishes the messages of a file. The whole file is parsed first and then sent in batches. It shows no
+ * dialogs.
  */
 import { setImmediate as turn } from 'node:timers/promises';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
@@ -11,10 +11,10 @@ import { messagesIn } from '../../messages/messageFile.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { Publisher } from './publisher.ts';
 
-/** Milliseconds of reading after which others have their turn. */
+/** Parsing yields to the event loop after this long. */
 const sliceMs = 20;
 
-/** The first line that is refused ends it; undefined when it was cancelled. */
+/** Stops at the first invalid line. Returns undefined if cancelled. */
 export async function readMessages(
   text: string,
   signal: AbortSignal,
@@ -41,7 +41,7 @@ export interface SendMessagesOptions {
   readonly service: Pick<ClusterService, 'produce'>;
   readonly topic: string;
   readonly messages: readonly MessageToSend[];
-  /** As in the file; else by the key. */
+  /** If true, the partitions in the file are used. Otherwise, the key determines the partition. */
   readonly keepsPartitions: boolean;
   readonly signal: AbortSignal;
   onProgress(sent: number): void;
@@ -50,7 +50,7 @@ export interface SendMessagesOptions {
 }
 
 export interface SendMessagesResult {
-  /** That the cluster has acknowledged. */
+  /** The number of acknowledged messages. */
   readonly sent: number;
   /** The error, and how many messages of the failed batch were acknowledged or may have been written. */
   readonly failure?: { readonly message: string; readonly acknowledged: number; readonly unsure: number };
@@ -79,7 +79,7 @@ export async function sendMessages(options: SendMessagesOptions): Promise<SendMe
 const maxPreviewRows = 5;
 const maxPreviewLength = 90;
 
-/** The first messages, one a line. */
+/** Formats the first messages, one per line. */
 export function formatPreviewRows(messages: readonly MessageToSend[], l10n: FormattingLocalizer): string {
   const rows = messages.slice(0, maxPreviewRows).map(({ key, value }) => {
     const text = value === null ? l10n.t('(tombstone)') : formatPreview(value);

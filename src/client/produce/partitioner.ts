@@ -1,20 +1,19 @@
 /**
- * Where records go, as Kafka's Java producer decides it: keyed records by murmur2, records without a key
- * stick to one partition until a batch is full (KIP-480). Pure: randomness is handed in.
+ * Chooses partitions like Kafka's Java producer. Keyed records use murmur2, and records without a key stick
+ * to one partition until a batch is full (KIP-480). The random source is injected.
  */
 
-/** Kafka's `batch.size`: after so many bytes records without a key move on to another partition. */
+/** Kafka's `batch.size`. After this many bytes, records without a key move to another partition. */
 const stickyBytes = 16_384;
 
 /**
- * The partition of a key among `partitions`; the same in Java, KafkaJS and franz-go; librdkafka hashes
- * otherwise.
+ * Returns the partition for a key. It matches Java, KafkaJS and franz-go. librdkafka uses a different hash.
  */
 export function partitionForKey(key: Uint8Array, partitions: number): number {
   return (murmur2(key) & 0x7fffffff) % partitions;
 }
 
-/** Chooses partitions for records without a key; one per topic and producer. */
+/** Chooses partitions for records without a key. Each producer has one instance per topic. */
 export class StickyPartition {
   readonly #random: () => number;
   #current = -1;
@@ -32,7 +31,7 @@ export class StickyPartition {
     return this.#current;
   }
 
-  /** What was placed so far is sent: the next record goes to a different partition, where there is one. */
+  /** Ends the current batch, so that the next record goes to a different partition if there is one. */
   endBatch(): void {
     if (this.#bytes > 0) {
       this.#bytes = stickyBytes;

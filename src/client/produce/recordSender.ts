@@ -1,7 +1,7 @@
 /**
- * Produces, one batch per partition and round; only the partitions that failed are sent again. With acks=all
- * it is an idempotent producer (KIP-98), where the cluster lets it: old sequence numbers see to it that a
- * retry never doubles a record.
+ * Produces records with one batch per partition and round, and retries only the failed partitions. With
+ * acks=all, it is an idempotent producer (KIP-98) if the cluster permits it: retries reuse their sequence
+ * numbers and never create duplicates.
  */
 import type { RecordToSend } from '../../messages/message.ts';
 import { zeroUuid } from '../../protocol/bytes.ts';
@@ -28,21 +28,21 @@ import { firstHalf, type PartitionBatch, rejectedRecordIndex, secondHalf, toNewR
 import { SendError } from './sendError.ts';
 import { runAfter, SendCancellation } from './sendPatience.ts';
 
-/** A record that cannot be delivered in this time (ms) fails. */
+/** A record fails if it cannot be delivered within this time. */
 const deliveryTimeoutMs = 15_000;
-/** A topic that does not exist is waited for so long (ms), since the cluster may create it by being asked. */
+/** How long to wait for a missing topic, which the metadata request may auto-create. */
 const topicCreationTimeoutMs = 4_000;
-/** Under Kafka's default `message.max.bytes` of 1 MB even when a round's records all go to one partition. */
+/** Stays below Kafka's default `message.max.bytes` of 1 MB, even if a whole round goes to one partition. */
 const maxRoundBytes = 512 * 1024;
 const recordOverheadBytes = 70;
 
-/** As the Produce request writes them. */
+/** The values of `acks` in a Produce request. */
 const acksInRequest: Readonly<Record<Acks, number>> = { all: -1, '1': 1, '0': 0 };
 
 interface AttemptResult {
   readonly failed: readonly PartitionBatch[];
   readonly error: KafkaError | undefined;
-  /** Refused for their size, with more than one record: in halves they may pass. */
+  /** Batches of several records that were rejected as too large. They are split in half and sent again. */
   readonly tooLarge: readonly PartitionBatch[];
 }
 
@@ -60,7 +60,7 @@ interface ProducerId {
   readonly epoch: number;
 }
 
-/** As whom we write to one partition, and the next sequence number there. */
+/** The producer ID used for one partition, and the next sequence number there. */
 interface PartitionWriter extends ProducerId {
   sequence: number;
 }
@@ -69,29 +69,29 @@ export class RecordSender {
   readonly #wire: Wire;
   readonly #sticky = new Map<string, StickyPartition>();
   /**
-   * Each keeps its identity until its own partition does not take it any more: another one would hide what
-   * was written before.
+   * A partition keeps its producer ID until that partition rejects it. With a new ID, the broker could not
+   * detect duplicates.
    */
   readonly #writers = new Map<string, PartitionWriter>();
-  /** For partitions that have no writer. */
+  /** The producer ID for partitions that have no writer yet. */
   #producer: ProducerId | undefined;
   #tail: Promise<unknown> = Promise.resolve();
   readonly #hasMajority: () => boolean;
 
-  /** @param wire for nothing else: a send that is given up ends its connections */
+  /** @param wire must not be shared, because a cancelled send closes its connections */
   constructor(wire: Wire, hasMajority: () => boolean) {
     this.#wire = wire;
     this.#hasMajority = hasMajority;
   }
 
   /**
-   * Calls are served one after another, so records keep their order per partition.
-   * @throws {SendError} when a record was not acknowledged; others of the same call may have been written
+   * Calls run one at a time, so records keep their order within each partition.
+   * @throws {SendError} if a record is not acknowledged. Other records of the call may have been written.
    */
   send(records: readonly RecordToSend[], options: ProduceOptions = {}): Promise<readonly SentRecord[]> {
     const before = this.#tail;
     const sent = runAfter(before, options.signal, () => this.#sendCancellable(records, options));
-    // One that is cancelled before its turn lets nobody else go first.
+    // The next call also waits for `before`, in case this one is cancelled while it is queued.
     this.#tail = Promise.allSettled([before, sent]);
     return sent;
   }
@@ -129,14 +129,14 @@ export class RecordSender {
     return sent;
   }
 
-  /** Waits until every topic exists; asking creates it where the cluster allows that. */
+  /** Waits until all topics exist. The request auto-creates them if the cluster allows it. */
   async #waitForTopics(topics: readonly string[], cancellation: SendCancellation): Promise<ClusterInfo> {
     const deadline = Date.now() + topicCreationTimeoutMs;
     let hasRetried = false;
     for (;;) {
       cancellation.throwIfCancelled();
       const described = await describeCluster(this.#wire, topics, true).catch((error: unknown) => {
-        // A connection that the broker has closed meanwhile fails the next request, and that only.
+        // A connection that the broker closed while it was idle fails one request, so one retry is allowed.
         if (hasRetried || !toKafkaError(error).retriable) throw error;
         hasRetried = true;
       });
@@ -154,7 +154,7 @@ export class RecordSender {
     }
   }
 
-  /** The next records that fit into one round, placed in partitions. */
+  /** Assigns partitions to the next records that fit into one round. */
   #nextRound(
     records: readonly RecordToSend[],
     start: number,
@@ -206,7 +206,7 @@ export class RecordSender {
     return sticky.next(size, count);
   }
 
-  /** Sends until every batch is acknowledged as `acks` asks, one fails for good, or time is up. */
+  /** Retries until all batches are acknowledged, one fails permanently, or the delivery timeout expires. */
   async #deliver(
     batches: readonly PartitionBatch[],
     options: SendContext,
@@ -238,7 +238,7 @@ export class RecordSender {
     }
   }
 
-  /** As it is now, or as it was when nobody answers. */
+  /** Returns fresh metadata, or the previous metadata if no broker responds. */
   async #refreshMetadata(topics: readonly string[], before: ClusterInfo): Promise<ClusterInfo> {
     return await describeCluster(this.#wire, topics).then(
       ({ cluster }) => cluster,
@@ -246,7 +246,7 @@ export class RecordSender {
     );
   }
 
-  /** What became of them is unknown: their numbers must not be used again. */
+  /** These batches may have been written, so their sequence numbers must not be reused. */
   #abandon(batches: readonly PartitionBatch[], reason: KafkaError): KafkaError {
     for (const batch of batches) this.#forgetWriter(batch);
     return reason;
@@ -365,7 +365,8 @@ export class RecordSender {
         transactionTimeoutMs: 60_000,
       });
       const { errorCode, producerId: id, producerEpoch: epoch } = response;
-      // Who may write to the topic may do so without an identity, too; who may not is told so then.
+      // Without IDEMPOTENT_WRITE, fall back to a non-idempotent producer. A missing Write permission is
+      // reported by Produce.
       const isForbidden = errorCode === errorCodes.CLUSTER_AUTHORIZATION_FAILED;
       if (!isForbidden) this.#wire.check(errorCode);
       this.#producer ??= isForbidden ? noProducerId : { id, epoch };
@@ -374,13 +375,10 @@ export class RecordSender {
   }
 }
 
-/**
- * A producer without an identity, as brokers know it: idempotence is for acks=all only, and for who may have
- * it.
- */
+/** The ID of a non-idempotent producer. Idempotence requires acks=all and the permission for it. */
 const noProducerId: ProducerId = { id: -1, epoch: -1 };
 
-/** The broker no longer knows the producer: a new identity may try again. */
+/** The broker has lost the producer's state. A retry with a new producer ID can succeed. */
 const producerStateErrors = new Set([
   'OUT_OF_ORDER_SEQUENCE_NUMBER',
   'UNKNOWN_PRODUCER_ID',

@@ -1,6 +1,6 @@
 /**
- * Records on their way to one partition: made from what the caller sends, and halved where a broker takes no
- * more. Pure.
+ * A batch of records for one partition, with helpers to build it and to split it when a broker rejects it as
+ * too large.
  */
 import type { RecordToSend } from '../../messages/message.ts';
 import type { NewRecord } from '../../protocol/records.ts';
@@ -8,12 +8,15 @@ import type { NewRecord } from '../../protocol/records.ts';
 export interface PartitionBatch {
   readonly topic: string;
   readonly partition: number;
-  /** Position of each record in what the caller sent. */
+  /** The index of each record in the caller's list. */
   readonly indexes: number[];
   readonly messages: NewRecord[];
 }
 
-/** Brokers name the record of some faults, and of one alone it is plain. */
+/**
+ * Returns the caller's index of the rejected record. It is known if the broker reports it or the batch has
+ * only one record.
+ */
 export function rejectedRecordIndex(
   { indexes }: PartitionBatch,
   batchIndex = indexes.length === 1 ? 0 : -1,

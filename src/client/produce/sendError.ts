@@ -1,9 +1,9 @@
-/** Why records that were sent together were not all acknowledged, and how far that went. */
+/** The error of a send in which some records were not acknowledged. It includes the partial results. */
 import { KafkaError } from '../errors.ts';
 import type { SentRecord } from '../model.ts';
 
 export class SendError extends KafkaError {
-  /** The one that was refused, as its place among them, where that is known. */
+  /** The index of the rejected record, if known. */
   readonly record: number | undefined;
   /** The result of each record by its position, or undefined if it was not acknowledged. */
   readonly acknowledged: readonly (SentRecord | undefined)[];

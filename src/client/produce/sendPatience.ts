@@ -1,22 +1,19 @@
-/**
- * How long one send waits: until whoever asked for it cancels it, or until a cluster without a majority has
- * had its chance. It knows nothing of records.
- */
+/** Cancels a send when its signal is aborted, or when the cluster has had no majority for too long. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type KafkaError, localError } from '../errors.ts';
 
-/** Milliseconds: one broker may acknowledge what it leads alone, and does so in less. */
+/**
+ * Even without a majority, a broker can acknowledge a partition that only it replicates. That takes less than
+ * this.
+ */
 const maxNoMajorityMs = 1_500;
 const checkIntervalMs = 250;
 
 interface SendCancellationOptions {
   readonly signal: AbortSignal | undefined;
-  /**
-   * True as long as nobody knows better: then the deadlines of the client hold. Asked only of sends that
-   * wait.
-   */
+  /** Returns true unless the majority is known to be lost. Called only while a send waits. */
   readonly hasMajority: () => boolean;
-  /** Called once, when it is over. */
+  /** Called once, when the send is cancelled. */
   readonly onCancel: (reason: KafkaError) => void;
 }
 
@@ -26,7 +23,7 @@ export class SendCancellation {
   readonly #cancel = (): void => this.#end(cancelledError());
   readonly #majorityTimer: NodeJS.Timeout;
   #noMajorityMs = 0;
-  /** Why it is over; undefined while it lasts. */
+  /** The reason for the cancellation, if any. */
   reason: KafkaError | undefined;
 
   constructor(options: SendCancellationOptions) {
@@ -37,17 +34,17 @@ export class SendCancellation {
     else signal?.addEventListener('abort', this.#cancel);
   }
 
-  /** @throws {KafkaError} the reason when it is over */
+  /** @throws {KafkaError} the reason, if the send was cancelled */
   throwIfCancelled(): void {
     if (this.reason !== undefined) throw this.reason;
   }
 
-  /** Until the next attempt; ends early when it is over. */
+  /** Waits before the next attempt. Resolves early on cancellation. */
   async pause(delayMs: number): Promise<void> {
     await sleep(delayMs, undefined, { signal: this.#pauses.signal }).catch(() => undefined);
   }
 
-  /** The send has ended. */
+  /** Releases the timer and the abort listener after the send has ended. */
   close(): void {
     clearInterval(this.#majorityTimer);
     this.#options.signal?.removeEventListener('abort', this.#cancel);
@@ -67,7 +64,7 @@ export class SendCancellation {
   }
 }
 
-/** Takes its turn behind `before`; whoever cancels it sooner does not wait for that. */
+/** Calls `start` after `before` resolves. Rejects immediately if the signal is aborted in the meantime. */
 export async function runAfter<Result>(
   before: Promise<unknown>,
   signal: AbortSignal | undefined,

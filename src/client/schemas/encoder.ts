@@ -1,6 +1,6 @@
 /**
- * Finds the schema that a key or value is to be written with, in a file or a registry, and frames what it
- * encodes. It only reads: a schema that is not registered is a failure, which says what could be registered.
+ * Loads the schema for a key or value from a file or a registry, and frames the encoded bytes. It never
+ * registers a schema. For an unregistered schema, the failure describes what to register.
  */
 
 import { basename } from 'node:path';
@@ -28,36 +28,36 @@ export interface EncoderRequest extends WantedSchema {
 export interface EncoderContext {
   readonly registry: RegistryService | undefined;
   readonly choices: TopicChoices;
-  /** Paths are relative to it. */
+  /** The base folder for relative paths. */
   readonly folder: string;
-  /** No file is read outside it. */
+  /** Files outside this folder are never read. */
   readonly root?: string | undefined;
   readonly l10n: Localizer;
 }
 
 export interface TopicEncoder extends Pick<Schema, 'kind' | 'name' | 'encode' | 'example' | 'fieldsAt'> {
-  /** Of a `.proto`; none for the other kinds. */
+  /** The message names of a Protobuf schema. Empty for other kinds. */
   readonly messages: readonly string[];
-  /** Absolute. */
+  /** An absolute path. */
   readonly file: string | undefined;
   readonly registered: SubjectVersion | undefined;
-  /** In the frame; undefined when the bytes have none. */
+  /** The schema ID in the frame, or undefined if the bytes are unframed. */
   readonly id: number | undefined;
 }
 
 export type RegistrationHint = NonNullable<EncoderFailure['toRegister']>;
 
 export interface EncoderFailure {
-  /** `registry`: it did not answer as it should, so the schema may well be right. */
+  /** `registry` means that the registry request failed, so the schema itself may be valid. */
   readonly cause: 'schema' | 'noRegistry' | 'registry';
   readonly message: string;
-  /** What would help, if registering does. */
+  /** Set if registering a schema would fix the failure. */
   readonly toRegister?: { readonly subject: string; readonly file: string | undefined };
 }
 
 export type LoadedEncoder =
   | { readonly encoder: TopicEncoder; readonly failure?: undefined }
-  /** A file that is not registered can check values all the same. */
+  /** `local` can validate values even though the file is not registered. */
   | { readonly failure: EncoderFailure; readonly local?: TopicEncoder | undefined };
 
 export async function loadEncoder(request: EncoderRequest, context: EncoderContext): Promise<LoadedEncoder> {
@@ -86,7 +86,7 @@ export async function loadEncoder(request: EncoderRequest, context: EncoderConte
       ? registry.version(subject, choice.version ?? 'latest')
       : lookUpSource(registry, subject, source));
     if (registered === undefined) return { failure: await notFoundFailure(choice, subject, context), local };
-    // Protobuf's indexes count in the schema as it is registered, which may not be as the file has it.
+    // Protobuf message indexes refer to the registered schema, whose order may differ from the file's.
     const id = frame === 'none' ? undefined : registered.id;
     const encoder = await createEncoder(await registry.loadSource(registered), requested, context, id);
     return { encoder: { ...encoder, file, registered } };
@@ -97,7 +97,7 @@ export async function loadEncoder(request: EncoderRequest, context: EncoderConte
   }
 }
 
-/** What the request names; where it names nothing, what the team has chosen for the topic. */
+/** Returns the schema that the request names, and falls back to the team's choice for the topic. */
 function chooseSchema(
   { origin, topic, side }: EncoderRequest,
   { choices, folder, root }: EncoderContext,
@@ -106,10 +106,10 @@ function chooseSchema(
   const named = originToChoice(origin, folder);
   if (origin.type === 'subject') {
     if (named !== undefined) return named;
-    // The entry that could not be read may be this topic's.
+    // An invalid entry in the team's file may have been meant for this topic.
     if (teamChoice === undefined) return { problem: choices.problems[0] };
     if (teamChoice.file !== undefined || teamChoice.subject !== undefined) return teamChoice;
-    // With neither, its frame only says how to read.
+    // Without a file or subject, the choice's frame applies only to reading.
     return teamChoice.message === undefined ? {} : { message: teamChoice.message };
   }
   return {
@@ -122,7 +122,8 @@ function chooseSchema(
 }
 
 /**
- * A team's file without a word on frames gets one when the topic has a subject: its consumers expect it then.
+ * If the team's choice specifies no frame, the bytes are framed when the topic has a subject, because its
+ * consumers then expect a frame.
  */
 async function isUnframed(
   choice: SchemaChoice,
@@ -183,7 +184,7 @@ async function createEncoder(
     const encoded = schema.encode(json);
     if (id === undefined || encoded.problems !== undefined) return encoded;
     const bytes = confluentFrame(id, encoded.bytes, indexes);
-    // The frame begins with a zero, so four more before it make the id a long.
+    // The frame starts with a zero byte, so four more zeros in front extend the ID to 8 bytes.
     return { bytes: registry?.idBytes === 8 ? Buffer.concat([Buffer.alloc(4), bytes]) : bytes };
   };
   return {

@@ -1,7 +1,4 @@
-/**
- * The bytes that a schema decodes, behind all of their frame; for Protobuf also which message of the file
- * they are.
- */
+/** Extracts the payload from a framed key or value. For Protobuf, it also determines the message type. */
 import { inflateSync } from 'node:zlib';
 import { textOf } from '../../messages/bytes.ts';
 import type { ProtobufSchema } from '../../schema/protobuf/protobuf.ts';
@@ -20,9 +17,8 @@ export function isProtobuf(schema: Schema): schema is ProtobufSchema {
 }
 
 /**
- * @param keyOrValue the key or value
- * @param message chosen by a person: it wins over the one that the frame names
- * @throws when the frame is damaged, or the schema has no such message
+ * @param message a message type that the user chose. It overrides the one in the frame.
+ * @throws if the frame is corrupt or the schema has no such message
  */
 export function extractFrameBody(
   schema: Schema,
@@ -43,7 +39,8 @@ export function extractFrameBody(
   if (indexed === undefined) return { schema, bytes };
   const { indexes } = indexed;
   const find = (): Schema => schema.at(indexes, body);
-  // Clients count nested messages in two ways, so there each body decides.
+  // Clients index nested messages in two different ways, so the type is resolved for each payload and not
+  // cached.
   return {
     schema: indexes.length > 1 ? find() : cachedMessageSchema(schema, indexes.join(), find),
     bytes: body,
@@ -59,7 +56,7 @@ interface NamedBody {
   readonly body: Uint8Array;
 }
 
-/** A varint: the place of the message among all of the file, sorted by name. */
+/** AWS Glue writes a varint: the index of the message among all messages of the file, sorted by name. */
 function readGlueMessage(
   { messages }: ProtobufSchema,
   frame: Frame,
@@ -74,7 +71,7 @@ function readGlueMessage(
   return { name, body: bytes.subarray(low < 0x80 ? 1 : 2) };
 }
 
-/** A length, and a small message whose first field is the short name. */
+/** Apicurio writes a length-prefixed message whose first field is the type's short name. */
 function readApicurioMessage({ messages }: ProtobufSchema, bytes: Uint8Array): NamedBody | undefined {
   const [length = 0, tag, nameLength] = bytes;
   if (tag !== 0x0a || nameLength !== length - 2) return undefined;
@@ -83,7 +80,7 @@ function readApicurioMessage({ messages }: ProtobufSchema, bytes: Uint8Array): N
   return name === undefined ? undefined : { name, body: bytes.subarray(1 + length) };
 }
 
-/** To prepare a message takes longer than to decode one. */
+/** Cached, because preparing a message type takes longer than decoding a message. */
 const messageSchemas = new WeakMap<Schema, Map<string, Schema>>();
 
 function cachedMessageSchema(file: Schema, key: string, prepare: () => Schema): Schema {

@@ -1,6 +1,6 @@
 /**
- * What was loaded a moment ago, so that typing asks no registry at each pause. Publishing never takes from
- * here.
+ * A short-lived encoder cache, so that validation while typing does not query the registry each time.
+ * Publishing never uses it.
  */
 import type { LoadedEncoder } from './encoder.ts';
 
@@ -10,7 +10,7 @@ export class RecentEncoders {
   readonly #loaded = new Map<string, Promise<LoadedEncoder>>();
   #loadedAtMs = 0;
 
-  /** @param key all that the result depends on, as plain data */
+  /** @param key all inputs of the result, as JSON-serializable data */
   get(key: unknown, now: number, load: () => Promise<LoadedEncoder>): Promise<LoadedEncoder> {
     if (now - this.#loadedAtMs > maxAgeMs) this.clear();
     if (this.#loaded.size === 0) this.#loadedAtMs = now;

@@ -1,6 +1,6 @@
 /**
- * Decodes the keys and values of one topic: by the schema that a person has chosen, else by the one that each
- * message names. It never rejects: what cannot be decoded keeps its bytes and gets a reason.
+ * Decodes the keys and values of one topic with the user's chosen schema, or else with the schema that each
+ * message refers to. It never rejects: undecodable data keeps its bytes and gets a reason.
  */
 
 import { setImmediate as turn } from 'node:timers/promises';
@@ -20,18 +20,21 @@ type SideChoices = { readonly [side in Side]?: SchemaChoice | undefined };
 
 export interface DecoderOptions extends CacheOptions {
   readonly choices: SideChoices;
-  /** What is large is left to `inspect`, so that a list stays quick and small. */
+  /** Skips large payloads to keep lists fast and small. `inspect` still decodes them. */
   readonly skipsLarge?: boolean;
 }
 
-/** One key or value, with what is too costly to find out of each. */
+/** A decoded key or value, with details that are too expensive to compute for every message. */
 export interface InspectedPayload {
   readonly decoded: Decoded;
-  /** Protobuf fields that are not in the schema, and so not in the JSON. */
+  /** The number of Protobuf fields that are not in the schema and therefore missing from the JSON. */
   readonly unknownFields: number;
-  /** Those that the Protobuf schema has. */
+  /** The message names of the Protobuf schema. */
   readonly messages: readonly string[];
-  /** With it, the JSON is published as the same message; undefined where only the bytes are. */
+  /**
+   * The schema with which the JSON encodes to the same message again. If undefined, only the raw bytes
+   * reproduce it.
+   */
   readonly origin: SchemaOrigin | undefined;
 }
 
@@ -45,7 +48,7 @@ interface DecodeAttempt {
 }
 
 const largeBytes = 1024 * 1024;
-/** Milliseconds of work before others have their turn. */
+/** Decoding yields to the event loop after this long. */
 const sliceMs = 12;
 
 export class RecordDecoder {
@@ -57,19 +60,24 @@ export class RecordDecoder {
     this.#schemas = new SchemaCache(options);
   }
 
-  /** What is wrong with the registry or with a chosen schema, even if messages are decoded without it. */
+  /**
+   * The last problem with the registry or a chosen schema. It is set even if messages are decoded in another
+   * way.
+   */
   get schemaProblem(): string | undefined {
     return this.#schemas.lastProblem;
   }
 
-  /** For when the connection was lost: a cluster that starts empty gives the same ids to other schemas. */
+  /**
+   * Call this after a lost connection, because a cluster that restarts empty reuses IDs for other schemas.
+   */
   forgetSchemas(): void {
     this.#schemas.clear();
   }
 
   /**
-   * The records in their order, as copies where there is something to say.
-   * @param shouldContinue false = the rest is given back as it is
+   * Returns the records in order. Records with a decoding result are copies.
+   * @param shouldContinue if it returns false, the remaining records are returned unchanged
    */
   async decode<Record extends ReceivedRecord>(
     records: readonly Record[],
@@ -95,7 +103,7 @@ export class RecordDecoder {
     return all;
   }
 
-  /** Whatever its size; undefined where nothing says that it has a schema. */
+  /** Decodes a key or value of any size. Returns undefined if no schema applies. */
   async inspect(record: ReceivedRecord, side: Side): Promise<InspectedPayload | undefined> {
     const result = await this.#decodeSide(record, side);
     if (result === undefined) return undefined;
@@ -107,7 +115,7 @@ export class RecordDecoder {
     }
     const unknownFields = protobuf?.unknownFields(body.bytes) ?? 0;
     const reencoded = body.schema.encode(decoded.json);
-    // A key in other bytes would go to another partition.
+    // A key must encode to the same bytes, or it would go to a different partition.
     const isSame =
       reencoded.problems === undefined && (side === 'value' || bufferOf(reencoded.bytes).equals(body.bytes));
     const origin = isSame && unknownFields === 0 ? await this.#findOrigin(record, side, result) : undefined;
@@ -134,13 +142,16 @@ export class RecordDecoder {
     const size = record[side]?.length ?? 0;
     if (!skipsLarge || size <= largeBytes || !this.#hasSchema(record, side)) {
       const decoded = (await this.#decodeSide(record, side))?.decoded;
-      // A few bytes can stand for a list of a million items.
+      // A few bytes can decode to a list of a million items.
       if (!skipsLarge || (decoded?.json?.length ?? 0) <= 16_384 + 100 * size) return decoded;
     }
     return { reason: l10n.t('Too large to decode in a list. Select the message in the Messages view.') };
   }
 
-  /** Where the chosen schema does not fit, the message may be of an older version, which it names. */
+  /**
+   * If the chosen schema does not match, falls back to the schema in the frame, which may be an older
+   * version.
+   */
   async #decodeSide(record: ReceivedRecord, side: Side): Promise<DecodeAttempt | undefined> {
     const bytes = record[side];
     if (bytes === null) return undefined;
@@ -155,13 +166,13 @@ export class RecordDecoder {
     const lookup = await this.#schemas.getByName(frame.schema, `${record.topic}-${side}`);
     const named = attempt(lookup, bytes, frame, chosen === undefined ? choice?.message : undefined);
     if (named.decoded.json !== undefined) return named;
-    // Kafka's long begins like a frame, and many keys are one.
+    // Many keys are 8-byte longs, which start with a zero byte like a frame.
     const isLong = side === 'key' && bytes.length === 8 && frame.body !== bytes;
     return chosen ?? (isLong ? undefined : (decodePlainJson(frame) ?? named));
   }
 
   /**
-   * Avro's bytes have no names: another version of the type may fit them, and show values in the wrong
+   * Avro data has no field names, so another version of the type may decode it with values in the wrong
    * fields.
    */
   async #preferWriterSchema(chosen: DecodeAttempt, subject: string): Promise<DecodeAttempt> {
@@ -189,12 +200,12 @@ export class RecordDecoder {
     }
     const framed = attempt(lookup, bytes, frame, message);
     if (framed.decoded.json !== undefined || frame === undefined || choice.frame !== undefined) return framed;
-    // Bare Avro begins like a frame when its first field is null or 0.
+    // Unframed Avro looks like a frame if its first field is null or 0.
     const unframed = attempt(lookup, bytes, undefined, message);
     return unframed.decoded.json === undefined ? framed : unframed;
   }
 
-  /** Eddy writes a file's bytes bare, and a subject's behind Confluent's frame. */
+  /** Eddy publishes with a schema file unframed, and with a subject in Confluent's frame. */
   async #findOrigin(
     record: ReceivedRecord,
     side: Side,
@@ -206,7 +217,7 @@ export class RecordDecoder {
     const lookup = await this.#schemas.getByName(frame.schema, `${record.topic}-${side}`);
     const named = attempt(lookup, frame.body, frame).decoded;
     const { subject, version, name } = named.schema ?? {};
-    // A schema that was chosen may read the bytes in another way than the one they name.
+    // A chosen schema may decode the bytes differently from the schema in the frame.
     const isSame = named.json === decoded.json && name === decoded.schema?.name;
     return isSame && subject && version ? { type: 'subject', subject, version } : undefined;
   }
@@ -231,7 +242,7 @@ function attempt(
   }
 }
 
-/** Behind the frame of a JSON Schema stands JSON, which needs no schema to be read. */
+/** The payload of a JSON Schema message is plain JSON, which can be read without the schema. */
 function decodePlainJson({ body, json }: Frame): DecodeAttempt | undefined {
   const node = body[0] === 0x7b && !json ? parseJson(textOf(body)).node : undefined;
   return node && { decoded: { json: printJson(node), schema: { kind: 'JSON' } } };

@@ -1,13 +1,13 @@
 /**
- * A local schema in a registry, where each of its references is a subject: the one that the latest version
- * uses for it, else one with the reference's name, as Confluent's serializers choose it.
+ * Looks up or registers a local schema with its references. Each reference uses the same subject as in the
+ * latest version, or else a subject with the reference's name, as Confluent's serializers do.
  */
 import { SchemaError, type SchemaReference, type SchemaSource } from '../../schema/schema.ts';
 import type { NewSchema, RegistryService, SubjectReference, SubjectVersion } from './registryService.ts';
 
 type Registry = Pick<RegistryService, 'version' | 'lookUp' | 'register'>;
 
-/** The version of the subject that is this schema, if any. Changes nothing. */
+/** Returns the subject's version that equals this schema, if any. It changes nothing. */
 export async function lookUpSource(
   registry: Registry,
   subject: string,
@@ -17,7 +17,7 @@ export async function lookUpSource(
   return missing.length > 0 ? undefined : await registry.lookUp(subject, schema);
 }
 
-/** Registers the references first. They stay registered if the schema itself is refused. */
+/** Registers the references first. They stay registered if the schema itself is rejected. */
 export async function registerSource(
   registry: Registry,
   subject: string,
@@ -28,13 +28,13 @@ export async function registerSource(
 }
 
 export interface LinkedSource {
-  /** Complete only if nothing is missing. */
+  /** Complete only if `missing` is empty. */
   readonly schema: NewSchema;
-  /** Subjects of references that `registerSource` would give a new version. */
+  /** The subjects of references for which `registerSource` would create a version. */
   readonly missing: readonly string[];
 }
 
-/** The schema as the registry takes it. Changes nothing. */
+/** Resolves the schema's references to subjects and versions. It changes nothing. */
 export async function linkSource(
   registry: Registry,
   subject: string,
@@ -49,7 +49,7 @@ class Linker {
   readonly #registry: Registry;
   readonly #source: SchemaSource;
   readonly #call: 'lookUp' | 'register';
-  /** By name; undefined for one that is missing. */
+  /** Keyed by reference name. The value is undefined for an unregistered reference. */
   readonly #resolved = new Map<string, SubjectReference | undefined>();
   readonly #started = new Set<string>();
 

@@ -1,6 +1,6 @@
 /**
- * Reads the JSON that a registry answers with. Each reader gives undefined for JSON of another shape: any
- * server may be behind a URL.
+ * Validates and converts the JSON responses of a schema registry. Each reader returns undefined for an
+ * unexpected shape, because the URL may point to any server.
  */
 import type { RegisteredSchema, SubjectReference, SubjectVersion } from './registryService.ts';
 
@@ -28,7 +28,7 @@ const readReference: ResponseReader<SubjectReference> = (json) => {
   return typeof name === 'string' ? location && { name, ...location } : undefined;
 };
 
-/** Apicurio's own API has artifacts for subjects, and versions as texts. */
+/** Apicurio's native API uses artifacts instead of subjects, and strings for versions. */
 export const readArtifactReference: ResponseReader<SubjectReference> = (json) => {
   const { name, artifactId, version }: Fields = Object(json);
   return readReference({ name, subject: artifactId, version: Number(version) });

@@ -1,6 +1,6 @@
 /**
- * A schema registry over Confluent's REST API, which Karapace, Redpanda and Apicurio have too. It keeps
- * nothing: callers cache.
+ * A client for Confluent's schema registry REST API, which Karapace, Redpanda and Apicurio also implement.
+ * Caching is left to the callers.
  */
 import type { SchemaKind, SchemaSource } from '../../schema/schema.ts';
 import type { SchemaName } from '../../schema/wire.ts';
@@ -41,7 +41,7 @@ export class RegistryClient implements RegistryAdmin {
   readonly #profile: RegistryProfile;
   readonly #readOnlyReason: string | undefined;
 
-  /** @param readOnlyReason with it, whatever would change the registry is refused in these words */
+  /** @param readOnlyReason if set, every change is rejected with this message */
   constructor(profile: RegistryProfile, readOnlyReason?: string) {
     this.url = profile.url;
     this.idBytes = profile.idBytes ?? 4;
@@ -76,7 +76,7 @@ export class RegistryClient implements RegistryAdmin {
     switch (name.type) {
       case 'id':
       case 'contentId': {
-        // What Apicurio 2 writes in 8 bytes is a global id.
+        // The 8-byte IDs of Apicurio 2 are global IDs.
         if (name.type === 'id' && this.idBytes === 8 && apicurioPath.test(this.url))
           return await this.#fetchByGlobalId(name.id);
         const schema = this.#readIfFound(await this.#get(`/schemas/ids/${name.id}`), readRegistered);
@@ -96,7 +96,7 @@ export class RegistryClient implements RegistryAdmin {
     }
   }
 
-  /** A reference stands behind those that it refers to. */
+  /** Each reference is listed after its own dependencies. */
   async loadSource(schema: NewSchema): Promise<SchemaSource> {
     const seen = new Set<string>();
     const references: { readonly name: string; readonly text: string }[] = [];
@@ -145,7 +145,7 @@ export class RegistryClient implements RegistryAdmin {
 
   async register(subject: string, schema: NewSchema): Promise<SubjectVersion> {
     const response = await this.#change('POST', `${subjectPath(subject)}/versions`, toRequestBody(schema));
-    // Older registries answer with the id alone.
+    // Older registries return only the ID.
     const registered =
       readVersion({ ...Object(response.json), subject }) ?? (await this.lookUp(subject, schema));
     if (registered !== undefined) return registered;
@@ -172,10 +172,7 @@ export class RegistryClient implements RegistryAdmin {
     await this.#change('DELETE', mode === 'permanently' ? `${path}?permanent=true` : path);
   }
 
-  /**
-   * With its subject and version. A schema decodes without them, so a registry that does not tell is no
-   * failure.
-   */
+  /** Adds the subject and version. Decoding works without them, so a failed lookup is ignored. */
   async #withSubject(
     schema: RegisteredSchema,
     preferredSubject: string | undefined,
@@ -188,10 +185,7 @@ export class RegistryClient implements RegistryAdmin {
     return { ...schema, ...(locations.find(({ subject }) => subject === preferredSubject) ?? locations[0]) };
   }
 
-  /**
-   * The ids of Apicurio's compatible API are content ids: only its own API, beside that one, has the global
-   * ones.
-   */
+  /** Apicurio's Confluent-compatible API uses content IDs. Only its native API resolves global IDs. */
   async #fetchByGlobalId(globalId: number): Promise<RegisteredSchema | undefined> {
     const url = this.url.replace(apicurioPath, '/apis/registry/v2');
     if (url === this.url) return undefined;
@@ -222,13 +216,13 @@ export class RegistryClient implements RegistryAdmin {
     return value;
   }
 
-  /** Only a registry's own 404 says that something is not there: any other comes of a wrong URL. */
+  /** Only a registry error code of the form 404xx means "not found". Any other 404 indicates a wrong URL. */
   #readIfFound<Value>(response: RegistryResponse, read: ResponseReader<Value>): Value | undefined {
     return /^404\d\d$/.test(String(registryErrorCode(response))) ? undefined : this.#read(response, read);
   }
 }
 
-/** The registry has no such thing, or no such route. */
+/** Returns true if the resource or the route does not exist. */
 function isNotFound({ status }: RegistryResponse): boolean {
   return status === 404 || status === 405;
 }
@@ -241,7 +235,7 @@ function configPath(subject: string | undefined): string {
   return subject === undefined ? '/config' : `/config/${encodeURIComponent(subject)}`;
 }
 
-/** Registries that have only Avro refuse the other fields. */
+/** Default fields are omitted, because Avro-only registries reject them. */
 function toRequestBody({ kind, text, references }: NewSchema): object {
   return {
     schema: text,

@@ -1,6 +1,6 @@
 /**
- * One request to a schema registry, with its login and TLS. No redirect is followed: credentials go to the
- * given address only.
+ * Sends one HTTP request to a schema registry, with authentication and TLS. Redirects are not followed, so
+ * credentials go only to the configured address.
  */
 import { Buffer } from 'node:buffer';
 import type { IncomingMessage } from 'node:http';
@@ -24,8 +24,9 @@ const timeoutSeconds = 15;
 const maxMebibytes = 32;
 
 /**
- * @param path behind the registry's URL; sent as it is, so that a subject named `..` leads nowhere else
- * @throws {RegistryError} when there is no answer
+ * @param path appended to the registry's URL without normalization, so a subject named `..` cannot change the
+ * route
+ * @throws {RegistryError} if there is no response
  */
 export async function sendRegistryRequest(
   profile: RegistryProfile,
@@ -65,12 +66,12 @@ export async function sendRegistryRequest(
   }
 }
 
-/** Confluent's `error_code`, such as 40401. */
+/** Returns Confluent's `error_code`, such as 40401. */
 export function registryErrorCode({ json }: RegistryResponse): unknown {
   return Object(json).error_code;
 }
 
-/** For an answer that is not the one that was hoped for. */
+/** Converts an error response or an unexpected response to an error. */
 export function toRegistryError(url: string, response: RegistryResponse): RegistryError {
   const { status, json } = response;
   const { message }: { readonly message?: unknown } = Object(json);
@@ -144,7 +145,7 @@ function tryParseJson(text: string): unknown {
   }
 }
 
-/** By the error codes of Node.js. */
+/** Explanations by Node.js error code. */
 const reasons: readonly (readonly [code: RegExp, reason: string])[] = [
   [/ECONNREFUSED/, 'Connection refused. Check the port and whether the registry is running.'],
   [/ENOTFOUND|EAI_AGAIN/, 'The host name was not found. Check the URL and your VPN.'],

@@ -1,37 +1,40 @@
 /**
- * What Eddy asks of a schema registry, embedded or remote, in the terms of Confluent's REST API. Failures are
- * a `RegistryError`.
+ * The interface to an embedded or remote schema registry, modelled on Confluent's REST API. Methods reject
+ * with a `RegistryError`.
  */
 import type { SchemaKind, SchemaSource } from '../../schema/schema.ts';
 import type { SchemaName } from '../../schema/wire.ts';
 
 export interface RegistryService {
-  /** Without credentials: it may be shown. */
+  /** The URL without credentials, which is safe to show. */
   readonly url: string;
-  /** How long an id is in a frame: 8 for Apicurio 2. */
+  /** The size of a schema ID in a frame. It is 8 for Apicurio 2. */
   readonly idBytes: 4 | 8;
   subjects(): Promise<readonly string[]>;
-  /** None when there is no such subject. */
+  /** Returns an empty list if the subject does not exist. */
   versions(subject: string): Promise<readonly number[]>;
-  /** Undefined when there is no such subject or version. */
+  /** Returns undefined if the subject or version does not exist. */
   version(subject: string, version: number | 'latest'): Promise<SubjectVersion | undefined>;
   /**
-   * The schema that a frame names; undefined when the registry has none such.
-   * @param subject the one to name, if the schema is in several
+   * Returns the schema that a frame refers to, or undefined if the registry does not have it.
+   * @param subject the subject to report if the schema is registered under several
    */
   findSchema(name: SchemaName, subject?: string): Promise<RegisteredSchema | undefined>;
-  /** With the texts of its references, in depth. */
+  /** Returns the schema with the text of all its transitive references. */
   loadSource(schema: NewSchema): Promise<SchemaSource>;
-  /** The version of the subject that is this schema, if any. */
+  /** Returns the subject's version that equals this schema, if any. */
   lookUp(subject: string, schema: NewSchema): Promise<SubjectVersion | undefined>;
-  /** Why the subject would refuse the schema as its next version; none when it would accept it. */
+  /**
+   * Returns the reasons why the subject would reject the schema as its next version. The list is empty if the
+   * schema is compatible.
+   */
   checkCompatibility(subject: string, schema: NewSchema): Promise<readonly string[]>;
   register(subject: string, schema: NewSchema): Promise<SubjectVersion>;
 }
 
-/** What only the tree asks. */
+/** The additional operations that only the explorer uses. */
 export interface RegistryAdmin extends RegistryService {
-  /** @param withDeleted also what is deleted softly */
+  /** @param withDeleted includes soft-deleted subjects */
   subjects(withDeleted?: boolean): Promise<readonly string[]>;
   versions(subject: string, withDeleted?: boolean): Promise<readonly number[]>;
   version(
@@ -39,11 +42,13 @@ export interface RegistryAdmin extends RegistryService {
     version: number | 'latest',
     withDeleted?: boolean,
   ): Promise<SubjectVersion | undefined>;
-  /** The subject's own compatibility level, if it has one; without a subject, the registry's default. */
+  /**
+   * Returns the subject's own compatibility level, if set. Without a subject, returns the registry's default.
+   */
   level(subject?: string): Promise<string | undefined>;
-  /** Without a level, the subject has the default again. */
+  /** An undefined level resets the subject to the default. */
   setLevel(subject: string | undefined, level: string | undefined): Promise<void>;
-  /** One version, or the whole subject. Only what is deleted softly can be deleted permanently. */
+  /** Deletes one version or the whole subject. A permanent delete requires a soft delete first. */
   delete(subject: string, version: number | undefined, mode: 'softly' | 'permanently'): Promise<void>;
 }
 
@@ -59,7 +64,7 @@ export interface SubjectReference {
   readonly version: number;
 }
 
-/** Not every registry says where a schema is registered. */
+/** A schema from a registry. Some registries do not report its ID, subject or version. */
 export interface RegisteredSchema extends NewSchema {
   readonly id?: number;
   readonly subject?: string;

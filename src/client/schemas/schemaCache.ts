@@ -1,6 +1,6 @@
 /**
- * The schemas of one reading, from a registry or from files. Each is asked for once, and a registry that
- * fails is left alone for a while: no message waits for what the one before it did not get.
+ * Caches the schemas of one read, from a registry or from files. Each schema is requested once. After a
+ * registry failure, requests pause for a while, so later messages do not wait for the same failure.
  */
 
 import { basename } from 'node:path';
@@ -32,21 +32,25 @@ interface CacheEntry {
 
 const maxEntries = 200;
 /**
- * Milliseconds for which a failure, a file and a latest version hold. What an id names holds until `clear`.
+ * How long failures, files and latest versions are cached. Schemas that were loaded by ID are cached until
+ * `clear`.
  */
 const ttlMs = 30_000;
 const timeoutSeconds = 5;
-/** In that time. Bytes that only look like frames, such as Kafka's longs, name another id in each message. */
+/**
+ * The maximum number of unknown IDs per subject within `ttlMs`. Data that only looks like a frame, such as a
+ * long, has a different ID in each message.
+ */
 const maxMisses = 20;
 
 export class SchemaCache {
-  /** The last failure of the registry, or of a schema that was chosen. */
+  /** The last failure of the registry or of a chosen schema. */
   lastProblem: string | undefined;
   readonly #options: CacheOptions;
   readonly #now: () => number;
-  /** The one used last stands last. */
+  /** Ordered from least to most recently used. */
   readonly #entries = new Map<string, CacheEntry>();
-  /** By subject: when the last ids were not found. */
+  /** The times of recent lookups of unknown IDs, by subject. */
   readonly #misses = new Map<string, readonly number[]>();
   #backoffUntilMs = 0;
 
@@ -55,7 +59,7 @@ export class SchemaCache {
     this.#now = options.now ?? Date.now;
   }
 
-  /** @param subject the topic's own */
+  /** @param subject the topic's default subject */
   async getByName(name: SchemaName, subject: string): Promise<SchemaLookup> {
     const { l10n, registry } = this.#options;
     const id = 'id' in name ? name.id : 'guid' in name ? name.guid : name.uuid;
@@ -86,7 +90,7 @@ export class SchemaCache {
     return this.#backoffFailure() ?? (await this.#loadAndCache(key, load, true));
   }
 
-  /** undefined for a choice that leaves the schema to each message. */
+  /** Returns undefined if the choice names neither a file nor a subject. */
   async getByChoice(choice: SchemaChoice): Promise<SchemaLookup | undefined> {
     const { file, subject, version = 'latest' } = choice;
     let lookup: SchemaLookup | undefined;
@@ -170,7 +174,7 @@ export class SchemaCache {
     } catch (error) {
       if (error instanceof RegistryError) this.lastProblem = error.message;
       if (error instanceof RegistryError && error.failure !== 'refused') {
-        // A wrong password, tried again and again, may lock its account.
+        // Repeated attempts with a wrong password could lock the account.
         this.#backoffUntilMs =
           error.failure === 'unauthorized' ? Number.POSITIVE_INFINITY : this.#now() + ttlMs;
       }

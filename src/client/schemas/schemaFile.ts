@@ -1,6 +1,6 @@
 /**
- * A schema in a local file, with the files that it refers to. Nothing is downloaded. A reference that is not
- * found is left out, so that the schema's own problems show where it is used.
+ * Reads a local schema file and the files that it references. Nothing is downloaded. Missing references are
+ * omitted, so that the schema's own diagnostics show where they are used.
  */
 import { readdir, readFile, realpath, stat } from 'node:fs/promises';
 import { basename, dirname, extname, isAbsolute, join, relative, resolve, sep } from 'node:path';
@@ -9,17 +9,17 @@ import { getMember, parseJson } from '../../schema/exactJson.ts';
 import { limits, SchemaError, type SchemaKind, type SchemaSource } from '../../schema/schema.ts';
 
 export interface SchemaFileOptions {
-  /** Where imports are looked for after the file's folder and those above it. */
+  /** Folders to search for imports, after the file's folder and its ancestors. */
   readonly protoPaths?: readonly string[] | undefined;
-  /** No file outside this folder is read, not through a link either. */
+  /** Files outside this folder are never read, even through a symbolic link. */
   readonly root?: string | undefined;
-  /** In place of what is saved. */
+  /** Used instead of the saved content. */
   readonly text?: string | undefined;
-  /** In place of what the file's name and text suggest. */
+  /** Overrides the kind that is detected from the file's name and content. */
   readonly kind?: SchemaKind | undefined;
 }
 
-/** @throws {SchemaError} when a file cannot be read */
+/** @throws {SchemaError} if a file cannot be read */
 export async function readSchemaFile(path: string, options: SchemaFileOptions = {}): Promise<SchemaSource> {
   const { referencedNames } = await import('../../schema/kinds.ts');
   const main: TextFile = { path: resolve(path), text: options.text ?? (await readText(path, options.root)) };
@@ -70,7 +70,7 @@ class ReferenceSearch {
     this.#options = options;
   }
 
-  /** @param from the file that uses the name */
+  /** @param from the file that contains the reference */
   async find(name: string, from: string): Promise<string | undefined> {
     if (++this.#searches > maxSearches)
       throw new SchemaError(`The schema has more than ${maxSearches} references.`);
@@ -90,7 +90,7 @@ class ReferenceSearch {
   }
 }
 
-/** Avro schemas are often saved as `.json`, too. */
+/** Also checks the content, because Avro schemas are often saved as `.json`. */
 function detectKind({ path, text }: TextFile): SchemaKind {
   const extension = extname(path).toLowerCase();
   if (extension === '.proto') return 'PROTOBUF';
@@ -107,7 +107,7 @@ function readAvroName(text: string): string | undefined {
   return namespace && !name.includes('.') ? `${namespace}.${name}` : name;
 }
 
-/** The `.avsc` files in and below a folder by the type that each defines; of two, the nearer one. */
+/** Maps type names to the `.avsc` files in a folder and its subfolders. The shallower file wins. */
 async function indexAvroFiles(top: string, root: string | undefined): Promise<ReadonlyMap<string, string>> {
   const files = new Map<string, string>();
   const folders = [top];

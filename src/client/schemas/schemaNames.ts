@@ -1,4 +1,4 @@
-/** What a schema is called: as a file and in a `.kafka` block, and to which topic its subject leads. Pure. */
+/** Derives names from a schema: its file name, its topic, and `.kafka` blocks that use it. */
 
 import { writeSchemaFormat } from '../../kafkaFile/schemaFormat.ts';
 import type { SchemaKind } from '../../schema/schema.ts';
@@ -10,21 +10,24 @@ const extensions: Readonly<Record<SchemaKind, string>> = {
   JSON: 'schema.json',
 };
 
-/** Without folders, whatever the subject is called. */
+/** The result never contains a path separator, whatever the subject is called. */
 export function schemaFileName({ kind, subject, id }: RegisteredSchema, suffix = ''): string {
   const name = (subject ?? `schema-${id}`).replace(/\.(avsc|proto|(schema\.)?json)$/, '');
   return `${name.replaceAll(/[^\p{L}\p{N}_.-]/gu, '_')}${suffix}.${extensions[kind]}`;
 }
 
 /**
- * Of `orders-value`, `orders-key` and `orders-shop.Order`. A record's name is known by its capital:
- * `orders-eu` is none.
+ * Returns `orders` for `orders-value`, `orders-key` and `orders-shop.Order`. A record name must be
+ * capitalized, so `orders-eu` does not match.
  */
 export function topicForSubject(subject: string): string | undefined {
   return /^([\w.-]+)-(?:key|value|(?:\w+\.)*[A-Z]\w*)$/.exec(subject)?.[1];
 }
 
-/** A producer and a consumer. @param example JSON text over several lines */
+/**
+ * Creates a producer block and a consumer block.
+ * @param example multi-line JSON text
+ */
 export function createKafkaBlocks(
   { kind, subject, version }: SubjectVersion,
   isPinned: boolean,

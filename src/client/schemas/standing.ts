@@ -1,6 +1,6 @@
 /**
- * How a local schema stands to a subject: registered, compatible, or refused and where. It changes nothing
- * and knows no VS Code.
+ * Determines whether a local schema is registered in a subject, compatible with it, or incompatible and
+ * where. It changes nothing and does not depend on VS Code.
  */
 
 import { type Incompatibility, SchemaError, type SchemaSource, type TextPlace } from '../../schema/schema.ts';
@@ -16,7 +16,7 @@ export type RegistrationStatus = { readonly subject: string } & (
       readonly version: number;
       readonly reasons: readonly IncompatibilityReason[];
     }
-  /** A registry compares only schemas whose references it has. */
+  /** A registry can only compare schemas whose references are registered. */
   | { readonly state: 'unlinked'; readonly version: number; readonly missing: readonly string[] }
 );
 
@@ -46,7 +46,7 @@ export async function getRegistrationStatus(
   return { subject, state: 'incompatible', version, reasons: locateReasons(messages, local) };
 }
 
-/** A login may be allowed to read schemas and not levels. */
+/** Errors are ignored, because a user may be allowed to read schemas but not compatibility levels. */
 async function checksBackward(registry: RegistryAdmin, subject: string): Promise<boolean> {
   const level = await registry
     .level(subject)
@@ -65,7 +65,7 @@ async function compare(reader: SchemaSource, writer: SchemaSource): Promise<read
   }
 }
 
-/** The verdict is the registry's, but it names no places. Those come from Eddy's own comparison. */
+/** The registry decides compatibility but reports no positions. Eddy's own comparison provides those. */
 function locateReasons(
   messages: readonly string[],
   local: readonly Incompatibility[],

@@ -1,13 +1,13 @@
 /**
- * Finds the subjects of a schema file: by `.eddy/schemas.json`, or by the name of its type in a registry. It
- * knows no VS Code.
+ * Finds the subjects of a schema file, from `.eddy/schemas.json` or by searching a registry for its type
+ * name. It does not depend on VS Code.
  */
 import { basename, relative } from 'node:path';
 import { SchemaError, type SchemaSource } from '../../schema/schema.ts';
 import { RegistryError, type RegistryService } from './registryService.ts';
 import type { TopicChoices } from './topicChoices.ts';
 
-/** Undefined when no choice names the file. A pattern of topics leads to no subject. */
+/** Returns undefined if no choice refers to the file. Topic patterns yield no subject. */
 export function chosenSubjects({ choices }: TopicChoices, path: string): readonly string[] | undefined {
   const matching = choices.filter(({ file }) => file !== undefined && relative(file, path) === '');
   if (matching.length === 0) return undefined;
@@ -16,10 +16,10 @@ export function chosenSubjects({ choices }: TopicChoices, path: string): readonl
   );
 }
 
-/** Each takes a request, and hosted registries limit their rate. */
+/** Each subject costs a request, and hosted registries are rate limited. */
 const maxSubjectsToRead = 20;
 
-/** It keeps what it has read: make a new one when the registry may have changed. */
+/** Results are cached. Create a new instance when the registry may have changed. */
 export class SubjectSearch {
   readonly #registry: RegistryService;
   readonly #names = new Map<string, Promise<string | undefined>>();
@@ -30,7 +30,8 @@ export class SubjectSearch {
   }
 
   /**
-   * Those whose latest version has the same type. Of many, only those named like the type or file are read.
+   * Returns the subjects whose latest version has the same type. In a large registry, only subjects named
+   * like the type or file are checked.
    */
   async find(source: SchemaSource, path: string): Promise<readonly string[]> {
     const name = await readTypeName(source);
@@ -50,7 +51,7 @@ export class SubjectSearch {
     return matches;
   }
 
-  /** A login may list subjects that it may not read. */
+  /** Skips unreadable subjects, because a user may be allowed to list subjects that they cannot read. */
   async #read(subject: string): Promise<string | undefined> {
     try {
       const latest = await this.#registry.version(subject, 'latest');
@@ -62,7 +63,7 @@ export class SubjectSearch {
   }
 }
 
-/** Such as `AVRO:shop.Order`. */
+/** Returns a name such as `AVRO:shop.Order`. */
 async function readTypeName(source: SchemaSource): Promise<string | undefined> {
   const { readSchema } = await import('../../schema/kinds.ts');
   try {

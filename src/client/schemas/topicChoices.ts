@@ -1,6 +1,6 @@
 /**
- * `.eddy/schemas.json`: which schema a team has chosen for the keys and values of its topics. The file may
- * come with a stranger's repository, so it is only data, and what it names is read inside its folder.
+ * Reads and updates `.eddy/schemas.json`, a team's choice of key and value schemas per topic. The file may
+ * come from an untrusted repository, so it is only data and can refer only to files inside its folder.
  */
 
 import { readFile, stat } from 'node:fs/promises';
@@ -13,43 +13,43 @@ import type { Side } from '../../schema/wire.ts';
 
 export const choicesPath = '.eddy/schemas.json';
 
-/** Without `file` and `subject`, the schema is the one that each message names. */
+/** Without `file` and `subject`, each message's own schema ID is used. */
 export interface SchemaChoiceEntry {
   readonly file?: string;
-  /** With `file`: where that is registered. Without: the schema to use. */
+  /** With `file`, the subject that the file is registered in. Otherwise, the schema to use. */
   readonly subject?: string;
-  /** Of the subject; the latest when absent. */
+  /** The subject's version. Defaults to the latest. */
   readonly version?: number;
-  /** Full name of a Protobuf message. */
+  /** The full name of a Protobuf message. */
   readonly message?: string;
-  /** What stands before the body; detected when absent. `none` by itself turns decoding off. */
+  /** The prefix before the payload. It is detected by default. `none` without a schema turns decoding off. */
   readonly frame?: 'none' | 'confluent' | 'glue';
 }
 
 /** All paths are absolute. */
 export interface SchemaChoice extends SchemaChoiceEntry {
-  /** No file is read outside it. */
+  /** Files outside this folder are never read. */
   readonly root?: string;
   readonly protoPaths?: readonly string[];
 }
 
 export interface TopicChoice extends SchemaChoice {
-  /** `*` stands for any characters. */
+  /** A topic name, in which `*` matches any characters. */
   readonly topic: string;
   readonly side: Side;
 }
 
 export interface TopicChoices {
   readonly choices: readonly TopicChoice[];
-  /** Where imports of `.proto` files are looked for; absolute. */
+  /** The absolute paths of the folders to search for `.proto` imports. */
   readonly protoPaths: readonly string[];
-  /** What was left out, and why. Each begins with file and line. */
+  /** One message per ignored entry, starting with the file and line. */
   readonly problems: readonly string[];
 }
 
 export const noChoices: TopicChoices = { choices: [], protoPaths: [], problems: [] };
 
-/** The topic's own entry, else the first pattern that matches. */
+/** Returns the topic's exact entry, or else the first matching pattern. */
 export function findTopicChoice(
   { choices }: TopicChoices,
   topic: string,
@@ -62,12 +62,12 @@ export function findTopicChoice(
   );
 }
 
-/** Whether it comes from the file, not from one person. */
+/** Returns true if the choice comes from the team's file and not from the user. */
 export function isTeamChoice(choice: SchemaChoice): choice is TopicChoice {
   return 'topic' in choice;
 }
 
-/** Of these folders, in their order. A folder need not have the file. Never rejects. */
+/** Merges the choices of these folders in order. The file is optional in each. Never rejects. */
 export async function readTopicChoices(roots: readonly string[]): Promise<TopicChoices> {
   const all = await Promise.all(roots.map(readChoicesFile));
   return {
@@ -77,7 +77,7 @@ export async function readTopicChoices(roots: readonly string[]): Promise<TopicC
   };
 }
 
-/** @param root the folder that has `.eddy` */
+/** @param root the folder that contains `.eddy` */
 export function parseTopicChoices(text: string, root: string): TopicChoices {
   const problems: string[] = [];
   const report: ReportProblem = ({ start }, message) => {
@@ -108,7 +108,7 @@ export function parseTopicChoices(text: string, root: string): TopicChoices {
   return { choices, protoPaths, problems };
 }
 
-/** The text of a file without problems, with this choice in the topic's entry. */
+/** Returns the file's text with this choice set in the topic's entry. `text` must be valid. */
 export function withChoice(text: string, root: string, choice: TopicChoice): string {
   const { topic, side, subject, version, message, frame } = choice;
   const file = choice.file && relative(root, choice.file).replaceAll(sep, '/');
@@ -123,7 +123,10 @@ export function withChoice(text: string, root: string, choice: TopicChoice): str
   return `${JSON.stringify({ ...content, topics }, null, 2)}\n`;
 }
 
-/** What a `.kafka` file or the command line names; undefined where that is no more than "the registry". */
+/**
+ * Converts a schema reference from a `.kafka` file or the command line. Returns undefined if it names no file
+ * or subject.
+ */
 export function originToChoice(origin: SchemaOrigin, folder: string): SchemaChoice | undefined {
   if (origin.type !== 'subject') return { file: resolve(folder, origin.path) };
   const { subject, version } = origin;
@@ -162,7 +165,7 @@ function parseTopicEntry(entry: JsonNode, report: ReportProblem): readonly Topic
 
 const isText = (node: JsonNode): boolean => node.type === 'string' && node.value !== '';
 
-/** What each property must be. */
+/** The validator and the expected value of each property. */
 const properties = new Map<string, readonly [fits: (node: JsonNode) => boolean, expected: string]>([
   ['file', [isText, 'the path of a schema file']],
   ['subject', [isText, 'the name of a subject']],
@@ -190,7 +193,7 @@ function parseChoiceEntry(node: JsonNode, report: ReportProblem): readonly Schem
   return [toPlainValue(node) as SchemaChoiceEntry];
 }
 
-/** By search: as a regular expression, many stars would take exponential time. */
+/** Uses substring search, because a regular expression with many wildcards could take exponential time. */
 function matchesPattern(pattern: string, topic: string): boolean {
   const [first = '', ...others] = pattern.split('*');
   const last = others.pop();
