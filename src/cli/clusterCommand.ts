@@ -10,7 +10,7 @@ import { type KafkaError, toKafkaError } from '../client/errors.ts';
 import type { ClusterProfile, RegistryProfile } from '../client/model.ts';
 import { RegistryClient } from '../client/schemas/registryClient.ts';
 import { RegistryError, type RegistryService } from '../client/schemas/registryService.ts';
-import { formatFinding } from '../connection/doctorWords.ts';
+import { formatFinding } from '../connection/formatFinding.ts';
 import { parseServers } from '../connection/savedCluster.ts';
 import { parseRegistryUrl } from '../connection/savedRegistry.ts';
 import { UsageError } from '../server/usageError.ts';

@@ -6,8 +6,8 @@ import type { RecordToSend } from '../../messages/message.ts';
 import type { ClusterService, ProduceOptions } from '../clusterService.ts';
 import { type KafkaError, toKafkaError } from '../errors.ts';
 import type { SentRecord } from '../model.ts';
+import { cancelledError } from './sendCancellation.ts';
 import { SendError } from './sendError.ts';
-import { cancelledError } from './sendPatience.ts';
 
 export interface PublisherOptions<Item> extends ProduceOptions {
   /** Default: 500, so that progress stays visible. */

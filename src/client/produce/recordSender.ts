@@ -25,8 +25,8 @@ import { brokerError, type KafkaError, toKafkaError } from '../errors.ts';
 import type { Acks, ClusterInfo, SentRecord } from '../model.ts';
 import { partitionForKey, StickyPartition } from './partitioner.ts';
 import { firstHalf, type PartitionBatch, rejectedRecordIndex, secondHalf, toNewRecord } from './sendBatch.ts';
+import { runAfter, SendCancellation } from './sendCancellation.ts';
 import { SendError } from './sendError.ts';
-import { runAfter, SendCancellation } from './sendPatience.ts';
 
 /** A record fails if it cannot be delivered within this time. */
 const deliveryTimeoutMs = 15_000;

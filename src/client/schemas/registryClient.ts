@@ -6,6 +6,13 @@ import type { SchemaKind, SchemaSource } from '../../schema/schema.ts';
 import type { SchemaName } from '../../schema/wire.ts';
 import type { RegistryProfile } from '../model.ts';
 import {
+  type Method,
+  type RegistryResponse,
+  registryErrorCode,
+  sendRegistryRequest,
+  toRegistryError,
+} from './registryHttp.ts';
+import {
   listReader,
   type ResponseReader,
   readArtifactReference,
@@ -16,14 +23,7 @@ import {
   readSubjectAndVersion,
   readText,
   readVersion,
-} from './registryAnswers.ts';
-import {
-  type Method,
-  type RegistryResponse,
-  registryErrorCode,
-  sendRegistryRequest,
-  toRegistryError,
-} from './registryHttp.ts';
+} from './registryResponses.ts';
 import {
   type NewSchema,
   type RegisteredSchema,

@@ -3,8 +3,8 @@
 import { nanoid } from 'nanoid';
 import * as vscode from 'vscode';
 import { type ClusterDraft, isComplete } from '../../connection/clusterDraft.ts';
-import { formatFinding } from '../../connection/doctorWords.ts';
 import { testCluster } from '../../connection/examination.ts';
+import { formatFinding } from '../../connection/formatFinding.ts';
 import { registryDraft } from '../../connection/registryDraft.ts';
 import type { SavedCluster, SecretField } from '../../connection/savedCluster.ts';
 import { elsewhereText } from '../../connection/savedPlace.ts';

@@ -1,6 +1,6 @@
 /** Builds the code lenses and diagnostics of a schema file. */
 import * as vscode from 'vscode';
-import type { RegistrationStatus } from '../../client/schemas/standing.ts';
+import type { RegistrationStatus } from '../../client/schemas/registrationStatus.ts';
 import type { CommandId } from '../../commands/table.ts';
 import type { TextPlace } from '../../schema/schema.ts';
 import { formatSubjectVersion } from '../schemas/findSchema.ts';

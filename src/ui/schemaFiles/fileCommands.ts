@@ -5,8 +5,8 @@
 import { basename } from 'node:path';
 import * as vscode from 'vscode';
 import { linkSource, registerSource } from '../../client/schemas/registerSource.ts';
+import { getRegistrationStatus, type RegistrationStatus } from '../../client/schemas/registrationStatus.ts';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
-import { getRegistrationStatus, type RegistrationStatus } from '../../client/schemas/standing.ts';
 import type { SchemaSource } from '../../schema/schema.ts';
 import type { Clusters } from '../clusters/clusters.ts';
 import { runCommand } from '../commands/runCommand.ts';

@@ -5,8 +5,8 @@
 
 import * as vscode from 'vscode';
 import { errorMessage } from '../../base/errors.ts';
+import { getRegistrationStatus, type RegistrationStatus } from '../../client/schemas/registrationStatus.ts';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
-import { getRegistrationStatus, type RegistrationStatus } from '../../client/schemas/standing.ts';
 import { chosenSubjects, SubjectSearch } from '../../client/schemas/subjectSearch.ts';
 import type { SchemaProblem, SchemaSource } from '../../schema/schema.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';

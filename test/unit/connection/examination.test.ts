@@ -1,8 +1,8 @@
 /** The test of a cluster says what is at fault: a file, this machine, or the cluster. */
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
-import { formatFinding } from '../../../src/connection/doctorWords.ts';
 import { testCluster } from '../../../src/connection/examination.ts';
+import { formatFinding } from '../../../src/connection/formatFinding.ts';
 import { profileOf, type SavedCluster } from '../../../src/connection/savedCluster.ts';
 import { words } from '../sidebar/support.ts';
 

@@ -8,7 +8,7 @@ import { createIamPayload, parseMskRegion } from '../../../../src/client/auth/ms
 import { Wire } from '../../../../src/client/connection/wire.ts';
 import { diagnose } from '../../../../src/client/doctor.ts';
 import type { ClusterProfile, IamOptions } from '../../../../src/client/model.ts';
-import { formatFinding } from '../../../../src/connection/doctorWords.ts';
+import { formatFinding } from '../../../../src/connection/formatFinding.ts';
 import { metadataApi } from '../../../../src/protocol/messages/metadata.ts';
 import { saslAuthenticateApi } from '../../../../src/protocol/messages/saslAuthenticate.ts';
 import { saslHandshakeApi } from '../../../../src/protocol/messages/saslHandshake.ts';
