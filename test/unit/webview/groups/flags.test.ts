@@ -9,7 +9,7 @@ import { storySnapshot, strings } from '../fixtures/story.ts';
 
 const text = '14:07:31 practice-1 joined';
 const at = (...parts: readonly number[]) =>
-  parts.map((fraction) => ({ fraction, text, title: `at ${part}` }));
+  parts.map((fraction) => ({ fraction, text, title: `at ${fraction}` }));
 const places = (labels: Parameters<typeof layOutFlags>[0], width = 800) =>
   layOutFlags(labels, width).map((flag) => flag.slot && `${flag.slot.side} ${flag.slot.row}`);
 
