@@ -42,7 +42,7 @@ export function registerBroker(
       response: { throttleTimeMs: 0, errorCode: errorCodes.NONE, brokerEpoch: known.epoch },
     };
   }
-  const leaving = leaderChanges(state, request.brokerId, clean ? 'leaves' : 'lost');
+  const leaving = leaderChanges(state, request.brokerId, clean ? 'fenced' : 'uncleanShutdown');
   const brokerEpoch = state.nextOffset + leaving.length;
   const record: MetadataRecord = {
     type: 'RegisterBroker',
@@ -94,7 +94,7 @@ export function heartbeat(
   if (request.wantShutDown) return shutDown(state, broker.id, answer);
   if (broker.fenced && isCaughtUp && !request.wantFence) {
     const unfence = registrationChange(broker.id, broker.epoch, { fenced: -1 });
-    return answer([unfence, ...leaderChanges(state, broker.id, 'returns')], false, false);
+    return answer([unfence, ...leaderChanges(state, broker.id, 'unfenced')], false, false);
   }
   return answer([], broker.fenced, false);
 }
@@ -105,7 +105,7 @@ export function fenceBroker(state: ControllerState, brokerId: number): MetadataR
   if (broker === undefined || broker.fenced) return [];
   return [
     registrationChange(brokerId, broker.epoch, { fenced: 1 }),
-    ...leaderChanges(state, brokerId, 'leaves'),
+    ...leaderChanges(state, brokerId, 'fenced'),
   ];
 }
 
@@ -127,7 +127,7 @@ export function unregisterBroker(
     type: 'UnregisterBroker',
     value: { brokerId, brokerEpoch: broker.epoch },
   };
-  const records = [...leaderChanges(state, brokerId, 'leaves'), gone];
+  const records = [...leaderChanges(state, brokerId, 'fenced'), gone];
   return { records, response: { errorCode: errorCodes.NONE, errorMessage: null } };
 }
 
@@ -145,7 +145,7 @@ function shutDown(
   if (broker === undefined || broker.fenced) return answer([], true, true);
   if (!broker.inControlledShutdown) {
     const leaving = registrationChange(brokerId, broker.epoch, { inControlledShutdown: 1 });
-    return answer([leaving, ...leaderChanges(state, brokerId, 'leaves')], false, false);
+    return answer([leaving, ...leaderChanges(state, brokerId, 'fenced')], false, false);
   }
   return answer(fenceBroker(state, brokerId), true, true);
 }
@@ -175,17 +175,17 @@ function registrationChange(
 function leaderChanges(
   state: ControllerState,
   brokerId: number,
-  what: 'leaves' | 'lost' | 'returns',
+  what: 'fenced' | 'uncleanShutdown' | 'unfenced',
 ): MetadataRecord[] {
-  const mayLead = (id: number): boolean => (id === brokerId ? what === 'returns' : state.image.mayLead(id));
+  const mayLead = (id: number): boolean => (id === brokerId ? what === 'unfenced' : state.image.mayLead(id));
   const others = (replicas: readonly number[]): readonly number[] => replicas.filter((id) => id !== brokerId);
   const records: MetadataRecord[] = [];
   for (const topic of state.image.topicsById.values()) {
     const rules = electionRules(state, topic, mayLead);
     topic.partitions.forEach((partition, partitionId) => {
       if (!isTouched(partition, brokerId, what)) return;
-      const isr = what === 'returns' ? partition.isr : others(partition.isr);
-      const target = what === 'lost' ? { isr, uncleanShutdown: brokerId } : { isr };
+      const isr = what === 'unfenced' ? partition.isr : others(partition.isr);
+      const target = what === 'uncleanShutdown' ? { isr, uncleanShutdown: brokerId } : { isr };
       const change = changePartition({ topicId: topic.id, partitionId }, partition, rules, target);
       if (change !== undefined) records.push({ type: 'PartitionChange', value: change });
     });
@@ -196,14 +196,14 @@ function leaderChanges(
 function isTouched(
   { isr, elr, leader, replicas }: PartitionRegistration,
   brokerId: number,
-  what: 'leaves' | 'lost' | 'returns',
+  what: 'fenced' | 'uncleanShutdown' | 'unfenced',
 ): boolean {
   switch (what) {
-    case 'leaves':
+    case 'fenced':
       return isr.includes(brokerId);
-    case 'lost':
+    case 'uncleanShutdown':
       return isr.includes(brokerId) || elr.includes(brokerId);
-    case 'returns':
+    case 'unfenced':
       return leader === noLeader && replicas.includes(brokerId);
   }
 }

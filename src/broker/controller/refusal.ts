@@ -1,7 +1,7 @@
 /** Why a request, or one item of it, is refused: a Kafka error and a sentence for the client. */
 
 export class Refusal extends Error {
-  override readonly name = 'Refusal';
+  override readonly name = 'ApiError';
   readonly code: number;
 
   constructor(code: number, message: string) {

@@ -94,6 +94,6 @@ export function unlistedHandler<A extends Api>(definition: HandlerDefinition<A>)
 }
 
 /** Defines a handler that only other nodes may call. ApiVersions does not list it. */
-export function internalHandler<A extends Api>(definition: Omit<HandlerDefinition<A>, 'needs'>): Handler {
+export function internalHandler<A extends Api>(definition: Omit<HandlerDefinition<A>, 'acls'>): Handler {
   return { ...(definition as unknown as HandlerDefinition<Api>), acls: {}, forClients: false };
 }
