@@ -7,7 +7,7 @@ import { createTopicsApi } from '../protocol/messages/createTopics.ts';
 import type { ClusterObserver } from './clusterObserver.ts';
 import type { BrokerConfigs } from './config/configs.ts';
 import type { MetadataImage } from './controller/metadataImage.ts';
-import { illegalTopicNameReason } from './controller/topicName.ts';
+import { validateTopicName } from './controller/topicName.ts';
 import type { ControllerChannel } from './controllerChannel.ts';
 import { offsetsTopicConfigs, offsetsTopicName } from './group/coordinatorPartition.ts';
 import {
@@ -56,9 +56,7 @@ export class AutoTopicCreation {
 
   /** Returns true if a client's request may auto-create a topic with this name. */
   allows(name: string): boolean {
-    return (
-      this.#host.configs.boolean('auto.create.topics.enable') && illegalTopicNameReason(name) === undefined
-    );
+    return this.#host.configs.boolean('auto.create.topics.enable') && validateTopicName(name) === undefined;
   }
 
   /**

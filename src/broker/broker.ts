@@ -12,7 +12,7 @@ import type { ClusterObserver } from './clusterObserver.ts';
 import { type BrokerConfigs, dynamicConfigs } from './config/configs.ts';
 import { ownConfigs } from './config/ownConfigs.ts';
 import { Controller, type CreateTopicPolicy } from './controller/controller.ts';
-import { imageDifference } from './controller/imageDifference.ts';
+import { diffImages } from './controller/imageDifference.ts';
 import {
   brokerResource,
   type Endpoint,
@@ -308,7 +308,7 @@ export class Broker {
   #loadSnapshot(snapshot: Snapshot): void {
     const before = this.image.clone();
     this.image.load(decodeSnapshot(snapshot).records.map(decodeMetadataRecord), snapshot.offset - 1);
-    this.#applyChanges([...imageDifference(before, this.image)]);
+    this.#applyChanges([...diffImages(before, this.image)]);
     this.#snapshots.reset();
   }
 

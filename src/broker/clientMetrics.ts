@@ -14,7 +14,7 @@ import type { BrokerConfigs } from './config/configs.ts';
 import { splitList } from './config/configValues.ts';
 import { clientMetricsConfigs } from './config/groupConfigDefinitions.ts';
 import { clientMetricsResource, type MetadataImage } from './controller/metadataImage.ts';
-import { Refusal } from './controller/refusal.ts';
+import { ApiError } from './controller/refusal.ts';
 
 interface Subscription {
   readonly id: number;
@@ -82,14 +82,14 @@ export class ClientMetrics {
   /** @throws an error if the push does not match the client's subscription or push interval */
   push(request: Decoded<typeof pushTelemetryApi.request>, client: ClientFacts, now: number): void {
     if (request.clientInstanceId === zeroUuid) {
-      throw new Refusal(errorCodes.INVALID_REQUEST, 'The client has no instance id.');
+      throw new ApiError(errorCodes.INVALID_REQUEST, 'The client has no instance id.');
     }
     const instance = this.#getOrCreateInstance(request.clientInstanceId, client, now);
     try {
       this.#checkPush(request, instance, now);
       instance.lastError = errorCodes.NONE;
     } catch (error) {
-      instance.lastError = Refusal.from(error).code;
+      instance.lastError = ApiError.from(error).code;
       throw error;
     } finally {
       instance.isTerminating = request.terminating;
@@ -102,21 +102,22 @@ export class ClientMetrics {
     now: number,
   ): void {
     const { subscription, lastGetRequestMs, lastPushMs } = instance;
-    if (instance.isTerminating) throw new Refusal(errorCodes.INVALID_REQUEST, 'The client has said goodbye.');
+    if (instance.isTerminating)
+      throw new ApiError(errorCodes.INVALID_REQUEST, 'The client has said goodbye.');
     const isDue = lastGetRequestMs > lastPushMs || now - lastPushMs >= subscription.intervalMs;
     if (isDue) instance.lastPushMs = now;
     else if (!terminating) throw throttledError();
     if (subscriptionId !== subscription.id) {
-      throw new Refusal(errorCodes.UNKNOWN_SUBSCRIPTION_ID, 'The subscription has changed.');
+      throw new ApiError(errorCodes.UNKNOWN_SUBSCRIPTION_ID, 'The subscription has changed.');
     }
     if (compressionType !== noCompression && !compressionTypes.includes(compressionType)) {
-      throw new Refusal(
+      throw new ApiError(
         errorCodes.UNSUPPORTED_COMPRESSION_TYPE,
         `There is no compression ${compressionType}.`,
       );
     }
     if (metrics.length > this.#configs.number('telemetry.max.bytes')) {
-      throw new Refusal(errorCodes.TELEMETRY_TOO_LARGE, 'The metrics are too large.');
+      throw new ApiError(errorCodes.TELEMETRY_TOO_LARGE, 'The metrics are too large.');
     }
   }
 
@@ -168,8 +169,8 @@ export class ClientMetrics {
   }
 }
 
-function throttledError(): Refusal {
-  return new Refusal(
+function throttledError(): ApiError {
+  return new ApiError(
     errorCodes.THROTTLING_QUOTA_EXCEEDED,
     'The client comes before its push interval is over.',
   );

@@ -4,7 +4,7 @@
  * ConfigAdminManager).
  */
 import { errorCodes } from '../../protocol/errors.ts';
-import { type AskedChange, operationOf, valueAfter } from '../controller/configOperation.ts';
+import { type AlterConfigOp, applyOperation, parseOperation } from '../controller/configOperation.ts';
 import {
   brokerResource,
   clientMetricsResource,
@@ -13,7 +13,7 @@ import {
   type MetadataImage,
   topicResource,
 } from '../controller/metadataImage.ts';
-import { Refusal } from '../controller/refusal.ts';
+import { ApiError } from '../controller/refusal.ts';
 import { checkBrokerId } from './brokerId.ts';
 import type { ConfigDefinition } from './configDefinition.ts';
 import { brokerConfigs, withoutListener } from './configDefinitions.ts';
@@ -26,7 +26,7 @@ export interface ResourceChange {
   readonly resourceName: string;
   /** Whether what is not named goes (AlterConfigs). */
   readonly replaces: boolean;
-  readonly configs: readonly AskedChange[];
+  readonly configs: readonly AlterConfigOp[];
 }
 
 /** What there is before the change. */
@@ -40,18 +40,18 @@ export interface AskedBroker {
 export function refusalsOf(
   changes: readonly ResourceChange[],
   broker: AskedBroker,
-): readonly (Refusal | undefined)[] {
+): readonly (ApiError | undefined)[] {
   const times = new Map<string, number>();
   for (const change of changes) times.set(keyOf(change), (times.get(keyOf(change)) ?? 0) + 1);
   return changes.map((change) => {
     try {
       if (times.get(keyOf(change)) !== 1) {
-        throw new Refusal(errorCodes.INVALID_REQUEST, 'Each resource must appear at most once.');
+        throw new ApiError(errorCodes.INVALID_REQUEST, 'Each resource must appear at most once.');
       }
       checkResource(change, broker);
       return undefined;
     } catch (error) {
-      return Refusal.from(error);
+      return ApiError.from(error);
     }
   });
 }
@@ -63,12 +63,14 @@ function keyOf({ resourceType, resourceName }: ResourceChange): string {
 function checkResource(resource: ResourceChange, { nodeId, image, configs: current }: AskedBroker): void {
   const { resourceType, resourceName, configs } = resource;
   const refuse = (why: string): never => {
-    throw new Refusal(errorCodes.INVALID_REQUEST, why);
+    throw new ApiError(errorCodes.INVALID_REQUEST, why);
   };
   if (new Set(configs.map(({ name }) => name)).size !== configs.length) {
     refuse('Error due to duplicate config keys');
   }
-  const withoutValue = configs.filter((config) => config.value === null && operationOf(config) !== 'DELETE');
+  const withoutValue = configs.filter(
+    (config) => config.value === null && parseOperation(config) !== 'DELETE',
+  );
   if (withoutValue.length > 0) {
     refuse(`Null value not supported for : ${withoutValue.map(({ name }) => name).join(', ')}`);
   }
@@ -85,7 +87,7 @@ function checkResource(resource: ResourceChange, { nodeId, image, configs: curre
     case brokerResource:
       if (resourceName !== '') checkBrokerId(resourceName, nodeId, 'Node id', `${nodeId},`);
       checkBrokerConfigs(
-        configsAfter(resource, image.configsOf(brokerResource, resourceName)),
+        configsAfter(resource, image.getConfigs(brokerResource, resourceName)),
         current,
         resourceName === '',
       );
@@ -109,11 +111,11 @@ function configsAfter(
   return after;
 }
 
-function brokerValueAfter(change: AskedChange, set: ReadonlyMap<string, string>): string | null {
-  const operation = operationOf(change);
+function brokerValueAfter(change: AlterConfigOp, set: ReadonlyMap<string, string>): string | null {
+  const operation = parseOperation(change);
   if (operation === undefined) {
     const why = `Unknown operations type ${change.configOperation}`;
-    throw new Refusal(errorCodes.INVALID_REQUEST, why);
+    throw new ApiError(errorCodes.INVALID_REQUEST, why);
   }
   const definition = brokerConfigs.get(change.name);
   if (operation === 'APPEND' || operation === 'SUBTRACT') {
@@ -121,9 +123,9 @@ function brokerValueAfter(change: AskedChange, set: ReadonlyMap<string, string>)
       definition === undefined
         ? `Unknown config name: ${change.name}`
         : `Config value ${operation.toLowerCase()} is not allowed for config key: ${change.name}`;
-    if (definition?.type !== 'LIST') throw new Refusal(errorCodes.INVALID_CONFIG, why);
+    if (definition?.type !== 'LIST') throw new ApiError(errorCodes.INVALID_CONFIG, why);
   }
-  return valueAfter(operation, change.value, set.get(change.name) ?? definition?.default ?? '');
+  return applyOperation(operation, change.value, set.get(change.name) ?? definition?.default ?? '');
 }
 
 /** In Kafka's order, so that the first complaint is the same. Names that nobody knows pass: a plug-in may. */
@@ -134,7 +136,7 @@ function checkBrokerConfigs(
 ): void {
   const refuseAny = (what: string, isWrong: (name: string) => boolean): void => {
     const wrong = [...configs.keys()].filter(isWrong);
-    if (wrong.length > 0) throw new Refusal(errorCodes.INVALID_REQUEST, `${what}: [${wrong.join(', ')}]`);
+    if (wrong.length > 0) throw new ApiError(errorCodes.INVALID_REQUEST, `${what}: [${wrong.join(', ')}]`);
   };
   refuseAny('Cannot update these configs dynamically', isFixed);
   refuseAny(
@@ -145,7 +147,7 @@ function checkBrokerConfigs(
     const definition = brokerConfigs.get(withoutListener(name));
     if (definition?.dynamic === undefined) continue;
     const reason = illegalConfigReason(definition, value) ?? leapReason(definition, Number(value), current);
-    if (reason !== undefined) throw new Refusal(errorCodes.INVALID_REQUEST, reason);
+    if (reason !== undefined) throw new ApiError(errorCodes.INVALID_REQUEST, reason);
   }
   if (ofAllBrokers) {
     const what = 'Cannot update these configs at default cluster level, broker id must be specified';

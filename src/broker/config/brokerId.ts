@@ -1,6 +1,6 @@
 /** A resource that names a broker: only that broker knows what holds on it. */
 import { errorCodes } from '../../protocol/errors.ts';
-import { Refusal } from '../controller/refusal.ts';
+import { ApiError } from '../controller/refusal.ts';
 
 /**
  * @param called what Kafka calls the id in this request
@@ -9,10 +9,10 @@ import { Refusal } from '../controller/refusal.ts';
  */
 export function checkBrokerId(name: string, nodeId: number, called: string, expected: string): void {
   if (!/^[+-]?\d+$/.test(name)) {
-    throw new Refusal(errorCodes.INVALID_REQUEST, `${called} must be an integer, but it is: ${name}`);
+    throw new ApiError(errorCodes.INVALID_REQUEST, `${called} must be an integer, but it is: ${name}`);
   }
   if (Number(name) !== nodeId) {
     const why = `Unexpected broker id, expected ${expected} but received ${name}`;
-    throw new Refusal(errorCodes.INVALID_REQUEST, why);
+    throw new ApiError(errorCodes.INVALID_REQUEST, why);
   }
 }

@@ -15,7 +15,7 @@ export function configOfGroup(
 ): string | undefined {
   const definition = groupConfigs.get(name);
   if (definition === undefined) return undefined;
-  const own = image.configsOf(groupResource, groupId);
+  const own = image.getConfigs(groupResource, groupId);
   const value = configs.valueOf(definition, own);
   const limits = own.has(name) ? limitsOfBrokers(configs, definition) : undefined;
   // A value may be older than the limits that brokers were started with.

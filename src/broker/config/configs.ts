@@ -39,10 +39,10 @@ export interface DynamicConfigs {
 export function dynamicConfigs(image: MetadataImage, nodeId: number): DynamicConfigs {
   return {
     get broker() {
-      return image.configsOf(brokerResource, String(nodeId));
+      return image.getConfigs(brokerResource, String(nodeId));
     },
     get allBrokers() {
-      return image.configsOf(brokerResource, '');
+      return image.getConfigs(brokerResource, '');
     },
   };
 }

@@ -3,8 +3,8 @@
  * itself does not hang on it. It is kept as Kafka keeps levels, until the broker ends.
  */
 import { errorCodes } from '../../protocol/errors.ts';
-import { type AskedChange, operationOf } from '../controller/configOperation.ts';
-import { Refusal } from '../controller/refusal.ts';
+import { type AlterConfigOp, parseOperation } from '../controller/configOperation.ts';
+import { ApiError } from '../controller/refusal.ts';
 import { configSource } from './configs.ts';
 import type { DescribedConfig } from './describeConfigs.ts';
 
@@ -25,24 +25,24 @@ export function describeLogLevel(level: string): DescribedConfig {
 }
 
 /** @throws Refusal when one of the changes cannot be made */
-export function checkLogLevels(changes: readonly AskedChange[]): void {
+export function checkLogLevels(changes: readonly AlterConfigOp[]): void {
   for (const change of changes) {
     const { name, value } = change;
-    const operation = operationOf(change);
+    const operation = parseOperation(change);
     if (operation !== 'SET' && operation !== 'DELETE') {
       const why = `${operation} operation is not allowed for the BROKER_LOGGER resource`;
-      throw new Refusal(errorCodes.INVALID_REQUEST, why);
+      throw new ApiError(errorCodes.INVALID_REQUEST, why);
     }
     if (name !== rootLogger) {
-      throw new Refusal(errorCodes.INVALID_CONFIG, `Logger ${name} does not exist!`);
+      throw new ApiError(errorCodes.INVALID_CONFIG, `Logger ${name} does not exist!`);
     }
     if (operation === 'DELETE') {
       const why = 'Removing the log level of the root logger is not allowed';
-      throw new Refusal(errorCodes.INVALID_REQUEST, why);
+      throw new ApiError(errorCodes.INVALID_REQUEST, why);
     }
     if (!levels.includes(value ?? '')) {
       const why = `Cannot set the log level of ${name} to ${value} as it is not a supported log level.`;
-      throw new Refusal(errorCodes.INVALID_CONFIG, `${why} Valid log levels are ${levels.join(', ')}`);
+      throw new ApiError(errorCodes.INVALID_CONFIG, `${why} Valid log levels are ${levels.join(', ')}`);
     }
   }
 }

@@ -14,7 +14,7 @@ import {
   type TopicImage,
 } from './metadataImage.ts';
 import type { MetadataRecord } from './metadataRecord.ts';
-import { changePartition, recovered, recovering } from './partitionChange.ts';
+import { changePartition, leaderRecovered, leaderRecovering } from './partitionChange.ts';
 
 type Request = Decoded<typeof alterPartitionApi.request>;
 type Response = Encodable<typeof alterPartitionApi.response>;
@@ -32,73 +32,75 @@ export function alterPartition(state: ControllerState, request: Request): Contro
     topicId,
     partitions: partitions.map((asked): PartitionResult => {
       const topic = state.image.topicsById.get(topicId);
-      if (topic === undefined) return failed(asked.partitionIndex, errorCodes.UNKNOWN_TOPIC_ID);
-      return alterOne(state, request.brokerId, topic, asked, records);
+      if (topic === undefined) return emptyResult(asked.partitionIndex, errorCodes.UNKNOWN_TOPIC_ID);
+      return alterSinglePartition(state, request.brokerId, topic, asked, records);
     }),
   }));
   // A refusal ends what the leader asked for, so it must not come from a controller that has been replaced
   // and does not know it: committing a record shows that it has not.
-  if (records.length === 0 && topics.some(({ partitions }) => partitions.some(isFinal))) {
+  if (records.length === 0 && topics.some(({ partitions }) => partitions.some(isDefinitive))) {
     records.push({ type: 'NoOp', value: {} });
   }
   return { records, response: { throttleTimeMs: 0, errorCode: errorCodes.NONE, topics } };
 }
 
-function alterOne(
+function alterSinglePartition(
   state: ControllerState,
   brokerId: number,
   topic: TopicImage,
-  asked: PartitionRequest,
+  request: PartitionRequest,
   records: MetadataRecord[],
 ): PartitionResult {
-  const before = topic.partitions[asked.partitionIndex];
-  if (before === undefined) return failed(asked.partitionIndex, errorCodes.UNKNOWN_TOPIC_OR_PARTITION);
-  const error = refusalOf(state, brokerId, asked, before);
-  if (error !== errorCodes.NONE) return failed(asked.partitionIndex, error);
+  const current = topic.partitions[request.partitionIndex];
+  if (current === undefined)
+    return emptyResult(request.partitionIndex, errorCodes.UNKNOWN_TOPIC_OR_PARTITION);
+  const error = validateChange(state, brokerId, request, current);
+  if (error !== errorCodes.NONE) return emptyResult(request.partitionIndex, error);
   const change = changePartition(
-    { topicId: topic.id, partitionId: asked.partitionIndex },
-    before,
+    { topicId: topic.id, partitionId: request.partitionIndex },
+    current,
     electionRules(state, topic),
     {
-      isr: asked.newIsrWithEpochs.map((replica) => replica.brokerId),
-      leaderRecoveryState: asked.leaderRecoveryState,
+      isr: request.newIsrWithEpochs.map((replica) => replica.brokerId),
+      leaderRecoveryState: request.leaderRecoveryState,
     },
   );
-  if (change === undefined) return { ...failed(asked.partitionIndex, errorCodes.NONE), ...resultOf(before) };
+  if (change === undefined)
+    return { ...emptyResult(request.partitionIndex, errorCodes.NONE), ...toResultFields(current) };
   records.push({ type: 'PartitionChange', value: change });
   // The ISR that was asked for may complete a reassignment in which this leader leaves.
   if (change.leader !== noLeaderChange && change.leader !== brokerId) {
-    return failed(asked.partitionIndex, errorCodes.NEW_LEADER_ELECTED);
+    return emptyResult(request.partitionIndex, errorCodes.NEW_LEADER_ELECTED);
   }
   return {
-    ...failed(asked.partitionIndex, errorCodes.NONE),
-    ...resultOf(mergePartition(before, change)),
+    ...emptyResult(request.partitionIndex, errorCodes.NONE),
+    ...toResultFields(mergePartition(current, change)),
   };
 }
 
-function isFinal({ errorCode }: PartitionResult): boolean {
+function isDefinitive({ errorCode }: PartitionResult): boolean {
   return errorCode !== errorCodes.NOT_CONTROLLER;
 }
 
-function refusalOf(
+function validateChange(
   state: ControllerState,
   brokerId: number,
-  asked: PartitionRequest,
-  before: PartitionRegistration,
+  request: PartitionRequest,
+  current: PartitionRegistration,
 ): number {
-  const isr = asked.newIsrWithEpochs;
+  const isr = request.newIsrWithEpochs;
   // What a leader knows and this controller does not: there is a newer one.
-  if (asked.leaderEpoch > before.leaderEpoch || asked.partitionEpoch > before.partitionEpoch) {
+  if (request.leaderEpoch > current.leaderEpoch || request.partitionEpoch > current.partitionEpoch) {
     return errorCodes.NOT_CONTROLLER;
   }
-  if (asked.leaderEpoch < before.leaderEpoch) return errorCodes.FENCED_LEADER_EPOCH;
-  if (before.leader !== brokerId) return errorCodes.INVALID_REQUEST;
-  if (asked.partitionEpoch < before.partitionEpoch) return errorCodes.INVALID_UPDATE_VERSION;
-  const legal =
+  if (request.leaderEpoch < current.leaderEpoch) return errorCodes.FENCED_LEADER_EPOCH;
+  if (current.leader !== brokerId) return errorCodes.INVALID_REQUEST;
+  if (request.partitionEpoch < current.partitionEpoch) return errorCodes.INVALID_UPDATE_VERSION;
+  const isValidIsr =
     isr.some((replica) => replica.brokerId === brokerId) &&
-    isr.every((replica) => before.replicas.includes(replica.brokerId)) &&
+    isr.every((replica) => current.replicas.includes(replica.brokerId)) &&
     new Set(isr.map((replica) => replica.brokerId)).size === isr.length;
-  if (!legal || !mayBecome(asked, before)) return errorCodes.INVALID_REQUEST;
+  if (!isValidIsr || !isValidRecoveryState(request, current)) return errorCodes.INVALID_REQUEST;
   const eligible = isr.every((replica) => {
     const broker = state.image.brokers.get(replica.brokerId);
     const sameEpoch = replica.brokerEpoch === -1 || replica.brokerEpoch === broker?.epoch;
@@ -111,20 +113,20 @@ function refusalOf(
  * Until a leader has recovered from an unclean election it is alone in sync, and only elections undo a
  * recovery.
  */
-function mayBecome(asked: PartitionRequest, before: PartitionRegistration): boolean {
-  if (asked.leaderRecoveryState === recovered) return true;
+function isValidRecoveryState(request: PartitionRequest, current: PartitionRegistration): boolean {
+  if (request.leaderRecoveryState === leaderRecovered) return true;
   return (
-    asked.leaderRecoveryState === recovering &&
-    before.leaderRecoveryState === recovering &&
-    asked.newIsrWithEpochs.length === 1
+    request.leaderRecoveryState === leaderRecovering &&
+    current.leaderRecoveryState === leaderRecovering &&
+    request.newIsrWithEpochs.length === 1
   );
 }
 
-function failed(partitionIndex: number, errorCode: number): PartitionResult {
+function emptyResult(partitionIndex: number, errorCode: number): PartitionResult {
   return { partitionIndex, errorCode, leaderId: 0, leaderEpoch: 0, isr: [], partitionEpoch: 0 };
 }
 
-function resultOf(registration: PartitionRegistration): Partial<PartitionResult> {
+function toResultFields(registration: PartitionRegistration): Partial<PartitionResult> {
   return {
     leaderId: registration.leader,
     leaderEpoch: registration.leaderEpoch,

@@ -14,7 +14,7 @@ import type { PartitionRegistration, TopicImage } from './metadataImage.ts';
 import type { MetadataRecord } from './metadataRecord.ts';
 import { changePartition, type PartitionChange } from './partitionChange.ts';
 import { isReassigning, reassignmentTo, revertReassignment } from './reassignment.ts';
-import { Refusal } from './refusal.ts';
+import { ApiError } from './refusal.ts';
 
 type AlterRequest = Decoded<typeof alterPartitionReassignmentsApi.request>;
 type AlterResponse = Encodable<typeof alterPartitionReassignmentsApi.response>;
@@ -31,17 +31,25 @@ export function alterReassignments(
     partitions: partitions.map(({ partitionIndex, replicas }) => {
       try {
         const topic = state.image.topicsByName.get(name);
-        if (topic === undefined) throw unknown(`Unable to find a topic named ${name}.`);
+        if (topic === undefined) throw unknownPartitionError(`Unable to find a topic named ${name}.`);
         const partition = topic.partitions[partitionIndex];
-        if (partition === undefined) throw unknown(`Unable to find partition ${name}:${partitionIndex}.`);
+        if (partition === undefined)
+          throw unknownPartitionError(`Unable to find partition ${name}:${partitionIndex}.`);
         const value =
           replicas === null
-            ? callOff(state, topic, partitionIndex, partition)
-            : begin(state, topic, partitionIndex, partition, replicas, allowReplicationFactorChange);
+            ? cancelReassignment(state, topic, partitionIndex, partition)
+            : startReassignment(
+                state,
+                topic,
+                partitionIndex,
+                partition,
+                replicas,
+                allowReplicationFactorChange,
+              );
         if (value !== undefined) records.push({ type: 'PartitionChange', value });
         return { partitionIndex, errorCode: errorCodes.NONE, errorMessage: null };
       } catch (error) {
-        const { code, message } = Refusal.from(error);
+        const { code, message } = ApiError.from(error);
         return { partitionIndex, errorCode: code, errorMessage: message };
       }
     }),
@@ -59,11 +67,11 @@ export function listReassignments(
   { image }: ControllerState,
   { topics }: ListRequest,
 ): ControllerResult<ListResponse> {
-  const all = [...image.topicsByName.values()].map(({ name, partitions }) => ({
+  const allPartitions = [...image.topicsByName.values()].map(({ name, partitions }) => ({
     name,
     partitionIndexes: [...partitions.keys()],
   }));
-  const listed = (topics ?? all).map(({ name, partitionIndexes }) => ({
+  const listed = (topics ?? allPartitions).map(({ name, partitionIndexes }) => ({
     name,
     partitions: partitionIndexes.flatMap((partitionIndex) => {
       const partition = image.topicsByName.get(name)?.partitions[partitionIndex];
@@ -72,12 +80,12 @@ export function listReassignments(
       return [{ partitionIndex, replicas, addingReplicas, removingReplicas }];
     }),
   }));
-  const moving = listed.filter(({ partitions }) => partitions.length > 0);
-  return { records: [], response: { errorCode: errorCodes.NONE, errorMessage: null, topics: moving } };
+  const reassigning = listed.filter(({ partitions }) => partitions.length > 0);
+  return { records: [], response: { errorCode: errorCodes.NONE, errorMessage: null, topics: reassigning } };
 }
 
 /** @returns undefined when the partition is there already */
-function begin(
+function startReassignment(
   state: ControllerState,
   topic: TopicImage,
   partitionId: number,
@@ -86,21 +94,21 @@ function begin(
   mayChangeFactor: boolean,
 ): PartitionChange | undefined {
   checkReplicas(state, replicas);
-  const factor = replicationFactor(partition);
+  const factor = targetReplicationFactor(partition);
   if (!mayChangeFactor && factor !== replicas.length) {
-    const why = `The replication factor is changed from ${factor} to ${replicas.length}`;
-    throw new Refusal(errorCodes.INVALID_REPLICATION_FACTOR, why);
+    const message = `The replication factor is changed from ${factor} to ${replicas.length}`;
+    throw new ApiError(errorCodes.INVALID_REPLICATION_FACTOR, message);
   }
-  const { removingReplicas, addingReplicas, ...wanted } = reassignmentTo(partition.replicas, replicas);
+  const { removingReplicas, addingReplicas, ...target } = reassignmentTo(partition.replicas, replicas);
   const rules = { ...electionRules(state, topic), election: 'online' } as const;
   return changePartition({ topicId: topic.id, partitionId }, partition, rules, {
-    ...wanted,
+    ...target,
     ...(removingReplicas.length > 0 ? { removingReplicas } : {}),
     ...(addingReplicas.length > 0 ? { addingReplicas } : {}),
   });
 }
 
-function callOff(
+function cancelReassignment(
   state: ControllerState,
   topic: TopicImage,
   partitionId: number,
@@ -108,11 +116,11 @@ function callOff(
 ): PartitionChange | undefined {
   if (!isReassigning(partition)) {
     const code = errorCodes.NO_REASSIGNMENT_IN_PROGRESS;
-    throw new Refusal(code, errorByCode(code).message);
+    throw new ApiError(code, errorByCode(code).message);
   }
   const { replicas, isr, unclean } = revertReassignment(partition);
   if (unclean && !allowsUncleanElection(state, topic)) {
-    throw new Refusal(
+    throw new ApiError(
       errorCodes.INVALID_REPLICA_ASSIGNMENT,
       `Unable to revert partition assignment for ${topic.name}:${partitionId} because it would require an ` +
         'unclean leader election.',
@@ -123,10 +131,10 @@ function callOff(
 }
 
 /** What a move that is under way comes to. */
-function replicationFactor({ replicas, removingReplicas }: PartitionRegistration): number {
+function targetReplicationFactor({ replicas, removingReplicas }: PartitionRegistration): number {
   return replicas.filter((replica) => !removingReplicas.includes(replica)).length;
 }
 
-function unknown(why: string): Refusal {
-  return new Refusal(errorCodes.UNKNOWN_TOPIC_OR_PARTITION, why);
+function unknownPartitionError(message: string): ApiError {
+  return new ApiError(errorCodes.UNKNOWN_TOPIC_OR_PARTITION, message);
 }

@@ -25,25 +25,34 @@ export function registerBroker(
   request: Decoded<typeof brokerRegistrationApi.request>,
 ): ControllerResult<RegistrationResponse> {
   const { image, sessions } = state;
-  const known = image.brokers.get(request.brokerId);
-  const otherInstance = known !== undefined && known.incarnationId !== request.incarnationId;
+  const existing = image.brokers.get(request.brokerId);
+  const isNewIncarnation = existing !== undefined && existing.incarnationId !== request.incarnationId;
   // Only a start that ended well says which one it was: any other may come back without what it had
   // (KIP-966). Kafka waits for the session all the same; its brokers are fenced before they end, where ours
   // may all end at once.
-  const clean = request.previousBrokerEpoch === known?.epoch;
-  if (otherInstance && !clean && !known.fenced && sessions.isAlive(request.brokerId, state.lived())) {
+  const wasCleanShutdown = request.previousBrokerEpoch === existing?.epoch;
+  if (
+    isNewIncarnation &&
+    !wasCleanShutdown &&
+    !existing.fenced &&
+    sessions.isAlive(request.brokerId, state.activeMs())
+  ) {
     const errorCode = errorCodes.DUPLICATE_BROKER_REGISTRATION;
     return { records: [], response: { throttleTimeMs: 0, errorCode, brokerEpoch: -1 } };
   }
-  sessions.touch(request.brokerId, state.lived());
-  if (known !== undefined && !otherInstance) {
+  sessions.touch(request.brokerId, state.activeMs());
+  if (existing !== undefined && !isNewIncarnation) {
     return {
       records: [],
-      response: { throttleTimeMs: 0, errorCode: errorCodes.NONE, brokerEpoch: known.epoch },
+      response: { throttleTimeMs: 0, errorCode: errorCodes.NONE, brokerEpoch: existing.epoch },
     };
   }
-  const leaving = leaderChanges(state, request.brokerId, clean ? 'fenced' : 'uncleanShutdown');
-  const brokerEpoch = state.nextOffset + leaving.length;
+  const partitionRecords = partitionChanges(
+    state,
+    request.brokerId,
+    wasCleanShutdown ? 'fenced' : 'uncleanShutdown',
+  );
+  const brokerEpoch = state.nextOffset + partitionRecords.length;
   const record: MetadataRecord = {
     type: 'RegisterBroker',
     value: {
@@ -61,13 +70,13 @@ export function registerBroker(
     },
   };
   return {
-    records: [...leaving, record],
+    records: [...partitionRecords, record],
     response: { throttleTimeMs: 0, errorCode: errorCodes.NONE, brokerEpoch },
   };
 }
 
 /** A broker says that it lives, how far it has replayed, and whether it wants to leave. */
-export function heartbeat(
+export function processBrokerHeartbeat(
   state: ControllerState,
   request: Decoded<typeof brokerHeartbeatApi.request>,
 ): ControllerResult<HeartbeatResponse> {
@@ -81,9 +90,9 @@ export function heartbeat(
       response: { throttleTimeMs: 0, errorCode, isCaughtUp: false, isFenced: true, shouldShutDown: false },
     };
   }
-  sessions.touch(broker.id, state.lived());
+  sessions.touch(broker.id, state.activeMs());
   const isCaughtUp = request.currentMetadataOffset >= broker.epoch;
-  const answer = (
+  const buildResult = (
     records: readonly MetadataRecord[],
     isFenced: boolean,
     shouldShutDown: boolean,
@@ -91,12 +100,12 @@ export function heartbeat(
     records,
     response: { throttleTimeMs: 0, errorCode: errorCodes.NONE, isCaughtUp, isFenced, shouldShutDown },
   });
-  if (request.wantShutDown) return shutDown(state, broker.id, answer);
+  if (request.wantShutDown) return controlledShutdown(state, broker.id, buildResult);
   if (broker.fenced && isCaughtUp && !request.wantFence) {
     const unfence = registrationChange(broker.id, broker.epoch, { fenced: -1 });
-    return answer([unfence, ...leaderChanges(state, broker.id, 'unfenced')], false, false);
+    return buildResult([unfence, ...partitionChanges(state, broker.id, 'unfenced')], false, false);
   }
-  return answer([], broker.fenced, false);
+  return buildResult([], broker.fenced, false);
 }
 
 /** The records that take a silent broker out: it may neither lead nor be in sync. */
@@ -105,7 +114,7 @@ export function fenceBroker(state: ControllerState, brokerId: number): MetadataR
   if (broker === undefined || broker.fenced) return [];
   return [
     registrationChange(brokerId, broker.epoch, { fenced: 1 }),
-    ...leaderChanges(state, brokerId, 'fenced'),
+    ...partitionChanges(state, brokerId, 'fenced'),
   ];
 }
 
@@ -123,31 +132,31 @@ export function unregisterBroker(
     return { records: [], response: { errorCode: errorCodes.BROKER_ID_NOT_REGISTERED, errorMessage } };
   }
   state.sessions.remove(brokerId);
-  const gone: MetadataRecord = {
+  const unregisterRecord: MetadataRecord = {
     type: 'UnregisterBroker',
     value: { brokerId, brokerEpoch: broker.epoch },
   };
-  const records = [...leaderChanges(state, brokerId, 'fenced'), gone];
+  const records = [...partitionChanges(state, brokerId, 'fenced'), unregisterRecord];
   return { records, response: { errorCode: errorCodes.NONE, errorMessage: null } };
 }
 
 /** Leaders move first, so that no producer meets a closed door; then the broker may go. */
-function shutDown(
+function controlledShutdown(
   state: ControllerState,
   brokerId: number,
-  answer: (
+  buildResult: (
     records: readonly MetadataRecord[],
     isFenced: boolean,
     shouldShutDown: boolean,
   ) => ControllerResult<HeartbeatResponse>,
 ): ControllerResult<HeartbeatResponse> {
   const broker = state.image.brokers.get(brokerId);
-  if (broker === undefined || broker.fenced) return answer([], true, true);
+  if (broker === undefined || broker.fenced) return buildResult([], true, true);
   if (!broker.inControlledShutdown) {
-    const leaving = registrationChange(brokerId, broker.epoch, { inControlledShutdown: 1 });
-    return answer([leaving, ...leaderChanges(state, brokerId, 'fenced')], false, false);
+    const shutdownRecord = registrationChange(brokerId, broker.epoch, { inControlledShutdown: 1 });
+    return buildResult([shutdownRecord, ...partitionChanges(state, brokerId, 'fenced')], false, false);
   }
-  return answer(fenceBroker(state, brokerId), true, true);
+  return buildResult(fenceBroker(state, brokerId), true, true);
 }
 
 function registrationChange(
@@ -172,20 +181,21 @@ function registrationChange(
  * What becomes of the partitions of a broker that leaves the in-sync replicas, that may have lost what it
  * held, or that may lead again.
  */
-function leaderChanges(
+function partitionChanges(
   state: ControllerState,
   brokerId: number,
-  what: 'fenced' | 'uncleanShutdown' | 'unfenced',
+  event: 'fenced' | 'uncleanShutdown' | 'unfenced',
 ): MetadataRecord[] {
-  const mayLead = (id: number): boolean => (id === brokerId ? what === 'unfenced' : state.image.mayLead(id));
-  const others = (replicas: readonly number[]): readonly number[] => replicas.filter((id) => id !== brokerId);
+  const mayLead = (id: number): boolean => (id === brokerId ? event === 'unfenced' : state.image.mayLead(id));
+  const withoutBroker = (replicas: readonly number[]): readonly number[] =>
+    replicas.filter((id) => id !== brokerId);
   const records: MetadataRecord[] = [];
   for (const topic of state.image.topicsById.values()) {
     const rules = electionRules(state, topic, mayLead);
     topic.partitions.forEach((partition, partitionId) => {
-      if (!isTouched(partition, brokerId, what)) return;
-      const isr = what === 'unfenced' ? partition.isr : others(partition.isr);
-      const target = what === 'uncleanShutdown' ? { isr, uncleanShutdown: brokerId } : { isr };
+      if (!isAffected(partition, brokerId, event)) return;
+      const isr = event === 'unfenced' ? partition.isr : withoutBroker(partition.isr);
+      const target = event === 'uncleanShutdown' ? { isr, uncleanShutdown: brokerId } : { isr };
       const change = changePartition({ topicId: topic.id, partitionId }, partition, rules, target);
       if (change !== undefined) records.push({ type: 'PartitionChange', value: change });
     });
@@ -193,12 +203,12 @@ function leaderChanges(
   return records;
 }
 
-function isTouched(
+function isAffected(
   { isr, elr, leader, replicas }: PartitionRegistration,
   brokerId: number,
-  what: 'fenced' | 'uncleanShutdown' | 'unfenced',
+  event: 'fenced' | 'uncleanShutdown' | 'unfenced',
 ): boolean {
-  switch (what) {
+  switch (event) {
     case 'fenced':
       return isr.includes(brokerId);
     case 'uncleanShutdown':

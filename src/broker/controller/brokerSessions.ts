@@ -26,15 +26,15 @@ export class BrokerSessions {
   }
 
   /** Milliseconds until the first session ends, unless its broker is heard of before. */
-  untilExpiry(now: number): number {
-    const contacts = Array.from(this.#lastContact.values(), (contact) => contact + this.#timeoutMs - now);
-    return Math.max(0, Math.min(this.#timeoutMs, ...contacts));
+  msUntilNextExpiry(now: number): number {
+    const remainingMs = Array.from(this.#lastContact.values(), (contact) => contact + this.#timeoutMs - now);
+    return Math.max(0, Math.min(this.#timeoutMs, ...remainingMs));
   }
 
   /** The brokers whose session has ended; each is told once. */
-  expired(now: number): number[] {
-    const gone = [...this.#lastContact.keys()].filter((brokerId) => !this.isAlive(brokerId, now));
-    for (const brokerId of gone) this.#lastContact.delete(brokerId);
-    return gone;
+  removeExpired(now: number): number[] {
+    const expired = [...this.#lastContact.keys()].filter((brokerId) => !this.isAlive(brokerId, now));
+    for (const brokerId of expired) this.#lastContact.delete(brokerId);
+    return expired;
   }
 }

@@ -10,13 +10,13 @@ import type { Decoded, Encodable } from '../../protocol/schema.ts';
 import { brokerConfigs } from '../config/configDefinitions.ts';
 import { illegalConfigReason } from '../config/configValues.ts';
 import { topicConfigs } from '../config/topicConfigDefinitions.ts';
-import { type AskedChange, operationOf, valueAfter } from './configOperation.ts';
+import { type AlterConfigOp, applyOperation, parseOperation } from './configOperation.ts';
 import type { ControllerResult, ControllerState } from './controller.ts';
 import { checkClientMetricsConfigs, checkGroupConfigs } from './groupConfigChecks.ts';
 import { brokerResource, clientMetricsResource, groupResource, topicResource } from './metadataImage.ts';
 import type { MetadataRecord } from './metadataRecord.ts';
-import { Refusal } from './refusal.ts';
-import { illegalTopicNameReason } from './topicName.ts';
+import { ApiError } from './refusal.ts';
+import { validateTopicName } from './topicName.ts';
 
 type Response = Encodable<typeof alterConfigsApi.response>;
 
@@ -32,7 +32,7 @@ type NewValues = ReadonlyMap<string, string | null>;
  * By type of resource, the configs that may be lists to add to. Those of others are none to Kafka's
  * controller.
  */
-const extensible = new Map([
+const definitionsByResourceType = new Map([
   [topicResource, topicConfigs],
   [brokerResource, brokerConfigs],
 ]);
@@ -45,11 +45,11 @@ export function incrementalAlterConfigs(
   state: ControllerState,
   request: Decoded<typeof incrementalAlterConfigsApi.request>,
 ): ControllerResult<Response> {
-  return alter(state, request, (resource) => {
-    const set = state.image.configsOf(resource.resourceType, resource.resourceName);
+  return alterResources(state, request, (resource) => {
+    const current = state.image.getConfigs(resource.resourceType, resource.resourceName);
     const after = new Map<string, string | null>();
     for (const config of resource.configs) {
-      after.set(config.name, newValue(resource, config, set.get(config.name)));
+      after.set(config.name, newValue(resource, config, current.get(config.name)));
     }
     return after;
   });
@@ -60,11 +60,11 @@ export function alterConfigs(
   state: ControllerState,
   request: Decoded<typeof alterConfigsApi.request>,
 ): ControllerResult<Response> {
-  return alter(state, request, (resource) => {
-    const set = state.image.configsOf(resource.resourceType, resource.resourceName);
-    const kept = resource.configs.map(({ name, value }): [string, string | null] => [name, value]);
-    const gone = [...set.keys()].map((name): [string, null] => [name, null]);
-    return new Map([...gone, ...kept]);
+  return alterResources(state, request, (resource) => {
+    const current = state.image.getConfigs(resource.resourceType, resource.resourceName);
+    const requested = resource.configs.map(({ name, value }): [string, string | null] => [name, value]);
+    const removed = [...current.keys()].map((name): [string, null] => [name, null]);
+    return new Map([...removed, ...requested]);
   });
 }
 
@@ -73,32 +73,32 @@ export function alterConfigs(
  * @throws Refusal when one of them is no config of a topic, or illegal, or does not go with another
  */
 export function checkTopicConfigs(configs: ReadonlyMap<string, string>): void {
-  const refuse = (reason: string): never => {
-    throw new Refusal(errorCodes.INVALID_CONFIG, reason);
+  const reject = (reason: string): never => {
+    throw new ApiError(errorCodes.INVALID_CONFIG, reason);
   };
   const unknown = [...configs.keys()].find((name) => !topicConfigs.has(name));
-  if (unknown !== undefined) refuse(`Unknown topic config name: ${unknown}`);
+  if (unknown !== undefined) reject(`Unknown topic config name: ${unknown}`);
   for (const [name, value] of configs) {
     const definition = topicConfigs.get(name);
     const reason = definition === undefined ? undefined : illegalConfigReason(definition, value);
-    if (reason !== undefined) refuse(reason);
+    if (reason !== undefined) reject(reason);
   }
   const lag = (name: string): number => Number(configs.get(name) ?? topicConfigs.get(name)?.default);
-  const [least, most] = [lag('min.compaction.lag.ms'), lag('max.compaction.lag.ms')];
-  if (least > most) {
-    refuse(
-      `conflict topic config setting min.compaction.lag.ms (${least}) > max.compaction.lag.ms (${most})`,
+  const [minLagMs, maxLagMs] = [lag('min.compaction.lag.ms'), lag('max.compaction.lag.ms')];
+  if (minLagMs > maxLagMs) {
+    reject(
+      `conflict topic config setting min.compaction.lag.ms (${minLagMs}) > max.compaction.lag.ms (${maxLagMs})`,
     );
   }
   if (configs.get('remote.storage.enable')?.trim().toLowerCase() === 'true') {
-    refuse(
+    reject(
       'Tiered Storage functionality is disabled in the broker. ' +
         'Topic cannot be configured with remote log storage.',
     );
   }
 }
 
-function alter<R extends Resource>(
+function alterResources<R extends Resource>(
   state: ControllerState,
   { resources, validateOnly }: { readonly resources: readonly R[]; readonly validateOnly: boolean },
   valuesAfter: (resource: R) => NewValues,
@@ -107,11 +107,11 @@ function alter<R extends Resource>(
   const responses = resources.map((resource): Response['responses'][number] => {
     const { resourceType, resourceName } = resource;
     try {
-      const written = change(state, resource, valuesAfter(resource));
-      if (!validateOnly) records.push(...written);
+      const configRecords = buildConfigRecords(state, resource, valuesAfter(resource));
+      if (!validateOnly) records.push(...configRecords);
       return { resourceType, resourceName, errorCode: errorCodes.NONE, errorMessage: null };
     } catch (error) {
-      const { code, message } = Refusal.from(error);
+      const { code, message } = ApiError.from(error);
       return { resourceType, resourceName, errorCode: code, errorMessage: message };
     }
   });
@@ -119,25 +119,25 @@ function alter<R extends Resource>(
 }
 
 /** @throws Refusal when the resource would not be legal afterwards, or is not there */
-function change(state: ControllerState, resource: Resource, after: NewValues): MetadataRecord[] {
+function buildConfigRecords(state: ControllerState, resource: Resource, after: NewValues): MetadataRecord[] {
   const { resourceType, resourceName } = resource;
-  const before = state.image.configsOf(resourceType, resourceName);
-  const all = new Map(before);
+  const before = state.image.getConfigs(resourceType, resourceName);
+  const merged = new Map(before);
   for (const [name, value] of after) {
-    if (value === null) all.delete(name);
-    else all.set(name, value);
+    if (value === null) merged.delete(name);
+    else merged.set(name, value);
   }
   if (resourceType === topicResource) {
     checkTopicName(resourceName);
-    checkTopicConfigs(all);
+    checkTopicConfigs(merged);
     if (!state.image.topicsByName.has(resourceName)) {
-      const why = `The topic '${resourceName}' does not exist.`;
-      throw new Refusal(errorCodes.UNKNOWN_TOPIC_OR_PARTITION, why);
+      const message = `The topic '${resourceName}' does not exist.`;
+      throw new ApiError(errorCodes.UNKNOWN_TOPIC_OR_PARTITION, message);
     }
   } else if (resourceType === groupResource) {
-    checkGroupConfigs(state.configs, resourceName, all);
+    checkGroupConfigs(state.configs, resourceName, merged);
   } else if (resourceType === clientMetricsResource) {
-    checkClientMetricsConfigs(resourceName, all);
+    checkClientMetricsConfigs(resourceName, merged);
   } else {
     checkMinInsyncReplicas(state, resourceName, after);
   }
@@ -150,9 +150,9 @@ function change(state: ControllerState, resource: Resource, after: NewValues): M
 }
 
 function checkTopicName(name: string): void {
-  if (name === '') throw new Refusal(errorCodes.INVALID_REQUEST, 'Default topic resources are not allowed.');
-  const illegal = illegalTopicNameReason(name);
-  if (illegal !== undefined) throw new Refusal(errorCodes.INVALID_TOPIC_EXCEPTION, illegal);
+  if (name === '') throw new ApiError(errorCodes.INVALID_REQUEST, 'Default topic resources are not allowed.');
+  const nameProblem = validateTopicName(name);
+  if (nameProblem !== undefined) throw new ApiError(errorCodes.INVALID_TOPIC_EXCEPTION, nameProblem);
 }
 
 /**
@@ -163,29 +163,33 @@ function checkMinInsyncReplicas(state: ControllerState, brokerName: string, afte
   const isEnabled = (state.image.featureLevels.get('eligible.leader.replicas.version') ?? 0) > 0;
   if (!isEnabled || !after.has('min.insync.replicas')) return;
   if (brokerName !== '') {
-    const why = 'Broker-level min.insync.replicas cannot be altered while ELR is enabled.';
-    throw new Refusal(errorCodes.INVALID_CONFIG, why);
+    const message = 'Broker-level min.insync.replicas cannot be altered while ELR is enabled.';
+    throw new ApiError(errorCodes.INVALID_CONFIG, message);
   }
   if (after.get('min.insync.replicas') === null) {
-    const why = 'Cluster-level min.insync.replicas cannot be removed while ELR is enabled.';
-    throw new Refusal(errorCodes.INVALID_CONFIG, why);
+    const message = 'Cluster-level min.insync.replicas cannot be removed while ELR is enabled.';
+    throw new ApiError(errorCodes.INVALID_CONFIG, message);
   }
 }
 
 /** @throws Refusal when an item is added to, or taken from, what is no list, or the value is too long */
-function newValue({ resourceType }: Resource, asked: AskedChange, before: string | undefined): string | null {
-  const operation = operationOf(asked);
+function newValue(
+  { resourceType }: Resource,
+  change: AlterConfigOp,
+  before: string | undefined,
+): string | null {
+  const operation = parseOperation(change);
   // Kafka stumbles here.
-  if (operation === undefined) throw new Refusal(errorCodes.UNKNOWN_SERVER_ERROR, 'Unknown operation.');
-  const definition = extensible.get(resourceType)?.get(asked.name);
+  if (operation === undefined) throw new ApiError(errorCodes.UNKNOWN_SERVER_ERROR, 'Unknown operation.');
+  const definition = definitionsByResourceType.get(resourceType)?.get(change.name);
   if ((operation === 'APPEND' || operation === 'SUBTRACT') && definition?.type !== 'LIST') {
-    const why = `Can't ${operation} to key ${asked.name} because its type is not LIST.`;
-    throw new Refusal(errorCodes.INVALID_CONFIG, why);
+    const message = `Can't ${operation} to key ${change.name} because its type is not LIST.`;
+    throw new ApiError(errorCodes.INVALID_CONFIG, message);
   }
-  const value = valueAfter(operation, asked.value, before ?? definition?.default ?? '');
+  const value = applyOperation(operation, change.value, before ?? definition?.default ?? '');
   if (Buffer.byteLength(value ?? '') > maxValueBytes) {
-    const why = `The configuration value cannot be added because it exceeds the maximum value size of ${maxValueBytes} bytes.`;
-    throw new Refusal(errorCodes.INVALID_CONFIG, why);
+    const message = `The configuration value cannot be added because it exceeds the maximum value size of ${maxValueBytes} bytes.`;
+    throw new ApiError(errorCodes.INVALID_CONFIG, message);
   }
   return value;
 }

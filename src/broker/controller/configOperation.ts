@@ -3,7 +3,7 @@
  * (KIP-339).
  */
 
-export interface AskedChange {
+export interface AlterConfigOp {
   readonly name: string;
   readonly configOperation: number;
   readonly value: string | null;
@@ -18,25 +18,29 @@ export const setOperation = operations.indexOf('SET');
 export type ConfigOperation = (typeof operations)[number];
 
 /** @returns undefined for a code that means nothing */
-export function operationOf({ configOperation }: AskedChange): ConfigOperation | undefined {
+export function parseOperation({ configOperation }: AlterConfigOp): ConfigOperation | undefined {
   return operations[configOperation];
 }
 
 /**
- * @param before what is set, or the default
+ * @param current what is set, or the default
  * @returns what is set afterwards, null when nothing is
  */
-export function valueAfter(operation: ConfigOperation, value: string | null, before: string): string | null {
-  const items = before.split(',').filter((item) => item !== '');
-  const named = (value ?? '').split(',');
+export function applyOperation(
+  operation: ConfigOperation,
+  value: string | null,
+  current: string,
+): string | null {
+  const items = current.split(',').filter((item) => item !== '');
+  const operands = (value ?? '').split(',');
   switch (operation) {
     case 'SET':
       return value;
     case 'DELETE':
       return null;
     case 'APPEND':
-      return [...items, ...named.filter((item) => !items.includes(item))].join(',');
+      return [...items, ...operands.filter((item) => !items.includes(item))].join(',');
     case 'SUBTRACT':
-      return items.filter((item) => !named.includes(item)).join(',');
+      return items.filter((item) => !operands.includes(item)).join(',');
   }
 }

@@ -9,12 +9,7 @@ import type { ScramHashes } from '../sasl/scram.ts';
 import type { Timer, Timers } from '../timers.ts';
 import { fenceBroker } from './brokerChanges.ts';
 import { BrokerSessions } from './brokerSessions.ts';
-import {
-  electPreferredLeaders,
-  electUncleanLeaders,
-  forgetEligibleLeaders,
-  maxElections,
-} from './elections.ts';
+import { clearElrRecords, electPreferredLeaders, electUncleanLeaders, maxElections } from './elections.ts';
 import { bootstrapFeatures } from './features.ts';
 import { brokerResource, type MetadataImage } from './metadataImage.ts';
 import { encodeMetadataRecord, type MetadataRecord } from './metadataRecord.ts';
@@ -42,7 +37,7 @@ export interface ControllerState {
   random(): number;
   newUuid(): string;
   /** For sessions: time that nobody could use does not count (`Timers.lived`). */
-  lived(): number;
+  activeMs(): number;
 }
 
 export interface ControllerOptions {
@@ -59,13 +54,13 @@ export interface ControllerOptions {
 /** Kafka's `unclean.leader.election.interval.ms`, which it does not document. */
 const uncleanElectionIntervalMs = 300_000;
 /** What a controller waits in Kafka between two rounds of elections when one is not enough. */
-const nextElectionsMs = 10;
+const electionRoundDelayMs = 10;
 
 export class Controller {
   readonly state: ControllerState;
   readonly #options: ControllerOptions;
   /** What is looked at again and again while this controller is the active one. */
-  readonly #watches = new Map<string, Timer>();
+  readonly #periodicTasks = new Map<string, Timer>();
   /** Of the last record that this controller wrote: what it decides from is committed when that is. */
   #lastOffset: number | undefined;
 
@@ -83,18 +78,18 @@ export class Controller {
       scramHashes: options.scramHashes,
       random: options.random,
       newUuid: options.newUuid,
-      lived: () => timers.activeMs,
+      activeMs: () => timers.activeMs,
     };
     // A new controller has heard of nobody yet: every broker gets one session to show that it lives.
     for (const broker of image.brokers.values()) {
       if (!broker.fenced) this.state.sessions.touch(broker.id, timers.activeMs);
     }
-    this.#watchSessions();
+    this.#scheduleSessionCheck();
     if (configs.boolean('auto.leader.rebalance.enable')) {
       const intervalMs = 1000 * configs.number('leader.imbalance.check.interval.seconds');
-      this.#watch('preferred leaders', intervalMs, electPreferredLeaders);
+      this.#scheduleElections('preferred leaders', intervalMs, electPreferredLeaders);
     }
-    this.#watch('leaderless partitions', uncleanElectionIntervalMs, electUncleanLeaders);
+    this.#scheduleElections('leaderless partitions', uncleanElectionIntervalMs, electUncleanLeaders);
   }
 
   /**
@@ -120,7 +115,7 @@ export class Controller {
 
   /** No longer the active controller. */
   close(): void {
-    for (const timer of this.#watches.values()) timer.cancel();
+    for (const timer of this.#periodicTasks.values()) timer.cancel();
   }
 
   /**
@@ -141,9 +136,9 @@ export class Controller {
   }
 
   /** @returns the offset of the last record, or undefined when there is none or the quorum is lost */
-  #append(decided: readonly MetadataRecord[]): number | undefined {
-    if (decided.length === 0) return undefined;
-    const records = [...decided, ...forgetEligibleLeaders(this.state, decided)];
+  #append(changes: readonly MetadataRecord[]): number | undefined {
+    if (changes.length === 0) return undefined;
+    const records = [...changes, ...clearElrRecords(this.state, changes)];
     const { quorum } = this.#options;
     const first = quorum.logEndOffset;
     const last = quorum.append(records.map(encodeMetadataRecord));
@@ -160,36 +155,41 @@ export class Controller {
   /**
    * Looks at the very moment at which the first session would end; as a rule its broker was heard of since.
    */
-  #watchSessions(): void {
+  #scheduleSessionCheck(): void {
     const { timers } = this.#options;
-    const next = timers.schedule(timers.now + this.state.sessions.untilExpiry(timers.activeMs), () => {
-      this.#fenceSilentBrokers();
-      this.#watchSessions();
+    const next = timers.schedule(timers.now + this.state.sessions.msUntilNextExpiry(timers.activeMs), () => {
+      this.#fenceExpiredBrokers();
+      this.#scheduleSessionCheck();
     });
-    this.#watches.set('sessions', next);
+    this.#periodicTasks.set('sessions', next);
   }
 
-  #fenceSilentBrokers(): void {
+  #fenceExpiredBrokers(): void {
     // One after the other: the next decision sees what the one before has come to.
-    for (const brokerId of this.state.sessions.expired(this.state.lived())) {
+    for (const brokerId of this.state.sessions.removeExpired(this.state.activeMs())) {
       this.#append(fenceBroker(this.state, brokerId));
     }
   }
 
   /** Where there are more elections than may be held at once, the next ones follow soon (as in Kafka). */
-  #watch(
-    what: string,
+  #scheduleElections(
+    taskName: string,
     intervalMs: number,
     elect: (state: ControllerState) => readonly MetadataRecord[],
-    waitMs = intervalMs,
+    delayMs = intervalMs,
   ): void {
     const { timers } = this.#options;
-    const next = timers.schedule(timers.now + waitMs, () => {
+    const next = timers.schedule(timers.now + delayMs, () => {
       const elections = elect(this.state);
       this.#append(elections);
-      this.#watch(what, intervalMs, elect, elections.length < maxElections ? intervalMs : nextElectionsMs);
+      this.#scheduleElections(
+        taskName,
+        intervalMs,
+        elect,
+        elections.length < maxElections ? intervalMs : electionRoundDelayMs,
+      );
     });
-    this.#watches.set(what, next);
+    this.#periodicTasks.set(taskName, next);
   }
 }
 

@@ -11,8 +11,8 @@ import { topicResource } from './metadataImage.ts';
 import type { MetadataRecord } from './metadataRecord.ts';
 import { newPartition } from './partitionChange.ts';
 import { placeReplicas } from './placement.ts';
-import { Refusal } from './refusal.ts';
-import { collisionKey, illegalTopicNameReason } from './topicName.ts';
+import { ApiError } from './refusal.ts';
+import { collisionKey, validateTopicName } from './topicName.ts';
 
 type Request = Decoded<typeof createTopicsApi.request>;
 type CreatableTopic = Request['topics'][number];
@@ -26,22 +26,22 @@ export function createTopics(
   request: Request,
   quota: MutationQuota = noMutationQuota,
 ): ControllerResult<Encodable<typeof createTopicsApi.response>> {
-  const repeated = repeatedNames(request);
-  const described = describer(state);
-  const made = new Map<string, string>();
+  const duplicates = findDuplicateNames(request);
+  const describeConfigs = createConfigDescriber(state);
+  const createdNames = new Map<string, string>();
   const records: MetadataRecord[] = [];
   const topics = request.topics.map((topic): TopicResult => {
     try {
-      if (repeated.has(topic.name)) {
-        throw new Refusal(errorCodes.INVALID_REQUEST, 'Duplicate topic name.');
+      if (duplicates.has(topic.name)) {
+        throw new ApiError(errorCodes.INVALID_REQUEST, 'Duplicate topic name.');
       }
-      const created = createTopic(state, topic, made, described);
+      const created = createTopic(state, topic, createdNames, describeConfigs);
       quota.take(created.response.numPartitions ?? 0);
       if (!request.validateOnly) records.push(...created.records);
-      made.set(collisionKey(topic.name), topic.name);
+      createdNames.set(collisionKey(topic.name), topic.name);
       return created.response;
     } catch (error) {
-      return refused(topic.name, Refusal.from(error));
+      return errorResult(topic.name, ApiError.from(error));
     }
   });
   const response = { throttleTimeMs: quota.throttleTimeMs, topics: uniqueByName(topics) };
@@ -51,15 +51,16 @@ export function createTopics(
 function createTopic(
   state: ControllerState,
   topic: CreatableTopic,
-  made: ReadonlyMap<string, string>,
-  described: (overrides: ReadonlyMap<string, string>) => TopicResult['configs'],
+  createdNames: ReadonlyMap<string, string>,
+  describeConfigs: (overrides: ReadonlyMap<string, string>) => TopicResult['configs'],
 ): ControllerResult<TopicResult> {
-  checkName(state, topic.name, made);
+  checkName(state, topic.name, createdNames);
   checkConfigs(topic);
-  const assignments = topic.assignments.length > 0 ? manualPlacement(state, topic) : placement(state, topic);
+  const assignments =
+    topic.assignments.length > 0 ? manualPlacement(state, topic) : automaticPlacement(state, topic);
   // Last, as in Kafka: what is wrong by itself is said first.
-  const forbidden = state.createTopicPolicy(topic.name);
-  if (forbidden !== undefined) throw new Refusal(errorCodes.POLICY_VIOLATION, forbidden);
+  const policyViolation = state.createTopicPolicy(topic.name);
+  if (policyViolation !== undefined) throw new ApiError(errorCodes.POLICY_VIOLATION, policyViolation);
   const topicId = state.newUuid();
   const mayLead = (brokerId: number): boolean => state.image.mayLead(brokerId);
   const records: MetadataRecord[] = [{ type: 'Topic', value: { name: topic.name, topicId } }];
@@ -78,13 +79,13 @@ function createTopic(
     errorMessage: null,
     numPartitions: assignments.length,
     replicationFactor: assignments[0]?.length ?? -1,
-    configs: described(overrides),
+    configs: describeConfigs(overrides),
   };
   return { records, response };
 }
 
 /** What holds for a new topic. One request may make thousands that set nothing: they share an answer. */
-function describer(
+function createConfigDescriber(
   state: ControllerState,
 ): (overrides: ReadonlyMap<string, string>) => TopicResult['configs'] {
   const describe = (overrides: ReadonlyMap<string, string>): TopicResult['configs'] =>
@@ -103,51 +104,51 @@ function describer(
   };
 }
 
-/** @param made by the same request, by collision key */
-function checkName(state: ControllerState, name: string, made: ReadonlyMap<string, string>): void {
-  const illegal = illegalTopicNameReason(name);
-  if (illegal !== undefined) throw new Refusal(errorCodes.INVALID_TOPIC_EXCEPTION, illegal);
+/** @param createdNames by the same request, by collision key */
+function checkName(state: ControllerState, name: string, createdNames: ReadonlyMap<string, string>): void {
+  const nameProblem = validateTopicName(name);
+  if (nameProblem !== undefined) throw new ApiError(errorCodes.INVALID_TOPIC_EXCEPTION, nameProblem);
   if (state.image.topicsByName.has(name)) {
-    throw new Refusal(errorCodes.TOPIC_ALREADY_EXISTS, `Topic '${name}' already exists.`);
+    throw new ApiError(errorCodes.TOPIC_ALREADY_EXISTS, `Topic '${name}' already exists.`);
   }
-  const other = made.get(collisionKey(name)) ?? state.image.collidingTopic(name);
+  const other = createdNames.get(collisionKey(name)) ?? state.image.findCollidingTopic(name);
   if (other !== undefined) {
-    const why = `Topic '${name}' collides with existing topic: ${other}`;
-    throw new Refusal(errorCodes.INVALID_TOPIC_EXCEPTION, why);
+    const reason = `Topic '${name}' collides with existing topic: ${other}`;
+    throw new ApiError(errorCodes.INVALID_TOPIC_EXCEPTION, reason);
   }
 }
 
 function checkConfigs({ configs }: CreatableTopic): void {
   const withoutValue = configs.filter(({ value }) => value === null).map(({ name }) => name);
   if (withoutValue.length > 0) {
-    const why = `Null value not supported for topic configs: ${withoutValue.join(',')}`;
-    throw new Refusal(errorCodes.INVALID_CONFIG, why);
+    const reason = `Null value not supported for topic configs: ${withoutValue.join(',')}`;
+    throw new ApiError(errorCodes.INVALID_CONFIG, reason);
   }
   checkTopicConfigs(new Map(configs.map(({ name, value }) => [name, value ?? ''])));
 }
 
 /** The client says how many; the controller says where. */
-function placement(state: ControllerState, topic: CreatableTopic): readonly (readonly number[])[] {
+function automaticPlacement(state: ControllerState, topic: CreatableTopic): readonly (readonly number[])[] {
   const { configs } = state;
   const count = topic.numPartitions === -1 ? configs.number('num.partitions') : topic.numPartitions;
   const factor =
     topic.replicationFactor === -1 ? configs.number('default.replication.factor') : topic.replicationFactor;
   if (count <= 0) {
-    const why = 'Number of partitions must be larger than 0, or -1 to use the default value.';
-    throw new Refusal(errorCodes.INVALID_PARTITIONS, why);
+    const reason = 'Number of partitions must be larger than 0, or -1 to use the default value.';
+    throw new ApiError(errorCodes.INVALID_PARTITIONS, reason);
   }
   if (factor <= 0) {
-    const why = 'Replication factor must be larger than 0, or -1 to use the default value.';
-    throw new Refusal(errorCodes.INVALID_REPLICATION_FACTOR, why);
+    const reason = 'Replication factor must be larger than 0, or -1 to use the default value.';
+    throw new ApiError(errorCodes.INVALID_REPLICATION_FACTOR, reason);
   }
-  return place(state, 0, count, factor);
+  return placePartitions(state, 0, count, factor);
 }
 
 /**
  * Places new partitions on the brokers that are registered, the ones that live first.
  * @throws Refusal when there are too few brokers, or too many partitions asked for
  */
-export function place(
+export function placePartitions(
   state: ControllerState,
   firstPartition: number,
   count: number,
@@ -156,21 +157,21 @@ export function place(
   const brokers = [...state.image.brokers.keys()].sort((a, b) => a - b);
   const alive = brokers.filter((id) => state.image.mayLead(id));
   const fenced = brokers.filter((id) => !state.image.mayLead(id));
-  const refuse = (why: string): never => {
-    const what = `Unable to replicate the partition ${replicationFactor} time(s): ${why}`;
-    throw new Refusal(errorCodes.INVALID_REPLICATION_FACTOR, what);
+  const reject = (reason: string): never => {
+    const message = `Unable to replicate the partition ${replicationFactor} time(s): ${reason}`;
+    throw new ApiError(errorCodes.INVALID_REPLICATION_FACTOR, message);
   };
   if (count > maxPartitionsPerRequest) {
-    const why = `At most ${maxPartitionsPerRequest} partitions can be created at once.`;
-    throw new Refusal(errorCodes.POLICY_VIOLATION, why);
+    const reason = `At most ${maxPartitionsPerRequest} partitions can be created at once.`;
+    throw new ApiError(errorCodes.POLICY_VIOLATION, reason);
   }
   if (replicationFactor > brokers.length) {
-    refuse(
+    reject(
       `The target replication factor of ${replicationFactor} cannot be reached because only ` +
         `${brokers.length} broker(s) are registered.`,
     );
   }
-  if (alive.length === 0) refuse('All brokers are currently fenced.');
+  if (alive.length === 0) reject('All brokers are currently fenced.');
   const start = Math.floor(state.random() * alive.length);
   return placeReplicas({ alive, fenced }, firstPartition, count, replicationFactor, start);
 }
@@ -178,7 +179,7 @@ export function place(
 /** The client says where: partitions 0 to n−1, each on brokers that exist, none twice. */
 function manualPlacement(state: ControllerState, topic: CreatableTopic): readonly (readonly number[])[] {
   if (topic.numPartitions !== -1 || topic.replicationFactor !== -1) {
-    throw new Refusal(
+    throw new ApiError(
       errorCodes.INVALID_REQUEST,
       'A manual partition assignment was specified, but the number of partitions or replicas was not -1.',
     );
@@ -186,8 +187,8 @@ function manualPlacement(state: ControllerState, topic: CreatableTopic): readonl
   const sorted = [...topic.assignments].sort((a, b) => a.partitionIndex - b.partitionIndex);
   return sorted.map(({ partitionIndex, brokerIds }, index) => {
     if (partitionIndex !== index) {
-      const why = 'Partitions should be a consecutive 0-based integer sequence.';
-      throw new Refusal(errorCodes.INVALID_REPLICA_ASSIGNMENT, why);
+      const reason = 'Partitions should be a consecutive 0-based integer sequence.';
+      throw new ApiError(errorCodes.INVALID_REPLICA_ASSIGNMENT, reason);
     }
     checkAssignment(state, brokerIds);
     return brokerIds;
@@ -198,7 +199,7 @@ function manualPlacement(state: ControllerState, topic: CreatableTopic): readonl
 export function checkAssignment(state: ControllerState, brokerIds: readonly number[]): void {
   checkReplicas(state, brokerIds);
   if (!brokerIds.some((id) => state.image.mayLead(id))) {
-    throw new Refusal(
+    throw new ApiError(
       errorCodes.INVALID_REPLICA_ASSIGNMENT,
       'All brokers specified in the manual partition assignment are fenced or in controlled shutdown.',
     );
@@ -207,36 +208,36 @@ export function checkAssignment(state: ControllerState, brokerIds: readonly numb
 
 /** @throws Refusal unless the replicas are brokers that are registered, each once */
 export function checkReplicas(state: ControllerState, brokerIds: readonly number[]): void {
-  const refuse = (why: string): never => {
-    throw new Refusal(errorCodes.INVALID_REPLICA_ASSIGNMENT, why);
+  const reject = (reason: string): never => {
+    throw new ApiError(errorCodes.INVALID_REPLICA_ASSIGNMENT, reason);
   };
-  if (brokerIds.length === 0) refuse('The manual partition assignment includes an empty replica list.');
+  if (brokerIds.length === 0) reject('The manual partition assignment includes an empty replica list.');
   if (new Set(brokerIds).size !== brokerIds.length) {
-    refuse('The manual partition assignment includes a broker more than once.');
+    reject('The manual partition assignment includes a broker more than once.');
   }
   const unknown = brokerIds.find((id) => !state.image.brokers.has(id));
   if (unknown !== undefined) {
-    refuse(`The manual partition assignment includes broker ${unknown}, but no such broker is registered.`);
+    reject(`The manual partition assignment includes broker ${unknown}, but no such broker is registered.`);
   }
 }
 
-function refused(name: string, refusal: Refusal): TopicResult {
+function errorResult(name: string, error: ApiError): TopicResult {
   return {
     name,
     topicId: zeroUuid,
-    errorCode: refusal.code,
-    errorMessage: refusal.message,
+    errorCode: error.code,
+    errorMessage: error.message,
     numPartitions: -1,
     replicationFactor: -1,
     configs: [],
   };
 }
 
-function repeatedNames({ topics }: Request): ReadonlySet<string> {
+function findDuplicateNames({ topics }: Request): ReadonlySet<string> {
   const seen = new Set<string>();
-  const repeated = new Set<string>();
-  for (const { name } of topics) (seen.has(name) ? repeated : seen).add(name);
-  return repeated;
+  const duplicates = new Set<string>();
+  for (const { name } of topics) (seen.has(name) ? duplicates : seen).add(name);
+  return duplicates;
 }
 
 /** A name that was asked for twice is answered once. */

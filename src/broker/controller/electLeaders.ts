@@ -10,31 +10,31 @@ import { electionRules } from './elections.ts';
 import type { TopicImage } from './metadataImage.ts';
 import type { MetadataRecord } from './metadataRecord.ts';
 import { changePartition, noLeader } from './partitionChange.ts';
-import { Refusal } from './refusal.ts';
+import { ApiError } from './refusal.ts';
 
 type Request = Decoded<typeof electLeadersApi.request>;
 type Response = Encodable<typeof electLeadersApi.response>;
 type PartitionResult = Response['replicaElectionResults'][number]['partitionResult'][number];
 
 /** By the number of the wire. */
-const elections = ['preferred', 'unclean'] as const;
-type Asked = (typeof elections)[number];
+const electionTypes = ['preferred', 'unclean'] as const;
+type ElectionType = (typeof electionTypes)[number];
 
 export function electLeaders(state: ControllerState, request: Request): ControllerResult<Response> {
-  const election = elections[request.electionType];
+  const election = electionTypes[request.electionType];
   if (election === undefined) {
-    const why = `Unknown election type ${request.electionType}`;
-    return { records: [], response: electionsFailed(request, errorCodes.INVALID_REQUEST, why) };
+    const message = `Unknown election type ${request.electionType}`;
+    return { records: [], response: electionErrorResponse(request, errorCodes.INVALID_REQUEST, message) };
   }
   const records: MetadataRecord[] = [];
-  const all = [...state.image.topicsByName.values()].map(({ name, partitions }) => ({
+  const allPartitions = [...state.image.topicsByName.values()].map(({ name, partitions }) => ({
     topic: name,
     partitions: [...partitions.keys()],
   }));
-  const replicaElectionResults = (request.topicPartitions ?? all).map(({ topic, partitions }) => ({
+  const replicaElectionResults = (request.topicPartitions ?? allPartitions).map(({ topic, partitions }) => ({
     topic,
     partitionResult: partitions
-      .map((partitionId) => electOne(state, topic, partitionId, election, records))
+      .map((partitionId) => electPartitionLeader(state, topic, partitionId, election, records))
       // Who asks about all is not told of those that are as they should be.
       .filter(({ errorCode }) => request.topicPartitions !== null || errorCode !== notNeeded),
   }));
@@ -42,7 +42,7 @@ export function electLeaders(state: ControllerState, request: Request): Controll
 }
 
 /** The answer when no election could be held. */
-export function electionsFailed(
+export function electionErrorResponse(
   { topicPartitions }: Request,
   errorCode: number,
   errorMessage: string | null = null,
@@ -58,25 +58,25 @@ export function electionsFailed(
 
 const notNeeded = errorCodes.ELECTION_NOT_NEEDED;
 /** When nothing comes of an election. */
-const unavailable = {
+const noCandidateErrors = {
   preferred: errorCodes.PREFERRED_LEADER_NOT_AVAILABLE,
   unclean: errorCodes.ELIGIBLE_LEADERS_NOT_AVAILABLE,
 } as const;
 
-function electOne(
+function electPartitionLeader(
   state: ControllerState,
   topicName: string,
   partitionId: number,
-  election: Asked,
+  election: ElectionType,
   records: MetadataRecord[],
 ): PartitionResult {
   try {
     const topic = state.image.topicsByName.get(topicName);
-    if (topic === undefined) throw unknown(`No such topic as ${topicName}`);
+    if (topic === undefined) throw unknownPartitionError(`No such topic as ${topicName}`);
     records.push(electionRecord(state, topic, partitionId, election));
     return { partitionId, errorCode: errorCodes.NONE, errorMessage: null };
   } catch (error) {
-    const { code, message } = Refusal.from(error);
+    const { code, message } = ApiError.from(error);
     return { partitionId, errorCode: code, errorMessage: message };
   }
 }
@@ -86,23 +86,24 @@ function electionRecord(
   state: ControllerState,
   topic: TopicImage,
   partitionId: number,
-  election: Asked,
+  election: ElectionType,
 ): MetadataRecord {
   const partition = topic.partitions[partitionId];
-  if (partition === undefined) throw unknown(`No such partition as ${topic.name}-${partitionId}`);
+  if (partition === undefined)
+    throw unknownPartitionError(`No such partition as ${topic.name}-${partitionId}`);
   const { leader, replicas } = partition;
   const needed = election === 'preferred' ? leader !== replicas[0] : leader === noLeader;
-  if (!needed) throw standard(notNeeded);
+  if (!needed) throw standardError(notNeeded);
   const rules = { ...electionRules(state, topic), election };
   const value = changePartition({ topicId: topic.id, partitionId }, partition, rules);
-  if (value === undefined) throw standard(unavailable[election]);
+  if (value === undefined) throw standardError(noCandidateErrors[election]);
   return { type: 'PartitionChange', value };
 }
 
-function unknown(why: string): Refusal {
-  return new Refusal(errorCodes.UNKNOWN_TOPIC_OR_PARTITION, why);
+function unknownPartitionError(message: string): ApiError {
+  return new ApiError(errorCodes.UNKNOWN_TOPIC_OR_PARTITION, message);
 }
 
-function standard(code: number): Refusal {
-  return new Refusal(code, errorByCode(code).message);
+function standardError(code: number): ApiError {
+  return new ApiError(code, errorByCode(code).message);
 }

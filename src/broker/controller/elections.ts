@@ -3,7 +3,7 @@
  * holds of its own accord. What an election comes to for one partition is in `partitionChange.ts`.
  */
 import type { ControllerState } from './controller.ts';
-import { remembersLeaders, type TopicImage, topicResource } from './metadataImage.ts';
+import { hasElrState, type TopicImage, topicResource } from './metadataImage.ts';
 import type { MetadataRecord } from './metadataRecord.ts';
 import { changePartition, type ElectionRules, noLeader } from './partitionChange.ts';
 
@@ -25,7 +25,7 @@ export function electionRules(
 }
 
 export function allowsUncleanElection({ image, configs }: ControllerState, topic: TopicImage): boolean {
-  const overrides = image.configsOf(topicResource, topic.name);
+  const overrides = image.getConfigs(topicResource, topic.name);
   return configs.topicBoolean(overrides, 'unclean.leader.election.enable');
 }
 
@@ -36,7 +36,9 @@ export function allowsUncleanElection({ image, configs }: ControllerState, topic
 export function electUncleanLeaders(state: ControllerState): MetadataRecord[] {
   return electWhere(state, (topic) => {
     const rules = electionRules(state, topic);
-    return rules.election === 'unclean' ? { rules, isDue: ({ leader }) => leader === noLeader } : undefined;
+    return rules.election === 'unclean'
+      ? { rules, needsElection: ({ leader }) => leader === noLeader }
+      : undefined;
   });
 }
 
@@ -44,7 +46,7 @@ export function electUncleanLeaders(state: ControllerState): MetadataRecord[] {
 export function electPreferredLeaders(state: ControllerState): MetadataRecord[] {
   return electWhere(state, (topic) => ({
     rules: { ...electionRules(state, topic), election: 'preferred' },
-    isDue: ({ leader, replicas }) => leader !== replicas[0],
+    needsElection: ({ leader, replicas }) => leader !== replicas[0],
   }));
 }
 
@@ -52,7 +54,7 @@ export function electPreferredLeaders(state: ControllerState): MetadataRecord[] 
  * What must be written down beside config changes: who is eligible by one min.insync.replicas may lack what
  * is committed by another (as Kafka does; a partition that nobody leads then takes an unclean election).
  */
-export function forgetEligibleLeaders(
+export function clearElrRecords(
   { image }: ControllerState,
   changes: readonly MetadataRecord[],
 ): MetadataRecord[] {
@@ -62,28 +64,28 @@ export function forgetEligibleLeaders(
     const topics = [...image.topicsById.values()].filter(
       ({ name }) => topicName === '' || topicName === name,
     );
-    const found = topics.some(({ partitions }) => partitions.some(remembersLeaders));
-    return found ? [{ type: 'ClearElr', value: { topicName } }] : [];
+    const hasElr = topics.some(({ partitions }) => partitions.some(hasElrState));
+    return hasElr ? [{ type: 'ClearElr', value: { topicName } }] : [];
   });
 }
 
-interface Occasion {
+interface ElectionPlan {
   readonly rules: ElectionRules;
-  readonly isDue: (partition: TopicImage['partitions'][number]) => boolean;
+  readonly needsElection: (partition: TopicImage['partitions'][number]) => boolean;
 }
 
 function electWhere(
   state: ControllerState,
-  occasionFor: (topic: TopicImage) => Occasion | undefined,
+  planFor: (topic: TopicImage) => ElectionPlan | undefined,
 ): MetadataRecord[] {
   const records: MetadataRecord[] = [];
   for (const topic of state.image.topicsById.values()) {
-    const occasion = occasionFor(topic);
-    if (occasion === undefined) continue;
+    const plan = planFor(topic);
+    if (plan === undefined) continue;
     for (const [partitionId, partition] of topic.partitions.entries()) {
       if (records.length >= maxElections) return records;
-      if (!occasion.isDue(partition)) continue;
-      const change = changePartition({ topicId: topic.id, partitionId }, partition, occasion.rules);
+      if (!plan.needsElection(partition)) continue;
+      const change = changePartition({ topicId: topic.id, partitionId }, partition, plan.rules);
       if (change !== undefined) records.push({ type: 'PartitionChange', value: change });
     }
   }
@@ -92,6 +94,6 @@ function electWhere(
 
 /** `min.insync.replicas`, which cannot ask for more replicas than the topic's first partition has. */
 function effectiveMinIsr({ image, configs }: ControllerState, topic: TopicImage): number {
-  const minIsr = configs.topicNumber(image.configsOf(topicResource, topic.name), 'min.insync.replicas');
+  const minIsr = configs.topicNumber(image.getConfigs(topicResource, topic.name), 'min.insync.replicas');
   return Math.min(minIsr, topic.partitions[0]?.replicas.length ?? minIsr);
 }

@@ -7,7 +7,7 @@ import type { updateFeaturesApi } from '../../protocol/messages/updateFeatures.t
 import type { Decoded, Encodable } from '../../protocol/schema.ts';
 import type { ControllerResult, ControllerState } from './controller.ts';
 import type { MetadataRecord } from './metadataRecord.ts';
-import { Refusal } from './refusal.ts';
+import { ApiError } from './refusal.ts';
 
 type Request = Decoded<typeof updateFeaturesApi.request>;
 
@@ -50,7 +50,7 @@ export function updateFeatures(
       if (featureLevel !== current) records.push({ type: 'FeatureLevel', value: { name, featureLevel } });
     }
   } catch (error) {
-    const { code, message } = Refusal.from(error);
+    const { code, message } = ApiError.from(error);
     const errorMessage = `The update failed for all features since the following feature had an error: ${message}`;
     return { records: [], response: { errorCode: code, errorMessage } };
   }
@@ -71,22 +71,22 @@ function checkUpdate(
   { feature, maxVersionLevel: level, upgradeType: type }: Request['featureUpdates'][number],
   current: number,
 ): void {
-  const refuse = (why: string): never => {
-    const what = `Invalid update version ${level} for feature ${feature}.`;
-    throw new Refusal(errorCodes.INVALID_UPDATE_VERSION, `${what} ${why}`);
+  const reject = (reason: string): never => {
+    const summary = `Invalid update version ${level} for feature ${feature}.`;
+    throw new ApiError(errorCodes.INVALID_UPDATE_VERSION, `${summary} ${reason}`);
   };
   if (type < upgrade || type > unsafeDowngrade) {
-    refuse('The controller does not support the given upgrade type.');
+    reject('The controller does not support the given upgrade type.');
   }
-  if (level < 0) refuse('A feature version cannot be less than 0.');
+  if (level < 0) reject('A feature version cannot be less than 0.');
   const [min, max] =
-    supportedFeatures.get(feature) ?? refuse('The controller does not support this feature.');
-  if (level < min || level > max) refuse(`The controller only supports versions ${min}-${max}`);
+    supportedFeatures.get(feature) ?? reject('The controller does not support this feature.');
+  if (level < min || level > max) reject(`The controller only supports versions ${min}-${max}`);
   if (level < current && type === upgrade) {
-    refuse("Can't downgrade the version of this feature without setting the upgrade type to a downgrade.");
+    reject("Can't downgrade the version of this feature without setting the upgrade type to a downgrade.");
   }
-  if (level > current && type !== upgrade) refuse("Can't downgrade to a newer version.");
+  if (level > current && type !== upgrade) reject("Can't downgrade to a newer version.");
   if (level < current && feature === 'metadata.version') {
-    refuse('Refusing to perform the requested downgrade because it might delete metadata information.');
+    reject('Refusing to perform the requested downgrade because it might delete metadata information.');
   }
 }

@@ -8,44 +8,46 @@ import { limitsOfBrokers } from '../config/configOfGroup.ts';
 import type { BrokerConfigs } from '../config/configs.ts';
 import { illegalConfigReason } from '../config/configValues.ts';
 import { clientMetricsConfigs, groupConfigs } from '../config/groupConfigDefinitions.ts';
-import { Refusal } from './refusal.ts';
+import { ApiError } from './refusal.ts';
 
 /**
- * @param ofBrokers says between what a group may choose, and what holds where it chooses nothing
- * @param set all that is set on it
+ * @param brokerConfigs says between what a group may choose, and what holds where it chooses nothing
+ * @param overrides all that is set on it
  * @throws Refusal
  */
 export function checkGroupConfigs(
-  ofBrokers: BrokerConfigs,
+  brokerConfigs: BrokerConfigs,
   group: string,
-  set: ReadonlyMap<string, string>,
+  overrides: ReadonlyMap<string, string>,
 ): void {
-  if (group === '') throw new Refusal(errorCodes.INVALID_REQUEST, 'Default group resources are not allowed.');
-  const refuse = (why: string): never => {
-    throw new Refusal(errorCodes.INVALID_CONFIG, why);
+  if (group === '')
+    throw new ApiError(errorCodes.INVALID_REQUEST, 'Default group resources are not allowed.');
+  const reject = (message: string): never => {
+    throw new ApiError(errorCodes.INVALID_CONFIG, message);
   };
-  for (const [name, value] of set) {
-    const definition = groupConfigs.get(name) ?? refuse(`Unknown group config name: ${name}`);
-    const reason = illegalConfigReason(definition, value) ?? beyondLimitsReason(ofBrokers, definition, value);
-    if (reason !== undefined) refuse(reason);
+  for (const [name, value] of overrides) {
+    const definition = groupConfigs.get(name) ?? reject(`Unknown group config name: ${name}`);
+    const reason =
+      illegalConfigReason(definition, value) ?? validateBrokerLimits(brokerConfigs, definition, value);
+    if (reason !== undefined) reject(reason);
   }
   for (const kind of ['consumer', 'share', 'streams']) {
     const [timeout, interval] = [`${kind}.session.timeout.ms`, `${kind}.heartbeat.interval.ms`];
-    if (!set.has(timeout) && !set.has(interval)) continue;
+    if (!overrides.has(timeout) && !overrides.has(interval)) continue;
     const [timeoutMs = 0, intervalMs = 0] = [timeout, interval].map((name) => {
       const definition = groupConfigs.get(name);
-      return definition && Number(ofBrokers.valueOf(definition, set));
+      return definition && Number(brokerConfigs.valueOf(definition, overrides));
     });
-    if (timeoutMs <= intervalMs) refuse(`${timeout} must be greater than ${interval}`);
+    if (timeoutMs <= intervalMs) reject(`${timeout} must be greater than ${interval}`);
   }
 }
 
-function beyondLimitsReason(
-  ofBrokers: BrokerConfigs,
+function validateBrokerLimits(
+  brokerConfigs: BrokerConfigs,
   definition: ConfigDefinition,
   value: string,
 ): string | undefined {
-  const limits = limitsOfBrokers(ofBrokers, definition);
+  const limits = limitsOfBrokers(brokerConfigs, definition);
   if (limits === undefined) return undefined;
   const { least, most } = limits;
   if (Number(value) >= least && Number(value) <= most) return undefined;
@@ -56,18 +58,18 @@ function beyondLimitsReason(
 
 /** @param configs all that is set on it. @throws Refusal */
 export function checkClientMetricsConfigs(subscription: string, configs: ReadonlyMap<string, string>): void {
-  const refuse = (why: string): never => {
-    throw new Refusal(errorCodes.INVALID_REQUEST, why);
+  const reject = (message: string): never => {
+    throw new ApiError(errorCodes.INVALID_REQUEST, message);
   };
-  if (subscription === '') refuse("Subscription name can't be empty");
+  if (subscription === '') reject("Subscription name can't be empty");
   for (const [name, value] of configs) {
     const definition =
-      clientMetricsConfigs.get(name) ?? refuse(`Unknown client metrics configuration: ${name}`);
+      clientMetricsConfigs.get(name) ?? reject(`Unknown client metrics configuration: ${name}`);
     const reason = illegalConfigReason(definition, value);
-    if (reason !== undefined) throw new Refusal(errorCodes.INVALID_CONFIG, reason);
+    if (reason !== undefined) throw new ApiError(errorCodes.INVALID_CONFIG, reason);
   }
   const interval = Number(configs.get('interval.ms') ?? clientMetricsConfigs.get('interval.ms')?.default);
   if (interval < 100 || interval > 3_600_000) {
-    refuse(`Invalid value ${interval} for interval.ms, interval must be between 100 and 3600000 (1 hour)`);
+    reject(`Invalid value ${interval} for interval.ms, interval must be between 100 and 3600000 (1 hour)`);
   }
 }

@@ -67,13 +67,13 @@ function partitionRecord(
       topicId: topic.id,
       ...partition,
       directories: [],
-      eligibleLeaderReplicas: ifAny(partition.elr),
-      lastKnownElr: ifAny(partition.lastKnownElr),
+      eligibleLeaderReplicas: nullIfEmpty(partition.elr),
+      lastKnownElr: nullIfEmpty(partition.lastKnownElr),
     },
   };
 }
 
 /** Tagged fields are written where there is something to say (KIP-966). */
-function ifAny(replicas: readonly number[]): readonly number[] | null {
+function nullIfEmpty(replicas: readonly number[]): readonly number[] | null {
   return replicas.length > 0 ? replicas : null;
 }

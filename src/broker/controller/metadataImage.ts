@@ -8,7 +8,7 @@ import { Acls } from '../security/acls.ts';
 import { Quotas } from '../security/quotas.ts';
 import { ScramUsers } from '../security/scramUsers.ts';
 import type { MetadataRecord } from './metadataRecord.ts';
-import { RecentTopics } from './recentTopics.ts';
+import { TopicChangeHistory } from './recentTopics.ts';
 import { collisionKey } from './topicName.ts';
 
 export interface Endpoint {
@@ -76,7 +76,7 @@ export const loggerResource = 8;
 export const clientMetricsResource = 16;
 export const groupResource = 32;
 /** Of topics, brokers, brokers' loggers, client metrics and groups. */
-export const resourceTypes: ReadonlySet<number> = new Set([
+export const configResourceTypes: ReadonlySet<number> = new Set([
   topicResource,
   brokerResource,
   loggerResource,
@@ -88,7 +88,7 @@ export const resourceTypes: ReadonlySet<number> = new Set([
  * Registrations that are looked for among those known; once there are more, the oldest are as good as any to
  * forget.
  */
-const mostShared = 1_000;
+const maxInternedRegistrations = 1_000;
 
 export class MetadataImage {
   readonly brokers = new Map<number, BrokerRegistration>();
@@ -104,12 +104,12 @@ export class MetadataImage {
   /** By content: of thousands of partitions most are alike, and share one registration. */
   readonly #registrations = new Map<string, PartitionRegistration>();
   readonly #configs = new Map<string, Map<string, string>>();
-  #recentTopics = new RecentTopics(-1);
+  #recentTopics = new TopicChangeHistory(-1);
   /** Topics' names by collision key; made when somebody asks, which is the controller. */
   #collisionKeys: Map<string, string> | undefined;
 
   /** What is set on a resource, without defaults; an empty map when nothing is. */
-  configsOf(resourceType: number, resourceName: string): ReadonlyMap<string, string> {
+  getConfigs(resourceType: number, resourceName: string): ReadonlyMap<string, string> {
     return this.#configs.get(`${resourceType}:${resourceName}`) ?? noConfigs;
   }
 
@@ -135,9 +135,9 @@ export class MetadataImage {
   }
 
   /** A topic whose name is the same as this one for metrics. */
-  collidingTopic(name: string): string | undefined {
+  findCollidingTopic(name: string): string | undefined {
     this.#collisionKeys ??= new Map(
-      Array.from(this.topicsByName.keys(), (each) => [collisionKey(each), each]),
+      Array.from(this.topicsByName.keys(), (topicName) => [collisionKey(topicName), topicName]),
     );
     return this.#collisionKeys.get(collisionKey(name));
   }
@@ -158,9 +158,9 @@ export class MetadataImage {
     const copy = new MetadataImage();
     for (const [id, broker] of this.brokers) copy.brokers.set(id, broker);
     for (const topic of this.topicsById.values()) {
-      const own = { ...topic, partitions: [...topic.partitions] };
-      copy.topicsById.set(own.id, own);
-      copy.topicsByName.set(own.name, own);
+      const topicCopy = { ...topic, partitions: [...topic.partitions] };
+      copy.topicsById.set(topicCopy.id, topicCopy);
+      copy.topicsByName.set(topicCopy.name, topicCopy);
     }
     for (const [name, level] of this.featureLevels) copy.featureLevels.set(name, level);
     for (const [key, configs] of this.#configs) copy.#configs.set(key, new Map(configs));
@@ -169,7 +169,7 @@ export class MetadataImage {
     for (const record of this.quotas.records()) copy.quotas.replay(record);
     copy.nextProducerId = this.nextProducerId;
     copy.offset = this.offset;
-    copy.#recentTopics = new RecentTopics(this.offset);
+    copy.#recentTopics = new TopicChangeHistory(this.offset);
     return copy;
   }
 
@@ -190,15 +190,15 @@ export class MetadataImage {
     this.nextProducerId = 0;
     this.offset = offset;
     for (const record of records) this.replay(record, offset);
-    this.#recentTopics = new RecentTopics(offset);
+    this.#recentTopics = new TopicChangeHistory(offset);
   }
 
   /** Applies one record that stands at `offset` of the metadata log. */
   replay(record: MetadataRecord, offset: number): MetadataChange {
     const change = this.#apply(record, offset);
     if (change.type === 'partition' || change.type === 'topicRemoved')
-      this.#recentTopics.changed(change.topic.id, offset);
-    if (change.type === 'topics') for (const { id } of change.topics) this.#recentTopics.changed(id, offset);
+      this.#recentTopics.record(change.topic.id, offset);
+    if (change.type === 'topics') for (const { id } of change.topics) this.#recentTopics.record(id, offset);
     return change;
   }
 
@@ -286,7 +286,7 @@ export class MetadataImage {
   #setPartition(record: Extract<MetadataRecord, { type: 'Partition' }>['value']): MetadataChange {
     const topic = this.topicsById.get(record.topicId);
     if (topic === undefined) return { type: 'other' };
-    topic.partitions[record.partitionId] = this.#shared({
+    topic.partitions[record.partitionId] = this.#intern({
       replicas: record.replicas,
       isr: record.isr,
       elr: record.eligibleLeaderReplicas ?? [],
@@ -305,15 +305,15 @@ export class MetadataImage {
     const topic = this.topicsById.get(record.topicId);
     const before = topic?.partitions[record.partitionId];
     if (topic === undefined || before === undefined) return { type: 'other' };
-    topic.partitions[record.partitionId] = this.#shared(mergePartition(before, record));
+    topic.partitions[record.partitionId] = this.#intern(mergePartition(before, record));
     return { type: 'partition', topic, partition: record.partitionId };
   }
 
-  #shared(partition: PartitionRegistration): PartitionRegistration {
+  #intern(partition: PartitionRegistration): PartitionRegistration {
     const content = JSON.stringify(partition);
-    const known = this.#registrations.get(content);
-    if (known !== undefined) return known;
-    if (this.#registrations.size >= mostShared) this.#registrations.clear();
+    const existing = this.#registrations.get(content);
+    if (existing !== undefined) return existing;
+    if (this.#registrations.size >= maxInternedRegistrations) this.#registrations.clear();
     this.#registrations.set(content, partition);
     return partition;
   }
@@ -322,7 +322,7 @@ export class MetadataImage {
     const topics = [...this.topicsById.values()].filter(({ name }) => topicName === '' || topicName === name);
     for (const { partitions } of topics) {
       partitions.forEach((partition, index) => {
-        if (!remembersLeaders(partition)) return;
+        if (!hasElrState(partition)) return;
         const partitionEpoch = partition.partitionEpoch + 1;
         partitions[index] = { ...partition, elr: [], lastKnownElr: [], partitionEpoch };
       });
@@ -353,7 +353,7 @@ export class MetadataImage {
 }
 
 /** Whether there is something to forget once min.insync.replicas is another. */
-export function remembersLeaders({ elr, lastKnownElr }: PartitionRegistration): boolean {
+export function hasElrState({ elr, lastKnownElr }: PartitionRegistration): boolean {
   return elr.length > 0 || lastKnownElr.length > 0;
 }
 
@@ -368,7 +368,7 @@ export function mergePartition(
   before: PartitionRegistration,
   change: Extract<MetadataRecord, { type: 'PartitionChange' }>['value'],
 ): PartitionRegistration {
-  const leaderNamed = change.leader !== noLeaderChange;
+  const hasLeader = change.leader !== noLeaderChange;
   return {
     replicas: change.replicas ?? before.replicas,
     isr: change.isr ?? before.isr,
@@ -376,10 +376,10 @@ export function mergePartition(
     lastKnownElr: change.lastKnownElr ?? before.lastKnownElr,
     removingReplicas: change.removingReplicas ?? before.removingReplicas,
     addingReplicas: change.addingReplicas ?? before.addingReplicas,
-    leader: leaderNamed ? change.leader : before.leader,
+    leader: hasLeader ? change.leader : before.leader,
     leaderRecoveryState:
       change.leaderRecoveryState === -1 ? before.leaderRecoveryState : change.leaderRecoveryState,
-    leaderEpoch: leaderNamed ? before.leaderEpoch + 1 : before.leaderEpoch,
+    leaderEpoch: hasLeader ? before.leaderEpoch + 1 : before.leaderEpoch,
     partitionEpoch: before.partitionEpoch + 1,
   };
 }

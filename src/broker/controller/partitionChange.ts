@@ -14,8 +14,8 @@ import { completeReassignment } from './reassignment.ts';
 export type PartitionChange = Extract<MetadataRecord, { type: 'PartitionChange' }>['value'];
 
 /** LeaderRecoveryState: set by an unclean election until the new leader says it has recovered (KIP-704). */
-export const recovered = 0;
-export const recovering = 1;
+export const leaderRecovered = 0;
+export const leaderRecovering = 1;
 
 export const noLeader = -1;
 
@@ -50,13 +50,14 @@ export interface PartitionTarget {
   readonly uncleanShutdown?: number;
 }
 
-interface Elected {
+interface ElectionResult {
   readonly leader: number;
   readonly unclean: boolean;
 }
 
 /** Where the change leads, before it is written as what differs. */
-interface Wanted extends Pick<PartitionRegistration, 'replicas' | 'removingReplicas' | 'addingReplicas'> {
+interface DesiredState
+  extends Pick<PartitionRegistration, 'replicas' | 'removingReplicas' | 'addingReplicas'> {
   readonly isr: readonly number[];
   readonly elr: readonly number[];
 }
@@ -68,30 +69,33 @@ export function changePartition(
   rules: ElectionRules,
   target: PartitionTarget = {},
 ): PartitionChange | undefined {
-  const asked = completeReassignment({
+  const assignment = completeReassignment({
     replicas: target.replicas ?? before.replicas,
     removingReplicas: target.removingReplicas ?? before.removingReplicas,
     addingReplicas: target.addingReplicas ?? before.addingReplicas,
     isr: target.isr ?? before.isr,
   });
-  const wanted = { ...asked, elr: eligibleLeaders(before, asked, rules.minIsr, target.uncleanShutdown) };
-  const elected = elect(before, wanted, rules);
-  const after = afterElection(before, wanted, elected);
-  const replicaLeaves = before.replicas.some((replica) => !wanted.replicas.includes(replica));
-  const sameReplicas = same(wanted.replicas, before.replicas);
+  const desired = {
+    ...assignment,
+    elr: eligibleLeaders(before, assignment, rules.minIsr, target.uncleanShutdown),
+  };
+  const elected = elect(before, desired, rules);
+  const after = afterElection(before, desired, elected);
+  const removesReplica = before.replicas.some((replica) => !desired.replicas.includes(replica));
+  const sameReplicas = arraysEqual(desired.replicas, before.replicas);
   const change: PartitionChange = {
     partitionId: id.partitionId,
     topicId: id.topicId,
-    isr: changed(after.isr, before.isr),
+    isr: nullIfUnchanged(after.isr, before.isr),
     // A replica that leaves must not go on fetching: only a new leader epoch keeps it out.
-    leader: elected.leader !== before.leader || replicaLeaves ? elected.leader : noLeaderChange,
-    replicas: changed(wanted.replicas, before.replicas),
-    removingReplicas: changed(wanted.removingReplicas, before.removingReplicas),
-    addingReplicas: changed(wanted.addingReplicas, before.addingReplicas),
+    leader: elected.leader !== before.leader || removesReplica ? elected.leader : noLeaderChange,
+    replicas: nullIfUnchanged(desired.replicas, before.replicas),
+    removingReplicas: nullIfUnchanged(desired.removingReplicas, before.removingReplicas),
+    addingReplicas: nullIfUnchanged(desired.addingReplicas, before.addingReplicas),
     leaderRecoveryState: recoveryStateAfter(before, elected, target.leaderRecoveryState),
-    directories: sameReplicas ? null : wanted.replicas.map(() => zeroUuid),
-    eligibleLeaderReplicas: changed(after.elr, before.elr),
-    lastKnownElr: changed(lastKnownLeader(before, after.isr, elected.leader), before.lastKnownElr),
+    directories: sameReplicas ? null : desired.replicas.map(() => zeroUuid),
+    eligibleLeaderReplicas: nullIfUnchanged(after.elr, before.elr),
+    lastKnownElr: nullIfUnchanged(lastKnownLeader(before, after.isr, elected.leader), before.lastKnownElr),
   };
   return isEmpty(change) ? undefined : change;
 }
@@ -114,7 +118,7 @@ export function newPartition(
     removingReplicas: [],
     addingReplicas: [],
     leader: alive[0] ?? noLeader,
-    leaderRecoveryState: recovered,
+    leaderRecoveryState: leaderRecovered,
     leaderEpoch: 0,
     partitionEpoch: 0,
     directories: replicas.map(() => zeroUuid),
@@ -140,20 +144,20 @@ function eligibleLeaders(
     .sort((a, b) => a - b);
 }
 
-function elect(before: PartitionRegistration, wanted: Wanted, rules: ElectionRules): Elected {
-  const { isr, elr, replicas } = wanted;
+function elect(before: PartitionRegistration, desired: DesiredState, rules: ElectionRules): ElectionResult {
+  const { isr, elr, replicas } = desired;
   const isValid = (replica: number): boolean =>
     (isr.includes(replica) || (isr.length === 0 && elr.includes(replica))) && rules.mayLead(replica);
-  const clean = (leader: number): Elected => ({ leader, unclean: false });
+  const clean = (leader: number): ElectionResult => ({ leader, unclean: false });
   const [preferred = noLeader] = replicas;
   if (rules.election === 'preferred' && isValid(preferred)) return clean(preferred);
   if (isValid(before.leader)) return clean(before.leader);
   const next = replicas.find(isValid);
   if (next !== undefined) return clean(next);
   // Nobody is known to have everything. Who led last has as much as anybody: it is waited for.
-  const [last] = before.lastKnownElr;
-  if (isr.length === 0 && elr.length === 0 && last !== undefined && rules.mayLead(last)) {
-    return { leader: last, unclean: true };
+  const [lastLeader] = before.lastKnownElr;
+  if (isr.length === 0 && elr.length === 0 && lastLeader !== undefined && rules.mayLead(lastLeader)) {
+    return { leader: lastLeader, unclean: true };
   }
   const survivor = rules.election === 'unclean' ? replicas.find(rules.mayLead) : undefined;
   return survivor === undefined ? clean(noLeader) : { leader: survivor, unclean: true };
@@ -165,9 +169,9 @@ function elect(before: PartitionRegistration, wanted: Wanted, rules: ElectionRul
  */
 function afterElection(
   before: PartitionRegistration,
-  { isr, elr }: Wanted,
-  { leader, unclean }: Elected,
-): Pick<Wanted, 'isr' | 'elr'> {
+  { isr, elr }: DesiredState,
+  { leader, unclean }: ElectionResult,
+): Pick<DesiredState, 'isr' | 'elr'> {
   if (leader === before.leader) return { isr, elr };
   if (unclean) return { isr: [leader], elr: [] };
   return elr.includes(leader)
@@ -182,32 +186,32 @@ function lastKnownLeader(
   leader: number,
 ): readonly number[] {
   if (leader !== noLeader) return [];
-  const leaves = isr.length === 0 && before.isr.length > 0 && before.leader !== noLeader;
-  return leaves ? [before.leader] : before.lastKnownElr;
+  const isrBecameEmpty = isr.length === 0 && before.isr.length > 0 && before.leader !== noLeader;
+  return isrBecameEmpty ? [before.leader] : before.lastKnownElr;
 }
 
 /** @returns -1 when it stays */
 function recoveryStateAfter(
   before: PartitionRegistration,
-  elected: Elected,
-  wanted = before.leaderRecoveryState,
+  elected: ElectionResult,
+  desired = before.leaderRecoveryState,
 ): number {
-  if (wanted !== before.leaderRecoveryState) return wanted;
-  const lost = elected.unclean && elected.leader !== before.leader;
-  return lost && before.leaderRecoveryState !== recovering ? recovering : -1;
+  if (desired !== before.leaderRecoveryState) return desired;
+  const mayHaveLostData = elected.unclean && elected.leader !== before.leader;
+  return mayHaveLostData && before.leaderRecoveryState !== leaderRecovering ? leaderRecovering : -1;
 }
 
 /** null stands for what stays. */
-function changed(after: readonly number[], before: readonly number[]): readonly number[] | null {
-  return same(after, before) ? null : after;
+function nullIfUnchanged(after: readonly number[], before: readonly number[]): readonly number[] | null {
+  return arraysEqual(after, before) ? null : after;
 }
 
-function same(left: readonly number[], right: readonly number[]): boolean {
+function arraysEqual(left: readonly number[], right: readonly number[]): boolean {
   return left.length === right.length && left.every((value, index) => value === right[index]);
 }
 
 function isEmpty(change: PartitionChange): boolean {
   const { partitionId, topicId, leader, leaderRecoveryState, ...lists } = change;
-  const stays = leader === noLeaderChange && leaderRecoveryState === -1;
-  return stays && Object.values(lists).every((list) => list === null);
+  const isUnchanged = leader === noLeaderChange && leaderRecoveryState === -1;
+  return isUnchanged && Object.values(lists).every((list) => list === null);
 }

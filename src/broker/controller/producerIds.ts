@@ -12,12 +12,12 @@ export function allocateProducerIds(
 ): ControllerResult<Encodable<typeof allocateProducerIdsApi.response>> {
   const { brokerId, brokerEpoch } = request;
   const broker = state.image.brokers.get(brokerId);
-  const refuse = (errorCode: number) => ({
+  const errorResult = (errorCode: number) => ({
     records: [],
     response: { throttleTimeMs: 0, errorCode, producerIdStart: 0, producerIdLen: 0 },
   });
-  if (broker === undefined) return refuse(errorCodes.BROKER_ID_NOT_REGISTERED);
-  if (broker.epoch !== brokerEpoch) return refuse(errorCodes.STALE_BROKER_EPOCH);
+  if (broker === undefined) return errorResult(errorCodes.BROKER_ID_NOT_REGISTERED);
+  if (broker.epoch !== brokerEpoch) return errorResult(errorCodes.STALE_BROKER_EPOCH);
   const first = state.image.nextProducerId;
   const value = { brokerId, brokerEpoch, nextProducerId: first + blockSize };
   return {

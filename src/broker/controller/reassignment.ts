@@ -8,7 +8,7 @@ import type { PartitionRegistration } from './metadataImage.ts';
 type Assignment = Pick<PartitionRegistration, 'replicas' | 'removingReplicas' | 'addingReplicas' | 'isr'>;
 
 /** A way back out of a reassignment. */
-export interface Reverted {
+export interface RevertedAssignment {
   readonly replicas: readonly number[];
   readonly isr: readonly number[];
   /** Nobody who stays is in sync: going back may lose records. */
@@ -27,28 +27,28 @@ export function reassignmentTo(
   current: readonly number[],
   target: readonly number[],
 ): Pick<Assignment, 'replicas' | 'removingReplicas' | 'addingReplicas'> {
-  const missing = (from: readonly number[], others: readonly number[]): number[] =>
+  const difference = (from: readonly number[], others: readonly number[]): number[] =>
     from.filter((replica) => !others.includes(replica)).sort((a, b) => a - b);
-  const removingReplicas = missing(current, target);
+  const removingReplicas = difference(current, target);
   return {
     replicas: [...target, ...removingReplicas],
     removingReplicas,
-    addingReplicas: missing(target, current),
+    addingReplicas: difference(target, current),
   };
 }
 
 /** Drops the replicas that leave once every other one is in sync; else the assignment as it is. */
 export function completeReassignment(assignment: Assignment): Assignment {
   if (!isReassigning(assignment)) return assignment;
-  const stays = (replica: number): boolean => !assignment.removingReplicas.includes(replica);
-  const isr = assignment.isr.filter(stays);
-  const replicas = assignment.replicas.filter(stays);
-  const arrived = isr.length > 0 && replicas.every((replica) => isr.includes(replica));
-  return arrived ? { replicas, isr, removingReplicas: [], addingReplicas: [] } : assignment;
+  const isRetained = (replica: number): boolean => !assignment.removingReplicas.includes(replica);
+  const isr = assignment.isr.filter(isRetained);
+  const replicas = assignment.replicas.filter(isRetained);
+  const isComplete = isr.length > 0 && replicas.every((replica) => isr.includes(replica));
+  return isComplete ? { replicas, isr, removingReplicas: [], addingReplicas: [] } : assignment;
 }
 
 /** The replicas from before the reassignment, with those in sync that are among them. */
-export function revertReassignment({ replicas, addingReplicas, isr }: Assignment): Reverted {
+export function revertReassignment({ replicas, addingReplicas, isr }: Assignment): RevertedAssignment {
   const original = replicas.filter((replica) => !addingReplicas.includes(replica));
   const remaining = isr.filter((replica) => !addingReplicas.includes(replica));
   return remaining.length > 0

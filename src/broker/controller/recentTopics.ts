@@ -4,22 +4,22 @@
  */
 
 /** More than between two looks, unless very many topics change at once; then all are compared. */
-const mostKnown = 2_000;
+const maxChanges = 2_000;
 
-export class RecentTopics {
+export class TopicChangeHistory {
   readonly #changes: { readonly offset: number; readonly topicId: string }[] = [];
   /** Every change behind this offset is known. */
-  #from: number;
+  #startOffset: number;
 
-  constructor(from: number) {
-    this.#from = from;
+  constructor(startOffset: number) {
+    this.#startOffset = startOffset;
   }
 
-  changed(topicId: string, offset: number): void {
+  record(topicId: string, offset: number): void {
     this.#changes.push({ offset, topicId });
-    if (this.#changes.length <= mostKnown) return;
-    const dropped = this.#changes.splice(0, mostKnown / 2);
-    this.#from = dropped.at(-1)?.offset ?? this.#from;
+    if (this.#changes.length <= maxChanges) return;
+    const dropped = this.#changes.splice(0, maxChanges / 2);
+    this.#startOffset = dropped.at(-1)?.offset ?? this.#startOffset;
   }
 
   /**
@@ -27,7 +27,7 @@ export class RecentTopics {
    * tell.
    */
   since(offset: number): ReadonlySet<string> | undefined {
-    if (offset < this.#from) return undefined;
+    if (offset < this.#startOffset) return undefined;
     let first = this.#changes.length;
     while ((this.#changes[first - 1]?.offset ?? -1) > offset) first -= 1;
     return new Set(this.#changes.slice(first).map(({ topicId }) => topicId));

@@ -1,6 +1,6 @@
 /** Why a request, or one item of it, is refused: a Kafka error and a sentence for the client. */
 
-export class Refusal extends Error {
+export class ApiError extends Error {
   override readonly name = 'ApiError';
   readonly code: number;
 
@@ -10,18 +10,18 @@ export class Refusal extends Error {
   }
 
   /** A refusal passes; any other error is a bug and is thrown on. */
-  static from(error: unknown): Refusal {
-    if (error instanceof Refusal) return error;
+  static from(error: unknown): ApiError {
+    if (error instanceof ApiError) return error;
     throw error;
   }
 }
 
 /** Does something that may be refused. @returns what there is to say then; undefined when it went well */
-export function refusalOf(work: () => void): Refusal | undefined {
+export function catchApiError(work: () => void): ApiError | undefined {
   try {
     work();
     return undefined;
   } catch (error) {
-    return Refusal.from(error);
+    return ApiError.from(error);
   }
 }

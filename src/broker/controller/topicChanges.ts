@@ -6,11 +6,11 @@ import type { deleteTopicsApi } from '../../protocol/messages/deleteTopics.ts';
 import type { Decoded, Encodable } from '../../protocol/schema.ts';
 import { type MutationQuota, noMutationQuota } from '../security/mutationQuotas.ts';
 import type { ControllerResult, ControllerState } from './controller.ts';
-import { checkAssignment, place } from './createTopics.ts';
+import { checkAssignment, placePartitions } from './createTopics.ts';
 import type { TopicImage } from './metadataImage.ts';
 import type { MetadataRecord } from './metadataRecord.ts';
 import { newPartition } from './partitionChange.ts';
-import { Refusal } from './refusal.ts';
+import { ApiError } from './refusal.ts';
 
 type DeleteRequest = Decoded<typeof deleteTopicsApi.request>;
 type DeleteResult = Encodable<typeof deleteTopicsApi.response>['responses'][number];
@@ -22,24 +22,24 @@ export function deleteTopics(
   request: DeleteRequest,
   quota: MutationQuota = noMutationQuota,
 ): ControllerResult<Encodable<typeof deleteTopicsApi.response>> {
-  const asked = [
+  const requested = [
     ...request.topicNames.map((name) => ({ name, topicId: zeroUuid })),
     ...request.topics.map(({ name, topicId }) => ({ name, topicId })),
   ];
   const records: MetadataRecord[] = [];
   const removed = new Set<string>();
-  const responses = asked.map(({ name, topicId }): DeleteResult => {
+  const responses = requested.map(({ name, topicId }): DeleteResult => {
     try {
       const topic = findTopic(state, name, topicId);
       if (removed.has(topic.id)) {
-        throw new Refusal(errorCodes.INVALID_REQUEST, 'The topic was given more than once.');
+        throw new ApiError(errorCodes.INVALID_REQUEST, 'The topic was given more than once.');
       }
       quota.take(topic.partitions.length);
       removed.add(topic.id);
       records.push({ type: 'RemoveTopic', value: { topicId: topic.id } });
       return { name: topic.name, topicId: topic.id, errorCode: errorCodes.NONE };
     } catch (error) {
-      const { code, message } = Refusal.from(error);
+      const { code, message } = ApiError.from(error);
       return { name, topicId, errorCode: code, errorMessage: message };
     }
   });
@@ -59,7 +59,7 @@ export function createPartitions(
       if (!request.validateOnly) records.push(...added);
       return { name: topic.name, errorCode: errorCodes.NONE };
     } catch (error) {
-      const { code, message } = Refusal.from(error);
+      const { code, message } = ApiError.from(error);
       return { name: topic.name, errorCode: code, errorMessage: message };
     }
   });
@@ -68,33 +68,33 @@ export function createPartitions(
 
 function addPartitions(state: ControllerState, request: PartitionsTopic): MetadataRecord[] {
   const topic = findTopic(state, request.name, zeroUuid);
-  const before = topic.partitions.length;
-  if (request.count <= before) {
-    const same = request.count === before;
-    const why = same
-      ? `Topic already has ${before} partition(s).`
-      : `The topic ${topic.name} currently has ${before} partition(s); ${request.count} would not be an increase.`;
-    throw new Refusal(errorCodes.INVALID_PARTITIONS, why);
+  const currentCount = topic.partitions.length;
+  if (request.count <= currentCount) {
+    const isUnchanged = request.count === currentCount;
+    const message = isUnchanged
+      ? `Topic already has ${currentCount} partition(s).`
+      : `The topic ${topic.name} currently has ${currentCount} partition(s); ${request.count} would not be an increase.`;
+    throw new ApiError(errorCodes.INVALID_PARTITIONS, message);
   }
-  const count = request.count - before;
-  const placed = assignmentsOf(state, topic, request, count);
+  const count = request.count - currentCount;
+  const assignments = assignNewPartitions(state, topic, request, count);
   const mayLead = (brokerId: number): boolean => state.image.mayLead(brokerId);
-  return placed.map((replicas, index): MetadataRecord => {
-    const id = { topicId: topic.id, partitionId: before + index };
+  return assignments.map((replicas, index): MetadataRecord => {
+    const id = { topicId: topic.id, partitionId: currentCount + index };
     return { type: 'Partition', value: newPartition(id, replicas, mayLead) };
   });
 }
 
-function assignmentsOf(
+function assignNewPartitions(
   state: ControllerState,
   topic: TopicImage,
   request: PartitionsTopic,
   count: number,
 ): readonly (readonly number[])[] {
   const factor = topic.partitions[0]?.replicas.length ?? 1;
-  if (request.assignments === null) return place(state, topic.partitions.length, count, factor);
+  if (request.assignments === null) return placePartitions(state, topic.partitions.length, count, factor);
   if (request.assignments.length !== count) {
-    throw new Refusal(
+    throw new ApiError(
       errorCodes.INVALID_REPLICA_ASSIGNMENT,
       `Attempted to add ${count} additional partition(s), but only ${request.assignments.length} ` +
         'assignment(s) were specified.',
@@ -109,14 +109,14 @@ function assignmentsOf(
 function findTopic(state: ControllerState, name: string | null, topicId: string): TopicImage {
   const byId = topicId !== zeroUuid;
   if (byId && name !== null) {
-    throw new Refusal(errorCodes.INVALID_REQUEST, 'You may not specify both topic name and topic id.');
+    throw new ApiError(errorCodes.INVALID_REQUEST, 'You may not specify both topic name and topic id.');
   }
   if (!byId && name === null) {
-    throw new Refusal(errorCodes.INVALID_REQUEST, 'Neither topic name nor id were specified.');
+    throw new ApiError(errorCodes.INVALID_REQUEST, 'Neither topic name nor id were specified.');
   }
   const topic = byId ? state.image.topicsById.get(topicId) : state.image.topicsByName.get(name ?? '');
   if (topic !== undefined) return topic;
   throw byId
-    ? new Refusal(errorCodes.UNKNOWN_TOPIC_ID, 'This server does not host this topic ID.')
-    : new Refusal(errorCodes.UNKNOWN_TOPIC_OR_PARTITION, 'This server does not host this topic-partition.');
+    ? new ApiError(errorCodes.UNKNOWN_TOPIC_ID, 'This server does not host this topic ID.')
+    : new ApiError(errorCodes.UNKNOWN_TOPIC_OR_PARTITION, 'This server does not host this topic-partition.');
 }

@@ -7,7 +7,7 @@ const legalCharacters = /^[a-zA-Z0-9._-]+$/;
 const maxLength = 249;
 
 /** @returns why Kafka refuses the name, or undefined when it is legal */
-export function illegalTopicNameReason(name: string): string | undefined {
+export function validateTopicName(name: string): string | undefined {
   if (name === '') return 'Topic name is illegal: it is empty.';
   if (name === '.' || name === '..') return `Topic name is illegal: '${name}' is reserved.`;
   if (name.length > maxLength) {

@@ -1,6 +1,6 @@
 /** Validates the member ID, instance ID and epoch in requests to consumer, share and streams groups. */
 import { errorCodes } from '../../protocol/errors.ts';
-import { Refusal } from '../controller/refusal.ts';
+import { ApiError } from '../controller/refusal.ts';
 
 /** The epoch of a static member that has left temporarily. */
 export const staticLeaveEpoch = -2;
@@ -20,30 +20,30 @@ interface ExistingMember {
   readonly previousEpoch: number;
 }
 
-export function unknownMemberError(groupId: string, { memberId, instanceId }: MemberRequester): Refusal {
+export function unknownMemberError(groupId: string, { memberId, instanceId }: MemberRequester): ApiError {
   const message =
     instanceId === null
       ? `Member ${memberId} is not a member of group ${groupId}.`
       : `Instance id ${instanceId} is unknown.`;
-  return new Refusal(errorCodes.UNKNOWN_MEMBER_ID, message);
+  return new ApiError(errorCodes.UNKNOWN_MEMBER_ID, message);
 }
 
 /** Returns the error for a member that joins with an instance ID whose current owner has not left. */
 export function unreleasedInstanceError(
   existing: ExistingMember,
   { memberId, instanceId }: MemberRequester,
-): Refusal {
+): ApiError {
   const message =
     `Static member ${memberId} with instance id ${instanceId} cannot join the group because the instance id is ` +
     `owned by ${existing.memberId} member.`;
-  return new Refusal(errorCodes.UNRELEASED_INSTANCE_ID, message);
+  return new ApiError(errorCodes.UNRELEASED_INSTANCE_ID, message);
 }
 
 /** @throws FENCED_INSTANCE_ID if another process has taken over the instance ID */
 export function checkInstanceId(existing: ExistingMember, { memberId, instanceId }: MemberRequester): void {
   if (instanceId === null || existing.memberId === memberId) return;
   const message = `Static member ${memberId} with instance id ${instanceId} was fenced by member ${existing.memberId}.`;
-  throw new Refusal(errorCodes.FENCED_INSTANCE_ID, message);
+  throw new ApiError(errorCodes.FENCED_INSTANCE_ID, message);
 }
 
 /**
@@ -60,7 +60,7 @@ export function checkMemberEpoch(
   if (memberEpoch === 0 || memberEpoch === epoch) return;
   if (memberEpoch < epoch && memberEpoch === previousEpoch && ownsOnlyAssigned()) return;
   const comparison = memberEpoch > epoch ? 'greater' : 'smaller';
-  throw new Refusal(
+  throw new ApiError(
     errorCodes.FENCED_MEMBER_EPOCH,
     `The ${kind} group member has a ${comparison} member epoch (${memberEpoch}) than the one known by the group ` +
       `coordinator (${epoch}). The member must abandon all its partitions and rejoin.`,

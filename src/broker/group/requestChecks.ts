@@ -1,6 +1,6 @@
 /** Request validation shared by the heartbeats of consumer, share and streams groups. */
 import { errorCodes } from '../../protocol/errors.ts';
-import { Refusal } from '../controller/refusal.ts';
+import { ApiError } from '../controller/refusal.ts';
 
 const maxMemberIdLength = 36;
 
@@ -37,7 +37,7 @@ export function checkShareMemberId(memberId: string | null): asserts memberId is
 }
 
 export function throwInvalidRequestIf(condition: boolean, message: string): void {
-  if (condition) throw new Refusal(errorCodes.INVALID_REQUEST, message);
+  if (condition) throw new ApiError(errorCodes.INVALID_REQUEST, message);
 }
 
 function isBlank(text: string | null): boolean {

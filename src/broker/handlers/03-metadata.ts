@@ -10,7 +10,7 @@ import { metadataApi } from '../../protocol/messages/metadata.ts';
 import type { Decoded, Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
 import type { PartitionRegistration, TopicImage } from '../controller/metadataImage.ts';
-import { illegalTopicNameReason } from '../controller/topicName.ts';
+import { validateTopicName } from '../controller/topicName.ts';
 import { isInternalTopic } from '../internalTopics.ts';
 import { clusterName } from '../security/resources.ts';
 import { authorizedOperations, clusterOperations, type Rights } from '../security/rights.ts';
@@ -99,7 +99,7 @@ function describeByName(
   if (!rights.may('describe', 'topic', name)) return unauthorized;
   const topic = broker.image.topicsByName.get(name);
   if (topic !== undefined) return describeTopic(broker, topic);
-  if (illegalTopicNameReason(name) !== undefined) {
+  if (validateTopicName(name) !== undefined) {
     return failedTopic(name, zeroUuid, errorCodes.INVALID_TOPIC_EXCEPTION);
   }
   if (autoCreateClientId !== undefined && broker.autoTopics.allows(name)) {

@@ -20,13 +20,13 @@ import { describeLogLevel } from '../config/logLevel.ts';
 import {
   brokerResource,
   clientMetricsResource,
+  configResourceTypes,
   groupResource,
   loggerResource,
-  resourceTypes,
   topicResource,
 } from '../controller/metadataImage.ts';
-import { Refusal } from '../controller/refusal.ts';
-import { illegalTopicNameReason } from '../controller/topicName.ts';
+import { ApiError } from '../controller/refusal.ts';
+import { validateTopicName } from '../controller/topicName.ts';
 import { onConfigs } from '../security/needs.ts';
 import { handler } from './handler.ts';
 
@@ -43,13 +43,15 @@ export const describeConfigs = handler({
   },
   handle(broker, request, _context, respond) {
     // Kafka rejects the whole request if it contains an unknown resource type.
-    const areTypesKnown = request.resources.every(({ resourceType }) => resourceTypes.has(resourceType));
+    const areTypesKnown = request.resources.every(({ resourceType }) =>
+      configResourceTypes.has(resourceType),
+    );
     respond({
       throttleTimeMs: 0,
       results: request.resources.map((resource) => {
         try {
           if (!areTypesKnown)
-            throw new Refusal(errorCodes.INVALID_REQUEST, 'The request asks for an unknown resource type.');
+            throw new ApiError(errorCodes.INVALID_REQUEST, 'The request asks for an unknown resource type.');
           return buildResult(
             resource,
             errorCodes.NONE,
@@ -57,7 +59,7 @@ export const describeConfigs = handler({
             selectConfigs(describeResource(broker, resource), resource, request),
           );
         } catch (error) {
-          const { code, message } = Refusal.from(error);
+          const { code, message } = ApiError.from(error);
           return buildResult(resource, code, message, []);
         }
       }),
@@ -78,16 +80,17 @@ function describeResource(
   const { configs, image, nodeId } = broker;
   switch (resourceType) {
     case topicResource: {
-      const nameProblem = illegalTopicNameReason(resourceName);
-      if (nameProblem !== undefined) throw new Refusal(errorCodes.INVALID_TOPIC_EXCEPTION, nameProblem);
-      if (!image.topicsByName.has(resourceName)) throw new Refusal(errorCodes.UNKNOWN_TOPIC_OR_PARTITION, '');
-      return describeTopicConfigs(configs, image.configsOf(topicResource, resourceName));
+      const nameProblem = validateTopicName(resourceName);
+      if (nameProblem !== undefined) throw new ApiError(errorCodes.INVALID_TOPIC_EXCEPTION, nameProblem);
+      if (!image.topicsByName.has(resourceName))
+        throw new ApiError(errorCodes.UNKNOWN_TOPIC_OR_PARTITION, '');
+      return describeTopicConfigs(configs, image.getConfigs(topicResource, resourceName));
     }
     case brokerResource: {
-      const clusterDefaults = image.configsOf(brokerResource, '');
+      const clusterDefaults = image.getConfigs(brokerResource, '');
       if (resourceName === '') return describeDefaultBrokerConfigs(clusterDefaults);
       checkBrokerId(resourceName, nodeId, 'Broker id', `${nodeId} or empty string,`);
-      const brokerOverrides = image.configsOf(brokerResource, String(nodeId));
+      const brokerOverrides = image.getConfigs(brokerResource, String(nodeId));
       return describeBrokerConfigs(configs, [...brokerOverrides.keys(), ...clusterDefaults.keys()]);
     }
     case groupResource:
@@ -96,7 +99,7 @@ function describeResource(
         groupConfigs,
         configSource.group,
         configs,
-        image.configsOf(groupResource, resourceName),
+        image.getConfigs(groupResource, resourceName),
       );
     case clientMetricsResource:
       checkNameNotEmpty('Client metrics subscription name', resourceName);
@@ -104,19 +107,19 @@ function describeResource(
         clientMetricsConfigs,
         configSource.clientMetrics,
         configs,
-        image.configsOf(clientMetricsResource, resourceName),
+        image.getConfigs(clientMetricsResource, resourceName),
       );
     case loggerResource:
       checkNameNotEmpty('Broker id', resourceName);
       checkBrokerId(resourceName, nodeId, 'Broker id', `${nodeId}`);
       return [describeLogLevel(broker.logLevel)];
     default:
-      throw new Refusal(errorCodes.INVALID_REQUEST, `Unsupported resource type: ${resourceType}`);
+      throw new ApiError(errorCodes.INVALID_REQUEST, `Unsupported resource type: ${resourceType}`);
   }
 }
 
 function checkNameNotEmpty(label: string, name: string): void {
-  if (name === '') throw new Refusal(errorCodes.INVALID_REQUEST, `${label} must not be empty`);
+  if (name === '') throw new ApiError(errorCodes.INVALID_REQUEST, `${label} must not be empty`);
 }
 
 function buildResult(

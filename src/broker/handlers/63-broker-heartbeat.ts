@@ -3,12 +3,12 @@
  * nodes.
  */
 import { brokerHeartbeatApi } from '../../protocol/messages/brokerHeartbeat.ts';
-import { heartbeat } from '../controller/brokerChanges.ts';
+import { processBrokerHeartbeat } from '../controller/brokerChanges.ts';
 import { controllerHandler } from './controllerHandler.ts';
 
 export const brokerHeartbeat = controllerHandler({
   api: brokerHeartbeatApi,
   forClients: false,
-  decide: heartbeat,
+  decide: processBrokerHeartbeat,
   failed: (_request, errorCode) => ({ throttleTimeMs: 0, errorCode, shouldShutDown: false }),
 });

@@ -1,7 +1,7 @@
 /** GetTelemetrySubscriptions: returns the metrics that the client should push (KIP-714). */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { getTelemetrySubscriptionsApi } from '../../protocol/messages/getTelemetrySubscriptions.ts';
-import { Refusal } from '../controller/refusal.ts';
+import { ApiError } from '../controller/refusal.ts';
 import { unlistedHandler } from './handler.ts';
 
 export const getTelemetrySubscriptions = unlistedHandler({
@@ -11,7 +11,7 @@ export const getTelemetrySubscriptions = unlistedHandler({
     try {
       respond(clientMetrics.getSubscriptions(clientInstanceId, clientAttributes(), timers.now));
     } catch (error) {
-      respond(errorResponse(Refusal.from(error).code));
+      respond(errorResponse(ApiError.from(error).code));
     }
   },
   failed: (_request, errorCode) => errorResponse(errorCode),

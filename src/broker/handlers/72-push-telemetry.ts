@@ -1,7 +1,7 @@
 /** PushTelemetry: validates and then discards a client's metrics (KIP-714). */
 import { errorCodes } from '../../protocol/errors.ts';
 import { pushTelemetryApi } from '../../protocol/messages/pushTelemetry.ts';
-import { Refusal } from '../controller/refusal.ts';
+import { ApiError } from '../controller/refusal.ts';
 import { unlistedHandler } from './handler.ts';
 
 export const pushTelemetry = unlistedHandler({
@@ -12,7 +12,7 @@ export const pushTelemetry = unlistedHandler({
     try {
       clientMetrics.push(request, clientAttributes(), timers.now);
     } catch (error) {
-      errorCode = Refusal.from(error).code;
+      errorCode = ApiError.from(error).code;
     }
     respond({ throttleTimeMs: 0, errorCode });
   },

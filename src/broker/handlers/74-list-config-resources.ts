@@ -8,9 +8,9 @@ import { listConfigResourcesApi } from '../../protocol/messages/listConfigResour
 import {
   brokerResource,
   clientMetricsResource,
+  configResourceTypes,
   groupResource,
   loggerResource,
-  resourceTypes,
   topicResource,
 } from '../controller/metadataImage.ts';
 import { onCluster } from '../security/needs.ts';
@@ -20,7 +20,7 @@ export const listConfigResources = handler({
   api: listConfigResourcesApi,
   acls: { whole: () => [onCluster('describeConfigs')] },
   handle({ image }, request, { apiVersion }, respond) {
-    if (request.resourceTypes.some((type) => !resourceTypes.has(type))) {
+    if (request.resourceTypes.some((type) => !configResourceTypes.has(type))) {
       respond({ errorCode: errorCodes.UNSUPPORTED_VERSION, configResources: [] });
       return;
     }

@@ -8,7 +8,7 @@ import { describeTopicPartitionsApi } from '../../protocol/messages/describeTopi
 import type { Decoded, Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
 import type { TopicImage } from '../controller/metadataImage.ts';
-import { illegalTopicNameReason } from '../controller/topicName.ts';
+import { validateTopicName } from '../controller/topicName.ts';
 import { isInternalTopic } from '../internalTopics.ts';
 import { authorizedOperations, operationsNotTold, type Rights } from '../security/rights.ts';
 import { handler } from './handler.ts';
@@ -101,7 +101,7 @@ function describe({ image }: Broker, topic: TopicImage, first: number, end: numb
 function unknownTopic(name: string): TopicResponse {
   return {
     errorCode:
-      illegalTopicNameReason(name) === undefined
+      validateTopicName(name) === undefined
         ? errorCodes.UNKNOWN_TOPIC_OR_PARTITION
         : errorCodes.INVALID_TOPIC_EXCEPTION,
     name,

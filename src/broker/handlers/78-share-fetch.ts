@@ -7,7 +7,7 @@ import { errorByCode, errorCodes, errorMessageOf } from '../../protocol/errors.t
 import { shareFetchApi } from '../../protocol/messages/shareFetch.ts';
 import type { Decoded, Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
-import { Refusal } from '../controller/refusal.ts';
+import { ApiError } from '../controller/refusal.ts';
 import { partitionKey } from '../partitionKey.ts';
 import { type AcknowledgedPartition, acknowledge } from '../share/acknowledgements.ts';
 import {
@@ -36,7 +36,7 @@ export const shareFetch = handler({
   acls: { whole: requiredMemberAcls },
   handle(broker, request, context, respond) {
     const reject = (error: unknown): void => {
-      const { code, message } = Refusal.from(error);
+      const { code, message } = ApiError.from(error);
       const sendResponse = (): void => respond(errorResponse(code, message));
       // As in Kafka, delay this error, because the client would retry immediately.
       const isFull = code === errorCodes.SHARE_SESSION_LIMIT_REACHED;
@@ -80,7 +80,7 @@ function checkRenewal({ isRenewAck, maxBytes, minBytes, maxRecords, maxWaitMs }:
   );
   if (nonZeroFields.length === 0) return;
   const details = nonZeroFields.map(([name]) => `${name} must be set to 0, `).join('');
-  throw new Refusal(errorCodes.INVALID_REQUEST, `${details}if isRenewAck is true.`);
+  throw new ApiError(errorCodes.INVALID_REQUEST, `${details}if isRenewAck is true.`);
 }
 
 /**
@@ -98,7 +98,7 @@ function openSession(
   const { sessions } = partitions;
   const isNewSession = member.epoch === 0;
   if (isNewSession && topicsWithAcknowledgements(request).length > 0) {
-    throw new Refusal(errorCodes.INVALID_REQUEST, errorByCode(errorCodes.INVALID_REQUEST).message);
+    throw new ApiError(errorCodes.INVALID_REQUEST, errorByCode(errorCodes.INVALID_REQUEST).message);
   }
   const session = isNewSession
     ? sessions.open(member, configs.number('group.share.max.share.sessions'))

@@ -2,7 +2,7 @@
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import { shareAcknowledgeApi } from '../../protocol/messages/shareAcknowledge.ts';
 import type { Encodable } from '../../protocol/schema.ts';
-import { Refusal } from '../controller/refusal.ts';
+import { ApiError } from '../controller/refusal.ts';
 import { acknowledge } from '../share/acknowledgements.ts';
 import {
   CurrentLeaders,
@@ -39,7 +39,7 @@ export const shareAcknowledge = handler({
         });
       });
     } catch (error) {
-      const { code, message } = Refusal.from(error);
+      const { code, message } = ApiError.from(error);
       respond(errorResponse(code, message));
     }
   },

@@ -209,7 +209,7 @@ export class ReplicaManager {
   /** Returns the topic's log config. Topics without overrides share one object. */
   #getLogConfig(topic: TopicImage): LogConfig {
     const { configs, image } = this.#host;
-    const overrides = image.configsOf(topicResource, topic.name);
+    const overrides = image.getConfigs(topicResource, topic.name);
     if (overrides.size > 0) return topicLogConfig(configs, overrides);
     this.#defaultLogConfig ??= topicLogConfig(configs, overrides);
     return this.#defaultLogConfig;

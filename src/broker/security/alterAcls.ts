@@ -8,7 +8,7 @@ import type { deleteAclsApi } from '../../protocol/messages/deleteAcls.ts';
 import type { Decoded, Encodable } from '../../protocol/schema.ts';
 import type { ControllerResult, ControllerState } from '../controller/controller.ts';
 import type { MetadataRecord } from '../controller/metadataRecord.ts';
-import { Refusal } from '../controller/refusal.ts';
+import { ApiError } from '../controller/refusal.ts';
 import { type Acl, type AclFilter, patternTypes, permissions } from './acls.ts';
 import { clusterName, operations, resourceTypes } from './resources.ts';
 
@@ -35,7 +35,7 @@ export function createAcls(
       known.add(contentOf(acl));
       return { errorCode: errorCodes.NONE, errorMessage: null };
     } catch (error) {
-      const { code, message } = Refusal.from(error);
+      const { code, message } = ApiError.from(error);
       return { errorCode: code, errorMessage: message };
     }
   });
@@ -78,7 +78,7 @@ function contentOf(acl: Acl): string {
 function check(creation: Creation): void {
   const { resourceType, resourceName, resourcePatternType, principal, operation, permissionType } = creation;
   const refuse = (reason: string): never => {
-    throw new Refusal(errorCodes.INVALID_REQUEST, reason);
+    throw new ApiError(errorCodes.INVALID_REQUEST, reason);
   };
   if (resourceType === resourceTypes.cluster && resourceName !== clusterName) {
     refuse(`The only valid name for the CLUSTER resource is ${clusterName}`);

@@ -7,7 +7,7 @@ import type { alterClientQuotasApi } from '../../protocol/messages/alterClientQu
 import type { Decoded, Encodable } from '../../protocol/schema.ts';
 import type { ControllerResult, ControllerState } from '../controller/controller.ts';
 import type { MetadataRecord } from '../controller/metadataRecord.ts';
-import { Refusal } from '../controller/refusal.ts';
+import { ApiError } from '../controller/refusal.ts';
 import type { Entity } from './quotas.ts';
 
 type Entry = Decoded<typeof alterClientQuotasApi.request>['entries'][number];
@@ -41,7 +41,7 @@ export function alterQuotas(
       }
       return { errorCode: errorCodes.NONE, errorMessage: null, entity };
     } catch (error) {
-      const { code, message } = Refusal.from(error);
+      const { code, message } = ApiError.from(error);
       return { errorCode: code, errorMessage: message, entity };
     }
   });
@@ -71,5 +71,5 @@ function check(keys: ReadonlyMap<string, boolean>, { key, value }: Entry['ops'][
 }
 
 function refuse(reason: string): never {
-  throw new Refusal(errorCodes.INVALID_REQUEST, reason);
+  throw new ApiError(errorCodes.INVALID_REQUEST, reason);
 }

@@ -7,7 +7,7 @@ import type { alterUserScramCredentialsApi } from '../../protocol/messages/alter
 import type { Decoded, Encodable } from '../../protocol/schema.ts';
 import type { ControllerResult, ControllerState } from '../controller/controller.ts';
 import type { MetadataRecord } from '../controller/metadataRecord.ts';
-import { Refusal } from '../controller/refusal.ts';
+import { ApiError } from '../controller/refusal.ts';
 import { keysOf, type ScramHash } from '../sasl/scram.ts';
 import { scramMechanisms } from './scramUsers.ts';
 
@@ -29,18 +29,18 @@ export function alterScramUsers(
     const [change, ...more] = changes.filter(({ name }) => name === user);
     try {
       if (user === '') {
-        throw new Refusal(errorCodes.UNACCEPTABLE_CREDENTIAL, 'Username must not be empty');
+        throw new ApiError(errorCodes.UNACCEPTABLE_CREDENTIAL, 'Username must not be empty');
       }
       // What is wrong with the first change counts more than that there is a second one.
       const record = change?.record();
       if (more.length > 0) {
         const why = 'A user credential cannot be altered twice in the same request';
-        throw new Refusal(errorCodes.DUPLICATE_RESOURCE, why);
+        throw new ApiError(errorCodes.DUPLICATE_RESOURCE, why);
       }
       if (record !== undefined) records.push(record);
       return { user, errorCode: errorCodes.NONE, errorMessage: null };
     } catch (error) {
-      const { code, message } = Refusal.from(error);
+      const { code, message } = ApiError.from(error);
       return { user, errorCode: code, errorMessage: message };
     }
   });
@@ -56,7 +56,7 @@ function removal(
   if (known === undefined) throw unknownMechanism();
   if (image.scramUsers.find(name, known) === undefined) {
     const why = 'Attempt to delete a user credential that does not exist';
-    throw new Refusal(errorCodes.RESOURCE_NOT_FOUND, why);
+    throw new ApiError(errorCodes.RESOURCE_NOT_FOUND, why);
   }
   return { type: 'RemoveUserScramCredential', value: { name, mechanism } };
 }
@@ -70,10 +70,10 @@ function credential(
   const hash: ScramHash | undefined = known && scramHashes?.[known];
   if (hash === undefined) throw unknownMechanism();
   if (iterations < leastIterations) {
-    throw new Refusal(errorCodes.UNACCEPTABLE_CREDENTIAL, 'Too few iterations');
+    throw new ApiError(errorCodes.UNACCEPTABLE_CREDENTIAL, 'Too few iterations');
   }
   if (iterations > mostIterations) {
-    throw new Refusal(errorCodes.UNACCEPTABLE_CREDENTIAL, 'Too many iterations');
+    throw new ApiError(errorCodes.UNACCEPTABLE_CREDENTIAL, 'Too many iterations');
   }
   const keys = keysOf(hash, saltedPassword);
   return {
@@ -83,6 +83,6 @@ function credential(
   };
 }
 
-function unknownMechanism(): Refusal {
-  return new Refusal(errorCodes.UNSUPPORTED_SASL_MECHANISM, 'Unknown SCRAM mechanism');
+function unknownMechanism(): ApiError {
+  return new ApiError(errorCodes.UNSUPPORTED_SASL_MECHANISM, 'Unknown SCRAM mechanism');
 }

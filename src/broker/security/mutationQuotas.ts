@@ -5,7 +5,7 @@
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { BrokerConfigs } from '../config/configs.ts';
-import { Refusal } from '../controller/refusal.ts';
+import { ApiError } from '../controller/refusal.ts';
 import type { Limit, QuotaClient, Quotas } from './quotas.ts';
 
 /** What one request may change. */
@@ -54,7 +54,7 @@ export class MutationQuotas {
       take(partitions) {
         if (isStrict && bucket.tokens < 0) {
           throttleTimeMs = owed();
-          throw new Refusal(errorCodes.THROTTLING_QUOTA_EXCEEDED, 'The throttling quota has been exceeded.');
+          throw new ApiError(errorCodes.THROTTLING_QUOTA_EXCEEDED, 'The throttling quota has been exceeded.');
         }
         bucket.tokens -= partitions;
         if (!isStrict) throttleTimeMs = owed();

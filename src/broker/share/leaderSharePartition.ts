@@ -3,7 +3,7 @@
  * first fetch and persists every change. The state transitions are in `sharePartition.ts`.
  */
 import { errorCodes } from '../../protocol/errors.ts';
-import { Refusal } from '../controller/refusal.ts';
+import { ApiError } from '../controller/refusal.ts';
 import type { Purgatory } from '../purgatory.ts';
 import type { Partition } from '../replica/partition.ts';
 import type { Timer, Timers } from '../timers.ts';
@@ -109,12 +109,12 @@ export class LeaderSharePartition {
       const now = this.#host.timers.now;
       // Before the state is loaded, no member can have acquired any record.
       if (this.#deliveries === undefined)
-        throw new Refusal(errorCodes.INVALID_RECORD_STATE, batchNotFoundMessage);
+        throw new ApiError(errorCodes.INVALID_RECORD_STATE, batchNotFoundMessage);
       const change = this.#deliveries.acknowledge(memberId, acknowledgements, this.configs, now);
       this.#scheduleLockExpiry();
       this.#write(change, done);
     } catch (error) {
-      const { code, message } = Refusal.from(error);
+      const { code, message } = ApiError.from(error);
       done(code, message);
     }
   }

@@ -1,7 +1,7 @@
 /** Code shared by ShareFetch and ShareAcknowledge: member validation and leader hints. */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { Broker } from '../broker.ts';
-import { Refusal } from '../controller/refusal.ts';
+import { ApiError } from '../controller/refusal.ts';
 import { checkShareMemberId } from '../group/requestChecks.ts';
 import { leaderHint } from '../handlers/leaderPartition.ts';
 import { type Need, on } from '../security/needs.ts';
@@ -23,7 +23,7 @@ export function validateMemberRequest({
   memberId,
   shareSessionEpoch: epoch,
 }: MemberRequest): SessionRequest {
-  if (groupId === null) throw new Refusal(errorCodes.INVALID_REQUEST, 'Invalid group id in the request.');
+  if (groupId === null) throw new ApiError(errorCodes.INVALID_REQUEST, 'Invalid group id in the request.');
   checkShareMemberId(memberId);
   return { groupId, memberId, epoch };
 }

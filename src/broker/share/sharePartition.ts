@@ -6,7 +6,7 @@
  * Based on Kafka's SharePartition. This class does no I/O, and callers pass in the current time.
  */
 import { errorCodes } from '../../protocol/errors.ts';
-import { Refusal } from '../controller/refusal.ts';
+import { ApiError } from '../controller/refusal.ts';
 import { deliveryStates, isTerminalState, type StateBatch } from './deliveryStates.ts';
 import { gapsBetween, mergeRuns, type OffsetRun, runsFrom, updateRuns } from './offsetRuns.ts';
 
@@ -364,19 +364,19 @@ function checkRange(runs: readonly InFlightRun[], { firstOffset, lastOffset }: O
   const first = runs[0]?.firstOffset ?? Infinity;
   const last = runs.at(-1)?.lastOffset ?? -1;
   if (lastOffset < first) {
-    throw new Refusal(errorCodes.INVALID_RECORD_STATE, batchNotFoundMessage);
+    throw new ApiError(errorCodes.INVALID_RECORD_STATE, batchNotFoundMessage);
   }
   const which = firstOffset > last ? 'first' : 'last';
   if (lastOffset > last) {
     const message = `Batch record not found. The ${which} offset in request is past acquired records.`;
-    throw new Refusal(errorCodes.INVALID_REQUEST, message);
+    throw new ApiError(errorCodes.INVALID_REQUEST, message);
   }
 }
 
 /** @throws INVALID_RECORD_STATE unless the member holds the records and no write is pending */
 function checkOwner(run: InFlightRun, memberId: string): void {
   const fail = (message: string): never => {
-    throw new Refusal(errorCodes.INVALID_RECORD_STATE, message);
+    throw new ApiError(errorCodes.INVALID_RECORD_STATE, message);
   };
   if (run.writeId !== 0) {
     fail('The record state is invalid. The acknowledgement of delivery could not be completed.');
@@ -404,7 +404,7 @@ function typesByOffset(
 /** @throws INVALID_RECORD_STATE if the group does not allow lock renewal */
 function renewLock(run: InFlightRun, { canRenew, lockDurationMs }: DeliveryLimits, now: number): InFlightRun {
   if (canRenew) return { ...run, lockExpiryMs: now + lockDurationMs };
-  throw new Refusal(
+  throw new ApiError(
     errorCodes.INVALID_RECORD_STATE,
     'Renewing acquisition locks is not enabled for the group.',
   );

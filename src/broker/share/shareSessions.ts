@@ -3,7 +3,7 @@
  * records are released when its session or its connection closes.
  */
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
-import { Refusal } from '../controller/refusal.ts';
+import { ApiError } from '../controller/refusal.ts';
 
 export interface SessionPartition {
   readonly topicId: string;
@@ -80,7 +80,7 @@ function sessionKey(groupId: string, memberId: string): string {
 
 function sessionError(
   name: 'SHARE_SESSION_LIMIT_REACHED' | 'SHARE_SESSION_NOT_FOUND' | 'INVALID_SHARE_SESSION_EPOCH',
-): Refusal {
+): ApiError {
   const code = errorCodes[name];
-  return new Refusal(code, errorByCode(code).message);
+  return new ApiError(code, errorByCode(code).message);
 }

@@ -7,7 +7,7 @@ import { bootstrapFeatures } from '../controller/features.ts';
 import { imageRecords } from '../controller/imageRecords.ts';
 import { type MetadataImage, topicResource } from '../controller/metadataImage.ts';
 import { encodeMetadataRecord } from '../controller/metadataRecord.ts';
-import { noLeader, recovered } from '../controller/partitionChange.ts';
+import { leaderRecovered, noLeader } from '../controller/partitionChange.ts';
 import type { Disk } from '../disk.ts';
 import { offsetsTopicConfigs, offsetsTopicName } from '../group/coordinatorPartition.ts';
 import { MetadataLog } from '../quorum/metadataLog.ts';
@@ -92,7 +92,7 @@ function takeIn({ id, name, partitions }: FoundTopic, image: MetadataImage, offs
       removingReplicas: [],
       addingReplicas: [],
       leader: noLeader,
-      leaderRecoveryState: recovered,
+      leaderRecoveryState: leaderRecovered,
       leaderEpoch,
       partitionEpoch: 0,
       directories: [],

@@ -95,7 +95,7 @@ export function recoverDirectory(
 }
 
 function isCompacted(topic: string, image: MetadataImage): boolean {
-  const policy = image.configsOf(topicResource, topic).get('cleanup.policy');
+  const policy = image.getConfigs(topicResource, topic).get('cleanup.policy');
   return topic === offsetsTopicName || policy?.includes('compact') === true;
 }
 

@@ -39,7 +39,7 @@ describe('a metadata snapshot in Apache Kafka', function () {
       partitions.forEach(({ leader, leaderEpoch, partitionEpoch }, index) => {
         expected[`${name}-${index}`] = `${leader} ${leaderEpoch} ${partitionEpoch}`;
       });
-      const configs = [...image.configsOf(topicResource, name)].map(([key, value]) => `${key}=${value}`);
+      const configs = [...image.getConfigs(topicResource, name)].map(([key, value]) => `${key}=${value}`);
       expected[`${name}.configs`] = `{${configs.join(', ')}}`;
     }
     const folder = await mkdtemp(join(tmpdir(), 'eddy-snapshot-'));

@@ -72,7 +72,7 @@ export class ClusterEye {
    * Of its logs only the last record of each key is promised, and no two replicas need have the same bytes.
    */
   isCompacted(topic: string): boolean {
-    const policy = this.image?.configsOf(topicResource, topic).get('cleanup.policy');
+    const policy = this.image?.getConfigs(topicResource, topic).get('cleanup.policy');
     return policy?.includes('compact') === true;
   }
 

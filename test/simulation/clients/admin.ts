@@ -92,7 +92,7 @@ export class Admin {
       );
     }
     for (const [name, value] of this.#segmentTimes) {
-      const found = eye.image?.configsOf(topicResource, name).get('segment.ms');
+      const found = eye.image?.getConfigs(topicResource, name).get('segment.ms');
       check(found === value, `segment.ms of ${name} was set to ${value} and is ${found}`);
     }
   }

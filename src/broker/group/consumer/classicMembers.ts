@@ -3,7 +3,7 @@
  * delivers it through JoinGroup and SyncGroup. Members do not wait for each other.
  */
 import { errorCodes } from '../../../protocol/errors.ts';
-import { Refusal } from '../../controller/refusal.ts';
+import { ApiError } from '../../controller/refusal.ts';
 import type { JoinParameters } from '../classicMember.ts';
 import {
   joinGroupError,
@@ -87,7 +87,7 @@ export function joinConsumerGroup(
     cancelMemberTimers(shard, groupId, memberId);
     scheduleSessionTimeout(shard, groupId, member);
   } catch (error) {
-    respond(joinGroupError(Refusal.from(error).code, memberId));
+    respond(joinGroupError(ApiError.from(error).code, memberId));
   }
 }
 

@@ -6,7 +6,7 @@
 import { errorCodes } from '../../../protocol/errors.ts';
 import type { consumerGroupHeartbeatApi } from '../../../protocol/messages/consumerGroupHeartbeat.ts';
 import type { Decoded, Encodable } from '../../../protocol/schema.ts';
-import { refusalOf } from '../../controller/refusal.ts';
+import { catchApiError } from '../../controller/refusal.ts';
 import { toCoordinatorError } from '../errorResponses.ts';
 import { getNumericGroupConfig } from '../groupConfigs.ts';
 import type { Respond } from '../messageTypes.ts';
@@ -46,7 +46,7 @@ export function consumerHeartbeat(
 }
 
 function catchAsResponse(action: () => void): ConsumerHeartbeatResponse | undefined {
-  const error = refusalOf(action);
+  const error = catchApiError(action);
   return error && consumerHeartbeatError(error.code, error.message);
 }
 

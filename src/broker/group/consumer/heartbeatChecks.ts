@@ -1,6 +1,6 @@
 /** Validates the fields of a ConsumerGroupHeartbeat request, independently of the group's state. */
 import { errorCodes } from '../../../protocol/errors.ts';
-import { Refusal } from '../../controller/refusal.ts';
+import { ApiError } from '../../controller/refusal.ts';
 import { staticLeaveEpoch } from '../memberChecks.ts';
 import { checkHeartbeatIds, throwInvalidRequestIf } from '../requestChecks.ts';
 import type { ConsumerHeartbeatRequest } from './heartbeat.ts';
@@ -20,7 +20,7 @@ export function checkConsumerHeartbeat(request: ConsumerHeartbeatRequest, apiVer
   if (serverAssignor !== null && !assignors.has(serverAssignor)) {
     const supported = [...assignors.keys()].join(', ');
     const message = `ServerAssignor ${serverAssignor} is not supported. Supported assignors: ${supported}.`;
-    throw new Refusal(errorCodes.UNSUPPORTED_ASSIGNOR, message);
+    throw new ApiError(errorCodes.UNSUPPORTED_ASSIGNOR, message);
   }
 }
 

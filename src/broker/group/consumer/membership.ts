@@ -1,6 +1,6 @@
 /** Finds or creates the consumer group and the member that a request refers to. */
 import { errorCodes } from '../../../protocol/errors.ts';
-import { Refusal } from '../../controller/refusal.ts';
+import { ApiError } from '../../controller/refusal.ts';
 import { findGroup, groupTombstones } from '../anyGroup.ts';
 import {
   checkInstanceId,
@@ -38,7 +38,7 @@ export function getOrCreateConsumerGroup(
     const { consumerMaxSize } = shard.configs;
     if (existing.members.size >= consumerMaxSize && !existing.members.has(memberId)) {
       const message = `The consumer group has reached its maximum capacity of ${consumerMaxSize} members.`;
-      throw new Refusal(errorCodes.GROUP_MAX_SIZE_REACHED, message);
+      throw new ApiError(errorCodes.GROUP_MAX_SIZE_REACHED, message);
     }
     return new ConsumerGroupChange(existing);
   }
@@ -52,12 +52,12 @@ export function getOrCreateConsumerGroup(
   throw consumerGroupNotFound(shard, groupId);
 }
 
-export function consumerGroupNotFound(shard: ShardState, groupId: string): Refusal {
+export function consumerGroupNotFound(shard: ShardState, groupId: string): ApiError {
   const hasOtherType = findGroup(shard, groupId) !== undefined;
   const message = hasOtherType
     ? `Group ${groupId} is not a consumer group.`
     : `Consumer group ${groupId} not found.`;
-  return new Refusal(errorCodes.GROUP_ID_NOT_FOUND, message);
+  return new ApiError(errorCodes.GROUP_ID_NOT_FOUND, message);
 }
 
 /**

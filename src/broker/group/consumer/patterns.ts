@@ -4,7 +4,7 @@
  */
 import { RE2JS } from 're2js';
 import { errorCodes } from '../../../protocol/errors.ts';
-import { Refusal } from '../../controller/refusal.ts';
+import { ApiError } from '../../controller/refusal.ts';
 import type { ShardState } from '../shardState.ts';
 import type { ConsumerGroupChange } from './consumerGroupChange.ts';
 
@@ -17,7 +17,7 @@ export function checkPattern(pattern: string): void {
     RE2JS.compile(pattern);
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
-    throw new Refusal(
+    throw new ApiError(
       errorCodes.INVALID_REGULAR_EXPRESSION,
       `SubscribedTopicRegex \`${pattern}\` is not a valid regular expression: ${reason}.`,
     );

@@ -4,7 +4,7 @@
  * upgrade.
  */
 import { errorCodes } from '../../../protocol/errors.ts';
-import { Refusal } from '../../controller/refusal.ts';
+import { ApiError } from '../../controller/refusal.ts';
 import type { ClassicGroup } from '../classicGroup.ts';
 import type { ClassicMember } from '../classicMember.ts';
 import { groupTombstone } from '../records.ts';
@@ -71,7 +71,7 @@ function throwIf(condition: boolean, groupId: string, reason: string): void {
   if (condition) throw upgradeError(groupId, reason);
 }
 
-function upgradeError(groupId: string, reason: string): Refusal {
+function upgradeError(groupId: string, reason: string): ApiError {
   const message = `Cannot upgrade classic group ${groupId} to consumer group because ${reason}.`;
-  return new Refusal(errorCodes.GROUP_ID_NOT_FOUND, message);
+  return new ApiError(errorCodes.GROUP_ID_NOT_FOUND, message);
 }

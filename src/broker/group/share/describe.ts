@@ -1,6 +1,6 @@
 /** Handles ShareGroupDescribe, version 1, which returns a share group's members and their assignments. */
 import { errorCodes } from '../../../protocol/errors.ts';
-import { Refusal } from '../../controller/refusal.ts';
+import { ApiError } from '../../controller/refusal.ts';
 import { operationsNotTold } from '../../security/rights.ts';
 import { groupByNamedTopic } from '../consumer/partitions.ts';
 import { allGroupOperations } from '../describeGroups.ts';
@@ -29,7 +29,7 @@ export function describeShareGroup(
       authorizedOperations: includeAuthorizedOperations ? allGroupOperations : operationsNotTold,
     };
   } catch (error) {
-    const { code, message } = Refusal.from(error);
+    const { code, message } = ApiError.from(error);
     return describedModernGroupError(code, groupId, message);
   }
 }

@@ -5,7 +5,7 @@
 import { errorCodes } from '../../../protocol/errors.ts';
 import type { shareGroupHeartbeatApi } from '../../../protocol/messages/shareGroupHeartbeat.ts';
 import type { Decoded, Encodable } from '../../../protocol/schema.ts';
-import { Refusal, refusalOf } from '../../controller/refusal.ts';
+import { ApiError, catchApiError } from '../../controller/refusal.ts';
 import { groupByTopic, haveSameKeys } from '../consumer/partitions.ts';
 import { toCoordinatorError } from '../errorResponses.ts';
 import { getNumericGroupConfig } from '../groupConfigs.ts';
@@ -45,7 +45,7 @@ export function shareHeartbeatError(
 }
 
 function respondOnError(respond: Respond<ShareHeartbeatResponse>, run: () => void): void {
-  const error = refusalOf(run);
+  const error = catchApiError(run);
   if (error !== undefined) respond(shareHeartbeatError(error.code, error.message));
 }
 
@@ -92,7 +92,7 @@ function joinOrUpdate(
   const { shareMaxSize } = shard.configs;
   if (group.members.size >= shareMaxSize && !group.members.has(memberId)) {
     const message = `The share group has reached its maximum capacity of ${shareMaxSize} members.`;
-    throw new Refusal(errorCodes.GROUP_MAX_SIZE_REACHED, message);
+    throw new ApiError(errorCodes.GROUP_MAX_SIZE_REACHED, message);
   }
   const oldMember = findShareMember(group, request);
   const change = new ShareGroupChange(group);

@@ -2,7 +2,7 @@
  * Finds the share group and the member of a heartbeat, and updates the member's subscription and assignment.
  */
 import { errorCodes } from '../../../protocol/errors.ts';
-import { Refusal } from '../../controller/refusal.ts';
+import { ApiError } from '../../controller/refusal.ts';
 import { findGroup } from '../anyGroup.ts';
 import type { AssignableTopic } from '../consumer/assignor.ts';
 import { haveSameKeys, partitionSet } from '../consumer/partitions.ts';
@@ -20,7 +20,7 @@ export function findShareGroup(shard: ShardState, groupId: string, createIfMissi
   if (createIfMissing && existing === undefined) return new ShareGroup(groupId);
   const message =
     existing === undefined ? `Share group ${groupId} not found.` : `Group ${groupId} is not a share group.`;
-  throw new Refusal(errorCodes.GROUP_ID_NOT_FOUND, message);
+  throw new ApiError(errorCodes.GROUP_ID_NOT_FOUND, message);
 }
 
 /**

@@ -6,7 +6,7 @@ import { errorByCode, errorCodes, errorMessageOf } from '../../../protocol/error
 import type { alterShareGroupOffsetsApi } from '../../../protocol/messages/alterShareGroupOffsets.ts';
 import type { deleteShareGroupOffsetsApi } from '../../../protocol/messages/deleteShareGroupOffsets.ts';
 import { type Decoded, type Encodable, zeroUuid } from '../../../protocol/schema.ts';
-import { Refusal } from '../../controller/refusal.ts';
+import { ApiError } from '../../controller/refusal.ts';
 import { toCoordinatorError } from '../errorResponses.ts';
 import type { Respond } from '../messageTypes.ts';
 import type { ShardState } from '../shardState.ts';
@@ -23,7 +23,7 @@ export type DeleteShareOffsetsResponse = Encodable<typeof deleteShareGroupOffset
 function requireEmptyGroup(shard: ShardState, groupId: string, createIfMissing: boolean): ShareGroup {
   const group = findShareGroup(shard, groupId, createIfMissing);
   if (group.state === 'Empty') return group;
-  throw new Refusal(errorCodes.NON_EMPTY_GROUP, errorByCode(errorCodes.NON_EMPTY_GROUP).message);
+  throw new ApiError(errorCodes.NON_EMPTY_GROUP, errorByCode(errorCodes.NON_EMPTY_GROUP).message);
 }
 
 export function alterShareOffsets(
@@ -56,7 +56,7 @@ export function alterShareOffsets(
       respond({ errorCode: errorCodes.NONE, responses });
     });
   } catch (error) {
-    const { code: errorCode, message: errorMessage } = Refusal.from(error);
+    const { code: errorCode, message: errorMessage } = ApiError.from(error);
     respond({ errorCode, errorMessage, responses: [] });
   }
 }
@@ -101,7 +101,7 @@ export function deleteShareOffsets(
     if (idsWithState.length === 0) sendResponse([], errorCodes.NONE);
     else deleteShareStates(shard, group, new Set(idsWithState), sendResponse);
   } catch (error) {
-    const { code: errorCode, message: errorMessage } = Refusal.from(error);
+    const { code: errorCode, message: errorMessage } = ApiError.from(error);
     respond({ errorCode, errorMessage, responses: [] });
   }
 }

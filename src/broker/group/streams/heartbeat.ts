@@ -6,7 +6,7 @@
 import { errorCodes } from '../../../protocol/errors.ts';
 import type { streamsGroupHeartbeatApi } from '../../../protocol/messages/streamsGroupHeartbeat.ts';
 import type { Decoded, Encodable } from '../../../protocol/schema.ts';
-import { refusalOf } from '../../controller/refusal.ts';
+import { catchApiError } from '../../controller/refusal.ts';
 import { toCoordinatorError } from '../errorResponses.ts';
 import type { Respond } from '../messageTypes.ts';
 import type { RequestContext, ShardState } from '../shardState.ts';
@@ -44,7 +44,7 @@ export function streamsHeartbeat(
 }
 
 function catchAsResponse(action: () => void): StreamsHeartbeatResponse | undefined {
-  const error = refusalOf(action);
+  const error = catchApiError(action);
   return error && streamsHeartbeatError(error.code, error.message);
 }
 

@@ -1,7 +1,7 @@
 /** Validates the fields of a StreamsGroupHeartbeat request. */
 import { errorCodes } from '../../../protocol/errors.ts';
-import { Refusal } from '../../controller/refusal.ts';
-import { illegalTopicNameReason } from '../../controller/topicName.ts';
+import { ApiError } from '../../controller/refusal.ts';
+import { validateTopicName } from '../../controller/topicName.ts';
 import { isInternalTopic } from '../../internalTopics.ts';
 import { staticLeaveEpoch } from '../memberChecks.ts';
 import { checkHeartbeatIds, throwInvalidRequestIf } from '../requestChecks.ts';
@@ -47,7 +47,7 @@ function checkJoin(request: StreamsHeartbeatRequest): void {
   const changelogs = topology?.subtopologies.flatMap(({ stateChangelogTopics }) => stateChangelogTopics);
   const fixed = changelogs?.find(({ partitions }) => partitions !== 0);
   if (fixed === undefined) return;
-  throw new Refusal(
+  throw new ApiError(
     errorCodes.STREAMS_INVALID_TOPOLOGY,
     `Changelog topic ${fixed.name} must have an undefined partition count, but it is set to ${fixed.partitions}.`,
   );
@@ -56,16 +56,16 @@ function checkJoin(request: StreamsHeartbeatRequest): void {
 function checkTopics({ subtopologies }: Pick<Topology, 'subtopologies'>): void {
   const names = topologyTopicNames({ subtopologies });
   const internal = names.filter(isInternalTopic);
-  const illegal = names.filter((name) => illegalTopicNameReason(name) !== undefined);
+  const illegal = names.filter((name) => validateTopicName(name) !== undefined);
   if (internal.length > 0) {
-    throw new Refusal(
+    throw new ApiError(
       errorCodes.STREAMS_INVALID_TOPOLOGY,
       `Use of Kafka internal topics ${internal.join()} in a Kafka Streams topology is prohibited.`,
     );
   }
   if (illegal.length > 0) {
     const message = `Topic names ${illegal.join()} are not valid topic names.`;
-    throw new Refusal(errorCodes.STREAMS_INVALID_TOPOLOGY, message);
+    throw new ApiError(errorCodes.STREAMS_INVALID_TOPOLOGY, message);
   }
   const hasPatterns = subtopologies.some(({ sourceTopicRegex }) => sourceTopicRegex.length > 0);
   throwInvalidRequestIf(hasPatterns, 'Regular expressions for source topics are not supported yet.');

@@ -1,6 +1,6 @@
 /** Finds or creates the streams group and the member that a heartbeat refers to. */
 import { errorCodes } from '../../../protocol/errors.ts';
-import { Refusal } from '../../controller/refusal.ts';
+import { ApiError } from '../../controller/refusal.ts';
 import { findGroup, groupTombstones } from '../anyGroup.ts';
 import {
   checkInstanceId,
@@ -38,12 +38,12 @@ export function getOrCreateStreamsGroup(
   throw streamsGroupNotFound(shard, groupId);
 }
 
-export function streamsGroupNotFound(shard: ShardState, groupId: string): Refusal {
+export function streamsGroupNotFound(shard: ShardState, groupId: string): ApiError {
   const hasOtherType = findGroup(shard, groupId) !== undefined;
   const message = hasOtherType
     ? `Group ${groupId} is not a streams group.`
     : `Streams group ${groupId} not found.`;
-  return new Refusal(errorCodes.GROUP_ID_NOT_FOUND, message);
+  return new ApiError(errorCodes.GROUP_ID_NOT_FOUND, message);
 }
 
 /**
@@ -78,7 +78,7 @@ function checkSize(
   const isReturningStaticMember = instanceId !== null && group.staticMember(instanceId) !== undefined;
   if (group.members.size < maxSize || group.members.has(memberId) || isReturningStaticMember) return;
   const message = `The streams group has reached its maximum capacity of ${maxSize} members.`;
-  throw new Refusal(errorCodes.GROUP_MAX_SIZE_REACHED, message);
+  throw new ApiError(errorCodes.GROUP_MAX_SIZE_REACHED, message);
 }
 
 function ownsOnlyAssignedTasks({ assigned }: StreamsMember, owned: Tasks | null): boolean {

@@ -3,7 +3,7 @@
  * feed it, or the topics that it is joined with. A changelog topic has one partition per task.
  */
 import { errorCodes } from '../../../protocol/errors.ts';
-import { Refusal } from '../../controller/refusal.ts';
+import { ApiError } from '../../controller/refusal.ts';
 import type { Topology } from './records.ts';
 import { TopicProblem } from './topicProblem.ts';
 
@@ -130,5 +130,5 @@ function enforceCopartitioning(
 }
 
 function throwInvalidTopology(message: string): never {
-  throw new Refusal(errorCodes.STREAMS_INVALID_TOPOLOGY, message);
+  throw new ApiError(errorCodes.STREAMS_INVALID_TOPOLOGY, message);
 }

@@ -3,7 +3,7 @@
  * most up to date.
  */
 import { errorCodes } from '../../../protocol/errors.ts';
-import { Refusal } from '../../controller/refusal.ts';
+import { ApiError } from '../../controller/refusal.ts';
 import { partitionKey } from '../../partitionKey.ts';
 
 interface TaskOffset {
@@ -39,7 +39,7 @@ function byTask(offsets: readonly TaskOffset[]): ReadonlyMap<string, TaskOffset>
     const task = partitionKey(subtopologyId, partition);
     if (indexed.has(task)) {
       const message = `Task offsets contain a duplicate entry for subtopology ${subtopologyId} and partition ${partition}.`;
-      throw new Refusal(errorCodes.INVALID_REQUEST, message);
+      throw new ApiError(errorCodes.INVALID_REQUEST, message);
     }
     indexed.set(task, offset);
   }

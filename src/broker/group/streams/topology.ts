@@ -4,7 +4,7 @@
  */
 import { errorCodes } from '../../../protocol/errors.ts';
 import { assert } from '../../assert.ts';
-import { Refusal } from '../../controller/refusal.ts';
+import { ApiError } from '../../controller/refusal.ts';
 import { javaStringHash } from '../coordinatorPartition.ts';
 import { type GroupConfigs, getGroupConfig } from '../groupConfigs.ts';
 import type { ShardState, TopicDirectory } from '../shardState.ts';
@@ -35,7 +35,7 @@ export function storeTopology(change: StreamsGroupChange, requested: Topology | 
     requested.epoch >= existing.epoch &&
     serializeTopology(requested) !== serializeTopology(existing)
   ) {
-    throw new Refusal(errorCodes.INVALID_REQUEST, 'Topology updates are not supported yet.');
+    throw new ApiError(errorCodes.INVALID_REQUEST, 'Topology updates are not supported yet.');
   }
   return existing;
 }

@@ -3,7 +3,7 @@
  * delivery state here and read it when they become leader. Based on Kafka's ShareCoordinatorShard.
  */
 import { errorByCode, errorCodes, errorMessageOf } from '../../../protocol/errors.ts';
-import { Refusal } from '../../controller/refusal.ts';
+import { ApiError } from '../../controller/refusal.ts';
 import type { CoordinatorShard } from '../../coordinatorRuntime.ts';
 import { type AppendRecords, CoordinatorLog, type CoordinatorRecord } from '../../group/coordinatorLog.ts';
 import { toCoordinatorError } from '../../group/errorResponses.ts';
@@ -160,7 +160,7 @@ export class ShareCoordinatorShard implements CoordinatorShard {
     const current = this.#find(id);
     if (current !== undefined) return current;
     const message = `${operation} operation on uninitialized share partition not allowed.`;
-    throw new Refusal(errorCodes.INVALID_REQUEST, message);
+    throw new ApiError(errorCodes.INVALID_REQUEST, message);
   }
 
   #store(id: SharePartitionId, state: ShareState | null): void {
@@ -175,7 +175,7 @@ export class ShareCoordinatorShard implements CoordinatorShard {
     { leaderEpoch, stateEpoch }: { readonly leaderEpoch?: number; readonly stateEpoch?: number },
   ): void {
     const throwIf = (condition: boolean, code: number, message = errorByCode(code).message): void => {
-      if (condition) throw new Refusal(code, message);
+      if (condition) throw new ApiError(code, message);
     };
     const { INVALID_REQUEST, FENCED_LEADER_EPOCH, FENCED_STATE_EPOCH } = errorCodes;
     const negative = (field: string): string => `The ${field} cannot be a negative number.`;
@@ -192,7 +192,7 @@ export class ShareCoordinatorShard implements CoordinatorShard {
     try {
       run();
     } catch (error) {
-      const { code, message } = Refusal.from(error);
+      const { code, message } = ApiError.from(error);
       done(code, message);
     }
   }

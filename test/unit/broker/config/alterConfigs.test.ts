@@ -263,7 +263,7 @@ function alter(
   test.until('every node knows', () =>
     test.running.every(({ image }) =>
       Object.entries(values).every(
-        ([key, value]) => (image.configsOf(resourceType, name).get(key) ?? null) === value,
+        ([key, value]) => (image.getConfigs(resourceType, name).get(key) ?? null) === value,
       ),
     ),
   );

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import {
   fenceBroker,
-  heartbeat,
+  processBrokerHeartbeat,
   registerBroker,
   unregisterBroker,
 } from '../../../../src/broker/controller/brokerChanges.ts';
@@ -50,7 +50,7 @@ function beat(
   brokerId: number,
   change: { wantShutDown?: boolean; offset?: number; epoch?: number },
 ) {
-  const { records, response } = heartbeat(state, {
+  const { records, response } = processBrokerHeartbeat(state, {
     brokerId,
     brokerEpoch: change.epoch ?? state.image.brokers.get(brokerId)?.epoch ?? -1,
     currentMetadataOffset: change.offset ?? state.image.offset,
@@ -195,7 +195,7 @@ describe('heartbeat', () => {
     state.time += 8_000;
     beat(state, 1, {});
     state.time += 8_000;
-    assert.deepEqual(state.sessions.expired(state.time), [2, 3]);
+    assert.deepEqual(state.sessions.removeExpired(state.time), [2, 3]);
   });
 });
 
@@ -289,7 +289,7 @@ describe('unregisterBroker', () => {
     assert.deepEqual([...state.image.brokers.keys()], [2, 3]);
     assert.deepEqual(partition(state), { leader: 2, isr: [2, 3], leaderEpoch: 1 });
     state.time += 1_000_000;
-    assert.deepEqual(state.sessions.expired(state.time), [2, 3], 'nobody waits for it');
+    assert.deepEqual(state.sessions.removeExpired(state.time), [2, 3], 'nobody waits for it');
     assertError(unregisterBroker(state, { brokerId: 1 }).response.errorCode, 'BROKER_ID_NOT_REGISTERED');
   });
 });

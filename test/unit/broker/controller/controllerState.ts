@@ -26,7 +26,7 @@ export class TestState implements ControllerState {
     return this.image.offset + 1;
   }
 
-  lived(): number {
+  activeMs(): number {
     return this.time;
   }
 

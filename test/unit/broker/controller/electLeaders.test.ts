@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { fenceBroker } from '../../../../src/broker/controller/brokerChanges.ts';
 import {
+  clearElrRecords,
   electPreferredLeaders,
   electUncleanLeaders,
-  forgetEligibleLeaders,
 } from '../../../../src/broker/controller/elections.ts';
 import { electLeaders } from '../../../../src/broker/controller/electLeaders.ts';
 import { assertError } from '../testCluster.ts';
@@ -123,7 +123,7 @@ describe('another min.insync.replicas', () => {
       state.topic(topic, [{ replicas: [1, 2], isr: [1], eligibleLeaderReplicas: [2], leader: 1 }]);
     }
     const record = { type: 'Config', value: { resourceType, resourceName, name, value: '1' } } as const;
-    state.replay(record, ...forgetEligibleLeaders(state, [record]));
+    state.replay(record, ...clearElrRecords(state, [record]));
     return ['orders', 'payments'].map((topic) => {
       const { elr, partitionEpoch } = state.image.topicsByName.get(topic)?.partitions[0] ?? {};
       return [elr, partitionEpoch];
@@ -146,6 +146,6 @@ describe('another min.insync.replicas', () => {
 
   it('writes nothing where there is nothing to forget', () => {
     const value = { resourceType: 4, resourceName: '', name: 'min.insync.replicas', value: '2' };
-    assert.deepEqual(forgetEligibleLeaders(new TestState(), [{ type: 'Config', value }]), []);
+    assert.deepEqual(clearElrRecords(new TestState(), [{ type: 'Config', value }]), []);
   });
 });

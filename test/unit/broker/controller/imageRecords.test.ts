@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
-import { imageDifference } from '../../../../src/broker/controller/imageDifference.ts';
+import { diffImages } from '../../../../src/broker/controller/imageDifference.ts';
 import { imageRecords } from '../../../../src/broker/controller/imageRecords.ts';
 import {
   brokerResource,
@@ -269,7 +269,7 @@ describe('the difference of two images', () => {
       fc.property(steps, laterSteps, (history, more) => {
         const before = replay(new MetadataImage(), history);
         const after = replay(before.clone(), more);
-        const told = new Set([...imageDifference(before, after)].map(show));
+        const told = new Set([...diffImages(before, after)].map(show));
         for (const topic of before.topicsById.values()) {
           assert.equal(told.has(`gone ${topic.id}`), !after.topicsById.has(topic.id));
         }
@@ -285,7 +285,7 @@ describe('the difference of two images', () => {
           assert.equal(told.has(`broker ${id}`), !isDeepStrictEqual(old, now));
         }
         for (const { resourceType, resourceName } of [...before.allConfigs(), ...after.allConfigs()]) {
-          const [old, now] = [before, after].map((each) => each.configsOf(resourceType, resourceName));
+          const [old, now] = [before, after].map((each) => each.getConfigs(resourceType, resourceName));
           const isTold = told.has(`config ${resourceType}:${resourceName}`);
           assert.equal(isTold, !isDeepStrictEqual(old, now), resourceName);
         }
@@ -296,7 +296,7 @@ describe('the difference of two images', () => {
   it('is nothing between an image and itself', () => {
     const image = new MetadataImage();
     addTopic(image, { name: 'orders', topicId: 'AAAAAAAAAAAAAAAAAAAAAg', partitions: [[1], [2]] });
-    assert.deepEqual([...imageDifference(image, image.clone())], []);
+    assert.deepEqual([...diffImages(image, image.clone())], []);
   });
 
   it('tells of a topic that was made again as of two topics, the old one first', () => {
@@ -304,7 +304,7 @@ describe('the difference of two images', () => {
     addTopic(before, { name: 'orders', topicId: 'AAAAAAAAAAAAAAAAAAAAAg', partitions: [[1]] });
     const after = new MetadataImage();
     addTopic(after, { name: 'orders', topicId: 'AAAAAAAAAAAAAAAAAAAAAw', partitions: [[1]] });
-    assert.deepEqual([...imageDifference(before, after)].map(show), [
+    assert.deepEqual([...diffImages(before, after)].map(show), [
       'gone AAAAAAAAAAAAAAAAAAAAAg',
       'partition AAAAAAAAAAAAAAAAAAAAAw 0',
     ]);
@@ -316,13 +316,11 @@ describe('the difference of two images', () => {
     const after = before.clone();
     const config = { resourceType: topicResource, resourceName: 'orders', name: 'retention.ms', value: '1' };
     after.replay({ type: 'Config', value: config }, after.offset + 1);
-    assert.deepEqual([...imageDifference(before, after)].map(show), ['config 2:orders']);
+    assert.deepEqual([...diffImages(before, after)].map(show), ['config 2:orders']);
   });
 });
 
-function show(
-  change: ReturnType<typeof imageDifference> extends Iterable<infer Change> ? Change : never,
-): string {
+function show(change: ReturnType<typeof diffImages> extends Iterable<infer Change> ? Change : never): string {
   switch (change.type) {
     case 'topicRemoved':
       return `gone ${change.topic.id}`;

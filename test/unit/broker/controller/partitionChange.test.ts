@@ -9,9 +9,9 @@ import {
 import {
   changePartition,
   type Election,
+  leaderRecovering,
   newPartition,
   type PartitionTarget,
-  recovering,
 } from '../../../../src/broker/controller/partitionChange.ts';
 
 const id = { topicId: 'A'.repeat(22), partitionId: 0 };
@@ -97,7 +97,7 @@ describe('changePartition: elections', () => {
   it('elects whoever lives when that is allowed, alone in sync and recovering', () => {
     const after = change(partition({ isr: [1] }), { isr: [], alive: [3], election: 'unclean' });
     assert.deepEqual(roles(after), [3, [3], [], []]);
-    assert.equal(after?.leaderRecoveryState, recovering);
+    assert.equal(after?.leaderRecoveryState, leaderRecovering);
   });
 
   it('elects cleanly where that is possible, also when otherwise is allowed', () => {
@@ -106,7 +106,7 @@ describe('changePartition: elections', () => {
   });
 
   it('takes the word of a leader that has recovered', () => {
-    const before = partition({ isr: [1], leaderRecoveryState: recovering });
+    const before = partition({ isr: [1], leaderRecoveryState: leaderRecovering });
     const after = change(before, { isr: [1, 2], leaderRecoveryState: 0 });
     assert.deepEqual([after?.isr, after?.leaderRecoveryState], [[1, 2], 0]);
   });
@@ -160,7 +160,7 @@ describe('changePartition: eligible leader replicas', () => {
     assert.equal(change(offline, { alive: [1, 3] }), undefined, 'others do not');
     const after = change(offline, { alive: [1, 2, 3] });
     assert.deepEqual(roles(after), [2, [2], [], []]);
-    assert.equal(after?.leaderRecoveryState, recovering);
+    assert.equal(after?.leaderRecoveryState, leaderRecovering);
   });
 
   it('the last known leader waits for those that are eligible', () => {

@@ -1,17 +1,17 @@
 /** What changed lately is told by offset, and what was too long ago is not guessed. */
 import assert from 'node:assert/strict';
-import { RecentTopics } from '../../../../src/broker/controller/recentTopics.ts';
+import { TopicChangeHistory } from '../../../../src/broker/controller/recentTopics.ts';
 
 describe('RecentTopics', () => {
   it('tells those that changed behind an offset, each once, the first to change first', () => {
-    const recent = new RecentTopics(4);
+    const recent = new TopicChangeHistory(4);
     for (const [offset, topicId] of [
       [5, 'a'],
       [6, 'b'],
       [7, 'a'],
       [9, 'c'],
     ] as const) {
-      recent.changed(topicId, offset);
+      recent.record(topicId, offset);
     }
     assert.deepEqual([...(recent.since(4) ?? [])], ['a', 'b', 'c']);
     assert.deepEqual([...(recent.since(6) ?? [])], ['a', 'c']);
@@ -20,8 +20,8 @@ describe('RecentTopics', () => {
   });
 
   it('forgets the oldest, and says so', () => {
-    const recent = new RecentTopics(-1);
-    for (let offset = 0; offset < 10_000; offset += 1) recent.changed(`topic-${offset}`, offset);
+    const recent = new TopicChangeHistory(-1);
+    for (let offset = 0; offset < 10_000; offset += 1) recent.record(`topic-${offset}`, offset);
     assert.equal(recent.since(10), undefined);
     assert.deepEqual([...(recent.since(9_997) ?? [])], ['topic-9998', 'topic-9999']);
   });

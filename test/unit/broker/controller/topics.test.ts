@@ -41,7 +41,7 @@ describe('CreateTopics', () => {
     assertError(topic?.errorCode, 'NONE');
     assert.deepEqual([topic?.numPartitions, topic?.replicationFactor], [4, 3]);
     assert.equal(topic?.topicId, state.image.topicsByName.get('orders')?.id);
-    assert.equal(state.image.configsOf(2, 'orders').get('min.insync.replicas'), '2');
+    assert.equal(state.image.getConfigs(2, 'orders').get('min.insync.replicas'), '2');
     assert.deepEqual(
       partitionsOf(state, 'orders').map(({ isr }) => isr.length),
       [3, 3, 3, 3],
@@ -251,7 +251,7 @@ describe('DeleteTopics', () => {
       [0, 0],
     );
     assert.deepEqual([state.image.topicsByName.size, state.image.topicsById.size], [0, 0]);
-    assert.equal(state.image.configsOf(2, 'a').size, 0);
+    assert.equal(state.image.getConfigs(2, 'a').size, 0);
   });
 
   it('says what it does not know, what is ambiguous and what is said twice', () => {

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { Refusal } from '../../../../src/broker/controller/refusal.ts';
+import { ApiError } from '../../../../src/broker/controller/refusal.ts';
 import type { StateBatch } from '../../../../src/broker/share/deliveryStates.ts';
 import { SharePartition, type StateWrite } from '../../../../src/broker/share/sharePartition.ts';
 import { applyStateUpdate, type ShareState } from '../../../../src/broker/share/state/shareState.ts';
@@ -70,7 +70,7 @@ function refusal(run: () => unknown): number {
   try {
     run();
   } catch (error) {
-    return Refusal.from(error).code;
+    return ApiError.from(error).code;
   }
   return errorCodes.NONE;
 }
