@@ -1,6 +1,6 @@
 /**
- * AlterPartition: a leader asks for another ISR; the controller checks that it speaks of the present
- * (KIP-497, KIP-903).
+ * AlterPartition: a partition leader requests a new ISR, and the controller checks that the request's epochs
+ * are current (KIP-497, KIP-903).
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { alterPartitionApi } from '../../protocol/messages/alterPartition.ts';
@@ -36,8 +36,8 @@ export function alterPartition(state: ControllerState, request: Request): Contro
       return alterSinglePartition(state, request.brokerId, topic, asked, records);
     }),
   }));
-  // A refusal ends what the leader asked for, so it must not come from a controller that has been replaced
-  // and does not know it: committing a record shows that it has not.
+  // A leader treats a rejection as final, so it must not come from a controller that was replaced without
+  // noticing. Committing a no-op record proves that this controller is still active.
   if (records.length === 0 && topics.some(({ partitions }) => partitions.some(isDefinitive))) {
     records.push({ type: 'NoOp', value: {} });
   }
@@ -68,7 +68,7 @@ function alterSinglePartition(
   if (change === undefined)
     return { ...emptyResult(request.partitionIndex, errorCodes.NONE), ...toResultFields(current) };
   records.push({ type: 'PartitionChange', value: change });
-  // The ISR that was asked for may complete a reassignment in which this leader leaves.
+  // The new ISR can complete a reassignment that removes this leader.
   if (change.leader !== noLeaderChange && change.leader !== brokerId) {
     return emptyResult(request.partitionIndex, errorCodes.NEW_LEADER_ELECTED);
   }
@@ -89,7 +89,7 @@ function validateChange(
   current: PartitionRegistration,
 ): number {
   const isr = request.newIsrWithEpochs;
-  // What a leader knows and this controller does not: there is a newer one.
+  // If the leader has newer epochs than this controller, a newer controller exists.
   if (request.leaderEpoch > current.leaderEpoch || request.partitionEpoch > current.partitionEpoch) {
     return errorCodes.NOT_CONTROLLER;
   }
@@ -110,8 +110,8 @@ function validateChange(
 }
 
 /**
- * Until a leader has recovered from an unclean election it is alone in sync, and only elections undo a
- * recovery.
+ * A leader that is recovering from an unclean election must be the only ISR member. Only an election can set
+ * the state back to recovering.
  */
 function isValidRecoveryState(request: PartitionRequest, current: PartitionRegistration): boolean {
   if (request.leaderRecoveryState === leaderRecovered) return true;

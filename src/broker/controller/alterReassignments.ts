@@ -1,7 +1,7 @@
 /**
- * AlterPartitionReassignments and ListPartitionReassignments: partitions move to other brokers while they
- * serve (KIP-455). Here a move begins or is called off; it is the last AlterPartition of the leader that
- * completes it.
+ * AlterPartitionReassignments and ListPartitionReassignments: move partitions to other brokers while they
+ * stay online (KIP-455). This file starts and cancels reassignments. The leader's AlterPartition request
+ * completes them.
  */
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import type { alterPartitionReassignmentsApi } from '../../protocol/messages/alterPartitionReassignments.ts';
@@ -84,7 +84,7 @@ export function listReassignments(
   return { records: [], response: { errorCode: errorCodes.NONE, errorMessage: null, topics: reassigning } };
 }
 
-/** @returns undefined when the partition is there already */
+/** @returns undefined if the partition already has these replicas */
 function startReassignment(
   state: ControllerState,
   topic: TopicImage,
@@ -130,7 +130,7 @@ function cancelReassignment(
   return changePartition({ topicId: topic.id, partitionId }, partition, electionRules(state, topic), target);
 }
 
-/** What a move that is under way comes to. */
+/** Returns the replication factor after any ongoing reassignment has completed. */
 function targetReplicationFactor({ replicas, removingReplicas }: PartitionRegistration): number {
   return replicas.filter((replica) => !removingReplicas.includes(replica)).length;
 }

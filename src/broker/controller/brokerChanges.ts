@@ -1,6 +1,6 @@
 /**
- * Brokers come and go: registration, heartbeats, fencing, controlled shutdown, and what each means for the
- * partitions they hold (Kafka's ClusterControlManager and ReplicationControlManager).
+ * Broker registration, heartbeats, fencing and controlled shutdown, and the partition changes that they cause
+ * (Kafka's ClusterControlManager and ReplicationControlManager).
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { brokerHeartbeatApi } from '../../protocol/messages/brokerHeartbeat.ts';
@@ -16,10 +16,10 @@ import { changePartition, noLeader } from './partitionChange.ts';
 type RegistrationResponse = Encodable<typeof brokerRegistrationApi.response>;
 type HeartbeatResponse = Encodable<typeof brokerHeartbeatApi.response>;
 
-/** BrokerRegistrationChangeRecord: what stays as it is. */
+/** The value for an unchanged field in a BrokerRegistrationChangeRecord. */
 const unchanged = 0;
 
-/** A broker says that it starts. It is fenced until it has caught up with the metadata log. */
+/** Registers a starting broker. It stays fenced until it has caught up with the metadata log. */
 export function registerBroker(
   state: ControllerState,
   request: Decoded<typeof brokerRegistrationApi.request>,
@@ -27,9 +27,9 @@ export function registerBroker(
   const { image, sessions } = state;
   const existing = image.brokers.get(request.brokerId);
   const isNewIncarnation = existing !== undefined && existing.incarnationId !== request.incarnationId;
-  // Only a start that ended well says which one it was: any other may come back without what it had
-  // (KIP-966). Kafka waits for the session all the same; its brokers are fenced before they end, where ours
-  // may all end at once.
+  // A broker reports its previous epoch only after a clean shutdown. Otherwise it may have lost data
+  // (KIP-966). Unlike Kafka, accept a clean restart without waiting for the old session to expire. Kafka's
+  // brokers are fenced before they exit, but Eddy's can all exit at the same time.
   const wasCleanShutdown = request.previousBrokerEpoch === existing?.epoch;
   if (
     isNewIncarnation &&
@@ -75,7 +75,9 @@ export function registerBroker(
   };
 }
 
-/** A broker says that it lives, how far it has replayed, and whether it wants to leave. */
+/**
+ * Renews a broker's session. Unfences the broker once it has caught up, or advances its controlled shutdown.
+ */
 export function processBrokerHeartbeat(
   state: ControllerState,
   request: Decoded<typeof brokerHeartbeatApi.request>,
@@ -108,7 +110,7 @@ export function processBrokerHeartbeat(
   return buildResult([], broker.fenced, false);
 }
 
-/** The records that take a silent broker out: it may neither lead nor be in sync. */
+/** Returns the records that fence a broker and remove it from all leaderships and ISRs. */
 export function fenceBroker(state: ControllerState, brokerId: number): MetadataRecord[] {
   const broker = state.image.brokers.get(brokerId);
   if (broker === undefined || broker.fenced) return [];
@@ -118,10 +120,7 @@ export function fenceBroker(state: ControllerState, brokerId: number): MetadataR
   ];
 }
 
-/**
- * A broker that has gone for good is forgotten (UnregisterBroker). What replicas it had wait for it all the
- * same.
- */
+/** Removes a broker's registration. Its replicas stay assigned to it. */
 export function unregisterBroker(
   state: ControllerState,
   { brokerId }: Decoded<typeof unregisterBrokerApi.request>,
@@ -140,7 +139,10 @@ export function unregisterBroker(
   return { records, response: { errorCode: errorCodes.NONE, errorMessage: null } };
 }
 
-/** Leaders move first, so that no producer meets a closed door; then the broker may go. */
+/**
+ * Moves the broker's leaderships first so that producers are not interrupted. The next heartbeat fences the
+ * broker and lets it stop.
+ */
 function controlledShutdown(
   state: ControllerState,
   brokerId: number,
@@ -178,8 +180,8 @@ function registrationChange(
 }
 
 /**
- * What becomes of the partitions of a broker that leaves the in-sync replicas, that may have lost what it
- * held, or that may lead again.
+ * Returns the partition changes for a broker that is fenced, restarts after an unclean shutdown, or is
+ * unfenced.
  */
 function partitionChanges(
   state: ControllerState,

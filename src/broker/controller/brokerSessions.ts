@@ -1,6 +1,6 @@
 /**
- * When the controller last heard of each broker, in lived time. Lost with the controller: the next one starts
- * its own.
+ * Tracks the last heartbeat of each broker, measured in `Timers.activeMs`. The sessions are not persisted, so
+ * a new controller starts new ones.
  */
 
 export class BrokerSessions {
@@ -25,13 +25,13 @@ export class BrokerSessions {
     return contact !== undefined && now - contact < this.#timeoutMs;
   }
 
-  /** Milliseconds until the first session ends, unless its broker is heard of before. */
+  /** Returns the time until the first session expires if no more heartbeats arrive. */
   msUntilNextExpiry(now: number): number {
     const remainingMs = Array.from(this.#lastContact.values(), (contact) => contact + this.#timeoutMs - now);
     return Math.max(0, Math.min(this.#timeoutMs, ...remainingMs));
   }
 
-  /** The brokers whose session has ended; each is told once. */
+  /** Removes the expired sessions and returns their broker IDs. */
   removeExpired(now: number): number[] {
     const expired = [...this.#lastContact.keys()].filter((brokerId) => !this.isAlive(brokerId, now));
     for (const brokerId of expired) this.#lastContact.delete(brokerId);

@@ -1,7 +1,7 @@
 /**
- * AlterConfigs and IncrementalAlterConfigs at the controller: a resource is changed as a whole or not at all
- * (Kafka's ConfigurationControlManager). What is asked of a broker's configs has been checked by the broker
- * that was asked.
+ * AlterConfigs and IncrementalAlterConfigs on the controller (Kafka's ConfigurationControlManager). Each
+ * resource is changed atomically. Broker configs were already validated by the broker that received the
+ * request.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { alterConfigsApi } from '../../protocol/messages/alterConfigs.ts';
@@ -25,22 +25,21 @@ interface Resource {
   readonly resourceName: string;
 }
 
-/** What a resource's configs become: a value each, null for one that goes. */
+/** The new config values of a resource. Null deletes a config. */
 type NewValues = ReadonlyMap<string, string | null>;
 
 /**
- * By type of resource, the configs that may be lists to add to. Those of others are none to Kafka's
- * controller.
+ * Used to find the LIST configs, which support APPEND and SUBTRACT. Kafka's controller knows these only for
+ * topics and brokers.
  */
 const definitionsByResourceType = new Map([
   [topicResource, topicConfigs],
   [brokerResource, brokerConfigs],
 ]);
 
-/** The longest value a config may have, in bytes. */
 const maxValueBytes = 32_767;
 
-/** Some configs of a resource change; the others stay (KIP-339). */
+/** Changes the listed configs of each resource and keeps the others (KIP-339). */
 export function incrementalAlterConfigs(
   state: ControllerState,
   request: Decoded<typeof incrementalAlterConfigsApi.request>,
@@ -55,7 +54,7 @@ export function incrementalAlterConfigs(
   });
 }
 
-/** A resource has the configs that the request names, and no others. */
+/** Replaces all configs of each resource. */
 export function alterConfigs(
   state: ControllerState,
   request: Decoded<typeof alterConfigsApi.request>,
@@ -69,8 +68,8 @@ export function alterConfigs(
 }
 
 /**
- * @param configs all that is set on the topic
- * @throws Refusal when one of them is no config of a topic, or illegal, or does not go with another
+ * @param configs all config overrides of the topic
+ * @throws ApiError if a config is unknown, invalid or in conflict with another
  */
 export function checkTopicConfigs(configs: ReadonlyMap<string, string>): void {
   const reject = (reason: string): never => {
@@ -118,7 +117,7 @@ function alterResources<R extends Resource>(
   return { records, response: { responses } };
 }
 
-/** @throws Refusal when the resource would not be legal afterwards, or is not there */
+/** @throws ApiError if the resource does not exist or its new configs are invalid */
 function buildConfigRecords(state: ControllerState, resource: Resource, after: NewValues): MetadataRecord[] {
   const { resourceType, resourceName } = resource;
   const before = state.image.getConfigs(resourceType, resourceName);
@@ -156,8 +155,7 @@ function checkTopicName(name: string): void {
 }
 
 /**
- * Who may lead a partition without losing records hangs on it, so that all brokers must go by one value
- * (KIP-966).
+ * Eligible leader replicas depend on `min.insync.replicas`, so all brokers must use the same value (KIP-966).
  */
 function checkMinInsyncReplicas(state: ControllerState, brokerName: string, after: NewValues): void {
   const isEnabled = (state.image.featureLevels.get('eligible.leader.replicas.version') ?? 0) > 0;
@@ -172,14 +170,14 @@ function checkMinInsyncReplicas(state: ControllerState, brokerName: string, afte
   }
 }
 
-/** @throws Refusal when an item is added to, or taken from, what is no list, or the value is too long */
+/** @throws ApiError if APPEND or SUBTRACT is used on a config that is not a list, or the value is too long */
 function newValue(
   { resourceType }: Resource,
   change: AlterConfigOp,
   before: string | undefined,
 ): string | null {
   const operation = parseOperation(change);
-  // Kafka stumbles here.
+  // Kafka fails with an unexpected exception here, so it returns this error code.
   if (operation === undefined) throw new ApiError(errorCodes.UNKNOWN_SERVER_ERROR, 'Unknown operation.');
   const definition = definitionsByResourceType.get(resourceType)?.get(change.name);
   if ((operation === 'APPEND' || operation === 'SUBTRACT') && definition?.type !== 'LIST') {

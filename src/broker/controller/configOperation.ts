@@ -1,5 +1,5 @@
 /**
- * What IncrementalAlterConfigs does with one config: set it, take it back, add to a list or take from it
+ * The operations of IncrementalAlterConfigs: set, delete, append to a list and subtract from a list
  * (KIP-339).
  */
 
@@ -9,22 +9,22 @@ export interface AlterConfigOp {
   readonly value: string | null;
 }
 
-/** AlterConfigOp.OpType: their places are their codes. */
+/** Kafka's AlterConfigOp.OpType. The index is the wire code. */
 const operations = ['SET', 'DELETE', 'APPEND', 'SUBTRACT'] as const;
 
-/** The code that sets a config. */
+/** The wire code of SET. */
 export const setOperation = operations.indexOf('SET');
 
 export type ConfigOperation = (typeof operations)[number];
 
-/** @returns undefined for a code that means nothing */
+/** @returns undefined for an unknown code */
 export function parseOperation({ configOperation }: AlterConfigOp): ConfigOperation | undefined {
   return operations[configOperation];
 }
 
 /**
- * @param current what is set, or the default
- * @returns what is set afterwards, null when nothing is
+ * @param current the current value, or the default if none is set
+ * @returns the new value, or null if the config is deleted
  */
 export function applyOperation(
   operation: ConfigOperation,

@@ -1,7 +1,8 @@
 /**
- * The active controller: the one node that appends to the metadata log. Each request becomes records and a
- * response; the records are replayed into the controller's own image at once, and the response is given when
- * they are committed. A controller that loses the quorum is thrown away: the next one starts from the log.
+ * The active controller, which is the only node that appends to the metadata log. Each request produces
+ * records and a response. The records are applied to the controller's own image immediately, and the response
+ * is sent when they are committed. A controller that loses the quorum leadership is discarded, and its
+ * successor starts from the log.
  */
 import type { BrokerConfigs } from '../config/configs.ts';
 import type { QuorumNode } from '../quorum/quorumNode.ts';
@@ -14,29 +15,30 @@ import { bootstrapFeatures } from './features.ts';
 import { brokerResource, type MetadataImage } from './metadataImage.ts';
 import { encodeMetadataRecord, type MetadataRecord } from './metadataRecord.ts';
 
-/** What a request comes to: what to write down, and what to say once it is committed. */
+/** The result of a request: the records to append, and the response to send when they are committed. */
 export interface ControllerResult<Response> {
   readonly records: readonly MetadataRecord[];
   readonly response: Response;
 }
 
 /**
- * Kafka's `create.topic.policy.class.name`: why no topic of this name may be created; undefined when one may.
+ * Like Kafka's `create.topic.policy.class.name`. Returns the reason for rejecting a topic name, or undefined
+ * to allow it.
  */
 export type CreateTopicPolicy = (name: string) => string | undefined;
 
-/** What the decisions of a controller are made from. */
+/** The state that the controller's operations read. */
 export interface ControllerState {
   readonly image: MetadataImage;
   readonly sessions: BrokerSessions;
   readonly configs: BrokerConfigs;
-  /** Where the next record will stand in the metadata log. */
+  /** The offset that the next record will have in the metadata log. */
   readonly nextOffset: number;
   readonly createTopicPolicy: CreateTopicPolicy;
   readonly scramHashes?: ScramHashes | undefined;
   random(): number;
   newUuid(): string;
-  /** For sessions: time that nobody could use does not count (`Timers.lived`). */
+  /** The clock for broker sessions. It excludes skipped time (see `Timers.activeMs`). */
   activeMs(): number;
 }
 
@@ -51,17 +53,20 @@ export interface ControllerOptions {
   newUuid(): string;
 }
 
-/** Kafka's `unclean.leader.election.interval.ms`, which it does not document. */
+/** Kafka's undocumented `unclean.leader.election.interval.ms`. */
 const uncleanElectionIntervalMs = 300_000;
-/** What a controller waits in Kafka between two rounds of elections when one is not enough. */
+/** The delay between rounds of elections when one round is not enough, as in Kafka. */
 const electionRoundDelayMs = 10;
 
 export class Controller {
   readonly state: ControllerState;
   readonly #options: ControllerOptions;
-  /** What is looked at again and again while this controller is the active one. */
+  /** The timers of the periodic tasks, by task name. */
   readonly #periodicTasks = new Map<string, Timer>();
-  /** Of the last record that this controller wrote: what it decides from is committed when that is. */
+  /**
+   * The offset of the last record that this controller appended. Once it is committed, so is the controller's
+   * whole image.
+   */
   #lastOffset: number | undefined;
 
   constructor(options: ControllerOptions) {
@@ -80,7 +85,7 @@ export class Controller {
       newUuid: options.newUuid,
       activeMs: () => timers.activeMs,
     };
-    // A new controller has heard of nobody yet: every broker gets one session to show that it lives.
+    // A new controller has received no heartbeats yet, so give each unfenced broker a full session timeout.
     for (const broker of image.brokers.values()) {
       if (!broker.fenced) this.state.sessions.touch(broker.id, timers.activeMs);
     }
@@ -92,15 +97,13 @@ export class Controller {
     this.#scheduleElections('leaderless partitions', uncleanElectionIntervalMs, electUncleanLeaders);
   }
 
-  /**
-   * The first controller of a new cluster writes down what the cluster may use, as formatting does in Kafka.
-   */
+  /** Writes the initial feature levels of a new cluster, which Kafka does when the storage is formatted. */
   bootstrap(): void {
     if (this.state.image.featureLevels.size > 0) return;
     const features = [...bootstrapFeatures].map(
       ([name, featureLevel]): MetadataRecord => ({ type: 'FeatureLevel', value: { name, featureLevel } }),
     );
-    // Who is eligible hangs on it, so that all brokers must go by the same (KIP-966).
+    // Eligible leader replicas depend on this config, so it must be the same for all brokers (KIP-966).
     const minIsr: MetadataRecord = {
       type: 'Config',
       value: {
@@ -113,14 +116,15 @@ export class Controller {
     this.#append([...features, minIsr]);
   }
 
-  /** No longer the active controller. */
+  /** Stops the periodic tasks when this node is no longer the active controller. */
   close(): void {
     for (const timer of this.#periodicTasks.values()) timer.cancel();
   }
 
   /**
-   * Appends what a decision comes to and answers when that is committed, and all that it was decided from.
-   * @param respond gets undefined when this controller lost the quorum before: ask the next one
+   * Runs an operation and appends its records. Responds when these and all earlier records are committed.
+   * @param respond receives undefined if this controller loses the leadership first. The caller should then
+   * retry with the next controller.
    */
   apply<Response>(
     decide: (state: ControllerState) => ControllerResult<Response>,
@@ -135,7 +139,9 @@ export class Controller {
     this.#options.quorum.whenCommitted(last, (committed) => respond(committed ? response : undefined));
   }
 
-  /** @returns the offset of the last record, or undefined when there is none or the quorum is lost */
+  /**
+   * @returns the offset of the last record, or undefined if there are no records or the leadership is lost
+   */
   #append(changes: readonly MetadataRecord[]): number | undefined {
     if (changes.length === 0) return undefined;
     const records = [...changes, ...clearElrRecords(this.state, changes)];
@@ -147,13 +153,14 @@ export class Controller {
       this.state.image.replay(record, first + index);
     });
     this.#lastOffset = last;
-    // Kafka looks for such partitions every five minutes; who sets this waits for a leader.
+    // Kafka checks for leaderless partitions only every five minutes. Elect immediately, because a user who
+    // sets this config is waiting for a leader.
     if (records.some(setsUncleanElection)) this.#append(electUncleanLeaders(this.state));
     return last;
   }
 
   /**
-   * Looks at the very moment at which the first session would end; as a rule its broker was heard of since.
+   * Schedules a check for when the first session would expire. Usually a heartbeat has renewed it by then.
    */
   #scheduleSessionCheck(): void {
     const { timers } = this.#options;
@@ -165,13 +172,16 @@ export class Controller {
   }
 
   #fenceExpiredBrokers(): void {
-    // One after the other: the next decision sees what the one before has come to.
+    // Fence one broker at a time, so that each step sees the result of the previous one.
     for (const brokerId of this.state.sessions.removeExpired(this.state.activeMs())) {
       this.#append(fenceBroker(this.state, brokerId));
     }
   }
 
-  /** Where there are more elections than may be held at once, the next ones follow soon (as in Kafka). */
+  /**
+   * Runs `elect` periodically. As in Kafka, a round that reaches `maxElections` is followed by another one
+   * after a short delay.
+   */
   #scheduleElections(
     taskName: string,
     intervalMs: number,

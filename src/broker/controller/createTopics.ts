@@ -1,4 +1,4 @@
-/** CreateTopics at the controller: every topic of a request succeeds or fails for itself. */
+/** CreateTopics on the controller. Each topic of a request succeeds or fails independently. */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
 import type { createTopicsApi } from '../../protocol/messages/createTopics.ts';
@@ -18,7 +18,7 @@ type Request = Decoded<typeof createTopicsApi.request>;
 type CreatableTopic = Request['topics'][number];
 type TopicResult = Encodable<typeof createTopicsApi.response>['topics'][number];
 
-/** The most partitions one request may make: a limit of ours, far above what a laptop needs. */
+/** Eddy's own limit, far above what local development needs. */
 const maxPartitionsPerRequest = 10_000;
 
 export function createTopics(
@@ -58,7 +58,7 @@ function createTopic(
   checkConfigs(topic);
   const assignments =
     topic.assignments.length > 0 ? manualPlacement(state, topic) : automaticPlacement(state, topic);
-  // Last, as in Kafka: what is wrong by itself is said first.
+  // As in Kafka, check the policy last, so that other validation errors take precedence.
   const policyViolation = state.createTopicPolicy(topic.name);
   if (policyViolation !== undefined) throw new ApiError(errorCodes.POLICY_VIOLATION, policyViolation);
   const topicId = state.newUuid();
@@ -84,7 +84,10 @@ function createTopic(
   return { records, response };
 }
 
-/** What holds for a new topic. One request may make thousands that set nothing: they share an answer. */
+/**
+ * Returns a function that lists the effective configs of a new topic. Topics without overrides share one
+ * list, because a request can create thousands of them.
+ */
 function createConfigDescriber(
   state: ControllerState,
 ): (overrides: ReadonlyMap<string, string>) => TopicResult['configs'] {
@@ -104,7 +107,7 @@ function createConfigDescriber(
   };
 }
 
-/** @param createdNames by the same request, by collision key */
+/** @param createdNames the topics created earlier in the same request, by collision key */
 function checkName(state: ControllerState, name: string, createdNames: ReadonlyMap<string, string>): void {
   const nameProblem = validateTopicName(name);
   if (nameProblem !== undefined) throw new ApiError(errorCodes.INVALID_TOPIC_EXCEPTION, nameProblem);
@@ -127,7 +130,9 @@ function checkConfigs({ configs }: CreatableTopic): void {
   checkTopicConfigs(new Map(configs.map(({ name, value }) => [name, value ?? ''])));
 }
 
-/** The client says how many; the controller says where. */
+/**
+ * Assigns the replicas of a topic for which the client gave only the partition count and replication factor.
+ */
 function automaticPlacement(state: ControllerState, topic: CreatableTopic): readonly (readonly number[])[] {
   const { configs } = state;
   const count = topic.numPartitions === -1 ? configs.number('num.partitions') : topic.numPartitions;
@@ -145,8 +150,8 @@ function automaticPlacement(state: ControllerState, topic: CreatableTopic): read
 }
 
 /**
- * Places new partitions on the brokers that are registered, the ones that live first.
- * @throws Refusal when there are too few brokers, or too many partitions asked for
+ * Assigns new partitions to the registered brokers, preferring active ones.
+ * @throws ApiError if there are too few brokers or too many partitions
  */
 export function placePartitions(
   state: ControllerState,
@@ -176,7 +181,10 @@ export function placePartitions(
   return placeReplicas({ alive, fenced }, firstPartition, count, replicationFactor, start);
 }
 
-/** The client says where: partitions 0 to n−1, each on brokers that exist, none twice. */
+/**
+ * Validates the client's own assignment. It must list partitions 0 to n−1, each with distinct registered
+ * brokers.
+ */
 function manualPlacement(state: ControllerState, topic: CreatableTopic): readonly (readonly number[])[] {
   if (topic.numPartitions !== -1 || topic.replicationFactor !== -1) {
     throw new ApiError(
@@ -195,7 +203,7 @@ function manualPlacement(state: ControllerState, topic: CreatableTopic): readonl
   });
 }
 
-/** @throws Refusal unless the replicas are brokers that are registered, each once, one of them alive */
+/** @throws ApiError unless the replicas are distinct registered brokers and at least one is active */
 export function checkAssignment(state: ControllerState, brokerIds: readonly number[]): void {
   checkReplicas(state, brokerIds);
   if (!brokerIds.some((id) => state.image.mayLead(id))) {
@@ -206,7 +214,7 @@ export function checkAssignment(state: ControllerState, brokerIds: readonly numb
   }
 }
 
-/** @throws Refusal unless the replicas are brokers that are registered, each once */
+/** @throws ApiError unless the replicas are distinct registered brokers */
 export function checkReplicas(state: ControllerState, brokerIds: readonly number[]): void {
   const reject = (reason: string): never => {
     throw new ApiError(errorCodes.INVALID_REPLICA_ASSIGNMENT, reason);
@@ -240,7 +248,7 @@ function findDuplicateNames({ topics }: Request): ReadonlySet<string> {
   return duplicates;
 }
 
-/** A name that was asked for twice is answered once. */
+/** Keeps one result for a name that was requested more than once. */
 function uniqueByName(topics: readonly TopicResult[]): TopicResult[] {
   return [...new Map(topics.map((topic) => [topic.name, topic])).values()];
 }

@@ -1,7 +1,4 @@
-/**
- * ElectLeaders: somebody asks for the preferred leaders back, or for any leader, at the price of records
- * (KIP-460).
- */
+/** ElectLeaders: runs preferred leader elections, or unclean elections that can lose records (KIP-460). */
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import type { electLeadersApi } from '../../protocol/messages/electLeaders.ts';
 import type { Decoded, Encodable } from '../../protocol/schema.ts';
@@ -16,7 +13,7 @@ type Request = Decoded<typeof electLeadersApi.request>;
 type Response = Encodable<typeof electLeadersApi.response>;
 type PartitionResult = Response['replicaElectionResults'][number]['partitionResult'][number];
 
-/** By the number of the wire. */
+/** The index is the wire code. */
 const electionTypes = ['preferred', 'unclean'] as const;
 type ElectionType = (typeof electionTypes)[number];
 
@@ -35,13 +32,13 @@ export function electLeaders(state: ControllerState, request: Request): Controll
     topic,
     partitionResult: partitions
       .map((partitionId) => electPartitionLeader(state, topic, partitionId, election, records))
-      // Who asks about all is not told of those that are as they should be.
+      // A request for all partitions omits those that need no election.
       .filter(({ errorCode }) => request.topicPartitions !== null || errorCode !== notNeeded),
   }));
   return { records, response: { errorCode: errorCodes.NONE, replicaElectionResults } };
 }
 
-/** The answer when no election could be held. */
+/** Builds the response for a request that fails as a whole. */
 export function electionErrorResponse(
   { topicPartitions }: Request,
   errorCode: number,
@@ -57,7 +54,7 @@ export function electionErrorResponse(
 }
 
 const notNeeded = errorCodes.ELECTION_NOT_NEEDED;
-/** When nothing comes of an election. */
+/** The error for an election that finds no leader, by election type. */
 const noCandidateErrors = {
   preferred: errorCodes.PREFERRED_LEADER_NOT_AVAILABLE,
   unclean: errorCodes.ELIGIBLE_LEADERS_NOT_AVAILABLE,
@@ -81,7 +78,7 @@ function electPartitionLeader(
   }
 }
 
-/** An unclean election that is asked for needs no config that allows it: who asks has decided. */
+/** An explicitly requested unclean election does not require `unclean.leader.election.enable`. */
 function electionRecord(
   state: ControllerState,
   topic: TopicImage,

@@ -1,19 +1,19 @@
 /**
- * Elections in topics: by which rules a partition of a topic elects, and the elections that the controller
- * holds of its own accord. What an election comes to for one partition is in `partitionChange.ts`.
+ * The election rules of a topic, and the elections that the controller starts by itself. See
+ * `partitionChange.ts` for the election in a single partition.
  */
 import type { ControllerState } from './controller.ts';
 import { hasElrState, type TopicImage, topicResource } from './metadataImage.ts';
 import type { MetadataRecord } from './metadataRecord.ts';
 import { changePartition, type ElectionRules, noLeader } from './partitionChange.ts';
 
-/** The most elections that are held at once (as in Kafka). */
+/** The maximum number of elections per round, as in Kafka. */
 export const maxElections = 1_000;
 
 /**
- * What a topic's configs and the brokers' states make of an election: unclean where
- * `unclean.leader.election.enable` says so.
- * @param mayLead in place of what the controller's image says of a broker that just comes or goes
+ * Builds the election rules from a topic's configs and the broker states. Elections are unclean if
+ * `unclean.leader.election.enable` is set.
+ * @param mayLead overrides the image for a broker whose state is just changing
  */
 export function electionRules(
   state: ControllerState,
@@ -30,8 +30,8 @@ export function allowsUncleanElection({ image, configs }: ControllerState, topic
 }
 
 /**
- * Elections for partitions without a leader in topics that allow unclean ones: after
- * `unclean.leader.election.enable` was set, and now and then.
+ * Elects leaders for leaderless partitions of topics that allow unclean elections. Runs periodically and
+ * after `unclean.leader.election.enable` changes.
  */
 export function electUncleanLeaders(state: ControllerState): MetadataRecord[] {
   return electWhere(state, (topic) => {
@@ -42,7 +42,7 @@ export function electUncleanLeaders(state: ControllerState): MetadataRecord[] {
   });
 }
 
-/** Leadership goes back to the first replica of each assignment, where that one may lead. */
+/** Moves each leadership back to the first assigned replica, if that replica is able to lead. */
 export function electPreferredLeaders(state: ControllerState): MetadataRecord[] {
   return electWhere(state, (topic) => ({
     rules: { ...electionRules(state, topic), election: 'preferred' },
@@ -51,8 +51,9 @@ export function electPreferredLeaders(state: ControllerState): MetadataRecord[] 
 }
 
 /**
- * What must be written down beside config changes: who is eligible by one min.insync.replicas may lack what
- * is committed by another (as Kafka does; a partition that nobody leads then takes an unclean election).
+ * Returns the ClearElr records that must accompany a change of `min.insync.replicas`. A replica that was
+ * eligible under the old value may lack records committed under the new one. As in Kafka, a leaderless
+ * partition then needs an unclean election.
  */
 export function clearElrRecords(
   { image }: ControllerState,
@@ -92,7 +93,7 @@ function electWhere(
   return records;
 }
 
-/** `min.insync.replicas`, which cannot ask for more replicas than the topic's first partition has. */
+/** Returns `min.insync.replicas`, capped at the replica count of the topic's first partition. */
 function effectiveMinIsr({ image, configs }: ControllerState, topic: TopicImage): number {
   const minIsr = configs.topicNumber(image.getConfigs(topicResource, topic.name), 'min.insync.replicas');
   return Math.min(minIsr, topic.partitions[0]?.replicas.length ?? minIsr);

@@ -1,6 +1,6 @@
 /**
- * Features of the cluster, each at a level that the metadata log names (KIP-584): which levels there are, and
- * UpdateFeatures at the controller (Kafka's FeatureControlManager).
+ * The supported feature levels (KIP-584), and UpdateFeatures on the controller (Kafka's
+ * FeatureControlManager).
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { updateFeaturesApi } from '../../protocol/messages/updateFeatures.ts';
@@ -11,7 +11,7 @@ import { ApiError } from './refusal.ts';
 
 type Request = Decoded<typeof updateFeaturesApi.request>;
 
-/** What Kafka 4.4 formats a cluster with, as far as it is spoken here; 33 is 4.4-IV2. */
+/** The initial levels of Kafka 4.4, for the features that Eddy supports. Metadata version 33 is 4.4-IV2. */
 export const bootstrapFeatures: ReadonlyMap<string, number> = new Map([
   ['metadata.version', 33],
   ['eligible.leader.replicas.version', 1],
@@ -21,7 +21,10 @@ export const bootstrapFeatures: ReadonlyMap<string, number> = new Map([
   ['share.version', 1],
 ]);
 
-/** The lowest and the highest level of each. Eligible leader replicas stay on, and voters are configured. */
+/**
+ * The supported level range of each feature. Eligible leader replicas cannot be disabled, and the voters are
+ * static.
+ */
 export const supportedFeatures: ReadonlyMap<string, readonly [min: number, max: number]> = new Map([
   ['metadata.version', [7, 33]],
   ['kraft.version', [0, 0]],
@@ -29,14 +32,14 @@ export const supportedFeatures: ReadonlyMap<string, readonly [min: number, max: 
   ['transaction.version', [0, 2]],
   ['group.version', [0, 1]],
   ['streams.version', [0, 1]],
-  // Level 2 brings a topic for what was delivered in vain, which there is not here.
+  // Level 2 adds dead letter queues, which Eddy does not support.
   ['share.version', [0, 1]],
 ]);
 
-/** FeatureUpdate.UpgradeType */
+/** The codes of Kafka's FeatureUpdate.UpgradeType. */
 const [upgrade, unsafeDowngrade] = [1, 3] as const;
 
-/** All features change, or none does. */
+/** Applies all updates or none. */
 export function updateFeatures(
   { image }: ControllerState,
   { featureUpdates, validateOnly }: Request,
@@ -64,8 +67,8 @@ export function updateFeatures(
 }
 
 /**
- * Version 0 has no upgrade type, and only raises levels, whatever it says in `allowDowngrade`.
- * @throws Refusal
+ * Throws an `ApiError` if the update is invalid. Version 0 has no upgrade type and can only raise levels,
+ * regardless of `allowDowngrade`.
  */
 function checkUpdate(
   { feature, maxVersionLevel: level, upgradeType: type }: Request['featureUpdates'][number],

@@ -1,5 +1,5 @@
 /**
- * What may be set on a group, and on a subscription to the metrics of clients (Kafka's GroupConfig and
+ * Validates the configs of groups and client metrics subscriptions (Kafka's GroupConfig and
  * ClientMetricsConfigs).
  */
 import { errorCodes } from '../../protocol/errors.ts';
@@ -11,9 +11,9 @@ import { clientMetricsConfigs, groupConfigs } from '../config/groupConfigDefinit
 import { ApiError } from './refusal.ts';
 
 /**
- * @param brokerConfigs says between what a group may choose, and what holds where it chooses nothing
- * @param overrides all that is set on it
- * @throws Refusal
+ * @param brokerConfigs provides the limits and the defaults
+ * @param overrides all configs set on the group
+ * @throws ApiError if a config is invalid
  */
 export function checkGroupConfigs(
   brokerConfigs: BrokerConfigs,
@@ -56,7 +56,10 @@ function validateBrokerLimits(
     : `${definition.name} must be less than or equal to ${most}`;
 }
 
-/** @param configs all that is set on it. @throws Refusal */
+/**
+ * @param configs all configs set on the subscription
+ * @throws ApiError if a config is invalid
+ */
 export function checkClientMetricsConfigs(subscription: string, configs: ReadonlyMap<string, string>): void {
   const reject = (message: string): never => {
     throw new ApiError(errorCodes.INVALID_REQUEST, message);

@@ -1,10 +1,10 @@
 /**
- * What a broker must act on when its image is replaced as a whole, as by a snapshot: the changes that lie
- * between two images, told as if they had been replayed.
+ * Computes the changes between two metadata images, in the same form as replayed records. A broker applies
+ * them after it has loaded a snapshot.
  */
 import type { MetadataChange, MetadataImage, ResourceConfigs } from './metadataImage.ts';
 
-/** Topics that are gone come first: their names may have been taken again by topics of other ids. */
+/** Yields deleted topics first, because new topics may have reused their names. */
 export function* diffImages(
   before: MetadataImage,
   after: MetadataImage,
@@ -16,7 +16,7 @@ export function* diffImages(
     const previousTopic = before.topicsById.get(topic.id);
     for (const [index, partition] of topic.partitions.entries()) {
       const { leaderEpoch, partitionEpoch } = previousTopic?.partitions[index] ?? absentPartition;
-      // Every change of a partition counts up one of its epochs.
+      // Every change to a partition increments at least one of its epochs.
       if (partition.leaderEpoch !== leaderEpoch || partition.partitionEpoch !== partitionEpoch) {
         yield { type: 'partition', topic, partition: index };
       }
@@ -42,7 +42,7 @@ function* configResources(image: MetadataImage): Generator<[key: string, Resourc
   }
 }
 
-/** However they came to be set. */
+/** Serializes configs independently of their insertion order. */
 function serializeSorted(configs: ReadonlyMap<string, string> | undefined): string {
   return JSON.stringify([...(configs ?? [])].sort());
 }

@@ -1,7 +1,7 @@
 /**
- * A metadata image as the records that make it again, in the order of Kafka's ImageWriter: what a snapshot
- * holds (KIP-630). One record per thing that is, however many changes led there: a new field of the image has
- * its line here.
+ * Converts a metadata image to the records of a snapshot (KIP-630), in the order of Kafka's ImageWriter.
+ * There is one record per existing entity, regardless of its history. Any new field of the image must be
+ * added here.
  */
 import type {
   BrokerRegistration,
@@ -11,7 +11,7 @@ import type {
 } from './metadataImage.ts';
 import type { MetadataRecord } from './metadataRecord.ts';
 
-/** Replayed into an empty image, they make one that is equal but for its offset. */
+/** Replaying these records into an empty image produces an equal image, except for its offset. */
 export function* imageRecords(image: MetadataImage): Generator<MetadataRecord, void, undefined> {
   for (const [name, featureLevel] of image.featureLevels) {
     yield { type: 'FeatureLevel', value: { name, featureLevel } };
@@ -31,7 +31,7 @@ export function* imageRecords(image: MetadataImage): Generator<MetadataRecord, v
   for (const value of image.acls.all()) yield { type: 'AccessControlEntry', value };
   for (const value of image.scramUsers.all()) yield { type: 'UserScramCredential', value };
   for (const value of image.quotas.records()) yield { type: 'ClientQuota', value };
-  // Whoever drew the last block does not matter any more (Kafka's ProducerIdsImage).
+  // The broker that received the last block is irrelevant in a snapshot, as in Kafka's ProducerIdsImage.
   const { nextProducerId } = image;
   yield { type: 'ProducerIds', value: { brokerId: -1, brokerEpoch: -1, nextProducerId } };
 }
@@ -73,7 +73,7 @@ function partitionRecord(
   };
 }
 
-/** Tagged fields are written where there is something to say (KIP-966). */
+/** The ELR fields are tagged fields, which are omitted when empty (KIP-966). */
 function nullIfEmpty(replicas: readonly number[]): readonly number[] | null {
   return replicas.length > 0 ? replicas : null;
 }

@@ -1,8 +1,8 @@
 /**
- * The cluster's metadata as the replayed records tell it: brokers, topics, partitions, configs, ACLs, users,
- * quotas, producer ids. Every node holds one, fed by the committed metadata log; the active controller holds
- * another, fed as it appends. It changes by the records that it replays and by nothing else;
- * `imageRecords.ts` writes it down as such.
+ * The cluster metadata built from the metadata log: brokers, topics, partitions, configs, ACLs, users, quotas
+ * and producer IDs. Every node has an image of the committed records. The active controller has a second one
+ * that includes uncommitted records. An image changes only by replaying records, and `imageRecords.ts`
+ * converts it back to records.
  */
 import { Acls } from '../security/acls.ts';
 import { Quotas } from '../security/quotas.ts';
@@ -19,8 +19,8 @@ export interface Endpoint {
 export interface BrokerRegistration {
   readonly id: number;
   /**
-   * The offset of the registration record: grows with each registration, so that a stale broker is told
-   * apart.
+   * The offset of the registration record. It increases with each registration, which identifies requests
+   * from stale incarnations.
    */
   readonly epoch: number;
   readonly incarnationId: string;
@@ -32,15 +32,15 @@ export interface BrokerRegistration {
 
 export interface PartitionRegistration {
   readonly replicas: readonly number[];
-  /** Empty when none of those in sync is left; then `elr` tells who may lead (KIP-966). */
+  /** Can be empty, in which case the leader is elected from `elr` (KIP-966). */
   readonly isr: readonly number[];
-  /** Eligible leader replicas: not in sync, and known to have every committed record. */
+  /** The eligible leader replicas, which are not in sync but are known to have all committed records. */
   readonly elr: readonly number[];
-  /** At most one: who led last, while nobody does. */
+  /** The last leader while the partition has none. Holds at most one entry. */
   readonly lastKnownElr: readonly number[];
   readonly removingReplicas: readonly number[];
   readonly addingReplicas: readonly number[];
-  /** -1 when no replica may lead. */
+  /** -1 if the partition has no leader. */
   readonly leader: number;
   readonly leaderRecoveryState: number;
   readonly leaderEpoch: number;
@@ -49,7 +49,7 @@ export interface PartitionRegistration {
 
 export interface TopicImage {
   readonly name: string;
-  /** Kafka's printed form: 22 characters of base64url. */
+  /** The topic ID in Kafka's text format of 22 base64url characters. */
   readonly id: string;
   readonly partitions: PartitionRegistration[];
 }
@@ -60,7 +60,7 @@ export interface ResourceConfigs {
   readonly values: ReadonlyMap<string, string>;
 }
 
-/** What a replayed record changed, for who must act on it (a broker's replicas, a watcher of topics). */
+/** Describes what a replayed record changed, so that components such as the replica manager can react. */
 export type MetadataChange =
   | { readonly type: 'partition'; readonly topic: TopicImage; readonly partition: number }
   | { readonly type: 'topics'; readonly topics: readonly TopicImage[] }
@@ -69,13 +69,13 @@ export type MetadataChange =
   | { readonly type: 'config'; readonly resourceType: number; readonly resourceName: string }
   | { readonly type: 'other' };
 
-/** ConfigRecord.resourceType: the codes of Kafka's ConfigResource.Type. */
+/** The codes of Kafka's ConfigResource.Type, as used in ConfigRecord. */
 export const topicResource = 2;
 export const brokerResource = 4;
 export const loggerResource = 8;
 export const clientMetricsResource = 16;
 export const groupResource = 32;
-/** Of topics, brokers, brokers' loggers, client metrics and groups. */
+/** All valid config resource types. */
 export const configResourceTypes: ReadonlySet<number> = new Set([
   topicResource,
   brokerResource,
@@ -84,10 +84,7 @@ export const configResourceTypes: ReadonlySet<number> = new Set([
   groupResource,
 ]);
 
-/**
- * Registrations that are looked for among those known; once there are more, the oldest are as good as any to
- * forget.
- */
+/** The cache of interned partition registrations is cleared when it reaches this size. */
 const maxInternedRegistrations = 1_000;
 
 export class MetadataImage {
@@ -99,21 +96,24 @@ export class MetadataImage {
   readonly scramUsers = new ScramUsers();
   readonly quotas = new Quotas();
   nextProducerId = 0;
-  /** The offset of the last record replayed, -1 before the first. */
+  /** The offset of the last replayed record, or -1 if there is none. */
   offset = -1;
-  /** By content: of thousands of partitions most are alike, and share one registration. */
+  /**
+   * Interned registrations, by content. Most of the thousands of partitions are identical and share one
+   * object.
+   */
   readonly #registrations = new Map<string, PartitionRegistration>();
   readonly #configs = new Map<string, Map<string, string>>();
   #recentTopics = new TopicChangeHistory(-1);
-  /** Topics' names by collision key; made when somebody asks, which is the controller. */
+  /** Topic names by collision key. Built on first use, because only the controller needs it. */
   #collisionKeys: Map<string, string> | undefined;
 
-  /** What is set on a resource, without defaults; an empty map when nothing is. */
+  /** Returns the configs that are set on a resource, without defaults. */
   getConfigs(resourceType: number, resourceName: string): ReadonlyMap<string, string> {
     return this.#configs.get(`${resourceType}:${resourceName}`) ?? noConfigs;
   }
 
-  /** Every resource on which something is set, with what is set. */
+  /** Yields every resource that has at least one config set. */
   *allConfigs(): IterableIterator<ResourceConfigs> {
     for (const [key, values] of this.#configs) {
       const separator = key.indexOf(':');
@@ -127,14 +127,14 @@ export class MetadataImage {
   }
 
   /**
-   * Ids of topics that are new, changed or gone, the first to change first; undefined when that is too long
-   * ago to tell.
+   * Returns the IDs of the topics created, changed or deleted after `offset`, oldest change first. Returns
+   * undefined if the history does not go back that far.
    */
   topicsChangedSince(offset: number): ReadonlySet<string> | undefined {
     return this.#recentTopics.since(offset);
   }
 
-  /** A topic whose name is the same as this one for metrics. */
+  /** Returns an existing topic whose metric name would collide with `name`. */
   findCollidingTopic(name: string): string | undefined {
     this.#collisionKeys ??= new Map(
       Array.from(this.topicsByName.keys(), (topicName) => [collisionKey(topicName), topicName]),
@@ -142,18 +142,21 @@ export class MetadataImage {
     return this.#collisionKeys.get(collisionKey(name));
   }
 
-  /** Whether a broker is registered and alive: clients are told of it. */
+  /** Returns true if a broker is registered and unfenced. Only such brokers are advertised to clients. */
   isActive(brokerId: number): boolean {
     const broker = this.brokers.get(brokerId);
     return broker !== undefined && !broker.fenced;
   }
 
-  /** Whether a broker may lead and be in sync: alive, and not about to stop. */
+  /**
+   * Returns true if a broker may be a leader or ISR member, which requires that it is active and not shutting
+   * down.
+   */
   mayLead(brokerId: number): boolean {
     return this.isActive(brokerId) && this.brokers.get(brokerId)?.inControlledShutdown === false;
   }
 
-  /** A copy that goes its own way: what a new controller starts from. */
+  /** Returns an independent copy, for example for a new controller. */
   clone(): MetadataImage {
     const copy = new MetadataImage();
     for (const [id, broker] of this.brokers) copy.brokers.set(id, broker);
@@ -174,8 +177,8 @@ export class MetadataImage {
   }
 
   /**
-   * Becomes what the records of a snapshot make, instead of what it was.
-   * @param offset of the last record that the snapshot stands for
+   * Replaces the contents with the records of a snapshot.
+   * @param offset the offset of the last record that the snapshot covers
    */
   load(records: Iterable<MetadataRecord>, offset: number): void {
     this.brokers.clear();
@@ -193,7 +196,7 @@ export class MetadataImage {
     this.#recentTopics = new TopicChangeHistory(offset);
   }
 
-  /** Applies one record that stands at `offset` of the metadata log. */
+  /** Applies the record at `offset` of the metadata log. */
   replay(record: MetadataRecord, offset: number): MetadataChange {
     const change = this.#apply(record, offset);
     if (change.type === 'partition' || change.type === 'topicRemoved')
@@ -352,17 +355,18 @@ export class MetadataImage {
   }
 }
 
-/** Whether there is something to forget once min.insync.replicas is another. */
+/** Returns true if the partition has ELR state to clear when `min.insync.replicas` changes. */
 export function hasElrState({ elr, lastKnownElr }: PartitionRegistration): boolean {
   return elr.length > 0 || lastKnownElr.length > 0;
 }
 
-/** No change of leader, in a PartitionChangeRecord. */
+/** The `leader` value of a PartitionChangeRecord that does not change the leader. */
 export const noLeaderChange = -2;
 
 /**
- * A PartitionChangeRecord leaves out what stays. The partition epoch grows with each change, the leader
- * epoch with each named leader, be it the same one again (Kafka's PartitionRegistration.merge).
+ * Applies a PartitionChangeRecord, which omits unchanged fields (Kafka's PartitionRegistration.merge). Every
+ * change increments the partition epoch. The leader epoch is incremented whenever the record names a leader,
+ * even the same one.
  */
 export function mergePartition(
   before: PartitionRegistration,

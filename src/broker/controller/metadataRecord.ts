@@ -1,6 +1,6 @@
 /**
- * The records of the metadata log, as a union that `replay` switches over, and their bytes: a frame version,
- * the record's type and version as varints, then the message (KIP-631).
+ * The record types of the metadata log and their encoding. A record consists of the frame version, record
+ * type and record version as varints, followed by the message (KIP-631).
  */
 import { Reader, Writer } from '../../protocol/bytes.ts';
 import { accessControlEntryRecord } from '../../protocol/messages/accessControlEntryRecord.ts';
@@ -23,7 +23,7 @@ import { userScramCredentialRecord } from '../../protocol/messages/userScramCred
 import type { Decoded, Message } from '../../protocol/schema.ts';
 import { assert } from '../assert.ts';
 
-/** The record types that Eddy writes, in the versions that suffice for what it writes. */
+/** The record types that Eddy writes, each in a version that has all fields it needs. */
 const recordTypes = {
   RegisterBroker: { version: 3, message: registerBrokerRecord },
   UnregisterBroker: { version: 0, message: unregisterBrokerRecord },
@@ -55,10 +55,10 @@ const typeByKey = new Map(
   Object.entries(recordTypes).map(([type, record]) => [record.message.key, type as keyof RecordTypes]),
 );
 
-/** The bytes of one record's value in the metadata log. */
+/** Encodes a record as it is stored in the metadata log. */
 export function encodeMetadataRecord(record: MetadataRecord): Buffer {
   const { version } = recordTypes[record.type];
-  // The union ties the value to its type; a table looked up by that type cannot say so.
+  // TypeScript cannot infer that the message found by `record.type` matches `record.value`.
   const message: Message<never> = recordTypes[record.type].message as never;
   assert(message.key !== undefined, `${message.name} has a key`);
   const writer = new Writer();
@@ -69,7 +69,7 @@ export function encodeMetadataRecord(record: MetadataRecord): Buffer {
   return Buffer.concat(writer.finish());
 }
 
-/** @throws ProtocolError for bytes that are no such record */
+/** @throws ProtocolError if the message is malformed */
 export function decodeMetadataRecord(bytes: Buffer): MetadataRecord {
   const reader = new Reader(bytes);
   const frame = reader.unsignedVarint();

@@ -1,10 +1,11 @@
 /**
- * One change of one partition: from what it is and what is wanted of it to a PartitionChangeRecord, by the
- * rules of Kafka's PartitionChangeBuilder with eligible leader replicas (KIP-966). Pure: it knows neither
- * brokers nor topics.
+ * Builds the PartitionChangeRecord that moves a partition to a target state, following Kafka's
+ * PartitionChangeBuilder with eligible leader replicas (KIP-966). The functions are pure and do not read the
+ * metadata image.
  *
- * An eligible leader replica (ELR) left the in-sync replicas while fewer than min.insync.replicas were left:
- * nothing was committed without it since, so it may lead. So the ISR may become empty and nothing is lost.
+ * An eligible leader replica (ELR) is one that left the ISR when the ISR fell below `min.insync.replicas`.
+ * Nothing can have been committed since, so it can safely become the leader. The ISR can therefore become
+ * empty without data loss.
  */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { noLeaderChange, type PartitionRegistration } from './metadataImage.ts';
@@ -13,7 +14,10 @@ import { completeReassignment } from './reassignment.ts';
 
 export type PartitionChange = Extract<MetadataRecord, { type: 'PartitionChange' }>['value'];
 
-/** LeaderRecoveryState: set by an unclean election until the new leader says it has recovered (KIP-704). */
+/**
+ * The values of Kafka's LeaderRecoveryState. After an unclean election, the state is recovering until the new
+ * leader reports that it has recovered (KIP-704).
+ */
 export const leaderRecovered = 0;
 export const leaderRecovering = 1;
 
@@ -25,28 +29,29 @@ export interface PartitionId {
 }
 
 /**
- * `online` leaves a leader that may stay and else elects one that has every committed record; `preferred`
- * would rather have the first replica of the assignment; `unclean` takes whoever lives before it takes
- * nobody.
+ * `online` keeps a valid leader, or else elects a replica that has all committed records. `preferred` tries
+ * the first assigned replica before that. `unclean` falls back to any live replica.
  */
 export type Election = 'online' | 'preferred' | 'unclean';
 
 export interface ElectionRules {
-  /** Whether a replica may lead: registered, not fenced, not shutting down. */
+  /** Returns true if a replica's broker is registered, unfenced and not shutting down. */
   readonly mayLead: (brokerId: number) => boolean;
   readonly election: Election;
-  /** `min.insync.replicas`, and no more than there are replicas. */
+  /** `min.insync.replicas`, capped at the number of replicas. */
   readonly minIsr: number;
 }
 
-/** What is wanted of a partition; the rest stays as it is. */
+/** The requested changes to a partition. Omitted fields keep their values. */
 export interface PartitionTarget {
   readonly isr?: readonly number[];
   readonly replicas?: readonly number[];
   readonly removingReplicas?: readonly number[];
   readonly addingReplicas?: readonly number[];
   readonly leaderRecoveryState?: number;
-  /** A replica that came back without what it had: whatever it was, it is not eligible now. */
+  /**
+   * A replica that restarted after an unclean shutdown. It may have lost data, so it is removed from the ELR.
+   */
   readonly uncleanShutdown?: number;
 }
 
@@ -55,14 +60,14 @@ interface ElectionResult {
   readonly unclean: boolean;
 }
 
-/** Where the change leads, before it is written as what differs. */
+/** The full state of the partition after the change, before the election. */
 interface DesiredState
   extends Pick<PartitionRegistration, 'replicas' | 'removingReplicas' | 'addingReplicas'> {
   readonly isr: readonly number[];
   readonly elr: readonly number[];
 }
 
-/** @returns undefined when nothing changes */
+/** @returns undefined if nothing changes */
 export function changePartition(
   id: PartitionId,
   before: PartitionRegistration,
@@ -87,7 +92,7 @@ export function changePartition(
     partitionId: id.partitionId,
     topicId: id.topicId,
     isr: nullIfUnchanged(after.isr, before.isr),
-    // A replica that leaves must not go on fetching: only a new leader epoch keeps it out.
+    // Bump the leader epoch when a replica is removed, because only that stops it from fetching.
     leader: elected.leader !== before.leader || removesReplica ? elected.leader : noLeaderChange,
     replicas: nullIfUnchanged(desired.replicas, before.replicas),
     removingReplicas: nullIfUnchanged(desired.removingReplicas, before.removingReplicas),
@@ -101,7 +106,7 @@ export function changePartition(
 }
 
 /**
- * The registration of a partition that is new: every replica that lives is in sync, the first of them leads.
+ * Builds the record of a new partition. All live replicas are in sync, and the first of them is the leader.
  */
 export function newPartition(
   id: PartitionId,
@@ -128,9 +133,9 @@ export function newPartition(
 }
 
 /**
- * Those that were in sync or eligible and are not in sync now, as long as too few are in sync to commit
- * anything. Kafka also keeps replicas that a reassignment has taken away: a partition that loses all others
- * then waits for them for ever.
+ * Returns the former ISR and ELR members that are outside the new ISR, as long as that is too small to commit
+ * records. Unlike Kafka, this excludes replicas that a reassignment has removed. In Kafka, a partition that
+ * loses all other replicas waits for those forever.
  */
 function eligibleLeaders(
   before: PartitionRegistration,
@@ -154,7 +159,8 @@ function elect(before: PartitionRegistration, desired: DesiredState, rules: Elec
   if (isValid(before.leader)) return clean(before.leader);
   const next = replicas.find(isValid);
   if (next !== undefined) return clean(next);
-  // Nobody is known to have everything. Who led last has as much as anybody: it is waited for.
+  // No replica is known to have all committed records. The last leader is the best candidate, so elect it
+  // when it returns.
   const [lastLeader] = before.lastKnownElr;
   if (isr.length === 0 && elr.length === 0 && lastLeader !== undefined && rules.mayLead(lastLeader)) {
     return { leader: lastLeader, unclean: true };
@@ -164,8 +170,8 @@ function elect(before: PartitionRegistration, desired: DesiredState, rules: Elec
 }
 
 /**
- * Whoever leads is in sync with itself; after an unclean election nobody else is, and nobody else is
- * eligible.
+ * Returns the ISR and ELR after an election. The leader is always in the ISR. After an unclean election it is
+ * the only member, and the ELR is empty.
  */
 function afterElection(
   before: PartitionRegistration,
@@ -179,7 +185,10 @@ function afterElection(
     : { isr, elr };
 }
 
-/** In `lastKnownElr`: who led when the last replica left the ISR, until somebody leads again. */
+/**
+ * Returns the value of `lastKnownElr`: the leader at the time when the ISR became empty, until there is a new
+ * leader.
+ */
 function lastKnownLeader(
   before: PartitionRegistration,
   isr: readonly number[],
@@ -190,7 +199,7 @@ function lastKnownLeader(
   return isrBecameEmpty ? [before.leader] : before.lastKnownElr;
 }
 
-/** @returns -1 when it stays */
+/** @returns -1 if the state does not change */
 function recoveryStateAfter(
   before: PartitionRegistration,
   elected: ElectionResult,
@@ -201,7 +210,7 @@ function recoveryStateAfter(
   return mayHaveLostData && before.leaderRecoveryState !== leaderRecovering ? leaderRecovering : -1;
 }
 
-/** null stands for what stays. */
+/** A PartitionChangeRecord uses null for an unchanged list. */
 function nullIfUnchanged(after: readonly number[], before: readonly number[]): readonly number[] | null {
   return arraysEqual(after, before) ? null : after;
 }

@@ -1,20 +1,20 @@
 /**
- * Where the replicas of new partitions go: leaders take turns over the brokers, and each further round
- * shifts the followers, so that the load of a lost broker spreads (after Kafka's striped placement).
+ * Assigns the replicas of new partitions, based on Kafka's striped placement. Leaders are assigned
+ * round-robin. The followers shift with each round, so that the load of a failed broker is spread evenly.
  */
 
 export interface UsableBrokers {
-  /** They lead; at least one. */
+  /** The brokers that can be leaders. There must be at least one. */
   readonly alive: readonly number[];
-  /** They take what the living cannot, and copy it when they come back. */
+  /** Used only if there are too few live brokers. They catch up when they return. */
   readonly fenced: readonly number[];
 }
 
 /**
- * @param firstPartition index of the first new partition
- * @param replicationFactor at most as many as there are brokers
- * @param start where in `alive` the first leader stands, so that topics do not all begin at one broker
- * @returns for each new partition its replicas, the preferred leader first
+ * @param firstPartition the index of the first new partition
+ * @param replicationFactor must not exceed the number of brokers
+ * @param start the index in `alive` of the first leader, so that topics do not all start on the same broker
+ * @returns the replicas of each new partition, with the preferred leader first
  */
 export function placeReplicas(
   { alive, fenced }: UsableBrokers,

@@ -1,4 +1,7 @@
-/** AllocateProducerIds: brokers draw producer ids in blocks, so that no two brokers give out the same. */
+/**
+ * AllocateProducerIds: gives each broker its own blocks of producer IDs, so that IDs are unique in the
+ * cluster.
+ */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { allocateProducerIdsApi } from '../../protocol/messages/allocateProducerIds.ts';
 import type { Decoded, Encodable } from '../../protocol/schema.ts';

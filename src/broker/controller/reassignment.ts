@@ -1,17 +1,16 @@
 /**
- * A partition on its way from some replicas to others (Kafka's PartitionReassignmentReplicas and
- * PartitionReassignmentRevert): what stands in `replicas` meanwhile, when it has arrived, and the way back.
- * Pure lists.
+ * Computes the replica lists for starting, completing and reverting a partition reassignment (Kafka's
+ * PartitionReassignmentReplicas and PartitionReassignmentRevert).
  */
 import type { PartitionRegistration } from './metadataImage.ts';
 
 type Assignment = Pick<PartitionRegistration, 'replicas' | 'removingReplicas' | 'addingReplicas' | 'isr'>;
 
-/** A way back out of a reassignment. */
+/** The assignment after a reassignment is cancelled. */
 export interface RevertedAssignment {
   readonly replicas: readonly number[];
   readonly isr: readonly number[];
-  /** Nobody who stays is in sync: going back may lose records. */
+  /** True if no remaining replica is in sync, so reverting can lose records. */
   readonly unclean: boolean;
 }
 
@@ -22,7 +21,7 @@ export function isReassigning({
   return removingReplicas.length > 0 || addingReplicas.length > 0;
 }
 
-/** What is written down when a reassignment begins: old and new replicas together, the wanted ones first. */
+/** Returns the assignment during a reassignment: the target replicas, followed by those being removed. */
 export function reassignmentTo(
   current: readonly number[],
   target: readonly number[],
@@ -37,7 +36,9 @@ export function reassignmentTo(
   };
 }
 
-/** Drops the replicas that leave once every other one is in sync; else the assignment as it is. */
+/**
+ * Drops the replicas being removed once all others are in sync. Until then, returns the assignment unchanged.
+ */
 export function completeReassignment(assignment: Assignment): Assignment {
   if (!isReassigning(assignment)) return assignment;
   const isRetained = (replica: number): boolean => !assignment.removingReplicas.includes(replica);
@@ -47,7 +48,7 @@ export function completeReassignment(assignment: Assignment): Assignment {
   return isComplete ? { replicas, isr, removingReplicas: [], addingReplicas: [] } : assignment;
 }
 
-/** The replicas from before the reassignment, with those in sync that are among them. */
+/** Returns the original replicas and the part of the ISR that belongs to them. */
 export function revertReassignment({ replicas, addingReplicas, isr }: Assignment): RevertedAssignment {
   const original = replicas.filter((replica) => !addingReplicas.includes(replica));
   const remaining = isr.filter((replica) => !addingReplicas.includes(replica));

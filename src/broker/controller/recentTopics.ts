@@ -1,14 +1,17 @@
 /**
- * Which topics changed lately, by offset of the metadata log: whoever looks again compares those and not
+ * Records recent topic changes by metadata offset, so that a poller compares only those topics instead of
  * thousands.
  */
 
-/** More than between two looks, unless very many topics change at once; then all are compared. */
+/**
+ * Normally enough for the changes between two polls. If the history overflows, the caller compares all
+ * topics.
+ */
 const maxChanges = 2_000;
 
 export class TopicChangeHistory {
   readonly #changes: { readonly offset: number; readonly topicId: string }[] = [];
-  /** Every change behind this offset is known. */
+  /** The history contains all changes after this offset. */
   #startOffset: number;
 
   constructor(startOffset: number) {
@@ -23,8 +26,8 @@ export class TopicChangeHistory {
   }
 
   /**
-   * Those that changed behind `offset`, the first to change first; undefined when that is too long ago to
-   * tell.
+   * Returns the IDs of the topics changed after `offset`, oldest change first, or undefined if the history
+   * does not go back that far.
    */
   since(offset: number): ReadonlySet<string> | undefined {
     if (offset < this.#startOffset) return undefined;

@@ -1,4 +1,4 @@
-/** Why a request, or one item of it, is refused: a Kafka error and a sentence for the client. */
+/** The rejection of a request or one of its items, with a Kafka error code and a message for the client. */
 
 export class ApiError extends Error {
   override readonly name = 'ApiError';
@@ -9,14 +9,14 @@ export class ApiError extends Error {
     this.code = code;
   }
 
-  /** A refusal passes; any other error is a bug and is thrown on. */
+  /** Returns the error if it is an `ApiError`. Any other error is a bug and is rethrown. */
   static from(error: unknown): ApiError {
     if (error instanceof ApiError) return error;
     throw error;
   }
 }
 
-/** Does something that may be refused. @returns what there is to say then; undefined when it went well */
+/** Runs `work` and returns the `ApiError` that it throws, or undefined if it succeeds. */
 export function catchApiError(work: () => void): ApiError | undefined {
   try {
     work();

@@ -1,4 +1,4 @@
-/** What the controller does with topics that exist: DeleteTopics and CreatePartitions. */
+/** DeleteTopics and CreatePartitions on the controller. */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
 import type { createPartitionsApi } from '../../protocol/messages/createPartitions.ts';

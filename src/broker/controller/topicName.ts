@@ -1,12 +1,11 @@
 /**
- * Kafka's own rule for topic names (`Topic.validate` and `Topic.hasCollision`), with its reasons in our
- * words.
+ * Kafka's rules for topic names (`Topic.validate` and `Topic.hasCollision`), with Eddy's own error messages.
  */
 
 const legalCharacters = /^[a-zA-Z0-9._-]+$/;
 const maxLength = 249;
 
-/** @returns why Kafka refuses the name, or undefined when it is legal */
+/** @returns the reason why Kafka would reject the name, or undefined if it is legal */
 export function validateTopicName(name: string): string | undefined {
   if (name === '') return 'Topic name is illegal: it is empty.';
   if (name === '.' || name === '..') return `Topic name is illegal: '${name}' is reserved.`;
@@ -19,7 +18,9 @@ export function validateTopicName(name: string): string | undefined {
   return undefined;
 }
 
-/** Names that are equal once '.' reads as '_' would share their metrics, so Kafka refuses the second. */
+/**
+ * Names that differ only in '.' and '_' would have the same metric names, so Kafka rejects the second one.
+ */
 export function collisionKey(name: string): string {
   return name.replaceAll('.', '_');
 }
