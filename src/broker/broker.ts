@@ -12,7 +12,7 @@ import type { ClusterObserver } from './clusterObserver.ts';
 import { type BrokerConfigs, dynamicConfigs } from './config/configs.ts';
 import { ownConfigs } from './config/ownConfigs.ts';
 import { Controller, type CreateTopicPolicy } from './controller/controller.ts';
-import { diffImages } from './controller/imageDifference.ts';
+import { diffImages } from './controller/diffImages.ts';
 import {
   brokerResource,
   type Endpoint,

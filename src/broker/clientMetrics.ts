@@ -13,8 +13,8 @@ import { type ClientFacts, matchesClient } from './config/clientPattern.ts';
 import type { BrokerConfigs } from './config/configs.ts';
 import { splitList } from './config/configValues.ts';
 import { clientMetricsConfigs } from './config/groupConfigDefinitions.ts';
+import { ApiError } from './controller/apiError.ts';
 import { clientMetricsResource, type MetadataImage } from './controller/metadataImage.ts';
-import { ApiError } from './controller/refusal.ts';
 
 interface Subscription {
   readonly id: number;

@@ -4,6 +4,7 @@
  * ConfigAdminManager).
  */
 import { errorCodes } from '../../protocol/errors.ts';
+import { ApiError } from '../controller/apiError.ts';
 import { type AlterConfigOp, applyOperation, parseOperation } from '../controller/configOperation.ts';
 import {
   brokerResource,
@@ -13,7 +14,6 @@ import {
   type MetadataImage,
   topicResource,
 } from '../controller/metadataImage.ts';
-import { ApiError } from '../controller/refusal.ts';
 import { checkBrokerId } from './brokerId.ts';
 import type { ConfigDefinition } from './configDefinition.ts';
 import { brokerConfigs, withoutListener } from './configDefinitions.ts';

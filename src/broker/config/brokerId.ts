@@ -1,6 +1,6 @@
 /** A resource that names a broker: only that broker knows what holds on it. */
 import { errorCodes } from '../../protocol/errors.ts';
-import { ApiError } from '../controller/refusal.ts';
+import { ApiError } from '../controller/apiError.ts';
 
 /**
  * @param called what Kafka calls the id in this request

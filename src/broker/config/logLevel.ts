@@ -3,8 +3,8 @@
  * itself does not hang on it. It is kept as Kafka keeps levels, until the broker ends.
  */
 import { errorCodes } from '../../protocol/errors.ts';
+import { ApiError } from '../controller/apiError.ts';
 import { type AlterConfigOp, parseOperation } from '../controller/configOperation.ts';
-import { ApiError } from '../controller/refusal.ts';
 import { configSource } from './configs.ts';
 import type { DescribedConfig } from './describeConfigs.ts';
 

@@ -7,6 +7,7 @@ import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import type { alterPartitionReassignmentsApi } from '../../protocol/messages/alterPartitionReassignments.ts';
 import type { listPartitionReassignmentsApi } from '../../protocol/messages/listPartitionReassignments.ts';
 import type { Decoded, Encodable } from '../../protocol/schema.ts';
+import { ApiError } from './apiError.ts';
 import type { ControllerResult, ControllerState } from './controller.ts';
 import { checkReplicas } from './createTopics.ts';
 import { allowsUncleanElection, electionRules } from './elections.ts';
@@ -14,7 +15,6 @@ import type { PartitionRegistration, TopicImage } from './metadataImage.ts';
 import type { MetadataRecord } from './metadataRecord.ts';
 import { changePartition, type PartitionChange } from './partitionChange.ts';
 import { isReassigning, reassignmentTo, revertReassignment } from './reassignment.ts';
-import { ApiError } from './refusal.ts';
 
 type AlterRequest = Decoded<typeof alterPartitionReassignmentsApi.request>;
 type AlterResponse = Encodable<typeof alterPartitionReassignmentsApi.response>;

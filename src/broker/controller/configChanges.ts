@@ -10,12 +10,12 @@ import type { Decoded, Encodable } from '../../protocol/schema.ts';
 import { brokerConfigs } from '../config/configDefinitions.ts';
 import { illegalConfigReason } from '../config/configValues.ts';
 import { topicConfigs } from '../config/topicConfigDefinitions.ts';
+import { ApiError } from './apiError.ts';
 import { type AlterConfigOp, applyOperation, parseOperation } from './configOperation.ts';
 import type { ControllerResult, ControllerState } from './controller.ts';
 import { checkClientMetricsConfigs, checkGroupConfigs } from './groupConfigChecks.ts';
 import { brokerResource, clientMetricsResource, groupResource, topicResource } from './metadataImage.ts';
 import type { MetadataRecord } from './metadataRecord.ts';
-import { ApiError } from './refusal.ts';
 import { validateTopicName } from './topicName.ts';
 
 type Response = Encodable<typeof alterConfigsApi.response>;

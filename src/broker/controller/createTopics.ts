@@ -5,13 +5,13 @@ import type { createTopicsApi } from '../../protocol/messages/createTopics.ts';
 import type { Decoded, Encodable } from '../../protocol/schema.ts';
 import { describeTopicConfigs } from '../config/describeConfigs.ts';
 import { type MutationQuota, noMutationQuota } from '../security/mutationQuotas.ts';
+import { ApiError } from './apiError.ts';
 import { checkTopicConfigs } from './configChanges.ts';
 import type { ControllerResult, ControllerState } from './controller.ts';
 import { topicResource } from './metadataImage.ts';
 import type { MetadataRecord } from './metadataRecord.ts';
 import { newPartition } from './partitionChange.ts';
 import { placeReplicas } from './placement.ts';
-import { ApiError } from './refusal.ts';
 import { collisionKey, validateTopicName } from './topicName.ts';
 
 type Request = Decoded<typeof createTopicsApi.request>;

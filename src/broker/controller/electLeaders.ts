@@ -2,12 +2,12 @@
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import type { electLeadersApi } from '../../protocol/messages/electLeaders.ts';
 import type { Decoded, Encodable } from '../../protocol/schema.ts';
+import { ApiError } from './apiError.ts';
 import type { ControllerResult, ControllerState } from './controller.ts';
 import { electionRules } from './elections.ts';
 import type { TopicImage } from './metadataImage.ts';
 import type { MetadataRecord } from './metadataRecord.ts';
 import { changePartition, noLeader } from './partitionChange.ts';
-import { ApiError } from './refusal.ts';
 
 type Request = Decoded<typeof electLeadersApi.request>;
 type Response = Encodable<typeof electLeadersApi.response>;

@@ -5,9 +5,9 @@
 import { errorCodes } from '../../protocol/errors.ts';
 import type { updateFeaturesApi } from '../../protocol/messages/updateFeatures.ts';
 import type { Decoded, Encodable } from '../../protocol/schema.ts';
+import { ApiError } from './apiError.ts';
 import type { ControllerResult, ControllerState } from './controller.ts';
 import type { MetadataRecord } from './metadataRecord.ts';
-import { ApiError } from './refusal.ts';
 
 type Request = Decoded<typeof updateFeaturesApi.request>;
 

@@ -8,7 +8,7 @@ import { limitsOfBrokers } from '../config/configOfGroup.ts';
 import type { BrokerConfigs } from '../config/configs.ts';
 import { illegalConfigReason } from '../config/configValues.ts';
 import { clientMetricsConfigs, groupConfigs } from '../config/groupConfigDefinitions.ts';
-import { ApiError } from './refusal.ts';
+import { ApiError } from './apiError.ts';
 
 /**
  * @param brokerConfigs provides the limits and the defaults

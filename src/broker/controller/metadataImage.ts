@@ -8,7 +8,7 @@ import { Acls } from '../security/acls.ts';
 import { Quotas } from '../security/quotas.ts';
 import { ScramUsers } from '../security/scramUsers.ts';
 import type { MetadataRecord } from './metadataRecord.ts';
-import { TopicChangeHistory } from './recentTopics.ts';
+import { TopicChangeHistory } from './topicChangeHistory.ts';
 import { collisionKey } from './topicName.ts';
 
 export interface Endpoint {

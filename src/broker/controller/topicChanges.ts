@@ -5,12 +5,12 @@ import type { createPartitionsApi } from '../../protocol/messages/createPartitio
 import type { deleteTopicsApi } from '../../protocol/messages/deleteTopics.ts';
 import type { Decoded, Encodable } from '../../protocol/schema.ts';
 import { type MutationQuota, noMutationQuota } from '../security/mutationQuotas.ts';
+import { ApiError } from './apiError.ts';
 import type { ControllerResult, ControllerState } from './controller.ts';
 import { checkAssignment, placePartitions } from './createTopics.ts';
 import type { TopicImage } from './metadataImage.ts';
 import type { MetadataRecord } from './metadataRecord.ts';
 import { newPartition } from './partitionChange.ts';
-import { ApiError } from './refusal.ts';
 
 type DeleteRequest = Decoded<typeof deleteTopicsApi.request>;
 type DeleteResult = Encodable<typeof deleteTopicsApi.response>['responses'][number];

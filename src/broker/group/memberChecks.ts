@@ -1,6 +1,6 @@
 /** Validates the member ID, instance ID and epoch in requests to consumer, share and streams groups. */
 import { errorCodes } from '../../protocol/errors.ts';
-import { ApiError } from '../controller/refusal.ts';
+import { ApiError } from '../controller/apiError.ts';
 
 /** The epoch of a static member that has left temporarily. */
 export const staticLeaveEpoch = -2;

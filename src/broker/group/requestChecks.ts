@@ -1,6 +1,6 @@
 /** Request validation shared by the heartbeats of consumer, share and streams groups. */
 import { errorCodes } from '../../protocol/errors.ts';
-import { ApiError } from '../controller/refusal.ts';
+import { ApiError } from '../controller/apiError.ts';
 
 const maxMemberIdLength = 36;
 

@@ -17,6 +17,7 @@ import {
 } from '../config/describeConfigs.ts';
 import { clientMetricsConfigs, groupConfigs } from '../config/groupConfigDefinitions.ts';
 import { describeLogLevel } from '../config/logLevel.ts';
+import { ApiError } from '../controller/apiError.ts';
 import {
   brokerResource,
   clientMetricsResource,
@@ -25,7 +26,6 @@ import {
   loggerResource,
   topicResource,
 } from '../controller/metadataImage.ts';
-import { ApiError } from '../controller/refusal.ts';
 import { validateTopicName } from '../controller/topicName.ts';
 import { onConfigs } from '../security/needs.ts';
 import { handler } from './handler.ts';

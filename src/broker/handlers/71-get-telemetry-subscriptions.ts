@@ -1,7 +1,7 @@
 /** GetTelemetrySubscriptions: returns the metrics that the client should push (KIP-714). */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { getTelemetrySubscriptionsApi } from '../../protocol/messages/getTelemetrySubscriptions.ts';
-import { ApiError } from '../controller/refusal.ts';
+import { ApiError } from '../controller/apiError.ts';
 import { unlistedHandler } from './handler.ts';
 
 export const getTelemetrySubscriptions = unlistedHandler({

@@ -1,7 +1,7 @@
 /** PushTelemetry: validates and then discards a client's metrics (KIP-714). */
 import { errorCodes } from '../../protocol/errors.ts';
 import { pushTelemetryApi } from '../../protocol/messages/pushTelemetry.ts';
-import { ApiError } from '../controller/refusal.ts';
+import { ApiError } from '../controller/apiError.ts';
 import { unlistedHandler } from './handler.ts';
 
 export const pushTelemetry = unlistedHandler({

@@ -7,7 +7,7 @@ import { errorByCode, errorCodes, errorMessageOf } from '../../protocol/errors.t
 import { shareFetchApi } from '../../protocol/messages/shareFetch.ts';
 import type { Decoded, Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
-import { ApiError } from '../controller/refusal.ts';
+import { ApiError } from '../controller/apiError.ts';
 import { partitionKey } from '../partitionKey.ts';
 import { type AcknowledgedPartition, acknowledge } from '../share/acknowledgements.ts';
 import {

@@ -2,7 +2,7 @@
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import { shareAcknowledgeApi } from '../../protocol/messages/shareAcknowledge.ts';
 import type { Encodable } from '../../protocol/schema.ts';
-import { ApiError } from '../controller/refusal.ts';
+import { ApiError } from '../controller/apiError.ts';
 import { acknowledge } from '../share/acknowledgements.ts';
 import {
   CurrentLeaders,

@@ -6,9 +6,9 @@ import { errorCodes } from '../../protocol/errors.ts';
 import type { createAclsApi } from '../../protocol/messages/createAcls.ts';
 import type { deleteAclsApi } from '../../protocol/messages/deleteAcls.ts';
 import type { Decoded, Encodable } from '../../protocol/schema.ts';
+import { ApiError } from '../controller/apiError.ts';
 import type { ControllerResult, ControllerState } from '../controller/controller.ts';
 import type { MetadataRecord } from '../controller/metadataRecord.ts';
-import { ApiError } from '../controller/refusal.ts';
 import { type Acl, type AclFilter, patternTypes, permissions } from './acls.ts';
 import { clusterName, operations, resourceTypes } from './resources.ts';
 

@@ -5,9 +5,9 @@
 import { errorCodes } from '../../protocol/errors.ts';
 import type { alterUserScramCredentialsApi } from '../../protocol/messages/alterUserScramCredentials.ts';
 import type { Decoded, Encodable } from '../../protocol/schema.ts';
+import { ApiError } from '../controller/apiError.ts';
 import type { ControllerResult, ControllerState } from '../controller/controller.ts';
 import type { MetadataRecord } from '../controller/metadataRecord.ts';
-import { ApiError } from '../controller/refusal.ts';
 import { keysOf, type ScramHash } from '../sasl/scram.ts';
 import { scramMechanisms } from './scramUsers.ts';
 

@@ -5,7 +5,7 @@
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { BrokerConfigs } from '../config/configs.ts';
-import { ApiError } from '../controller/refusal.ts';
+import { ApiError } from '../controller/apiError.ts';
 import type { Limit, QuotaClient, Quotas } from './quotas.ts';
 
 /** What one request may change. */

@@ -3,7 +3,7 @@
  * first fetch and persists every change. The state transitions are in `sharePartition.ts`.
  */
 import { errorCodes } from '../../protocol/errors.ts';
-import { ApiError } from '../controller/refusal.ts';
+import { ApiError } from '../controller/apiError.ts';
 import type { Purgatory } from '../purgatory.ts';
 import type { Partition } from '../replica/partition.ts';
 import type { Timer, Timers } from '../timers.ts';

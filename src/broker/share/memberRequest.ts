@@ -1,7 +1,7 @@
 /** Code shared by ShareFetch and ShareAcknowledge: member validation and leader hints. */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { Broker } from '../broker.ts';
-import { ApiError } from '../controller/refusal.ts';
+import { ApiError } from '../controller/apiError.ts';
 import { checkShareMemberId } from '../group/requestChecks.ts';
 import { leaderHint } from '../handlers/leaderPartition.ts';
 import { type Need, on } from '../security/needs.ts';

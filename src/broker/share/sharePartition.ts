@@ -6,7 +6,7 @@
  * Based on Kafka's SharePartition. This class does no I/O, and callers pass in the current time.
  */
 import { errorCodes } from '../../protocol/errors.ts';
-import { ApiError } from '../controller/refusal.ts';
+import { ApiError } from '../controller/apiError.ts';
 import { deliveryStates, isTerminalState, type StateBatch } from './deliveryStates.ts';
 import { gapsBetween, mergeRuns, type OffsetRun, runsFrom, updateRuns } from './offsetRuns.ts';
 

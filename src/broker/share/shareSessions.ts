@@ -3,7 +3,7 @@
  * records are released when its session or its connection closes.
  */
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
-import { ApiError } from '../controller/refusal.ts';
+import { ApiError } from '../controller/apiError.ts';
 
 export interface SessionPartition {
   readonly topicId: string;

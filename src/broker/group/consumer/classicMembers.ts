@@ -3,7 +3,7 @@
  * delivers it through JoinGroup and SyncGroup. Members do not wait for each other.
  */
 import { errorCodes } from '../../../protocol/errors.ts';
-import { ApiError } from '../../controller/refusal.ts';
+import { ApiError } from '../../controller/apiError.ts';
 import type { JoinParameters } from '../classicMember.ts';
 import {
   joinGroupError,

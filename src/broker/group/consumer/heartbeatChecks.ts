@@ -1,6 +1,6 @@
 /** Validates the fields of a ConsumerGroupHeartbeat request, independently of the group's state. */
 import { errorCodes } from '../../../protocol/errors.ts';
-import { ApiError } from '../../controller/refusal.ts';
+import { ApiError } from '../../controller/apiError.ts';
 import { staticLeaveEpoch } from '../memberChecks.ts';
 import { checkHeartbeatIds, throwInvalidRequestIf } from '../requestChecks.ts';
 import type { ConsumerHeartbeatRequest } from './heartbeat.ts';

@@ -1,6 +1,6 @@
 /** Finds or creates the consumer group and the member that a request refers to. */
 import { errorCodes } from '../../../protocol/errors.ts';
-import { ApiError } from '../../controller/refusal.ts';
+import { ApiError } from '../../controller/apiError.ts';
 import { findGroup, groupTombstones } from '../anyGroup.ts';
 import {
   checkInstanceId,

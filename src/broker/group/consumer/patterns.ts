@@ -4,7 +4,7 @@
  */
 import { RE2JS } from 're2js';
 import { errorCodes } from '../../../protocol/errors.ts';
-import { ApiError } from '../../controller/refusal.ts';
+import { ApiError } from '../../controller/apiError.ts';
 import type { ShardState } from '../shardState.ts';
 import type { ConsumerGroupChange } from './consumerGroupChange.ts';
 

@@ -4,7 +4,7 @@
  * upgrade.
  */
 import { errorCodes } from '../../../protocol/errors.ts';
-import { ApiError } from '../../controller/refusal.ts';
+import { ApiError } from '../../controller/apiError.ts';
 import type { ClassicGroup } from '../classicGroup.ts';
 import type { ClassicMember } from '../classicMember.ts';
 import { groupTombstone } from '../records.ts';

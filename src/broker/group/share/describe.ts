@@ -1,6 +1,6 @@
 /** Handles ShareGroupDescribe, version 1, which returns a share group's members and their assignments. */
 import { errorCodes } from '../../../protocol/errors.ts';
-import { ApiError } from '../../controller/refusal.ts';
+import { ApiError } from '../../controller/apiError.ts';
 import { operationsNotTold } from '../../security/rights.ts';
 import { groupByNamedTopic } from '../consumer/partitions.ts';
 import { allGroupOperations } from '../describeGroups.ts';

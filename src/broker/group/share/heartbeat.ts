@@ -5,7 +5,7 @@
 import { errorCodes } from '../../../protocol/errors.ts';
 import type { shareGroupHeartbeatApi } from '../../../protocol/messages/shareGroupHeartbeat.ts';
 import type { Decoded, Encodable } from '../../../protocol/schema.ts';
-import { ApiError, catchApiError } from '../../controller/refusal.ts';
+import { ApiError, catchApiError } from '../../controller/apiError.ts';
 import { groupByTopic, haveSameKeys } from '../consumer/partitions.ts';
 import { toCoordinatorError } from '../errorResponses.ts';
 import { getNumericGroupConfig } from '../groupConfigs.ts';

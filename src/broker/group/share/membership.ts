@@ -2,7 +2,7 @@
  * Finds the share group and the member of a heartbeat, and updates the member's subscription and assignment.
  */
 import { errorCodes } from '../../../protocol/errors.ts';
-import { ApiError } from '../../controller/refusal.ts';
+import { ApiError } from '../../controller/apiError.ts';
 import { findGroup } from '../anyGroup.ts';
 import type { AssignableTopic } from '../consumer/assignor.ts';
 import { haveSameKeys, partitionSet } from '../consumer/partitions.ts';

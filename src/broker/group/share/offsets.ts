@@ -6,7 +6,7 @@ import { errorByCode, errorCodes, errorMessageOf } from '../../../protocol/error
 import type { alterShareGroupOffsetsApi } from '../../../protocol/messages/alterShareGroupOffsets.ts';
 import type { deleteShareGroupOffsetsApi } from '../../../protocol/messages/deleteShareGroupOffsets.ts';
 import { type Decoded, type Encodable, zeroUuid } from '../../../protocol/schema.ts';
-import { ApiError } from '../../controller/refusal.ts';
+import { ApiError } from '../../controller/apiError.ts';
 import { toCoordinatorError } from '../errorResponses.ts';
 import type { Respond } from '../messageTypes.ts';
 import type { ShardState } from '../shardState.ts';

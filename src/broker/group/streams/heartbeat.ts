@@ -6,7 +6,7 @@
 import { errorCodes } from '../../../protocol/errors.ts';
 import type { streamsGroupHeartbeatApi } from '../../../protocol/messages/streamsGroupHeartbeat.ts';
 import type { Decoded, Encodable } from '../../../protocol/schema.ts';
-import { catchApiError } from '../../controller/refusal.ts';
+import { catchApiError } from '../../controller/apiError.ts';
 import { toCoordinatorError } from '../errorResponses.ts';
 import type { Respond } from '../messageTypes.ts';
 import type { RequestContext, ShardState } from '../shardState.ts';

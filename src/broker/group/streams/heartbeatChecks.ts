@@ -1,6 +1,6 @@
 /** Validates the fields of a StreamsGroupHeartbeat request. */
 import { errorCodes } from '../../../protocol/errors.ts';
-import { ApiError } from '../../controller/refusal.ts';
+import { ApiError } from '../../controller/apiError.ts';
 import { validateTopicName } from '../../controller/topicName.ts';
 import { isInternalTopic } from '../../internalTopics.ts';
 import { staticLeaveEpoch } from '../memberChecks.ts';

@@ -3,7 +3,7 @@
  * feed it, or the topics that it is joined with. A changelog topic has one partition per task.
  */
 import { errorCodes } from '../../../protocol/errors.ts';
-import { ApiError } from '../../controller/refusal.ts';
+import { ApiError } from '../../controller/apiError.ts';
 import type { Topology } from './records.ts';
 import { TopicProblem } from './topicProblem.ts';
 

@@ -3,7 +3,7 @@
  * most up to date.
  */
 import { errorCodes } from '../../../protocol/errors.ts';
-import { ApiError } from '../../controller/refusal.ts';
+import { ApiError } from '../../controller/apiError.ts';
 import { partitionKey } from '../../partitionKey.ts';
 
 interface TaskOffset {

@@ -4,7 +4,7 @@
  */
 import { errorCodes } from '../../../protocol/errors.ts';
 import { assert } from '../../assert.ts';
-import { ApiError } from '../../controller/refusal.ts';
+import { ApiError } from '../../controller/apiError.ts';
 import { javaStringHash } from '../coordinatorPartition.ts';
 import { type GroupConfigs, getGroupConfig } from '../groupConfigs.ts';
 import type { ShardState, TopicDirectory } from '../shardState.ts';

@@ -3,7 +3,7 @@
  * delivery state here and read it when they become leader. Based on Kafka's ShareCoordinatorShard.
  */
 import { errorByCode, errorCodes, errorMessageOf } from '../../../protocol/errors.ts';
-import { ApiError } from '../../controller/refusal.ts';
+import { ApiError } from '../../controller/apiError.ts';
 import type { CoordinatorShard } from '../../coordinatorRuntime.ts';
 import { type AppendRecords, CoordinatorLog, type CoordinatorRecord } from '../../group/coordinatorLog.ts';
 import { toCoordinatorError } from '../../group/errorResponses.ts';

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
-import { diffImages } from '../../../../src/broker/controller/imageDifference.ts';
+import { diffImages } from '../../../../src/broker/controller/diffImages.ts';
 import { imageRecords } from '../../../../src/broker/controller/imageRecords.ts';
 import {
   brokerResource,

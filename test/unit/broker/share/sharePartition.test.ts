@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { ApiError } from '../../../../src/broker/controller/refusal.ts';
+import { ApiError } from '../../../../src/broker/controller/apiError.ts';
 import type { StateBatch } from '../../../../src/broker/share/deliveryStates.ts';
 import { SharePartition, type StateWrite } from '../../../../src/broker/share/sharePartition.ts';
 import { applyStateUpdate, type ShareState } from '../../../../src/broker/share/state/shareState.ts';

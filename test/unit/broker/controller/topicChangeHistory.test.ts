@@ -1,6 +1,6 @@
 /** What changed lately is told by offset, and what was too long ago is not guessed. */
 import assert from 'node:assert/strict';
-import { TopicChangeHistory } from '../../../../src/broker/controller/recentTopics.ts';
+import { TopicChangeHistory } from '../../../../src/broker/controller/topicChangeHistory.ts';
 
 describe('RecentTopics', () => {
   it('tells those that changed behind an offset, each once, the first to change first', () => {
