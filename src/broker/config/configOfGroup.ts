@@ -19,7 +19,7 @@ export function configOfGroup(
   const value = configs.valueOf(definition, own);
   const limits = own.has(name) ? limitsOfBrokers(configs, definition) : undefined;
   // A value may be older than the limits that brokers were started with.
-  return limits === undefined ? value : String(Math.min(Math.max(Number(value), limits.least), limits.most));
+  return limits === undefined ? value : String(Math.min(Math.max(Number(value), limits.min), limits.max));
 }
 
 /**
@@ -29,11 +29,11 @@ export function configOfGroup(
 export function limitsOfBrokers(
   configs: BrokerConfigs,
   { limitedBy }: ConfigDefinition,
-): { readonly least: number; readonly most: number } | undefined {
+): { readonly min: number; readonly max: number } | undefined {
   if (limitedBy === undefined) return undefined;
   const { least, most } = limitedBy;
   return {
-    least: least === undefined ? Number.NEGATIVE_INFINITY : configs.number(least),
-    most: configs.number(most),
+    min: least === undefined ? Number.NEGATIVE_INFINITY : configs.number(least),
+    max: configs.number(most),
   };
 }

@@ -40,7 +40,9 @@ const nothing = Buffer.alloc(0);
 
 export class Authenticator {
   readonly #options: AuthenticatorOptions;
-  #exchange: { readonly mechanism: string; readonly run: SaslExchange; readonly bare: boolean } | undefined;
+  #exchange:
+    | { readonly mechanism: string; readonly saslExchange: SaslExchange; readonly bare: boolean }
+    | undefined;
   #login: Login | undefined;
 
   constructor(options: AuthenticatorOptions) {
@@ -75,7 +77,7 @@ export class Authenticator {
     if (this.#exchange !== undefined || (isAgain && !mayAgain)) {
       return { errorCode: errorCodes.ILLEGAL_SASL_STATE, mechanisms };
     }
-    this.#exchange = { mechanism, run: chosen.start(this.#options.stored), bare: version === 0 };
+    this.#exchange = { mechanism, saslExchange: chosen.start(this.#options.stored), bare: version === 0 };
     return { errorCode: errorCodes.NONE, mechanisms };
   }
 
@@ -87,7 +89,7 @@ export class Authenticator {
       return refusal(errorCodes.ILLEGAL_SASL_STATE, message);
     }
     try {
-      const { challenge, principal, expiresAt } = exchange.run.evaluate(token, now);
+      const { challenge, principal, expiresAt } = exchange.saslExchange.evaluate(token, now);
       if (principal === undefined) return answer(challenge, 0);
       return answer(challenge, this.#loggedIn(exchange.mechanism, principal, now, expiresAt));
     } catch (error) {
