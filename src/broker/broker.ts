@@ -10,7 +10,7 @@ import { BrokerLifecycle } from './brokerLifecycle.ts';
 import { ClientMetrics } from './clientMetrics.ts';
 import type { ClusterObserver } from './clusterObserver.ts';
 import { type BrokerConfigs, dynamicConfigs } from './config/configs.ts';
-import { ownConfigs } from './config/ownConfigs.ts';
+import { nodeConfigs } from './config/ownConfigs.ts';
 import { Controller, type CreateTopicPolicy } from './controller/controller.ts';
 import { diffImages } from './controller/diffImages.ts';
 import {
@@ -41,7 +41,7 @@ import type { ScramHashes } from './sasl/scram.ts';
 import { Authorizer, type AuthorizerOptions } from './security/authorizer.ts';
 import { MutationQuotas } from './security/mutationQuotas.ts';
 import type { QuotaClient } from './security/quotas.ts';
-import { QuotaUse } from './security/quotaUse.ts';
+import { ClientQuotaManager } from './security/quotaUse.ts';
 import { ShareGroups } from './shareGroups.ts';
 import { SnapshotGenerator } from './snapshotGenerator.ts';
 import { Timers } from './timers.ts';
@@ -82,7 +82,7 @@ export class Broker {
   readonly image = new MetadataImage();
   /** Undefined if authorization is disabled. */
   readonly authorizer: Authorizer | undefined;
-  readonly quotaManager: QuotaUse;
+  readonly quotaManager: ClientQuotaManager;
   /** Tracks the controller mutation quotas of clients while this node is the active controller. */
   readonly mutationQuotas: MutationQuotas;
   readonly purgatory: Purgatory;
@@ -110,15 +110,15 @@ export class Broker {
   constructor(options: BrokerOptions) {
     const { nodeId, disk, peers, memoryLimit, now } = options;
     this.#options = options;
-    const configs = options.configs.under(
+    const configs = options.configs.withDynamicConfigs(
       dynamicConfigs(this.image, nodeId),
-      ownConfigs(nodeId, options.endpoint, this.logDir),
+      nodeConfigs(nodeId, options.endpoint, this.logDir),
     );
     this.nodeId = nodeId;
     this.clusterId = options.clusterId;
     this.configs = configs;
     this.authorizer = options.authorizer && new Authorizer(this.image.acls, options.authorizer);
-    this.quotaManager = new QuotaUse(this.image.quotas, configs);
+    this.quotaManager = new ClientQuotaManager(this.image.quotas, configs);
     this.mutationQuotas = new MutationQuotas(this.image.quotas, configs);
     this.memoryLimit = memoryLimit;
     this.observer = options.observer;
@@ -388,7 +388,7 @@ export class Broker {
       image,
       quorum: this.quorum,
       // The controller reads its own image, so its config changes apply to it before they are committed.
-      configs: configs.under(dynamicConfigs(image, this.nodeId)),
+      configs: configs.withDynamicConfigs(dynamicConfigs(image, this.nodeId)),
       timers: this.timers,
       createTopicPolicy,
       scramHashes,

@@ -9,7 +9,7 @@ import { errorCodes } from '../protocol/errors.ts';
 import type { getTelemetrySubscriptionsApi } from '../protocol/messages/getTelemetrySubscriptions.ts';
 import type { pushTelemetryApi } from '../protocol/messages/pushTelemetry.ts';
 import type { Decoded, Encodable } from '../protocol/schema.ts';
-import { type ClientFacts, matchesClient } from './config/clientPattern.ts';
+import { type ClientAttributes, matchesClient } from './config/clientPattern.ts';
 import type { BrokerConfigs } from './config/configs.ts';
 import { splitList } from './config/configValues.ts';
 import { clientMetricsConfigs } from './config/groupConfigDefinitions.ts';
@@ -53,7 +53,7 @@ export class ClientMetrics {
   /** @throws an error with THROTTLING_QUOTA_EXCEEDED if the client repeats the request too soon */
   getSubscriptions(
     instanceId: string,
-    client: ClientFacts,
+    client: ClientAttributes,
     now: number,
   ): Encodable<typeof getTelemetrySubscriptionsApi.response> {
     const clientInstanceId = instanceId === zeroUuid ? this.#newUuid() : instanceId;
@@ -80,7 +80,7 @@ export class ClientMetrics {
   }
 
   /** @throws an error if the push does not match the client's subscription or push interval */
-  push(request: Decoded<typeof pushTelemetryApi.request>, client: ClientFacts, now: number): void {
+  push(request: Decoded<typeof pushTelemetryApi.request>, client: ClientAttributes, now: number): void {
     if (request.clientInstanceId === zeroUuid) {
       throw new ApiError(errorCodes.INVALID_REQUEST, 'The client has no instance id.');
     }
@@ -122,7 +122,7 @@ export class ClientMetrics {
   }
 
   /** Returns the state of a client instance. The state is reset when its subscription has changed. */
-  #getOrCreateInstance(id: string, client: ClientFacts, now: number): ClientInstance {
+  #getOrCreateInstance(id: string, client: ClientAttributes, now: number): ClientInstance {
     this.#evictIdleInstances(now);
     const subscription = this.#mergeSubscriptions(id, { ...client, client_instance_id: id });
     const existing = this.#instances.get(id);
@@ -151,7 +151,7 @@ export class ClientMetrics {
   }
 
   /** Merges all subscriptions that match the client. */
-  #mergeSubscriptions(id: string, client: ClientFacts): Subscription {
+  #mergeSubscriptions(id: string, client: ClientAttributes): Subscription {
     const matching = [...this.#image.allConfigs()]
       .filter(({ resourceType }) => resourceType === clientMetricsResource)
       .map(({ values }) => values)

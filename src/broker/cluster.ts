@@ -168,7 +168,7 @@ export class Cluster {
    */
   connectionWaitMs(nodeId: number, { host }: ConnectedClient): number {
     const { broker } = this.#node(nodeId);
-    return broker?.quotaManager.connects(host.replace('/', ''), this.#now) ?? 0;
+    return broker?.quotaManager.recordConnection(host.replace('/', ''), this.#now) ?? 0;
   }
 
   #createAuthenticator({ image }: Broker): Authenticator | undefined {
@@ -177,7 +177,7 @@ export class Cluster {
     return new Authenticator({
       mechanisms: saslMechanisms,
       maxReauthMs: configs.number('connections.max.reauth.ms'),
-      stored: (user, mechanism) => image.scramUsers.find(user, mechanism),
+      findCredential: (user, mechanism) => image.scramUsers.find(user, mechanism),
     });
   }
 

@@ -17,13 +17,13 @@ import { fetchApi } from '../protocol/messages/fetch.ts';
 import { produceApi } from '../protocol/messages/produce.ts';
 import type { Api, Decoded, Encodable } from '../protocol/schema.ts';
 import type { Broker } from './broker.ts';
-import type { ClientFacts } from './config/clientPattern.ts';
+import type { ClientAttributes } from './config/clientPattern.ts';
 import type { Handler, RequestContext } from './handlers/handler.ts';
 import type { FaultEffect } from './requestFaults.ts';
 import { ResponseQueue, type ResponseSlot } from './responseQueue.ts';
 import type { Authenticator } from './sasl/authenticator.ts';
-import { handleWithRights } from './security/handleWithRights.ts';
-import { everyRight, type Rights } from './security/rights.ts';
+import { handleAuthorized } from './security/handleWithRights.ts';
+import { allPermissions, type ClientPermissions } from './security/rights.ts';
 
 export interface ConnectionHost {
   /** The handlers that clients may call, by API key. */
@@ -158,7 +158,7 @@ export class Connection {
 
   #handle(frame: Buffer, slot: ResponseSlot): void {
     const { authenticator, broker } = this.#host;
-    if (authenticator?.takesBareTokens === true) {
+    if (authenticator?.expectsRawToken === true) {
       this.#handleRawSaslToken(authenticator, frame, slot);
       return;
     }
@@ -193,7 +193,7 @@ export class Connection {
     };
     const context = this.#createContext(header, slot, stopwatch.elapsedMs);
     const execute = (onResponse: Respond): void =>
-      handleWithRights(handler, broker, request, context, onResponse);
+      handleAuthorized(handler, broker, request, context, onResponse);
     const fault = this.#host.requestArrived?.(api.name);
     if (fault === undefined) {
       slot.canPipeline = api === produceApi;
@@ -319,7 +319,7 @@ export class Connection {
     };
   }
 
-  #clientAttributes({ clientId }: RequestHeader): ClientFacts {
+  #clientAttributes({ clientId }: RequestHeader): ClientAttributes {
     const { host, port } = this.#client;
     return {
       client_id: clientId ?? '',
@@ -334,9 +334,9 @@ export class Connection {
     return this.#host.authenticator?.principal ?? this.#client.certificateName ?? 'ANONYMOUS';
   }
 
-  #permissions(): Rights {
+  #permissions(): ClientPermissions {
     const { authorizer } = this.#host.broker;
-    return authorizer?.rightsOf(`User:${this.#user}`, this.#client.host.slice(1)) ?? everyRight;
+    return authorizer?.permissionsFor(`User:${this.#user}`, this.#client.host.slice(1)) ?? allPermissions;
   }
 
   /**
@@ -347,8 +347,11 @@ export class Connection {
     if (api === fetchApi) return 0;
     const { quotaManager, timers } = this.#host.broker;
     const bandwidthThrottleMs =
-      api === produceApi ? quotaManager.produced(context, requestBytes, timers.now) : 0;
-    return Math.max(bandwidthThrottleMs, quotaManager.worked(context, context.processingMs(), timers.now));
+      api === produceApi ? quotaManager.recordProduce(context, requestBytes, timers.now) : 0;
+    return Math.max(
+      bandwidthThrottleMs,
+      quotaManager.recordRequestTime(context, context.processingMs(), timers.now),
+    );
   }
 
   /**

@@ -4,7 +4,7 @@
  */
 import type { AutoTopicCreation } from './autoTopicCreation.ts';
 import type { ClusterObserver } from './clusterObserver.ts';
-import { configOfGroup } from './config/configOfGroup.ts';
+import { resolveGroupConfig } from './config/configOfGroup.ts';
 import type { BrokerConfigs } from './config/configs.ts';
 import type { MetadataImage, TopicImage } from './controller/metadataImage.ts';
 import { CoordinatorRuntime, type CoordinatorRuntimeHost } from './coordinatorRuntime.ts';
@@ -63,7 +63,7 @@ function readGroupConfigs(configs: BrokerConfigs, image: MetadataImage): GroupCo
     minSessionTimeoutMs: configs.number('group.min.session.timeout.ms'),
     maxSessionTimeoutMs: configs.number('group.max.session.timeout.ms'),
     maxSize: configs.number('group.max.size'),
-    getGroupConfig: (groupId, name) => configOfGroup({ configs, image }, groupId, name),
+    getGroupConfig: (groupId, name) => resolveGroupConfig({ configs, image }, groupId, name),
     consumerMaxSize: configs.number('group.consumer.max.size'),
     streamsMaxSize: configs.number('group.streams.max.size'),
     shareMaxSize: configs.number('group.share.max.size'),

@@ -7,7 +7,7 @@ import type { SaslMechanism } from '../broker/sasl/mechanism.ts';
 import { oauthBearerMechanism } from '../broker/sasl/oauthBearer.ts';
 import { plainMechanism } from '../broker/sasl/plain.ts';
 import {
-  keysOf,
+  deriveScramKeys,
   type ScramCredential,
   type ScramHash,
   type ScramHashes,
@@ -63,7 +63,7 @@ function scram(name: ScramMechanismName, passwords: ReadonlyMap<string, string>)
     const salt = randomBytes(20);
     const length = algorithm === 'sha256' ? 32 : 64;
     const salted = pbkdf2Sync(password, salt, iterations, length, algorithm);
-    return { salt, iterations, ...keysOf(hash, salted) };
+    return { salt, iterations, ...deriveScramKeys(hash, salted) };
   };
   const credentials = new Map([...passwords].map(([user, password]) => [user, credentialOf(password)]));
   return scramMechanism({

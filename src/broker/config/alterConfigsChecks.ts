@@ -16,9 +16,9 @@ import {
 } from '../controller/metadataImage.ts';
 import { checkBrokerId } from './brokerId.ts';
 import type { ConfigDefinition } from './configDefinition.ts';
-import { brokerConfigs, withoutListener } from './configDefinitions.ts';
+import { brokerConfigs, stripListenerPrefix } from './configDefinitions.ts';
 import type { BrokerConfigs } from './configs.ts';
-import { illegalConfigReason } from './configValues.ts';
+import { validateConfigValue } from './configValues.ts';
 import { checkLogLevels } from './logLevel.ts';
 
 export interface ResourceChange {
@@ -30,22 +30,22 @@ export interface ResourceChange {
 }
 
 /** What there is before the change. */
-export interface AskedBroker {
+export interface BrokerConfigState {
   readonly nodeId: number;
   readonly image: MetadataImage;
   readonly configs: BrokerConfigs;
 }
 
 /** @returns of each change, in their order, why it is refused; undefined when the controller may decide */
-export function refusalsOf(
+export function validateConfigChanges(
   changes: readonly ResourceChange[],
-  broker: AskedBroker,
+  broker: BrokerConfigState,
 ): readonly (ApiError | undefined)[] {
-  const times = new Map<string, number>();
-  for (const change of changes) times.set(keyOf(change), (times.get(keyOf(change)) ?? 0) + 1);
+  const counts = new Map<string, number>();
+  for (const change of changes) counts.set(resourceKey(change), (counts.get(resourceKey(change)) ?? 0) + 1);
   return changes.map((change) => {
     try {
-      if (times.get(keyOf(change)) !== 1) {
+      if (counts.get(resourceKey(change)) !== 1) {
         throw new ApiError(errorCodes.INVALID_REQUEST, 'Each resource must appear at most once.');
       }
       checkResource(change, broker);
@@ -56,23 +56,26 @@ export function refusalsOf(
   });
 }
 
-function keyOf({ resourceType, resourceName }: ResourceChange): string {
+function resourceKey({ resourceType, resourceName }: ResourceChange): string {
   return `${resourceType}:${resourceName}`;
 }
 
-function checkResource(resource: ResourceChange, { nodeId, image, configs: current }: AskedBroker): void {
+function checkResource(
+  resource: ResourceChange,
+  { nodeId, image, configs: current }: BrokerConfigState,
+): void {
   const { resourceType, resourceName, configs } = resource;
-  const refuse = (why: string): never => {
-    throw new ApiError(errorCodes.INVALID_REQUEST, why);
+  const reject = (message: string): never => {
+    throw new ApiError(errorCodes.INVALID_REQUEST, message);
   };
   if (new Set(configs.map(({ name }) => name)).size !== configs.length) {
-    refuse('Error due to duplicate config keys');
+    reject('Error due to duplicate config keys');
   }
   const withoutValue = configs.filter(
     (config) => config.value === null && parseOperation(config) !== 'DELETE',
   );
   if (withoutValue.length > 0) {
-    refuse(`Null value not supported for : ${withoutValue.map(({ name }) => name).join(', ')}`);
+    reject(`Null value not supported for : ${withoutValue.map(({ name }) => name).join(', ')}`);
   }
   switch (resourceType) {
     case topicResource:
@@ -80,7 +83,7 @@ function checkResource(resource: ResourceChange, { nodeId, image, configs: curre
     case clientMetricsResource:
       break;
     case loggerResource:
-      if (resource.replaces) refuse(`Unknown resource type ${resourceType}`);
+      if (resource.replaces) reject(`Unknown resource type ${resourceType}`);
       checkBrokerId(resourceName, nodeId, 'Node id', `${nodeId},`);
       checkLogLevels(configs);
       break;
@@ -93,7 +96,7 @@ function checkResource(resource: ResourceChange, { nodeId, image, configs: curre
       );
       break;
     default:
-      refuse(`Unknown resource type ${resourceType}`);
+      reject(`Unknown resource type ${resourceType}`);
   }
 }
 
@@ -111,71 +114,73 @@ function configsAfter(
   return after;
 }
 
-function brokerValueAfter(change: AlterConfigOp, set: ReadonlyMap<string, string>): string | null {
+function brokerValueAfter(change: AlterConfigOp, current: ReadonlyMap<string, string>): string | null {
   const operation = parseOperation(change);
   if (operation === undefined) {
-    const why = `Unknown operations type ${change.configOperation}`;
-    throw new ApiError(errorCodes.INVALID_REQUEST, why);
+    const message = `Unknown operations type ${change.configOperation}`;
+    throw new ApiError(errorCodes.INVALID_REQUEST, message);
   }
   const definition = brokerConfigs.get(change.name);
   if (operation === 'APPEND' || operation === 'SUBTRACT') {
-    const why =
+    const message =
       definition === undefined
         ? `Unknown config name: ${change.name}`
         : `Config value ${operation.toLowerCase()} is not allowed for config key: ${change.name}`;
-    if (definition?.type !== 'LIST') throw new ApiError(errorCodes.INVALID_CONFIG, why);
+    if (definition?.type !== 'LIST') throw new ApiError(errorCodes.INVALID_CONFIG, message);
   }
-  return applyOperation(operation, change.value, set.get(change.name) ?? definition?.default ?? '');
+  return applyOperation(operation, change.value, current.get(change.name) ?? definition?.default ?? '');
 }
 
 /** In Kafka's order, so that the first complaint is the same. Names that nobody knows pass: a plug-in may. */
 function checkBrokerConfigs(
   configs: ReadonlyMap<string, string>,
   current: BrokerConfigs,
-  ofAllBrokers: boolean,
+  isClusterDefault: boolean,
 ): void {
-  const refuseAny = (what: string, isWrong: (name: string) => boolean): void => {
-    const wrong = [...configs.keys()].filter(isWrong);
-    if (wrong.length > 0) throw new ApiError(errorCodes.INVALID_REQUEST, `${what}: [${wrong.join(', ')}]`);
+  const rejectMatching = (message: string, isInvalid: (name: string) => boolean): void => {
+    const invalid = [...configs.keys()].filter(isInvalid);
+    if (invalid.length > 0)
+      throw new ApiError(errorCodes.INVALID_REQUEST, `${message}: [${invalid.join(', ')}]`);
   };
-  refuseAny('Cannot update these configs dynamically', isFixed);
-  refuseAny(
+  rejectMatching('Cannot update these configs dynamically', isReadOnly);
+  rejectMatching(
     'These security configs can be dynamically updated only per-listener using the listener prefix',
     (name) => /^ssl\.(keystore\.|truststore\.|key\.password$)/.test(name),
   );
   for (const [name, value] of configs) {
-    const definition = brokerConfigs.get(withoutListener(name));
+    const definition = brokerConfigs.get(stripListenerPrefix(name));
     if (definition?.dynamic === undefined) continue;
-    const reason = illegalConfigReason(definition, value) ?? leapReason(definition, Number(value), current);
+    const reason =
+      validateConfigValue(definition, value) ?? validateThreadCountChange(definition, Number(value), current);
     if (reason !== undefined) throw new ApiError(errorCodes.INVALID_REQUEST, reason);
   }
-  if (ofAllBrokers) {
-    const what = 'Cannot update these configs at default cluster level, broker id must be specified';
-    refuseAny(what, isPerBroker);
+  if (isClusterDefault) {
+    const message = 'Cannot update these configs at default cluster level, broker id must be specified';
+    rejectMatching(message, isPerBroker);
   }
 }
 
-function isFixed(name: string): boolean {
+function isReadOnly(name: string): boolean {
   const definition = brokerConfigs.get(name);
   return definition !== undefined && definition.dynamic === undefined;
 }
 
 /** What is set for one listener is set for one broker, but for what limits the listener's connections. */
 function isPerBroker(name: string): boolean {
-  const base = withoutListener(name);
+  const base = stripListenerPrefix(name);
   if (base === name) return brokerConfigs.get(name)?.dynamic === 'per-broker';
   return !['max.connections', 'max.connection.creation.rate', 'num.network.threads'].includes(base);
 }
 
-function leapReason(
-  { name, gradual }: ConfigDefinition,
+function validateThreadCountChange(
+  { name, isThreadCount }: ConfigDefinition,
   value: number,
   current: BrokerConfigs,
 ): string | undefined {
-  if (gradual !== true) return undefined;
+  if (isThreadCount !== true) return undefined;
   const before = current.number(name);
-  const failed = `Dynamic thread count update validation failed for ${name}=${value}, value should`;
-  if (value < Math.floor(before / 2)) return `${failed} be at least half the current value ${before}`;
-  if (value > before * 2) return `${failed} not be greater than double the current value ${before}`;
+  const prefix = `Dynamic thread count update validation failed for ${name}=${value}, value should`;
+  if (value < Math.floor(before / 2)) return `${prefix} be at least half the current value ${before}`;
+  if (value > before * 2) return `${prefix} not be greater than double the current value ${before}`;
   return undefined;
 }

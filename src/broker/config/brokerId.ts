@@ -3,16 +3,16 @@ import { errorCodes } from '../../protocol/errors.ts';
 import { ApiError } from '../controller/apiError.ts';
 
 /**
- * @param called what Kafka calls the id in this request
+ * @param label what Kafka calls the id in this request
  * @param expected what it says that it had expected
  * @throws Refusal when it is not the id of the broker that is asked
  */
-export function checkBrokerId(name: string, nodeId: number, called: string, expected: string): void {
+export function checkBrokerId(name: string, nodeId: number, label: string, expected: string): void {
   if (!/^[+-]?\d+$/.test(name)) {
-    throw new ApiError(errorCodes.INVALID_REQUEST, `${called} must be an integer, but it is: ${name}`);
+    throw new ApiError(errorCodes.INVALID_REQUEST, `${label} must be an integer, but it is: ${name}`);
   }
   if (Number(name) !== nodeId) {
-    const why = `Unexpected broker id, expected ${expected} but received ${name}`;
-    throw new ApiError(errorCodes.INVALID_REQUEST, why);
+    const message = `Unexpected broker id, expected ${expected} but received ${name}`;
+    throw new ApiError(errorCodes.INVALID_REQUEST, message);
   }
 }

@@ -5,29 +5,29 @@
 import { RE2JS } from 're2js';
 
 /** What a client may be known by. */
-export type ClientFacts = Readonly<Record<string, string | undefined>>;
+export type ClientAttributes = Readonly<Record<string, string | undefined>>;
 
 interface ClientPattern {
-  readonly fact: string;
+  readonly attribute: string;
   readonly expression: RE2JS;
 }
 
-const form =
+const patternSyntax =
   /^\s*(client_(?:instance_id|id|software_name|software_version|source_address|source_port))\s*=([^=]+)$/;
 
 /** @returns undefined when the text is no pattern */
-export function clientPattern(text: string): ClientPattern | undefined {
-  const [, fact, expression] = form.exec(text) ?? [];
-  if (fact === undefined || expression === undefined) return undefined;
+export function parseClientPattern(text: string): ClientPattern | undefined {
+  const [, attribute, expression] = patternSyntax.exec(text) ?? [];
+  if (attribute === undefined || expression === undefined) return undefined;
   try {
-    return { fact, expression: RE2JS.compile(expression.trim()) };
+    return { attribute, expression: RE2JS.compile(expression.trim()) };
   } catch {
     return undefined;
   }
 }
 
-export function matchesClient(text: string, client: ClientFacts): boolean {
-  const pattern = clientPattern(text);
-  const value = pattern && client[pattern.fact];
+export function matchesClient(text: string, client: ClientAttributes): boolean {
+  const pattern = parseClientPattern(text);
+  const value = pattern && client[pattern.attribute];
   return value !== undefined && pattern?.expression.matches(value) === true;
 }

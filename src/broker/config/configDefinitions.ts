@@ -5,7 +5,7 @@
  * topicConfigDefinitions.ts.
  */
 import { groups } from './brokerConfigs/groups.ts';
-import { logins } from './brokerConfigs/logins.ts';
+import { sasl } from './brokerConfigs/logins.ts';
 import { logs } from './brokerConfigs/logs.ts';
 import { network } from './brokerConfigs/network.ts';
 import { node } from './brokerConfigs/node.ts';
@@ -17,19 +17,19 @@ import { streamsGroups } from './brokerConfigs/streamsGroups.ts';
 import { tieredStorage } from './brokerConfigs/tieredStorage.ts';
 import { topics } from './brokerConfigs/topics.ts';
 import { transactions } from './brokerConfigs/transactions.ts';
-import { type ConfigDefinition, definitions } from './configDefinition.ts';
+import { type ConfigDefinition, indexByName } from './configDefinition.ts';
 import { topicConfigs } from './topicConfigDefinitions.ts';
 
 /**
  * What differs from the topic's config in those that say in milliseconds what others say in hours: they have
  * no default of their own, and their own limits.
  */
-const timesInMilliseconds = new Map<string, Partial<ConfigDefinition>>([
+const millisecondConfigOverrides = new Map<string, Partial<ConfigDefinition>>([
   ['log.flush.interval.ms', {}],
   [
     'log.retention.ms',
     {
-      illegal: (value) =>
+      validate: (value) =>
         value === '0' ? 'log.retention.ms must be unlimited (-1) or, greater than or equal to 1' : undefined,
     },
   ],
@@ -41,9 +41,9 @@ const timesInMilliseconds = new Map<string, Partial<ConfigDefinition>>([
  * Every config of a broker: its own, and those that give topics their defaults, which may be changed at any
  * time.
  */
-export const brokerConfigs: ReadonlyMap<string, ConfigDefinition> = definitions([
+export const brokerConfigs: ReadonlyMap<string, ConfigDefinition> = indexByName([
   ...groups,
-  ...logins,
+  ...sasl,
   ...logs,
   ...network,
   ...node,
@@ -56,7 +56,7 @@ export const brokerConfigs: ReadonlyMap<string, ConfigDefinition> = definitions(
   ...topics,
   ...transactions,
   ...[...topicConfigs.values()].flatMap((topic) =>
-    topic.brokerConfig === undefined ? [] : [defaultOf(topic, topic.brokerConfig)],
+    topic.brokerConfig === undefined ? [] : [toBrokerDefinition(topic, topic.brokerConfig)],
   ),
 ]);
 
@@ -64,13 +64,13 @@ export const brokerConfigs: ReadonlyMap<string, ConfigDefinition> = definitions(
  * A config set for one listener (`listener.name.internal.ssl.keystore.location`), perhaps for one of its
  * mechanisms (`listener.name.internal.plain.sasl.jaas.config`), is the one that its name ends with.
  */
-export function withoutListener(name: string): string {
+export function stripListenerPrefix(name: string): string {
   if (!name.startsWith('listener.name.')) return name;
   const [, base = name] = /^listener\.name\.[^.]*\.(.*)$/.exec(name) ?? [];
-  return perMechanism.find((config) => base.endsWith(config)) ?? base;
+  return perMechanismConfigs.find((config) => base.endsWith(config)) ?? base;
 }
 
-const perMechanism = [
+const perMechanismConfigs = [
   'connections.max.reauth.ms',
   'sasl.jaas.config',
   'sasl.login.callback.handler.class',
@@ -79,11 +79,11 @@ const perMechanism = [
 ];
 
 /** The broker config that gives a topic's config its default. */
-function defaultOf(topic: ConfigDefinition, name: string): ConfigDefinition {
+function toBrokerDefinition(topic: ConfigDefinition, name: string): ConfigDefinition {
   const { brokerConfig: _, ...definition } = topic;
   const shared = { ...definition, name, dynamic: 'cluster-wide' as const };
-  const own = timesInMilliseconds.get(name);
-  if (own === undefined) return shared;
+  const overrides = millisecondConfigOverrides.get(name);
+  if (overrides === undefined) return shared;
   const { min: _min, ...unlimited } = shared;
-  return { ...unlimited, default: null, ...own };
+  return { ...unlimited, default: null, ...overrides };
 }

@@ -11,32 +11,34 @@ const ranges = {
 /**
  * @returns why Kafka refuses the value, in Kafka's words, or undefined when it is legal
  */
-export function illegalConfigReason(definition: ConfigDefinition, value: string): string | undefined {
+export function validateConfigValue(definition: ConfigDefinition, value: string): string | undefined {
   const { name, type } = definition;
-  const refuse = (what: string, why: string): string =>
-    `Invalid value ${what} for configuration ${name}: ${why}`;
+  const formatError = (shownValue: string, reason: string): string =>
+    `Invalid value ${shownValue} for configuration ${name}: ${reason}`;
   if (!isOfType(definition, value)) {
-    const why =
+    const reason =
       type === 'BOOLEAN' ? 'Expected value to be either true or false' : `Not a number of type ${type}`;
-    return refuse(value, why);
+    return formatError(value, reason);
   }
-  const legalText = canonicalValue(definition, value);
+  const canonical = canonicalValue(definition, value);
   if (type === 'CLASS') {
     // There are no plug-ins: Kafka says so of a class that it does not find.
-    if (!legalText.startsWith('org.apache.kafka.'))
-      return refuse(value, `Class ${legalText} could not be found.`);
+    if (!canonical.startsWith('org.apache.kafka.'))
+      return formatError(value, `Class ${canonical} could not be found.`);
   } else if (type === 'STRING' || type === 'LIST' || type === 'PASSWORD') {
     const { values } = definition;
-    const wrong = (type === 'LIST' ? splitList(value) : [legalText]).find(
+    const invalid = (type === 'LIST' ? splitList(value) : [canonical]).find(
       (item) => values?.includes(item) === false,
     );
-    if (wrong !== undefined) return refuse(wrong, `String must be one of: ${values?.join(', ')}`);
+    if (invalid !== undefined) return formatError(invalid, `String must be one of: ${values?.join(', ')}`);
   } else {
-    const why = rangeReason(definition, Number(legalText));
-    if (why !== undefined) return refuse(legalText, why);
+    const reason = validateRange(definition, Number(canonical));
+    if (reason !== undefined) return formatError(canonical, reason);
   }
-  const why = definition.illegal?.(legalText);
-  return why === undefined ? undefined : refuse(type === 'LIST' ? `[${legalText}]` : legalText, why);
+  const reason = definition.validate?.(canonical);
+  return reason === undefined
+    ? undefined
+    : formatError(type === 'LIST' ? `[${canonical}]` : canonical, reason);
 }
 
 /** A legal value as Kafka shows it, whatever blanks, case or leading zeros it was set with. */
@@ -50,7 +52,7 @@ export function canonicalValue({ type }: ConfigDefinition, value: string): strin
     case 'LONG':
       return BigInt(text.replace(/^\+/, '')).toString();
     case 'DOUBLE':
-      return javaDouble(Number(text));
+      return formatJavaDouble(Number(text));
     case 'LIST':
       return [...new Set(splitList(value))].join(',');
     case 'STRING':
@@ -61,7 +63,7 @@ export function canonicalValue({ type }: ConfigDefinition, value: string): strin
 }
 
 /** As Java writes it: `1.0`, and `1.0E7` from there on. */
-function javaDouble(value: number): string {
+function formatJavaDouble(value: number): string {
   const size = Math.abs(value);
   if (size === 0 || (size >= 1e-3 && size < 1e7)) {
     return Number.isInteger(value) ? value.toFixed(1) : String(value);
@@ -87,9 +89,9 @@ function isOfType({ type }: ConfigDefinition, value: string): boolean {
     case 'INT':
     case 'LONG': {
       if (!/^[+-]?\d+$/.test(text)) return false;
-      const [least, most] = ranges[type];
+      const [min, max] = ranges[type];
       const number = BigInt(text.replace(/^\+/, ''));
-      return number >= least && number <= most;
+      return number >= min && number <= max;
     }
     case 'DOUBLE':
       return text !== '' && !Number.isNaN(Number(text));
@@ -101,7 +103,7 @@ function isOfType({ type }: ConfigDefinition, value: string): boolean {
   }
 }
 
-function rangeReason({ min, max }: ConfigDefinition, value: number): string | undefined {
+function validateRange({ min, max }: ConfigDefinition, value: number): string | undefined {
   if (min !== undefined && value < min) return `Value must be at least ${min}`;
   if (max !== undefined && value > max) return `Value must be no more than ${max}`;
   return undefined;

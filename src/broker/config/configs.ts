@@ -5,8 +5,8 @@
  */
 import { brokerResource, type MetadataImage } from '../controller/metadataImage.ts';
 import type { ConfigDefinition } from './configDefinition.ts';
-import { brokerConfigs, withoutListener } from './configDefinitions.ts';
-import { canonicalValue, illegalConfigReason } from './configValues.ts';
+import { brokerConfigs, stripListenerPrefix } from './configDefinitions.ts';
+import { canonicalValue, validateConfigValue } from './configValues.ts';
 import { topicConfigs } from './topicConfigDefinitions.ts';
 
 /** DescribeConfigsResponse.ConfigSource: the layers, the lowest number on top. */
@@ -47,11 +47,11 @@ export function dynamicConfigs(image: MetadataImage, nodeId: number): DynamicCon
   };
 }
 
-const nothing: ReadonlyMap<string, string> = new Map();
-const noDynamicConfigs: DynamicConfigs = { broker: nothing, allBrokers: nothing };
+const noValues: ReadonlyMap<string, string> = new Map();
+const noDynamicConfigs: DynamicConfigs = { broker: noValues, allBrokers: noValues };
 
-const minute = 60_000;
-const hour = 60 * minute;
+const minuteMs = 60_000;
+const hourMs = 60 * minuteMs;
 
 /**
  * Configs that say the same as others, and how many milliseconds their unit has: of those that a layer sets,
@@ -69,22 +69,22 @@ const synonyms: ReadonlyMap<string, ReadonlyMap<string, number>> = new Map([
     'log.retention.ms',
     new Map([
       ['log.retention.ms', 1],
-      ['log.retention.minutes', minute],
-      ['log.retention.hours', hour],
+      ['log.retention.minutes', minuteMs],
+      ['log.retention.hours', hourMs],
     ]),
   ],
   [
     'log.roll.jitter.ms',
     new Map([
       ['log.roll.jitter.ms', 1],
-      ['log.roll.jitter.hours', hour],
+      ['log.roll.jitter.hours', hourMs],
     ]),
   ],
   [
     'log.roll.ms',
     new Map([
       ['log.roll.ms', 1],
-      ['log.roll.hours', hour],
+      ['log.roll.hours', hourMs],
     ]),
   ],
 ]);
@@ -101,7 +101,7 @@ export class BrokerConfigs {
     for (const [name, value] of Object.entries(values)) {
       const definition = brokerConfigs.get(name);
       if (definition === undefined) throw new RangeError(`Unknown broker config ${name}`);
-      const reason = illegalConfigReason(definition, value);
+      const reason = validateConfigValue(definition, value);
       if (reason !== undefined) throw new RangeError(reason);
     }
     this.#static = new Map(Object.entries(values));
@@ -110,31 +110,34 @@ export class BrokerConfigs {
 
   /**
    * The same settings below what the metadata log sets, now and at any later time.
-   * @param own what one node's file has and the others' have not
+   * @param nodeConfigs what one node's file has and the others' have not
    */
-  under(dynamic: DynamicConfigs, own: Readonly<Record<string, string>> = {}): BrokerConfigs {
-    return new BrokerConfigs({ ...Object.fromEntries(this.#static), ...own }, dynamic);
+  withDynamicConfigs(
+    dynamic: DynamicConfigs,
+    nodeConfigs: Readonly<Record<string, string>> = {},
+  ): BrokerConfigs {
+    return new BrokerConfigs({ ...Object.fromEntries(this.#static), ...nodeConfigs }, dynamic);
   }
 
   /** Every layer's value of a broker config and of those that say the same, the one that holds first. */
   *synonymsOf(name: string): Generator<Synonym, void, undefined> {
-    const names = namesOf(name);
+    const names = synonymNames(name);
     const { broker, allBrokers } = this.#dynamic;
     yield* valuesIn(broker, names, configSource.dynamicBroker);
     yield* valuesIn(allBrokers, names, configSource.dynamicDefaultBroker);
     yield* valuesIn(this.#static, names, configSource.staticBroker);
-    for (const each of names) {
-      const value = brokerConfigs.get(each)?.default ?? undefined;
-      if (value !== undefined) yield { name: each, value, source: configSource.default };
+    for (const synonymName of names) {
+      const value = brokerConfigs.get(synonymName)?.default ?? undefined;
+      if (value !== undefined) yield { name: synonymName, value, source: configSource.default };
     }
   }
 
   string(name: string): string {
     const definition = brokerConfigs.get(name);
     if (definition === undefined) throw new RangeError(`Unknown broker config ${name}`);
-    const fixed =
+    const staticValue =
       definition.dynamic !== undefined ? undefined : (this.#static.get(name) ?? definition.default);
-    if (typeof fixed === 'string') return fixed;
+    if (typeof staticValue === 'string') return staticValue;
     // Most are asked for thousands of times: the first is all that is looked for.
     const [first] = this.synonymsOf(name);
     if (first === undefined) throw new RangeError(`Nothing is set for ${name}`);
@@ -157,11 +160,11 @@ export class BrokerConfigs {
   topicString(overrides: ReadonlyMap<string, string>, name: string): string {
     const definition = topicConfigs.get(name);
     if (definition === undefined) throw new RangeError(`Unknown topic config ${name}`);
-    return this.valueOf(definition, overrides);
+    return this.resolve(definition, overrides);
   }
 
   /** The same for any resource that has configs of its own. */
-  valueOf(definition: ConfigDefinition, overrides: ReadonlyMap<string, string>): string {
+  resolve(definition: ConfigDefinition, overrides: ReadonlyMap<string, string>): string {
     const { name, brokerConfig } = definition;
     const inherited = brokerConfig === undefined ? (definition.default ?? '') : this.string(brokerConfig);
     return canonicalValue(definition, overrides.get(name) ?? inherited);
@@ -177,10 +180,10 @@ export class BrokerConfigs {
 }
 
 /** The config itself, and those that say the same; of what is set for one listener, what holds for all. */
-function namesOf(name: string): readonly string[] {
+function synonymNames(name: string): readonly string[] {
   const units = synonyms.get(name);
   if (units !== undefined) return [...units.keys()];
-  const base = withoutListener(name);
+  const base = stripListenerPrefix(name);
   return base === name ? [name] : [name, base];
 }
 

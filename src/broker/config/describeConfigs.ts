@@ -1,6 +1,6 @@
 /** Configs as DescribeConfigs shows them: the value that holds, where it comes from, and what it hides. */
 import type { ConfigDefinition } from './configDefinition.ts';
-import { brokerConfigs, withoutListener } from './configDefinitions.ts';
+import { brokerConfigs, stripListenerPrefix } from './configDefinitions.ts';
 import { type BrokerConfigs, configSource, type Synonym } from './configs.ts';
 import { canonicalValue } from './configValues.ts';
 import { topicConfigs } from './topicConfigDefinitions.ts';
@@ -41,11 +41,11 @@ export function describeTopicConfigs(
   configs: BrokerConfigs,
   overrides: ReadonlyMap<string, string>,
 ): DescribedConfig[] {
-  return describeOwnConfigs(topicConfigs, configSource.topic, configs, overrides);
+  return describeResourceConfigs(topicConfigs, configSource.topic, configs, overrides);
 }
 
 /** @param source of what is set on the resource itself */
-export function describeOwnConfigs(
+export function describeResourceConfigs(
   definitions: ReadonlyMap<string, ConfigDefinition>,
   source: number,
   configs: BrokerConfigs,
@@ -53,16 +53,18 @@ export function describeOwnConfigs(
 ): DescribedConfig[] {
   return [...definitions.values()].map((definition) => {
     const { name, brokerConfig } = definition;
-    const value = configs.valueOf(definition, overrides);
+    const value = configs.resolve(definition, overrides);
     const inherited =
-      brokerConfig === undefined ? defaultShown(definition, source) : synonymsShown(configs, brokerConfig);
+      brokerConfig === undefined
+        ? defaultSynonyms(definition, source)
+        : visibleSynonyms(configs, brokerConfig);
     const synonyms = overrides.has(name) ? [{ name, value, source }, ...inherited] : inherited;
-    return described(definition, value, false, synonyms);
+    return toDescribedConfig(definition, value, false, synonyms);
   });
 }
 
 /** Kafka names the default itself as a source for groups, but not for topics and subscriptions to metrics. */
-function defaultShown({ name, default: value }: ConfigDefinition, source: number): readonly Synonym[] {
+function defaultSynonyms({ name, default: value }: ConfigDefinition, source: number): readonly Synonym[] {
   return source !== configSource.group || value === null
     ? []
     : [{ name, value, source: configSource.default }];
@@ -72,7 +74,7 @@ function defaultShown({ name, default: value }: ConfigDefinition, source: number
 export function describeBrokerConfigs(configs: BrokerConfigs, custom: Iterable<string>): DescribedConfig[] {
   return [
     ...[...brokerConfigs.values()].map((definition) =>
-      describeBrokerConfig(definition, synonymsShown(configs, definition.name)),
+      describeBrokerConfig(definition, visibleSynonyms(configs, definition.name)),
     ),
     ...[...new Set(custom)]
       .filter((name) => !brokerConfigs.has(name))
@@ -81,8 +83,8 @@ export function describeBrokerConfigs(configs: BrokerConfigs, custom: Iterable<s
 }
 
 /** What is set on all brokers while they run: the resource without a name. */
-export function describeDefaultBrokerConfigs(set: ReadonlyMap<string, string>): DescribedConfig[] {
-  return [...set].map(([name, value]) => {
+export function describeDefaultBrokerConfigs(values: ReadonlyMap<string, string>): DescribedConfig[] {
+  return [...values].map(([name, value]) => {
     const synonyms = [{ name, value, source: configSource.dynamicDefaultBroker }];
     const definition = brokerConfigs.get(name);
     return definition === undefined
@@ -94,7 +96,7 @@ export function describeDefaultBrokerConfigs(set: ReadonlyMap<string, string>): 
 function describeBrokerConfig(definition: ConfigDefinition, synonyms: readonly Synonym[]): DescribedConfig {
   const [first] = synonyms;
   const value = first === undefined ? null : canonicalValue(definition, first.value);
-  return described(definition, value, definition.dynamic === undefined, synonyms);
+  return toDescribedConfig(definition, value, definition.dynamic === undefined, synonyms);
 }
 
 /**
@@ -102,9 +104,9 @@ function describeBrokerConfig(definition: ConfigDefinition, synonyms: readonly S
  * listener it knows.
  */
 function describeUnknown(name: string, synonyms: readonly Synonym[]): DescribedConfig {
-  const known = brokerConfigs.get(withoutListener(name));
-  if (known !== undefined) {
-    return { ...describeBrokerConfig(known, synonyms), name, readOnly: true, documentation: null };
+  const definition = brokerConfigs.get(stripListenerPrefix(name));
+  if (definition !== undefined) {
+    return { ...describeBrokerConfig(definition, synonyms), name, readOnly: true, documentation: null };
   }
   return {
     name,
@@ -122,13 +124,13 @@ function describeUnknown(name: string, synonyms: readonly Synonym[]): DescribedC
  * Kafka leaves out what comes before the first value under the config's own name, and so all when there is
  * none.
  */
-function synonymsShown(configs: BrokerConfigs, name: string): readonly Synonym[] {
+function visibleSynonyms(configs: BrokerConfigs, name: string): readonly Synonym[] {
   const all = [...configs.synonymsOf(name)];
   const first = all.findIndex((synonym) => synonym.name === name);
   return first < 0 ? [] : all.slice(first);
 }
 
-function described(
+function toDescribedConfig(
   definition: ConfigDefinition,
   value: string | null,
   readOnly: boolean,
@@ -141,7 +143,7 @@ function described(
     value: isSensitive ? null : value,
     source: synonyms[0]?.source ?? configSource.default,
     type: configTypes[type],
-    documentation: documentationOf(definition),
+    documentation: formatDocumentation(definition),
     readOnly,
     isSensitive,
     synonyms: isSensitive ? synonyms.map((synonym) => ({ ...synonym, value: null })) : synonyms,
@@ -149,6 +151,6 @@ function described(
 }
 
 /** Whoever reads the first sentence, as the explorer's list shows it, sees that nothing comes of a change. */
-function documentationOf({ documentation, obeyed }: ConfigDefinition): string {
-  return obeyed === true ? documentation : documentation.replace(/\.(?= |$)/, ' (no effect in Eddy).');
+function formatDocumentation({ documentation, implemented }: ConfigDefinition): string {
+  return implemented === true ? documentation : documentation.replace(/\.(?= |$)/, ' (no effect in Eddy).');
 }

@@ -30,19 +30,19 @@ export function checkLogLevels(changes: readonly AlterConfigOp[]): void {
     const { name, value } = change;
     const operation = parseOperation(change);
     if (operation !== 'SET' && operation !== 'DELETE') {
-      const why = `${operation} operation is not allowed for the BROKER_LOGGER resource`;
-      throw new ApiError(errorCodes.INVALID_REQUEST, why);
+      const message = `${operation} operation is not allowed for the BROKER_LOGGER resource`;
+      throw new ApiError(errorCodes.INVALID_REQUEST, message);
     }
     if (name !== rootLogger) {
       throw new ApiError(errorCodes.INVALID_CONFIG, `Logger ${name} does not exist!`);
     }
     if (operation === 'DELETE') {
-      const why = 'Removing the log level of the root logger is not allowed';
-      throw new ApiError(errorCodes.INVALID_REQUEST, why);
+      const message = 'Removing the log level of the root logger is not allowed';
+      throw new ApiError(errorCodes.INVALID_REQUEST, message);
     }
     if (!levels.includes(value ?? '')) {
-      const why = `Cannot set the log level of ${name} to ${value} as it is not a supported log level.`;
-      throw new ApiError(errorCodes.INVALID_CONFIG, `${why} Valid log levels are ${levels.join(', ')}`);
+      const message = `Cannot set the log level of ${name} to ${value} as it is not a supported log level.`;
+      throw new ApiError(errorCodes.INVALID_CONFIG, `${message} Valid log levels are ${levels.join(', ')}`);
     }
   }
 }

@@ -4,7 +4,7 @@
  */
 import type { Endpoint } from '../controller/metadataImage.ts';
 
-export function ownConfigs(
+export function nodeConfigs(
   nodeId: number,
   { host, port }: Endpoint,
   logDir: string,

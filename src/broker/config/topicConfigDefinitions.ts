@@ -2,15 +2,15 @@
  * Kafka's configs of a topic: name, type, default, the broker config a topic's default comes from, and what
  * it does. One table for validation, for DescribeConfigs and for the code that reads values.
  */
-import { type ConfigDefinition, definitions } from './configDefinition.ts';
+import { type ConfigDefinition, indexByName } from './configDefinition.ts';
 
 const longMax = '9223372036854775807';
 
 /** Every config of a topic, as Kafka 4.4 names them. */
-export const topicConfigs: ReadonlyMap<string, ConfigDefinition> = definitions([
+export const topicConfigs: ReadonlyMap<string, ConfigDefinition> = indexByName([
   {
     name: 'cleanup.policy',
-    obeyed: true,
+    implemented: true,
     type: 'LIST',
     default: 'delete',
     brokerConfig: 'log.cleanup.policy',
@@ -23,7 +23,7 @@ export const topicConfigs: ReadonlyMap<string, ConfigDefinition> = definitions([
     type: 'INT',
     default: '-1',
     brokerConfig: 'compression.gzip.level',
-    illegal: (level) =>
+    validate: (level) =>
       level === '-1' || /^[1-9]$/.test(level) ? undefined : 'Value must be between 1 and 9 or equal to -1',
     documentation: 'Compression level for gzip, 1 to 9. -1 uses the default level of gzip.',
   },
@@ -56,7 +56,7 @@ export const topicConfigs: ReadonlyMap<string, ConfigDefinition> = definitions([
   },
   {
     name: 'delete.retention.ms',
-    obeyed: true,
+    implemented: true,
     type: 'LONG',
     default: '86400000',
     brokerConfig: 'log.cleaner.delete.retention.ms',
@@ -97,7 +97,7 @@ export const topicConfigs: ReadonlyMap<string, ConfigDefinition> = definitions([
     name: 'follower.replication.throttled.replicas',
     type: 'LIST',
     default: '',
-    illegal: illegalThrottledReplicas('follower.replication.throttled.replicas'),
+    validate: throttledReplicasValidator('follower.replication.throttled.replicas'),
     documentation:
       'Follower replicas whose replication is throttled, as "partition:broker" pairs, or "*" for all.',
   },
@@ -113,7 +113,7 @@ export const topicConfigs: ReadonlyMap<string, ConfigDefinition> = definitions([
     name: 'leader.replication.throttled.replicas',
     type: 'LIST',
     default: '',
-    illegal: illegalThrottledReplicas('leader.replication.throttled.replicas'),
+    validate: throttledReplicasValidator('leader.replication.throttled.replicas'),
     documentation:
       'Leader replicas whose replication is throttled, as "partition:broker" pairs, or "*" for all.',
   },
@@ -135,7 +135,7 @@ export const topicConfigs: ReadonlyMap<string, ConfigDefinition> = definitions([
   },
   {
     name: 'max.compaction.lag.ms',
-    obeyed: true,
+    implemented: true,
     type: 'LONG',
     default: longMax,
     brokerConfig: 'log.cleaner.max.compaction.lag.ms',
@@ -152,7 +152,7 @@ export const topicConfigs: ReadonlyMap<string, ConfigDefinition> = definitions([
   },
   {
     name: 'max.message.bytes',
-    obeyed: true,
+    implemented: true,
     type: 'INT',
     default: '1048588',
     brokerConfig: 'message.max.bytes',
@@ -161,7 +161,7 @@ export const topicConfigs: ReadonlyMap<string, ConfigDefinition> = definitions([
   },
   {
     name: 'message.timestamp.after.max.ms',
-    obeyed: true,
+    implemented: true,
     type: 'LONG',
     default: '3600000',
     brokerConfig: 'log.message.timestamp.after.max.ms',
@@ -170,7 +170,7 @@ export const topicConfigs: ReadonlyMap<string, ConfigDefinition> = definitions([
   },
   {
     name: 'message.timestamp.before.max.ms',
-    obeyed: true,
+    implemented: true,
     type: 'LONG',
     default: longMax,
     brokerConfig: 'log.message.timestamp.before.max.ms',
@@ -179,7 +179,7 @@ export const topicConfigs: ReadonlyMap<string, ConfigDefinition> = definitions([
   },
   {
     name: 'message.timestamp.type',
-    obeyed: true,
+    implemented: true,
     type: 'STRING',
     default: 'CreateTime',
     brokerConfig: 'log.message.timestamp.type',
@@ -189,7 +189,7 @@ export const topicConfigs: ReadonlyMap<string, ConfigDefinition> = definitions([
   },
   {
     name: 'min.cleanable.dirty.ratio',
-    obeyed: true,
+    implemented: true,
     type: 'DOUBLE',
     default: '0.5',
     brokerConfig: 'log.cleaner.min.cleanable.ratio',
@@ -199,7 +199,7 @@ export const topicConfigs: ReadonlyMap<string, ConfigDefinition> = definitions([
   },
   {
     name: 'min.compaction.lag.ms',
-    obeyed: true,
+    implemented: true,
     type: 'LONG',
     default: '0',
     brokerConfig: 'log.cleaner.min.compaction.lag.ms',
@@ -208,7 +208,7 @@ export const topicConfigs: ReadonlyMap<string, ConfigDefinition> = definitions([
   },
   {
     name: 'min.insync.replicas',
-    obeyed: true,
+    implemented: true,
     type: 'INT',
     default: '1',
     brokerConfig: 'min.insync.replicas',
@@ -258,7 +258,7 @@ export const topicConfigs: ReadonlyMap<string, ConfigDefinition> = definitions([
   },
   {
     name: 'retention.bytes',
-    obeyed: true,
+    implemented: true,
     type: 'LONG',
     default: '-1',
     brokerConfig: 'log.retention.bytes',
@@ -267,7 +267,7 @@ export const topicConfigs: ReadonlyMap<string, ConfigDefinition> = definitions([
   },
   {
     name: 'retention.ms',
-    obeyed: true,
+    implemented: true,
     type: 'LONG',
     default: '604800000',
     brokerConfig: 'log.retention.ms',
@@ -276,7 +276,7 @@ export const topicConfigs: ReadonlyMap<string, ConfigDefinition> = definitions([
   },
   {
     name: 'segment.bytes',
-    obeyed: true,
+    implemented: true,
     type: 'INT',
     default: '1073741824',
     brokerConfig: 'log.segment.bytes',
@@ -293,7 +293,7 @@ export const topicConfigs: ReadonlyMap<string, ConfigDefinition> = definitions([
   },
   {
     name: 'segment.jitter.ms',
-    obeyed: true,
+    implemented: true,
     type: 'LONG',
     default: '0',
     brokerConfig: 'log.roll.jitter.ms',
@@ -303,7 +303,7 @@ export const topicConfigs: ReadonlyMap<string, ConfigDefinition> = definitions([
   },
   {
     name: 'segment.ms',
-    obeyed: true,
+    implemented: true,
     type: 'LONG',
     default: '604800000',
     brokerConfig: 'log.roll.ms',
@@ -312,7 +312,7 @@ export const topicConfigs: ReadonlyMap<string, ConfigDefinition> = definitions([
   },
   {
     name: 'unclean.leader.election.enable',
-    obeyed: true,
+    implemented: true,
     type: 'BOOLEAN',
     default: 'false',
     brokerConfig: 'unclean.leader.election.enable',
@@ -321,7 +321,7 @@ export const topicConfigs: ReadonlyMap<string, ConfigDefinition> = definitions([
   },
 ]);
 
-function illegalThrottledReplicas(name: string): (value: string) => string | undefined {
+function throttledReplicasValidator(name: string): (value: string) => string | undefined {
   return (value) =>
     /^(\*|(\d+:\d+(,\d+:\d+)*)?)$/.test(value)
       ? undefined

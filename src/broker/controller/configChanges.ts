@@ -8,7 +8,7 @@ import type { alterConfigsApi } from '../../protocol/messages/alterConfigs.ts';
 import type { incrementalAlterConfigsApi } from '../../protocol/messages/incrementalAlterConfigs.ts';
 import type { Decoded, Encodable } from '../../protocol/schema.ts';
 import { brokerConfigs } from '../config/configDefinitions.ts';
-import { illegalConfigReason } from '../config/configValues.ts';
+import { validateConfigValue } from '../config/configValues.ts';
 import { topicConfigs } from '../config/topicConfigDefinitions.ts';
 import { ApiError } from './apiError.ts';
 import { type AlterConfigOp, applyOperation, parseOperation } from './configOperation.ts';
@@ -79,7 +79,7 @@ export function checkTopicConfigs(configs: ReadonlyMap<string, string>): void {
   if (unknown !== undefined) reject(`Unknown topic config name: ${unknown}`);
   for (const [name, value] of configs) {
     const definition = topicConfigs.get(name);
-    const reason = definition === undefined ? undefined : illegalConfigReason(definition, value);
+    const reason = definition === undefined ? undefined : validateConfigValue(definition, value);
     if (reason !== undefined) reject(reason);
   }
   const lag = (name: string): number => Number(configs.get(name) ?? topicConfigs.get(name)?.default);

@@ -4,9 +4,9 @@
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { ConfigDefinition } from '../config/configDefinition.ts';
-import { limitsOfBrokers } from '../config/configOfGroup.ts';
+import { groupConfigLimits } from '../config/configOfGroup.ts';
 import type { BrokerConfigs } from '../config/configs.ts';
-import { illegalConfigReason } from '../config/configValues.ts';
+import { validateConfigValue } from '../config/configValues.ts';
 import { clientMetricsConfigs, groupConfigs } from '../config/groupConfigDefinitions.ts';
 import { ApiError } from './apiError.ts';
 
@@ -28,7 +28,7 @@ export function checkGroupConfigs(
   for (const [name, value] of overrides) {
     const definition = groupConfigs.get(name) ?? reject(`Unknown group config name: ${name}`);
     const reason =
-      illegalConfigReason(definition, value) ?? validateBrokerLimits(brokerConfigs, definition, value);
+      validateConfigValue(definition, value) ?? validateBrokerLimits(brokerConfigs, definition, value);
     if (reason !== undefined) reject(reason);
   }
   for (const kind of ['consumer', 'share', 'streams']) {
@@ -36,7 +36,7 @@ export function checkGroupConfigs(
     if (!overrides.has(timeout) && !overrides.has(interval)) continue;
     const [timeoutMs = 0, intervalMs = 0] = [timeout, interval].map((name) => {
       const definition = groupConfigs.get(name);
-      return definition && Number(brokerConfigs.valueOf(definition, overrides));
+      return definition && Number(brokerConfigs.resolve(definition, overrides));
     });
     if (timeoutMs <= intervalMs) reject(`${timeout} must be greater than ${interval}`);
   }
@@ -47,7 +47,7 @@ function validateBrokerLimits(
   definition: ConfigDefinition,
   value: string,
 ): string | undefined {
-  const limits = limitsOfBrokers(brokerConfigs, definition);
+  const limits = groupConfigLimits(brokerConfigs, definition);
   if (limits === undefined) return undefined;
   const { least, most } = limits;
   if (Number(value) >= least && Number(value) <= most) return undefined;
@@ -68,7 +68,7 @@ export function checkClientMetricsConfigs(subscription: string, configs: Readonl
   for (const [name, value] of configs) {
     const definition =
       clientMetricsConfigs.get(name) ?? reject(`Unknown client metrics configuration: ${name}`);
-    const reason = illegalConfigReason(definition, value);
+    const reason = validateConfigValue(definition, value);
     if (reason !== undefined) throw new ApiError(errorCodes.INVALID_CONFIG, reason);
   }
   const interval = Number(configs.get('interval.ms') ?? clientMetricsConfigs.get('interval.ms')?.default);

@@ -16,7 +16,7 @@ import {
   leaderHint,
 } from '../handlers/leaderPartition.ts';
 import type { Partition } from '../replica/partition.ts';
-import type { Rights } from '../security/rights.ts';
+import type { ClientPermissions } from '../security/rights.ts';
 import type { FetchedPartition, FetchRequest, FetchSession, PartitionRequest } from './fetchSession.ts';
 
 export type FetchResponse = Encodable<typeof fetchApi.response>;
@@ -38,7 +38,7 @@ export class FetchRead {
   readonly #request: FetchRequest;
   readonly #session: FetchSession;
   readonly #includesLeaderHints: boolean;
-  readonly #permissions: Rights;
+  readonly #permissions: ClientPermissions;
   /**
    * True for a full fetch, whose response lists every partition. An incremental response lists only changed
    * partitions.
@@ -50,7 +50,10 @@ export class FetchRead {
     broker: Broker,
     request: FetchRequest,
     session: FetchSession,
-    { includesLeaderHints, rights }: { readonly includesLeaderHints: boolean; readonly rights: Rights },
+    {
+      includesLeaderHints,
+      rights,
+    }: { readonly includesLeaderHints: boolean; readonly rights: ClientPermissions },
   ) {
     this.#broker = broker;
     this.#request = request;
@@ -134,7 +137,7 @@ export class FetchRead {
   /** Looks up the partition. Authorizes on every fetch, because ACLs can change during a session. */
   #findPartition({ topic: name, topicId, request }: FetchedPartition): LeaderLookup {
     const topic = findTopic(this.#broker, name, topicId);
-    const mayRead = this.#isFollower || this.#permissions.may('read', 'topic', topic?.name ?? name);
+    const mayRead = this.#isFollower || this.#permissions.allows('read', 'topic', topic?.name ?? name);
     const isNameKnown = topic !== undefined || topicId === zeroUuid;
     if (isNameKnown && !mayRead)
       return { partition: undefined, error: errorCodes.TOPIC_AUTHORIZATION_FAILED };

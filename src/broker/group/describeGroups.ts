@@ -1,6 +1,6 @@
 /** Handles DescribeGroups (versions 0 to 6) and ListGroups (versions 0 to 5) for the groups of one shard. */
 import { errorCodes } from '../../protocol/errors.ts';
-import { authorizedOperations, everyRight, operationsNotTold } from '../security/rights.ts';
+import { allPermissions, authorizedOperations, operationsOmitted } from '../security/rights.ts';
 import { allGroups, findGroup } from './anyGroup.ts';
 import type { ClassicGroup } from './classicGroup.ts';
 import type { ClassicMember } from './classicMember.ts';
@@ -12,7 +12,7 @@ import type { ShardState } from './shardState.ts';
  * All operations that Kafka defines for a group. The request handler replaces this with the client's actual
  * permissions.
  */
-export const allGroupOperations = authorizedOperations(everyRight, 'group', '');
+export const allGroupOperations = authorizedOperations(allPermissions, 'group', '');
 
 export interface DescribeGroupsOptions {
   readonly apiVersion: number;
@@ -29,7 +29,7 @@ export function describeGroups(
   groupIds: readonly string[],
   { apiVersion, includeAuthorizedOperations }: DescribeGroupsOptions,
 ): DescribedGroup[] {
-  const authorizedOperations = includeAuthorizedOperations ? allGroupOperations : operationsNotTold;
+  const authorizedOperations = includeAuthorizedOperations ? allGroupOperations : operationsOmitted;
   return groupIds.map((groupId) => {
     const group = shard.groups.get(groupId);
     return {
@@ -85,7 +85,7 @@ function describeClassicGroup(group: ClassicGroup): DescribedGroup {
     protocolType: group.protocolType ?? '',
     protocolData: protocolName,
     members: [...group.members.values()].map((member) => describeMember(member, protocolName)),
-    authorizedOperations: operationsNotTold,
+    authorizedOperations: operationsOmitted,
   };
 }
 

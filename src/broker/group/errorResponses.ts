@@ -3,7 +3,7 @@
  * for example when the broker is not the coordinator, the shard is still loading, or a write failed.
  */
 import { errorCodes } from '../../protocol/errors.ts';
-import { operationsNotTold } from '../security/rights.ts';
+import { operationsOmitted } from '../security/rights.ts';
 import type {
   DeletedGroup,
   DescribedConsumerGroup,
@@ -112,7 +112,7 @@ export function describedGroupError(
     protocolType: '',
     protocolData: '',
     members: [],
-    authorizedOperations: operationsNotTold,
+    authorizedOperations: operationsOmitted,
   };
 }
 

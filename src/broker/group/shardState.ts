@@ -4,7 +4,7 @@
  */
 
 import type { AutoCreatedTopic } from '../autoTopicCreation.ts';
-import type { Rights } from '../security/rights.ts';
+import type { ClientPermissions } from '../security/rights.ts';
 import type { ShareStateLifecycle } from '../share/shareStateClient.ts';
 import type { ClassicGroup } from './classicGroup.ts';
 import type { ConsumerGroup } from './consumer/consumerGroup.ts';
@@ -66,7 +66,7 @@ export interface RequestContext {
   /** The host as DescribeGroups returns it. Kafka's format is `/127.0.0.1`. */
   readonly clientHost: string;
   /** The client's permissions, which limit the topics that a regular expression can match. */
-  readonly rights: Rights;
+  readonly rights: ClientPermissions;
 }
 
 /** Returns false if the group object has been removed or replaced. */

@@ -21,7 +21,7 @@ import type { TopicImage } from '../controller/metadataImage.ts';
 import { isInternalTopic } from '../internalTopics.ts';
 import type { DelayedOperation } from '../purgatory.ts';
 import type { Partition } from '../replica/partition.ts';
-import { on, onTopic } from '../security/needs.ts';
+import { aclOn, topicAcl } from '../security/needs.ts';
 import type { PartitionErrors, TransactionalWrite } from '../transaction/transactionalWrites.ts';
 import { brokerEndpoints } from './brokerList.ts';
 import { handler, type RequestContext } from './handler.ts';
@@ -56,13 +56,13 @@ interface PartitionStatus {
 export const produce = handler({
   api: produceApi,
   acls: {
-    whole: ({ transactionalId }) =>
-      transactionalId === null ? [] : [on('transactionalId', 'write', transactionalId)],
-    each: [
+    request: ({ transactionalId }) =>
+      transactionalId === null ? [] : [aclOn('transactionalId', 'write', transactionalId)],
+    items: [
       {
-        asked: 'topicData',
-        answered: 'responses',
-        need: (topic, resolveTopicName) => onTopic('write', topic, resolveTopicName),
+        requestField: 'topicData',
+        responseField: 'responses',
+        required: (topic, resolveTopicName) => topicAcl('write', topic, resolveTopicName),
       },
     ],
   },

@@ -13,7 +13,7 @@ import type { Broker } from '../broker.ts';
 import { FetchRead } from '../fetch/fetchRead.ts';
 import type { FetchRequest, FetchSession } from '../fetch/fetchSession.ts';
 import { metadataTopicId } from '../quorum/messages.ts';
-import { onCluster } from '../security/needs.ts';
+import { clusterAcl } from '../security/needs.ts';
 import { handler, type RequestContext } from './handler.ts';
 
 /** The first version whose error responses name the current leader. */
@@ -23,10 +23,10 @@ export const fetch = handler({
   api: fetchApi,
   acls: {
     // Only brokers may fetch as a replica or read the metadata log.
-    whole: ({ replicaId, replicaState, topics }) =>
+    request: ({ replicaId, replicaState, topics }) =>
       Math.max(replicaId, replicaState.replicaId) >= 0 ||
       topics.some(({ topicId }) => topicId === metadataTopicId)
-        ? [onCluster('clusterAction')]
+        ? [clusterAcl('clusterAction')]
         : [],
   },
   handle(broker, request, context, respond) {
@@ -41,7 +41,7 @@ export const fetch = handler({
     }
     const { session } = opened;
     const { epoch } = session;
-    const quotaMaxBytes = broker.quotaManager.mostBytesAtOnce(context);
+    const quotaMaxBytes = broker.quotaManager.maxBurstBytes(context);
     const maxBytes = Math.min(request.maxBytes, quotaMaxBytes);
     const bounded = { ...request, maxBytes, minBytes: Math.min(request.minBytes, maxBytes) };
     const read = new FetchRead(broker, bounded, session, {
@@ -95,8 +95,8 @@ function throttledResponse(
 
 /** Records the fetch against the client's quotas and returns the throttle time. */
 function recordQuotaUsage({ quotaManager, timers }: Broker, context: RequestContext, bytes: number): number {
-  const requestThrottleMs = quotaManager.worked(context, context.processingMs(), timers.now);
-  return requestThrottleMs > 0 ? requestThrottleMs : quotaManager.fetches(context, bytes, timers.now);
+  const requestThrottleMs = quotaManager.recordRequestTime(context, context.processingMs(), timers.now);
+  return requestThrottleMs > 0 ? requestThrottleMs : quotaManager.recordFetch(context, bytes, timers.now);
 }
 
 /**

@@ -11,7 +11,7 @@ import { listOffsetsApi } from '../../protocol/messages/listOffsets.ts';
 import type { Decoded, Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
 import type { Partition } from '../replica/partition.ts';
-import { on } from '../security/needs.ts';
+import { aclOn } from '../security/needs.ts';
 import { handler } from './handler.ts';
 import { findLeaderPartition, findTopic } from './leaderPartition.ts';
 
@@ -29,7 +29,13 @@ const earliestPendingUpload = -6;
 export const listOffsets = handler({
   api: listOffsetsApi,
   acls: {
-    each: [{ asked: 'topics', answered: 'topics', need: ({ name }) => on('topic', 'describe', name) }],
+    items: [
+      {
+        requestField: 'topics',
+        responseField: 'topics',
+        required: ({ name }) => aclOn('topic', 'describe', name),
+      },
+    ],
   },
   handle(broker, request, context, respond) {
     const topics = request.topics.map(({ name, partitions }) => ({

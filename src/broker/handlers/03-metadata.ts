@@ -12,8 +12,12 @@ import type { Broker } from '../broker.ts';
 import type { PartitionRegistration, TopicImage } from '../controller/metadataImage.ts';
 import { validateTopicName } from '../controller/topicName.ts';
 import { isInternalTopic } from '../internalTopics.ts';
-import { clusterName } from '../security/resources.ts';
-import { authorizedOperations, clusterOperations, type Rights } from '../security/rights.ts';
+import { clusterResourceName } from '../security/resources.ts';
+import {
+  authorizedClusterOperations,
+  authorizedOperations,
+  type ClientPermissions,
+} from '../security/rights.ts';
 import { activeBrokers } from './brokerList.ts';
 import { handler } from './handler.ts';
 
@@ -37,7 +41,7 @@ export const metadata = handler({
     }
     const topics = isAllTopics
       ? [...image.topicsByName.values()]
-          .filter(({ name }) => permissions.may('describe', 'topic', name))
+          .filter(({ name }) => permissions.allows('describe', 'topic', name))
           .map((topic) => describeTopic(broker, topic))
       : requested.map(({ name, topicId }) =>
           // The Java client sends an empty name instead of null when it looks up a topic by ID.
@@ -63,7 +67,10 @@ export const metadata = handler({
         if (!includeOperations || name === null) return topic;
         return { ...topic, topicAuthorizedOperations: authorizedOperations(permissions, 'topic', name) };
       }),
-      clusterAuthorizedOperations: clusterOperations(permissions, request.includeClusterAuthorizedOperations),
+      clusterAuthorizedOperations: authorizedClusterOperations(
+        permissions,
+        request.includeClusterAuthorizedOperations,
+      ),
       errorCode: errorCodes.NONE,
     });
   },
@@ -88,7 +95,7 @@ function failed(
 /** @param autoCreateClientId the requesting client, or undefined if the topic must not be auto-created */
 function describeByName(
   broker: Broker,
-  rights: Rights,
+  rights: ClientPermissions,
   name: string,
   autoCreateClientId: string | undefined,
 ): TopicResponse {
@@ -96,24 +103,24 @@ function describeByName(
     ...failedTopic(name, zeroUuid, errorCodes.TOPIC_AUTHORIZATION_FAILED),
     isInternal: false,
   };
-  if (!rights.may('describe', 'topic', name)) return unauthorized;
+  if (!rights.allows('describe', 'topic', name)) return unauthorized;
   const topic = broker.image.topicsByName.get(name);
   if (topic !== undefined) return describeTopic(broker, topic);
   if (validateTopicName(name) !== undefined) {
     return failedTopic(name, zeroUuid, errorCodes.INVALID_TOPIC_EXCEPTION);
   }
   if (autoCreateClientId !== undefined && broker.autoTopics.allows(name)) {
-    if (!rights.may('create', 'cluster', clusterName) && !rights.may('create', 'topic', name))
+    if (!rights.allows('create', 'cluster', clusterResourceName) && !rights.allows('create', 'topic', name))
       return unauthorized;
     broker.autoTopics.create(name, autoCreateClientId);
   }
   return failedTopic(name, zeroUuid, errorCodes.UNKNOWN_TOPIC_OR_PARTITION);
 }
 
-function describeById(broker: Broker, rights: Rights, topicId: string): TopicResponse {
+function describeById(broker: Broker, rights: ClientPermissions, topicId: string): TopicResponse {
   const topic = broker.image.topicsById.get(topicId);
   if (topic === undefined) return failedTopic(null, topicId, errorCodes.UNKNOWN_TOPIC_ID);
-  return rights.may('describe', 'topic', topic.name)
+  return rights.allows('describe', 'topic', topic.name)
     ? describeTopic(broker, topic)
     : failedTopic(null, topicId, errorCodes.TOPIC_AUTHORIZATION_FAILED);
 }

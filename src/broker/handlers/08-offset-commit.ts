@@ -1,18 +1,18 @@
 /** OffsetCommit: stores a consumer group's offsets in its coordinator. */
 import { offsetCommitApi } from '../../protocol/messages/offsetCommit.ts';
 import { offsetCommitError } from '../group/errorResponses.ts';
-import { on, onTopic } from '../security/needs.ts';
+import { aclOn, topicAcl } from '../security/needs.ts';
 import { handler } from './handler.ts';
 
 export const offsetCommit = handler({
   api: offsetCommitApi,
   acls: {
-    whole: ({ groupId }) => [on('group', 'read', groupId)],
-    each: [
+    request: ({ groupId }) => [aclOn('group', 'read', groupId)],
+    items: [
       {
-        asked: 'topics',
-        answered: 'topics',
-        need: (topic, resolveTopicName) => onTopic('read', topic, resolveTopicName),
+        requestField: 'topics',
+        responseField: 'topics',
+        required: (topic, resolveTopicName) => topicAcl('read', topic, resolveTopicName),
       },
     ],
   },

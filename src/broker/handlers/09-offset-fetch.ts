@@ -7,16 +7,22 @@ import { gather } from '../gather.ts';
 import { offsetFetchError } from '../group/errorResponses.ts';
 import type { OffsetFetchedGroup, OffsetFetchGroup } from '../group/messageTypes.ts';
 import { offsetFetchGroups, offsetFetchResponse } from '../group/offsetFetch.ts';
-import { on } from '../security/needs.ts';
-import { offsetsShown } from '../security/offsetsShown.ts';
+import { aclOn } from '../security/needs.ts';
+import { filterAuthorizedOffsets } from '../security/offsetsShown.ts';
 import { handler } from './handler.ts';
 
 export const offsetFetch = handler({
   api: offsetFetchApi,
   acls: {
-    whole: ({ groupId }, version) => (version < 8 ? [on('group', 'describe', groupId)] : []),
-    each: [{ asked: 'groups', answered: 'groups', need: ({ groupId }) => on('group', 'describe', groupId) }],
-    shown: offsetsShown,
+    request: ({ groupId }, version) => (version < 8 ? [aclOn('group', 'describe', groupId)] : []),
+    items: [
+      {
+        requestField: 'groups',
+        responseField: 'groups',
+        required: ({ groupId }) => aclOn('group', 'describe', groupId),
+      },
+    ],
+    filterResponse: filterAuthorizedOffsets,
   },
   handle(broker, request, { apiVersion }, respond) {
     const groups = offsetFetchGroups(request, apiVersion);

@@ -11,7 +11,7 @@ import type { Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
 import { coordinatorPartition, offsetsTopicName } from '../group/coordinatorPartition.ts';
 import { shareStateTopicName, transactionTopicName } from '../internalTopics.ts';
-import { type Need, on, onCluster } from '../security/needs.ts';
+import { aclOn, clusterAcl, type RequiredAcl } from '../security/needs.ts';
 import { parseShareCoordinatorKey } from '../share/state/records.ts';
 import { handler, type RequestContext } from './handler.ts';
 
@@ -30,12 +30,12 @@ const topicByKeyType = new Map([
 export const findCoordinator = handler({
   api: findCoordinatorApi,
   acls: {
-    whole: ({ keyType, key }, version) => (version < 4 ? [requiredAclFor(keyType, key)] : []),
-    each: [
+    request: ({ keyType, key }, version) => (version < 4 ? [requiredAclFor(keyType, key)] : []),
+    items: [
       {
-        asked: 'coordinatorKeys',
-        answered: 'coordinators',
-        need: (key, _resolveTopicName, { keyType }) => requiredAclFor(keyType, key),
+        requestField: 'coordinatorKeys',
+        responseField: 'coordinators',
+        required: (key, _resolveTopicName, { keyType }) => requiredAclFor(keyType, key),
       },
     ],
   },
@@ -70,9 +70,9 @@ export const findCoordinator = handler({
 });
 
 /** Returns the permission required for a key. Only brokers may look up share coordinators. */
-function requiredAclFor(keyType: number, key: string): Need {
-  if (keyType === 0) return on('group', 'describe', key);
-  return keyType === 1 ? on('transactionalId', 'describe', key) : onCluster('clusterAction');
+function requiredAclFor(keyType: number, key: string): RequiredAcl {
+  if (keyType === 0) return aclOn('group', 'describe', key);
+  return keyType === 1 ? aclOn('transactionalId', 'describe', key) : clusterAcl('clusterAction');
 }
 
 function lookUpCoordinator(

@@ -1,14 +1,20 @@
 /** DescribeGroups: returns the state and members of groups that this node coordinates. */
 import { describeGroupsApi } from '../../protocol/messages/describeGroups.ts';
 import { describedGroupError } from '../group/errorResponses.ts';
-import { on } from '../security/needs.ts';
-import { withOperations } from '../security/rights.ts';
+import { aclOn } from '../security/needs.ts';
+import { withAuthorizedOperations } from '../security/rights.ts';
 import { handler } from './handler.ts';
 
 export const describeGroups = handler({
   api: describeGroupsApi,
   acls: {
-    each: [{ asked: 'groups', answered: 'groups', need: (groupId) => on('group', 'describe', groupId) }],
+    items: [
+      {
+        requestField: 'groups',
+        responseField: 'groups',
+        required: (groupId) => aclOn('group', 'describe', groupId),
+      },
+    ],
   },
   handle(broker, request, { apiVersion, permissions }, respond) {
     const options = { apiVersion, includeAuthorizedOperations: request.includeAuthorizedOperations };
@@ -17,7 +23,7 @@ export const describeGroups = handler({
       if (shard === undefined) return [describedGroupError(error, groupId)];
       return shard.describeGroups([groupId], options);
     });
-    respond({ groups: groups.map((group) => withOperations(group, permissions)) });
+    respond({ groups: groups.map((group) => withAuthorizedOperations(group, permissions)) });
   },
   failed: (request, errorCode) => ({
     groups: request.groups.map((groupId) => describedGroupError(errorCode, groupId)),

@@ -4,17 +4,18 @@
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { listGroupsApi } from '../../protocol/messages/listGroups.ts';
-import { clusterName } from '../security/resources.ts';
+import { clusterResourceName } from '../security/resources.ts';
 import { handler } from './handler.ts';
 
 export const listGroups = handler({
   api: listGroupsApi,
   acls: {
-    shown: (response, rights) => ({
+    filterResponse: (response, rights) => ({
       ...response,
       groups: response.groups.filter(
         ({ groupId }) =>
-          rights.may('describe', 'cluster', clusterName) || rights.may('describe', 'group', groupId),
+          rights.allows('describe', 'cluster', clusterResourceName) ||
+          rights.allows('describe', 'group', groupId),
       ),
     }),
   },

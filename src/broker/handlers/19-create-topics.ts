@@ -3,7 +3,7 @@ import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import { createTopicsApi } from '../../protocol/messages/createTopics.ts';
 import { createTopics as decide } from '../controller/createTopics.ts';
-import { on, onCluster } from '../security/needs.ts';
+import { aclOn, clusterAcl } from '../security/needs.ts';
 import { controllerHandler } from './controllerHandler.ts';
 
 /** Replaces the topic's details for a client without the DESCRIBE_CONFIGS permission. */
@@ -17,17 +17,17 @@ const hiddenConfigs = {
 export const createTopics = controllerHandler({
   api: createTopicsApi,
   needs: {
-    each: [
+    items: [
       {
-        asked: 'topics',
-        answered: 'topics',
-        need: ({ name }) => [...on('topic', 'create', name), ...onCluster('create')],
+        requestField: 'topics',
+        responseField: 'topics',
+        required: ({ name }) => [...aclOn('topic', 'create', name), ...clusterAcl('create')],
       },
     ],
-    shown: (response, rights) => ({
+    filterResponse: (response, rights) => ({
       ...response,
       topics: response.topics.map((topic) =>
-        topic.errorCode !== errorCodes.NONE || rights.may('describeConfigs', 'topic', topic.name)
+        topic.errorCode !== errorCodes.NONE || rights.allows('describeConfigs', 'topic', topic.name)
           ? topic
           : { ...topic, ...hiddenConfigs },
       ),

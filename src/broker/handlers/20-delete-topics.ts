@@ -4,18 +4,18 @@ import { errorByCode } from '../../protocol/errors.ts';
 import { deleteTopicsApi } from '../../protocol/messages/deleteTopics.ts';
 import type { Decoded } from '../../protocol/schema.ts';
 import { deleteTopics as decide } from '../controller/topicChanges.ts';
-import { type Need, on, onCluster } from '../security/needs.ts';
+import { aclOn, clusterAcl, type RequiredAcl } from '../security/needs.ts';
 import { controllerHandler } from './controllerHandler.ts';
 
 export const deleteTopics = controllerHandler({
   api: deleteTopicsApi,
   needs: {
-    each: [
-      { asked: 'topicNames', answered: 'responses', need: requiredAclToDelete },
+    items: [
+      { requestField: 'topicNames', responseField: 'responses', required: requiredAclToDelete },
       {
-        asked: 'topics',
-        answered: 'responses',
-        need: (topic, resolveTopicName) => {
+        requestField: 'topics',
+        responseField: 'responses',
+        required: (topic, resolveTopicName) => {
           const name = topic.topicId === zeroUuid ? topic.name : resolveTopicName(topic.topicId);
           return name === undefined || name === null ? undefined : requiredAclToDelete(name);
         },
@@ -34,8 +34,8 @@ export const deleteTopics = controllerHandler({
   }),
 });
 
-function requiredAclToDelete(name: string): Need {
-  return [...on('topic', 'delete', name), ...onCluster('delete')];
+function requiredAclToDelete(name: string): RequiredAcl {
+  return [...aclOn('topic', 'delete', name), ...clusterAcl('delete')];
 }
 
 /** Lists the topics of a request in any version. Before v6, a request contains only names. */

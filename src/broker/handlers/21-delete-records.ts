@@ -9,7 +9,7 @@ import type { Broker } from '../broker.ts';
 import { isInternalTopic } from '../internalTopics.ts';
 import type { DelayedOperation } from '../purgatory.ts';
 import type { Partition } from '../replica/partition.ts';
-import { on } from '../security/needs.ts';
+import { aclOn } from '../security/needs.ts';
 import { handler } from './handler.ts';
 import { findLeaderPartition, findTopic } from './leaderPartition.ts';
 
@@ -26,7 +26,13 @@ interface PartitionStatus {
 export const deleteRecords = handler({
   api: deleteRecordsApi,
   acls: {
-    each: [{ asked: 'topics', answered: 'topics', need: ({ name }) => on('topic', 'delete', name) }],
+    items: [
+      {
+        requestField: 'topics',
+        responseField: 'topics',
+        required: ({ name }) => aclOn('topic', 'delete', name),
+      },
+    ],
   },
   handle(broker, request, context, respond) {
     const topics = request.topics.map(({ name, partitions }) => ({

@@ -4,7 +4,7 @@
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { initProducerIdApi } from '../../protocol/messages/initProducerId.ts';
-import { on, onCluster } from '../security/needs.ts';
+import { aclOn, clusterAcl } from '../security/needs.ts';
 import { downgradeFencedError } from '../transaction/fencedError.ts';
 import { handler } from './handler.ts';
 
@@ -13,10 +13,10 @@ const producerFencedVersion = 4;
 export const initProducerId = handler({
   api: initProducerIdApi,
   acls: {
-    whole: ({ transactionalId }) => [
+    request: ({ transactionalId }) => [
       transactionalId === null
-        ? [...onCluster('idempotentWrite'), { operation: 'write', type: 'topic', name: undefined }]
-        : on('transactionalId', 'write', transactionalId),
+        ? [...clusterAcl('idempotentWrite'), { operation: 'write', type: 'topic', name: undefined }]
+        : aclOn('transactionalId', 'write', transactionalId),
     ],
   },
   handle(broker, request, { apiVersion }, respond) {

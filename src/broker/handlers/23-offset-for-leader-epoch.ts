@@ -7,7 +7,7 @@ import { errorCodes } from '../../protocol/errors.ts';
 import { offsetForLeaderEpochApi } from '../../protocol/messages/offsetForLeaderEpoch.ts';
 import type { Decoded, Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
-import { on, onCluster } from '../security/needs.ts';
+import { aclOn, clusterAcl } from '../security/needs.ts';
 import { handler } from './handler.ts';
 import { findLeaderPartition, findTopic } from './leaderPartition.ts';
 
@@ -21,11 +21,11 @@ type PartitionResponse = Encodable<
 export const offsetForLeaderEpoch = handler({
   api: offsetForLeaderEpochApi,
   acls: {
-    each: [
+    items: [
       {
-        asked: 'topics',
-        answered: 'topics',
-        need: ({ topic }) => [...on('topic', 'describe', topic), ...onCluster('clusterAction')],
+        requestField: 'topics',
+        responseField: 'topics',
+        required: ({ topic }) => [...aclOn('topic', 'describe', topic), ...clusterAcl('clusterAction')],
       },
     ],
   },

@@ -7,7 +7,7 @@ import { errorCodes } from '../../protocol/errors.ts';
 import { addPartitionsToTxnApi } from '../../protocol/messages/addPartitionsToTxn.ts';
 import type { Decoded, Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
-import { on, onCluster } from '../security/needs.ts';
+import { aclOn, clusterAcl } from '../security/needs.ts';
 import { downgradeFencedError } from '../transaction/fencedError.ts';
 import { handler } from './handler.ts';
 
@@ -20,15 +20,15 @@ const brokerOnlyVersion = 4;
 export const addPartitionsToTxn = handler({
   api: addPartitionsToTxnApi,
   acls: {
-    whole: ({ v3AndBelowTransactionalId: id }, version) => [
-      version < brokerOnlyVersion ? on('transactionalId', 'write', id) : onCluster('clusterAction'),
+    request: ({ v3AndBelowTransactionalId: id }, version) => [
+      version < brokerOnlyVersion ? aclOn('transactionalId', 'write', id) : clusterAcl('clusterAction'),
     ],
-    each: [
+    items: [
       {
-        asked: 'v3AndBelowTopics',
-        answered: 'resultsByTopicV3AndBelow',
-        need: ({ name }) => on('topic', 'write', name),
-        together: true,
+        requestField: 'v3AndBelowTopics',
+        responseField: 'resultsByTopicV3AndBelow',
+        required: ({ name }) => aclOn('topic', 'write', name),
+        allOrNothing: true,
       },
     ],
   },

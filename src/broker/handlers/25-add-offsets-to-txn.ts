@@ -5,7 +5,7 @@
 import { errorCodes } from '../../protocol/errors.ts';
 import { addOffsetsToTxnApi } from '../../protocol/messages/addOffsetsToTxn.ts';
 import { coordinatorPartition, offsetsTopicName } from '../group/coordinatorPartition.ts';
-import { on } from '../security/needs.ts';
+import { aclOn } from '../security/needs.ts';
 import { downgradeFencedError } from '../transaction/fencedError.ts';
 import { handler } from './handler.ts';
 
@@ -14,9 +14,9 @@ const producerFencedVersion = 2;
 export const addOffsetsToTxn = handler({
   api: addOffsetsToTxnApi,
   acls: {
-    whole: ({ transactionalId, groupId }) => [
-      on('transactionalId', 'write', transactionalId),
-      on('group', 'read', groupId),
+    request: ({ transactionalId, groupId }) => [
+      aclOn('transactionalId', 'write', transactionalId),
+      aclOn('group', 'read', groupId),
     ],
   },
   handle(broker, request, { apiVersion }, respond) {

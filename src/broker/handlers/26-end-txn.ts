@@ -3,7 +3,7 @@
  * next transaction (KIP-890).
  */
 import { endTxnApi } from '../../protocol/messages/endTxn.ts';
-import { on } from '../security/needs.ts';
+import { aclOn } from '../security/needs.ts';
 import { downgradeFencedError } from '../transaction/fencedError.ts';
 import { handler } from './handler.ts';
 
@@ -12,7 +12,7 @@ const epochBumpVersion = 5;
 
 export const endTxn = handler({
   api: endTxnApi,
-  acls: { whole: ({ transactionalId }) => [on('transactionalId', 'write', transactionalId)] },
+  acls: { request: ({ transactionalId }) => [aclOn('transactionalId', 'write', transactionalId)] },
   handle(broker, request, { apiVersion }, respond) {
     const { transactionalId, producerId, producerEpoch, committed: isCommit } = request;
     const { shard, error } = broker.transactions.find(transactionalId);

@@ -11,7 +11,7 @@ import type { Decoded } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
 import { offsetsTopicName } from '../group/coordinatorPartition.ts';
 import type { Partition } from '../replica/partition.ts';
-import { onCluster } from '../security/needs.ts';
+import { clusterAcl } from '../security/needs.ts';
 import { whenReplicated } from '../whenReplicated.ts';
 import { handler } from './handler.ts';
 import { findLeaderPartition } from './leaderPartition.ts';
@@ -28,7 +28,7 @@ const replicationTimeoutMs = 4_000;
 
 export const writeTxnMarkers = handler({
   api: writeTxnMarkersApi,
-  acls: { whole: () => [[...onCluster('alter'), ...onCluster('clusterAction')]] },
+  acls: { request: () => [[...clusterAcl('alter'), ...clusterAcl('clusterAction')]] },
   handle(broker, request, _context, respond) {
     // Start at 1 so that the response is not sent before all writes have started.
     let remaining = 1;

@@ -7,7 +7,7 @@ import type { Decoded } from '../../protocol/schema.ts';
 import { coordinatorPartition, offsetsTopicName } from '../group/coordinatorPartition.ts';
 import { offsetCommitError } from '../group/errorResponses.ts';
 import type { OffsetCommitRequest } from '../group/messageTypes.ts';
-import { on, onTopic } from '../security/needs.ts';
+import { aclOn, topicAcl } from '../security/needs.ts';
 import { handler } from './handler.ts';
 
 const implicitAddVersion = 5;
@@ -16,15 +16,15 @@ const topicIdVersion = 6;
 export const txnOffsetCommit = handler({
   api: txnOffsetCommitApi,
   acls: {
-    whole: ({ transactionalId, groupId }) => [
-      on('transactionalId', 'write', transactionalId),
-      on('group', 'read', groupId),
+    request: ({ transactionalId, groupId }) => [
+      aclOn('transactionalId', 'write', transactionalId),
+      aclOn('group', 'read', groupId),
     ],
-    each: [
+    items: [
       {
-        asked: 'topics',
-        answered: 'topics',
-        need: (topic, resolveTopicName) => onTopic('read', topic, resolveTopicName),
+        requestField: 'topics',
+        responseField: 'topics',
+        required: (topic, resolveTopicName) => topicAcl('read', topic, resolveTopicName),
       },
     ],
   },

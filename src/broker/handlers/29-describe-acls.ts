@@ -3,14 +3,14 @@ import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import { describeAclsApi } from '../../protocol/messages/describeAcls.ts';
 import type { Encodable } from '../../protocol/schema.ts';
 import type { Acl } from '../security/acls.ts';
-import { onCluster } from '../security/needs.ts';
+import { clusterAcl } from '../security/needs.ts';
 import { handler } from './handler.ts';
 
 type Resources = Encodable<typeof describeAclsApi.response>['resources'];
 
 export const describeAcls = handler({
   api: describeAclsApi,
-  acls: { whole: () => [onCluster('describe')] },
+  acls: { request: () => [clusterAcl('describe')] },
   handle({ authorizer, image }, request, _context, respond) {
     if (authorizer === undefined) {
       const errorMessage = 'No Authorizer is configured on the broker';

@@ -2,14 +2,14 @@
 import { errorByCode } from '../../protocol/errors.ts';
 import { createAclsApi } from '../../protocol/messages/createAcls.ts';
 import { createAcls as decide } from '../security/alterAcls.ts';
-import { onCluster } from '../security/needs.ts';
+import { clusterAcl } from '../security/needs.ts';
 import { controllerHandler } from './controllerHandler.ts';
 import { withAuthorizer } from './withAuthorizer.ts';
 
 export const createAcls = withAuthorizer(
   controllerHandler({
     api: createAclsApi,
-    needs: { whole: () => [onCluster('alter')] },
+    needs: { request: () => [clusterAcl('alter')] },
     forClients: true,
     decide,
     failed: ({ creations }, errorCode) => ({

@@ -2,14 +2,14 @@
 import { errorByCode } from '../../protocol/errors.ts';
 import { deleteAclsApi } from '../../protocol/messages/deleteAcls.ts';
 import { deleteAcls as decide } from '../security/alterAcls.ts';
-import { onCluster } from '../security/needs.ts';
+import { clusterAcl } from '../security/needs.ts';
 import { controllerHandler } from './controllerHandler.ts';
 import { withAuthorizer } from './withAuthorizer.ts';
 
 export const deleteAcls = withAuthorizer(
   controllerHandler({
     api: deleteAclsApi,
-    needs: { whole: () => [onCluster('alter')] },
+    needs: { request: () => [clusterAcl('alter')] },
     forClients: true,
     decide,
     failed: ({ filters }, errorCode) => ({

@@ -12,7 +12,7 @@ import {
   type DescribedConfig,
   describeBrokerConfigs,
   describeDefaultBrokerConfigs,
-  describeOwnConfigs,
+  describeResourceConfigs,
   describeTopicConfigs,
 } from '../config/describeConfigs.ts';
 import { clientMetricsConfigs, groupConfigs } from '../config/groupConfigDefinitions.ts';
@@ -27,7 +27,7 @@ import {
   topicResource,
 } from '../controller/metadataImage.ts';
 import { validateTopicName } from '../controller/topicName.ts';
-import { onConfigs } from '../security/needs.ts';
+import { configResourceAcl } from '../security/needs.ts';
 import { handler } from './handler.ts';
 
 type Request = Decoded<typeof describeConfigsApi.request>;
@@ -37,8 +37,12 @@ type Result = Encodable<typeof describeConfigsApi.response>['results'][number];
 export const describeConfigs = handler({
   api: describeConfigsApi,
   acls: {
-    each: [
-      { asked: 'resources', answered: 'results', need: (resource) => onConfigs('describeConfigs', resource) },
+    items: [
+      {
+        requestField: 'resources',
+        responseField: 'results',
+        required: (resource) => configResourceAcl('describeConfigs', resource),
+      },
     ],
   },
   handle(broker, request, _context, respond) {
@@ -95,7 +99,7 @@ function describeResource(
     }
     case groupResource:
       checkNameNotEmpty('Group name', resourceName);
-      return describeOwnConfigs(
+      return describeResourceConfigs(
         groupConfigs,
         configSource.group,
         configs,
@@ -103,7 +107,7 @@ function describeResource(
       );
     case clientMetricsResource:
       checkNameNotEmpty('Client metrics subscription name', resourceName);
-      return describeOwnConfigs(
+      return describeResourceConfigs(
         clientMetricsConfigs,
         configSource.clientMetrics,
         configs,

@@ -6,7 +6,7 @@ import { alterConfigsApi } from '../../protocol/messages/alterConfigs.ts';
 import type { Decoded } from '../../protocol/schema.ts';
 import { alterConfigs as decide } from '../controller/configChanges.ts';
 import { setOperation } from '../controller/configOperation.ts';
-import { onConfigs } from '../security/needs.ts';
+import { configResourceAcl } from '../security/needs.ts';
 import { alterConfigsErrorResponse, alterConfigsHandler } from './alterConfigsHandler.ts';
 import { controllerHandler } from './controllerHandler.ts';
 
@@ -16,11 +16,11 @@ export const alterConfigs = alterConfigsHandler(
   controllerHandler({
     api: alterConfigsApi,
     needs: {
-      each: [
+      items: [
         {
-          asked: 'resources',
-          answered: 'responses',
-          need: (resource) => onConfigs('alterConfigs', resource),
+          requestField: 'resources',
+          responseField: 'responses',
+          required: (resource) => configResourceAcl('alterConfigs', resource),
         },
       ],
     },

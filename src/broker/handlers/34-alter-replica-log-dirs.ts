@@ -6,7 +6,7 @@ import { errorCodes } from '../../protocol/errors.ts';
 import { alterReplicaLogDirsApi } from '../../protocol/messages/alterReplicaLogDirs.ts';
 import type { Decoded, Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
-import { onCluster } from '../security/needs.ts';
+import { clusterAcl } from '../security/needs.ts';
 import { handler } from './handler.ts';
 
 type Request = Decoded<typeof alterReplicaLogDirsApi.request>;
@@ -14,7 +14,7 @@ type Response = Encodable<typeof alterReplicaLogDirsApi.response>;
 
 export const alterReplicaLogDirs = handler({
   api: alterReplicaLogDirsApi,
-  acls: { whole: () => [onCluster('alter')] },
+  acls: { request: () => [clusterAcl('alter')] },
   handle(broker, request, _context, respond) {
     respond(buildResponse(request, (path, name, index) => validateMove(broker, path, name, index)));
   },

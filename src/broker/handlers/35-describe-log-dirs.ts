@@ -7,14 +7,14 @@ import { describeLogDirsApi } from '../../protocol/messages/describeLogDirs.ts';
 import type { Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
 import type { Partition } from '../replica/partition.ts';
-import { onCluster } from '../security/needs.ts';
+import { clusterAcl } from '../security/needs.ts';
 import { handler } from './handler.ts';
 
 type Directory = Encodable<typeof describeLogDirsApi.response>['results'][number];
 
 export const describeLogDirs = handler({
   api: describeLogDirsApi,
-  acls: { whole: () => [onCluster('describe')] },
+  acls: { request: () => [clusterAcl('describe')] },
   handle(broker, request, _context, respond) {
     const requested =
       request.topics === null

@@ -1,13 +1,19 @@
 /** CreatePartitions: handled by the active controller (KIP-195). */
 import { createPartitionsApi } from '../../protocol/messages/createPartitions.ts';
 import { createPartitions as decide } from '../controller/topicChanges.ts';
-import { on } from '../security/needs.ts';
+import { aclOn } from '../security/needs.ts';
 import { controllerHandler } from './controllerHandler.ts';
 
 export const createPartitions = controllerHandler({
   api: createPartitionsApi,
   needs: {
-    each: [{ asked: 'topics', answered: 'results', need: ({ name }) => on('topic', 'alter', name) }],
+    items: [
+      {
+        requestField: 'topics',
+        responseField: 'results',
+        required: ({ name }) => aclOn('topic', 'alter', name),
+      },
+    ],
   },
   forClients: true,
   strictQuotaVersion: 3,

@@ -3,13 +3,19 @@ import { deleteGroupsApi } from '../../protocol/messages/deleteGroups.ts';
 import { gather } from '../gather.ts';
 import { deletedGroup } from '../group/errorResponses.ts';
 import type { DeletedGroup } from '../group/messageTypes.ts';
-import { on } from '../security/needs.ts';
+import { aclOn } from '../security/needs.ts';
 import { handler } from './handler.ts';
 
 export const deleteGroups = handler({
   api: deleteGroupsApi,
   acls: {
-    each: [{ asked: 'groupsNames', answered: 'results', need: (groupId) => on('group', 'delete', groupId) }],
+    items: [
+      {
+        requestField: 'groupsNames',
+        responseField: 'results',
+        required: (groupId) => aclOn('group', 'delete', groupId),
+      },
+    ],
   },
   handle(broker, request, _context, respond) {
     gather<string, readonly DeletedGroup[]>(

@@ -2,12 +2,12 @@
 import { errorCodes } from '../../protocol/errors.ts';
 import { electLeadersApi } from '../../protocol/messages/electLeaders.ts';
 import { electLeaders as decide, electionErrorResponse } from '../controller/electLeaders.ts';
-import { onCluster } from '../security/needs.ts';
+import { clusterAcl } from '../security/needs.ts';
 import { controllerHandler } from './controllerHandler.ts';
 
 export const electLeaders = controllerHandler({
   api: electLeadersApi,
-  needs: { whole: () => [onCluster('alter')] },
+  needs: { request: () => [clusterAcl('alter')] },
   forClients: true,
   decide,
   failed(request, errorCode, version) {

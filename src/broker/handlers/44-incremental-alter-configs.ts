@@ -2,7 +2,7 @@
 import { incrementalAlterConfigsApi } from '../../protocol/messages/incrementalAlterConfigs.ts';
 import type { Decoded } from '../../protocol/schema.ts';
 import { incrementalAlterConfigs as decide } from '../controller/configChanges.ts';
-import { onConfigs } from '../security/needs.ts';
+import { configResourceAcl } from '../security/needs.ts';
 import { alterConfigsErrorResponse, alterConfigsHandler } from './alterConfigsHandler.ts';
 import { controllerHandler } from './controllerHandler.ts';
 
@@ -12,11 +12,11 @@ export const incrementalAlterConfigs = alterConfigsHandler(
   controllerHandler({
     api: incrementalAlterConfigsApi,
     needs: {
-      each: [
+      items: [
         {
-          asked: 'resources',
-          answered: 'responses',
-          need: (resource) => onConfigs('alterConfigs', resource),
+          requestField: 'resources',
+          responseField: 'responses',
+          required: (resource) => configResourceAcl('alterConfigs', resource),
         },
       ],
     },

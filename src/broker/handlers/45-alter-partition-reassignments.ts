@@ -1,12 +1,12 @@
 /** AlterPartitionReassignments: handled by the active controller (KIP-455). */
 import { alterPartitionReassignmentsApi } from '../../protocol/messages/alterPartitionReassignments.ts';
 import { alterReassignments } from '../controller/alterReassignments.ts';
-import { onCluster } from '../security/needs.ts';
+import { clusterAcl } from '../security/needs.ts';
 import { controllerHandler } from './controllerHandler.ts';
 
 export const alterPartitionReassignments = controllerHandler({
   api: alterPartitionReassignmentsApi,
-  needs: { whole: () => [onCluster('alter')] },
+  needs: { request: () => [clusterAcl('alter')] },
   forClients: true,
   decide: alterReassignments,
   failed: (_request, errorCode) => ({ errorCode, errorMessage: null, responses: [] }),

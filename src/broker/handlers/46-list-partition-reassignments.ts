@@ -4,12 +4,12 @@
  */
 import { listPartitionReassignmentsApi } from '../../protocol/messages/listPartitionReassignments.ts';
 import { listReassignments } from '../controller/alterReassignments.ts';
-import { onCluster } from '../security/needs.ts';
+import { clusterAcl } from '../security/needs.ts';
 import { controllerHandler } from './controllerHandler.ts';
 
 export const listPartitionReassignments = controllerHandler({
   api: listPartitionReassignmentsApi,
-  needs: { whole: () => [onCluster('describe')] },
+  needs: { request: () => [clusterAcl('describe')] },
   forClients: true,
   decide: listReassignments,
   failed: (_request, errorCode) => ({ errorCode, errorMessage: null, topics: [] }),

@@ -2,8 +2,8 @@
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import { describeClientQuotasApi } from '../../protocol/messages/describeClientQuotas.ts';
 import type { Decoded } from '../../protocol/schema.ts';
-import { onCluster } from '../security/needs.ts';
-import type { Entity } from '../security/quotas.ts';
+import { clusterAcl } from '../security/needs.ts';
+import type { QuotaEntity } from '../security/quotas.ts';
 import { handler } from './handler.ts';
 
 type Request = Decoded<typeof describeClientQuotasApi.request>;
@@ -15,7 +15,7 @@ const entityTypes = ['user', 'client-id', 'ip'];
 
 export const describeClientQuotas = handler({
   api: describeClientQuotasApi,
-  acls: { whole: () => [onCluster('describeConfigs')] },
+  acls: { request: () => [clusterAcl('describeConfigs')] },
   handle({ image }, request, _context, respond) {
     const errorMessage = validateFilter(request);
     if (errorMessage !== undefined) {
@@ -51,7 +51,7 @@ function validateFilter({ components }: Request): string | undefined {
   return isValid ? undefined : 'A match type does not go with its match.';
 }
 
-function matches({ components, strict }: Request, entity: Entity): boolean {
+function matches({ components, strict }: Request, entity: QuotaEntity): boolean {
   const hasAllComponents = components.every(({ entityType, matchType, match }) =>
     entity.some(
       (part) => part.entityType === entityType && (matchType === matchAny || part.entityName === match),

@@ -2,12 +2,12 @@
 import { errorByCode } from '../../protocol/errors.ts';
 import { alterClientQuotasApi } from '../../protocol/messages/alterClientQuotas.ts';
 import { alterQuotas } from '../security/alterQuotas.ts';
-import { onCluster } from '../security/needs.ts';
+import { clusterAcl } from '../security/needs.ts';
 import { controllerHandler } from './controllerHandler.ts';
 
 export const alterClientQuotas = controllerHandler({
   api: alterClientQuotasApi,
-  needs: { whole: () => [onCluster('alterConfigs')] },
+  needs: { request: () => [clusterAcl('alterConfigs')] },
   forClients: true,
   decide: alterQuotas,
   failed: ({ entries }, errorCode) => ({

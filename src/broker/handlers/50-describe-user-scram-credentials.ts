@@ -1,12 +1,12 @@
 /** DescribeUserScramCredentials: lists the SCRAM credentials stored in the cluster metadata (KIP-554). */
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import { describeUserScramCredentialsApi } from '../../protocol/messages/describeUserScramCredentials.ts';
-import { onCluster } from '../security/needs.ts';
+import { clusterAcl } from '../security/needs.ts';
 import { handler } from './handler.ts';
 
 export const describeUserScramCredentials = handler({
   api: describeUserScramCredentialsApi,
-  acls: { whole: () => [onCluster('describe')] },
+  acls: { request: () => [clusterAcl('describe')] },
   handle({ image: { scramUsers } }, { users }, _context, respond) {
     const requested =
       users === null || users.length === 0 ? [...scramUsers.names()] : users.map(({ name }) => name);
@@ -21,7 +21,7 @@ export const describeUserScramCredentials = handler({
         const message = 'Cannot describe SCRAM credentials for the same user twice in a single request';
         return fail(errorCodes.DUPLICATE_RESOURCE, message);
       }
-      const credentialInfos = scramUsers.of(user);
+      const credentialInfos = scramUsers.forUser(user);
       if (credentialInfos.length === 0) {
         return fail(
           errorCodes.RESOURCE_NOT_FOUND,

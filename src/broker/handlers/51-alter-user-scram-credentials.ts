@@ -2,12 +2,12 @@
 import { errorByCode } from '../../protocol/errors.ts';
 import { alterUserScramCredentialsApi } from '../../protocol/messages/alterUserScramCredentials.ts';
 import { alterScramUsers } from '../security/alterScramUsers.ts';
-import { onCluster } from '../security/needs.ts';
+import { clusterAcl } from '../security/needs.ts';
 import { controllerHandler } from './controllerHandler.ts';
 
 export const alterUserScramCredentials = controllerHandler({
   api: alterUserScramCredentialsApi,
-  needs: { whole: () => [onCluster('alter')] },
+  needs: { request: () => [clusterAcl('alter')] },
   forClients: true,
   decide: alterScramUsers,
   failed: ({ deletions, upsertions }, errorCode) => ({

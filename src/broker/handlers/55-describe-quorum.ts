@@ -8,7 +8,7 @@ import { describeQuorumApi } from '../../protocol/messages/describeQuorum.ts';
 import type { Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
 import { metadataTopic } from '../quorum/messages.ts';
-import { onCluster } from '../security/needs.ts';
+import { clusterAcl } from '../security/needs.ts';
 import { handler } from './handler.ts';
 
 /** The first version that includes the endpoints of the nodes (KIP-853). */
@@ -18,7 +18,7 @@ type Response = Encodable<typeof describeQuorumApi.response>;
 
 export const describeQuorum = handler({
   api: describeQuorumApi,
-  acls: { whole: () => [onCluster('describe')] },
+  acls: { request: () => [clusterAcl('describe')] },
   handle(broker, request, context, respond) {
     const { quorum, controllerChannel, timers } = broker;
     if (quorum.isLeader) {

@@ -2,12 +2,12 @@
 import { errorByCode } from '../../protocol/errors.ts';
 import { updateFeaturesApi } from '../../protocol/messages/updateFeatures.ts';
 import { updateFeatures as decide } from '../controller/features.ts';
-import { onCluster } from '../security/needs.ts';
+import { clusterAcl } from '../security/needs.ts';
 import { controllerHandler } from './controllerHandler.ts';
 
 export const updateFeatures = controllerHandler({
   api: updateFeaturesApi,
-  needs: { whole: () => [onCluster('alter')] },
+  needs: { request: () => [clusterAcl('alter')] },
   forClients: true,
   decide,
   failed: (_request, errorCode) => ({ errorCode, errorMessage: errorByCode(errorCode).message }),

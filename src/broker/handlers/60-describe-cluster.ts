@@ -4,7 +4,7 @@
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { describeClusterApi } from '../../protocol/messages/describeCluster.ts';
-import { clusterOperations } from '../security/rights.ts';
+import { authorizedClusterOperations } from '../security/rights.ts';
 import { handler } from './handler.ts';
 
 const endpointTypeBrokers = 1;
@@ -22,7 +22,10 @@ export const describeCluster = handler({
       errorMessage: wrongType ? 'The request was sent to an endpoint of the wrong type.' : null,
       endpointType: endpointTypeBrokers,
       clusterId: broker.clusterId,
-      clusterAuthorizedOperations: clusterOperations(permissions, request.includeClusterAuthorizedOperations),
+      clusterAuthorizedOperations: authorizedClusterOperations(
+        permissions,
+        request.includeClusterAuthorizedOperations,
+      ),
       controllerId: wrongType ? -1 : broker.quorum.leaderId,
       brokers: wrongType
         ? []

@@ -4,7 +4,7 @@ import { errorCodes } from '../../protocol/errors.ts';
 import { describeProducersApi } from '../../protocol/messages/describeProducers.ts';
 import type { Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
-import { on } from '../security/needs.ts';
+import { aclOn } from '../security/needs.ts';
 import { handler } from './handler.ts';
 import { findTopic } from './leaderPartition.ts';
 
@@ -14,7 +14,13 @@ type PartitionResponse = Topic['partitions'][number];
 export const describeProducers = handler({
   api: describeProducersApi,
   acls: {
-    each: [{ asked: 'topics', answered: 'topics', need: ({ name }) => on('topic', 'read', name) }],
+    items: [
+      {
+        requestField: 'topics',
+        responseField: 'topics',
+        required: ({ name }) => aclOn('topic', 'read', name),
+      },
+    ],
   },
   handle(broker, request, _context, respond) {
     respond({

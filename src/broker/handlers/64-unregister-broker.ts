@@ -1,12 +1,12 @@
 /** UnregisterBroker: the active controller removes the registration of a decommissioned broker (KIP-631). */
 import { unregisterBrokerApi } from '../../protocol/messages/unregisterBroker.ts';
 import { unregisterBroker as decide } from '../controller/brokerChanges.ts';
-import { onCluster } from '../security/needs.ts';
+import { clusterAcl } from '../security/needs.ts';
 import { controllerHandler } from './controllerHandler.ts';
 
 export const unregisterBroker = controllerHandler({
   api: unregisterBrokerApi,
-  needs: { whole: () => [onCluster('alter')] },
+  needs: { request: () => [clusterAcl('alter')] },
   forClients: true,
   decide,
   failed: (_request, errorCode) => ({ errorCode, errorMessage: null }),

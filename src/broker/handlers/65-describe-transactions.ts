@@ -3,7 +3,7 @@ import { errorCodes } from '../../protocol/errors.ts';
 import { describeTransactionsApi } from '../../protocol/messages/describeTransactions.ts';
 import type { Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
-import { on } from '../security/needs.ts';
+import { aclOn } from '../security/needs.ts';
 import { handler } from './handler.ts';
 
 type State = Encodable<typeof describeTransactionsApi.response>['transactionStates'][number];
@@ -11,18 +11,18 @@ type State = Encodable<typeof describeTransactionsApi.response>['transactionStat
 export const describeTransactions = handler({
   api: describeTransactionsApi,
   acls: {
-    each: [
+    items: [
       {
-        asked: 'transactionalIds',
-        answered: 'transactionStates',
-        need: (id) => on('transactionalId', 'describe', id),
+        requestField: 'transactionalIds',
+        responseField: 'transactionStates',
+        required: (id) => aclOn('transactionalId', 'describe', id),
       },
     ],
-    shown: (response, rights) => ({
+    filterResponse: (response, rights) => ({
       ...response,
       transactionStates: response.transactionStates.map((state) => ({
         ...state,
-        topics: state.topics.filter(({ topic }) => rights.may('describe', 'topic', topic)),
+        topics: state.topics.filter(({ topic }) => rights.allows('describe', 'topic', topic)),
       })),
     }),
   },

@@ -11,10 +11,10 @@ import { handler } from './handler.ts';
 export const listTransactions = handler({
   api: listTransactionsApi,
   acls: {
-    shown: (response, rights) => ({
+    filterResponse: (response, rights) => ({
       ...response,
       transactionStates: response.transactionStates.filter(({ transactionalId }) =>
-        rights.may('describe', 'transactionalId', transactionalId),
+        rights.allows('describe', 'transactionalId', transactionalId),
       ),
     }),
   },

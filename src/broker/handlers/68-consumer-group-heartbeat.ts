@@ -4,15 +4,15 @@
  */
 import { consumerGroupHeartbeatApi } from '../../protocol/messages/consumerGroupHeartbeat.ts';
 import { consumerHeartbeatError, validateConsumerHeartbeat } from '../group/consumer/heartbeat.ts';
-import { on } from '../security/needs.ts';
+import { aclOn } from '../security/needs.ts';
 import { groupHandler } from './groupHandler.ts';
 
 export const consumerGroupHeartbeat = groupHandler({
   api: consumerGroupHeartbeatApi,
   needs: {
-    whole: ({ groupId, subscribedTopicNames }) => [
-      on('group', 'read', groupId),
-      ...(subscribedTopicNames ?? []).map((name) => on('topic', 'describe', name)),
+    request: ({ groupId, subscribedTopicNames }) => [
+      aclOn('group', 'read', groupId),
+      ...(subscribedTopicNames ?? []).map((name) => aclOn('topic', 'describe', name)),
     ],
   },
   validate: (request, { apiVersion }) => validateConsumerHeartbeat(request, apiVersion),

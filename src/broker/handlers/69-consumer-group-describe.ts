@@ -3,14 +3,20 @@ import { errorCodes } from '../../protocol/errors.ts';
 import { consumerGroupDescribeApi } from '../../protocol/messages/consumerGroupDescribe.ts';
 import { describedModernGroupError } from '../group/errorResponses.ts';
 import type { DescribedConsumerGroup } from '../group/messageTypes.ts';
-import { on } from '../security/needs.ts';
-import { type Rights, withOperations } from '../security/rights.ts';
+import { aclOn } from '../security/needs.ts';
+import { type ClientPermissions, withAuthorizedOperations } from '../security/rights.ts';
 import { handler } from './handler.ts';
 
 export const consumerGroupDescribe = handler({
   api: consumerGroupDescribeApi,
   acls: {
-    each: [{ asked: 'groupIds', answered: 'groups', need: (groupId) => on('group', 'describe', groupId) }],
+    items: [
+      {
+        requestField: 'groupIds',
+        responseField: 'groups',
+        required: (groupId) => aclOn('group', 'describe', groupId),
+      },
+    ],
   },
   handle(broker, { groupIds, includeAuthorizedOperations }, { permissions }, respond) {
     const groups = groupIds.map((groupId) => {
@@ -19,7 +25,7 @@ export const consumerGroupDescribe = handler({
       const group = shard.describeConsumerGroup(groupId, includeAuthorizedOperations);
       return hasUnauthorizedTopics(group, permissions)
         ? describedModernGroupError(errorCodes.TOPIC_AUTHORIZATION_FAILED, groupId, unauthorizedTopicsMessage)
-        : withOperations(group, permissions);
+        : withAuthorizedOperations(group, permissions);
     });
     respond({ groups });
   },
@@ -31,9 +37,9 @@ export const consumerGroupDescribe = handler({
 export const unauthorizedTopicsMessage =
   'The group has described topic(s) that the client is not authorized to describe.';
 
-function hasUnauthorizedTopics({ members }: DescribedConsumerGroup, rights: Rights): boolean {
+function hasUnauthorizedTopics({ members }: DescribedConsumerGroup, rights: ClientPermissions): boolean {
   return members
     .flatMap(({ assignment, targetAssignment }) => [assignment, targetAssignment])
     .flatMap(({ topicPartitions }) => topicPartitions)
-    .some(({ topicName }) => !rights.may('describe', 'topic', topicName));
+    .some(({ topicName }) => !rights.allows('describe', 'topic', topicName));
 }

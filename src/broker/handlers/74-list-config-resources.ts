@@ -13,12 +13,12 @@ import {
   loggerResource,
   topicResource,
 } from '../controller/metadataImage.ts';
-import { onCluster } from '../security/needs.ts';
+import { clusterAcl } from '../security/needs.ts';
 import { handler } from './handler.ts';
 
 export const listConfigResources = handler({
   api: listConfigResourcesApi,
-  acls: { whole: () => [onCluster('describeConfigs')] },
+  acls: { request: () => [clusterAcl('describeConfigs')] },
   handle({ image }, request, { apiVersion }, respond) {
     if (request.resourceTypes.some((type) => !configResourceTypes.has(type))) {
       respond({ errorCode: errorCodes.UNSUPPORTED_VERSION, configResources: [] });

@@ -10,7 +10,7 @@ import type { Broker } from '../broker.ts';
 import type { TopicImage } from '../controller/metadataImage.ts';
 import { validateTopicName } from '../controller/topicName.ts';
 import { isInternalTopic } from '../internalTopics.ts';
-import { authorizedOperations, operationsNotTold, type Rights } from '../security/rights.ts';
+import { authorizedOperations, type ClientPermissions, operationsOmitted } from '../security/rights.ts';
 import { handler } from './handler.ts';
 
 type Request = Decoded<typeof describeTopicPartitionsApi.request>;
@@ -38,17 +38,17 @@ function hasValidCursor({ topics, cursor }: Request): boolean {
 }
 
 function failed({ topics }: Pick<Request, 'topics'>, errorCode: number): Response {
-  const errorFields = { errorCode, topicAuthorizedOperations: operationsNotTold };
+  const errorFields = { errorCode, topicAuthorizedOperations: operationsOmitted };
   return { topics: topics.map(({ name }) => ({ ...unknownTopic(name), ...errorFields, isInternal: false })) };
 }
 
 function buildPage(
   broker: Broker,
-  rights: Rights,
+  rights: ClientPermissions,
   { topics, cursor, responsePartitionLimit }: Request,
 ): Response {
   const { topicsByName } = broker.image;
-  const isVisible = (name: string): boolean => rights.may('describe', 'topic', name);
+  const isVisible = (name: string): boolean => rights.allows('describe', 'topic', name);
   const requested =
     topics.length === 0 ? [...topicsByName.keys()].filter(isVisible) : topics.map(({ name }) => name);
   const names = [...new Set(requested)].filter((name) => name >= (cursor?.topicName ?? '')).sort();

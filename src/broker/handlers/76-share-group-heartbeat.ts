@@ -1,15 +1,15 @@
 /** ShareGroupHeartbeat: a member joins, stays in or leaves a share group (KIP-932). */
 import { shareGroupHeartbeatApi } from '../../protocol/messages/shareGroupHeartbeat.ts';
 import { shareHeartbeatError } from '../group/share/heartbeat.ts';
-import { on } from '../security/needs.ts';
+import { aclOn } from '../security/needs.ts';
 import { groupHandler } from './groupHandler.ts';
 
 export const shareGroupHeartbeat = groupHandler({
   api: shareGroupHeartbeatApi,
   needs: {
-    whole: ({ groupId, subscribedTopicNames }) => [
-      on('group', 'read', groupId),
-      ...(subscribedTopicNames ?? []).map((name) => on('topic', 'describe', name)),
+    request: ({ groupId, subscribedTopicNames }) => [
+      aclOn('group', 'read', groupId),
+      ...(subscribedTopicNames ?? []).map((name) => aclOn('topic', 'describe', name)),
     ],
   },
   handle: (shard, request, context, respond) => shard.shareHeartbeat(request, context, respond),

@@ -2,15 +2,21 @@
 import { errorCodes } from '../../protocol/errors.ts';
 import { shareGroupDescribeApi } from '../../protocol/messages/shareGroupDescribe.ts';
 import { describedModernGroupError } from '../group/errorResponses.ts';
-import { on } from '../security/needs.ts';
-import { withOperations } from '../security/rights.ts';
+import { aclOn } from '../security/needs.ts';
+import { withAuthorizedOperations } from '../security/rights.ts';
 import { unauthorizedTopicsMessage } from './69-consumer-group-describe.ts';
 import { handler } from './handler.ts';
 
 export const shareGroupDescribe = handler({
   api: shareGroupDescribeApi,
   acls: {
-    each: [{ asked: 'groupIds', answered: 'groups', need: (groupId) => on('group', 'describe', groupId) }],
+    items: [
+      {
+        requestField: 'groupIds',
+        responseField: 'groups',
+        required: (groupId) => aclOn('group', 'describe', groupId),
+      },
+    ],
   },
   handle(broker, { groupIds, includeAuthorizedOperations }, { permissions }, respond) {
     const groups = groupIds.map((groupId) => {
@@ -18,8 +24,8 @@ export const shareGroupDescribe = handler({
       if (shard === undefined) return describedModernGroupError(error, groupId);
       const group = shard.describeShareGroup(groupId, includeAuthorizedOperations);
       const topics = group.members.flatMap(({ assignment }) => assignment.topicPartitions);
-      return topics.every(({ topicName }) => permissions.may('describe', 'topic', topicName))
-        ? withOperations(group, permissions)
+      return topics.every(({ topicName }) => permissions.allows('describe', 'topic', topicName))
+        ? withAuthorizedOperations(group, permissions)
         : describedModernGroupError(
             errorCodes.TOPIC_AUTHORIZATION_FAILED,
             groupId,

@@ -33,7 +33,7 @@ const recordLimitMode = 1;
 
 export const shareFetch = handler({
   api: shareFetchApi,
-  acls: { whole: requiredMemberAcls },
+  acls: { request: requiredMemberAcls },
   handle(broker, request, context, respond) {
     const reject = (error: unknown): void => {
       const { code, message } = ApiError.from(error);
@@ -133,7 +133,7 @@ function acquireRecords(
     done([], 0);
     return;
   }
-  const quotaMaxBytes = broker.quotaManager.mostBytesAtOnce(context);
+  const quotaMaxBytes = broker.quotaManager.maxBurstBytes(context);
   const maxBytes = Math.min(request.maxBytes, quotaMaxBytes);
   const { groupId, memberId } = session;
   const minBytes = Math.min(request.minBytes, maxBytes);
@@ -152,7 +152,7 @@ function acquireRecords(
   const order = [...partitions.slice(first), ...partitions.slice(0, first)];
   const read = new ShareRead(broker, bounded, order, context.permissions);
   const finish = (): void => {
-    const throttleTimeMs = broker.quotaManager.fetches(context, read.bytes, broker.timers.now);
+    const throttleTimeMs = broker.quotaManager.recordFetch(context, read.bytes, broker.timers.now);
     done(throttleTimeMs > 0 ? [] : read.acquire(), throttleTimeMs);
   };
   const operation = {

@@ -16,7 +16,7 @@ import { handler } from './handler.ts';
 
 export const shareAcknowledge = handler({
   api: shareAcknowledgeApi,
-  acls: { whole: requiredMemberAcls },
+  acls: { request: requiredMemberAcls },
   handle(broker, request, context, respond) {
     const sharePartitions = broker.shareGroups.partitions;
     try {

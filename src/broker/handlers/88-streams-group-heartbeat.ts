@@ -2,15 +2,17 @@
 import { streamsGroupHeartbeatApi } from '../../protocol/messages/streamsGroupHeartbeat.ts';
 import { streamsHeartbeatError, validateStreamsHeartbeat } from '../group/streams/heartbeat.ts';
 import { topologyTopicNames } from '../group/streams/topology.ts';
-import { on } from '../security/needs.ts';
+import { aclOn } from '../security/needs.ts';
 import { groupHandler } from './groupHandler.ts';
 
 export const streamsGroupHeartbeat = groupHandler({
   api: streamsGroupHeartbeatApi,
   needs: {
-    whole: ({ groupId, topology }) => [
-      on('group', 'read', groupId),
-      ...(topology === null ? [] : topologyTopicNames(topology)).map((name) => on('topic', 'describe', name)),
+    request: ({ groupId, topology }) => [
+      aclOn('group', 'read', groupId),
+      ...(topology === null ? [] : topologyTopicNames(topology)).map((name) =>
+        aclOn('topic', 'describe', name),
+      ),
     ],
   },
   validate: (request) => validateStreamsHeartbeat(request),

@@ -5,14 +5,20 @@ import { errorCodes } from '../../protocol/errors.ts';
 import { streamsGroupDescribeApi } from '../../protocol/messages/streamsGroupDescribe.ts';
 import { type DescribedStreamsGroup, streamsGroupError } from '../group/streams/describe.ts';
 import { topologyTopicNames } from '../group/streams/topology.ts';
-import { on } from '../security/needs.ts';
-import { type Rights, withOperations } from '../security/rights.ts';
+import { aclOn } from '../security/needs.ts';
+import { type ClientPermissions, withAuthorizedOperations } from '../security/rights.ts';
 import { handler } from './handler.ts';
 
 export const streamsGroupDescribe = handler({
   api: streamsGroupDescribeApi,
   acls: {
-    each: [{ asked: 'groupIds', answered: 'groups', need: (groupId) => on('group', 'describe', groupId) }],
+    items: [
+      {
+        requestField: 'groupIds',
+        responseField: 'groups',
+        required: (groupId) => aclOn('group', 'describe', groupId),
+      },
+    ],
   },
   handle(broker, request, { permissions }, respond) {
     const groups = request.groupIds.map((groupId) => {
@@ -21,7 +27,7 @@ export const streamsGroupDescribe = handler({
       const group = shard.describeStreamsGroup(groupId, request);
       return hasUnauthorizedTopics(group, permissions)
         ? streamsGroupError(errorCodes.TOPIC_AUTHORIZATION_FAILED, groupId, unauthorizedTopicsMessage)
-        : withOperations(group, permissions);
+        : withAuthorizedOperations(group, permissions);
     });
     respond({ groups });
   },
@@ -33,8 +39,8 @@ export const streamsGroupDescribe = handler({
 const unauthorizedTopicsMessage =
   'The described group uses topics that the client is not authorized to describe.';
 
-function hasUnauthorizedTopics({ topology }: DescribedStreamsGroup, rights: Rights): boolean {
+function hasUnauthorizedTopics({ topology }: DescribedStreamsGroup, rights: ClientPermissions): boolean {
   return topologyTopicNames({ subtopologies: topology?.subtopologies ?? [] }).some(
-    (name) => !rights.may('describe', 'topic', name),
+    (name) => !rights.allows('describe', 'topic', name),
   );
 }

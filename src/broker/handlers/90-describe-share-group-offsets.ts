@@ -7,8 +7,8 @@ import { describeShareGroupOffsetsApi } from '../../protocol/messages/describeSh
 import { type Decoded, type Encodable, zeroUuid } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
 import { gather } from '../gather.ts';
-import { on } from '../security/needs.ts';
-import type { Rights } from '../security/rights.ts';
+import { aclOn } from '../security/needs.ts';
+import type { ClientPermissions } from '../security/rights.ts';
 import type { DescribedShareOffset } from '../share/shareOffsets.ts';
 import { handler } from './handler.ts';
 
@@ -19,7 +19,13 @@ type TopicResponse = GroupResponse['topics'][number];
 export const describeShareGroupOffsets = handler({
   api: describeShareGroupOffsetsApi,
   acls: {
-    each: [{ asked: 'groups', answered: 'groups', need: ({ groupId }) => on('group', 'describe', groupId) }],
+    items: [
+      {
+        requestField: 'groups',
+        responseField: 'groups',
+        required: ({ groupId }) => aclOn('group', 'describe', groupId),
+      },
+    ],
   },
   handle(broker, { groups }, { permissions }, respond) {
     gather<GroupRequest, GroupResponse>(
@@ -40,10 +46,10 @@ function failedGroup(groupId: string, errorCode: number): GroupResponse {
 function describeGroup(
   broker: Broker,
   { groupId, topics }: GroupRequest,
-  rights: Rights,
+  rights: ClientPermissions,
   done: (described: GroupResponse) => void,
 ): void {
-  const canDescribe = (name: string): boolean => rights.may('describe', 'topic', name);
+  const canDescribe = (name: string): boolean => rights.allows('describe', 'topic', name);
   const { shard, error } = broker.groups.find(groupId);
   if (shard === undefined) {
     done(failedGroup(groupId, error));

@@ -2,19 +2,19 @@
 import { errorByCode } from '../../protocol/errors.ts';
 import { alterShareGroupOffsetsApi } from '../../protocol/messages/alterShareGroupOffsets.ts';
 import { zeroUuid } from '../../protocol/schema.ts';
-import { on } from '../security/needs.ts';
+import { aclOn } from '../security/needs.ts';
 import { groupHandler } from './groupHandler.ts';
 
 export const alterShareGroupOffsets = groupHandler({
   api: alterShareGroupOffsetsApi,
   needs: {
-    whole: ({ groupId }) => [on('group', 'read', groupId)],
-    each: [
+    request: ({ groupId }) => [aclOn('group', 'read', groupId)],
+    items: [
       {
-        asked: 'topics',
-        answered: 'responses',
-        need: ({ topicName }) => on('topic', 'read', topicName),
-        refused: ({ topicName, partitions }, errorCode) => ({
+        requestField: 'topics',
+        responseField: 'responses',
+        required: ({ topicName }) => aclOn('topic', 'read', topicName),
+        errorItem: ({ topicName, partitions }, errorCode) => ({
           topicName,
           topicId: zeroUuid,
           partitions: partitions.map(({ partitionIndex }) => ({

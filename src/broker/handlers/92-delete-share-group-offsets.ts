@@ -2,19 +2,19 @@
 import { errorByCode } from '../../protocol/errors.ts';
 import { deleteShareGroupOffsetsApi } from '../../protocol/messages/deleteShareGroupOffsets.ts';
 import { zeroUuid } from '../../protocol/schema.ts';
-import { on } from '../security/needs.ts';
+import { aclOn } from '../security/needs.ts';
 import { groupHandler } from './groupHandler.ts';
 
 export const deleteShareGroupOffsets = groupHandler({
   api: deleteShareGroupOffsetsApi,
   needs: {
-    whole: ({ groupId }) => [on('group', 'delete', groupId)],
-    each: [
+    request: ({ groupId }) => [aclOn('group', 'delete', groupId)],
+    items: [
       {
-        asked: 'topics',
-        answered: 'responses',
-        need: ({ topicName }) => on('topic', 'read', topicName),
-        refused: ({ topicName }, errorCode) => ({
+        requestField: 'topics',
+        responseField: 'responses',
+        required: ({ topicName }) => aclOn('topic', 'read', topicName),
+        errorItem: ({ topicName }, errorCode) => ({
           topicName,
           topicId: zeroUuid,
           errorCode,

@@ -5,12 +5,12 @@
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { streamsGroupTopologyDescriptionUpdateApi } from '../../protocol/messages/streamsGroupTopologyDescriptionUpdate.ts';
-import { on } from '../security/needs.ts';
+import { aclOn } from '../security/needs.ts';
 import { handler } from './handler.ts';
 
 export const streamsGroupTopologyDescriptionUpdate = handler({
   api: streamsGroupTopologyDescriptionUpdateApi,
-  acls: { whole: ({ groupId }) => [on('group', 'read', groupId)] },
+  acls: { request: ({ groupId }) => [aclOn('group', 'read', groupId)] },
   handle(_broker, _request, _context, respond) {
     const errorMessage = 'The broker has no streams group topology description plugin configured.';
     respond({ errorCode: errorCodes.UNSUPPORTED_VERSION, errorMessage });

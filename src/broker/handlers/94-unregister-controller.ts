@@ -4,12 +4,12 @@
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { unregisterControllerApi } from '../../protocol/messages/unregisterController.ts';
-import { onCluster } from '../security/needs.ts';
+import { clusterAcl } from '../security/needs.ts';
 import { handler } from './handler.ts';
 
 export const unregisterController = handler({
   api: unregisterControllerApi,
-  acls: { whole: () => [onCluster('alter')] },
+  acls: { request: () => [clusterAcl('alter')] },
   handle(broker, { controllerId }, _context, respond) {
     const { leaderId, voters } = broker.quorum.describe();
     if (controllerId === leaderId) {

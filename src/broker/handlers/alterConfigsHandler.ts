@@ -5,7 +5,7 @@
 import { errorCodes } from '../../protocol/errors.ts';
 import type { alterConfigsApi } from '../../protocol/messages/alterConfigs.ts';
 import type { Api, Encodable } from '../../protocol/schema.ts';
-import { type ResourceChange, refusalsOf } from '../config/alterConfigsChecks.ts';
+import { type ResourceChange, validateConfigChanges } from '../config/alterConfigsChecks.ts';
 import { loggerResource } from '../controller/metadataImage.ts';
 import type { Handler } from './handler.ts';
 
@@ -34,7 +34,7 @@ export function alterConfigsHandler<R extends Resource>(
       }
       const request = body as { readonly resources: readonly R[]; readonly validateOnly: boolean };
       const changes = request.resources.map(toChange);
-      const errors = refusalsOf(changes, broker);
+      const errors = validateConfigChanges(changes, broker);
       const loggerChanges = changes.filter(
         (change, index) => errors[index] === undefined && isLogger(change),
       );

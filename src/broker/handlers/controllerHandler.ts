@@ -6,14 +6,14 @@ import { errorCodes } from '../../protocol/errors.ts';
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
 import type { ControllerResult, ControllerState } from '../controller/controller.ts';
 import type { MutationQuota } from '../security/mutationQuotas.ts';
-import type { Needs } from '../security/needs.ts';
+import type { ApiAcls } from '../security/needs.ts';
 import type { Handler, HandlerDefinition } from './handler.ts';
 
 /** How long a request waits for a controller. This is Kafka's default request timeout. */
 const forwardTimeoutMs = 30_000;
 
 type ControllerApi<A extends Api> = ControllerOperation<A> &
-  ({ readonly forClients: true; readonly needs: Needs<A> } | { readonly forClients: false });
+  ({ readonly forClients: true; readonly needs: ApiAcls<A> } | { readonly forClients: false });
 
 interface ControllerOperation<A extends Api> extends Pick<HandlerDefinition<A>, 'api' | 'failed'> {
   /** @param quota limits the partitions that the client may create or delete */
@@ -47,7 +47,7 @@ export function controllerHandler<A extends Api>(definition: ControllerApi<A>): 
         failedWithoutController(request, errorCode, context.apiVersion);
       if (broker.controller !== undefined) {
         const isStrict = context.apiVersion >= strictQuotaVersion;
-        const quota = broker.mutationQuotas.of(context, isStrict, broker.timers.now);
+        const quota = broker.mutationQuotas.forRequest(context, isStrict, broker.timers.now);
         broker.controller.apply(
           (state) => decide(state, request, quota),
           (response) => {

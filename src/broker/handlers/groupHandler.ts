@@ -5,12 +5,12 @@
 import { errorCodes } from '../../protocol/errors.ts';
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
 import type { GroupCoordinatorShard } from '../group/shard.ts';
-import { type Needs, on } from '../security/needs.ts';
+import { type ApiAcls, aclOn } from '../security/needs.ts';
 import { type Handler, type HandlerDefinition, handler, type RequestContext } from './handler.ts';
 
 interface GroupApi<A extends Api> extends Pick<HandlerDefinition<A>, 'api' | 'failed'> {
   /** Defaults to READ on the group, which is what members need. */
-  readonly needs?: Needs<A>;
+  readonly needs?: ApiAcls<A>;
   /**
    * Returns an error response if the request is invalid. As in Kafka, this error takes precedence over
    * coordinator errors. By default, only an empty group ID is rejected.
@@ -25,8 +25,8 @@ interface GroupApi<A extends Api> extends Pick<HandlerDefinition<A>, 'api' | 'fa
   ): void;
 }
 
-const defaultAcls: Needs<Api> = {
-  whole: (request) => [on('group', 'read', (request as { readonly groupId: string }).groupId)],
+const defaultAcls: ApiAcls<Api> = {
+  request: (request) => [aclOn('group', 'read', (request as { readonly groupId: string }).groupId)],
 };
 
 export function groupHandler<A extends Api>({

@@ -5,10 +5,10 @@
  */
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
-import type { ClientFacts } from '../config/clientPattern.ts';
+import type { ClientAttributes } from '../config/clientPattern.ts';
 import type { Authenticator } from '../sasl/authenticator.ts';
-import type { Needs } from '../security/needs.ts';
-import type { Rights } from '../security/rights.ts';
+import type { ApiAcls } from '../security/needs.ts';
+import type { ClientPermissions } from '../security/rights.ts';
 
 export interface RequestContext {
   readonly apiVersion: number;
@@ -24,7 +24,7 @@ export interface RequestContext {
   /** The address in Kafka's format, such as `/127.0.0.1`. */
   readonly clientHost: string;
   /** Returns the attributes that client metrics subscriptions match against (KIP-714). */
-  clientAttributes(): ClientFacts;
+  clientAttributes(): ClientAttributes;
   /**
    * The SASL state of this connection. Undefined on a listener without SASL and for requests from other
    * nodes.
@@ -34,7 +34,7 @@ export interface RequestContext {
    * The client's permissions. The handler's `acls` are checked before it is called. Use this for checks that
    * depend on the data that the handler finds.
    */
-  readonly permissions: Rights;
+  readonly permissions: ClientPermissions;
   /** Returns the processing time that the request has used so far. */
   processingMs(): number;
   /**
@@ -54,7 +54,7 @@ export interface RequestContext {
 export interface HandlerDefinition<A extends Api> {
   readonly api: A;
   /** The required permissions. Empty if anyone may call the API. */
-  readonly acls: Needs<A>;
+  readonly acls: ApiAcls<A>;
   handle(
     broker: Broker,
     request: Decoded<A['request']>,

@@ -1,6 +1,6 @@
 /** The request context for requests from other nodes. */
 import type { QuotaClient } from '../security/quotas.ts';
-import { everyRight } from '../security/rights.ts';
+import { allPermissions } from '../security/rights.ts';
 import type { RequestContext } from './handler.ts';
 
 /** @param client the original client, if the request is forwarded */
@@ -12,7 +12,7 @@ export function createPeerContext(apiVersion: number, client?: QuotaClient): Req
     clientHost: '',
     clientAttributes: () => ({}),
     authenticator: undefined,
-    permissions: everyRight,
+    permissions: allPermissions,
     user: client?.user ?? '',
     processingMs: () => 0,
     onClose: () => {},

@@ -10,7 +10,7 @@ import type { readShareGroupStateSummaryApi } from '../../protocol/messages/read
 import type { writeShareGroupStateApi } from '../../protocol/messages/writeShareGroupState.ts';
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
 import { gather } from '../gather.ts';
-import { onCluster } from '../security/needs.ts';
+import { clusterAcl } from '../security/needs.ts';
 import { type SharePartitionId, shareCoordinatorKey } from '../share/state/records.ts';
 import type { ShareCoordinatorShard, ShareStateCallback } from '../share/state/shard.ts';
 import { type Handler, handler } from './handler.ts';
@@ -70,7 +70,7 @@ export function shareStateHandler<A extends StateApi>({
   };
   return handler<Api>({
     api,
-    acls: { whole: () => [onCluster('clusterAction')] },
+    acls: { request: () => [clusterAcl('clusterAction')] },
     handle(broker, request, _context, respond) {
       const { groupId, topics } = request as unknown as AnyRequest;
       const requested = topics.flatMap(({ topicId, partitions }) =>

@@ -6,7 +6,7 @@ import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
 import type { addRaftVoterApi } from '../../protocol/messages/addRaftVoter.ts';
 import type { removeRaftVoterApi } from '../../protocol/messages/removeRaftVoter.ts';
-import { onCluster } from '../security/needs.ts';
+import { clusterAcl } from '../security/needs.ts';
 import { type Handler, handler } from './handler.ts';
 
 interface VoterChangeDefinition {
@@ -18,7 +18,7 @@ interface VoterChangeDefinition {
 export function staticVotersHandler({ api, change, invalidVoterMessage }: VoterChangeDefinition): Handler {
   return handler({
     api,
-    acls: { whole: () => [onCluster('alter')] },
+    acls: { request: () => [clusterAcl('alter')] },
     handle(broker, { clusterId, voterId, voterDirectoryId }, _context, respond) {
       if (clusterId !== null && clusterId !== broker.clusterId) {
         respond({ errorCode: errorCodes.INCONSISTENT_CLUSTER_ID, errorMessage: null });

@@ -4,13 +4,13 @@
  */
 import type { ScramCredential, ScramMechanismName } from './scram.ts';
 
-export type StoredCredential = (user: string, mechanism: ScramMechanismName) => ScramCredential | undefined;
+export type CredentialLookup = (user: string, mechanism: ScramMechanismName) => ScramCredential | undefined;
 
 export interface SaslMechanism {
   /** As in `sasl.enabled.mechanisms`. */
   readonly name: string;
-  /** A login of one client. @param stored what the cluster's metadata has of a user's password */
-  start(stored?: StoredCredential): SaslExchange;
+  /** A login of one client. @param findCredential what the cluster's metadata has of a user's password */
+  start(findCredential?: CredentialLookup): SaslExchange;
 }
 
 export interface SaslExchange {

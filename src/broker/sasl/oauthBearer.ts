@@ -5,7 +5,7 @@
 import { invalidCredentials, type SaslExchange, SaslFailure, type SaslMechanism } from './mechanism.ts';
 
 /** What a token is worth. */
-export type TokenVerdict =
+export type TokenValidationResult =
   /** `expiresAt` in milliseconds since the epoch. */
   | { readonly principal: string; readonly expiresAt: number }
   | {
@@ -16,52 +16,53 @@ export type TokenVerdict =
       readonly reason: string;
     };
 
-type CheckToken = (token: string, now: number) => TokenVerdict;
+type CheckToken = (token: string, now: number) => TokenValidationResult;
 
 const name = 'OAUTHBEARER';
 /** Between the parts of the client's message, and all of its answer to a refusal. */
 const separator = '\x01';
 
 /** As Kafka's OAuthBearerClientInitialResponse has them. */
-const header = /^n,(?:a=((?:[^=,]|=2C|=3D)+))?,$/;
-const pair = /^[A-Za-z]+=[!-~ \t\r\n]+$/;
-const bearer = /^auth=bearer +([-_.a-zA-Z0-9]+)$/i;
+const headerPattern = /^n,(?:a=((?:[^=,]|=2C|=3D)+))?,$/;
+const pairPattern = /^[A-Za-z]+=[!-~ \t\r\n]+$/;
+const bearerPattern = /^auth=bearer +([-_.a-zA-Z0-9]+)$/i;
 
 export function oauthBearerMechanism(check: CheckToken): SaslMechanism {
-  return { name, start: () => exchange(check) };
+  return { name, start: () => createExchange(check) };
 }
 
-function exchange(check: CheckToken): SaslExchange {
-  let refused: SaslFailure | undefined;
+function createExchange(check: CheckToken): SaslExchange {
+  let failure: SaslFailure | undefined;
   return {
     evaluate(message, now) {
       const text = message.toString();
-      if (refused !== undefined && text === separator) throw refused;
-      const { token, authorizationId } = readFirstMessage(text);
-      const verdict = check(token, now);
-      if ('status' in verdict) {
-        const answer = refusal(verdict.status, verdict.scope);
-        refused = new SaslFailure(answer, verdict.reason);
-        return { challenge: Buffer.from(answer) };
+      if (failure !== undefined && text === separator) throw failure;
+      const { token, authorizationId } = parseInitialResponse(text);
+      const result = check(token, now);
+      if ('status' in result) {
+        const errorJson = formatErrorJson(result.status, result.scope);
+        failure = new SaslFailure(errorJson, result.reason);
+        return { challenge: Buffer.from(errorJson) };
       }
-      if (authorizationId !== undefined && authorizationId !== verdict.principal) {
+      if (authorizationId !== undefined && authorizationId !== result.principal) {
         throw new SaslFailure(
-          `Authentication failed: Client requested an authorization id (${authorizationId}) that is different from the token's principal name (${verdict.principal})`,
+          `Authentication failed: Client requested an authorization id (${authorizationId}) that is different from the token's principal name (${result.principal})`,
         );
       }
-      return { challenge: Buffer.alloc(0), ...verdict };
+      return { challenge: Buffer.alloc(0), ...result };
     },
   };
 }
 
-function readFirstMessage(text: string): { readonly token: string; readonly authorizationId?: string } {
+function parseInitialResponse(text: string): { readonly token: string; readonly authorizationId?: string } {
   const [start = '', ...rest] = text.split(separator);
   const [pairs, end] = [rest.slice(0, -2), rest.slice(-2)];
-  const match = header.exec(start);
+  const match = headerPattern.exec(start);
   // Extensions beside the token are taken, and mean nothing here.
-  const token = pairs.flatMap((one) => bearer.exec(one)?.[1] ?? [])[0];
-  const isWhole = end.length === 2 && end.join('') === '' && pairs.every((one) => pair.test(one));
-  if (match === null || token === undefined || !isWhole) {
+  const token = pairs.flatMap((entry) => bearerPattern.exec(entry)?.[1] ?? [])[0];
+  const isWellFormed =
+    end.length === 2 && end.join('') === '' && pairs.every((entry) => pairPattern.test(entry));
+  if (match === null || token === undefined || !isWellFormed) {
     throw invalidCredentials(name, 'the first message of an OAUTHBEARER login was malformed');
   }
   const authorizationId = match[1];
@@ -69,6 +70,6 @@ function readFirstMessage(text: string): { readonly token: string; readonly auth
 }
 
 /** Kafka's spacing. */
-function refusal(status: string, scope: string | undefined): string {
+function formatErrorJson(status: string, scope: string | undefined): string {
   return `{"status":"${status}"${scope === undefined ? '' : `, "scope":"${scope}"`}}`;
 }

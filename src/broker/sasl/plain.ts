@@ -1,17 +1,17 @@
 /** PLAIN (RFC 4616): authorization id, user and password, each ended by a zero byte. */
 import { SaslFailure, type SaslMechanism } from './mechanism.ts';
 
-/** @param check whether the password is the user's */
-export function plainMechanism(check: (user: string, password: string) => boolean): SaslMechanism {
+/** @param checkPassword whether the password is the user's */
+export function plainMechanism(checkPassword: (user: string, password: string) => boolean): SaslMechanism {
   return {
     name: 'PLAIN',
     start: () => ({
       evaluate(token) {
-        const [authorizationId = '', user = '', password = '', ...more] = token.toString().split('\0');
-        if (more.length > 0 || user === '' || password === '') {
+        const [authorizationId = '', user = '', password = '', ...extra] = token.toString().split('\0');
+        if (extra.length > 0 || user === '' || password === '') {
           throw new SaslFailure('Authentication failed: Invalid username or password');
         }
-        if (!check(user, password)) {
+        if (!checkPassword(user, password)) {
           throw new SaslFailure('Authentication failed: Invalid username or password');
         }
         if (authorizationId !== '' && authorizationId !== user) {

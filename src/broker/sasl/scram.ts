@@ -40,16 +40,16 @@ export interface ScramOptions {
 export function scramMechanism(options: ScramOptions): SaslMechanism {
   return {
     name: options.name,
-    start: (stored) => {
+    start: (findCredential) => {
       const credential = (user: string): ScramCredential | undefined =>
-        stored?.(user, options.name) ?? options.credential(user);
+        findCredential?.(user, options.name) ?? options.credential(user);
       return new ScramExchange({ ...options, credential });
     },
   };
 }
 
 /** Both keys of a credential, from the password as SCRAM salts it. */
-export function keysOf(
+export function deriveScramKeys(
   { hash, hmac }: ScramHash,
   saltedPassword: Buffer,
 ): Pick<ScramCredential, 'storedKey' | 'serverKey'> {
@@ -62,7 +62,7 @@ export function keysOf(
 /** Of the first round, as far as the second needs it. */
 interface FirstMessages {
   readonly user: string;
-  readonly bare: string;
+  readonly clientFirstBare: string;
   readonly challenge: string;
   readonly nonce: string;
 }
@@ -78,14 +78,14 @@ class ScramExchange implements SaslExchange {
 
   evaluate(token: Buffer): SaslStep {
     return this.#first === undefined
-      ? this.#begin(token.toString())
-      : this.#finish(token.toString(), this.#first);
+      ? this.#handleClientFirst(token.toString())
+      : this.#handleClientFinal(token.toString(), this.#first);
   }
 
-  #begin(message: string): SaslStep {
+  #handleClientFirst(message: string): SaslStep {
     const match = /^[ny],(?:a=([^,]*))?,(n=([^,]+),r=([\x21-\x2b\x2d-\x7e]+)(?:,.*)?)$/s.exec(message);
     if (match === null) throw this.#failure();
-    const [, authorizationId, bare = '', name = '', clientNonce = ''] = match;
+    const [, authorizationId, clientFirstBare = '', name = '', clientNonce = ''] = match;
     const user = name.replaceAll('=2C', ',').replaceAll('=3D', '=');
     const credential = this.#options.credential(user);
     if (credential === undefined) throw this.#failure();
@@ -94,22 +94,23 @@ class ScramExchange implements SaslExchange {
     const nonce = `${clientNonce}${this.#options.nonce()}`;
     const challenge = `r=${nonce},s=${credential.salt.toString('base64')},i=${credential.iterations}`;
     this.#credential = credential;
-    this.#first = { user, bare, challenge, nonce };
+    this.#first = { user, clientFirstBare, challenge, nonce };
     return { challenge: Buffer.from(challenge) };
   }
 
-  #finish(message: string, first: FirstMessages): SaslStep {
+  #handleClientFinal(message: string, first: FirstMessages): SaslStep {
     const match = /^(c=[^,]*,r=([^,]*)(?:,[^p].*)?),p=([A-Za-z0-9+/=]+)$/s.exec(message);
     const credential = this.#credential;
     if (match === null || credential === undefined) throw this.#failure();
     const [, withoutProof = '', nonce, proof = ''] = match;
     const { hash, hmac } = this.#options.hash;
-    const authMessage = Buffer.from(`${first.bare},${first.challenge},${withoutProof}`);
+    const authMessage = Buffer.from(`${first.clientFirstBare},${first.challenge},${withoutProof}`);
     const signature = hmac(credential.storedKey, authMessage);
     const clientProof = Buffer.from(proof, 'base64');
     const clientKey = Buffer.from(signature.map((byte, index) => byte ^ (clientProof[index] ?? 0)));
-    const isRight = clientProof.length === signature.length && hash(clientKey).equals(credential.storedKey);
-    if (nonce !== first.nonce || !isRight) throw this.#failure();
+    const isProofValid =
+      clientProof.length === signature.length && hash(clientKey).equals(credential.storedKey);
+    if (nonce !== first.nonce || !isProofValid) throw this.#failure();
     const verifier = hmac(credential.serverKey, authMessage).toString('base64');
     return { challenge: Buffer.from(`v=${verifier}`), principal: first.user };
   }

@@ -3,7 +3,7 @@
  * OAuthBearerUnsecuredValidatorCallbackHandler, with keys those of its BrokerJwtValidator. Pure: who has
  * signed is the host's to find out.
  */
-import type { TokenVerdict } from './oauthBearer.ts';
+import type { TokenValidationResult } from './oauthBearer.ts';
 
 export interface TokenRules {
   /** `sasl.oauthbearer.expected.issuer` */
@@ -40,10 +40,10 @@ export function checkToken(
   rules: TokenRules,
   now: number,
   checkSignature?: CheckSignature,
-): TokenVerdict {
-  const [head = '', body = '', signature = '', ...more] = token.split('.');
-  const [header, claims] = [readPart(head), readPart(body)];
-  if (header === undefined || claims === undefined || more.length > 0)
+): TokenValidationResult {
+  const [head = '', body = '', signature = '', ...extra] = token.split('.');
+  const [header, claims] = [decodeJsonPart(head), decodeJsonPart(body)];
+  if (header === undefined || claims === undefined || extra.length > 0)
     return invalid('it is no JSON Web Token');
   const isUnsecured = header.alg === 'none' && signature === '';
   if (checkSignature === undefined) {
@@ -52,29 +52,29 @@ export function checkToken(
   }
   if (isUnsecured) return invalid('it is not signed');
   const parts = { header, signed: `${head}.${body}`, signature: Buffer.from(signature, 'base64url') };
-  const distrust = checkSignature(parts);
-  if (distrust !== undefined) return invalid(distrust);
-  if (numberOf(claims.iat) === undefined) return invalid('it does not say when it was issued (iat)');
+  const signatureError = checkSignature(parts);
+  if (signatureError !== undefined) return invalid(signatureError);
+  if (asNumber(claims.iat) === undefined) return invalid('it does not say when it was issued (iat)');
   return checkClaims(claims, rules, now, clockSkewMs);
 }
 
-function checkClaims(claims: Claims, rules: TokenRules, now: number, skewMs = 0): TokenVerdict {
+function checkClaims(claims: Claims, rules: TokenRules, now: number, skewMs = 0): TokenValidationResult {
   const { issuer, audience, scope = [], principalClaim = 'sub', scopeClaim = 'scope' } = rules;
-  const [expiry, issued, start] = [claims.exp, claims.iat, claims.nbf].map(numberOf);
+  const [expiry, issued, notBefore] = [claims.exp, claims.iat, claims.nbf].map(asNumber);
   if (expiry === undefined) return invalid('it does not say when it expires (exp)');
   const principal = claims[principalClaim];
   if (typeof principal !== 'string' || principal.trim() === '')
     return invalid(`it has no claim "${principalClaim}", which names the user`);
-  if (now - skewMs >= expiry * 1_000) return invalid(`it expired at ${timeOf(expiry)}`);
+  if (now - skewMs >= expiry * 1_000) return invalid(`it expired at ${formatTime(expiry)}`);
   if ((issued ?? 0) * 1_000 > now + skewMs) return invalid('it was issued in the future (iat)');
   if (issued !== undefined && expiry <= issued) return invalid('it expired before it was issued');
-  if ((start ?? 0) * 1_000 > now + skewMs) return invalid('it does not hold yet (nbf)');
+  if ((notBefore ?? 0) * 1_000 > now + skewMs) return invalid('it does not hold yet (nbf)');
   if (issuer !== undefined && claims.iss !== issuer)
-    return invalid(`its issuer is ${inWords(claims.iss)}, and not ${issuer}`);
-  if (audience !== undefined && !audience.some((one) => listOf(claims.aud).includes(one)))
-    return invalid(`its audience is ${inWords(claims.aud)}, and not ${audience.join(' or ')}`);
-  const scopes = listOf(claims[scopeClaim]).flatMap((one) => one.split(/\s+/));
-  const missing = scope.filter((one) => !scopes.includes(one));
+    return invalid(`its issuer is ${formatClaim(claims.iss)}, and not ${issuer}`);
+  if (audience !== undefined && !audience.some((value) => asStringList(claims.aud).includes(value)))
+    return invalid(`its audience is ${formatClaim(claims.aud)}, and not ${audience.join(' or ')}`);
+  const scopes = asStringList(claims[scopeClaim]).flatMap((value) => value.split(/\s+/));
+  const missing = scope.filter((value) => !scopes.includes(value));
   if (missing.length > 0) {
     const reason = `the token lacks the scope ${missing.join(', ')}`;
     return { status: 'insufficient_scope', scope: `[${scope.join(', ')}]`, reason };
@@ -82,11 +82,11 @@ function checkClaims(claims: Claims, rules: TokenRules, now: number, skewMs = 0)
   return { principal: principal.trim(), expiresAt: Math.round(expiry * 1_000) };
 }
 
-function invalid(why: string): TokenVerdict {
-  return { status: 'invalid_token', reason: `the token was refused: ${why}` };
+function invalid(reason: string): TokenValidationResult {
+  return { status: 'invalid_token', reason: `the token was refused: ${reason}` };
 }
 
-function readPart(text: string): Claims | undefined {
+function decodeJsonPart(text: string): Claims | undefined {
   try {
     const value: unknown = JSON.parse(Buffer.from(text, 'base64url').toString());
     return typeof value === 'object' && value !== null && !Array.isArray(value)
@@ -97,20 +97,20 @@ function readPart(text: string): Claims | undefined {
   }
 }
 
-function numberOf(claim: unknown): number | undefined {
+function asNumber(claim: unknown): number | undefined {
   return typeof claim === 'number' ? claim : undefined;
 }
 
 /** A claim that is a text, or several. */
-function listOf(claim: unknown): readonly string[] {
-  return [claim].flat().filter((one) => typeof one === 'string');
+function asStringList(claim: unknown): readonly string[] {
+  return [claim].flat().filter((value) => typeof value === 'string');
 }
 
-function inWords(claim: unknown): string {
-  return listOf(claim).join(', ') || 'not named';
+function formatClaim(claim: unknown): string {
+  return asStringList(claim).join(', ') || 'not named';
 }
 
-function timeOf(seconds: number): string {
+function formatTime(seconds: number): string {
   const milliseconds = seconds * 1_000;
   return Math.abs(milliseconds) <= 8.64e15 ? new Date(milliseconds).toISOString() : String(seconds);
 }

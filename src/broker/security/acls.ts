@@ -9,10 +9,10 @@ export type AclFilter = Decoded<typeof describeAclsApi.request>;
 
 /** PatternType, and what stands for all of a kind. */
 export const patternTypes = { any: 1, match: 2, literal: 3, prefixed: 4 } as const;
-export const permissions = { any: 1, deny: 2, allow: 3 } as const;
+export const permissionTypes = { any: 1, deny: 2, allow: 3 } as const;
 /** As a name: of resources, of hosts, and of users behind `User:`. */
 export const wildcard = '*';
-const anyNumber = 1;
+const anyCode = 1;
 
 export class Acls {
   readonly #byId = new Map<string, Acl>();
@@ -36,10 +36,10 @@ export class Acls {
       this.#prefixed.add(acl);
       return;
     }
-    const key = keyOf(acl.resourceType, acl.resourceName);
-    const known = this.#literal.get(key);
-    if (known === undefined) this.#literal.set(key, new Set([acl]));
-    else known.add(acl);
+    const key = resourceKey(acl.resourceType, acl.resourceName);
+    const resourceAcls = this.#literal.get(key);
+    if (resourceAcls === undefined) this.#literal.set(key, new Set([acl]));
+    else resourceAcls.add(acl);
   }
 
   remove(id: string): void {
@@ -47,10 +47,10 @@ export class Acls {
     if (acl === undefined) return;
     this.#byId.delete(id);
     this.#prefixed.delete(acl);
-    const key = keyOf(acl.resourceType, acl.resourceName);
-    const known = this.#literal.get(key);
-    known?.delete(acl);
-    if (known?.size === 0) this.#literal.delete(key);
+    const key = resourceKey(acl.resourceType, acl.resourceName);
+    const resourceAcls = this.#literal.get(key);
+    resourceAcls?.delete(acl);
+    if (resourceAcls?.size === 0) this.#literal.delete(key);
   }
 
   clear(): void {
@@ -60,9 +60,9 @@ export class Acls {
   }
 
   /** Those that speak of this resource: by its name, by its beginning, or by the wildcard. */
-  *of(resourceType: number, name: string): Generator<Acl, void, undefined> {
-    yield* this.#literal.get(keyOf(resourceType, name)) ?? [];
-    if (name !== wildcard) yield* this.#literal.get(keyOf(resourceType, wildcard)) ?? [];
+  *forResource(resourceType: number, name: string): Generator<Acl, void, undefined> {
+    yield* this.#literal.get(resourceKey(resourceType, name)) ?? [];
+    if (name !== wildcard) yield* this.#literal.get(resourceKey(resourceType, wildcard)) ?? [];
     for (const acl of this.#prefixed) {
       if (acl.resourceType === resourceType && name.startsWith(acl.resourceName)) yield acl;
     }
@@ -73,7 +73,7 @@ export class Acls {
   }
 }
 
-function keyOf(resourceType: number, name: string): string {
+function resourceKey(resourceType: number, name: string): string {
   return `${resourceType}:${name}`;
 }
 
@@ -81,12 +81,12 @@ function keyOf(resourceType: number, name: string): string {
 function matches(filter: AclFilter, acl: Acl): boolean {
   const { resourceTypeFilter, principalFilter, hostFilter, operation, permissionType } = filter;
   return (
-    (resourceTypeFilter === anyNumber || resourceTypeFilter === acl.resourceType) &&
+    (resourceTypeFilter === anyCode || resourceTypeFilter === acl.resourceType) &&
     matchesName(filter, acl) &&
     (principalFilter === null || principalFilter === acl.principal) &&
     (hostFilter === null || hostFilter === acl.host) &&
-    (operation === anyNumber || operation === acl.operation) &&
-    (permissionType === permissions.any || permissionType === acl.permissionType)
+    (operation === anyCode || operation === acl.operation) &&
+    (permissionType === permissionTypes.any || permissionType === acl.permissionType)
   );
 }
 

@@ -9,30 +9,30 @@ import type { Decoded, Encodable } from '../../protocol/schema.ts';
 import { ApiError } from '../controller/apiError.ts';
 import type { ControllerResult, ControllerState } from '../controller/controller.ts';
 import type { MetadataRecord } from '../controller/metadataRecord.ts';
-import { type Acl, type AclFilter, patternTypes, permissions } from './acls.ts';
-import { clusterName, operations, resourceTypes } from './resources.ts';
+import { type Acl, type AclFilter, patternTypes, permissionTypes } from './acls.ts';
+import { clusterResourceName, operations, resourceTypes } from './resources.ts';
 
 type Creation = Decoded<typeof createAclsApi.request>['creations'][number];
 type FilterResult = Encodable<typeof deleteAclsApi.response>['filterResults'][number];
 
 const knownTypes: ReadonlySet<number> = new Set(Object.values(resourceTypes));
 const knownOperations: ReadonlySet<number> = new Set(Object.values(operations));
-const any = 1;
+const anyCode = 1;
 
 /** One that is there already is no error, and is not written again. */
 export function createAcls(
   state: ControllerState,
   { creations }: Decoded<typeof createAclsApi.request>,
 ): ControllerResult<Encodable<typeof createAclsApi.response>> {
-  const known = new Set([...state.image.acls.all()].map(contentOf));
+  const existing = new Set([...state.image.acls.all()].map(aclContentKey));
   const records: MetadataRecord[] = [];
   const results = creations.map((creation) => {
     try {
-      check(creation);
+      checkCreation(creation);
       const { resourcePatternType: patternType, ...rest } = creation;
       const acl = { id: state.newUuid(), patternType, ...rest };
-      if (!known.has(contentOf(acl))) records.push({ type: 'AccessControlEntry', value: acl });
-      known.add(contentOf(acl));
+      if (!existing.has(aclContentKey(acl))) records.push({ type: 'AccessControlEntry', value: acl });
+      existing.add(aclContentKey(acl));
       return { errorCode: errorCodes.NONE, errorMessage: null };
     } catch (error) {
       const { code, message } = ApiError.from(error);
@@ -46,14 +46,14 @@ export function deleteAcls(
   { image }: ControllerState,
   { filters }: Decoded<typeof deleteAclsApi.request>,
 ): ControllerResult<Encodable<typeof deleteAclsApi.response>> {
-  const gone = new Set<string>();
+  const deletedIds = new Set<string>();
   const filterResults = filters.map((filter): FilterResult => {
-    const unknown = unknownIn(filter);
-    if (unknown !== undefined) {
-      return { errorCode: errorCodes.INVALID_REQUEST, errorMessage: unknown, matchingAcls: [] };
+    const filterError = validateFilter(filter);
+    if (filterError !== undefined) {
+      return { errorCode: errorCodes.INVALID_REQUEST, errorMessage: filterError, matchingAcls: [] };
     }
     const matching = image.acls.matching(filter);
-    for (const { id } of matching) gone.add(id);
+    for (const { id } of matching) deletedIds.add(id);
     const matchingAcls = matching.map(({ id: _, ...acl }) => ({
       errorCode: errorCodes.NONE,
       errorMessage: null,
@@ -61,52 +61,52 @@ export function deleteAcls(
     }));
     return { errorCode: errorCodes.NONE, errorMessage: null, matchingAcls };
   });
-  const records = [...gone].map(
+  const records = [...deletedIds].map(
     (id): MetadataRecord => ({ type: 'RemoveAccessControlEntry', value: { id } }),
   );
   return { records, response: { filterResults } };
 }
 
 /** All but its id. */
-function contentOf(acl: Acl): string {
+function aclContentKey(acl: Acl): string {
   const { resourceType, resourceName, patternType, principal, host, operation, permissionType } = acl;
   const resource = [resourceType, resourceName, patternType];
   return JSON.stringify([...resource, principal, host, operation, permissionType]);
 }
 
 /** @throws Refusal when it would say nothing, or nothing that is understood */
-function check(creation: Creation): void {
+function checkCreation(creation: Creation): void {
   const { resourceType, resourceName, resourcePatternType, principal, operation, permissionType } = creation;
-  const refuse = (reason: string): never => {
+  const reject = (reason: string): never => {
     throw new ApiError(errorCodes.INVALID_REQUEST, reason);
   };
-  if (resourceType === resourceTypes.cluster && resourceName !== clusterName) {
-    refuse(`The only valid name for the CLUSTER resource is ${clusterName}`);
+  if (resourceType === resourceTypes.cluster && resourceName !== clusterResourceName) {
+    reject(`The only valid name for the CLUSTER resource is ${clusterResourceName}`);
   }
-  if (resourceName === '') refuse('Invalid empty resource name');
-  if (!knownTypes.has(resourceType)) refuse(`Invalid resourceType ${resourceType}`);
+  if (resourceName === '') reject('Invalid empty resource name');
+  if (!knownTypes.has(resourceType)) reject(`Invalid resourceType ${resourceType}`);
   const { literal, prefixed } = patternTypes;
   if (resourcePatternType !== literal && resourcePatternType !== prefixed) {
-    refuse(`Invalid patternType ${resourcePatternType}`);
+    reject(`Invalid patternType ${resourcePatternType}`);
   }
-  if (!knownOperations.has(operation)) refuse(`Invalid operation ${operation}`);
-  if (permissionType !== permissions.allow && permissionType !== permissions.deny) {
-    refuse(`Invalid permissionType ${permissionType}`);
+  if (!knownOperations.has(operation)) reject(`Invalid operation ${operation}`);
+  if (permissionType !== permissionTypes.allow && permissionType !== permissionTypes.deny) {
+    reject(`Invalid permissionType ${permissionType}`);
   }
   if (!principal.includes(':')) {
-    refuse(
+    reject(
       `Could not parse principal from \`${principal}\` (no colon is present separating the principal type from the principal name)`,
     );
   }
 }
 
-function unknownIn(filter: AclFilter): string | undefined {
+function validateFilter(filter: AclFilter): string | undefined {
   const { resourceTypeFilter, patternTypeFilter, operation, permissionType } = filter;
   const isPattern = Object.values<number>(patternTypes).includes(patternTypeFilter);
-  if (!isPattern || (resourceTypeFilter !== any && !knownTypes.has(resourceTypeFilter))) {
+  if (!isPattern || (resourceTypeFilter !== anyCode && !knownTypes.has(resourceTypeFilter))) {
     return 'Unknown patternFilter.';
   }
-  const isPermission = Object.values<number>(permissions).includes(permissionType);
-  const isOperation = operation === any || knownOperations.has(operation);
+  const isPermission = Object.values<number>(permissionTypes).includes(permissionType);
+  const isOperation = operation === anyCode || knownOperations.has(operation);
   return isPermission && isOperation ? undefined : 'Unknown entryFilter.';
 }

@@ -8,31 +8,31 @@ import type { Decoded, Encodable } from '../../protocol/schema.ts';
 import { ApiError } from '../controller/apiError.ts';
 import type { ControllerResult, ControllerState } from '../controller/controller.ts';
 import type { MetadataRecord } from '../controller/metadataRecord.ts';
-import type { Entity } from './quotas.ts';
+import type { QuotaEntity } from './quotas.ts';
 
-type Entry = Decoded<typeof alterClientQuotasApi.request>['entries'][number];
+type QuotaEntry = Decoded<typeof alterClientQuotasApi.request>['entries'][number];
 
 /** By key, whether it is a whole number. */
-const ofClients = new Map([
+const clientQuotaKeys = new Map([
   ['producer_byte_rate', true],
   ['consumer_byte_rate', true],
   ['request_percentage', false],
   ['controller_mutation_rate', false],
 ]);
-const ofAddresses = new Map([['connection_creation_rate', true]]);
+const ipQuotaKeys = new Map([['connection_creation_rate', true]]);
 
 export function alterQuotas(
   { image }: ControllerState,
   { entries, validateOnly }: Decoded<typeof alterClientQuotasApi.request>,
 ): ControllerResult<Encodable<typeof alterClientQuotasApi.response>> {
   const records: MetadataRecord[] = [];
-  const answers = entries.map(({ entity, ops }) => {
+  const results = entries.map(({ entity, ops }) => {
     try {
-      const keys = keysOf(entity);
-      for (const op of ops) if (!op.remove) check(keys, op);
-      const set = image.quotas.of(entity);
+      const keys = allowedKeys(entity);
+      for (const op of ops) if (!op.remove) checkQuotaValue(keys, op);
+      const current = image.quotas.forEntity(entity);
       const changes = ops.filter(({ key, value, remove }) =>
-        remove ? set.has(key) : set.get(key) !== value,
+        remove ? current.has(key) : current.get(key) !== value,
       );
       if (!validateOnly) {
         records.push(
@@ -45,31 +45,34 @@ export function alterQuotas(
       return { errorCode: code, errorMessage: message, entity };
     }
   });
-  return { records, response: { entries: answers } };
+  return { records, response: { entries: results } };
 }
 
 /** What may be set on it. @throws Refusal when it is no entity */
-function keysOf(entity: Entity): ReadonlyMap<string, boolean> {
+function allowedKeys(entity: QuotaEntity): ReadonlyMap<string, boolean> {
   const types = entity.map(({ entityType }) => entityType);
   const unknown = types.find((type) => type !== 'user' && type !== 'client-id' && type !== 'ip');
-  if (unknown !== undefined) refuse(`Unhandled client quota entity type: ${unknown}`);
+  if (unknown !== undefined) reject(`Unhandled client quota entity type: ${unknown}`);
   const isMixed = types.includes('ip') && types.length > 1;
   if (types.length === 0 || new Set(types).size < types.length || isMixed) {
-    refuse('Invalid empty client quota entity');
+    reject('Invalid empty client quota entity');
   }
   const empty = entity.find(({ entityName }) => entityName === '');
-  if (empty !== undefined) refuse(`Empty ${empty.entityType} not supported`);
-  return types.includes('ip') ? ofAddresses : ofClients;
+  if (empty !== undefined) reject(`Empty ${empty.entityType} not supported`);
+  return types.includes('ip') ? ipQuotaKeys : clientQuotaKeys;
 }
 
 /** @throws Refusal */
-function check(keys: ReadonlyMap<string, boolean>, { key, value }: Entry['ops'][number]): void {
-  const isWhole = keys.get(key);
-  if (isWhole === undefined) refuse(`Invalid configuration key ${key}`);
-  if (!(value > 0)) refuse(`Quota ${key} must be greater than 0`);
-  if (isWhole === true && !Number.isInteger(value)) refuse(`Configuration ${key} must be a Long value`);
+function checkQuotaValue(
+  keys: ReadonlyMap<string, boolean>,
+  { key, value }: QuotaEntry['ops'][number],
+): void {
+  const mustBeInteger = keys.get(key);
+  if (mustBeInteger === undefined) reject(`Invalid configuration key ${key}`);
+  if (!(value > 0)) reject(`Quota ${key} must be greater than 0`);
+  if (mustBeInteger === true && !Number.isInteger(value)) reject(`Configuration ${key} must be a Long value`);
 }
 
-function refuse(reason: string): never {
+function reject(reason: string): never {
   throw new ApiError(errorCodes.INVALID_REQUEST, reason);
 }

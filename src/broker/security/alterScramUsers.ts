@@ -8,34 +8,34 @@ import type { Decoded, Encodable } from '../../protocol/schema.ts';
 import { ApiError } from '../controller/apiError.ts';
 import type { ControllerResult, ControllerState } from '../controller/controller.ts';
 import type { MetadataRecord } from '../controller/metadataRecord.ts';
-import { keysOf, type ScramHash } from '../sasl/scram.ts';
+import { deriveScramKeys, type ScramHash } from '../sasl/scram.ts';
 import { scramMechanisms } from './scramUsers.ts';
 
 type Request = Decoded<typeof alterUserScramCredentialsApi.request>;
 
-const leastIterations = 4_096;
-const mostIterations = 16_384;
+const minIterations = 4_096;
+const maxIterations = 16_384;
 
 export function alterScramUsers(
   state: ControllerState,
   { deletions, upsertions }: Request,
 ): ControllerResult<Encodable<typeof alterUserScramCredentialsApi.response>> {
   const changes = [
-    ...deletions.map((deletion) => ({ ...deletion, record: () => removal(state, deletion) })),
-    ...upsertions.map((upsertion) => ({ ...upsertion, record: () => credential(state, upsertion) })),
+    ...deletions.map((deletion) => ({ ...deletion, record: () => removalRecord(state, deletion) })),
+    ...upsertions.map((upsertion) => ({ ...upsertion, record: () => credentialRecord(state, upsertion) })),
   ];
   const records: MetadataRecord[] = [];
   const results = [...new Set(changes.map(({ name }) => name))].map((user) => {
-    const [change, ...more] = changes.filter(({ name }) => name === user);
+    const [change, ...duplicates] = changes.filter(({ name }) => name === user);
     try {
       if (user === '') {
         throw new ApiError(errorCodes.UNACCEPTABLE_CREDENTIAL, 'Username must not be empty');
       }
       // What is wrong with the first change counts more than that there is a second one.
       const record = change?.record();
-      if (more.length > 0) {
-        const why = 'A user credential cannot be altered twice in the same request';
-        throw new ApiError(errorCodes.DUPLICATE_RESOURCE, why);
+      if (duplicates.length > 0) {
+        const message = 'A user credential cannot be altered twice in the same request';
+        throw new ApiError(errorCodes.DUPLICATE_RESOURCE, message);
       }
       if (record !== undefined) records.push(record);
       return { user, errorCode: errorCodes.NONE, errorMessage: null };
@@ -48,34 +48,34 @@ export function alterScramUsers(
 }
 
 /** @throws Refusal */
-function removal(
+function removalRecord(
   { image }: ControllerState,
   { name, mechanism }: Request['deletions'][number],
 ): MetadataRecord {
-  const known = scramMechanisms.get(mechanism);
-  if (known === undefined) throw unknownMechanism();
-  if (image.scramUsers.find(name, known) === undefined) {
-    const why = 'Attempt to delete a user credential that does not exist';
-    throw new ApiError(errorCodes.RESOURCE_NOT_FOUND, why);
+  const mechanismName = scramMechanisms.get(mechanism);
+  if (mechanismName === undefined) throw unknownMechanism();
+  if (image.scramUsers.find(name, mechanismName) === undefined) {
+    const message = 'Attempt to delete a user credential that does not exist';
+    throw new ApiError(errorCodes.RESOURCE_NOT_FOUND, message);
   }
   return { type: 'RemoveUserScramCredential', value: { name, mechanism } };
 }
 
 /** @throws Refusal */
-function credential(
+function credentialRecord(
   { scramHashes }: ControllerState,
   { name, mechanism, iterations, salt, saltedPassword }: Request['upsertions'][number],
 ): MetadataRecord {
-  const known = scramMechanisms.get(mechanism);
-  const hash: ScramHash | undefined = known && scramHashes?.[known];
+  const mechanismName = scramMechanisms.get(mechanism);
+  const hash: ScramHash | undefined = mechanismName && scramHashes?.[mechanismName];
   if (hash === undefined) throw unknownMechanism();
-  if (iterations < leastIterations) {
+  if (iterations < minIterations) {
     throw new ApiError(errorCodes.UNACCEPTABLE_CREDENTIAL, 'Too few iterations');
   }
-  if (iterations > mostIterations) {
+  if (iterations > maxIterations) {
     throw new ApiError(errorCodes.UNACCEPTABLE_CREDENTIAL, 'Too many iterations');
   }
-  const keys = keysOf(hash, saltedPassword);
+  const keys = deriveScramKeys(hash, saltedPassword);
   return {
     type: 'UserScramCredential',
     // The request is a view of what came over the network.

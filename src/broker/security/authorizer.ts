@@ -3,9 +3,9 @@
  * else allows it; what nobody speaks of is denied, unless `allow.everyone.if.no.acl.found` says otherwise;
  * super users may do everything.
  */
-import { type Acl, type Acls, patternTypes, permissions, wildcard } from './acls.ts';
+import { type Acl, type Acls, patternTypes, permissionTypes, wildcard } from './acls.ts';
 import { type Operation, operations, type ResourceType, resourceTypes } from './resources.ts';
-import type { Rights } from './rights.ts';
+import type { ClientPermissions } from './rights.ts';
 
 export interface AuthorizerOptions {
   /** Kafka's `super.users`: principals such as `User:admin`. */
@@ -23,7 +23,7 @@ const impliesDescribe: ReadonlySet<number> = new Set([
 ]);
 
 /** Stands for a resource that no ACL names: Kafka takes the same word. */
-const nobodysName = 'hardcode';
+const placeholderName = 'hardcode';
 
 export class Authorizer {
   readonly #acls: Acls;
@@ -39,62 +39,64 @@ export class Authorizer {
    * @param principal such as `User:anna`
    * @param host its address, without a slash
    */
-  rightsOf(principal: string, host: string): Rights {
+  permissionsFor(principal: string, host: string): ClientPermissions {
     return {
-      may: (operation, type, name) => this.#may(principal, host, operation, type, name),
-      mayOnAny: (operation, type) => this.#mayOnAny(principal, host, operation, type),
+      allows: (operation, type, name) => this.#allows(principal, host, operation, type, name),
+      allowsAny: (operation, type) => this.#allowsAny(principal, host, operation, type),
     };
   }
 
-  #may(principal: string, host: string, operation: Operation, type: ResourceType, name: string): boolean {
+  #allows(principal: string, host: string, operation: Operation, type: ResourceType, name: string): boolean {
     if (this.#options.superUsers.includes(principal)) return true;
-    let [isSpokenOf, isAllowed] = [false, false];
-    for (const acl of this.#acls.of(resourceTypes[type], name)) {
-      isSpokenOf = true;
-      if (!isAbout(acl, principal, host) || !covers(acl, operation)) continue;
-      if (acl.permissionType === permissions.deny) return false;
+    let [hasAcls, isAllowed] = [false, false];
+    for (const acl of this.#acls.forResource(resourceTypes[type], name)) {
+      hasAcls = true;
+      if (!matchesPrincipalAndHost(acl, principal, host) || !coversOperation(acl, operation)) continue;
+      if (acl.permissionType === permissionTypes.deny) return false;
       isAllowed = true;
     }
-    return isAllowed || (!isSpokenOf && this.#options.allowsWithoutAcl);
+    return isAllowed || (!hasAcls && this.#options.allowsWithoutAcl);
   }
 
   /** Whether there can be a resource of the type that it may do this to (Kafka's authorizeByResourceType). */
-  #mayOnAny(principal: string, host: string, operation: Operation, type: ResourceType): boolean {
-    if (this.#may(principal, host, operation, type, nobodysName)) return true;
-    const number = resourceTypes[type];
-    const own = [...this.#acls.all()].filter(
+  #allowsAny(principal: string, host: string, operation: Operation, type: ResourceType): boolean {
+    if (this.#allows(principal, host, operation, type, placeholderName)) return true;
+    const typeCode = resourceTypes[type];
+    const applicable = [...this.#acls.all()].filter(
       (acl) =>
-        acl.resourceType === number &&
-        isAbout(acl, principal, host) &&
+        acl.resourceType === typeCode &&
+        matchesPrincipalAndHost(acl, principal, host) &&
         (acl.operation === operations.all || acl.operation === operations[operation]),
     );
-    const denied = own.filter(({ permissionType }) => permissionType === permissions.deny);
-    if (denied.some(isOfAll)) return false;
-    return own.some(
-      (acl) => acl.permissionType === permissions.allow && !denied.some((denial) => includes(denial, acl)),
+    const denied = applicable.filter(({ permissionType }) => permissionType === permissionTypes.deny);
+    if (denied.some(matchesAllResources)) return false;
+    return applicable.some(
+      (acl) =>
+        acl.permissionType === permissionTypes.allow &&
+        !denied.some((denial) => coversResources(denial, acl)),
     );
   }
 }
 
-function isAbout(acl: Acl, principal: string, host: string): boolean {
+function matchesPrincipalAndHost(acl: Acl, principal: string, host: string): boolean {
   const isPrincipal = acl.principal === principal || acl.principal === `User:${wildcard}`;
   return isPrincipal && (acl.host === wildcard || acl.host === host);
 }
 
 /** What implies another right does so where it is allowed, and not where it is denied. */
-function covers({ operation: given, permissionType }: Acl, operation: Operation): boolean {
-  if (given === operations.all || given === operations[operation]) return true;
-  if (permissionType === permissions.deny) return false;
-  if (operation === 'describe') return impliesDescribe.has(given);
-  return operation === 'describeConfigs' && given === operations.alterConfigs;
+function coversOperation({ operation: aclOperation, permissionType }: Acl, operation: Operation): boolean {
+  if (aclOperation === operations.all || aclOperation === operations[operation]) return true;
+  if (permissionType === permissionTypes.deny) return false;
+  if (operation === 'describe') return impliesDescribe.has(aclOperation);
+  return operation === 'describeConfigs' && aclOperation === operations.alterConfigs;
 }
 
-function isOfAll({ resourceName, patternType }: Acl): boolean {
+function matchesAllResources({ resourceName, patternType }: Acl): boolean {
   return patternType === patternTypes.literal && resourceName === wildcard;
 }
 
 /** Whether every resource that the second speaks of is one that the first speaks of. */
-function includes(denial: Acl, { resourceName, patternType }: Acl): boolean {
+function coversResources(denial: Acl, { resourceName, patternType }: Acl): boolean {
   if (patternType === patternTypes.literal && resourceName === wildcard) return false;
   if (denial.patternType === patternTypes.prefixed) return resourceName.startsWith(denial.resourceName);
   return patternType === patternTypes.literal && denial.resourceName === resourceName;

@@ -7,9 +7,9 @@ import { errorCodes } from '../../protocol/errors.ts';
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
 import type { Handler, RequestContext } from '../handlers/handler.ts';
-import type { Need, Needs, TopicName } from './needs.ts';
+import type { ApiAcls, RequiredAcl, TopicNameResolver } from './needs.ts';
 import type { ResourceType } from './resources.ts';
-import { everyRight, type Rights } from './rights.ts';
+import { allPermissions, type ClientPermissions } from './rights.ts';
 
 type Request = Decoded<Api['request']>;
 type Response = Encodable<Api['response']>;
@@ -17,25 +17,25 @@ type Respond = (response: Response | undefined) => void;
 type Fields = Readonly<Record<string, unknown>>;
 
 /** A list of any request: `Each` without its types. */
-interface List {
-  readonly asked: string;
-  readonly answered: string;
-  need(item: unknown, topicName: TopicName, request: Request): Need | undefined;
-  readonly together?: true;
-  refused?(item: unknown, errorCode: number): Fields;
+interface UntypedItemAcl {
+  readonly requestField: string;
+  readonly responseField: string;
+  required(item: unknown, resolveTopicName: TopicNameResolver, request: Request): RequiredAcl | undefined;
+  readonly allOrNothing?: true;
+  errorItem?(item: unknown, errorCode: number): Fields;
 }
 
 /**
  * What of a request its handler may see, and the answers to the rest: undefined where an error cannot be
  * told.
  */
-interface Divided {
-  readonly left: Request;
-  readonly isAnyLeft: boolean;
-  readonly refusals: readonly (Response | undefined)[];
+interface SplitRequest {
+  readonly authorized: Request;
+  readonly hasAuthorizedItems: boolean;
+  readonly errorResponses: readonly (Response | undefined)[];
 }
 
-const errorsOfTypes: Readonly<Record<ResourceType, number>> = {
+const errorCodeByResourceType: Readonly<Record<ResourceType, number>> = {
   topic: errorCodes.TOPIC_AUTHORIZATION_FAILED,
   group: errorCodes.GROUP_AUTHORIZATION_FAILED,
   cluster: errorCodes.CLUSTER_AUTHORIZATION_FAILED,
@@ -44,7 +44,7 @@ const errorsOfTypes: Readonly<Record<ResourceType, number>> = {
   user: errorCodes.CLUSTER_AUTHORIZATION_FAILED,
 };
 
-export function handleWithRights(
+export function handleAuthorized(
   handler: Handler,
   broker: Broker,
   request: Request,
@@ -52,86 +52,99 @@ export function handleWithRights(
   respond: Respond,
 ): void {
   const { permissions, apiVersion } = context;
-  if (permissions === everyRight) {
+  if (permissions === allPermissions) {
     handler.handle(broker, request, context, respond);
     return;
   }
   const { acls } = handler;
-  const tell = (answers: readonly (Response | undefined)[]): void => {
-    const known = answers.filter((answer) => answer !== undefined);
-    if (known.length < answers.length) context.closeConnection();
-    else respond(merged(acls, known));
+  const sendMerged = (responses: readonly (Response | undefined)[]): void => {
+    const present = responses.filter((response) => response !== undefined);
+    if (present.length < responses.length) context.closeConnection();
+    else respond(mergeResponses(acls, present));
   };
-  const missing = (acls.whole?.(request, apiVersion) ?? []).map((need) => errorOf(permissions, need));
-  const error = missing.find((each) => each !== undefined);
+  const requestErrors = (acls.request?.(request, apiVersion) ?? []).map((required) =>
+    authorizationError(permissions, required),
+  );
+  const error = requestErrors.find((errorCode) => errorCode !== undefined);
   if (error !== undefined) {
-    tell([handler.failed(request, error, apiVersion)]);
+    sendMerged([handler.failed(request, error, apiVersion)]);
     return;
   }
-  const topicName: TopicName = (topicId) => broker.image.topicsById.get(topicId)?.name;
-  const { left, isAnyLeft, refusals } = divide(handler, request, context, topicName);
-  if (!isAnyLeft) {
-    tell(refusals);
+  const resolveTopicName: TopicNameResolver = (topicId) => broker.image.topicsById.get(topicId)?.name;
+  const { authorized, hasAuthorizedItems, errorResponses } = splitByPermission(
+    handler,
+    request,
+    context,
+    resolveTopicName,
+  );
+  if (!hasAuthorizedItems) {
+    sendMerged(errorResponses);
     return;
   }
-  handler.handle(broker, left, context, (response) => {
-    const shown = response && (acls.shown?.(response, permissions, request, topicName) ?? response);
-    if (refusals.length === 0) respond(shown);
-    else tell([shown, ...refusals]);
+  handler.handle(broker, authorized, context, (response) => {
+    const filtered =
+      response && (acls.filterResponse?.(response, permissions, request, resolveTopicName) ?? response);
+    if (errorResponses.length === 0) respond(filtered);
+    else sendMerged([filtered, ...errorResponses]);
   });
 }
 
-function errorOf(rights: Rights, need: Need): number | undefined {
-  const isMet = need.some(({ operation, type, name }) =>
-    name === undefined ? rights.mayOnAny(operation, type) : rights.may(operation, type, name),
+function authorizationError(rights: ClientPermissions, required: RequiredAcl): number | undefined {
+  const isMet = required.some(({ operation, type, name }) =>
+    name === undefined ? rights.allowsAny(operation, type) : rights.allows(operation, type, name),
   );
-  return isMet ? undefined : errorsOfTypes[need[0].type];
+  return isMet ? undefined : errorCodeByResourceType[required[0].type];
 }
 
-function divide(
+function splitByPermission(
   { acls, failed }: Handler,
   request: Request,
   { permissions, apiVersion }: RequestContext,
-  topicName: TopicName,
-): Divided {
+  resolveTopicName: TopicNameResolver,
+): SplitRequest {
   const fields = request as Fields;
-  const lists = listsOf(acls).filter(({ asked }) => Array.isArray(fields[asked]));
-  const emptied = { ...request, ...Object.fromEntries(lists.map(({ asked }) => [asked, []])) };
-  const refusals: (Response | undefined)[] = [];
-  const left = lists.map(({ asked, answered, need, together, refused }): [string, unknown[]] => {
-    const items = fields[asked] as readonly unknown[];
-    const errors = items.map((item) => {
-      const needed = need(item, topicName, request);
-      return needed && errorOf(permissions, needed);
-    });
-    const isAnyRefused = errors.some((error) => error !== undefined);
-    const others = together === true && isAnyRefused ? errorCodes.OPERATION_NOT_ATTEMPTED : undefined;
-    const kept = items.filter((item, index) => {
-      const error = errors[index] ?? others;
-      if (error === undefined) return true;
-      refusals.push(
-        refused === undefined
-          ? failed({ ...emptied, [asked]: [item] }, error, apiVersion)
-          : { [answered]: [refused(item, error)] },
-      );
-      return false;
-    });
-    return [asked, kept];
-  });
-  if (refusals.length === 0) return { left: request, isAnyLeft: true, refusals };
-  const isAnyLeft = left.some(([, items]) => items.length > 0);
-  return { left: { ...request, ...Object.fromEntries(left) }, isAnyLeft, refusals };
+  const lists = itemAcls(acls).filter(({ requestField }) => Array.isArray(fields[requestField]));
+  const emptied = { ...request, ...Object.fromEntries(lists.map(({ requestField }) => [requestField, []])) };
+  const errorResponses: (Response | undefined)[] = [];
+  const left = lists.map(
+    ({ requestField, responseField, required, allOrNothing, errorItem }): [string, unknown[]] => {
+      const items = fields[requestField] as readonly unknown[];
+      const errors = items.map((item) => {
+        const requirement = required(item, resolveTopicName, request);
+        return requirement && authorizationError(permissions, requirement);
+      });
+      const isAnyDenied = errors.some((error) => error !== undefined);
+      const notAttemptedError =
+        allOrNothing === true && isAnyDenied ? errorCodes.OPERATION_NOT_ATTEMPTED : undefined;
+      const allowed = items.filter((item, index) => {
+        const error = errors[index] ?? notAttemptedError;
+        if (error === undefined) return true;
+        errorResponses.push(
+          errorItem === undefined
+            ? failed({ ...emptied, [requestField]: [item] }, error, apiVersion)
+            : { [responseField]: [errorItem(item, error)] },
+        );
+        return false;
+      });
+      return [requestField, allowed];
+    },
+  );
+  if (errorResponses.length === 0) return { authorized: request, hasAuthorizedItems: true, errorResponses };
+  const hasAuthorizedItems = left.some(([, items]) => items.length > 0);
+  return { authorized: { ...request, ...Object.fromEntries(left) }, hasAuthorizedItems, errorResponses };
 }
 
-function listsOf({ each = [] }: Needs<Api>): readonly List[] {
-  return each as unknown as readonly List[];
+function itemAcls({ items: errorCode = [] }: ApiAcls<Api>): readonly UntypedItemAcl[] {
+  return errorCode as unknown as readonly UntypedItemAcl[];
 }
 
 /** The first answer, with what the others tell in their lists. */
-function merged(needs: Needs<Api>, answers: readonly Response[]): Response {
-  const lists = listsOf(needs).map(({ answered }) => {
-    const items = answers.flatMap((answer) => (answer as Fields)[answered] ?? []);
-    return [answered, items];
+function mergeResponses(acls: ApiAcls<Api>, responses: readonly Response[]): Response {
+  const lists = itemAcls(acls).map(({ responseField }) => {
+    const items = responses.flatMap((response) => (response as Fields)[responseField] ?? []);
+    return [responseField, items];
   });
-  return answers.length === 1 ? (answers[0] as Response) : { ...answers[0], ...Object.fromEntries(lists) };
+  return responses.length === 1
+    ? (responses[0] as Response)
+    : { ...responses[0], ...Object.fromEntries(lists) };
 }

@@ -6,7 +6,7 @@
 import { errorCodes } from '../../protocol/errors.ts';
 import type { BrokerConfigs } from '../config/configs.ts';
 import { ApiError } from '../controller/apiError.ts';
-import type { Limit, QuotaClient, Quotas } from './quotas.ts';
+import type { QuotaClient, QuotaLimit, Quotas } from './quotas.ts';
 
 /** What one request may change. */
 export interface MutationQuota {
@@ -21,13 +21,13 @@ export const noMutationQuota: MutationQuota = { take: () => {}, throttleTimeMs: 
 interface Bucket {
   tokens: number;
   /** When they were counted. */
-  at: number;
+  updatedAtMs: number;
 }
 
 export class MutationQuotas {
   readonly #quotas: Quotas;
   /** How long an empty bucket takes to be full. */
-  readonly #fullMs: number;
+  readonly #refillMs: number;
   /**
    * By whom they share a quota with; who was heard of last stands last. One that is full is as good as none.
    */
@@ -37,27 +37,27 @@ export class MutationQuotas {
     this.#quotas = quotas;
     const seconds =
       configs.number('controller.quota.window.num') * configs.number('controller.quota.window.size.seconds');
-    this.#fullMs = seconds * 1_000;
+    this.#refillMs = seconds * 1_000;
   }
 
   /**
    * @param isStrict whether the client knows THROTTLING_QUOTA_EXCEEDED; for others all is done, and they wait
    * afterwards
    */
-  of(client: QuotaClient, isStrict: boolean, now: number): MutationQuota {
-    const limit = this.#quotas.limit('controller_mutation_rate', client);
+  forRequest(client: QuotaClient, isStrict: boolean, now: number): MutationQuota {
+    const limit = this.#quotas.findLimit('controller_mutation_rate', client);
     if (limit === undefined) return noMutationQuota;
-    const bucket = this.#fill(limit, now);
-    const owed = (): number => Math.round((Math.max(0, -bucket.tokens) / limit.perSecond) * 1_000);
+    const bucket = this.#refill(limit, now);
+    const debtMs = (): number => Math.round((Math.max(0, -bucket.tokens) / limit.perSecond) * 1_000);
     let throttleTimeMs = 0;
     return {
       take(partitions) {
         if (isStrict && bucket.tokens < 0) {
-          throttleTimeMs = owed();
+          throttleTimeMs = debtMs();
           throw new ApiError(errorCodes.THROTTLING_QUOTA_EXCEEDED, 'The throttling quota has been exceeded.');
         }
         bucket.tokens -= partitions;
-        if (!isStrict) throttleTimeMs = owed();
+        if (!isStrict) throttleTimeMs = debtMs();
       },
       get throttleTimeMs() {
         return throttleTimeMs;
@@ -65,20 +65,23 @@ export class MutationQuotas {
     };
   }
 
-  #fill({ sharedKey, perSecond }: Limit, now: number): Bucket {
-    const full = (perSecond * this.#fullMs) / 1_000;
-    const { tokens, at } = this.#buckets.get(sharedKey) ?? { tokens: full, at: now };
-    const bucket = { tokens: Math.min(full, tokens + ((now - at) / 1_000) * perSecond), at: now };
+  #refill({ sharedKey, perSecond }: QuotaLimit, now: number): Bucket {
+    const capacity = (perSecond * this.#refillMs) / 1_000;
+    const { tokens, updatedAtMs } = this.#buckets.get(sharedKey) ?? { tokens: capacity, updatedAtMs: now };
+    const bucket = {
+      tokens: Math.min(capacity, tokens + ((now - updatedAtMs) / 1_000) * perSecond),
+      at: now,
+    };
     this.#buckets.delete(sharedKey);
-    this.#forgetIdle(now);
+    this.#evictIdle(now);
     this.#buckets.set(sharedKey, bucket);
     return bucket;
   }
 
   /** Clients choose their ids, and may have another one each time. */
-  #forgetIdle(now: number): void {
-    for (const [key, { tokens, at }] of this.#buckets) {
-      if (tokens < 0 || now - at < this.#fullMs) return;
+  #evictIdle(now: number): void {
+    for (const [key, { tokens, updatedAtMs }] of this.#buckets) {
+      if (tokens < 0 || now - updatedAtMs < this.#refillMs) return;
       this.#buckets.delete(key);
     }
   }

@@ -3,8 +3,8 @@ import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
 import { noCommittedOffset } from '../group/errorResponses.ts';
 import type { OffsetFetchRequest, OffsetFetchResponse } from '../group/messageTypes.ts';
-import type { TopicName } from './needs.ts';
-import type { Rights } from './rights.ts';
+import type { TopicNameResolver } from './needs.ts';
+import type { ClientPermissions } from './rights.ts';
 
 interface Topic {
   readonly name: string;
@@ -13,18 +13,18 @@ interface Topic {
 }
 
 /** Who asks for topics by name is told of each that it may not see; who asks for all hears of the others. */
-export function offsetsShown(
+export function filterAuthorizedOffsets(
   response: OffsetFetchResponse,
-  rights: Rights,
+  permissions: ClientPermissions,
   request: OffsetFetchRequest,
-  topicName: TopicName,
+  resolveTopicName: TopicNameResolver,
 ): OffsetFetchResponse {
-  const visible = <T extends Topic>(topics: readonly T[], asksForAll: boolean): T[] =>
+  const visible = <T extends Topic>(topics: readonly T[], isAllTopics: boolean): T[] =>
     topics.flatMap((topic) => {
       const { topicId = zeroUuid } = topic;
-      const name = topicId === zeroUuid ? topic.name : topicName(topicId);
-      if (name === undefined || rights.may('describe', 'topic', name)) return [topic];
-      if (asksForAll) return [];
+      const name = topicId === zeroUuid ? topic.name : resolveTopicName(topicId);
+      if (name === undefined || permissions.allows('describe', 'topic', name)) return [topic];
+      if (isAllTopics) return [];
       const partitions = topic.partitions.map(({ partitionIndex }) =>
         noCommittedOffset(partitionIndex, errorCodes.TOPIC_AUTHORIZATION_FAILED),
       );
@@ -34,8 +34,8 @@ export function offsetsShown(
     ...response,
     topics: visible(response.topics ?? [], request.topics === null),
     groups: (response.groups ?? []).map((group) => {
-      const asked = request.groups.find(({ groupId }) => groupId === group.groupId);
-      return { ...group, topics: visible(group.topics, asked?.topics === null) };
+      const requested = request.groups.find(({ groupId }) => groupId === group.groupId);
+      return { ...group, topics: visible(group.topics, requested?.topics === null) };
     }),
   };
 }

@@ -2,10 +2,10 @@
 import type { clientQuotaRecord } from '../../protocol/messages/clientQuotaRecord.ts';
 import type { Decoded } from '../../protocol/schema.ts';
 
-export type Entity = Decoded<typeof clientQuotaRecord>['entity'];
+export type QuotaEntity = Decoded<typeof clientQuotaRecord>['entity'];
 
 export interface EntityQuotas {
-  readonly entity: Entity;
+  readonly entity: QuotaEntity;
   readonly values: Map<string, number>;
 }
 
@@ -24,7 +24,7 @@ export type ClientRate =
   | 'controller_mutation_rate';
 
 /** What holds for a client, and with whom it shares that: clients with the same key are counted together. */
-export interface Limit {
+export interface QuotaLimit {
   readonly perSecond: number;
   readonly sharedKey: string;
 }
@@ -43,17 +43,17 @@ export class Quotas {
     }
   }
 
-  of(entity: Entity): ReadonlyMap<string, number> {
-    return this.#entities.get(keyOf(entity))?.values ?? new Map();
+  forEntity(entity: QuotaEntity): ReadonlyMap<string, number> {
+    return this.#entities.get(entityKey(entity))?.values ?? new Map();
   }
 
   replay({ entity, key, value, remove }: Decoded<typeof clientQuotaRecord>): void {
-    const id = keyOf(entity);
-    const known = this.#entities.get(id) ?? { entity, values: new Map<string, number>() };
-    if (remove) known.values.delete(key);
-    else known.values.set(key, value);
-    if (known.values.size === 0) this.#entities.delete(id);
-    else this.#entities.set(id, known);
+    const id = entityKey(entity);
+    const entry = this.#entities.get(id) ?? { entity, values: new Map<string, number>() };
+    if (remove) entry.values.delete(key);
+    else entry.values.set(key, value);
+    if (entry.values.size === 0) this.#entities.delete(id);
+    else this.#entities.set(id, entry);
   }
 
   clear(): void {
@@ -63,7 +63,7 @@ export class Quotas {
   /**
    * The most particular one that is set: of the user before the client, by name before the default (KIP-55).
    */
-  limit(key: ClientRate, { user, clientId }: QuotaClient): Limit | undefined {
+  findLimit(key: ClientRate, { user, clientId }: QuotaClient): QuotaLimit | undefined {
     if (this.#entities.size === 0 || user === '') return undefined;
     for (const [userName, clientName] of [
       [user, clientId],
@@ -75,7 +75,10 @@ export class Quotas {
       [undefined, clientId],
       [undefined, null],
     ]) {
-      const perSecond = this.of([...part('user', userName), ...part('client-id', clientName)]).get(key);
+      const perSecond = this.forEntity([
+        ...entityPart('user', userName),
+        ...entityPart('client-id', clientName),
+      ]).get(key);
       if (perSecond === undefined) continue;
       const shared = [userName === undefined ? null : user, clientName === undefined ? null : clientId];
       return { perSecond, sharedKey: JSON.stringify([key, ...shared]) };
@@ -84,17 +87,18 @@ export class Quotas {
   }
 
   /** How many connections an address may open. */
-  limitOfAddress(address: string): Limit | undefined {
+  findConnectionLimit(address: string): QuotaLimit | undefined {
     const key = 'connection_creation_rate';
-    const perSecond = this.of(part('ip', address)).get(key) ?? this.of(part('ip', null)).get(key);
+    const perSecond =
+      this.forEntity(entityPart('ip', address)).get(key) ?? this.forEntity(entityPart('ip', null)).get(key);
     return perSecond === undefined ? undefined : { perSecond, sharedKey: JSON.stringify([key, address]) };
   }
 }
 
-function part(entityType: string, entityName: string | null | undefined): Entity {
+function entityPart(entityType: string, entityName: string | null | undefined): QuotaEntity {
   return entityName === undefined ? [] : [{ entityType, entityName }];
 }
 
-function keyOf(entity: Entity): string {
+function entityKey(entity: QuotaEntity): string {
   return JSON.stringify(entity.map(({ entityType, entityName }) => [entityType, entityName]).sort());
 }

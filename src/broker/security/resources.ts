@@ -15,7 +15,7 @@ export const resourceTypes = {
 export type ResourceType = keyof typeof resourceTypes;
 
 /** The only resource of the type `cluster`. */
-export const clusterName = 'kafka-cluster';
+export const clusterResourceName = 'kafka-cluster';
 
 export const operations = {
   all: 2,
@@ -37,7 +37,7 @@ export const operations = {
 export type Operation = Exclude<keyof typeof operations, 'all'>;
 
 /** What there is to be done to a resource of a type; answers tell of these. */
-export const operationsOfType: Readonly<
+export const operationsByResourceType: Readonly<
   Record<'topic' | 'group' | 'cluster' | 'transactionalId', readonly Operation[]>
 > = {
   topic: ['read', 'write', 'create', 'describe', 'delete', 'alter', 'describeConfigs', 'alterConfigs'],

@@ -24,24 +24,24 @@ export class ScramUsers {
     return this.#users.keys();
   }
 
-  of(name: string): readonly ScramUser[] {
+  forUser(name: string): readonly ScramUser[] {
     return [...(this.#users.get(name)?.values() ?? [])];
   }
 
   find(name: string, mechanism: ScramMechanismName): ScramUser | undefined {
-    return this.of(name).find((user) => scramMechanisms.get(user.mechanism) === mechanism);
+    return this.forUser(name).find((user) => scramMechanisms.get(user.mechanism) === mechanism);
   }
 
   set(user: ScramUser): void {
-    const known = this.#users.get(user.name) ?? new Map<number, ScramUser>();
-    known.set(user.mechanism, user);
-    this.#users.set(user.name, known);
+    const credentials = this.#users.get(user.name) ?? new Map<number, ScramUser>();
+    credentials.set(user.mechanism, user);
+    this.#users.set(user.name, credentials);
   }
 
   remove(name: string, mechanism: number): void {
-    const known = this.#users.get(name);
-    known?.delete(mechanism);
-    if (known?.size === 0) this.#users.delete(name);
+    const credentials = this.#users.get(name);
+    credentials?.delete(mechanism);
+    if (credentials?.size === 0) this.#users.delete(name);
   }
 
   clear(): void {

@@ -50,7 +50,8 @@ export function acknowledge(
       const sharePartition = broker.shareGroups.partitions.find(groupId, topicId, partition);
       if (topic === undefined) finish(errorCodes.UNKNOWN_TOPIC_ID);
       else if (!areBatchesValid(batches, isRenewAck)) finish(errorCodes.INVALID_REQUEST);
-      else if (!permissions.may('read', 'topic', topic.name)) finish(errorCodes.TOPIC_AUTHORIZATION_FAILED);
+      else if (!permissions.allows('read', 'topic', topic.name))
+        finish(errorCodes.TOPIC_AUTHORIZATION_FAILED);
       else if (batches.length === 0) finish(errorCodes.NONE);
       else if (sharePartition === undefined) finish(errorCodes.UNKNOWN_TOPIC_OR_PARTITION);
       else sharePartition.acknowledge(memberId, batches, finish);

@@ -4,7 +4,7 @@ import type { Broker } from '../broker.ts';
 import { ApiError } from '../controller/apiError.ts';
 import { checkShareMemberId } from '../group/requestChecks.ts';
 import { leaderHint } from '../handlers/leaderPartition.ts';
-import { type Need, on } from '../security/needs.ts';
+import { aclOn, type RequiredAcl } from '../security/needs.ts';
 import type { SessionPartition, SessionRequest } from './shareSessions.ts';
 
 interface MemberRequest {
@@ -13,8 +13,8 @@ interface MemberRequest {
   readonly shareSessionEpoch: number;
 }
 
-export function requiredMemberAcls({ groupId }: MemberRequest): readonly Need[] {
-  return groupId === null ? [] : [on('group', 'read', groupId)];
+export function requiredMemberAcls({ groupId }: MemberRequest): readonly RequiredAcl[] {
+  return groupId === null ? [] : [aclOn('group', 'read', groupId)];
 }
 
 /** @throws INVALID_REQUEST */

@@ -2,7 +2,7 @@
  * The share group configs that partition leaders use. Group overrides take precedence over the broker's
  * values.
  */
-import { configOfGroup } from '../config/configOfGroup.ts';
+import { resolveGroupConfig } from '../config/configOfGroup.ts';
 import type { BrokerConfigs } from '../config/configs.ts';
 import type { MetadataImage } from '../controller/metadataImage.ts';
 import type { DeliveryLimits } from './sharePartition.ts';
@@ -17,7 +17,7 @@ export function shareGroupConfigs(
   host: { readonly configs: BrokerConfigs; readonly image: MetadataImage },
   groupId: string,
 ): ShareGroupConfigs {
-  const value = (name: string): string => configOfGroup(host, groupId, name) ?? '';
+  const value = (name: string): string => resolveGroupConfig(host, groupId, name) ?? '';
   return {
     maxDeliveryCount: Number(value('share.delivery.count.limit')),
     lockDurationMs: Number(value('share.record.lock.duration.ms')),

@@ -16,7 +16,7 @@ import type { Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
 import { findLeaderPartition } from '../handlers/leaderPartition.ts';
 import type { AbortedTransaction } from '../log/abortedTransactions.ts';
-import type { Rights } from '../security/rights.ts';
+import type { ClientPermissions } from '../security/rights.ts';
 import type { LeaderSharePartition } from './leaderSharePartition.ts';
 import type { AcquiredRecords, FetchedBatch } from './sharePartition.ts';
 import type { SessionPartition } from './shareSessions.ts';
@@ -54,14 +54,14 @@ interface ResolvedPartition {
 export class ShareRead {
   readonly #broker: Broker;
   readonly #request: ShareReadRequest;
-  readonly #rights: Rights;
+  readonly #rights: ClientPermissions;
   readonly #partitions: readonly ResolvedPartition[];
 
   constructor(
     broker: Broker,
     request: ShareReadRequest,
     partitions: readonly SessionPartition[],
-    rights: Rights,
+    rights: ClientPermissions,
   ) {
     this.#broker = broker;
     this.#request = request;
@@ -141,7 +141,7 @@ export class ShareRead {
   #resolve(requested: SessionPartition): ResolvedPartition {
     const { topicId, partition: index } = requested;
     const topic = this.#broker.image.topicsById.get(topicId);
-    if (topic !== undefined && !this.#rights.may('read', 'topic', topic.name)) {
+    if (topic !== undefined && !this.#rights.allows('read', 'topic', topic.name)) {
       return { requested, sharePartition: undefined, error: errorCodes.TOPIC_AUTHORIZATION_FAILED };
     }
     const { partition, error } = findLeaderPartition(this.#broker, topic, topicId, index);

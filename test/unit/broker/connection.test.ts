@@ -6,7 +6,7 @@ import { type Handler, handler } from '../../../src/broker/handlers/handler.ts';
 import { Purgatory } from '../../../src/broker/purgatory.ts';
 import type { FaultEffect } from '../../../src/broker/requestFaults.ts';
 import { Quotas } from '../../../src/broker/security/quotas.ts';
-import { QuotaUse } from '../../../src/broker/security/quotaUse.ts';
+import { ClientQuotaManager } from '../../../src/broker/security/quotaUse.ts';
 import { Timers } from '../../../src/broker/timers.ts';
 import { errorCodes } from '../../../src/protocol/errors.ts';
 import { encodeRequestFrame } from '../../../src/protocol/frames.ts';
@@ -62,7 +62,7 @@ class Scripted {
         observer,
         timers: this.timers,
         purgatory: new Purgatory(this.timers),
-        quotaUse: new QuotaUse(new Quotas(), new BrokerConfigs({})),
+        quotaUse: new ClientQuotaManager(new Quotas(), new BrokerConfigs({})),
       } as never,
       requestArrived: () => this.fault,
       maxRequestBytes: 10_000,

@@ -1,9 +1,9 @@
 /** Logins (SASL): mechanisms, Kerberos, and tokens (OAUTHBEARER). */
 import { type ConfigDefinition, config } from '../configDefinition.ts';
 
-export const logins: readonly ConfigDefinition[] = [
+export const sasl: readonly ConfigDefinition[] = [
   config('connections.max.reauth.ms', 'LONG', '0', 'Time until clients must authenticate again. 0: never.', {
-    obeyed: true,
+    implemented: true,
   }),
   config(
     'sasl.client.callback.handler.class',

@@ -7,22 +7,22 @@ export const network: readonly ConfigDefinition[] = [
     'LIST',
     null,
     'Addresses that clients are told to connect to. Without it, those of listeners.',
-    { obeyed: true },
+    { implemented: true },
   ),
   config('background.threads', 'INT', '10', 'Threads for background work such as deleting files.', {
     dynamic: 'cluster-wide',
     min: 1,
-    gradual: true,
+    isThreadCount: true,
   }),
   config(
     'connection.failed.authentication.delay.ms',
     'INT',
     '100',
     'How long the broker waits before it closes a connection whose login has failed.',
-    { obeyed: true },
+    { implemented: true },
   ),
   config('connections.max.idle.ms', 'LONG', '600000', 'Time after which idle connections are closed.', {
-    obeyed: true,
+    implemented: true,
   }),
   config(
     'early.start.listeners',
@@ -31,7 +31,7 @@ export const network: readonly ConfigDefinition[] = [
     'Listeners that accept connections before the authorizer is ready.',
   ),
   config('fetch.max.bytes', 'INT', '57671680', 'Maximum number of bytes in a fetch response.', {
-    obeyed: true,
+    implemented: true,
   }),
   config(
     'inter.broker.listener.name',
@@ -83,19 +83,19 @@ export const network: readonly ConfigDefinition[] = [
     'INT',
     '1000',
     'Maximum number of fetch sessions that the broker remembers.',
-    { obeyed: true },
+    { implemented: true },
   ),
   config('num.io.threads', 'INT', '8', 'Threads that carry out requests.', {
     dynamic: 'cluster-wide',
     min: 1,
-    gradual: true,
+    isThreadCount: true,
   }),
   config(
     'num.network.threads',
     'INT',
     '3',
     'Threads that read requests and send responses, for each listener.',
-    { dynamic: 'cluster-wide', min: 1, gradual: true },
+    { dynamic: 'cluster-wide', min: 1, isThreadCount: true },
   ),
   config(
     'queued.max.request.bytes',
@@ -135,7 +135,7 @@ export const network: readonly ConfigDefinition[] = [
     "Size of the socket's receive buffer. -1: the system's default.",
   ),
   config('socket.request.max.bytes', 'INT', '104857600', 'Maximum size of a request, in bytes.', {
-    obeyed: true,
+    implemented: true,
     min: 1,
   }),
   config(

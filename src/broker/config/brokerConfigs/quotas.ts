@@ -16,7 +16,7 @@ export const quotas: readonly ConfigDefinition[] = [
   ),
   config('client.quota.callback.class', 'CLASS', null, 'Class that decides which quotas hold for a client.'),
   config('controller.quota.window.num', 'INT', '11', 'Number of samples for the quota of topic changes.', {
-    obeyed: true,
+    implemented: true,
     min: 1,
   }),
   config(
@@ -24,7 +24,7 @@ export const quotas: readonly ConfigDefinition[] = [
     'INT',
     '1',
     'Length of a sample for the quota of topic changes.',
-    { obeyed: true, min: 1 },
+    { implemented: true, min: 1 },
   ),
   config(
     'delete.records.purgatory.purge.interval.requests',
@@ -62,11 +62,11 @@ export const quotas: readonly ConfigDefinition[] = [
     'Number of produce requests after which answered ones are cleared away.',
   ),
   config('quota.window.num', 'INT', '11', 'Number of samples for the quotas of clients.', {
-    obeyed: true,
+    implemented: true,
     min: 1,
   }),
   config('quota.window.size.seconds', 'INT', '1', 'Length of a sample for the quotas of clients.', {
-    obeyed: true,
+    implemented: true,
     min: 1,
   }),
   config('replication.quota.window.num', 'INT', '11', 'Number of samples for replication quotas.'),
@@ -82,6 +82,6 @@ export const quotas: readonly ConfigDefinition[] = [
     'INT',
     '1048576',
     'Maximum size of the metrics that a client pushes at a time.',
-    { obeyed: true },
+    { implemented: true },
   ),
 ];

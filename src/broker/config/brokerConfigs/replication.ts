@@ -5,7 +5,7 @@ export const replication: readonly ConfigDefinition[] = [
   config('num.replica.fetchers', 'INT', '1', 'Threads that fetch from each other broker.', {
     dynamic: 'cluster-wide',
     min: 1,
-    gradual: true,
+    isThreadCount: true,
   }),
   config('replica.fetch.backoff.ms', 'INT', '1000', 'How long a follower waits after a failed fetch.'),
   config(
@@ -13,7 +13,7 @@ export const replication: readonly ConfigDefinition[] = [
     'INT',
     '1048576',
     'Maximum number of bytes that a follower fetches per partition in one request.',
-    { obeyed: true },
+    { implemented: true },
   ),
   config('replica.fetch.min.bytes', 'INT', '1', "Number of bytes that a follower's fetch request waits for."),
   config(
@@ -21,14 +21,14 @@ export const replication: readonly ConfigDefinition[] = [
     'INT',
     '10485760',
     'Maximum number of bytes in a fetch response to a follower.',
-    { obeyed: true },
+    { implemented: true },
   ),
   config(
     'replica.fetch.wait.max.ms',
     'INT',
     '500',
     'How long a fetch request of a follower waits for new messages.',
-    { obeyed: true },
+    { implemented: true },
   ),
   config(
     'replica.high.watermark.checkpoint.interval.ms',
@@ -41,7 +41,7 @@ export const replication: readonly ConfigDefinition[] = [
     'LONG',
     '30000',
     'How long a follower can lag behind the leader before it is removed from the ISR.',
-    { obeyed: true },
+    { implemented: true },
   ),
   config(
     'replica.selector.class',

@@ -7,7 +7,7 @@ export const security: readonly ConfigDefinition[] = [
     'STRING',
     '',
     'What decides who may do what. Empty: everybody may do everything.',
-    { obeyed: true },
+    { implemented: true },
   ),
   config(
     'config.providers',

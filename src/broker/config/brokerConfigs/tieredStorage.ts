@@ -32,7 +32,7 @@ export const tieredStorage: readonly ConfigDefinition[] = [
     'INT',
     '10',
     'Threads that copy segments to remote storage.',
-    { dynamic: 'cluster-wide', min: 1, gradual: true },
+    { dynamic: 'cluster-wide', min: 1, isThreadCount: true },
   ),
   config(
     'remote.log.manager.copy.max.bytes.per.second',
@@ -58,7 +58,7 @@ export const tieredStorage: readonly ConfigDefinition[] = [
     'INT',
     '10',
     'Threads that delete expired segments in remote storage.',
-    { dynamic: 'cluster-wide', min: 1, gradual: true },
+    { dynamic: 'cluster-wide', min: 1, isThreadCount: true },
   ),
   config(
     'remote.log.manager.fetch.max.bytes.per.second',
@@ -84,7 +84,7 @@ export const tieredStorage: readonly ConfigDefinition[] = [
     'INT',
     '2',
     'Threads with which followers learn what remote storage has.',
-    { dynamic: 'cluster-wide', min: 1, gradual: true },
+    { dynamic: 'cluster-wide', min: 1, isThreadCount: true },
   ),
   config(
     'remote.log.manager.task.interval.ms',
@@ -132,7 +132,7 @@ export const tieredStorage: readonly ConfigDefinition[] = [
   config('remote.log.reader.threads', 'INT', '10', 'Threads that read from remote storage.', {
     dynamic: 'cluster-wide',
     min: 1,
-    gradual: true,
+    isThreadCount: true,
   }),
   config('remote.log.storage.manager.class.name', 'STRING', null, 'Class that stores and reads segments.'),
   config(

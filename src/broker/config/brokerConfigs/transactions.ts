@@ -14,7 +14,7 @@ export const transactions: readonly ConfigDefinition[] = [
     'INT',
     '86400000',
     'How long the state of an inactive idempotent producer is kept.',
-    { obeyed: true, dynamic: 'cluster-wide', min: 1 },
+    { implemented: true, dynamic: 'cluster-wide', min: 1 },
   ),
   config(
     'transaction.abort.timed.out.transaction.cleanup.interval.ms',
@@ -27,7 +27,7 @@ export const transactions: readonly ConfigDefinition[] = [
     'INT',
     '900000',
     'Longest transaction timeout that a producer can request.',
-    { obeyed: true, min: 1 },
+    { implemented: true, min: 1 },
   ),
   config(
     'transaction.partition.verification.enable',
@@ -49,7 +49,7 @@ export const transactions: readonly ConfigDefinition[] = [
     'Number of bytes read at once when a new coordinator loads transactions.',
   ),
   config('transaction.state.log.min.isr', 'INT', '2', 'min.insync.replicas of __transaction_state.', {
-    obeyed: true,
+    implemented: true,
     min: 1,
   }),
   config(
@@ -57,14 +57,14 @@ export const transactions: readonly ConfigDefinition[] = [
     'INT',
     '50',
     'Number of partitions of __transaction_state.',
-    { obeyed: true, min: 1 },
+    { implemented: true, min: 1 },
   ),
   config(
     'transaction.state.log.replication.factor',
     'SHORT',
     '3',
     'Replication factor of __transaction_state.',
-    { obeyed: true, min: 1 },
+    { implemented: true, min: 1 },
   ),
   config(
     'transaction.state.log.segment.bytes',
@@ -83,6 +83,6 @@ export const transactions: readonly ConfigDefinition[] = [
     'INT',
     '604800000',
     'How long a transactional id is kept after its last use.',
-    { obeyed: true, min: 1 },
+    { implemented: true, min: 1 },
   ),
 ];

@@ -3,7 +3,7 @@
  * each member.
  */
 import { errorCodes } from '../../../protocol/errors.ts';
-import { operationsNotTold } from '../../security/rights.ts';
+import { operationsOmitted } from '../../security/rights.ts';
 import { allGroupOperations } from '../describeGroups.ts';
 import { describedModernGroupError } from '../errorResponses.ts';
 import type { DescribedConsumerGroup } from '../messageTypes.ts';
@@ -35,7 +35,7 @@ export function describeConsumerGroup(
     assignmentEpoch: group.targetEpoch,
     assignorName: preferredAssignorName(group),
     members: Array.from(group.members.values(), (member) => describeMember(group, member, shard.topics)),
-    authorizedOperations: includeAuthorizedOperations ? allGroupOperations : operationsNotTold,
+    authorizedOperations: includeAuthorizedOperations ? allGroupOperations : operationsOmitted,
   };
 }
 

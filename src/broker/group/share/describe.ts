@@ -1,7 +1,7 @@
 /** Handles ShareGroupDescribe, version 1, which returns a share group's members and their assignments. */
 import { errorCodes } from '../../../protocol/errors.ts';
 import { ApiError } from '../../controller/apiError.ts';
-import { operationsNotTold } from '../../security/rights.ts';
+import { operationsOmitted } from '../../security/rights.ts';
 import { groupByNamedTopic } from '../consumer/partitions.ts';
 import { allGroupOperations } from '../describeGroups.ts';
 import { describedModernGroupError } from '../errorResponses.ts';
@@ -26,7 +26,7 @@ export function describeShareGroup(
       assignmentEpoch: group.targetEpoch,
       assignorName: simpleAssignorName,
       members: Array.from(group.members.values(), (member) => describeMember(member, shard.topics)),
-      authorizedOperations: includeAuthorizedOperations ? allGroupOperations : operationsNotTold,
+      authorizedOperations: includeAuthorizedOperations ? allGroupOperations : operationsOmitted,
     };
   } catch (error) {
     const { code, message } = ApiError.from(error);

@@ -5,7 +5,7 @@
 import { errorCodes } from '../../../protocol/errors.ts';
 import type { streamsGroupDescribeApi } from '../../../protocol/messages/streamsGroupDescribe.ts';
 import type { Encodable } from '../../../protocol/schema.ts';
-import { operationsNotTold } from '../../security/rights.ts';
+import { operationsOmitted } from '../../security/rights.ts';
 import { allGroupOperations } from '../describeGroups.ts';
 import type { ShardState, TopicDirectory } from '../shardState.ts';
 import { configureTopology } from './configuredTopology.ts';
@@ -51,7 +51,7 @@ export function describeStreamsGroup(
     assignmentEpoch: group.targetEpoch,
     topology: group.topology && describeTopology(group.topology, shard.topics),
     members: Array.from(group.members.values(), (member) => describeMember(group, member)),
-    authorizedOperations: includeAuthorizedOperations ? allGroupOperations : operationsNotTold,
+    authorizedOperations: includeAuthorizedOperations ? allGroupOperations : operationsOmitted,
     topologyDescriptionStatus: includeTopologyDescription ? notStored : notRequested,
     assignorName: stickyAssignorName,
   };

@@ -1,5 +1,5 @@
 /** Creates missing repartition and changelog topics on behalf of the member that sent the heartbeat. */
-import { clusterName } from '../../security/resources.ts';
+import { clusterResourceName } from '../../security/resources.ts';
 import { getNumericGroupConfig } from '../groupConfigs.ts';
 import type { RequestContext, ShardState } from '../shardState.ts';
 import type { InternalTopic } from './configuredTopology.ts';
@@ -13,8 +13,8 @@ export function createMissingTopics(
   missing: readonly InternalTopic[],
   { rights, clientId }: RequestContext,
 ): string {
-  const canCreateAll = rights.may('create', 'cluster', clusterName);
-  const forbidden = missing.filter(({ name }) => !canCreateAll && !rights.may('create', 'topic', name));
+  const canCreateAll = rights.allows('create', 'cluster', clusterResourceName);
+  const forbidden = missing.filter(({ name }) => !canCreateAll && !rights.allows('create', 'topic', name));
   if (forbidden.length > 0) {
     return `; Unauthorized to CREATE on topics ${forbidden.map(({ name }) => name).join()}.`;
   }

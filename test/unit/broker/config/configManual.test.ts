@@ -32,19 +32,19 @@ describe('the manual of configs', () => {
       ([, name = '']) => name,
     );
     assert.deepEqual(
-      read.filter((name) => brokerConfigs.get(name)?.obeyed !== true),
+      read.filter((name) => brokerConfigs.get(name)?.implemented !== true),
       [],
     );
     const heirs = [...topicConfigs.values(), ...groupConfigs.values()];
     const silent = [...brokerConfigs.values(), ...heirs].filter(
-      ({ name, obeyed }) =>
-        obeyed === true &&
+      ({ name, implemented }) =>
+        implemented === true &&
         !code.includes(`'${name}'`) &&
         !heirs.some(
-          ({ obeyed, brokerConfig, limitedBy }) =>
-            (brokerConfig === name && obeyed === true) ||
-            limitedBy?.least === name ||
-            limitedBy?.most === name,
+          ({ implemented, brokerConfig, limitedBy }) =>
+            (brokerConfig === name && implemented === true) ||
+            limitedBy?.min === name ||
+            limitedBy?.max === name,
         ),
     );
     assert.deepEqual(
@@ -56,7 +56,7 @@ describe('the manual of configs', () => {
 
 function withEffect(): string {
   const rows = sorted(brokerConfigs.values())
-    .filter(({ obeyed }) => obeyed === true)
+    .filter(({ implemented }) => implemented === true)
     .map(({ name, default: byDefault, dynamic = 'read-only', documentation }) => {
       return `| \`${name}\` | ${byDefault || '-'} | ${dynamic} | ${documentation} |`;
     });
@@ -89,7 +89,7 @@ async function withoutEffect(): Promise<string> {
   subjects.set('configs of a group', groupConfigs.values());
   subjects.set('configs of a metrics subscription', clientMetricsConfigs.values());
   const rows = [...subjects].flatMap(([subject, configs]) => {
-    const names = sorted(configs).filter(({ obeyed }) => obeyed !== true);
+    const names = sorted(configs).filter(({ implemented }) => implemented !== true);
     return names.length === 0
       ? []
       : [`| ${subject} | ${names.map(({ name }) => `\`${name}\``).join(', ')} |`];

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { brokerConfigs } from '../../../../src/broker/config/configDefinitions.ts';
 import { BrokerConfigs, configSource, dynamicConfigs } from '../../../../src/broker/config/configs.ts';
-import { canonicalValue, illegalConfigReason } from '../../../../src/broker/config/configValues.ts';
+import { canonicalValue, validateConfigValue } from '../../../../src/broker/config/configValues.ts';
 import { topicConfigs } from '../../../../src/broker/config/topicConfigDefinitions.ts';
 import { brokerResource, MetadataImage } from '../../../../src/broker/controller/metadataImage.ts';
 
@@ -13,7 +13,7 @@ describe('BrokerConfigs', () => {
     const broker = new Map([['log.retention.bytes', '2']]);
     const allBrokers = new Map([['log.retention.bytes', '3']]);
     const started = new BrokerConfigs({ 'log.retention.bytes': '4' });
-    const configs = started.under({ broker, allBrokers });
+    const configs = started.withDynamicConfigs({ broker, allBrokers });
     const retention = (overrides = none): number => configs.topicNumber(overrides, 'retention.bytes');
     assert.equal(retention(new Map([['retention.bytes', '1']])), 1);
     assert.equal(retention(), 2);
@@ -25,7 +25,7 @@ describe('BrokerConfigs', () => {
   });
 
   it('tells every layer, the one that holds first', () => {
-    const configs = new BrokerConfigs({ 'log.retention.bytes': '4' }).under({
+    const configs = new BrokerConfigs({ 'log.retention.bytes': '4' }).withDynamicConfigs({
       broker: new Map([['log.retention.bytes', '2']]),
       allBrokers: new Map([['log.retention.bytes', '3']]),
     });
@@ -43,7 +43,7 @@ describe('BrokerConfigs', () => {
 
   it('follows the metadata image as it changes', () => {
     const image = new MetadataImage();
-    const configs = new BrokerConfigs({}).under(dynamicConfigs(image, 2));
+    const configs = new BrokerConfigs({}).withDynamicConfigs(dynamicConfigs(image, 2));
     const set = (resourceName: string, value: string | null): void => {
       const record = { resourceType: brokerResource, resourceName, name: 'message.max.bytes', value };
       image.replay({ type: 'Config', value: record }, image.offset + 1);
@@ -64,7 +64,7 @@ describe('BrokerConfigs', () => {
     const minutes = new BrokerConfigs({ 'log.retention.hours': '2', 'log.retention.minutes': '3' });
     assert.equal(minutes.topicNumber(none, 'retention.ms'), 180_000);
     const dynamic = { broker: none, allBrokers: new Map([['log.retention.ms', '5']]) };
-    assert.equal(minutes.under(dynamic).topicNumber(none, 'retention.ms'), 5);
+    assert.equal(minutes.withDynamicConfigs(dynamic).topicNumber(none, 'retention.ms'), 5);
     const defaults = new BrokerConfigs({});
     assert.equal(defaults.topicString(none, 'retention.ms'), '604800000');
     assert.equal(defaults.topicString(none, 'segment.ms'), '604800000');
@@ -120,7 +120,7 @@ describe('values of configs', () => {
     ],
   ];
   for (const [name, value, reason] of refusals) {
-    it(`${name}=${value} is refused`, () => assert.equal(illegalConfigReason(defined(name), value), reason));
+    it(`${name}=${value} is refused`, () => assert.equal(validateConfigValue(defined(name), value), reason));
   }
 
   it('are shown as Kafka writes them', () => {
@@ -131,12 +131,12 @@ describe('values of configs', () => {
   });
 
   it('a list may be empty', () =>
-    assert.equal(illegalConfigReason(defined('cleanup.policy'), ''), undefined));
+    assert.equal(validateConfigValue(defined('cleanup.policy'), ''), undefined));
 
   it('every default is legal', () => {
     for (const definition of [...topicConfigs.values(), ...brokerConfigs.values()]) {
       if (definition.default === null) continue;
-      assert.equal(illegalConfigReason(definition, definition.default), undefined, definition.name);
+      assert.equal(validateConfigValue(definition, definition.default), undefined, definition.name);
     }
   });
 });

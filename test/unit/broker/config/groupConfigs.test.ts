@@ -3,7 +3,7 @@
  * brokers allow less.
  */
 import assert from 'node:assert/strict';
-import { configOfGroup } from '../../../../src/broker/config/configOfGroup.ts';
+import { resolveGroupConfig } from '../../../../src/broker/config/configOfGroup.ts';
 import { incrementalAlterConfigs } from '../../../../src/broker/controller/configChanges.ts';
 import { clientMetricsResource, groupResource } from '../../../../src/broker/controller/metadataImage.ts';
 import { TestState } from '../controller/controllerState.ts';
@@ -48,13 +48,13 @@ describe('configs of groups', () => {
     });
     const name = 'share.session.timeout.ms';
     assert.equal(
-      configOfGroup(state, 'orders', name),
+      resolveGroupConfig(state, 'orders', name),
       '900',
       'what brokers say for all is no choice of a group',
     );
     const value = { resourceType: groupResource, resourceName: 'orders', name, value: '60000' };
     state.replay({ type: 'Config', value });
-    assert.equal(configOfGroup(state, 'orders', name), '50000');
+    assert.equal(resolveGroupConfig(state, 'orders', name), '50000');
   });
 });
 

@@ -8,7 +8,7 @@ import {
   validateConsumerHeartbeat,
 } from '../../../../src/broker/group/consumer/heartbeat.ts';
 import { groupByTopic, partitionSet } from '../../../../src/broker/group/consumer/partitions.ts';
-import { everyRight, type Rights } from '../../../../src/broker/security/rights.ts';
+import { allPermissions, type ClientPermissions } from '../../../../src/broker/security/rights.ts';
 import { errorByCode } from '../../../../src/protocol/errors.ts';
 import { context, groupId, type ShardHarness } from './shardHarness.ts';
 
@@ -16,7 +16,7 @@ export class MemberOnDesk {
   harness: ShardHarness;
   readonly #memberId: string;
   readonly #instanceId: string | null;
-  readonly #rights: Rights;
+  readonly #rights: ClientPermissions;
   epoch = 0;
   /** Partition keys, sorted. */
   owned: readonly string[] = [];
@@ -34,7 +34,7 @@ export class MemberOnDesk {
     memberId: string,
     topics: readonly string[] | null,
     request: Partial<ConsumerHeartbeatRequest> = {},
-    rights = everyRight,
+    rights = allPermissions,
   ) {
     this.#rights = rights;
     this.harness = harness;

@@ -28,7 +28,7 @@ import type {
   RequestContext,
   TopicDirectory,
 } from '../../../../src/broker/group/shardState.ts';
-import { everyRight } from '../../../../src/broker/security/rights.ts';
+import { allPermissions } from '../../../../src/broker/security/rights.ts';
 import type { ShareStateLifecycle } from '../../../../src/broker/share/shareStateClient.ts';
 import { Timers } from '../../../../src/broker/timers.ts';
 import { zeroUuid } from '../../../../src/protocol/bytes.ts';
@@ -346,7 +346,7 @@ export interface FetchOptions {
 }
 
 export function context(apiVersion: number): RequestContext {
-  return { apiVersion, clientId: 'client', clientHost: '/127.0.0.1', rights: everyRight };
+  return { apiVersion, clientId: 'client', clientHost: '/127.0.0.1', rights: allPermissions };
 }
 
 export function commitTopic(

@@ -51,9 +51,9 @@ describe('the login of a connection', () => {
   it('goes on with bare tokens after the first version of the handshake', () => {
     const login = authenticator();
     login.handshake('PLAIN', 0);
-    assert.equal(login.takesBareTokens, true);
+    assert.equal(login.expectsRawToken, true);
     login.authenticate(right, 0);
-    assert.equal(login.takesBareTokens, false);
+    assert.equal(login.expectsRawToken, false);
   });
 
   it('expires where it must be renewed, and is renewed by the same user only', () => {

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { type Acl, Acls } from '../../../../src/broker/security/acls.ts';
 import { Authorizer } from '../../../../src/broker/security/authorizer.ts';
 import { operations, resourceTypes } from '../../../../src/broker/security/resources.ts';
-import { authorizedOperations, type Rights } from '../../../../src/broker/security/rights.ts';
+import { authorizedOperations, type ClientPermissions } from '../../../../src/broker/security/rights.ts';
 
 /** `allow User:anna read topic orders`, with `orders.*` for a prefix, and `from HOST` behind it. */
 function rule(text: string, id: number): Acl {
@@ -23,7 +23,7 @@ function rule(text: string, id: number): Acl {
   };
 }
 
-function rightsOf(rules: readonly string[], principal = 'User:anna', options = {}): Rights {
+function rightsOf(rules: readonly string[], principal = 'User:anna', options = {}): ClientPermissions {
   const acls = new Acls();
   rules.forEach((text, index) => {
     acls.add(rule(text, index));
@@ -33,7 +33,7 @@ function rightsOf(rules: readonly string[], principal = 'User:anna', options = {
     allowsWithoutAcl: false,
     ...options,
   });
-  return authorizer.rightsOf(principal, '127.0.0.1');
+  return authorizer.permissionsFor(principal, '127.0.0.1');
 }
 
 describe('rights', () => {
@@ -60,33 +60,33 @@ describe('rights', () => {
       const rights = rightsOf(rules);
       const may = (text: string): boolean => {
         const [operation, name = ''] = text.split(' ');
-        return rights.may(operation as 'read', 'topic', name);
+        return rights.allows(operation as 'read', 'topic', name);
       };
       assert.deepEqual([allowed.filter((text) => !may(text)), refused.filter(may)], [[], []]);
     });
   }
 
   it('are all there for a super user, whatever is denied', () => {
-    assert.ok(rightsOf(['deny User:* all topic *'], 'User:admin').may('delete', 'topic', 'orders'));
+    assert.ok(rightsOf(['deny User:* all topic *'], 'User:admin').allows('delete', 'topic', 'orders'));
   });
 
   it('without any ACL are what the setting says', () => {
     const rights = rightsOf(['allow User:bert read topic orders'], 'User:anna', { allowsWithoutAcl: true });
-    assert.ok(rights.may('read', 'topic', 'bills'));
-    assert.ok(!rights.may('read', 'topic', 'orders'), 'somebody else has been given it');
+    assert.ok(rights.allows('read', 'topic', 'bills'));
+    assert.ok(!rights.allows('read', 'topic', 'orders'), 'somebody else has been given it');
   });
 
   it('go with the ACL that gave them', () => {
     const acls = new Acls();
-    const rights = new Authorizer(acls, { superUsers: [], allowsWithoutAcl: false }).rightsOf(
+    const rights = new Authorizer(acls, { superUsers: [], allowsWithoutAcl: false }).permissionsFor(
       'User:anna',
       '',
     );
     for (const pattern of ['orders', 'ord*']) {
       acls.add(rule(`allow User:anna read topic ${pattern}`, 1));
-      assert.ok(rights.may('read', 'topic', 'orders'));
+      assert.ok(rights.allows('read', 'topic', 'orders'));
       acls.remove('1');
-      assert.ok(!rights.may('read', 'topic', 'orders'));
+      assert.ok(!rights.allows('read', 'topic', 'orders'));
     }
   });
 
@@ -101,7 +101,7 @@ describe('rights', () => {
     [['allow User:anna write topic *', 'deny User:* all topic *'], false],
   ] as const) {
     it(`to write to some topic: ${may}, with ${rules.join(' and ') || 'no rule'}`, () => {
-      assert.equal(rightsOf(rules).mayOnAny('write', 'topic'), may);
+      assert.equal(rightsOf(rules).allowsAny('write', 'topic'), may);
     });
   }
 

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import type { Broker } from '../../../../src/broker/broker.ts';
 import type { RequestContext } from '../../../../src/broker/handlers/handler.ts';
 import { clientHandlers } from '../../../../src/broker/handlers/table.ts';
-import { handleWithRights } from '../../../../src/broker/security/handleWithRights.ts';
+import { handleAuthorized } from '../../../../src/broker/security/handleWithRights.ts';
 import { createAclsApi } from '../../../../src/protocol/messages/createAcls.ts';
 import { createTopicsApi } from '../../../../src/protocol/messages/createTopics.ts';
 import { deleteTopicsApi } from '../../../../src/protocol/messages/deleteTopics.ts';
@@ -47,7 +47,7 @@ describe('a client without rights', () => {
       for (let apiVersion = api.minVersion; apiVersion <= api.maxVersion; apiVersion++) {
         const answers: unknown[] = [];
         const context = { apiVersion, rights: { may: () => false, mayOnAny: () => false } };
-        handleWithRights(
+        handleAuthorized(
           { ...handler, api, handle: () => assert.fail(`${api.name} v${apiVersion} was carried out`) },
           { image: { topicsById: new Map() } } as unknown as Broker,
           requestOf(api.name) as never,

@@ -3,8 +3,8 @@ import assert from 'node:assert/strict';
 import { BrokerConfigs } from '../../../../src/broker/config/configs.ts';
 import { alterQuotas } from '../../../../src/broker/security/alterQuotas.ts';
 import { MutationQuotas, noMutationQuota } from '../../../../src/broker/security/mutationQuotas.ts';
-import { type Entity, Quotas } from '../../../../src/broker/security/quotas.ts';
-import { QuotaUse } from '../../../../src/broker/security/quotaUse.ts';
+import { type QuotaEntity, Quotas } from '../../../../src/broker/security/quotas.ts';
+import { ClientQuotaManager } from '../../../../src/broker/security/quotaUse.ts';
 import { errorCodes } from '../../../../src/protocol/errors.ts';
 import { alterClientQuotasApi } from '../../../../src/protocol/messages/alterClientQuotas.ts';
 import { createTopicsApi } from '../../../../src/protocol/messages/createTopics.ts';
@@ -20,7 +20,7 @@ const anna = { user: 'anna', clientId: 'app' };
 const configs = new BrokerConfigs({});
 
 /** `user=anna client-id=*`, where `*` stands for the default. */
-function entity(text: string): Entity {
+function entity(text: string): QuotaEntity {
   return text.split(' ').map((part) => {
     const [entityType = '', name = ''] = part.split('=');
     return { entityType, entityName: name === '*' ? null : name };
@@ -49,21 +49,21 @@ describe('quotas', () => {
     ];
     const all = quotas(Object.fromEntries(order.map((text, index) => [text, index + 1])));
     order.forEach((text, index) => {
-      assert.equal(all.limit(key, anna)?.perSecond, index + 1, text);
+      assert.equal(all.findLimit(key, anna)?.perSecond, index + 1, text);
       all.replay({ entity: entity(text), key, value: 0, remove: true });
     });
-    assert.equal(all.limit(key, anna), undefined);
+    assert.equal(all.findLimit(key, anna), undefined);
   });
 
   it('let a client wait until its rate is right again', () => {
-    const use = new QuotaUse(quotas({ 'user=anna': 1_000 }), configs);
+    const use = new ClientQuotaManager(quotas({ 'user=anna': 1_000 }), configs);
     const record = (bytes: number, now: number, clientId = 'a') =>
-      use.produced({ user: 'anna', clientId }, bytes, now);
+      use.recordProduce({ user: 'anna', clientId }, bytes, now);
     assert.equal(record(10_000, 0), 0, 'ten seconds of it at once');
     assert.equal(record(2_000, 500), 1_500);
     assert.equal(record(0, 2_500, 'b'), 1_500, 'clients of a user share it');
     assert.equal(record(1_000, 20_000), 0, 'long ago is forgotten');
-    assert.equal(use.produced({ user: 'bert', clientId: 'a' }, 1e9, 0), 0);
+    assert.equal(use.recordProduce({ user: 'bert', clientId: 'a' }, 1e9, 0), 0);
   });
 
   it('let nobody wait longer than an answer can say', () => {
@@ -83,12 +83,12 @@ describe('quotas', () => {
   });
 
   it('forget clients that have gone', () => {
-    const use = new QuotaUse(quotas({ 'client-id=*': 1_000 }), configs);
+    const use = new ClientQuotaManager(quotas({ 'client-id=*': 1_000 }), configs);
     for (let second = 0; second < 100; second += 1) {
-      use.produced({ user: 'anna', clientId: `client-${second}` }, 1, second * 1_000);
-      use.produced({ user: 'anna', clientId: 'stays' }, 1, second * 1_000);
+      use.recordProduce({ user: 'anna', clientId: `client-${second}` }, 1, second * 1_000);
+      use.recordProduce({ user: 'anna', clientId: 'stays' }, 1, second * 1_000);
     }
-    assert.equal(use.counted, 12);
+    assert.equal(use.trackedKeyCount, 12);
   });
 
   for (const [what, text, op, errorCode] of [
@@ -168,17 +168,17 @@ describe('quotas', () => {
   });
 
   it('bring a batch that is larger than all that may come at once', () => {
-    const use = new QuotaUse(quotas({ 'user=anna': 10 }, 'consumer_byte_rate'), configs);
-    assert.equal(use.mostBytesAtOnce(anna), 100);
-    assert.equal(use.fetches(anna, 1_000, 0), 0);
-    assert.equal(use.fetches(anna, 1, 0), 90_100);
+    const use = new ClientQuotaManager(quotas({ 'user=anna': 10 }, 'consumer_byte_rate'), configs);
+    assert.equal(use.maxBurstBytes(anna), 100);
+    assert.equal(use.recordFetch(anna, 1_000, 0), 0);
+    assert.equal(use.recordFetch(anna, 1, 0), 90_100);
   });
 
   it('of requests are in percent of a thread, and let nobody wait for more than a sample', () => {
-    const use = new QuotaUse(quotas({ 'user=anna': 1 }, 'request_percentage'), configs);
-    assert.equal(use.worked(anna, 100, 0), 0, 'ten seconds of it at once');
-    assert.equal(use.worked(anna, 5, 0), 500);
-    assert.equal(use.worked(anna, 500, 2), 1_000);
+    const use = new ClientQuotaManager(quotas({ 'user=anna': 1 }, 'request_percentage'), configs);
+    assert.equal(use.recordRequestTime(anna, 100, 0), 0, 'ten seconds of it at once');
+    assert.equal(use.recordRequestTime(anna, 5, 0), 500);
+    assert.equal(use.recordRequestTime(anna, 500, 2), 1_000);
   });
 
   it('of requests count the work of each', () => {
@@ -199,24 +199,24 @@ describe('quotas', () => {
     const [ip, one] = ['connection_creation_rate', { key: 'connection_creation_rate', remove: false }];
     made.replay({ ...one, entity: entity('ip=*'), value: 1 });
     made.replay({ ...one, entity: entity('ip=10.0.0.1'), value: 2 });
-    assert.equal(made.limitOfAddress('10.0.0.1')?.perSecond, 2, ip);
-    const use = new QuotaUse(made, configs);
-    const waits = Array.from({ length: 12 }, () => use.connects('127.0.0.1', 0));
+    assert.equal(made.findConnectionLimit('10.0.0.1')?.perSecond, 2, ip);
+    const use = new ClientQuotaManager(made, configs);
+    const waits = Array.from({ length: 12 }, () => use.recordConnection('127.0.0.1', 0));
     assert.deepEqual(waits, [...Array(10).fill(0), 1_000, 1_000]);
-    assert.equal(use.connects('127.0.0.1', 11_000), 0);
+    assert.equal(use.recordConnection('127.0.0.1', 11_000), 0);
   });
 
   it('of changes let a request through whole while there are tokens, and then none (KIP-599)', () => {
     const quota = new MutationQuotas(quotas({ 'user=anna': 1 }, 'controller_mutation_rate'), configs);
-    quota.of(anna, true, 0).take(21);
-    const refused = quota.of(anna, true, 5_000);
+    quota.forRequest(anna, true, 0).take(21);
+    const refused = quota.forRequest(anna, true, 5_000);
     assert.throws(() => refused.take(1), { code: errorCodes.THROTTLING_QUOTA_EXCEEDED });
     assert.equal(refused.throttleTimeMs, 5_000);
-    const older = quota.of(anna, false, 5_000);
+    const older = quota.forRequest(anna, false, 5_000);
     older.take(1);
     assert.equal(older.throttleTimeMs, 6_000, 'a client that does not know the error');
-    quota.of(anna, true, 11_000).take(1);
-    assert.equal(quota.of({ user: 'bert', clientId: 'app' }, true, 0), noMutationQuota);
+    quota.forRequest(anna, true, 11_000).take(1);
+    assert.equal(quota.forRequest({ user: 'bert', clientId: 'app' }, true, 0), noMutationQuota);
   });
 
   it('of changes hold whichever broker is asked', () => {
