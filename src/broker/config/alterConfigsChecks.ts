@@ -1,7 +1,7 @@
 /**
- * What the broker that is asked refuses of AlterConfigs and IncrementalAlterConfigs before the controller
- * hears of the rest, broker configs above all: it knows what it can change while it runs (Kafka's
- * ConfigAdminManager).
+ * Validates AlterConfigs and IncrementalAlterConfigs on the receiving broker, before they are forwarded to
+ * the controller (Kafka's ConfigAdminManager). Most checks concern broker configs, because the broker knows
+ * which ones it can change at runtime.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { ApiError } from '../controller/apiError.ts';
@@ -24,19 +24,19 @@ import { checkLogLevels } from './logLevel.ts';
 export interface ResourceChange {
   readonly resourceType: number;
   readonly resourceName: string;
-  /** Whether what is not named goes (AlterConfigs). */
+  /** True if configs that are not listed are deleted, as in AlterConfigs. */
   readonly replaces: boolean;
   readonly configs: readonly AlterConfigOp[];
 }
 
-/** What there is before the change. */
+/** The state of the receiving broker before the change. */
 export interface BrokerConfigState {
   readonly nodeId: number;
   readonly image: MetadataImage;
   readonly configs: BrokerConfigs;
 }
 
-/** @returns of each change, in their order, why it is refused; undefined when the controller may decide */
+/** @returns the error for each change, in order, or undefined for a change that can be forwarded */
 export function validateConfigChanges(
   changes: readonly ResourceChange[],
   broker: BrokerConfigState,
@@ -100,7 +100,7 @@ function checkResource(
   }
 }
 
-/** What is set on the broker, or on all of them, once the change is made. */
+/** Returns the dynamic configs of the broker, or the cluster defaults, after the change. */
 function configsAfter(
   { configs, replaces }: ResourceChange,
   before: ReadonlyMap<string, string>,
@@ -131,7 +131,10 @@ function brokerValueAfter(change: AlterConfigOp, current: ReadonlyMap<string, st
   return applyOperation(operation, change.value, current.get(change.name) ?? definition?.default ?? '');
 }
 
-/** In Kafka's order, so that the first complaint is the same. Names that nobody knows pass: a plug-in may. */
+/**
+ * Runs the checks in Kafka's order, so that the first error is the same. Unknown names are allowed because a
+ * plugin might use them.
+ */
 function checkBrokerConfigs(
   configs: ReadonlyMap<string, string>,
   current: BrokerConfigs,
@@ -165,7 +168,7 @@ function isReadOnly(name: string): boolean {
   return definition !== undefined && definition.dynamic === undefined;
 }
 
-/** What is set for one listener is set for one broker, but for what limits the listener's connections. */
+/** Listener configs are per-broker, except for the connection limits and the network thread count. */
 function isPerBroker(name: string): boolean {
   const base = stripListenerPrefix(name);
   if (base === name) return brokerConfigs.get(name)?.dynamic === 'per-broker';

@@ -1,11 +1,11 @@
-/** A resource that names a broker: only that broker knows what holds on it. */
+/** Validates the name of a broker config resource. A broker can only describe or alter its own configs. */
 import { errorCodes } from '../../protocol/errors.ts';
 import { ApiError } from '../controller/apiError.ts';
 
 /**
- * @param label what Kafka calls the id in this request
- * @param expected what it says that it had expected
- * @throws Refusal when it is not the id of the broker that is asked
+ * @param label Kafka's term for the ID in the error message
+ * @param expected the expected value, as worded in the error message
+ * @throws ApiError if `name` is not the ID of this broker
  */
 export function checkBrokerId(name: string, nodeId: number, label: string, expected: string): void {
   if (!/^[+-]?\d+$/.test(name)) {

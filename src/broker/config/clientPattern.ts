@@ -1,10 +1,10 @@
 /**
- * Which clients a subscription to metrics is for (KIP-714): `client_id=app.*`, with an expression for the
- * whole of what a client says.
+ * The patterns that select clients for a metrics subscription (KIP-714), such as `client_id=app.*`. The
+ * expression must match the whole attribute value.
  */
 import { RE2JS } from 're2js';
 
-/** What a client may be known by. */
+/** The attributes of a client that a pattern can match. */
 export type ClientAttributes = Readonly<Record<string, string | undefined>>;
 
 interface ClientPattern {
@@ -15,7 +15,7 @@ interface ClientPattern {
 const patternSyntax =
   /^\s*(client_(?:instance_id|id|software_name|software_version|source_address|source_port))\s*=([^=]+)$/;
 
-/** @returns undefined when the text is no pattern */
+/** @returns undefined if the text is not a valid pattern */
 export function parseClientPattern(text: string): ClientPattern | undefined {
   const [, attribute, expression] = patternSyntax.exec(text) ?? [];
   if (attribute === undefined || expression === undefined) return undefined;

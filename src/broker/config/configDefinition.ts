@@ -1,6 +1,6 @@
 /**
- * What is known of a config: its name, its type, what it may be, and whether it means anything here. The
- * tables of them stand beside this file.
+ * The definition of a config: its name, type and valid values, and whether Eddy implements it. The tables of
+ * definitions are in this folder.
  */
 
 export type ConfigType =
@@ -17,33 +17,30 @@ export type ConfigType =
 export interface ConfigDefinition {
   readonly name: string;
   readonly type: ConfigType;
-  /**
-   * null when nothing is set unless somebody sets it; another config may hold then (`log.retention.hours`).
-   */
+  /** Null if there is no default. A synonym such as `log.retention.hours` may then apply. */
   readonly default: string | null;
   readonly documentation: string;
-  /** Whether Eddy does what it says. Any other is kept and described, and has no effect. */
+  /** True if Eddy implements the config. Other configs are stored and described, but have no effect. */
   readonly implemented?: boolean;
-  /** For configs of topics and groups: the broker config that gives the default of one that sets nothing. */
+  /** For topic and group configs: the broker config that provides the default. */
   readonly brokerConfig?: string;
-  /** For configs of groups: the broker configs that say between what a group may choose. */
+  /** For group configs: the broker configs that define the allowed range. */
   readonly limitedBy?: { readonly min?: string; readonly max: string };
-  /**
-   * For broker configs: whether it may be changed while brokers run, and if so, for all of them at once
-   * (KIP-226).
-   */
+  /** For broker configs: the scope in which it can be changed at runtime (KIP-226). Read-only if omitted. */
   readonly dynamic?: 'per-broker' | 'cluster-wide';
-  /** Sizes a thread pool, which Kafka at most halves or doubles in one step. */
+  /** True for a thread pool size, which Kafka allows to be at most halved or doubled in one step. */
   readonly isThreadCount?: boolean;
-  /** The only values that are legal; of each item, for a LIST. */
+  /** The allowed values. For a LIST, they apply to each item. */
   readonly values?: readonly string[];
   readonly min?: number;
   readonly max?: number;
-  /** Why a value is illegal that type and range let pass; undefined when it is not. */
+  /**
+   * An additional check after type and range. Returns the error message, or undefined if the value is valid.
+   */
   validate?(value: string): string | undefined;
 }
 
-/** One line of a table. */
+/** Creates a config definition. */
 export function config(
   name: string,
   type: ConfigType,

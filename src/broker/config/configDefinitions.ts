@@ -1,8 +1,7 @@
 /**
- * Every config of a broker in Kafka 4.4, and one of Eddy's own: name, type, default, and what it does. One
- * table for validation, for DescribeConfigs, for the manual and for the code that reads values;
- * `brokerConfigs/` holds it by subject, and what topics take their defaults from is made of
- * topicConfigDefinitions.ts.
+ * All broker configs of Kafka 4.4, plus Eddy's own. Validation, DescribeConfigs, the manual and config
+ * lookups all use this table. It combines the files in `brokerConfigs/` with the topic defaults from
+ * `topicConfigDefinitions.ts`.
  */
 import { groups } from './brokerConfigs/groups.ts';
 import { sasl } from './brokerConfigs/logins.ts';
@@ -21,8 +20,8 @@ import { type ConfigDefinition, indexByName } from './configDefinition.ts';
 import { topicConfigs } from './topicConfigDefinitions.ts';
 
 /**
- * What differs from the topic's config in those that say in milliseconds what others say in hours: they have
- * no default of their own, and their own limits.
+ * Broker configs in milliseconds that have synonyms, such as one in hours. Unlike the matching topic configs,
+ * they have no default and use their own limits.
  */
 const millisecondConfigOverrides = new Map<string, Partial<ConfigDefinition>>([
   ['log.flush.interval.ms', {}],
@@ -37,10 +36,7 @@ const millisecondConfigOverrides = new Map<string, Partial<ConfigDefinition>>([
   ['log.roll.ms', { min: 1 }],
 ]);
 
-/**
- * Every config of a broker: its own, and those that give topics their defaults, which may be changed at any
- * time.
- */
+/** All broker configs, including the topic defaults, which can be changed at runtime. */
 export const brokerConfigs: ReadonlyMap<string, ConfigDefinition> = indexByName([
   ...groups,
   ...sasl,
@@ -61,8 +57,9 @@ export const brokerConfigs: ReadonlyMap<string, ConfigDefinition> = indexByName(
 ]);
 
 /**
- * A config set for one listener (`listener.name.internal.ssl.keystore.location`), perhaps for one of its
- * mechanisms (`listener.name.internal.plain.sasl.jaas.config`), is the one that its name ends with.
+ * Returns the base name of a config that is set for one listener
+ * (`listener.name.internal.ssl.keystore.location`) or for one of its SASL mechanisms
+ * (`listener.name.internal.plain.sasl.jaas.config`).
  */
 export function stripListenerPrefix(name: string): string {
   if (!name.startsWith('listener.name.')) return name;
@@ -78,7 +75,7 @@ const perMechanismConfigs = [
   'sasl.server.callback.handler.class',
 ];
 
-/** The broker config that gives a topic's config its default. */
+/** Derives the broker config that provides the default of a topic config. */
 function toBrokerDefinition(topic: ConfigDefinition, name: string): ConfigDefinition {
   const { brokerConfig: _, ...definition } = topic;
   const shared = { ...definition, name, dynamic: 'cluster-wide' as const };

@@ -1,13 +1,13 @@
 /**
- * What holds for a group: its own value of a config within what brokers allow, else the broker's, else
- * Kafka's default.
+ * Resolves the effective value of a group config: the group's override within the broker's limits, or else
+ * the broker's value, or else Kafka's default.
  */
 import { groupResource, type MetadataImage } from '../controller/metadataImage.ts';
 import type { ConfigDefinition } from './configDefinition.ts';
 import type { BrokerConfigs } from './configs.ts';
 import { groupConfigs } from './groupConfigDefinitions.ts';
 
-/** @param name of Kafka's group configs. @returns undefined for any other */
+/** @returns undefined if `name` is not a group config */
 export function resolveGroupConfig(
   { configs, image }: { readonly configs: BrokerConfigs; readonly image: MetadataImage },
   groupId: string,
@@ -18,13 +18,13 @@ export function resolveGroupConfig(
   const overrides = image.getConfigs(groupResource, groupId);
   const value = configs.resolve(definition, overrides);
   const limits = overrides.has(name) ? groupConfigLimits(configs, definition) : undefined;
-  // A value may be older than the limits that brokers were started with.
+  // Clamp the value, because the brokers may have restarted with different limits since it was set.
   return limits === undefined ? value : String(Math.min(Math.max(Number(value), limits.min), limits.max));
 }
 
 /**
- * Between what a group may choose, as the brokers' `group.*.min.*` and `group.*.max.*` say; undefined where
- * they say nothing.
+ * Returns the range that the `group.*.min.*` and `group.*.max.*` broker configs allow, or undefined if the
+ * config has no limits.
  */
 export function groupConfigLimits(
   configs: BrokerConfigs,

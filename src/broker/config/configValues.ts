@@ -1,16 +1,14 @@
-/** Values of configs as text: whether one is legal, how Kafka writes it down, and the items of a list. */
+/** Validates, normalizes and splits config values, which are always strings. */
 import type { ConfigDefinition } from './configDefinition.ts';
 
-/** The numbers that a type holds. */
+/** The range of each integer type. */
 const ranges = {
   SHORT: [-(2n ** 15n), 2n ** 15n - 1n],
   INT: [-(2n ** 31n), 2n ** 31n - 1n],
   LONG: [-(2n ** 63n), 2n ** 63n - 1n],
 } as const;
 
-/**
- * @returns why Kafka refuses the value, in Kafka's words, or undefined when it is legal
- */
+/** @returns Kafka's error message for the value, or undefined if it is valid */
 export function validateConfigValue(definition: ConfigDefinition, value: string): string | undefined {
   const { name, type } = definition;
   const formatError = (shownValue: string, reason: string): string =>
@@ -22,7 +20,7 @@ export function validateConfigValue(definition: ConfigDefinition, value: string)
   }
   const canonical = canonicalValue(definition, value);
   if (type === 'CLASS') {
-    // There are no plug-ins: Kafka says so of a class that it does not find.
+    // Eddy has no plugins, so return Kafka's error for a missing class.
     if (!canonical.startsWith('org.apache.kafka.'))
       return formatError(value, `Class ${canonical} could not be found.`);
   } else if (type === 'STRING' || type === 'LIST' || type === 'PASSWORD') {
@@ -41,7 +39,9 @@ export function validateConfigValue(definition: ConfigDefinition, value: string)
     : formatError(type === 'LIST' ? `[${canonical}]` : canonical, reason);
 }
 
-/** A legal value as Kafka shows it, whatever blanks, case or leading zeros it was set with. */
+/**
+ * Normalizes the whitespace, case and leading zeros of a valid value, as Kafka does when it shows the value.
+ */
 export function canonicalValue({ type }: ConfigDefinition, value: string): string {
   const text = value.trim();
   switch (type) {
@@ -62,7 +62,7 @@ export function canonicalValue({ type }: ConfigDefinition, value: string): strin
   }
 }
 
-/** As Java writes it: `1.0`, and `1.0E7` from there on. */
+/** Formats a number like Java's `Double.toString`, such as `1.0` or `1.0E7`. */
 function formatJavaDouble(value: number): string {
   const size = Math.abs(value);
   if (size === 0 || (size >= 1e-3 && size < 1e7)) {
@@ -72,7 +72,7 @@ function formatJavaDouble(value: number): string {
   return `${digits.includes('.') ? digits : `${digits}.0`}E${Number(exponent)}`;
 }
 
-/** The items of a LIST config. */
+/** Returns the items of a LIST config. */
 export function splitList(value: string): string[] {
   return value
     .split(',')

@@ -1,7 +1,7 @@
 /**
- * What holds for a broker or a topic, once all layers lie over each other: the topic's own configs, what is
- * set on this broker and on all brokers while they run, the settings this broker started with, Kafka's
- * defaults (KIP-226).
+ * Resolves effective broker and topic configs (KIP-226). In order of precedence, the sources are the topic's
+ * overrides, the dynamic configs of this broker, the dynamic cluster defaults, the static broker configs, and
+ * Kafka's defaults.
  */
 import { brokerResource, type MetadataImage } from '../controller/metadataImage.ts';
 import type { ConfigDefinition } from './configDefinition.ts';
@@ -9,7 +9,10 @@ import { brokerConfigs, stripListenerPrefix } from './configDefinitions.ts';
 import { canonicalValue, validateConfigValue } from './configValues.ts';
 import { topicConfigs } from './topicConfigDefinitions.ts';
 
-/** DescribeConfigsResponse.ConfigSource: the layers, the lowest number on top. */
+/**
+ * Kafka's DescribeConfigsResponse.ConfigSource. For broker and topic configs, a lower number takes
+ * precedence.
+ */
 export const configSource = {
   topic: 1,
   dynamicBroker: 2,
@@ -21,18 +24,18 @@ export const configSource = {
   group: 8,
 } as const;
 
-/** One layer's value of a config, or of another that says the same. */
+/** The value of a config, or of an equivalent config, in one source. */
 export interface Synonym {
   readonly name: string;
   readonly value: string;
   readonly source: number;
 }
 
-/** What the metadata log sets, as it is at the moment. */
+/** A live view of the broker configs in the metadata log. */
 export interface DynamicConfigs {
-  /** On this broker. */
+  /** The configs set for this broker. */
   readonly broker: ReadonlyMap<string, string>;
-  /** On all brokers. */
+  /** The cluster defaults. */
   readonly allBrokers: ReadonlyMap<string, string>;
 }
 
@@ -54,8 +57,8 @@ const minuteMs = 60_000;
 const hourMs = 60 * minuteMs;
 
 /**
- * Configs that say the same as others, and how many milliseconds their unit has: of those that a layer sets,
- * the first holds (Kafka's brokerConfigSynonyms).
+ * Equivalent configs, each with its unit in milliseconds. Within one source, the first that is set wins
+ * (Kafka's brokerConfigSynonyms).
  */
 const synonyms: ReadonlyMap<string, ReadonlyMap<string, number>> = new Map([
   [
@@ -94,8 +97,8 @@ export class BrokerConfigs {
   readonly #dynamic: DynamicConfigs;
 
   /**
-   * @param values a broker's `server.properties`; unknown names and illegal values throw a RangeError that
-   * says which
+   * @param values the broker's `server.properties`
+   * @throws RangeError for an unknown name or an invalid value
    */
   constructor(values: Readonly<Record<string, string>>, dynamic = noDynamicConfigs) {
     for (const [name, value] of Object.entries(values)) {
@@ -109,8 +112,8 @@ export class BrokerConfigs {
   }
 
   /**
-   * The same settings below what the metadata log sets, now and at any later time.
-   * @param nodeConfigs what one node's file has and the others' have not
+   * Returns a copy in which the dynamic configs override the static ones.
+   * @param nodeConfigs additional static configs that are specific to one node
    */
   withDynamicConfigs(
     dynamic: DynamicConfigs,
@@ -119,7 +122,7 @@ export class BrokerConfigs {
     return new BrokerConfigs({ ...Object.fromEntries(this.#static), ...nodeConfigs }, dynamic);
   }
 
-  /** Every layer's value of a broker config and of those that say the same, the one that holds first. */
+  /** Yields all values of a broker config and its synonyms in order of precedence. */
   *synonymsOf(name: string): Generator<Synonym, void, undefined> {
     const names = synonymNames(name);
     const { broker, allBrokers } = this.#dynamic;
@@ -138,13 +141,13 @@ export class BrokerConfigs {
     const staticValue =
       definition.dynamic !== undefined ? undefined : (this.#static.get(name) ?? definition.default);
     if (typeof staticValue === 'string') return staticValue;
-    // Most are asked for thousands of times: the first is all that is looked for.
+    // This is a hot path, so take only the first value from the generator.
     const [first] = this.synonymsOf(name);
     if (first === undefined) throw new RangeError(`Nothing is set for ${name}`);
     const unit = synonyms.get(name)?.get(first.name);
     if (unit === undefined) return first.value;
     const milliseconds = BigInt(first.value.trim()) * BigInt(unit);
-    // Kafka takes any negative time as no limit.
+    // Kafka treats any negative time as unlimited.
     return String(milliseconds < 0n ? -1n : milliseconds);
   }
 
@@ -156,14 +159,17 @@ export class BrokerConfigs {
     return this.string(name).trim().toLowerCase() === 'true';
   }
 
-  /** A topic's value: its own, else the broker's, else Kafka's default; as Kafka writes it. */
+  /**
+   * Returns the normalized value of a topic config: its override, or else the broker's value, or else Kafka's
+   * default.
+   */
   topicString(overrides: ReadonlyMap<string, string>, name: string): string {
     const definition = topicConfigs.get(name);
     if (definition === undefined) throw new RangeError(`Unknown topic config ${name}`);
     return this.resolve(definition, overrides);
   }
 
-  /** The same for any resource that has configs of its own. */
+  /** Like `topicString`, for any resource that can have overrides. */
   resolve(definition: ConfigDefinition, overrides: ReadonlyMap<string, string>): string {
     const { name, brokerConfig } = definition;
     const inherited = brokerConfig === undefined ? (definition.default ?? '') : this.string(brokerConfig);
@@ -179,7 +185,10 @@ export class BrokerConfigs {
   }
 }
 
-/** The config itself, and those that say the same; of what is set for one listener, what holds for all. */
+/**
+ * Returns the config's name and its synonyms. For a listener config, the synonym is the name without the
+ * listener prefix.
+ */
 function synonymNames(name: string): readonly string[] {
   const units = synonyms.get(name);
   if (units !== undefined) return [...units.keys()];

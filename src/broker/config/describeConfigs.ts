@@ -1,11 +1,14 @@
-/** Configs as DescribeConfigs shows them: the value that holds, where it comes from, and what it hides. */
+/**
+ * Builds the entries of a DescribeConfigs response: the effective value, its source, and the values that it
+ * overrides.
+ */
 import type { ConfigDefinition } from './configDefinition.ts';
 import { brokerConfigs, stripListenerPrefix } from './configDefinitions.ts';
 import { type BrokerConfigs, configSource, type Synonym } from './configs.ts';
 import { canonicalValue } from './configValues.ts';
 import { topicConfigs } from './topicConfigDefinitions.ts';
 
-/** DescribeConfigsResponse.ConfigType */
+/** Kafka's DescribeConfigsResponse.ConfigType. */
 const configTypes = {
   BOOLEAN: 1,
   STRING: 2,
@@ -21,15 +24,15 @@ const unknownType = 0;
 
 export interface DescribedConfig {
   readonly name: string;
-  /** null when nothing is set, or when it is not to be shown. */
+  /** Null if the config is unset or sensitive. */
   readonly value: string | null;
   readonly source: number;
   readonly type: number;
   readonly documentation: string | null;
-  /** Only a restart of the broker changes it. */
+  /** True if changing it requires a broker restart. */
   readonly readOnly: boolean;
   readonly isSensitive: boolean;
-  /** From the value that holds to the one that holds last. */
+  /** All values in order of precedence. */
   readonly synonyms: readonly {
     readonly name: string;
     readonly value: string | null;
@@ -44,7 +47,7 @@ export function describeTopicConfigs(
   return describeResourceConfigs(topicConfigs, configSource.topic, configs, overrides);
 }
 
-/** @param source of what is set on the resource itself */
+/** @param source the source to report for the resource's own overrides */
 export function describeResourceConfigs(
   definitions: ReadonlyMap<string, ConfigDefinition>,
   source: number,
@@ -63,14 +66,14 @@ export function describeResourceConfigs(
   });
 }
 
-/** Kafka names the default itself as a source for groups, but not for topics and subscriptions to metrics. */
+/** Kafka lists the default as a synonym for groups, but not for topics and client metrics subscriptions. */
 function defaultSynonyms({ name, default: value }: ConfigDefinition, source: number): readonly Synonym[] {
   return source !== configSource.group || value === null
     ? []
     : [{ name, value, source: configSource.default }];
 }
 
-/** What holds on a broker; what nobody knows is among it when somebody has set it. */
+/** Describes the effective configs of a broker, including unknown configs that have been set. */
 export function describeBrokerConfigs(configs: BrokerConfigs, custom: Iterable<string>): DescribedConfig[] {
   return [
     ...[...brokerConfigs.values()].map((definition) =>
@@ -82,7 +85,7 @@ export function describeBrokerConfigs(configs: BrokerConfigs, custom: Iterable<s
   ];
 }
 
-/** What is set on all brokers while they run: the resource without a name. */
+/** Describes the dynamic cluster defaults, which are the broker resource with an empty name. */
 export function describeDefaultBrokerConfigs(values: ReadonlyMap<string, string>): DescribedConfig[] {
   return [...values].map(([name, value]) => {
     const synonyms = [{ name, value, source: configSource.dynamicDefaultBroker }];
@@ -100,8 +103,8 @@ function describeBrokerConfig(definition: ConfigDefinition, synonyms: readonly S
 }
 
 /**
- * Kafka takes configs that it does not know, for plug-ins, and shows nobody their values. Those of one
- * listener it knows.
+ * Kafka accepts unknown configs for plugins and hides their values. A listener config is described like its
+ * base config.
  */
 function describeUnknown(name: string, synonyms: readonly Synonym[]): DescribedConfig {
   const definition = brokerConfigs.get(stripListenerPrefix(name));
@@ -121,8 +124,8 @@ function describeUnknown(name: string, synonyms: readonly Synonym[]): DescribedC
 }
 
 /**
- * Kafka leaves out what comes before the first value under the config's own name, and so all when there is
- * none.
+ * Kafka omits the synonyms before the first value with the config's own name, and all of them if there is no
+ * such value.
  */
 function visibleSynonyms(configs: BrokerConfigs, name: string): readonly Synonym[] {
   const all = [...configs.synonymsOf(name)];
@@ -150,7 +153,9 @@ function toDescribedConfig(
   };
 }
 
-/** Whoever reads the first sentence, as the explorer's list shows it, sees that nothing comes of a change. */
+/**
+ * Marks an unimplemented config in its first sentence, because the explorer's list shows only that sentence.
+ */
 function formatDocumentation({ documentation, implemented }: ConfigDefinition): string {
   return implemented === true ? documentation : documentation.replace(/\.(?= |$)/, ' (no effect in Eddy).');
 }

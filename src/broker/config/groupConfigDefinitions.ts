@@ -1,10 +1,10 @@
-/** Kafka's configs of a group, and of a subscription to the metrics of clients. */
+/** The definitions of group configs and client metrics subscription configs. */
 
 import { parseClientPattern } from './clientPattern.ts';
 import { type ConfigDefinition, config, indexByName } from './configDefinition.ts';
 import { brokerConfigs } from './configDefinitions.ts';
 
-/** Every config of a group, as Kafka 4.4 names them. */
+/** All group configs of Kafka 4.4. */
 export const groupConfigs: ReadonlyMap<string, ConfigDefinition> = indexByName([
   withBrokerLimits('consumer.assignment.interval.ms', 0),
   withBrokerLimits('consumer.heartbeat.interval.ms', 1),
@@ -66,7 +66,7 @@ export const groupConfigs: ReadonlyMap<string, ConfigDefinition> = indexByName([
   withBrokerLimits('streams.session.timeout.ms', 1),
 ]);
 
-/** Every config of a subscription to the metrics of clients (KIP-714). */
+/** All configs of a client metrics subscription (KIP-714). */
 export const clientMetricsConfigs: ReadonlyMap<string, ConfigDefinition> = indexByName([
   config('interval.ms', 'INT', '300000', 'Interval at which clients push metrics.'),
   config('match', 'LIST', '', 'Which clients push metrics, as "client_id=expression". Empty: all.', {
@@ -80,7 +80,7 @@ export const clientMetricsConfigs: ReadonlyMap<string, ConfigDefinition> = index
   config('metrics', 'LIST', '', 'What the names of metrics begin with that clients push. "*": all.'),
 ]);
 
-/** What a broker config says for all groups, a group may say for itself. */
+/** Defines a group config that overrides a broker config. */
 function fromBrokerConfig(name: string, brokerConfig = `group.${name}`): ConfigDefinition {
   const brokerDefinition = brokerConfigs.get(brokerConfig);
   if (brokerDefinition === undefined) throw new RangeError(`Unknown broker config ${brokerConfig}`);
@@ -89,8 +89,8 @@ function fromBrokerConfig(name: string, brokerConfig = `group.${name}`): ConfigD
 }
 
 /**
- * The same between two limits of the brokers: `group.share.min.session.timeout.ms` is one of
- * `share.session.timeout.ms`.
+ * Like `fromBrokerConfig`, with limits from the broker. For example, `group.share.min.session.timeout.ms` is
+ * the lower limit of `share.session.timeout.ms`.
  */
 function withBrokerLimits(name: string, min: number): ConfigDefinition {
   const limit = (bound: 'min' | 'max'): string => `group.${name.replace('.', `.${bound}.`)}`;

@@ -1,6 +1,6 @@
 /**
- * The loggers of a broker. There is one, `root`, and its level decides nothing: what a cluster tells of
- * itself does not hang on it. It is kept as Kafka keeps levels, until the broker ends.
+ * The broker logger configs. The only logger is `root`, and its level does not affect the cluster's output.
+ * As in Kafka, the level is retained until the broker stops.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { ApiError } from '../controller/apiError.ts';
@@ -24,7 +24,7 @@ export function describeLogLevel(level: string): DescribedConfig {
   };
 }
 
-/** @throws Refusal when one of the changes cannot be made */
+/** @throws ApiError if a change is invalid */
 export function checkLogLevels(changes: readonly AlterConfigOp[]): void {
   for (const change of changes) {
     const { name, value } = change;

@@ -1,7 +1,4 @@
-/**
- * What only one node's `server.properties` has: who it is, where clients reach it, and where it keeps its
- * logs.
- */
+/** The static configs that differ between nodes: the ID, the listeners and the log directory. */
 import type { Endpoint } from '../controller/metadataImage.ts';
 
 export function nodeConfigs(

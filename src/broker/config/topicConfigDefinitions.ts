@@ -1,12 +1,12 @@
 /**
- * Kafka's configs of a topic: name, type, default, the broker config a topic's default comes from, and what
- * it does. One table for validation, for DescribeConfigs and for the code that reads values.
+ * The definitions of Kafka's topic configs, each with the broker config that provides its default.
+ * Validation, DescribeConfigs and config lookups all use this table.
  */
 import { type ConfigDefinition, indexByName } from './configDefinition.ts';
 
 const longMax = '9223372036854775807';
 
-/** Every config of a topic, as Kafka 4.4 names them. */
+/** All topic configs of Kafka 4.4. */
 export const topicConfigs: ReadonlyMap<string, ConfigDefinition> = indexByName([
   {
     name: 'cleanup.policy',

@@ -1,6 +1,6 @@
 /**
- * The login of one connection (after Kafka's SaslServerAuthenticator): what may be asked before it is
- * complete, its tokens, and how long it holds (KIP-368).
+ * The SASL state of one connection, modelled on Kafka's SaslServerAuthenticator. It decides which requests
+ * are allowed, processes the tokens, and tracks the session lifetime (KIP-368).
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { apiVersionsApi } from '../../protocol/messages/apiVersions.ts';
@@ -10,7 +10,7 @@ import { type CredentialLookup, type SaslExchange, SaslFailure, type SaslMechani
 
 export interface AuthenticatorOptions {
   readonly mechanisms: readonly SaslMechanism[];
-  /** `connections.max.reauth.ms`; 0 = a login holds for as long as its connection. */
+  /** `connections.max.reauth.ms`. 0 means that sessions do not expire. */
   readonly maxReauthMs: number;
   readonly findCredential?: CredentialLookup;
 }
@@ -25,7 +25,7 @@ export interface AuthenticateResult {
   readonly errorMessage: string | null;
   readonly authBytes: Buffer;
   readonly sessionLifetimeMs: number;
-  /** Of a refusal, for whoever runs the cluster. */
+  /** The detailed reason for a failure, for the cluster's log. */
   readonly reason?: string;
 }
 
@@ -49,24 +49,24 @@ export class Authenticator {
     this.#options = options;
   }
 
-  /** The user that is logged in. */
+  /** The authenticated user. */
   get principal(): string | undefined {
     return this.#session?.principal;
   }
 
-  /** Whether the next frame is a token and no request: after SaslHandshake v0. */
+  /** True if the next frame is a raw token instead of a request, which is the case after SaslHandshake v0. */
   get expectsRawToken(): boolean {
     return this.#exchange?.usesRawTokens === true;
   }
 
-  /** Whether a request may be answered now. Whoever asks something else is cut off. */
+  /** Returns true if a request of this API is allowed now. Otherwise the caller closes the connection. */
   allows(apiKey: number, now: number): boolean {
     if (apiKey === saslHandshakeApi.key || apiKey === saslAuthenticateApi.key) return true;
     if (this.#session === undefined) return apiKey === apiVersionsApi.key && this.#exchange === undefined;
     return this.#exchange === undefined && now < this.#session.expiresAt;
   }
 
-  /** A login begins, or begins again. An error ends the connection. */
+  /** Starts an authentication or re-authentication. After an error, the caller closes the connection. */
   handshake(mechanism: string, version: number): HandshakeResult {
     const mechanisms = this.#options.mechanisms.map(({ name }) => name);
     const chosen = this.#options.mechanisms.find(({ name }) => name === mechanism);
@@ -85,7 +85,7 @@ export class Authenticator {
     return { errorCode: errorCodes.NONE, mechanisms };
   }
 
-  /** The next token. An error ends the connection. */
+  /** Processes the next token. After an error, the caller closes the connection. */
   authenticate(token: Buffer, now: number): AuthenticateResult {
     const exchange = this.#exchange;
     if (exchange === undefined) {
@@ -103,8 +103,8 @@ export class Authenticator {
   }
 
   /**
-   * @param credentialExpiresAt when what was shown ends: the login ends with it, or earlier
-   * @returns how long it holds; 0 = for as long as the connection
+   * @param credentialExpiresAt the session ends at this time at the latest
+   * @returns the session lifetime in milliseconds, or 0 if it does not expire
    */
   #startSession(
     mechanism: string,

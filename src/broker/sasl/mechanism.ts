@@ -1,34 +1,42 @@
 /**
- * What a SASL mechanism is to the server: a login is an exchange of tokens that ends with a principal, or
- * fails.
+ * The server side of a SASL mechanism. Authentication is an exchange of tokens that either produces a
+ * principal or fails.
  */
 import type { ScramCredential, ScramMechanismName } from './scram.ts';
 
 export type CredentialLookup = (user: string, mechanism: ScramMechanismName) => ScramCredential | undefined;
 
 export interface SaslMechanism {
-  /** As in `sasl.enabled.mechanisms`. */
+  /** The name used in `sasl.enabled.mechanisms`. */
   readonly name: string;
-  /** A login of one client. @param findCredential what the cluster's metadata has of a user's password */
+  /**
+   * Starts the authentication of one client.
+   * @param findCredential looks up a user's SCRAM credential in the cluster metadata
+   */
   start(findCredential?: CredentialLookup): SaslExchange;
 }
 
 export interface SaslExchange {
-  /** @param now milliseconds since the epoch @throws {SaslFailure} when the client is not who it says */
+  /**
+   * @param now milliseconds since the epoch
+   * @throws {SaslFailure} if authentication fails
+   */
   evaluate(token: Buffer, now: number): SaslStep;
 }
 
 export interface SaslStep {
   readonly challenge: Buffer;
-  /** The user, once the exchange is complete. */
+  /** The user. Set when the exchange is complete. */
   readonly principal?: string;
-  /** When what the user has shown ends, in milliseconds since the epoch; never when left out. */
+  /** When the credential expires, in milliseconds since the epoch. Omitted if it does not expire. */
   readonly expiresAt?: number;
 }
 
-/** The message is what the client is told: nothing that would help it to guess. */
+/**
+ * A failed authentication. The message is sent to the client, so it must not help with guessing credentials.
+ */
 export class SaslFailure extends Error {
-  /** What whoever runs the cluster is told. */
+  /** The detailed reason, for the cluster's log. */
   readonly reason: string;
 
   constructor(message: string, reason = message) {
@@ -37,7 +45,7 @@ export class SaslFailure extends Error {
   }
 }
 
-/** Kafka says the same whatever was wrong with what a client sent. */
+/** Creates the generic failure that Kafka returns regardless of what was wrong with the credentials. */
 export function invalidCredentials(mechanism: string, reason?: string): SaslFailure {
   const message = `Authentication failed during authentication due to invalid credentials with SASL mechanism ${mechanism}`;
   return new SaslFailure(message, reason);

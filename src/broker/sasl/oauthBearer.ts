@@ -1,28 +1,29 @@
 /**
- * OAUTHBEARER (RFC 7628, KIP-255): the client shows a token. A token that is refused is answered with the
- * reason in JSON, which is no error yet: the client confirms it with one byte, and only then the login fails.
+ * OAUTHBEARER (RFC 7628, KIP-255): the client presents a token. If it is invalid, the server first sends the
+ * reason as a JSON challenge. The authentication fails only after the client has acknowledged that with one
+ * byte.
  */
 import { invalidCredentials, type SaslExchange, SaslFailure, type SaslMechanism } from './mechanism.ts';
 
-/** What a token is worth. */
+/** The result of validating a token. */
 export type TokenValidationResult =
-  /** `expiresAt` in milliseconds since the epoch. */
+  /** A valid token. `expiresAt` is in milliseconds since the epoch. */
   | { readonly principal: string; readonly expiresAt: number }
   | {
       readonly status: 'invalid_token' | 'insufficient_scope';
-      /** What the token would need. */
+      /** The required scope. */
       readonly scope?: string;
-      /** For the log of the cluster: clients are not told. */
+      /** For the cluster's log. It is not sent to the client. */
       readonly reason: string;
     };
 
 type CheckToken = (token: string, now: number) => TokenValidationResult;
 
 const name = 'OAUTHBEARER';
-/** Between the parts of the client's message, and all of its answer to a refusal. */
+/** Separates the parts of the client's message. On its own, it acknowledges an error. */
 const separator = '\x01';
 
-/** As Kafka's OAuthBearerClientInitialResponse has them. */
+/** The patterns of Kafka's OAuthBearerClientInitialResponse. */
 const headerPattern = /^n,(?:a=((?:[^=,]|=2C|=3D)+))?,$/;
 const pairPattern = /^[A-Za-z]+=[!-~ \t\r\n]+$/;
 const bearerPattern = /^auth=bearer +([-_.a-zA-Z0-9]+)$/i;
@@ -58,7 +59,7 @@ function parseInitialResponse(text: string): { readonly token: string; readonly 
   const [start = '', ...rest] = text.split(separator);
   const [pairs, end] = [rest.slice(0, -2), rest.slice(-2)];
   const match = headerPattern.exec(start);
-  // Extensions beside the token are taken, and mean nothing here.
+  // SASL extensions are accepted and ignored.
   const token = pairs.flatMap((entry) => bearerPattern.exec(entry)?.[1] ?? [])[0];
   const isWellFormed =
     end.length === 2 && end.join('') === '' && pairs.every((entry) => pairPattern.test(entry));
@@ -69,7 +70,7 @@ function parseInitialResponse(text: string): { readonly token: string; readonly 
   return { token, ...(authorizationId === undefined ? {} : { authorizationId }) };
 }
 
-/** Kafka's spacing. */
+/** Uses the same whitespace as Kafka. */
 function formatErrorJson(status: string, scope: string | undefined): string {
   return `{"status":"${status}"${scope === undefined ? '' : `, "scope":"${scope}"`}}`;
 }

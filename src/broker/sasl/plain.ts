@@ -1,7 +1,7 @@
-/** PLAIN (RFC 4616): authorization id, user and password, each ended by a zero byte. */
+/** PLAIN (RFC 4616): the authorization ID, user and password, separated by zero bytes. */
 import { SaslFailure, type SaslMechanism } from './mechanism.ts';
 
-/** @param checkPassword whether the password is the user's */
+/** @param checkPassword returns true if the password is correct for the user */
 export function plainMechanism(checkPassword: (user: string, password: string) => boolean): SaslMechanism {
   return {
     name: 'PLAIN',

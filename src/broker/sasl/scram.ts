@@ -1,6 +1,6 @@
 /**
- * SCRAM (RFC 5802, 7677): both sides prove that they know the password, and neither says it. Pure: the hash
- * functions are handed in.
+ * SCRAM (RFC 5802, RFC 7677): both sides prove that they know the password without sending it. The hash
+ * functions are injected to keep this file pure.
  */
 import {
   invalidCredentials,
@@ -17,10 +17,10 @@ export interface ScramHash {
 
 export type ScramMechanismName = 'SCRAM-SHA-256' | 'SCRAM-SHA-512';
 
-/** Where the host lends them: the cluster itself knows no hash function. */
+/** The hash functions, which the host provides. */
 export type ScramHashes = Readonly<Record<ScramMechanismName, ScramHash>>;
 
-/** What is kept of a password. */
+/** The stored form of a password. */
 export interface ScramCredential {
   readonly salt: Buffer;
   readonly storedKey: Buffer;
@@ -31,9 +31,9 @@ export interface ScramCredential {
 export interface ScramOptions {
   readonly name: ScramMechanismName;
   readonly hash: ScramHash;
-  /** Of the users that the host names; those of the cluster's metadata come first. */
+  /** Looks up a user that the host has configured. Credentials in the cluster metadata take precedence. */
   credential(user: string): ScramCredential | undefined;
-  /** Printable, without commas, new each time. */
+  /** Returns a new printable nonce without commas. */
   nonce(): string;
 }
 
@@ -48,7 +48,7 @@ export function scramMechanism(options: ScramOptions): SaslMechanism {
   };
 }
 
-/** Both keys of a credential, from the password as SCRAM salts it. */
+/** Derives the stored key and the server key from a salted password. */
 export function deriveScramKeys(
   { hash, hmac }: ScramHash,
   saltedPassword: Buffer,
@@ -59,7 +59,7 @@ export function deriveScramKeys(
   };
 }
 
-/** Of the first round, as far as the second needs it. */
+/** The values from the first round that the second round needs. */
 interface FirstMessages {
   readonly user: string;
   readonly clientFirstBare: string;

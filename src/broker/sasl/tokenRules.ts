@@ -1,40 +1,42 @@
 /**
- * What the claims of a JSON Web Token must say (RFC 7519). Without keys the rules are those of Kafka's
- * OAuthBearerUnsecuredValidatorCallbackHandler, with keys those of its BrokerJwtValidator. Pure: who has
- * signed is the host's to find out.
+ * Validates the claims of a JSON Web Token (RFC 7519). Without keys it follows Kafka's
+ * OAuthBearerUnsecuredValidatorCallbackHandler, and with keys its BrokerJwtValidator. The host verifies
+ * signatures, which keeps this file pure.
  */
 import type { TokenValidationResult } from './oauthBearer.ts';
 
 export interface TokenRules {
   /** `sasl.oauthbearer.expected.issuer` */
   readonly issuer?: string;
-  /** `sasl.oauthbearer.expected.audience`: one of them is enough. */
+  /** `sasl.oauthbearer.expected.audience`. The token must have at least one of them. */
   readonly audience?: readonly string[];
-  /** `unsecuredValidatorRequiredScope`: all of them are needed. */
+  /** `unsecuredValidatorRequiredScope`. The token must have all of them. */
   readonly scope?: readonly string[];
-  /** `sasl.oauthbearer.sub.claim.name`: `sub` when left out. */
+  /** `sasl.oauthbearer.sub.claim.name`. Defaults to `sub`. */
   readonly principalClaim?: string;
-  /** `sasl.oauthbearer.scope.claim.name`: `scope` when left out. */
+  /** `sasl.oauthbearer.scope.claim.name`. Defaults to `scope`. */
   readonly scopeClaim?: string;
 }
 
-/** A token in its three parts. */
+/** The parts of a token that are needed to verify its signature. */
 export interface SignedParts {
   readonly header: Claims;
-  /** What the signature is of. */
+  /** The text that the signature covers. */
   readonly signed: string;
   readonly signature: Buffer;
 }
 
-/** Why a signature is not to be trusted; undefined when it is. */
+/** Returns the reason why a signature is invalid, or undefined if it is valid. */
 export type CheckSignature = (parts: SignedParts) => string | undefined;
 
 export type Claims = Readonly<Record<string, unknown>>;
 
-/** `sasl.oauthbearer.clock.skew.seconds`, for tokens that another machine has signed. */
+/**
+ * `sasl.oauthbearer.clock.skew.seconds`. Applies only to signed tokens, which may come from another machine.
+ */
 const clockSkewMs = 30_000;
 
-/** @param checkSignature without it tokens must have no signature */
+/** @param checkSignature if omitted, only unsigned tokens are accepted */
 export function checkToken(
   token: string,
   rules: TokenRules,
@@ -101,7 +103,7 @@ function asNumber(claim: unknown): number | undefined {
   return typeof claim === 'number' ? claim : undefined;
 }
 
-/** A claim that is a text, or several. */
+/** Reads a claim that is either a string or an array of strings. */
 function asStringList(claim: unknown): readonly string[] {
   return [claim].flat().filter((value) => typeof value === 'string');
 }

@@ -1,22 +1,22 @@
-/** The ACLs of a cluster, as the metadata log tells them, and which of them speak of a resource. */
+/** The ACLs from the metadata log, indexed by resource. */
 import type { accessControlEntryRecord } from '../../protocol/messages/accessControlEntryRecord.ts';
 import type { describeAclsApi } from '../../protocol/messages/describeAcls.ts';
 import type { Decoded } from '../../protocol/schema.ts';
 
-/** In the record's own shape and numbers. */
+/** An ACL with the fields and codes of its metadata record. */
 export type Acl = Decoded<typeof accessControlEntryRecord>;
 export type AclFilter = Decoded<typeof describeAclsApi.request>;
 
-/** PatternType, and what stands for all of a kind. */
+/** Kafka's PatternType and AclPermissionType codes. `any` and `match` are used only in filters. */
 export const patternTypes = { any: 1, match: 2, literal: 3, prefixed: 4 } as const;
 export const permissionTypes = { any: 1, deny: 2, allow: 3 } as const;
-/** As a name: of resources, of hosts, and of users behind `User:`. */
+/** Matches all resource names or all hosts, or all users when written as `User:*`. */
 export const wildcard = '*';
 const anyCode = 1;
 
 export class Acls {
   readonly #byId = new Map<string, Acl>();
-  /** By type and name, so that a topic's are found among thousands. */
+  /** Literal ACLs by resource type and name, for fast lookup among thousands. */
   readonly #literal = new Map<string, Set<Acl>>();
   readonly #prefixed = new Set<Acl>();
 
@@ -24,7 +24,7 @@ export class Acls {
     return this.#byId.size;
   }
 
-  /** In the order of their creation. */
+  /** Returns all ACLs in creation order. */
   all(): Iterable<Acl> {
     return this.#byId.values();
   }
@@ -59,7 +59,7 @@ export class Acls {
     this.#prefixed.clear();
   }
 
-  /** Those that speak of this resource: by its name, by its beginning, or by the wildcard. */
+  /** Yields the ACLs that apply to a resource by exact name, by wildcard or by prefix. */
   *forResource(resourceType: number, name: string): Generator<Acl, void, undefined> {
     yield* this.#literal.get(resourceKey(resourceType, name)) ?? [];
     if (name !== wildcard) yield* this.#literal.get(resourceKey(resourceType, wildcard)) ?? [];
@@ -77,7 +77,7 @@ function resourceKey(resourceType: number, name: string): string {
   return `${resourceType}:${name}`;
 }
 
-/** Kafka's AclBindingFilter: what is left open matches everything. */
+/** Implements Kafka's AclBindingFilter. A field that is null or `any` matches everything. */
 function matches(filter: AclFilter, acl: Acl): boolean {
   const { resourceTypeFilter, principalFilter, hostFilter, operation, permissionType } = filter;
   return (
@@ -90,7 +90,9 @@ function matches(filter: AclFilter, acl: Acl): boolean {
   );
 }
 
-/** The pattern type `match` asks for all that speak of a resource, whatever pattern they have. */
+/**
+ * The pattern type `match` selects all ACLs that apply to the resource, regardless of their own pattern type.
+ */
 function matchesName({ resourceNameFilter: name, patternTypeFilter: pattern }: AclFilter, acl: Acl): boolean {
   const { any, match, literal } = patternTypes;
   if (pattern !== any && pattern !== match && pattern !== acl.patternType) return false;

@@ -1,7 +1,4 @@
-/**
- * CreateAcls and DeleteAcls at the controller: what is asked for becomes records, or is refused (Kafka's
- * AclControlManager).
- */
+/** CreateAcls and DeleteAcls on the controller (Kafka's AclControlManager). */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { createAclsApi } from '../../protocol/messages/createAcls.ts';
 import type { deleteAclsApi } from '../../protocol/messages/deleteAcls.ts';
@@ -19,7 +16,7 @@ const knownTypes: ReadonlySet<number> = new Set(Object.values(resourceTypes));
 const knownOperations: ReadonlySet<number> = new Set(Object.values(operations));
 const anyCode = 1;
 
-/** One that is there already is no error, and is not written again. */
+/** Creating an ACL that already exists succeeds without writing a record. */
 export function createAcls(
   state: ControllerState,
   { creations }: Decoded<typeof createAclsApi.request>,
@@ -67,14 +64,14 @@ export function deleteAcls(
   return { records, response: { filterResults } };
 }
 
-/** All but its id. */
+/** Builds a key from all fields except the ID. */
 function aclContentKey(acl: Acl): string {
   const { resourceType, resourceName, patternType, principal, host, operation, permissionType } = acl;
   const resource = [resourceType, resourceName, patternType];
   return JSON.stringify([...resource, principal, host, operation, permissionType]);
 }
 
-/** @throws Refusal when it would say nothing, or nothing that is understood */
+/** @throws ApiError if the ACL is incomplete or has an unknown code */
 function checkCreation(creation: Creation): void {
   const { resourceType, resourceName, resourcePatternType, principal, operation, permissionType } = creation;
   const reject = (reason: string): never => {

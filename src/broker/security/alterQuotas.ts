@@ -1,6 +1,5 @@
 /**
- * AlterClientQuotas at the controller (Kafka's ClientQuotaControlManager): an entity is changed as a whole or
- * not at all.
+ * AlterClientQuotas on the controller (Kafka's ClientQuotaControlManager). Each entity is changed atomically.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { alterClientQuotasApi } from '../../protocol/messages/alterClientQuotas.ts';
@@ -12,7 +11,7 @@ import type { QuotaEntity } from './quotas.ts';
 
 type QuotaEntry = Decoded<typeof alterClientQuotasApi.request>['entries'][number];
 
-/** By key, whether it is a whole number. */
+/** Maps each quota key to whether its value must be an integer. */
 const clientQuotaKeys = new Map([
   ['producer_byte_rate', true],
   ['consumer_byte_rate', true],
@@ -48,7 +47,10 @@ export function alterQuotas(
   return { records, response: { entries: results } };
 }
 
-/** What may be set on it. @throws Refusal when it is no entity */
+/**
+ * Returns the quota keys that can be set on an entity.
+ * @throws ApiError if the entity is invalid
+ */
 function allowedKeys(entity: QuotaEntity): ReadonlyMap<string, boolean> {
   const types = entity.map(({ entityType }) => entityType);
   const unknown = types.find((type) => type !== 'user' && type !== 'client-id' && type !== 'ip');
@@ -62,7 +64,7 @@ function allowedKeys(entity: QuotaEntity): ReadonlyMap<string, boolean> {
   return types.includes('ip') ? ipQuotaKeys : clientQuotaKeys;
 }
 
-/** @throws Refusal */
+/** @throws ApiError if the key or the value is invalid */
 function checkQuotaValue(
   keys: ReadonlyMap<string, boolean>,
   { key, value }: QuotaEntry['ops'][number],

@@ -1,6 +1,6 @@
 /**
- * AlterUserScramCredentials at the controller (Kafka's ScramControlManager). The client has salted the
- * password; what is kept of it is enough to check a login, and not to log in.
+ * AlterUserScramCredentials on the controller (Kafka's ScramControlManager). The client sends a salted
+ * password. The stored keys are enough to verify an authentication, but not to authenticate.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { alterUserScramCredentialsApi } from '../../protocol/messages/alterUserScramCredentials.ts';
@@ -31,7 +31,7 @@ export function alterScramUsers(
       if (user === '') {
         throw new ApiError(errorCodes.UNACCEPTABLE_CREDENTIAL, 'Username must not be empty');
       }
-      // What is wrong with the first change counts more than that there is a second one.
+      // An error in the first change takes precedence over the error for a duplicate.
       const record = change?.record();
       if (duplicates.length > 0) {
         const message = 'A user credential cannot be altered twice in the same request';
@@ -47,7 +47,7 @@ export function alterScramUsers(
   return { records, response: { results } };
 }
 
-/** @throws Refusal */
+/** @throws ApiError if the mechanism is unknown or the credential does not exist */
 function removalRecord(
   { image }: ControllerState,
   { name, mechanism }: Request['deletions'][number],
@@ -61,7 +61,7 @@ function removalRecord(
   return { type: 'RemoveUserScramCredential', value: { name, mechanism } };
 }
 
-/** @throws Refusal */
+/** @throws ApiError if the mechanism is unknown or the iteration count is out of range */
 function credentialRecord(
   { scramHashes }: ControllerState,
   { name, mechanism, iterations, salt, saltedPassword }: Request['upsertions'][number],
@@ -78,7 +78,7 @@ function credentialRecord(
   const keys = deriveScramKeys(hash, saltedPassword);
   return {
     type: 'UserScramCredential',
-    // The request is a view of what came over the network.
+    // Copy the salt, because it is a view into the network buffer.
     value: { name, mechanism, iterations, salt: Buffer.from(salt), ...keys },
   };
 }

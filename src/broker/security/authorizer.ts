@@ -1,20 +1,20 @@
 /**
- * Who may do what, as Kafka's StandardAuthorizer decides it: a right that is denied stays denied, whatever
- * else allows it; what nobody speaks of is denied, unless `allow.everyone.if.no.acl.found` says otherwise;
- * super users may do everything.
+ * Authorizes operations like Kafka's StandardAuthorizer. A deny ACL overrides any allow ACL. Access to a
+ * resource without ACLs is denied unless `allow.everyone.if.no.acl.found` is set. Super users may do
+ * everything.
  */
 import { type Acl, type Acls, patternTypes, permissionTypes, wildcard } from './acls.ts';
 import { type Operation, operations, type ResourceType, resourceTypes } from './resources.ts';
 import type { ClientPermissions } from './rights.ts';
 
 export interface AuthorizerOptions {
-  /** Kafka's `super.users`: principals such as `User:admin`. */
+  /** Kafka's `super.users`, with principals such as `User:admin`. */
   readonly superUsers: readonly string[];
   /** Kafka's `allow.everyone.if.no.acl.found`. */
   readonly allowsWithoutAcl: boolean;
 }
 
-/** Who has one of these rights sees the resource as well (IMPLIES_DESCRIBE). */
+/** The operations that imply DESCRIBE (Kafka's IMPLIES_DESCRIBE). */
 const impliesDescribe: ReadonlySet<number> = new Set([
   operations.read,
   operations.write,
@@ -22,7 +22,7 @@ const impliesDescribe: ReadonlySet<number> = new Set([
   operations.alter,
 ]);
 
-/** Stands for a resource that no ACL names: Kafka takes the same word. */
+/** A resource name that no ACL is expected to match. Kafka uses the same string. */
 const placeholderName = 'hardcode';
 
 export class Authorizer {
@@ -35,9 +35,9 @@ export class Authorizer {
   }
 
   /**
-   * The rights of a client, each looked up when it is asked for.
-   * @param principal such as `User:anna`
-   * @param host its address, without a slash
+   * Returns a client's permissions. Each check reads the current ACLs.
+   * @param principal for example `User:anna`
+   * @param host the client's address, without a leading slash
    */
   permissionsFor(principal: string, host: string): ClientPermissions {
     return {
@@ -58,7 +58,10 @@ export class Authorizer {
     return isAllowed || (!hasAcls && this.#options.allowsWithoutAcl);
   }
 
-  /** Whether there can be a resource of the type that it may do this to (Kafka's authorizeByResourceType). */
+  /**
+   * Returns true if the operation is allowed on at least one possible resource of the type (Kafka's
+   * authorizeByResourceType).
+   */
   #allowsAny(principal: string, host: string, operation: Operation, type: ResourceType): boolean {
     if (this.#allows(principal, host, operation, type, placeholderName)) return true;
     const typeCode = resourceTypes[type];
@@ -83,7 +86,7 @@ function matchesPrincipalAndHost(acl: Acl, principal: string, host: string): boo
   return isPrincipal && (acl.host === wildcard || acl.host === host);
 }
 
-/** What implies another right does so where it is allowed, and not where it is denied. */
+/** Implied operations apply only to allow ACLs, not to deny ACLs. */
 function coversOperation({ operation: aclOperation, permissionType }: Acl, operation: Operation): boolean {
   if (aclOperation === operations.all || aclOperation === operations[operation]) return true;
   if (permissionType === permissionTypes.deny) return false;
@@ -95,7 +98,7 @@ function matchesAllResources({ resourceName, patternType }: Acl): boolean {
   return patternType === patternTypes.literal && resourceName === wildcard;
 }
 
-/** Whether every resource that the second speaks of is one that the first speaks of. */
+/** Returns true if `denial` matches every resource that the second ACL matches. */
 function coversResources(denial: Acl, { resourceName, patternType }: Acl): boolean {
   if (patternType === patternTypes.literal && resourceName === wildcard) return false;
   if (denial.patternType === patternTypes.prefixed) return resourceName.startsWith(denial.resourceName);

@@ -1,7 +1,7 @@
 /**
- * A client's request on its way to its handler: what the client may not do is refused here, in the shape that
- * the handler has for errors, and the handler sees what is left. Where nobody's rights are looked at, it sees
- * all.
+ * Checks a client's permissions before calling the handler. Unauthorized parts of the request are rejected in
+ * the handler's error format, and the handler receives the rest. Without an authorizer, it receives the whole
+ * request.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
@@ -16,7 +16,7 @@ type Response = Encodable<Api['response']>;
 type Respond = (response: Response | undefined) => void;
 type Fields = Readonly<Record<string, unknown>>;
 
-/** A list of any request: `Each` without its types. */
+/** `ItemAcl` with its API type erased. */
 interface UntypedItemAcl {
   readonly requestField: string;
   readonly responseField: string;
@@ -26,8 +26,8 @@ interface UntypedItemAcl {
 }
 
 /**
- * What of a request its handler may see, and the answers to the rest: undefined where an error cannot be
- * told.
+ * The authorized part of a request, and the error responses for the rest. An error response is undefined if
+ * the request expects no response.
  */
 interface SplitRequest {
   readonly authorized: Request;
@@ -138,7 +138,7 @@ function itemAcls({ items: errorCode = [] }: ApiAcls<Api>): readonly UntypedItem
   return errorCode as unknown as readonly UntypedItemAcl[];
 }
 
-/** The first answer, with what the others tell in their lists. */
+/** Returns the first response, with the list items of the other responses appended. */
 function mergeResponses(acls: ApiAcls<Api>, responses: readonly Response[]): Response {
   const lists = itemAcls(acls).map(({ responseField }) => {
     const items = responses.flatMap((response) => (response as Fields)[responseField] ?? []);

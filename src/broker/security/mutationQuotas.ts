@@ -1,18 +1,21 @@
 /**
- * How many partitions a client may have the controller create and delete (KIP-599): a bucket of tokens for
- * each that shares a quota, which fills up at the quota's rate. While there are tokens a request is carried
- * out whole, and may leave a debt.
+ * Limits the rate at which a client creates and deletes partitions (KIP-599). Clients that share a quota
+ * share a token bucket, which refills at the quota's rate. An operation runs in full unless the balance is
+ * negative, so it can leave a debt.
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { BrokerConfigs } from '../config/configs.ts';
 import { ApiError } from '../controller/apiError.ts';
 import type { QuotaClient, QuotaLimit, Quotas } from './quotas.ts';
 
-/** What one request may change. */
+/** The quota of a single request. */
 export interface MutationQuota {
-  /** @throws Refusal with THROTTLING_QUOTA_EXCEEDED when the client must wait first, and knows that error */
+  /**
+   * @throws ApiError with THROTTLING_QUOTA_EXCEEDED if the quota is exhausted and the client supports that
+   * error
+   */
   take(partitions: number): void;
-  /** For how many milliseconds the client is not to be served. */
+  /** How long the client is throttled. */
   readonly throttleTimeMs: number;
 }
 
@@ -20,16 +23,16 @@ export const noMutationQuota: MutationQuota = { take: () => {}, throttleTimeMs: 
 
 interface Bucket {
   tokens: number;
-  /** When they were counted. */
+  /** The time at which `tokens` was computed. */
   updatedAtMs: number;
 }
 
 export class MutationQuotas {
   readonly #quotas: Quotas;
-  /** How long an empty bucket takes to be full. */
+  /** The time to refill an empty bucket. */
   readonly #refillMs: number;
   /**
-   * By whom they share a quota with; who was heard of last stands last. One that is full is as good as none.
+   * The buckets by shared quota key, least recently used first. A missing bucket is equivalent to a full one.
    */
   readonly #buckets = new Map<string, Bucket>();
 
@@ -41,8 +44,8 @@ export class MutationQuotas {
   }
 
   /**
-   * @param isStrict whether the client knows THROTTLING_QUOTA_EXCEEDED; for others all is done, and they wait
-   * afterwards
+   * @param isStrict true if the client supports THROTTLING_QUOTA_EXCEEDED. For other clients, the operation
+   * runs and they are throttled afterwards.
    */
   forRequest(client: QuotaClient, isStrict: boolean, now: number): MutationQuota {
     const limit = this.#quotas.findLimit('controller_mutation_rate', client);
@@ -78,7 +81,7 @@ export class MutationQuotas {
     return bucket;
   }
 
-  /** Clients choose their ids, and may have another one each time. */
+  /** Removes idle buckets. Clients choose their own IDs, so the map could otherwise grow without limit. */
   #evictIdle(now: number): void {
     for (const [key, { tokens, updatedAtMs }] of this.#buckets) {
       if (tokens < 0 || now - updatedAtMs < this.#refillMs) return;

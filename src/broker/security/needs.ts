@@ -1,6 +1,6 @@
 /**
- * The rights that an API takes: each handler says its own, as Kafka's KafkaApis and ControllerApis ask for
- * them.
+ * The types with which each handler declares the permissions it requires. They match the checks in Kafka's
+ * KafkaApis and ControllerApis.
  */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
@@ -8,48 +8,57 @@ import { groupResource, topicResource } from '../controller/metadataImage.ts';
 import { clusterResourceName, type Operation, type ResourceType } from './resources.ts';
 import type { ClientPermissions } from './rights.ts';
 
-/** `name` undefined = any resource of the type will do. */
+/** An operation on a resource. If `name` is undefined, any resource of the type is sufficient. */
 interface ResourcePermission {
   readonly operation: Operation;
   readonly type: ResourceType;
   readonly name: string | undefined;
 }
 
-/** One of them is enough. Who has none is refused with the error of the first. */
+/**
+ * Alternative permissions, of which the client needs one. Otherwise it gets the authorization error of the
+ * first.
+ */
 export type RequiredAcl = readonly [ResourcePermission, ...ResourcePermission[]];
 
-/** The name of the topic with an id; undefined when there is none. */
+/** Returns the name of the topic with an ID, or undefined if it does not exist. */
 export type TopicNameResolver = (topicId: string) => string | undefined;
 
 type Element<List> = List extends readonly (infer Item)[] ? Item : never;
 
 /**
- * A list in the request: the items that may not be touched are refused one by one, and the handler sees the
- * others.
+ * The permission for each item of a list in the request. Unauthorized items are rejected individually, and
+ * the handler receives the others.
  */
 export type ItemAcl<A extends Api> = {
   [Field in keyof Decoded<A['request']>]: {
     readonly requestField: Field;
-    /** The list of the answer in which they are told. */
+    /** The list in the response that holds the results for these items. */
     readonly responseField: keyof Encodable<A['response']>;
-    /** undefined where nothing is needed: the handler will say that there is no such thing. */
+    /**
+     * Returns undefined if there is nothing to check because the resource does not exist. The handler reports
+     * that error.
+     */
     required(
       item: Element<Decoded<A['request']>[Field]>,
       resolveTopicName: TopicNameResolver,
       request: Decoded<A['request']>,
     ): RequiredAcl | undefined;
-    /** All or nothing: with one that is refused no other is tried. */
+    /** If one item is unauthorized, the others are not attempted. */
     readonly allOrNothing?: true;
-    /** What is told of one, where the answer to a request that fails as a whole does not name it. */
+    /**
+     * Builds the result for an unauthorized item. Needed if the handler's `failed` response does not list the
+     * items.
+     */
     errorItem?(item: Element<Decoded<A['request']>[Field]>, errorCode: number): object;
   };
 }[keyof Decoded<A['request']>];
 
 export interface ApiAcls<A extends Api> {
-  /** Without one of them the request fails as a whole. */
+  /** The permissions for the request as a whole. If any is missing, the request fails. */
   request?(request: Decoded<A['request']>, version: number): readonly RequiredAcl[];
   readonly items?: readonly ItemAcl<A>[];
-  /** The answer without what the client may not see. */
+  /** Removes the parts of the response that the client may not see. */
   filterResponse?(
     response: Encodable<A['response']>,
     permissions: ClientPermissions,
@@ -66,7 +75,10 @@ export function clusterAcl(operation: Operation): RequiredAcl {
   return aclOn('cluster', operation, clusterResourceName);
 }
 
-/** On what a config resource belongs to; what has another type is the handler's to refuse. */
+/**
+ * Returns the permission on the topic or group of a config resource, or else on the cluster. The handler
+ * rejects unknown resource types.
+ */
 export function configResourceAcl(
   operation: Operation,
   { resourceType, resourceName }: { readonly resourceType: number; readonly resourceName: string },
@@ -75,7 +87,7 @@ export function configResourceAcl(
   return resourceType === groupResource ? aclOn('group', operation, resourceName) : clusterAcl(operation);
 }
 
-/** On a topic that is named, or given by its id where the version has ids. */
+/** Returns the permission on a topic that is identified by name or ID. */
 export function topicAcl(
   operation: Operation,
   { name, topicId }: { readonly name: string | null; readonly topicId: string },

@@ -1,4 +1,4 @@
-/** What a client sees of a group's offsets: those of topics that it may describe (Kafka's fetchOffsets). */
+/** Limits an OffsetFetch response to the topics that the client may describe, as in Kafka's fetchOffsets. */
 import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
 import { noCommittedOffset } from '../group/errorResponses.ts';
@@ -12,7 +12,10 @@ interface Topic {
   readonly partitions: readonly { readonly partitionIndex: number }[];
 }
 
-/** Who asks for topics by name is told of each that it may not see; who asks for all hears of the others. */
+/**
+ * An unauthorized topic gets an error if it was requested explicitly, and is omitted if all topics were
+ * requested.
+ */
 export function filterAuthorizedOffsets(
   response: OffsetFetchResponse,
   permissions: ClientPermissions,

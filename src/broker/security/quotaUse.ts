@@ -1,6 +1,7 @@
 /**
- * How much of their quotas clients use on this node, and how long they have to wait when that is too much
- * (Kafka's ClientQuotaManager): until the rate over the last seconds, the wait included, is what it may be.
+ * Tracks the quota usage of clients on this node and computes throttle times, like Kafka's
+ * ClientQuotaManager. A client is throttled until its average rate over the window, including the throttle
+ * time, is within the quota.
  */
 import type { BrokerConfigs } from '../config/configs.ts';
 import type { QuotaClient, QuotaLimit, Quotas } from './quotas.ts';
@@ -10,15 +11,15 @@ interface Sample {
   amount: number;
 }
 
-/** An answer has no room for more. */
+/** The largest value of the INT32 throttle time field. */
 const maxThrottleMs = 2 ** 31 - 1;
 
 export class ClientQuotaManager {
   readonly #quotas: Quotas;
-  /** A rate is looked at over so many samples, of which the last is not complete. */
+  /** The number of samples in the window. The last one is incomplete. */
   readonly #sampleCount: number;
   readonly #sampleMs: number;
-  /** By whom they share a quota with; who was heard of last stands last. */
+  /** The samples by shared quota key, least recently used first. */
   readonly #samples = new Map<string, Sample[]>();
 
   constructor(quotas: Quotas, configs: BrokerConfigs) {
@@ -27,24 +28,24 @@ export class ClientQuotaManager {
     this.#sampleMs = configs.number('quota.window.size.seconds') * 1_000;
   }
 
-  /** How many are counted, each alone or with those that share its quota. */
+  /** The number of quota keys that have samples. */
   get trackedKeyCount(): number {
     return this.#samples.size;
   }
 
-  /** What a client may fetch at once without having to wait for it, when it has fetched nothing lately. */
+  /** Returns how many bytes an idle client can fetch in one request without being throttled. */
   maxBurstBytes(client: QuotaClient): number {
     const limit = this.#quotas.findLimit('consumer_byte_rate', client);
     return limit === undefined ? Number.POSITIVE_INFINITY : (limit.perSecond * this.#windowMs) / 1_000;
   }
 
-  /** @returns for how many milliseconds the client is not to be served; 0 while it is within its quota */
+  /** @returns the throttle time in milliseconds, or 0 if the client is within its quota */
   recordProduce(client: QuotaClient, bytes: number, now: number): number {
     const limit = this.#quotas.findLimit('producer_byte_rate', client);
     return limit === undefined ? 0 : this.#record(limit, bytes, now);
   }
 
-  /** @param processingMs how long the request has kept the processor busy; a quota is a percentage of one thread */
+  /** @param processingMs the processing time of the request. The quota is a percentage of one thread. */
   recordRequestTime(client: QuotaClient, processingMs: number, now: number): number {
     const limit = this.#quotas.findLimit('request_percentage', client);
     const percent = (processingMs / 1_000) * 100;
@@ -52,21 +53,24 @@ export class ClientQuotaManager {
   }
 
   /**
-   * What a client would fetch counts only when it gets it: it has nothing of its quota, and no messages,
-   * before its wait is over.
+   * Returns the throttle time for a fetch. A throttled fetch returns no records, so its bytes are not
+   * counted.
    */
   recordFetch(client: QuotaClient, bytes: number, now: number): number {
     const limit = this.#quotas.findLimit('consumer_byte_rate', client);
     return limit === undefined ? 0 : this.#recordUnlessThrottled(limit, bytes, now);
   }
 
-  /** The same for a new connection from an address (KIP-612): one that has to wait is refused. */
+  /**
+   * Returns the throttle time for a new connection (KIP-612). A throttled connection is rejected and not
+   * counted.
+   */
   recordConnection(address: string, now: number): number {
     const limit = this.#quotas.findConnectionLimit(address);
     return limit === undefined ? 0 : Math.min(this.#recordUnlessThrottled(limit, 1, now), this.#sampleMs);
   }
 
-  /** The time in which as much as the rate allows may come at once. */
+  /** The length of the complete samples, which determines the allowed burst. */
   get #windowMs(): number {
     return (this.#sampleCount - 1) * this.#sampleMs;
   }
@@ -75,7 +79,8 @@ export class ClientQuotaManager {
     const throttleMs = this.#record(limit, amount, now);
     if (throttleMs === 0) return 0;
     const recent = this.#samples.get(limit.sharedKey) ?? [];
-    // What is far more than may come at once never would come: it may when nothing else has.
+    // An amount far above the burst limit would be throttled forever, so allow it if there is no other usage
+    // in the window.
     const isOnlyUsage = recent.reduce((sum, sample) => sum + sample.amount, 0) === amount;
     if (isOnlyUsage && throttleMs > this.#sampleMs) return 0;
     const last = recent.at(-1);
@@ -95,15 +100,15 @@ export class ClientQuotaManager {
     if (last !== undefined && now - last.startMs < sampleMs) last.amount += amount;
     else recent.push({ startMs: now, amount });
     const used = recent.reduce((sum, sample) => sum + sample.amount, 0);
-    // The time in which so much may be used, less that in which it was: samples that are not there yet count
-    // as whole (Kafka's Rate).
+    // The throttle time is the time that this usage would take at the quota's rate, minus the elapsed time.
+    // Missing samples count as fully elapsed, as in Kafka's Rate.
     const elapsedMs = now - (recent[0]?.startMs ?? now);
     const missing = Math.max(0, samples - 1 - Math.floor(elapsedMs / sampleMs));
     const throttleMs = Math.round((used / limit.perSecond) * 1_000 - elapsedMs - missing * sampleMs);
     return Math.min(Math.max(0, throttleMs), maxThrottleMs);
   }
 
-  /** Clients choose their ids, and may have another one each time. */
+  /** Removes idle entries. Clients choose their own IDs, so the map could otherwise grow without limit. */
   #evictIdle(now: number): void {
     const [samples, sampleMs] = [this.#sampleCount, this.#sampleMs];
     for (const [key, recent] of this.#samples) {

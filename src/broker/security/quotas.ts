@@ -1,4 +1,4 @@
-/** The quotas of a cluster, as the metadata log tells them, and which of them holds for a client. */
+/** The client quotas from the metadata log, and the lookup of the quota that applies to a client. */
 import type { clientQuotaRecord } from '../../protocol/messages/clientQuotaRecord.ts';
 import type { Decoded } from '../../protocol/schema.ts';
 
@@ -9,21 +9,23 @@ export interface EntityQuotas {
   readonly values: Map<string, number>;
 }
 
-/** Whom a quota may hold for. */
+/** The identity that quotas are matched against. */
 export interface QuotaClient {
-  /** Empty for a node of the cluster, which has no quota. */
+  /** Empty for requests from other nodes, which have no quota. */
   readonly user: string;
   readonly clientId: string;
 }
 
-/** What is limited per second: bytes, partitions, or percent of a thread's time. */
+/**
+ * The quota types. Their units are bytes per second, percent of one thread's time, and partitions per second.
+ */
 export type ClientRate =
   | 'producer_byte_rate'
   | 'consumer_byte_rate'
   | 'request_percentage'
   | 'controller_mutation_rate';
 
-/** What holds for a client, and with whom it shares that: clients with the same key are counted together. */
+/** The quota that applies to a client. Clients with the same `sharedKey` are counted together. */
 export interface QuotaLimit {
   readonly perSecond: number;
   readonly sharedKey: string;
@@ -36,7 +38,7 @@ export class Quotas {
     return this.#entities.values();
   }
 
-  /** As they make the same quotas again. */
+  /** Yields the records that recreate the current quotas. */
   *records(): Generator<Decoded<typeof clientQuotaRecord>, void, undefined> {
     for (const { entity, values } of this.all()) {
       for (const [key, value] of values) yield { entity, key, value, remove: false };
@@ -61,7 +63,8 @@ export class Quotas {
   }
 
   /**
-   * The most particular one that is set: of the user before the client, by name before the default (KIP-55).
+   * Returns the most specific quota. A user takes precedence over a client ID, and a name over the default
+   * (KIP-55).
    */
   findLimit(key: ClientRate, { user, clientId }: QuotaClient): QuotaLimit | undefined {
     if (this.#entities.size === 0 || user === '') return undefined;
@@ -86,7 +89,7 @@ export class Quotas {
     return undefined;
   }
 
-  /** How many connections an address may open. */
+  /** Returns the connection rate quota of an IP address. */
   findConnectionLimit(address: string): QuotaLimit | undefined {
     const key = 'connection_creation_rate';
     const perSecond =

@@ -1,7 +1,4 @@
-/**
- * What rights are about, with Kafka's numbers: resources and operations (ResourceType, AclOperation,
- * AclEntry).
- */
+/** The resource types and operations of ACLs, with Kafka's codes (ResourceType, AclOperation, AclEntry). */
 
 export const resourceTypes = {
   topic: 2,
@@ -14,7 +11,7 @@ export const resourceTypes = {
 
 export type ResourceType = keyof typeof resourceTypes;
 
-/** The only resource of the type `cluster`. */
+/** The name of the only resource of type `cluster`. */
 export const clusterResourceName = 'kafka-cluster';
 
 export const operations = {
@@ -36,7 +33,7 @@ export const operations = {
 
 export type Operation = Exclude<keyof typeof operations, 'all'>;
 
-/** What there is to be done to a resource of a type; answers tell of these. */
+/** The operations that apply to each resource type. Responses report the authorized ones among them. */
 export const operationsByResourceType: Readonly<
   Record<'topic' | 'group' | 'cluster' | 'transactionalId', readonly Operation[]>
 > = {

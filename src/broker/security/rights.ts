@@ -1,4 +1,7 @@
-/** What whoever asks may do. Where the brokers have no authorizer, and among brokers, that is everything. */
+/**
+ * The permissions of the sender of a request. Other brokers, and all clients of a cluster without an
+ * authorizer, may do everything.
+ */
 import {
   clusterResourceName,
   type Operation,
@@ -9,18 +12,18 @@ import {
 
 export interface ClientPermissions {
   allows(operation: Operation, type: ResourceType, name: string): boolean;
-  /** Whether it may do this to some resource of the type, whatever its name. */
+  /** Returns true if the operation is allowed on at least one resource of the type. */
   allowsAny(operation: Operation, type: ResourceType): boolean;
 }
 
 export const allPermissions: ClientPermissions = { allows: () => true, allowsAny: () => true };
 
-/** What answers say where nobody has asked for it. */
+/** The value of an authorized operations field that the client did not request. */
 export const operationsOmitted = -0x8000_0000;
 
 /**
- * Of the cluster itself: who may not describe it is told of none.
- * @param isRequested whether the client wants to know
+ * Returns the authorized operations on the cluster. They are empty for a client without DESCRIBE on the
+ * cluster.
  */
 export function authorizedClusterOperations(permissions: ClientPermissions, isRequested: boolean): number {
   if (!isRequested) return operationsOmitted;
@@ -29,7 +32,7 @@ export function authorizedClusterOperations(permissions: ClientPermissions, isRe
     : 0;
 }
 
-/** What may be done to a resource, as answers tell it: a bit for each operation (KIP-430). */
+/** Returns the authorized operations on a resource as a bit field (KIP-430). */
 export function authorizedOperations(
   permissions: ClientPermissions,
   type: keyof typeof operationsByResourceType,
@@ -40,7 +43,7 @@ export function authorizedOperations(
     .reduce((bits, operation) => bits | (1 << operations[operation]), 0);
 }
 
-/** A described group, with what may be done to it where its description tells that. */
+/** Fills in the authorized operations of a described group, if they were requested. */
 export function withAuthorizedOperations<
   Group extends { readonly groupId: string; readonly authorizedOperations?: number | undefined },
 >(group: Group, permissions: ClientPermissions): Group {

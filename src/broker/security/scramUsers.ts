@@ -1,19 +1,19 @@
-/** Users that log in by SCRAM, as the metadata log tells them; those of the command line are the host's. */
+/** The SCRAM credentials from the metadata log. The host manages users that are given on the command line. */
 import type { userScramCredentialRecord } from '../../protocol/messages/userScramCredentialRecord.ts';
 import type { Decoded } from '../../protocol/schema.ts';
 import type { ScramMechanismName } from '../sasl/scram.ts';
 
-/** In the record's own shape. */
+/** A credential with the fields of its metadata record. */
 export type ScramUser = Decoded<typeof userScramCredentialRecord>;
 
-/** Kafka's ScramMechanism. */
+/** The codes of Kafka's ScramMechanism. */
 export const scramMechanisms: ReadonlyMap<number, ScramMechanismName> = new Map([
   [1, 'SCRAM-SHA-256'],
   [2, 'SCRAM-SHA-512'],
 ]);
 
 export class ScramUsers {
-  /** By name, then by mechanism. */
+  /** The credentials by user name and then by mechanism. */
   readonly #users = new Map<string, Map<number, ScramUser>>();
 
   *all(): Generator<ScramUser, void, undefined> {

@@ -1,4 +1,4 @@
-/** Consumer groups, and the offsets that groups commit. */
+/** Broker configs for consumer groups and committed offsets. */
 import { type ConfigDefinition, config } from '../configDefinition.ts';
 
 export const groups: readonly ConfigDefinition[] = [

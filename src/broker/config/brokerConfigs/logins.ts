@@ -1,4 +1,4 @@
-/** Logins (SASL): mechanisms, Kerberos, and tokens (OAUTHBEARER). */
+/** Broker configs for SASL authentication, including Kerberos and OAUTHBEARER. */
 import { type ConfigDefinition, config } from '../configDefinition.ts';
 
 export const sasl: readonly ConfigDefinition[] = [

@@ -1,6 +1,6 @@
 /**
- * Where logs are kept, and how they are flushed, rolled, cleaned and checked. What topics take their defaults
- * from stands with the topics' own.
+ * Broker configs for log directories, flushing, rolling, cleaning and retention. The defaults of topic
+ * configs are derived from `topicConfigDefinitions.ts`.
  */
 import { type ConfigDefinition, config } from '../configDefinition.ts';
 

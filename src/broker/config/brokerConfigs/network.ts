@@ -1,4 +1,4 @@
-/** Listeners, connections, and the threads that serve requests. */
+/** Broker configs for listeners, connections and request threads. */
 import { type ConfigDefinition, config } from '../configDefinition.ts';
 
 export const network: readonly ConfigDefinition[] = [

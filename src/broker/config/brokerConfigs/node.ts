@@ -1,4 +1,4 @@
-/** What a node is in the cluster: its id and roles, how it registers, and the quorum of controllers. */
+/** Broker configs for the node's ID and roles, its registration, and the controller quorum. */
 import { type ConfigDefinition, config } from '../configDefinition.ts';
 
 export const node: readonly ConfigDefinition[] = [

@@ -1,4 +1,4 @@
-/** Windows over which quotas are measured, metrics, and how often waiting requests are cleared away. */
+/** Broker configs for quota windows, metrics and purgatory purge intervals. */
 import { type ConfigDefinition, config } from '../configDefinition.ts';
 
 export const quotas: readonly ConfigDefinition[] = [

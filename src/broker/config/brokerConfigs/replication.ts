@@ -1,4 +1,4 @@
-/** How followers copy from leaders. */
+/** Broker configs for replication. */
 import { type ConfigDefinition, config } from '../configDefinition.ts';
 
 export const replication: readonly ConfigDefinition[] = [

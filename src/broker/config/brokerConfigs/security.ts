@@ -1,4 +1,4 @@
-/** Who may connect and do what: authorizer, TLS, delegation tokens. */
+/** Broker configs for authorization, TLS and delegation tokens. */
 import { type ConfigDefinition, config } from '../configDefinition.ts';
 
 export const security: readonly ConfigDefinition[] = [

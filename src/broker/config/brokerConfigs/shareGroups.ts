@@ -1,4 +1,4 @@
-/** Share groups: what they may do, and the coordinator that keeps their state. */
+/** Broker configs for share groups and the share coordinator. */
 import { type ConfigDefinition, config } from '../configDefinition.ts';
 
 export const shareGroups: readonly ConfigDefinition[] = [

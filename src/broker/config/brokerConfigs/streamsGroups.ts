@@ -1,4 +1,4 @@
-/** Streams groups (KIP-1071). */
+/** Broker configs for streams groups (KIP-1071). */
 import { type ConfigDefinition, config } from '../configDefinition.ts';
 
 export const streamsGroups: readonly ConfigDefinition[] = [

@@ -1,4 +1,4 @@
-/** Tiered storage: segments that are copied to remote storage, and read from there. */
+/** Broker configs for tiered storage. */
 import { type ConfigDefinition, config } from '../configDefinition.ts';
 
 export const tieredStorage: readonly ConfigDefinition[] = [

@@ -1,4 +1,4 @@
-/** How topics are created, deleted and led. */
+/** Broker configs for topic creation, topic deletion and leader balancing. */
 import { type ConfigDefinition, config } from '../configDefinition.ts';
 
 export const topics: readonly ConfigDefinition[] = [

@@ -1,4 +1,4 @@
-/** Transactions and idempotent producers. */
+/** Broker configs for transactions and idempotent producers. */
 import { type ConfigDefinition, config } from '../configDefinition.ts';
 
 export const transactions: readonly ConfigDefinition[] = [
