@@ -22,8 +22,8 @@ import type { Handler, RequestContext } from './handlers/handler.ts';
 import type { FaultEffect } from './requestFaults.ts';
 import { ResponseQueue, type ResponseSlot } from './responseQueue.ts';
 import type { Authenticator } from './sasl/authenticator.ts';
-import { handleAuthorized } from './security/handleWithRights.ts';
-import { allPermissions, type ClientPermissions } from './security/rights.ts';
+import { handleAuthorized } from './security/handleAuthorized.ts';
+import { allPermissions, type ClientPermissions } from './security/permissions.ts';
 
 export interface ConnectionHost {
   /** The handlers that clients may call, by API key. */

@@ -4,8 +4,8 @@
  */
 import type { AutoTopicCreation } from './autoTopicCreation.ts';
 import type { ClusterObserver } from './clusterObserver.ts';
-import { resolveGroupConfig } from './config/configOfGroup.ts';
 import type { BrokerConfigs } from './config/configs.ts';
+import { resolveGroupConfig } from './config/resolveGroupConfig.ts';
 import type { MetadataImage, TopicImage } from './controller/metadataImage.ts';
 import { CoordinatorRuntime, type CoordinatorRuntimeHost } from './coordinatorRuntime.ts';
 import { offsetsTopicName } from './group/coordinatorPartition.ts';

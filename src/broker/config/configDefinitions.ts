@@ -4,12 +4,12 @@
  * `topicConfigDefinitions.ts`.
  */
 import { groups } from './brokerConfigs/groups.ts';
-import { sasl } from './brokerConfigs/logins.ts';
 import { logs } from './brokerConfigs/logs.ts';
 import { network } from './brokerConfigs/network.ts';
 import { node } from './brokerConfigs/node.ts';
 import { quotas } from './brokerConfigs/quotas.ts';
 import { replication } from './brokerConfigs/replication.ts';
+import { sasl } from './brokerConfigs/sasl.ts';
 import { security } from './brokerConfigs/security.ts';
 import { shareGroups } from './brokerConfigs/shareGroups.ts';
 import { streamsGroups } from './brokerConfigs/streamsGroups.ts';

@@ -4,10 +4,10 @@
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import type { ConfigDefinition } from '../config/configDefinition.ts';
-import { groupConfigLimits } from '../config/configOfGroup.ts';
 import type { BrokerConfigs } from '../config/configs.ts';
 import { validateConfigValue } from '../config/configValues.ts';
 import { clientMetricsConfigs, groupConfigs } from '../config/groupConfigDefinitions.ts';
+import { groupConfigLimits } from '../config/resolveGroupConfig.ts';
 import { ApiError } from './apiError.ts';
 
 /**

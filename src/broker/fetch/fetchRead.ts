@@ -16,7 +16,7 @@ import {
   leaderHint,
 } from '../handlers/leaderPartition.ts';
 import type { Partition } from '../replica/partition.ts';
-import type { ClientPermissions } from '../security/rights.ts';
+import type { ClientPermissions } from '../security/permissions.ts';
 import type { FetchedPartition, FetchRequest, FetchSession, PartitionRequest } from './fetchSession.ts';
 
 export type FetchResponse = Encodable<typeof fetchApi.response>;

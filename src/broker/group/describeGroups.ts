@@ -1,6 +1,6 @@
 /** Handles DescribeGroups (versions 0 to 6) and ListGroups (versions 0 to 5) for the groups of one shard. */
 import { errorCodes } from '../../protocol/errors.ts';
-import { allPermissions, authorizedOperations, operationsOmitted } from '../security/rights.ts';
+import { allPermissions, authorizedOperations, operationsOmitted } from '../security/permissions.ts';
 import { allGroups, findGroup } from './anyGroup.ts';
 import type { ClassicGroup } from './classicGroup.ts';
 import type { ClassicMember } from './classicMember.ts';

@@ -3,7 +3,7 @@
  * for example when the broker is not the coordinator, the shard is still loading, or a write failed.
  */
 import { errorCodes } from '../../protocol/errors.ts';
-import { operationsOmitted } from '../security/rights.ts';
+import { operationsOmitted } from '../security/permissions.ts';
 import type {
   DeletedGroup,
   DescribedConsumerGroup,

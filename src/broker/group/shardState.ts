@@ -4,7 +4,7 @@
  */
 
 import type { AutoCreatedTopic } from '../autoTopicCreation.ts';
-import type { ClientPermissions } from '../security/rights.ts';
+import type { ClientPermissions } from '../security/permissions.ts';
 import type { ShareStateLifecycle } from '../share/shareStateClient.ts';
 import type { ClassicGroup } from './classicGroup.ts';
 import type { ConsumerGroup } from './consumer/consumerGroup.ts';

@@ -21,7 +21,7 @@ import type { TopicImage } from '../controller/metadataImage.ts';
 import { isInternalTopic } from '../internalTopics.ts';
 import type { DelayedOperation } from '../purgatory.ts';
 import type { Partition } from '../replica/partition.ts';
-import { aclOn, topicAcl } from '../security/needs.ts';
+import { aclOn, topicAcl } from '../security/requiredAcls.ts';
 import type { PartitionErrors, TransactionalWrite } from '../transaction/transactionalWrites.ts';
 import { brokerEndpoints } from './brokerList.ts';
 import { handler, type RequestContext } from './handler.ts';

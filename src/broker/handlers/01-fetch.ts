@@ -13,7 +13,7 @@ import type { Broker } from '../broker.ts';
 import { FetchRead } from '../fetch/fetchRead.ts';
 import type { FetchRequest, FetchSession } from '../fetch/fetchSession.ts';
 import { metadataTopicId } from '../quorum/messages.ts';
-import { clusterAcl } from '../security/needs.ts';
+import { clusterAcl } from '../security/requiredAcls.ts';
 import { handler, type RequestContext } from './handler.ts';
 
 /** The first version whose error responses name the current leader. */

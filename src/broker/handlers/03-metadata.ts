@@ -12,12 +12,12 @@ import type { Broker } from '../broker.ts';
 import type { PartitionRegistration, TopicImage } from '../controller/metadataImage.ts';
 import { validateTopicName } from '../controller/topicName.ts';
 import { isInternalTopic } from '../internalTopics.ts';
-import { clusterResourceName } from '../security/resources.ts';
 import {
   authorizedClusterOperations,
   authorizedOperations,
   type ClientPermissions,
-} from '../security/rights.ts';
+} from '../security/permissions.ts';
+import { clusterResourceName } from '../security/resources.ts';
 import { activeBrokers } from './brokerList.ts';
 import { handler } from './handler.ts';
 

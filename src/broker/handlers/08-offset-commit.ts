@@ -1,7 +1,7 @@
 /** OffsetCommit: stores a consumer group's offsets in its coordinator. */
 import { offsetCommitApi } from '../../protocol/messages/offsetCommit.ts';
 import { offsetCommitError } from '../group/errorResponses.ts';
-import { aclOn, topicAcl } from '../security/needs.ts';
+import { aclOn, topicAcl } from '../security/requiredAcls.ts';
 import { handler } from './handler.ts';
 
 export const offsetCommit = handler({

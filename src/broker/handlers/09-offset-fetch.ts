@@ -7,8 +7,8 @@ import { gather } from '../gather.ts';
 import { offsetFetchError } from '../group/errorResponses.ts';
 import type { OffsetFetchedGroup, OffsetFetchGroup } from '../group/messageTypes.ts';
 import { offsetFetchGroups, offsetFetchResponse } from '../group/offsetFetch.ts';
-import { aclOn } from '../security/needs.ts';
-import { filterAuthorizedOffsets } from '../security/offsetsShown.ts';
+import { filterAuthorizedOffsets } from '../security/filterAuthorizedOffsets.ts';
+import { aclOn } from '../security/requiredAcls.ts';
 import { handler } from './handler.ts';
 
 export const offsetFetch = handler({

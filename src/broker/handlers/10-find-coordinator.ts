@@ -11,7 +11,7 @@ import type { Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
 import { coordinatorPartition, offsetsTopicName } from '../group/coordinatorPartition.ts';
 import { shareStateTopicName, transactionTopicName } from '../internalTopics.ts';
-import { aclOn, clusterAcl, type RequiredAcl } from '../security/needs.ts';
+import { aclOn, clusterAcl, type RequiredAcl } from '../security/requiredAcls.ts';
 import { parseShareCoordinatorKey } from '../share/state/records.ts';
 import { handler, type RequestContext } from './handler.ts';
 

@@ -1,8 +1,8 @@
 /** DescribeGroups: returns the state and members of groups that this node coordinates. */
 import { describeGroupsApi } from '../../protocol/messages/describeGroups.ts';
 import { describedGroupError } from '../group/errorResponses.ts';
-import { aclOn } from '../security/needs.ts';
-import { withAuthorizedOperations } from '../security/rights.ts';
+import { withAuthorizedOperations } from '../security/permissions.ts';
+import { aclOn } from '../security/requiredAcls.ts';
 import { handler } from './handler.ts';
 
 export const describeGroups = handler({

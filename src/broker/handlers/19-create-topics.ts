@@ -3,7 +3,7 @@ import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import { createTopicsApi } from '../../protocol/messages/createTopics.ts';
 import { createTopics as decide } from '../controller/createTopics.ts';
-import { aclOn, clusterAcl } from '../security/needs.ts';
+import { aclOn, clusterAcl } from '../security/requiredAcls.ts';
 import { controllerHandler } from './controllerHandler.ts';
 
 /** Replaces the topic's details for a client without the DESCRIBE_CONFIGS permission. */

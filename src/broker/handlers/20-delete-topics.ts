@@ -4,7 +4,7 @@ import { errorByCode } from '../../protocol/errors.ts';
 import { deleteTopicsApi } from '../../protocol/messages/deleteTopics.ts';
 import type { Decoded } from '../../protocol/schema.ts';
 import { deleteTopics as decide } from '../controller/topicChanges.ts';
-import { aclOn, clusterAcl, type RequiredAcl } from '../security/needs.ts';
+import { aclOn, clusterAcl, type RequiredAcl } from '../security/requiredAcls.ts';
 import { controllerHandler } from './controllerHandler.ts';
 
 export const deleteTopics = controllerHandler({

@@ -9,7 +9,7 @@ import type { Broker } from '../broker.ts';
 import { isInternalTopic } from '../internalTopics.ts';
 import type { DelayedOperation } from '../purgatory.ts';
 import type { Partition } from '../replica/partition.ts';
-import { aclOn } from '../security/needs.ts';
+import { aclOn } from '../security/requiredAcls.ts';
 import { handler } from './handler.ts';
 import { findLeaderPartition, findTopic } from './leaderPartition.ts';
 

@@ -7,7 +7,7 @@ import { errorCodes } from '../../protocol/errors.ts';
 import { offsetForLeaderEpochApi } from '../../protocol/messages/offsetForLeaderEpoch.ts';
 import type { Decoded, Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
-import { aclOn, clusterAcl } from '../security/needs.ts';
+import { aclOn, clusterAcl } from '../security/requiredAcls.ts';
 import { handler } from './handler.ts';
 import { findLeaderPartition, findTopic } from './leaderPartition.ts';
 

@@ -7,7 +7,7 @@ import { errorCodes } from '../../protocol/errors.ts';
 import { addPartitionsToTxnApi } from '../../protocol/messages/addPartitionsToTxn.ts';
 import type { Decoded, Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
-import { aclOn, clusterAcl } from '../security/needs.ts';
+import { aclOn, clusterAcl } from '../security/requiredAcls.ts';
 import { downgradeFencedError } from '../transaction/fencedError.ts';
 import { handler } from './handler.ts';
 

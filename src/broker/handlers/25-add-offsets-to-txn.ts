@@ -5,7 +5,7 @@
 import { errorCodes } from '../../protocol/errors.ts';
 import { addOffsetsToTxnApi } from '../../protocol/messages/addOffsetsToTxn.ts';
 import { coordinatorPartition, offsetsTopicName } from '../group/coordinatorPartition.ts';
-import { aclOn } from '../security/needs.ts';
+import { aclOn } from '../security/requiredAcls.ts';
 import { downgradeFencedError } from '../transaction/fencedError.ts';
 import { handler } from './handler.ts';
 

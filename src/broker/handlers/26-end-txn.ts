@@ -3,7 +3,7 @@
  * next transaction (KIP-890).
  */
 import { endTxnApi } from '../../protocol/messages/endTxn.ts';
-import { aclOn } from '../security/needs.ts';
+import { aclOn } from '../security/requiredAcls.ts';
 import { downgradeFencedError } from '../transaction/fencedError.ts';
 import { handler } from './handler.ts';
 

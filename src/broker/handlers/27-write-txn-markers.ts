@@ -11,7 +11,7 @@ import type { Decoded } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
 import { offsetsTopicName } from '../group/coordinatorPartition.ts';
 import type { Partition } from '../replica/partition.ts';
-import { clusterAcl } from '../security/needs.ts';
+import { clusterAcl } from '../security/requiredAcls.ts';
 import { whenReplicated } from '../whenReplicated.ts';
 import { handler } from './handler.ts';
 import { findLeaderPartition } from './leaderPartition.ts';

@@ -7,7 +7,7 @@ import type { Decoded } from '../../protocol/schema.ts';
 import { coordinatorPartition, offsetsTopicName } from '../group/coordinatorPartition.ts';
 import { offsetCommitError } from '../group/errorResponses.ts';
 import type { OffsetCommitRequest } from '../group/messageTypes.ts';
-import { aclOn, topicAcl } from '../security/needs.ts';
+import { aclOn, topicAcl } from '../security/requiredAcls.ts';
 import { handler } from './handler.ts';
 
 const implicitAddVersion = 5;

@@ -3,7 +3,7 @@ import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import { describeAclsApi } from '../../protocol/messages/describeAcls.ts';
 import type { Encodable } from '../../protocol/schema.ts';
 import type { Acl } from '../security/acls.ts';
-import { clusterAcl } from '../security/needs.ts';
+import { clusterAcl } from '../security/requiredAcls.ts';
 import { handler } from './handler.ts';
 
 type Resources = Encodable<typeof describeAclsApi.response>['resources'];

@@ -2,7 +2,7 @@
 import { errorByCode } from '../../protocol/errors.ts';
 import { createAclsApi } from '../../protocol/messages/createAcls.ts';
 import { createAcls as decide } from '../security/alterAcls.ts';
-import { clusterAcl } from '../security/needs.ts';
+import { clusterAcl } from '../security/requiredAcls.ts';
 import { controllerHandler } from './controllerHandler.ts';
 import { withAuthorizer } from './withAuthorizer.ts';
 

@@ -2,7 +2,7 @@
 import { errorByCode } from '../../protocol/errors.ts';
 import { deleteAclsApi } from '../../protocol/messages/deleteAcls.ts';
 import { deleteAcls as decide } from '../security/alterAcls.ts';
-import { clusterAcl } from '../security/needs.ts';
+import { clusterAcl } from '../security/requiredAcls.ts';
 import { controllerHandler } from './controllerHandler.ts';
 import { withAuthorizer } from './withAuthorizer.ts';
 

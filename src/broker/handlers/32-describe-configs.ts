@@ -27,7 +27,7 @@ import {
   topicResource,
 } from '../controller/metadataImage.ts';
 import { validateTopicName } from '../controller/topicName.ts';
-import { configResourceAcl } from '../security/needs.ts';
+import { configResourceAcl } from '../security/requiredAcls.ts';
 import { handler } from './handler.ts';
 
 type Request = Decoded<typeof describeConfigsApi.request>;

@@ -6,7 +6,7 @@ import { alterConfigsApi } from '../../protocol/messages/alterConfigs.ts';
 import type { Decoded } from '../../protocol/schema.ts';
 import { alterConfigs as decide } from '../controller/configChanges.ts';
 import { setOperation } from '../controller/configOperation.ts';
-import { configResourceAcl } from '../security/needs.ts';
+import { configResourceAcl } from '../security/requiredAcls.ts';
 import { alterConfigsErrorResponse, alterConfigsHandler } from './alterConfigsHandler.ts';
 import { controllerHandler } from './controllerHandler.ts';
 

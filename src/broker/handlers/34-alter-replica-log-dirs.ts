@@ -6,7 +6,7 @@ import { errorCodes } from '../../protocol/errors.ts';
 import { alterReplicaLogDirsApi } from '../../protocol/messages/alterReplicaLogDirs.ts';
 import type { Decoded, Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
-import { clusterAcl } from '../security/needs.ts';
+import { clusterAcl } from '../security/requiredAcls.ts';
 import { handler } from './handler.ts';
 
 type Request = Decoded<typeof alterReplicaLogDirsApi.request>;

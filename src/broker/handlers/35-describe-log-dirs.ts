@@ -7,7 +7,7 @@ import { describeLogDirsApi } from '../../protocol/messages/describeLogDirs.ts';
 import type { Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
 import type { Partition } from '../replica/partition.ts';
-import { clusterAcl } from '../security/needs.ts';
+import { clusterAcl } from '../security/requiredAcls.ts';
 import { handler } from './handler.ts';
 
 type Directory = Encodable<typeof describeLogDirsApi.response>['results'][number];

@@ -1,7 +1,7 @@
 /** CreatePartitions: handled by the active controller (KIP-195). */
 import { createPartitionsApi } from '../../protocol/messages/createPartitions.ts';
 import { createPartitions as decide } from '../controller/topicChanges.ts';
-import { aclOn } from '../security/needs.ts';
+import { aclOn } from '../security/requiredAcls.ts';
 import { controllerHandler } from './controllerHandler.ts';
 
 export const createPartitions = controllerHandler({

@@ -3,7 +3,7 @@ import { deleteGroupsApi } from '../../protocol/messages/deleteGroups.ts';
 import { gather } from '../gather.ts';
 import { deletedGroup } from '../group/errorResponses.ts';
 import type { DeletedGroup } from '../group/messageTypes.ts';
-import { aclOn } from '../security/needs.ts';
+import { aclOn } from '../security/requiredAcls.ts';
 import { handler } from './handler.ts';
 
 export const deleteGroups = handler({

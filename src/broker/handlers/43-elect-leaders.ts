@@ -2,7 +2,7 @@
 import { errorCodes } from '../../protocol/errors.ts';
 import { electLeadersApi } from '../../protocol/messages/electLeaders.ts';
 import { electLeaders as decide, electionErrorResponse } from '../controller/electLeaders.ts';
-import { clusterAcl } from '../security/needs.ts';
+import { clusterAcl } from '../security/requiredAcls.ts';
 import { controllerHandler } from './controllerHandler.ts';
 
 export const electLeaders = controllerHandler({

@@ -2,7 +2,7 @@
 import { incrementalAlterConfigsApi } from '../../protocol/messages/incrementalAlterConfigs.ts';
 import type { Decoded } from '../../protocol/schema.ts';
 import { incrementalAlterConfigs as decide } from '../controller/configChanges.ts';
-import { configResourceAcl } from '../security/needs.ts';
+import { configResourceAcl } from '../security/requiredAcls.ts';
 import { alterConfigsErrorResponse, alterConfigsHandler } from './alterConfigsHandler.ts';
 import { controllerHandler } from './controllerHandler.ts';
 

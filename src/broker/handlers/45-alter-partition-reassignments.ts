@@ -1,7 +1,7 @@
 /** AlterPartitionReassignments: handled by the active controller (KIP-455). */
 import { alterPartitionReassignmentsApi } from '../../protocol/messages/alterPartitionReassignments.ts';
 import { alterReassignments } from '../controller/alterReassignments.ts';
-import { clusterAcl } from '../security/needs.ts';
+import { clusterAcl } from '../security/requiredAcls.ts';
 import { controllerHandler } from './controllerHandler.ts';
 
 export const alterPartitionReassignments = controllerHandler({

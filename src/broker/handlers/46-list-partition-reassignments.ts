@@ -4,7 +4,7 @@
  */
 import { listPartitionReassignmentsApi } from '../../protocol/messages/listPartitionReassignments.ts';
 import { listReassignments } from '../controller/alterReassignments.ts';
-import { clusterAcl } from '../security/needs.ts';
+import { clusterAcl } from '../security/requiredAcls.ts';
 import { controllerHandler } from './controllerHandler.ts';
 
 export const listPartitionReassignments = controllerHandler({

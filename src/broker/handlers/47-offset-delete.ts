@@ -1,7 +1,7 @@
 /** OffsetDelete: deletes a group's offsets for topics that it no longer subscribes to (KIP-496). */
 import { offsetDeleteApi } from '../../protocol/messages/offsetDelete.ts';
 import { offsetDeleteError } from '../group/errorResponses.ts';
-import { aclOn } from '../security/needs.ts';
+import { aclOn } from '../security/requiredAcls.ts';
 import { groupHandler } from './groupHandler.ts';
 
 export const offsetDelete = groupHandler({

@@ -2,8 +2,8 @@
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import { describeClientQuotasApi } from '../../protocol/messages/describeClientQuotas.ts';
 import type { Decoded } from '../../protocol/schema.ts';
-import { clusterAcl } from '../security/needs.ts';
 import type { QuotaEntity } from '../security/quotas.ts';
+import { clusterAcl } from '../security/requiredAcls.ts';
 import { handler } from './handler.ts';
 
 type Request = Decoded<typeof describeClientQuotasApi.request>;

@@ -2,7 +2,7 @@
 import { errorByCode } from '../../protocol/errors.ts';
 import { alterClientQuotasApi } from '../../protocol/messages/alterClientQuotas.ts';
 import { alterQuotas } from '../security/alterQuotas.ts';
-import { clusterAcl } from '../security/needs.ts';
+import { clusterAcl } from '../security/requiredAcls.ts';
 import { controllerHandler } from './controllerHandler.ts';
 
 export const alterClientQuotas = controllerHandler({

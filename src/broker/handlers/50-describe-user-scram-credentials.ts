@@ -1,7 +1,7 @@
 /** DescribeUserScramCredentials: lists the SCRAM credentials stored in the cluster metadata (KIP-554). */
 import { errorByCode, errorCodes } from '../../protocol/errors.ts';
 import { describeUserScramCredentialsApi } from '../../protocol/messages/describeUserScramCredentials.ts';
-import { clusterAcl } from '../security/needs.ts';
+import { clusterAcl } from '../security/requiredAcls.ts';
 import { handler } from './handler.ts';
 
 export const describeUserScramCredentials = handler({

@@ -2,7 +2,7 @@
 import { errorByCode } from '../../protocol/errors.ts';
 import { alterUserScramCredentialsApi } from '../../protocol/messages/alterUserScramCredentials.ts';
 import { alterScramUsers } from '../security/alterScramUsers.ts';
-import { clusterAcl } from '../security/needs.ts';
+import { clusterAcl } from '../security/requiredAcls.ts';
 import { controllerHandler } from './controllerHandler.ts';
 
 export const alterUserScramCredentials = controllerHandler({

@@ -8,7 +8,7 @@ import { describeQuorumApi } from '../../protocol/messages/describeQuorum.ts';
 import type { Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
 import { metadataTopic } from '../quorum/messages.ts';
-import { clusterAcl } from '../security/needs.ts';
+import { clusterAcl } from '../security/requiredAcls.ts';
 import { handler } from './handler.ts';
 
 /** The first version that includes the endpoints of the nodes (KIP-853). */

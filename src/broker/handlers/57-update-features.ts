@@ -2,7 +2,7 @@
 import { errorByCode } from '../../protocol/errors.ts';
 import { updateFeaturesApi } from '../../protocol/messages/updateFeatures.ts';
 import { updateFeatures as decide } from '../controller/features.ts';
-import { clusterAcl } from '../security/needs.ts';
+import { clusterAcl } from '../security/requiredAcls.ts';
 import { controllerHandler } from './controllerHandler.ts';
 
 export const updateFeatures = controllerHandler({

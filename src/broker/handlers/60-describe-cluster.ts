@@ -4,7 +4,7 @@
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { describeClusterApi } from '../../protocol/messages/describeCluster.ts';
-import { authorizedClusterOperations } from '../security/rights.ts';
+import { authorizedClusterOperations } from '../security/permissions.ts';
 import { handler } from './handler.ts';
 
 const endpointTypeBrokers = 1;

@@ -4,7 +4,7 @@ import { errorCodes } from '../../protocol/errors.ts';
 import { describeProducersApi } from '../../protocol/messages/describeProducers.ts';
 import type { Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
-import { aclOn } from '../security/needs.ts';
+import { aclOn } from '../security/requiredAcls.ts';
 import { handler } from './handler.ts';
 import { findTopic } from './leaderPartition.ts';
 

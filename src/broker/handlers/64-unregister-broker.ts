@@ -1,7 +1,7 @@
 /** UnregisterBroker: the active controller removes the registration of a decommissioned broker (KIP-631). */
 import { unregisterBrokerApi } from '../../protocol/messages/unregisterBroker.ts';
 import { unregisterBroker as decide } from '../controller/brokerChanges.ts';
-import { clusterAcl } from '../security/needs.ts';
+import { clusterAcl } from '../security/requiredAcls.ts';
 import { controllerHandler } from './controllerHandler.ts';
 
 export const unregisterBroker = controllerHandler({

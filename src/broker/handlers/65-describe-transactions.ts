@@ -3,7 +3,7 @@ import { errorCodes } from '../../protocol/errors.ts';
 import { describeTransactionsApi } from '../../protocol/messages/describeTransactions.ts';
 import type { Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
-import { aclOn } from '../security/needs.ts';
+import { aclOn } from '../security/requiredAcls.ts';
 import { handler } from './handler.ts';
 
 type State = Encodable<typeof describeTransactionsApi.response>['transactionStates'][number];

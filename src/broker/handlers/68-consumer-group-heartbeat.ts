@@ -4,7 +4,7 @@
  */
 import { consumerGroupHeartbeatApi } from '../../protocol/messages/consumerGroupHeartbeat.ts';
 import { consumerHeartbeatError, validateConsumerHeartbeat } from '../group/consumer/heartbeat.ts';
-import { aclOn } from '../security/needs.ts';
+import { aclOn } from '../security/requiredAcls.ts';
 import { groupHandler } from './groupHandler.ts';
 
 export const consumerGroupHeartbeat = groupHandler({

@@ -3,8 +3,8 @@ import { errorCodes } from '../../protocol/errors.ts';
 import { consumerGroupDescribeApi } from '../../protocol/messages/consumerGroupDescribe.ts';
 import { describedModernGroupError } from '../group/errorResponses.ts';
 import type { DescribedConsumerGroup } from '../group/messageTypes.ts';
-import { aclOn } from '../security/needs.ts';
-import { type ClientPermissions, withAuthorizedOperations } from '../security/rights.ts';
+import { type ClientPermissions, withAuthorizedOperations } from '../security/permissions.ts';
+import { aclOn } from '../security/requiredAcls.ts';
 import { handler } from './handler.ts';
 
 export const consumerGroupDescribe = handler({

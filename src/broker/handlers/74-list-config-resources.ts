@@ -13,7 +13,7 @@ import {
   loggerResource,
   topicResource,
 } from '../controller/metadataImage.ts';
-import { clusterAcl } from '../security/needs.ts';
+import { clusterAcl } from '../security/requiredAcls.ts';
 import { handler } from './handler.ts';
 
 export const listConfigResources = handler({

@@ -10,7 +10,7 @@ import type { Broker } from '../broker.ts';
 import type { TopicImage } from '../controller/metadataImage.ts';
 import { validateTopicName } from '../controller/topicName.ts';
 import { isInternalTopic } from '../internalTopics.ts';
-import { authorizedOperations, type ClientPermissions, operationsOmitted } from '../security/rights.ts';
+import { authorizedOperations, type ClientPermissions, operationsOmitted } from '../security/permissions.ts';
 import { handler } from './handler.ts';
 
 type Request = Decoded<typeof describeTopicPartitionsApi.request>;

@@ -1,7 +1,7 @@
 /** ShareGroupHeartbeat: a member joins, stays in or leaves a share group (KIP-932). */
 import { shareGroupHeartbeatApi } from '../../protocol/messages/shareGroupHeartbeat.ts';
 import { shareHeartbeatError } from '../group/share/heartbeat.ts';
-import { aclOn } from '../security/needs.ts';
+import { aclOn } from '../security/requiredAcls.ts';
 import { groupHandler } from './groupHandler.ts';
 
 export const shareGroupHeartbeat = groupHandler({

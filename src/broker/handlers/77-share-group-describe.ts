@@ -2,8 +2,8 @@
 import { errorCodes } from '../../protocol/errors.ts';
 import { shareGroupDescribeApi } from '../../protocol/messages/shareGroupDescribe.ts';
 import { describedModernGroupError } from '../group/errorResponses.ts';
-import { aclOn } from '../security/needs.ts';
-import { withAuthorizedOperations } from '../security/rights.ts';
+import { withAuthorizedOperations } from '../security/permissions.ts';
+import { aclOn } from '../security/requiredAcls.ts';
 import { unauthorizedTopicsMessage } from './69-consumer-group-describe.ts';
 import { handler } from './handler.ts';
 

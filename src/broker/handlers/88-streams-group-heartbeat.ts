@@ -2,7 +2,7 @@
 import { streamsGroupHeartbeatApi } from '../../protocol/messages/streamsGroupHeartbeat.ts';
 import { streamsHeartbeatError, validateStreamsHeartbeat } from '../group/streams/heartbeat.ts';
 import { topologyTopicNames } from '../group/streams/topology.ts';
-import { aclOn } from '../security/needs.ts';
+import { aclOn } from '../security/requiredAcls.ts';
 import { groupHandler } from './groupHandler.ts';
 
 export const streamsGroupHeartbeat = groupHandler({

@@ -5,8 +5,8 @@ import { errorCodes } from '../../protocol/errors.ts';
 import { streamsGroupDescribeApi } from '../../protocol/messages/streamsGroupDescribe.ts';
 import { type DescribedStreamsGroup, streamsGroupError } from '../group/streams/describe.ts';
 import { topologyTopicNames } from '../group/streams/topology.ts';
-import { aclOn } from '../security/needs.ts';
-import { type ClientPermissions, withAuthorizedOperations } from '../security/rights.ts';
+import { type ClientPermissions, withAuthorizedOperations } from '../security/permissions.ts';
+import { aclOn } from '../security/requiredAcls.ts';
 import { handler } from './handler.ts';
 
 export const streamsGroupDescribe = handler({

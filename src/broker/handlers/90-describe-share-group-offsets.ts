@@ -7,8 +7,8 @@ import { describeShareGroupOffsetsApi } from '../../protocol/messages/describeSh
 import { type Decoded, type Encodable, zeroUuid } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
 import { gather } from '../gather.ts';
-import { aclOn } from '../security/needs.ts';
-import type { ClientPermissions } from '../security/rights.ts';
+import type { ClientPermissions } from '../security/permissions.ts';
+import { aclOn } from '../security/requiredAcls.ts';
 import type { DescribedShareOffset } from '../share/shareOffsets.ts';
 import { handler } from './handler.ts';
 

@@ -2,7 +2,7 @@
 import { errorByCode } from '../../protocol/errors.ts';
 import { deleteShareGroupOffsetsApi } from '../../protocol/messages/deleteShareGroupOffsets.ts';
 import { zeroUuid } from '../../protocol/schema.ts';
-import { aclOn } from '../security/needs.ts';
+import { aclOn } from '../security/requiredAcls.ts';
 import { groupHandler } from './groupHandler.ts';
 
 export const deleteShareGroupOffsets = groupHandler({

@@ -5,7 +5,7 @@
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { streamsGroupTopologyDescriptionUpdateApi } from '../../protocol/messages/streamsGroupTopologyDescriptionUpdate.ts';
-import { aclOn } from '../security/needs.ts';
+import { aclOn } from '../security/requiredAcls.ts';
 import { handler } from './handler.ts';
 
 export const streamsGroupTopologyDescriptionUpdate = handler({

@@ -4,7 +4,7 @@
  */
 import { errorCodes } from '../../protocol/errors.ts';
 import { unregisterControllerApi } from '../../protocol/messages/unregisterController.ts';
-import { clusterAcl } from '../security/needs.ts';
+import { clusterAcl } from '../security/requiredAcls.ts';
 import { handler } from './handler.ts';
 
 export const unregisterController = handler({

@@ -6,7 +6,7 @@ import { errorCodes } from '../../protocol/errors.ts';
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
 import type { ControllerResult, ControllerState } from '../controller/controller.ts';
 import type { MutationQuota } from '../security/mutationQuotas.ts';
-import type { ApiAcls } from '../security/needs.ts';
+import type { ApiAcls } from '../security/requiredAcls.ts';
 import type { Handler, HandlerDefinition } from './handler.ts';
 
 /** How long a request waits for a controller. This is Kafka's default request timeout. */

@@ -5,7 +5,7 @@
 import { errorCodes } from '../../protocol/errors.ts';
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
 import type { GroupCoordinatorShard } from '../group/shard.ts';
-import { type ApiAcls, aclOn } from '../security/needs.ts';
+import { type ApiAcls, aclOn } from '../security/requiredAcls.ts';
 import { type Handler, type HandlerDefinition, handler, type RequestContext } from './handler.ts';
 
 interface GroupApi<A extends Api> extends Pick<HandlerDefinition<A>, 'api' | 'failed'> {

@@ -7,8 +7,8 @@ import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
 import type { ClientAttributes } from '../config/clientPattern.ts';
 import type { Authenticator } from '../sasl/authenticator.ts';
-import type { ApiAcls } from '../security/needs.ts';
-import type { ClientPermissions } from '../security/rights.ts';
+import type { ClientPermissions } from '../security/permissions.ts';
+import type { ApiAcls } from '../security/requiredAcls.ts';
 
 export interface RequestContext {
   readonly apiVersion: number;

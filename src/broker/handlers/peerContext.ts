@@ -1,6 +1,7 @@
 /** The request context for requests from other nodes. */
+
+import { allPermissions } from '../security/permissions.ts';
 import type { QuotaClient } from '../security/quotas.ts';
-import { allPermissions } from '../security/rights.ts';
 import type { RequestContext } from './handler.ts';
 
 /** @param client the original client, if the request is forwarded */

@@ -10,7 +10,7 @@ import type { readShareGroupStateSummaryApi } from '../../protocol/messages/read
 import type { writeShareGroupStateApi } from '../../protocol/messages/writeShareGroupState.ts';
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
 import { gather } from '../gather.ts';
-import { clusterAcl } from '../security/needs.ts';
+import { clusterAcl } from '../security/requiredAcls.ts';
 import { type SharePartitionId, shareCoordinatorKey } from '../share/state/records.ts';
 import type { ShareCoordinatorShard, ShareStateCallback } from '../share/state/shard.ts';
 import { type Handler, handler } from './handler.ts';

@@ -6,7 +6,7 @@ import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
 import type { addRaftVoterApi } from '../../protocol/messages/addRaftVoter.ts';
 import type { removeRaftVoterApi } from '../../protocol/messages/removeRaftVoter.ts';
-import { clusterAcl } from '../security/needs.ts';
+import { clusterAcl } from '../security/requiredAcls.ts';
 import { type Handler, handler } from './handler.ts';
 
 interface VoterChangeDefinition {

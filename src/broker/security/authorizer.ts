@@ -4,8 +4,8 @@
  * everything.
  */
 import { type Acl, type Acls, patternTypes, permissionTypes, wildcard } from './acls.ts';
+import type { ClientPermissions } from './permissions.ts';
 import { type Operation, operations, type ResourceType, resourceTypes } from './resources.ts';
-import type { ClientPermissions } from './rights.ts';
 
 export interface AuthorizerOptions {
   /** Kafka's `super.users`, with principals such as `User:admin`. */

@@ -4,7 +4,7 @@ import type { Broker } from '../broker.ts';
 import { ApiError } from '../controller/apiError.ts';
 import { checkShareMemberId } from '../group/requestChecks.ts';
 import { leaderHint } from '../handlers/leaderPartition.ts';
-import { aclOn, type RequiredAcl } from '../security/needs.ts';
+import { aclOn, type RequiredAcl } from '../security/requiredAcls.ts';
 import type { SessionPartition, SessionRequest } from './shareSessions.ts';
 
 interface MemberRequest {

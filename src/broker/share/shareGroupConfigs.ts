@@ -2,8 +2,9 @@
  * The share group configs that partition leaders use. Group overrides take precedence over the broker's
  * values.
  */
-import { resolveGroupConfig } from '../config/configOfGroup.ts';
+
 import type { BrokerConfigs } from '../config/configs.ts';
+import { resolveGroupConfig } from '../config/resolveGroupConfig.ts';
 import type { MetadataImage } from '../controller/metadataImage.ts';
 import type { DeliveryLimits } from './sharePartition.ts';
 

@@ -16,7 +16,7 @@ import type { Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
 import { findLeaderPartition } from '../handlers/leaderPartition.ts';
 import type { AbortedTransaction } from '../log/abortedTransactions.ts';
-import type { ClientPermissions } from '../security/rights.ts';
+import type { ClientPermissions } from '../security/permissions.ts';
 import type { LeaderSharePartition } from './leaderSharePartition.ts';
 import type { AcquiredRecords, FetchedBatch } from './sharePartition.ts';
 import type { SessionPartition } from './shareSessions.ts';

@@ -5,8 +5,8 @@ import { Connection, type ConnectionHost } from '../../../src/broker/connection.
 import { type Handler, handler } from '../../../src/broker/handlers/handler.ts';
 import { Purgatory } from '../../../src/broker/purgatory.ts';
 import type { FaultEffect } from '../../../src/broker/requestFaults.ts';
+import { ClientQuotaManager } from '../../../src/broker/security/clientQuotaManager.ts';
 import { Quotas } from '../../../src/broker/security/quotas.ts';
-import { ClientQuotaManager } from '../../../src/broker/security/quotaUse.ts';
 import { Timers } from '../../../src/broker/timers.ts';
 import { errorCodes } from '../../../src/protocol/errors.ts';
 import { encodeRequestFrame } from '../../../src/protocol/frames.ts';

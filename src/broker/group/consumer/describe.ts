@@ -3,7 +3,7 @@
  * each member.
  */
 import { errorCodes } from '../../../protocol/errors.ts';
-import { operationsOmitted } from '../../security/rights.ts';
+import { operationsOmitted } from '../../security/permissions.ts';
 import { allGroupOperations } from '../describeGroups.ts';
 import { describedModernGroupError } from '../errorResponses.ts';
 import type { DescribedConsumerGroup } from '../messageTypes.ts';

@@ -1,7 +1,7 @@
 /** Handles ShareGroupDescribe, version 1, which returns a share group's members and their assignments. */
 import { errorCodes } from '../../../protocol/errors.ts';
 import { ApiError } from '../../controller/apiError.ts';
-import { operationsOmitted } from '../../security/rights.ts';
+import { operationsOmitted } from '../../security/permissions.ts';
 import { groupByNamedTopic } from '../consumer/partitions.ts';
 import { allGroupOperations } from '../describeGroups.ts';
 import { describedModernGroupError } from '../errorResponses.ts';

@@ -5,7 +5,7 @@
 import { errorCodes } from '../../../protocol/errors.ts';
 import type { streamsGroupDescribeApi } from '../../../protocol/messages/streamsGroupDescribe.ts';
 import type { Encodable } from '../../../protocol/schema.ts';
-import { operationsOmitted } from '../../security/rights.ts';
+import { operationsOmitted } from '../../security/permissions.ts';
 import { allGroupOperations } from '../describeGroups.ts';
 import type { ShardState, TopicDirectory } from '../shardState.ts';
 import { configureTopology } from './configuredTopology.ts';

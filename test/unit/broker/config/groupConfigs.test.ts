@@ -3,7 +3,7 @@
  * brokers allow less.
  */
 import assert from 'node:assert/strict';
-import { resolveGroupConfig } from '../../../../src/broker/config/configOfGroup.ts';
+import { resolveGroupConfig } from '../../../../src/broker/config/resolveGroupConfig.ts';
 import { incrementalAlterConfigs } from '../../../../src/broker/controller/configChanges.ts';
 import { clientMetricsResource, groupResource } from '../../../../src/broker/controller/metadataImage.ts';
 import { TestState } from '../controller/controllerState.ts';

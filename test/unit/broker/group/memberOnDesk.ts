@@ -8,7 +8,7 @@ import {
   validateConsumerHeartbeat,
 } from '../../../../src/broker/group/consumer/heartbeat.ts';
 import { groupByTopic, partitionSet } from '../../../../src/broker/group/consumer/partitions.ts';
-import { allPermissions, type ClientPermissions } from '../../../../src/broker/security/rights.ts';
+import { allPermissions, type ClientPermissions } from '../../../../src/broker/security/permissions.ts';
 import { errorByCode } from '../../../../src/protocol/errors.ts';
 import { context, groupId, type ShardHarness } from './shardHarness.ts';
 

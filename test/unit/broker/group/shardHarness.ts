@@ -28,7 +28,7 @@ import type {
   RequestContext,
   TopicDirectory,
 } from '../../../../src/broker/group/shardState.ts';
-import { allPermissions } from '../../../../src/broker/security/rights.ts';
+import { allPermissions } from '../../../../src/broker/security/permissions.ts';
 import type { ShareStateLifecycle } from '../../../../src/broker/share/shareStateClient.ts';
 import { Timers } from '../../../../src/broker/timers.ts';
 import { zeroUuid } from '../../../../src/protocol/bytes.ts';

@@ -4,8 +4,8 @@
 import assert from 'node:assert/strict';
 import { type Acl, Acls } from '../../../../src/broker/security/acls.ts';
 import { Authorizer } from '../../../../src/broker/security/authorizer.ts';
+import { authorizedOperations, type ClientPermissions } from '../../../../src/broker/security/permissions.ts';
 import { operations, resourceTypes } from '../../../../src/broker/security/resources.ts';
-import { authorizedOperations, type ClientPermissions } from '../../../../src/broker/security/rights.ts';
 
 /** `allow User:anna read topic orders`, with `orders.*` for a prefix, and `from HOST` behind it. */
 function rule(text: string, id: number): Acl {

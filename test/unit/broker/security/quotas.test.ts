@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { BrokerConfigs } from '../../../../src/broker/config/configs.ts';
 import { alterQuotas } from '../../../../src/broker/security/alterQuotas.ts';
+import { ClientQuotaManager } from '../../../../src/broker/security/clientQuotaManager.ts';
 import { MutationQuotas, noMutationQuota } from '../../../../src/broker/security/mutationQuotas.ts';
 import { type QuotaEntity, Quotas } from '../../../../src/broker/security/quotas.ts';
-import { ClientQuotaManager } from '../../../../src/broker/security/quotaUse.ts';
 import { errorCodes } from '../../../../src/protocol/errors.ts';
 import { alterClientQuotasApi } from '../../../../src/protocol/messages/alterClientQuotas.ts';
 import { createTopicsApi } from '../../../../src/protocol/messages/createTopics.ts';

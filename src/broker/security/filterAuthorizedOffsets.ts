@@ -3,8 +3,8 @@ import { zeroUuid } from '../../protocol/bytes.ts';
 import { errorCodes } from '../../protocol/errors.ts';
 import { noCommittedOffset } from '../group/errorResponses.ts';
 import type { OffsetFetchRequest, OffsetFetchResponse } from '../group/messageTypes.ts';
-import type { TopicNameResolver } from './needs.ts';
-import type { ClientPermissions } from './rights.ts';
+import type { ClientPermissions } from './permissions.ts';
+import type { TopicNameResolver } from './requiredAcls.ts';
 
 interface Topic {
   readonly name: string;

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import type { Broker } from '../../../../src/broker/broker.ts';
 import type { RequestContext } from '../../../../src/broker/handlers/handler.ts';
 import { clientHandlers } from '../../../../src/broker/handlers/table.ts';
-import { handleAuthorized } from '../../../../src/broker/security/handleWithRights.ts';
+import { handleAuthorized } from '../../../../src/broker/security/handleAuthorized.ts';
 import { createAclsApi } from '../../../../src/protocol/messages/createAcls.ts';
 import { createTopicsApi } from '../../../../src/protocol/messages/createTopics.ts';
 import { deleteTopicsApi } from '../../../../src/protocol/messages/deleteTopics.ts';

@@ -5,8 +5,8 @@
 import { zeroUuid } from '../../protocol/bytes.ts';
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
 import { groupResource, topicResource } from '../controller/metadataImage.ts';
+import type { ClientPermissions } from './permissions.ts';
 import { clusterResourceName, type Operation, type ResourceType } from './resources.ts';
-import type { ClientPermissions } from './rights.ts';
 
 /** An operation on a resource. If `name` is undefined, any resource of the type is sufficient. */
 interface ResourcePermission {

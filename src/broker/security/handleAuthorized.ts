@@ -7,9 +7,9 @@ import { errorCodes } from '../../protocol/errors.ts';
 import type { Api, Decoded, Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
 import type { Handler, RequestContext } from '../handlers/handler.ts';
-import type { ApiAcls, RequiredAcl, TopicNameResolver } from './needs.ts';
+import { allPermissions, type ClientPermissions } from './permissions.ts';
+import type { ApiAcls, RequiredAcl, TopicNameResolver } from './requiredAcls.ts';
 import type { ResourceType } from './resources.ts';
-import { allPermissions, type ClientPermissions } from './rights.ts';
 
 type Request = Decoded<Api['request']>;
 type Response = Encodable<Api['response']>;
