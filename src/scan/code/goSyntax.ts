@@ -54,7 +54,7 @@ export const goSyntax = syntaxOf({
     range_clause: ranged,
     field_declaration: structField,
     composite_literal: structFields,
-    'function_declaration method_declaration': function_,
+    'function_declaration method_declaration': declareFunction,
     method_elem: interfaceMethod,
     func_literal: parameters,
     call_expression: flag,
@@ -249,7 +249,7 @@ function structFields(node: KnownNode, to: Notes, of: ReadExpression): void {
   for (const { key, value } of made.entries) to.declare({ name: key, ...wholeFile, owner: type.text, value });
 }
 
-function function_(node: KnownNode, to: Notes, of: ReadExpression): void {
+function declareFunction(node: KnownNode, to: Notes, of: ReadExpression): void {
   parameters(node, to);
   to.declare({
     name: textAt(node, 'name'),

@@ -77,12 +77,12 @@ export const kotlinSyntax = syntaxOf({
     import: imported,
     property_declaration: property,
     for_statement: (node, to, of) => bound(part(node, 0), node, of(part(node, 1)), to),
-    lambda_literal: lambda,
+    lambda_literal: declareLambdaParameters,
     assignment: assignment(places),
     class_parameters: classParameters,
     function_value_parameters: parameters,
     enum_entry: enumEntry(places, 0, argumentsOf),
-    function_declaration: function_,
+    function_declaration: declareFunction,
     object_declaration: object,
   },
 });
@@ -211,7 +211,7 @@ function bound(variable: KnownNode | undefined, home: KnownNode, elements: Expre
 }
 
 /** What the call that the lambda is given to hands over: to its parameters, else to `it`. */
-function lambda(node: KnownNode, to: Notes, of: ReadExpression): void {
+function declareLambdaParameters(node: KnownNode, to: Notes, of: ReadExpression): void {
   const call = callWith(node, of);
   const all = named(childOf(node, 'lambda_parameters'));
   const [first] = all;
@@ -291,7 +291,7 @@ function parameters(node: KnownNode, to: Notes, of: ReadExpression): void {
   }
 }
 
-function function_(node: KnownNode, to: Notes, of: ReadExpression): void {
+function declareFunction(node: KnownNode, to: Notes, of: ReadExpression): void {
   const body = part(childOf(node, 'function_body'), 0);
   const given = body?.type === 'block' ? returned(node, 'return_expression', places, of) : [of(body)];
   const name_ = field(node, 'name');

@@ -81,7 +81,7 @@ export const pythonSyntax = syntaxOf({
     as_pattern: (node, to, of) =>
       bound(part(field(node, 'alias'), 0), { ...places.scopeOf(node), value: of(part(node, 0)) }, to),
     'for_statement for_in_clause': loop,
-    function_definition: function_,
+    function_definition: declareFunction,
     lambda_parameters: (node, to, of) => {
       const lambda = node.parent;
       if (lambda === undefined) return;
@@ -176,7 +176,7 @@ function bound(target: KnownNode | undefined, whole: Omit<Declaration, 'name'>, 
   }
 }
 
-function function_(node: KnownNode, to: Notes, of: ReadExpression): void {
+function declareFunction(node: KnownNode, to: Notes, of: ReadExpression): void {
   const said = textAt(node, 'name');
   const place = places.scopeOf(node);
   const decorators = decoratorsOf(node).map(({ text }) => text);

@@ -48,7 +48,7 @@ export const notes: Table<Note> = {
     bound(field(node, 'pattern'), undefined, value, field(node, 'body') ?? node, to);
   },
   'parameters closure_parameters': parameters,
-  function_item: function_,
+  function_item: declareFunction,
   field_declaration: structField,
   struct_expression: structFields,
   enum_variant: variant,
@@ -142,7 +142,7 @@ function parameters(node: KnownNode, to: Notes, of: ReadExpression): void {
 /** `&mut topic` and `State(topic)` declare a `topic`. */
 const aroundName = /^(?:&|mut |ref )+|^(?:\w+::)*[A-Z]\w*\((?=\w+\)$)|\)$/g;
 
-function function_(node: KnownNode, to: Notes, of: ReadExpression): void {
+function declareFunction(node: KnownNode, to: Notes, of: ReadExpression): void {
   const last = lastOf(field(node, 'body'));
   const given = returned(node, 'return_expression', places, of);
   const place = places.scopeOf(node);

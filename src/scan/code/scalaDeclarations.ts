@@ -35,7 +35,7 @@ export const notes: Table<Note> = {
   assignment_expression: (node, to, of) => {
     if (node.parent?.type !== 'arguments') assignment(places)(node, to, of);
   },
-  function_definition: function_,
+  function_definition: declareFunction,
   class_parameters: (node, to, of) => {
     // They are known in the class, and by it.
     const class_ = node.parent;
@@ -106,7 +106,7 @@ function bound(pattern: KnownNode | undefined, whole: Bound, to: Notes): void {
   }
 }
 
-function function_(node: KnownNode, to: Notes, of: ReadExpression): void {
+function declareFunction(node: KnownNode, to: Notes, of: ReadExpression): void {
   const name = textAt(node, 'name');
   const place = places.scopeOf(node);
   const value = choiceOf([of(field(node, 'body')), ...returned(node, 'return_expression', places, of)]);
