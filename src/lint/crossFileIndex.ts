@@ -6,9 +6,9 @@
 import { addTo } from '../base/multimap.ts';
 import { expressionKey } from '../scan/code/crossFileResolver.ts';
 import type { ExternalUse, FileContext, FileExports } from '../scan/code/findNames.ts';
-import { type Family, familyOf } from '../scan/code/outline.ts';
-import { said } from '../scan/code/program.ts';
-import { type Sink, sinkId, wordsOfSink } from '../scan/code/sinks.ts';
+import { getLanguageFamily, type LanguageFamily } from '../scan/code/outline.ts';
+import { expressionText } from '../scan/code/program.ts';
+import { getRequiredWords, type Sink, sinkId } from '../scan/code/sinks.ts';
 import { hashWord, hasWord, type WordSet } from '../scan/code/wordSet.ts';
 import { type FileRecord, hashContent, type SourceFile } from './sourceFile.ts';
 
@@ -32,7 +32,7 @@ interface IndexedSink {
 
 export class CrossFileIndex {
   /** The sinks, by language family and then by the hash of the word that a calling file must contain. */
-  readonly #sinks = new Map<Family | undefined, Map<number, IndexedSink[]>>();
+  readonly #sinks = new Map<LanguageFamily | undefined, Map<number, IndexedSink[]>>();
   /** A prefilter for `#sinks`, indexed by the low 16 bits of the word hash. */
   readonly #mayHaveSink = new Uint8Array(0x10000);
   readonly #sinkIds = new Set<string>();
@@ -48,24 +48,28 @@ export class CrossFileIndex {
       .map(({ path }) => path);
   }
 
-  add(path: string, { sinks, shared }: FileExports): void {
+  add(path: string, { sinks, projectWideModules }: FileExports): void {
     for (const sink of sinks) this.#addSink(sink);
     const folder = findApplicationFolder(path);
     // If the application also uses another message broker, a handler could belong to either one.
-    if (shared.length === 0 || this.#pathsWithOtherBroker.some((other) => other.startsWith(folder))) return;
-    this.#modules.set(folder, new Set([...(this.#modules.get(folder) ?? []), ...shared]));
+    if (
+      projectWideModules.length === 0 ||
+      this.#pathsWithOtherBroker.some((other) => other.startsWith(folder))
+    )
+      return;
+    this.#modules.set(folder, new Set([...(this.#modules.get(folder) ?? []), ...projectWideModules]));
   }
 
   /**
    * Records the file's uses of symbols from other files. This is separate from `add`, so that a file of
    * constants is analysed once for all files that use it.
    */
-  addExternalUses(path: string, { elsewhere }: FileExports): void {
-    for (const { path: declaringPath, by, tentative } of elsewhere) {
+  addExternalUses(path: string, { externalLiterals }: FileExports): void {
+    for (const { path: declaringPath, expression, tentative } of externalLiterals) {
       const uses = this.#externalUses.get(declaringPath) ?? new Map<string, ExternalUse>();
       this.#externalUses.set(declaringPath, uses);
-      const key = `${expressionKey(by)} ${tentative}`;
-      uses.set(key, { by, tentative, through: { name: said(by), path } });
+      const key = `${expressionKey(expression)} ${tentative}`;
+      uses.set(key, { expression, tentative, through: { name: expressionText(expression), path } });
     }
   }
 
@@ -92,10 +96,10 @@ export class CrossFileIndex {
     const id = sinkId(sink);
     if (this.#sinkIds.has(id)) return;
     this.#sinkIds.add(id);
-    const family = familyOf(sink.path);
+    const family = getLanguageFamily(sink.path);
     const byWord = this.#sinks.get(family) ?? new Map<number, IndexedSink[]>();
     this.#sinks.set(family, byWord);
-    const { word, alternatives } = wordsOfSink(sink);
+    const { word, alternatives } = getRequiredWords(sink);
     this.#mayHaveSink[hashWord(word) & 0xffff] = 1;
     addTo(byWord, hashWord(word), {
       sink,
@@ -105,7 +109,7 @@ export class CrossFileIndex {
   }
 
   #findSinks({ path, words: readWords }: ContextRequest): readonly IndexedSink[] {
-    const byWord = this.#sinks.get(familyOf(path));
+    const byWord = this.#sinks.get(getLanguageFamily(path));
     if (byWord === undefined) return [];
     const words = readWords();
     const matches: IndexedSink[] = [];

@@ -3,7 +3,7 @@ import { LineIndex } from '../base/lineIndex.ts';
 import type { ParsedFile, Project } from '../scan/code/crossFileResolver.ts';
 import type { TopicUse } from '../scan/code/findings.ts';
 import { type FileContext, type FileExports, findNames } from '../scan/code/findNames.ts';
-import type { Dialect } from '../scan/code/rules.ts';
+import type { LanguageRules } from '../scan/code/rules.ts';
 import { WorkBudget } from '../scan/code/workBudget.ts';
 import type { FileFindings, TextSkipReason } from './findNamesInFile.ts';
 import { GrammarNotLoaded, type Grammars } from './grammars.ts';
@@ -32,8 +32,8 @@ export interface FileAnalysis extends FileExports {
 
 /** Finds the names in a parsed program, and counts the steps of the analysis. */
 export async function analyseProgram(
-  { view, program }: ParsedFile,
-  dialect: Dialect,
+  { importContext, program }: ParsedFile,
+  dialect: LanguageRules,
   context: FileContext,
   {
     project,
@@ -44,7 +44,10 @@ export async function analyseProgram(
   for (;;) {
     const budget = new WorkBudget(maxSteps);
     try {
-      return { ...findNames(program, dialect, { ...context, view, project, budget }), steps: budget.steps };
+      return {
+        ...findNames(program, dialect, { ...context, importContext, project, budget }),
+        steps: budget.steps,
+      };
     } catch (error) {
       // The analysis is synchronous, so load the missing grammar and retry. This happens at most once per
       // grammar.
@@ -60,9 +63,9 @@ export function toFileAnalysis(path: string, text: string, result: FileFindings)
     uses,
     topicProperties = [],
     dependencies = [],
-    elsewhere = [],
+    externalLiterals = [],
     sinks = [],
-    shared = [],
+    projectWideModules = [],
   } = result;
   const lines = new LineIndex(text);
   const locatedNames = locateNames(text, names);
@@ -71,7 +74,7 @@ export function toFileAnalysis(path: string, text: string, result: FileFindings)
   return structuredClone({
     names: topicProperties.length === 0 ? locatedNames : withSettingKeys(text, locatedNames),
     uses:
-      uses?.map(({ at, ...use }): UnresolvedUse => ({ ...use, path, line: lines.lineAt(at) })) ??
+      uses?.map(({ offset, ...use }): UnresolvedUse => ({ ...use, path, line: lines.lineAt(offset) })) ??
       nonMentions.map(
         ({ name, start, role }): UnresolvedUse => ({
           name,
@@ -84,9 +87,9 @@ export function toFileAnalysis(path: string, text: string, result: FileFindings)
     settings: uses === undefined ? findTopicSettings(path, text, nonMentions) : [],
     topicProperties,
     dependencies,
-    elsewhere,
+    elsewhere: externalLiterals,
     sinks,
-    shared,
+    shared: projectWideModules,
     passedBy: result.skipReason,
     isIncomplete: result.isIncomplete === true,
   });

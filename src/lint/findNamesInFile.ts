@@ -2,10 +2,16 @@
  * Finds the topic names in a single file, without cross-file analysis. It selects the recogniser, and parses
  * the text if the recogniser needs a syntax tree.
  */
-import type { FoundInProgram } from '../scan/code/findNames.ts';
+import type { ProgramFindings } from '../scan/code/findNames.ts';
 import { isGenerated } from '../scan/generated.ts';
-import type { Example, Found, Occurrence, Recogniser, Source } from '../scan/recogniser.ts';
-import { recogniserOf } from '../scan/recognisers.ts';
+import type {
+  CodeExample,
+  NameOccurrence,
+  Recogniser,
+  RecogniserInput,
+  RecogniserResult,
+} from '../scan/recogniser.ts';
+import { findRecogniser } from '../scan/recognisers.ts';
 import { moved } from '../scan/text/names.ts';
 import type { Parser } from './grammars.ts';
 
@@ -15,13 +21,18 @@ const maxTextLength = 2 * 1024 * 1024;
 /** The reason why a text that may contain names is not analysed. */
 export type TextSkipReason = 'generated' | 'large';
 
-export interface FileFindings extends Found, Partial<Omit<FoundInProgram, keyof Found>> {
+export interface FileFindings
+  extends RecogniserResult,
+    Partial<Omit<ProgramFindings, keyof RecogniserResult>> {
   readonly skipReason?: TextSkipReason | undefined;
 }
 
 /** `source.path` is relative to the scanned folder. */
-export async function findNamesInFile(parser: Parser, source: Omit<Source, 'tree'>): Promise<FileFindings> {
-  const recogniser = recogniserOf(source.path);
+export async function findNamesInFile(
+  parser: Parser,
+  source: Omit<RecogniserInput, 'tree'>,
+): Promise<FileFindings> {
+  const recogniser = findRecogniser(source.path);
   if (recogniser === undefined) return { names: [] };
   const { grammar, find, readsProperties = false } = recogniser;
   const maySetProperties = readsProperties && source.topicProperties.size > 0;
@@ -41,22 +52,22 @@ export async function findNamesInFile(parser: Parser, source: Omit<Source, 'tree
  * A cheap prefilter. If it returns false, a name in the text can be a topic only through a use in another
  * file.
  */
-export function mayNameTopics({ gate, mayName }: Recogniser, text: string): boolean {
-  return gate.test(text) && (mayName?.(text) ?? true);
+export function mayNameTopics({ prefilter, mayContainNames }: Recogniser, text: string): boolean {
+  return prefilter.test(text) && (mayContainNames?.(text) ?? true);
 }
 
 export function getSkipReason(
-  { grammar, largest = maxTextLength }: Recogniser,
+  { grammar, maxLength = maxTextLength }: Recogniser,
   text: string,
 ): TextSkipReason | undefined {
-  if (text.length > largest) return 'large';
+  if (text.length > maxLength) return 'large';
   return grammar !== undefined && isGenerated(text) ? 'generated' : undefined;
 }
 
 async function findNamesInExample(
   parser: Parser,
-  { path, text, start: offset }: Example,
-): Promise<readonly Occurrence[]> {
+  { path, text, start: offset }: CodeExample,
+): Promise<readonly NameOccurrence[]> {
   const { names } = await findNamesInFile(parser, { path, text, topicProperties: new Set() });
   return names.map((name) => ({ ...moved(name, offset), mention: true }));
 }

@@ -7,7 +7,7 @@ import { addTo } from '../base/multimap.ts';
 import { type ConnectorRule, routedValue } from '../naming/derivedNames.ts';
 import { isTestPath } from '../naming/topicMap.ts';
 import { declaredTopic, unknownPrefix } from '../scan/code/sections.ts';
-import type { Role } from '../scan/recogniser.ts';
+import type { TopicRole } from '../scan/recogniser.ts';
 import type { FileAnalysis, UnresolvedUse } from './fileAnalysis.ts';
 import type { LocatedName, LocatedUse } from './locatedName.ts';
 import { type TopicSetting, TopicSettings } from './topicSettings.ts';
@@ -34,7 +34,7 @@ export class FolderLinker {
    * The roles of the settings that only a shared module uses. The use is attributed to the service that
    * defines the setting.
    */
-  readonly #sharedRoles = new Map<string, Role[]>();
+  readonly #sharedRoles = new Map<string, TopicRole[]>();
 
   /** @param projects the folders with a build file, as relative paths with forward slashes */
   constructor(

@@ -8,10 +8,10 @@ import type { Language } from '../scan/code/codeRecogniser.ts';
 import type { ParsedFile, Project, Resolution } from '../scan/code/crossFileResolver.ts';
 import { fileKeyPrefix, outlineKey, wholeProjectKey } from '../scan/code/dependencies.ts';
 import type { Excerpt } from '../scan/code/excerpt.ts';
-import type { Outlines } from '../scan/code/imports.ts';
-import { type Family, familyOf, type Outline } from '../scan/code/outline.ts';
+import type { OutlineIndex } from '../scan/code/imports.ts';
+import { getLanguageFamily, type LanguageFamily, type Outline } from '../scan/code/outline.ts';
 import { readProgram } from '../scan/code/readProgram.ts';
-import { Scopes } from '../scan/code/scopes.ts';
+import { SymbolTable } from '../scan/code/scopes.ts';
 import { isGenerated } from '../scan/generated.ts';
 import type { SyntaxTree } from '../scan/syntaxTree.ts';
 import { GrammarNotLoaded, type Grammars } from './grammars.ts';
@@ -25,9 +25,9 @@ const maxRetainedLength = 1_500_000;
 
 export class FolderPrograms implements Project {
   readonly resolutions = new Map<string, Resolution>();
-  readonly outlines: Outlines = {
-    declaring: (name, family) => this.#findDeclaringFiles(family, name),
-    passing: (family) => this.#findDeclaringFiles(family, ''),
+  readonly outlines: OutlineIndex = {
+    findDeclaring: (name, family) => this.#findDeclaringFiles(family, name),
+    findReExporting: (family) => this.#findDeclaringFiles(family, ''),
   };
   /** The total length of the sources that `read` has parsed. */
   parsedLength = 0;
@@ -35,7 +35,7 @@ export class FolderPrograms implements Project {
   readonly #grammars: Grammars;
   /** The outlines of the families in `#indexedFamilies`, by `outlineKey`. */
   readonly #outlinesByName = new Map<string, Outline[]>();
-  readonly #indexedFamilies = new Set<Family>();
+  readonly #indexedFamilies = new Set<LanguageFamily>();
   /** Ordered from the least to the most recently used. */
   readonly #retained = new Map<string, ParsedFile>();
   #retainedLength = 0;
@@ -61,7 +61,7 @@ export class FolderPrograms implements Project {
   }
 
   retain(parsed: ParsedFile): void {
-    const { path } = parsed.view;
+    const { path } = parsed.importContext;
     if (!this.#retained.delete(path)) this.#retainedLength += parsed.parsedLength;
     this.#retained.set(path, parsed);
     for (const [oldest, { parsedLength }] of this.#retained) {
@@ -88,11 +88,11 @@ export class FolderPrograms implements Project {
       );
     if (key.startsWith(fileKeyPrefix))
       return this.#files.get(key.slice(fileKeyPrefix.length))?.record.hash ?? '';
-    const [family, name = ''] = key.split(' ') as [Family, string?];
+    const [family, name = ''] = key.split(' ') as [LanguageFamily, string?];
     const outlines = this.#findDeclaringFiles(family, name);
     if (outlines.length === 0) return '';
     return hashContent(
-      outlines.map((outline) => `${outline.path} ${outline.package} ${outline.passesOn.join()}`).join('\n'),
+      outlines.map((outline) => `${outline.path} ${outline.package} ${outline.reExports.join()}`).join('\n'),
     );
   }
 
@@ -115,17 +115,17 @@ export class FolderPrograms implements Project {
     return undefined;
   }
 
-  #findDeclaringFiles(family: Family, name: string): readonly Outline[] {
+  #findDeclaringFiles(family: LanguageFamily, name: string): readonly Outline[] {
     if (!this.#indexedFamilies.has(family)) this.#indexOutlines(family);
     return this.#outlinesByName.get(outlineKey(family, name)) ?? [];
   }
 
-  #indexOutlines(family: Family): void {
+  #indexOutlines(family: LanguageFamily): void {
     this.#indexedFamilies.add(family);
     for (const file of this.#files.values()) {
       const outline = file.family === family ? file.index.outline : undefined;
       if (outline === undefined) continue;
-      for (const name of outline.passesOn.length === 0 ? outline.names : [...outline.names, '']) {
+      for (const name of outline.reExports.length === 0 ? outline.names : [...outline.names, '']) {
         addTo(this.#outlinesByName, outlineKey(family, name), outline);
       }
     }
@@ -144,11 +144,11 @@ export function toParsedFile(
 ): ParsedFile {
   const treeProgram = readProgram(excerpt?.restore(tree) ?? tree, syntax);
   const program = { ...treeProgram, imports: [...(excerpt?.imports ?? []), ...treeProgram.imports] };
-  const view = {
+  const importContext = {
     path,
-    family: familyOf(path) ?? 'javascript',
+    family: getLanguageFamily(path) ?? 'javascript',
     package: program.package,
     imports: program.imports,
   };
-  return { view, program, scopes: new Scopes(program), parsedLength: tree.text.length };
+  return { importContext, program, scopes: new SymbolTable(program), parsedLength: tree.text.length };
 }

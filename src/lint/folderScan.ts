@@ -6,9 +6,9 @@ import { join, posix } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import type { TextEncoding } from '../base/decodeText.ts';
 import { isManifest } from '../naming/services.ts';
-import type { Family } from '../scan/code/outline.ts';
-import { wordSetOf } from '../scan/code/wordSet.ts';
-import { recogniserOf } from '../scan/recognisers.ts';
+import type { LanguageFamily } from '../scan/code/outline.ts';
+import { createWordSet } from '../scan/code/wordSet.ts';
+import { findRecogniser } from '../scan/recognisers.ts';
 import { analyseProgram, toFileAnalysis } from './fileAnalysis.ts';
 import {
   type FileFindings,
@@ -124,7 +124,7 @@ export class FolderScan {
   /** Finds the names in a text that may not be saved yet. */
   async scanText(path: string, text: string): Promise<TextScanResult> {
     const { links } = this.#lastScan;
-    const recogniser = recogniserOf(path);
+    const recogniser = findRecogniser(path);
     const analysis = toFileAnalysis(path, text, await this.#analyseText(path, text));
     return {
       names: links.linkNames(path, analysis.names, recogniser ? findLabelledNames(recogniser, text) : []),
@@ -189,7 +189,7 @@ export class FolderScan {
       readCount: 0,
     };
     const projects = new Set<string>();
-    const indexedFamilies = new Set<Family | undefined>();
+    const indexedFamilies = new Set<LanguageFamily | undefined>();
     let seenCount = 0;
     let finished = 0;
     for await (const path of only ?? walkFiles(this.#folder, (skipped) => listing.skipped.push(skipped))) {
@@ -200,7 +200,7 @@ export class FolderScan {
         signal?.throwIfAborted();
       }
       if (isManifest(path)) projects.add(posix.dirname(path));
-      const recogniser = recogniserOf(path);
+      const recogniser = findRecogniser(path);
       if (recogniser === undefined) continue;
       listing.paths.push(path);
       const previous = records.get(path);
@@ -229,13 +229,13 @@ export class FolderScan {
   async #analyseText(path: string, text: string): Promise<FileFindings> {
     const { index, programs, topicProperties } = this.#lastScan.analysis;
     const grammars = this.#grammars;
-    const recogniser = recogniserOf(path);
+    const recogniser = findRecogniser(path);
     const language = recogniser?.language;
     if (recogniser === undefined || language === undefined)
       return findNamesInFile(grammars, { path, text, topicProperties });
     const context = index.getContext({
       path,
-      words: () => wordSetOf(text),
+      words: () => createWordSet(text),
       projectWide: getProjectWideFlags(recogniser, text),
     });
     if (context.key === '' && !mayNameTopics(recogniser, text)) return { names: [] };

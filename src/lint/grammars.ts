@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
 import type TreeSitter from '@vscode/tree-sitter-wasm';
 import type { GrammarName } from '../scan/recogniser.ts';
-import { column, type NodeKind, rowLength, type SyntaxTree } from '../scan/syntaxTree.ts';
+import { type NodeKind, nodeColumn, nodeRowLength, type SyntaxTree } from '../scan/syntaxTree.ts';
 
 /**
  * Tree-sitter copies a chunk each time it moves backwards. Its default of 5,000 characters doubles the time
@@ -111,7 +111,7 @@ export function createBundledGrammars(ownsProcess: boolean): Grammars {
  * than parsing.
  */
 function copyNodes(cursor: TreeSitter.TreeCursor, count: number): Pick<SyntaxTree, 'nodes' | 'kinds'> {
-  const nodes = new Int32Array(count * rowLength);
+  const nodes = new Int32Array(count * nodeRowLength);
   const kinds: Record<number, NodeKind | undefined> = {};
   const parents: number[] = [];
   for (let next = 0; ; ) {
@@ -119,12 +119,12 @@ function copyNodes(cursor: TreeSitter.TreeCursor, count: number): Pick<SyntaxTre
     kinds[id] ??= { type: cursor.nodeType, isNamed: cursor.nodeIsNamed };
     if (!kinds[id].type.includes('comment')) {
       const row = next;
-      next += rowLength;
-      nodes[row + column.kind] = id;
-      nodes[row + column.field] = cursor.currentFieldId;
-      nodes[row + column.start] = cursor.startIndex;
-      nodes[row + column.end] = cursor.endIndex;
-      nodes[row + column.after] = next;
+      next += nodeRowLength;
+      nodes[row + nodeColumn.kind] = id;
+      nodes[row + nodeColumn.field] = cursor.currentFieldId;
+      nodes[row + nodeColumn.start] = cursor.startIndex;
+      nodes[row + nodeColumn.end] = cursor.endIndex;
+      nodes[row + nodeColumn.after] = next;
       if (cursor.gotoFirstChild()) {
         parents.push(row);
         continue;
@@ -133,7 +133,7 @@ function copyNodes(cursor: TreeSitter.TreeCursor, count: number): Pick<SyntaxTre
     while (!cursor.gotoNextSibling()) {
       const parent = parents.pop();
       if (parent === undefined) return { nodes, kinds };
-      nodes[parent + column.after] = next;
+      nodes[parent + nodeColumn.after] = next;
       cursor.gotoParent();
     }
   }

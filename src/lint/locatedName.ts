@@ -4,7 +4,7 @@
  */
 
 import { LineIndex } from '../base/lineIndex.ts';
-import type { Occurrence, Role, Tentative } from '../scan/recogniser.ts';
+import type { NameOccurrence, TentativeReason, TopicRole } from '../scan/recogniser.ts';
 
 export interface LocatedName {
   readonly name: string;
@@ -22,15 +22,15 @@ export interface LocatedName {
    */
   readonly isVerbatim: boolean;
   readonly mention: boolean;
-  readonly through?: Occurrence['through'];
-  readonly tentative?: Tentative;
+  readonly through?: NameOccurrence['through'];
+  readonly tentative?: TentativeReason;
   /** The key of the setting for which this name is the default. */
   readonly defaultOf?: string;
   /** The name that the configuration sets instead of this default, and the file that sets it. */
   readonly configured?: { readonly name: string; readonly path: string };
 }
 
-export function locateNames(text: string, names: readonly Occurrence[]): readonly LocatedName[] {
+export function locateNames(text: string, names: readonly NameOccurrence[]): readonly LocatedName[] {
   const lines = new LineIndex(text);
   const sorted = [...names].sort((a, b) => a.start - b.start);
   return sorted.map(({ name, start, end, mention = false, through, tentative }) => {
@@ -45,7 +45,7 @@ export function locateNames(text: string, names: readonly Occurrence[]): readonl
 export interface LocatedUse {
   /** The topic name. It is empty if it is known only at run time. */
   readonly name: string;
-  readonly role: Role | undefined;
+  readonly role: TopicRole | undefined;
   /** True if the call creates, describes or deletes the topic. */
   readonly isAdministrative?: true;
   /** The path relative to the folder, with forward slashes. */

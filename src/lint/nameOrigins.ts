@@ -8,7 +8,7 @@ import { decodeText } from '../base/decodeText.ts';
 import { findConnectorRules, mayDefineConnector } from '../naming/derivedNames.ts';
 import { isManifest } from '../naming/services.ts';
 import type { NameOrigins } from '../naming/topicOrigins.ts';
-import { manifestName, springApplicationName } from '../scan/declaredNames.ts';
+import { readManifestName, readSpringApplicationName } from '../scan/declaredNames.ts';
 
 export type { NameOrigins };
 
@@ -61,10 +61,10 @@ function readDeclaredNames(module: string): readonly string[] {
   return [
     ...listFileNames(resources)
       .filter((name) => springConfigPattern.test(name))
-      .map((name) => springApplicationName(name, readText(join(resources, name)))),
+      .map((name) => readSpringApplicationName(name, readText(join(resources, name)))),
     ...listFileNames(module)
       .filter(isManifest)
-      .map((name) => manifestName(name, () => readText(join(module, name)))),
+      .map((name) => readManifestName(name, () => readText(join(module, name)))),
   ].filter((name) => name !== undefined);
 }
 

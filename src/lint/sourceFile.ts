@@ -6,9 +6,9 @@ import { createHash } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import { type DecodedText, decodeText, type TextEncoding } from '../base/decodeText.ts';
 import type { Language } from '../scan/code/codeRecogniser.ts';
-import { labelledLiterals } from '../scan/code/labelledLiterals.ts';
-import { type Family, familyOf, type Outline, outlineOf } from '../scan/code/outline.ts';
-import { type WordSet, wordSetOf } from '../scan/code/wordSet.ts';
+import { findLabelledLiterals } from '../scan/code/labelledLiterals.ts';
+import { createOutline, getLanguageFamily, type LanguageFamily, type Outline } from '../scan/code/outline.ts';
+import { createWordSet, type WordSet } from '../scan/code/wordSet.ts';
 import { isGenerated } from '../scan/generated.ts';
 import type { Recogniser } from '../scan/recogniser.ts';
 import type { CachedAnalysis } from './analysisCache.ts';
@@ -57,7 +57,7 @@ export class SourceFile {
   readonly recogniser: Recogniser;
   /** Undefined for a file that is not a program. */
   readonly language: Language | undefined;
-  readonly family: Family | undefined;
+  readonly family: LanguageFamily | undefined;
   readonly record: FileRecord;
   readonly #absolutePath: string;
 
@@ -66,7 +66,7 @@ export class SourceFile {
     this.path = path;
     this.recogniser = recogniser;
     this.language = recogniser.language;
-    this.family = recogniser.language && familyOf(path);
+    this.family = recogniser.language && getLanguageFamily(path);
     this.record = record;
   }
 
@@ -80,7 +80,7 @@ export class SourceFile {
     path: string,
     recogniser: Recogniser,
     previous: FileRecord | undefined,
-    indexedFamilies: ReadonlySet<Family | undefined>,
+    indexedFamilies: ReadonlySet<LanguageFamily | undefined>,
   ): SourceFile | SkippedFile {
     let stamp: string;
     let bytes: Buffer;
@@ -153,12 +153,12 @@ export function hashContent(content: string | Uint8Array): string {
 /** See `FileRecord.projectWide`. */
 export function getProjectWideFlags({ language }: Recogniser, text: string): FileRecord['projectWide'] {
   const rule = language?.projectWide;
-  return rule && { needsBroker: rule.gate.test(text), namesOtherBroker: rule.others.test(text) };
+  return rule && { needsBroker: rule.prefilter.test(text), namesOtherBroker: rule.otherBrokers.test(text) };
 }
 
 /** See `FileRecord.labelledNames`. */
 export function findLabelledNames({ language, hasLabels }: Recogniser, text: string): readonly LocatedName[] {
-  const literals = language === undefined && hasLabels !== true ? [] : labelledLiterals(text);
+  const literals = language === undefined && hasLabels !== true ? [] : findLabelledLiterals(text);
   return literals.length === 0 || isGenerated(text) ? [] : structuredClone(locateNames(text, literals));
 }
 
@@ -181,5 +181,5 @@ function createRecord(
 
 function buildFileIndex(path: string, text: string): FileIndex {
   // A substring keeps its whole text in memory. The clone does not.
-  return { outline: structuredClone(outlineOf(path, text)), words: wordSetOf(text) };
+  return { outline: structuredClone(createOutline(path, text)), words: createWordSet(text) };
 }

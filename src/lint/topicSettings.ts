@@ -10,7 +10,7 @@ import { addTo } from '../base/multimap.ts';
 import { nearestFiles, ServiceResolver } from '../naming/services.ts';
 import { isTestPath } from '../naming/topicMap.ts';
 import { unknownPrefix } from '../scan/code/sections.ts';
-import type { Occurrence } from '../scan/recogniser.ts';
+import type { NameOccurrence } from '../scan/recogniser.ts';
 import { type ConfigNode, settingsOf } from '../scan/text/configTree.ts';
 import { jsonTree } from '../scan/text/jsonTree.ts';
 import { environmentTree, propertiesTree } from '../scan/text/properties.ts';
@@ -166,7 +166,7 @@ export class TopicSettings {
 export function findTopicSettings(
   path: string,
   text: string,
-  names: readonly Occurrence[],
+  names: readonly NameOccurrence[],
 ): readonly TopicSetting[] {
   if (names.length === 0 || isTestPath(path)) return [];
   const settings = parseConfigTrees(path, text)

@@ -7,25 +7,25 @@ import { propertiesTree } from './text/properties.ts';
 import { yamlTrees } from './text/yamlTree.ts';
 
 /** Returns `spring.application.name`, or its default if the value is a placeholder. */
-export function springApplicationName(fileName: string, text: string): string | undefined {
+export function readSpringApplicationName(fileName: string, text: string): string | undefined {
   const trees = fileName.endsWith('.properties') ? [propertiesTree(text)] : yamlTrees(text);
   const value = trees
     .flatMap((tree) => settingsOf(tree))
     .find(({ path }) => path.join('.') === 'spring.application.name')?.text.value;
-  return literal(value?.replace(/^\$\{[^:}]+:(.*)\}$/, '$1'));
+  return asLiteralName(value?.replace(/^\$\{[^:}]+:(.*)\}$/, '$1'));
 }
 
 /** Returns the package name in a manifest. `read` is called only for formats that declare one. */
-export function manifestName(fileName: string, read: () => string): string | undefined {
+export function readManifestName(fileName: string, read: () => string): string | undefined {
   switch (fileName) {
     case 'package.json':
     case 'project.json':
     case 'composer.json':
-      return literal(/"name"\s*:\s*"(?:[^"/]*\/)?([^"]*)"/.exec(read())?.[1]);
+      return asLiteralName(/"name"\s*:\s*"(?:[^"/]*\/)?([^"]*)"/.exec(read())?.[1]);
     case 'pom.xml':
-      return literal(/<artifactId>([^<]*)</.exec(read().replace(/<parent>.*?<\/parent>/s, ''))?.[1]);
+      return asLiteralName(/<artifactId>([^<]*)</.exec(read().replace(/<parent>.*?<\/parent>/s, ''))?.[1]);
     case 'go.mod':
-      return literal(
+      return asLiteralName(
         /^module\s+(\S+)/m
           .exec(read())?.[1]
           ?.replace(/\/v\d+$/, '')
@@ -35,13 +35,13 @@ export function manifestName(fileName: string, read: () => string): string | und
     case 'Cargo.toml':
     case 'pyproject.toml':
     case 'build.sbt':
-      return literal(/^name\s*:?=\s*["']([^"']*)/m.exec(read())?.[1]);
+      return asLiteralName(/^name\s*:?=\s*["']([^"']*)/m.exec(read())?.[1]);
     default:
       return undefined;
   }
 }
 
 /** Rejects values that a build tool fills in, such as `@project.name@`. */
-function literal(value: string | undefined): string | undefined {
+function asLiteralName(value: string | undefined): string | undefined {
   return value !== undefined && /^[\w. -]+$/.test(value) ? value : undefined;
 }

@@ -4,36 +4,36 @@
  */
 
 /** Marks of webpack, esbuild, Parcel and Browserify; a minified bundle is known by its lines. */
-const bundled =
+const bundlerMarker =
   /^[ \t]*(?:function __webpack_require__\(|var __commonJS(?:Min)? = |\/\*{6}\/|var parcelRequire|parcelRequire ?=|\(function\(\)\{function r\(e,n,t\))/m;
 
-/** A much faster test that every match of `bundled` passes. */
+/** A much faster test that every match of `bundlerMarker` passes. */
 const bundlerWord = /__webpack_require__|__commonJS|\/\*{6}\/|parcelRequire|function r\(e,n,t\)/;
 
 /** What a compiler ends its files with; a map that is part of the file makes a long line of it. */
-const compiled = /^\n?\/\/[#@] ?sourceMappingURL=[^\n]*\s*$/;
+const sourceMapComment = /^\n?\/\/[#@] ?sourceMappingURL=[^\n]*\s*$/;
 
 /** Nobody writes longer lines, but for the texts in them: a picture, or JSON in quotes. */
-const longestLine = 1_000;
+const maxLineLength = 1_000;
 
 export function isGenerated(text: string): boolean {
-  const isBundled = bundlerWord.test(text) && bundled.test(text);
-  return isBundled || compiled.test(text.slice(text.lastIndexOf('\n//'))) || isMinified(text);
+  const isBundled = bundlerWord.test(text) && bundlerMarker.test(text);
+  return isBundled || sourceMapComment.test(text.slice(text.lastIndexOf('\n//'))) || isMinified(text);
 }
 
 /** Most of it lies in lines of code that are too long for people. */
 function isMinified(text: string): boolean {
-  let inLongLines = 0;
+  let longLinesLength = 0;
   for (let start = 0; start < text.length; ) {
     const next = text.indexOf('\n', start);
     const end = next === -1 ? text.length : next;
-    if (end - start > longestLine && withoutTexts(text.slice(start, end)).length > longestLine)
-      inLongLines += end - start;
+    if (end - start > maxLineLength && removeStrings(text.slice(start, end)).length > maxLineLength)
+      longLinesLength += end - start;
     start = end + 1;
   }
-  return inLongLines > text.length / 2;
+  return longLinesLength > text.length / 2;
 }
 
-function withoutTexts(line: string): string {
+function removeStrings(line: string): string {
   return line.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|'[^'\\]*(?:\\.[^'\\]*)*'|`[^`\\]*(?:\\.[^`\\]*)*`/g, '');
 }

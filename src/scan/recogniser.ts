@@ -6,10 +6,10 @@ import type { Language } from './code/codeRecogniser.ts';
 import type { SyntaxTree } from './syntaxTree.ts';
 
 /** Whether a program produces to a topic or consumes from it. */
-export type Role = 'writes' | 'reads';
+export type TopicRole = 'writes' | 'reads';
 
 /** A topic name where it is written. */
-export interface Occurrence {
+export interface NameOccurrence {
   readonly name: string;
   /**
    * Offsets in the text, in UTF-16 units, `end` exclusive: the name without its quotes. What lies between
@@ -21,8 +21,8 @@ export interface Occurrence {
   /** A name in documentation: worth no more than a hint. */
   readonly mention?: true;
   /** Set by configuration that declares the direction itself, such as a Spring Cloud Stream binding. */
-  readonly role?: Role | undefined;
-  readonly tentative?: Tentative;
+  readonly role?: TopicRole | undefined;
+  readonly tentative?: TentativeReason;
   /**
    * What makes a topic of it in another file: `Topics.ORDERS` in the one that sends to it, `Bus.publish` in
    * the one that has it.
@@ -37,7 +37,7 @@ export interface Occurrence {
  * - `outbox`: it is stored in an outbox row that a connector may route by.
  * - `label`: only the name of its variable or key shows that it is a topic.
  */
-export type Tentative = 'binding' | 'label' | 'outbox';
+export type TentativeReason = 'binding' | 'label' | 'outbox';
 
 /** The grammars of the tree-sitter parsers that `lint/grammars.ts` can load. */
 export type GrammarName =
@@ -54,7 +54,7 @@ export type GrammarName =
   | 'typescript';
 
 /** What lies before a recogniser. */
-export interface Source {
+export interface RecogniserInput {
   /** Relative to the folder that is looked through, with `/` between its parts. */
   readonly path: string;
   readonly text: string;
@@ -67,17 +67,17 @@ export interface Source {
   readonly topicProperties: ReadonlySet<string>;
 }
 
-export interface Found {
-  readonly names: readonly Occurrence[];
+export interface RecogniserResult {
+  readonly names: readonly NameOccurrence[];
   /** A limit ended the analysis early, so names may be missing. */
   readonly isIncomplete?: true;
   /** Programs within the text, such as the examples of a documentation; names in them are mentions. */
-  readonly examples?: readonly Example[];
-  /** Keys that stand where a topic belongs, as `${key}` or `${key:default}`: see `Source.topicProperties`. */
+  readonly examples?: readonly CodeExample[];
+  /** Keys that stand where a topic belongs, as `${key}` or `${key:default}`: see `RecogniserInput.topicProperties`. */
   readonly topicProperties?: readonly string[];
 }
 
-export interface Example {
+export interface CodeExample {
   /** What the file would be called if it were one: `example.java`. */
   readonly path: string;
   readonly text: string;
@@ -86,14 +86,14 @@ export interface Example {
 }
 
 export interface Recogniser {
-  /** Which paths it reads: tested against `Source.path`. */
+  /** Which paths it reads: tested against `RecogniserInput.path`. */
   readonly paths: RegExp;
   /** Cheap test of the text before it is parsed: without a match there can be no name. */
-  readonly gate: RegExp;
+  readonly prefilter: RegExp;
   /** A second test, for texts that pass the first. */
-  readonly mayName?: (text: string) => boolean;
+  readonly mayContainNames?: (text: string) => boolean;
   /** In UTF-16 units: a longer text is data that only looks like a source, and would take long to parse. */
-  readonly largest?: number;
+  readonly maxLength?: number;
   /** Values of `topicProperties` are looked for even so: any text may hold one. */
   readonly readsProperties?: true;
   /** Is searched with `labelledLiterals`, like a program. */
@@ -101,5 +101,5 @@ export interface Recogniser {
   readonly grammar?: GrammarName;
   /** Of programs, which are read beside the others of their folder. */
   readonly language?: Language;
-  readonly find: (source: Source) => Found;
+  readonly find: (source: RecogniserInput) => RecogniserResult;
 }

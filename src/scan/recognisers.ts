@@ -1,26 +1,26 @@
 /**
  * Every kind of file that names are looked for in. The first recogniser whose `paths` matches reads the file.
  */
-import { codeRecogniser } from './code/codeRecogniser.ts';
-import { csharpLibraries, csharpRules, withoutSettings } from './code/csharpRules.ts';
+import { createCodeRecogniser } from './code/codeRecogniser.ts';
+import { csharpLibraries, csharpRules, expandCsharpLiteral } from './code/csharpRules.ts';
 import { csharpSyntax } from './code/csharpSyntax.ts';
-import { goLibraries, goNeutral, goRules } from './code/goRules.ts';
+import { goLibraries, goNeutralModules, goRules } from './code/goRules.ts';
 import { goSyntax } from './code/goSyntax.ts';
 import { javaSyntax } from './code/javaSyntax.ts';
-import { jvmLibraries, jvmNeutral, jvmRules } from './code/jvmRules.ts';
+import { jvmLibraries, jvmNeutralModules, jvmRules } from './code/jvmRules.ts';
 import { kotlinSyntax } from './code/kotlinSyntax.ts';
-import { phpLibraries, phpNeutral, phpRules } from './code/phpRules.ts';
+import { phpLibraries, phpNeutralModules, phpRules } from './code/phpRules.ts';
 import { phpSyntax } from './code/phpSyntax.ts';
-import { pythonLibraries, pythonNeutral, pythonRules } from './code/pythonRules.ts';
+import { pythonLibraries, pythonNeutralModules, pythonRules } from './code/pythonRules.ts';
 import { pythonSyntax } from './code/pythonSyntax.ts';
-import { rubyLibraries, rubyNeutral, rubyRules } from './code/rubyRules.ts';
+import { rubyLibraries, rubyNeutralModules, rubyRules } from './code/rubyRules.ts';
 import { rubySyntax } from './code/rubySyntax.ts';
-import { rustLibraries, rustNeutral, rustRules, withoutGaps } from './code/rustRules.ts';
+import { expandRustLiteral, rustLibraries, rustNeutralModules, rustRules } from './code/rustRules.ts';
 import { rustSyntax } from './code/rustSyntax.ts';
 import { scalaRules } from './code/scalaRules.ts';
 import { scalaSyntax } from './code/scalaSyntax.ts';
 import { expandPlaceholders } from './code/springPlaceholder.ts';
-import { typescriptLibraries, typescriptNeutral, typescriptRules } from './code/typescriptRules.ts';
+import { typescriptLibraries, typescriptNeutralModules, typescriptRules } from './code/typescriptRules.ts';
 import { typescriptSyntax } from './code/typescriptSyntax.ts';
 import type { Recogniser } from './recogniser.ts';
 import { textRecognisers } from './text/textRecognisers.ts';
@@ -29,7 +29,7 @@ import { tokenRecognisers } from './tokens/tokenRecognisers.ts';
 const jvm = {
   rules: jvmRules,
   libraries: jvmLibraries,
-  neutral: jvmNeutral,
+  neutral: jvmNeutralModules,
   expand: expandPlaceholders,
   clientTypes: /^KafkaTemplate$/,
   hasNoOptionObjects: true,
@@ -39,7 +39,7 @@ const jvm = {
 const typescript = {
   rules: typescriptRules,
   libraries: typescriptLibraries,
-  neutral: typescriptNeutral,
+  neutral: typescriptNeutralModules,
   projectWide: {
     module: /^@nestjs\/microservices\/kafka$/,
     said: /\bTransport\.KAFKA\b/,
@@ -51,81 +51,81 @@ const typescript = {
   syntax: typescriptSyntax,
 };
 
-const code: readonly Recogniser[] = [
-  codeRecogniser({ ...jvm, paths: /\.java$/, grammar: 'java', syntax: javaSyntax }),
-  codeRecogniser({ ...jvm, paths: /\.kts?$/, grammar: 'kotlin', syntax: kotlinSyntax }),
-  codeRecogniser({
+const codeRecognisers: readonly Recogniser[] = [
+  createCodeRecogniser({ ...jvm, paths: /\.java$/, grammar: 'java', syntax: javaSyntax }),
+  createCodeRecogniser({ ...jvm, paths: /\.kts?$/, grammar: 'kotlin', syntax: kotlinSyntax }),
+  createCodeRecogniser({
     ...jvm,
     rules: scalaRules,
     paths: /\.(?:scala|sc)$/,
     grammar: 'scala',
     syntax: scalaSyntax,
   }),
-  codeRecogniser({
+  createCodeRecogniser({
     rules: goRules,
     libraries: goLibraries,
-    neutral: goNeutral,
+    neutralModules: goNeutralModules,
     paths: /\.go$/,
-    gate: /kafka|sarama|goka|\bkgo/i,
+    prefilter: /kafka|sarama|goka|\bkgo/i,
     grammar: 'go',
     syntax: goSyntax,
   }),
-  codeRecogniser({ ...typescript, paths: /\.[cm]?ts$/, grammar: 'typescript' }),
-  codeRecogniser({ ...typescript, paths: /\.(?:tsx|jsx|[cm]?js)$/, grammar: 'tsx' }),
-  codeRecogniser({
+  createCodeRecogniser({ ...typescript, paths: /\.[cm]?ts$/, grammar: 'typescript' }),
+  createCodeRecogniser({ ...typescript, paths: /\.(?:tsx|jsx|[cm]?js)$/, grammar: 'tsx' }),
+  createCodeRecogniser({
     rules: pythonRules,
     libraries: pythonLibraries,
-    neutral: pythonNeutral,
+    neutralModules: pythonNeutralModules,
     paths: /\.py$/,
-    gate: /kafka|faust|quixstreams/i,
+    prefilter: /kafka|faust|quixstreams/i,
     grammar: 'python',
     syntax: pythonSyntax,
   }),
-  codeRecogniser({
+  createCodeRecogniser({
     rules: rubyRules,
     libraries: rubyLibraries,
-    neutral: rubyNeutral,
+    neutralModules: rubyNeutralModules,
     paths: /\.(?:rb|rake|ru)$/,
-    gate: /ka(?:ra)?fka|water_?drop|racecar|delivery_?boy|phobos|deimos|poseidon|ApplicationConsumer/i,
+    prefilter: /ka(?:ra)?fka|water_?drop|racecar|delivery_?boy|phobos|deimos|poseidon|ApplicationConsumer/i,
     grammar: 'ruby',
     syntax: rubySyntax,
   }),
-  codeRecogniser({
+  createCodeRecogniser({
     rules: phpRules,
     libraries: phpLibraries,
-    neutral: phpNeutral,
+    neutralModules: phpNeutralModules,
     paths: /\.php$/,
-    gate: /kafka/i,
+    prefilter: /kafka/i,
     grammar: 'php',
     syntax: phpSyntax,
   }),
-  codeRecogniser({
+  createCodeRecogniser({
     rules: csharpRules,
     libraries: csharpLibraries,
-    expand: withoutSettings,
+    expand: expandCsharpLiteral,
     paths: /\.cs$/,
-    gate: /kafka|Streamiz/i,
+    prefilter: /kafka|Streamiz/i,
     grammar: 'c-sharp',
     syntax: csharpSyntax,
   }),
-  codeRecogniser({
+  createCodeRecogniser({
     rules: rustRules,
     libraries: rustLibraries,
-    neutral: rustNeutral,
-    expand: withoutGaps,
+    neutralModules: rustNeutralModules,
+    expand: expandRustLiteral,
     paths: /\.rs$/,
-    gate: /kafka|samsa|schema_registry/i,
+    prefilter: /kafka|samsa|schema_registry/i,
     grammar: 'rust',
     syntax: rustSyntax,
   }),
 ];
 
-const recognisers: readonly Recogniser[] = [...code, ...tokenRecognisers, ...textRecognisers];
+const recognisers: readonly Recogniser[] = [...codeRecognisers, ...tokenRecognisers, ...textRecognisers];
 
 /**
  * The recogniser of a file, undefined when no name is looked for in such a file. `path` is relative, with
  * `/`.
  */
-export function recogniserOf(path: string): Recogniser | undefined {
+export function findRecogniser(path: string): Recogniser | undefined {
   return recognisers.find(({ paths }) => paths.test(path));
 }

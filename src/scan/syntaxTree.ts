@@ -4,7 +4,7 @@
  */
 export interface SyntaxTree {
   readonly text: string;
-  /** A row of `column`s for each node, in the order of the text: a node's children follow it. */
+  /** A row of `nodeColumn`s for each node, in the order of the text: a node's children follow it. */
   readonly nodes: Int32Array;
   /** By the numbers in the rows. */
   readonly kinds: Readonly<Record<number, NodeKind | undefined>>;
@@ -18,5 +18,5 @@ export interface NodeKind {
 }
 
 /** `field` is what the node is to its parent, `after` where the row behind all its descendants begins. */
-export const column = { kind: 0, field: 1, start: 2, end: 3, after: 4 } as const;
-export const rowLength = 5;
+export const nodeColumn = { kind: 0, field: 1, start: 2, end: 3, after: 4 } as const;
+export const nodeRowLength = 5;

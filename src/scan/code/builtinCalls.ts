@@ -3,94 +3,104 @@
  * defaults.
  */
 import {
-  collects,
-  flagDefault,
-  formats,
-  iterates,
-  keepsList,
-  looksUp,
-  mapsEach,
-  mapsPairs,
-  pairs,
-  passesOn,
-  wraps,
+  formatCall,
+  getFlagDefaultIndex,
+  keyIterationCall,
+  listFactory,
+  listPreservingCall,
+  mapCall,
+  mapFactory,
+  mapLookupCall,
+  pairFactory,
+  passThroughCall,
+  wrapperCall,
 } from './callWords.ts';
-import { joinedBy, joins, keysOf, sequence, viewsOf } from './lists.ts';
-import { defaultOf, settingsOf } from './lookups.ts';
-import { mapOf, mapOfPairs, pairOf } from './mappings.ts';
+import { collectionViews, createSequence, getJoinedParts, joinCall, listKeys } from './lists.ts';
+import { resolveDefault, resolveSettingLookup } from './lookups.ts';
+import { createMapFromArguments, createMapFromPairs, createPairFromArguments } from './mappings.ts';
 import {
   anyElement,
   type Call,
   type Expression,
-  lastName,
+  expressionText,
   type Mapping,
-  other,
   type Sequence,
-  said,
+  simpleName,
+  unknownValue,
 } from './program.ts';
-import { pieces, templateParts } from './texts.ts';
-import type { Values } from './values.ts';
+import { fillTemplate, splitLiteral } from './texts.ts';
+import type { ValueResolver } from './values.ts';
 
-type Found = readonly Expression[];
+type ResolvedValues = readonly Expression[];
 
 /**
  * `receivers` are the values of the object that the call is made on. The call itself is the value of an
  * unknown call.
  */
-export function resolveBuiltinCall(call: Call, receivers: Found, values: Values): Found {
-  const { arguments: given } = call;
-  const name = lastName(call.callee) ?? '';
+export function resolveBuiltinCall(
+  call: Call,
+  receivers: ResolvedValues,
+  values: ValueResolver,
+): ResolvedValues {
+  const { arguments: args } = call;
+  const name = simpleName(call.callee) ?? '';
   const { resolve } = values;
-  const flag = flagDefault(name, given.length);
-  if (flag !== undefined) return values.argument(call, flag);
-  if (mapsEach.test(name) && given.length > 0) return [sequence(given.slice(-1).map(({ value }) => value))];
-  if (name === 'array_map') return [sequence(given.slice(0, 1).map(({ value }) => value))];
-  if (looksUp.test(name) && receivers.some(({ kind }) => kind === 'mapping')) return lookUp(call, values);
-  if (iterates.test(name) && given.length === 1) {
+  const defaultIndex = getFlagDefaultIndex(name, args.length);
+  if (defaultIndex !== undefined) return values.resolveArgument(call, defaultIndex);
+  if (mapCall.test(name) && args.length > 0)
+    return [createSequence(args.slice(-1).map(({ value }) => value))];
+  if (name === 'array_map') return [createSequence(args.slice(0, 1).map(({ value }) => value))];
+  if (mapLookupCall.test(name) && receivers.some(({ kind }) => kind === 'mapping'))
+    return resolveLookup(call, values);
+  if (keyIterationCall.test(name) && args.length === 1) {
     const keys = values
-      .argument(call, 0)
-      .flatMap((value) => (value.kind === 'mapping' ? [keysOf(value)] : []));
+      .resolveArgument(call, 0)
+      .flatMap((value) => (value.kind === 'mapping' ? [listKeys(value)] : []));
     if (keys.length > 0) return keys;
-    if (name === 'iter') return values.argument(call, 0);
+    if (name === 'iter') return values.resolveArgument(call, 0);
   }
-  if (name === 'next' && given.length > 0)
+  if (name === 'next' && args.length > 0)
     return values
-      .argument(call, 0)
+      .resolveArgument(call, 0)
       .flatMap((list) => (list.kind === 'sequence' ? list.items.flatMap(resolve) : []));
-  if (keepsList.test(name)) return receivers.filter(({ kind }) => kind === 'sequence');
+  if (listPreservingCall.test(name)) return receivers.filter(({ kind }) => kind === 'sequence');
   const literals = receivers.filter(isLiteral);
-  if (literals.length > 0 && passesOn.test(name))
-    return literals.flatMap((value) => split(value, call, values));
-  if (/^split$/i.test(name) && given.length === 2)
-    return values.argument(call, 0).flatMap((value) => split(value, call, values, 1));
-  const view = viewsOf.get(name);
-  if (view !== undefined) return contentOf(call, values).map(view);
-  if (formats.test(name)) return format(call, values);
-  if (joins.test(name)) return values.join(joinedBy(call, receivers, resolve));
-  if (pairs.test(name) && given.length === 2) return [pairOf(call)];
-  if (mapsPairs.test(name)) return mapOfPairs(call, resolve);
-  if (name === 'of' && call.callee.kind === 'member' && /Map$/.test(lastName(call.callee.of) ?? ''))
-    return [mapOf(call, resolve)];
-  if (collects.test(name)) return [sequence(given.map(({ value }) => value))];
-  if (wraps.test(name)) return values.argument(call, 0);
+  if (literals.length > 0 && passThroughCall.test(name))
+    return literals.flatMap((value) => resolveSplit(value, call, values));
+  if (/^split$/i.test(name) && args.length === 2)
+    return values.resolveArgument(call, 0).flatMap((value) => resolveSplit(value, call, values, 1));
+  const view = collectionViews.get(name);
+  if (view !== undefined) return resolveCollection(call, values).map(view);
+  if (formatCall.test(name)) return resolveFormat(call, values);
+  if (joinCall.test(name)) return values.join(getJoinedParts(call, receivers, resolve));
+  if (pairFactory.test(name) && args.length === 2) return [createPairFromArguments(call)];
+  if (mapFactory.test(name)) return createMapFromPairs(call, resolve);
+  if (name === 'of' && call.callee.kind === 'member' && /Map$/.test(simpleName(call.callee.object) ?? ''))
+    return [createMapFromArguments(call, resolve)];
+  if (listFactory.test(name)) return [createSequence(args.map(({ value }) => value))];
+  if (wrapperCall.test(name)) return values.resolveArgument(call, 0);
   // `topic.trim()`, `getenv("TOPIC").getOrElse("orders")`
-  const settings = passesOn.test(name) ? receivers.filter(isSetting) : [];
+  const settings = passThroughCall.test(name) ? receivers.filter(isSetting) : [];
   return [
-    ...defaultOf(call, resolve),
-    ...settingsOf(call, resolve),
+    ...resolveDefault(call, resolve),
+    ...resolveSettingLookup(call, resolve),
     ...settings,
-    ...readBack(call, values),
+    ...resolveStoredValue(call, values),
     call,
   ];
 }
 
 /** `config.getString(KEY)` returns what `config.put(KEY, "orders")` stored, if the key is about a topic. */
-function readBack(call: Call, values: Values): Found {
-  const isConstantKey = /(?:^|\.)[A-Z][A-Z\d_]*$|[tT]opic/.test(said(call.arguments[0]?.value ?? other));
-  if (!isConstantKey || !/^get(?:String|Property)?$/i.test(lastName(call.callee) ?? '')) return [];
+function resolveStoredValue(call: Call, values: ValueResolver): ResolvedValues {
+  const isConstantKey = /(?:^|\.)[A-Z][A-Z\d_]*$|[tT]opic/.test(
+    expressionText(call.arguments[0]?.value ?? unknownValue),
+  );
+  if (!isConstantKey || !/^get(?:String|Property)?$/i.test(simpleName(call.callee) ?? '')) return [];
   return values
-    .argument(call, 0)
-    .flatMap((key) => (key.kind === 'text' && /topic/i.test(key.value) ? values.storedAt(key.value) : []));
+    .resolveArgument(call, 0)
+    .flatMap((key) =>
+      key.kind === 'text' && /topic/i.test(key.value) ? values.resolveStored(key.value) : [],
+    );
 }
 
 function isSetting(value: Expression): boolean {
@@ -102,37 +112,50 @@ function isLiteral(value: Expression): boolean {
 }
 
 /** `topics.get("orders", fallback)` */
-function lookUp(call: Call, values: Values): Found {
-  const { callee, at } = call;
+function resolveLookup(call: Call, values: ValueResolver): ResolvedValues {
+  const { callee, offset } = call;
   if (callee.kind !== 'member') return [];
-  const key = values.argument(call, 0).find((value) => value.kind === 'text');
-  const entry = values.resolve({ kind: 'member', of: callee.of, name: key?.value ?? anyElement, at });
-  return [...entry, ...values.argument(call, 1)];
+  const key = values.resolveArgument(call, 0).find((value) => value.kind === 'text');
+  const entry = values.resolve({
+    kind: 'member',
+    object: callee.object,
+    name: key?.value ?? anyElement,
+    offset,
+  });
+  return [...entry, ...values.resolveArgument(call, 1)];
 }
 
 /** `"orders.{}".format(x)` and `sprintf("orders.%s", x)` have a value if all their arguments have one. */
-function format(call: Call, values: Values): Found {
-  const { callee, arguments: given } = call;
-  const receivers = callee.kind === 'member' ? values.resolve(callee.of) : [];
+function resolveFormat(call: Call, values: ValueResolver): ResolvedValues {
+  const { callee, arguments: args } = call;
+  const receivers = callee.kind === 'member' ? values.resolve(callee.object) : [];
   const isReceiverTemplate = receivers.some(({ kind }) => kind === 'text');
-  const fill = isReceiverTemplate ? given : given.slice(1);
-  return (isReceiverTemplate ? receivers : values.argument(call, 0)).flatMap((template) =>
-    template.kind === 'text' ? values.join(templateParts(template, fill)) : [],
+  const formatArgs = isReceiverTemplate ? args : args.slice(1);
+  return (isReceiverTemplate ? receivers : values.resolveArgument(call, 0)).flatMap((template) =>
+    template.kind === 'text' ? values.join(fillTemplate(template, formatArgs)) : [],
   );
 }
 
 /** The mapping, list, enum or class of constants that `Object.values(topics)` and `topics.values()` read. */
-function contentOf({ callee, arguments: given }: Call, values: Values): readonly (Mapping | Sequence)[] {
-  const content = given[0]?.value ?? (callee.kind === 'member' ? callee.of : undefined);
+function resolveCollection(
+  { callee, arguments: args }: Call,
+  values: ValueResolver,
+): readonly (Mapping | Sequence)[] {
+  const content = args[0]?.value ?? (callee.kind === 'member' ? callee.object : undefined);
   if (content === undefined) return [];
-  const constants = values.constantsOf(lastName(content) ?? '');
-  if (constants.entries.length > 0) return [sequence(constants.entries.map(({ value }) => value))];
+  const constants = values.getConstants(simpleName(content) ?? '');
+  if (constants.entries.length > 0) return [createSequence(constants.entries.map(({ value }) => value))];
   return values.resolve(content).filter((value) => value.kind === 'mapping' || value.kind === 'sequence');
 }
 
 /** The parts of a text if the call splits it, otherwise the value itself. */
-function split(value: Expression, call: Call, values: Values, separatorIndex = 0): Found {
-  if (value.kind !== 'text' || !/^split/i.test(lastName(call.callee) ?? '')) return [value];
-  const separator = values.argument(call, separatorIndex).find((argument) => argument.kind === 'text');
-  return pieces(value, separator?.value ?? ',');
+function resolveSplit(
+  value: Expression,
+  call: Call,
+  values: ValueResolver,
+  separatorIndex = 0,
+): ResolvedValues {
+  if (value.kind !== 'text' || !/^split/i.test(simpleName(call.callee) ?? '')) return [value];
+  const separator = values.resolveArgument(call, separatorIndex).find((argument) => argument.kind === 'text');
+  return splitLiteral(value, separator?.value ?? ',');
 }

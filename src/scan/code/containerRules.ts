@@ -1,14 +1,14 @@
 /** Environment variables that a program passes to a container, with Testcontainers or .NET Aspire. */
-import { inEnvironment } from './picks.ts';
-import type { Rule } from './rules.ts';
+import { fromEnvironment } from './picks.ts';
+import type { LibraryRule } from './rules.ts';
 
 const environment = {
   hint: /KAFKA\w*TOPIC/,
-  pick: inEnvironment,
+  pick: fromEnvironment,
   saysKafka: true,
 } as const;
 
-export const containerRules: readonly Rule[] = [
+export const containerRules: readonly LibraryRule[] = [
   {
     ...environment,
     form: 'call',

@@ -3,24 +3,31 @@
  * expression that leads back to itself has no value along that way. Results contain no syntax of the other
  * file, only texts and references to its objects.
  */
-import type { Outlines, Viewpoint } from './imports.ts';
-import { Outside } from './outside.ts';
-import { anyElement, type Expression, lastName, other, type Program, type Text } from './program.ts';
-import type { Scopes } from './scopes.ts';
-import { Values } from './values.ts';
+import type { ImportContext, OutlineIndex } from './imports.ts';
+import { ExternalSymbols } from './outside.ts';
+import {
+  anyElement,
+  type Expression,
+  type Program,
+  type StringLiteral,
+  simpleName,
+  unknownValue,
+} from './program.ts';
+import type { SymbolTable } from './scopes.ts';
+import { ValueResolver } from './values.ts';
 import type { WorkBudget } from './workBudget.ts';
 
 export interface ParsedFile {
-  readonly view: Viewpoint;
+  readonly importContext: ImportContext;
   readonly program: Program;
-  readonly scopes: Scopes;
+  readonly scopes: SymbolTable;
   /** The length of the text that was parsed. It is that of the excerpt for a long file. */
   readonly parsedLength: number;
 }
 
 /** The files around the one that is analysed. */
 export interface Project {
-  readonly outlines: Outlines;
+  readonly outlines: OutlineIndex;
   /** Returns undefined for a file that cannot be read or parsed. */
   read(path: string): ParsedFile | undefined;
   /** Shared by all analyses of one scan. */
@@ -29,7 +36,7 @@ export interface Project {
 
 export interface Resolution {
   readonly values: readonly Expression[];
-  /** See `Outside.dependencies`. */
+  /** See `ExternalSymbols.dependencies`. */
   readonly dependencies: ReadonlySet<string>;
   /** A limit dropped some values. */
   readonly isPartial: boolean;
@@ -37,8 +44,8 @@ export interface Resolution {
 
 /** A file with the resolvers of one analysis. */
 export interface OpenFile extends ParsedFile {
-  readonly values: Values;
-  readonly outside: Outside;
+  readonly values: ValueResolver;
+  readonly externalSymbols: ExternalSymbols;
 }
 
 const charactersPerStep = 8;
@@ -63,9 +70,9 @@ export class CrossFileResolver {
 
   /** Adds the analysed file, whose text may differ from the one on disk. */
   add(file: ParsedFile): OpenFile {
-    const outside = new Outside(file, this);
-    const open = { ...file, outside, values: new Values(file.scopes, this.#budget, outside) };
-    this.#files.set(file.view.path, open);
+    const outside = new ExternalSymbols(file, this);
+    const open = { ...file, outside, values: new ValueResolver(file.scopes, this.#budget, outside) };
+    this.#files.set(file.importContext.path, open);
     return open;
   }
 
@@ -80,27 +87,27 @@ export class CrossFileResolver {
   }
 
   /** Resolves an expression that is written with the top-level names of the file at `path`. */
-  resolve(path: string, written: Expression): Resolution | undefined {
-    const general = mapArguments(written, () => other);
-    const generalKey = `${path} ${expressionKey(general)}`;
-    const expression = this.#nestedCalls < maxNestedCalls ? written : general;
+  resolve(path: string, original: Expression): Resolution | undefined {
+    const withoutArguments = mapArguments(original, () => unknownValue);
+    const generalKey = `${path} ${expressionKey(withoutArguments)}`;
+    const expression = this.#nestedCalls < maxNestedCalls ? original : withoutArguments;
     const key = `${path} ${expressionKey(expression)}`;
     const cached = this.project.resolutions.get(key);
     if (cached !== undefined) {
-      if (cached.isPartial) this.#budget.cutOff();
+      if (cached.isPartial) this.#budget.recordCutoff();
       return cached;
     }
     // The key has no arguments, so that a recursive function is a cycle even if its arguments change.
     const file = this.#inProgress.has(generalKey) ? undefined : this.open(path);
     if (file === undefined) return undefined;
-    const calls = Number(key !== generalKey);
+    const addedDepth = Number(key !== generalKey);
     const cutoffs = this.#budget.cutoffs;
     this.#inProgress.add(generalKey);
-    this.#nestedCalls += calls;
-    const values = exportedValues(file, expression);
-    this.#nestedCalls -= calls;
+    this.#nestedCalls += addedDepth;
+    const values = resolveForExport(file, expression);
+    this.#nestedCalls -= addedDepth;
     this.#inProgress.delete(generalKey);
-    const { dependencies } = file.outside;
+    const { dependencies } = file.externalSymbols;
     const resolution = { values, dependencies, isPartial: this.#budget.cutoffs > cutoffs };
     if (!this.#budget.isExhausted) this.project.resolutions.set(key, resolution);
     return resolution;
@@ -116,7 +123,7 @@ export function expressionKey(expression: Expression): string {
     case 'reference':
       return expression.name;
     case 'member':
-      return `${expressionKey(expression.of)}.${expression.name}`;
+      return `${expressionKey(expression.object)}.${expression.name}`;
     case 'call': {
       const list = expression.arguments.map(({ name = '', value }) => `${name}=${expressionKey(value)}`);
       return `${expressionKey(expression.callee)}(${list.join()})`;
@@ -124,47 +131,50 @@ export function expressionKey(expression: Expression): string {
     case 'choice':
       return expression.options.map(expressionKey).join('|');
     case 'text':
-      return `${JSON.stringify(expression.value)}@${expression.elsewhere?.path}:${expression.start}`;
+      return `${JSON.stringify(expression.value)}@${expression.origin?.path}:${expression.start}`;
     default:
       return '';
   }
 }
 
 /** Gives an expression from another file a position at which its first name has its top-level meaning. */
-export function anchorIn(scopes: Scopes, expression: Expression): Expression {
+export function anchorAtTopLevel(scopes: SymbolTable, expression: Expression): Expression {
   switch (expression.kind) {
     case 'reference':
-      return { ...expression, at: scopes.outermost(expression.name) };
+      return { ...expression, offset: scopes.getTopLevelOffset(expression.name) };
     case 'member':
-      return { ...expression, of: anchorIn(scopes, expression.of) };
+      return { ...expression, object: anchorAtTopLevel(scopes, expression.object) };
     case 'call':
-      return { ...expression, callee: anchorIn(scopes, expression.callee) };
+      return { ...expression, callee: anchorAtTopLevel(scopes, expression.callee) };
     default:
       return expression;
   }
 }
 
-function exportedValues(file: OpenFile, expression: Expression): readonly Expression[] {
-  const found = file.values.resolve(anchorIn(file.scopes, expression));
+function resolveForExport(file: OpenFile, expression: Expression): readonly Expression[] {
+  const resolved = file.values.resolve(anchorAtTopLevel(file.scopes, expression));
   // A type stands for its constants, as in `Object.values(Topics)`.
-  const isType = found.length === 0 && /^[A-Z]/.test(lastName(expression) ?? '');
-  const all = isType ? [file.values.constantsOf(lastName(expression) ?? '')] : found;
-  const objects = all.some((value) => createsObject(value, file)) ? [foreign(file, expression)] : [];
-  return [...all.flatMap((value) => exportValue(file, value, expression)), ...objects];
+  const isType = resolved.length === 0 && /^[A-Z]/.test(simpleName(expression) ?? '');
+  const values = isType ? [file.values.getConstants(simpleName(expression) ?? '')] : resolved;
+  const objects = values.some((value) => createsObject(value, file))
+    ? [toExternalValue(file, expression)]
+    : [];
+  return [...values.flatMap((value) => exportValue(file, value, expression)), ...objects];
 }
 
-function exportValue(file: OpenFile, value: Expression, by: Expression): readonly Expression[] {
-  const element = (name: string): Expression => foreign(file, { kind: 'member', of: by, name, at: 0 });
+function exportValue(file: OpenFile, value: Expression, source: Expression): readonly Expression[] {
+  const element = (name: string): Expression =>
+    toExternalValue(file, { kind: 'member', object: source, name, offset: 0 });
   switch (value.kind) {
     case 'text':
-      return [exportText(file, value, by)];
+      return [exportText(file, value, source)];
     case 'sequence': {
-      const texts = file.values.texts(value).map((text) => exportText(file, text, by));
+      const texts = file.values.resolveStrings(value).map((text) => exportText(file, text, source));
       return [{ kind: 'sequence', items: texts.length > 0 ? texts : [element(anyElement)] }];
     }
     case 'mapping': {
       const entries = value.entries.map(({ key }) => ({ key, value: element(key) }));
-      return entries.length === 0 ? [] : [{ kind: 'mapping', entries, at: 0 }];
+      return entries.length === 0 ? [] : [{ kind: 'mapping', entries, offset: 0 }];
     }
     case 'foreign':
     case 'instance':
@@ -179,18 +189,21 @@ function exportValue(file: OpenFile, value: Expression, by: Expression): readonl
  * `new Bus()`, Python's `Bus()`, Ruby's `Bus.new` and the end of a builder. Nothing can be read from any
  * other call.
  */
-function createsObject(value: Expression, { view }: OpenFile): boolean {
+function createsObject(value: Expression, { importContext }: OpenFile): boolean {
   if (value.kind !== 'call') return false;
-  const factory = view.family === 'python' ? /^[A-Z]/ : /^(?:New|new$|[bB]uild$)/;
-  return value.form === 'new' || factory.test(lastName(value.callee) ?? '');
+  const factory = importContext.family === 'python' ? /^[A-Z]/ : /^(?:New|new$|[bB]uild$)/;
+  return value.form === 'new' || factory.test(simpleName(value.callee) ?? '');
 }
 
-function foreign({ view }: OpenFile, by: Expression): Expression {
-  return { kind: 'foreign', path: view.path, by };
+function toExternalValue({ importContext }: OpenFile, source: Expression): Expression {
+  return { kind: 'foreign', path: importContext.path, expression: source };
 }
 
-function exportText({ view }: OpenFile, text: Text, by: Expression): Text {
-  return { ...text, elsewhere: text.elsewhere ?? { path: view.path, by: mapArguments(by, withoutOrigins) } };
+function exportText({ importContext }: OpenFile, text: StringLiteral, source: Expression): StringLiteral {
+  return {
+    ...text,
+    origin: text.origin ?? { path: importContext.path, expression: mapArguments(source, withoutOrigins) },
+  };
 }
 
 /**
@@ -200,14 +213,14 @@ function exportText({ view }: OpenFile, text: Text, by: Expression): Text {
 function withoutOrigins(argument: Expression): Expression {
   if (argument.kind === 'choice') return { kind: 'choice', options: argument.options.map(withoutOrigins) };
   return argument.kind === 'text'
-    ? { ...argument, start: 0, end: 0, elsewhere: { path: '', by: other } }
+    ? { ...argument, start: 0, end: 0, origin: { path: '', expression: unknownValue } }
     : argument;
 }
 
 /** Replaces the arguments of all calls in a chain. */
 function mapArguments(chain: Expression, replace: (argument: Expression) => Expression): Expression {
-  if (chain.kind === 'member') return { ...chain, of: mapArguments(chain.of, replace) };
+  if (chain.kind === 'member') return { ...chain, object: mapArguments(chain.object, replace) };
   if (chain.kind !== 'call') return chain;
-  const given = chain.arguments.map(({ name, value }) => ({ name, value: replace(value) }));
-  return { ...chain, callee: mapArguments(chain.callee, replace), arguments: given };
+  const args = chain.arguments.map(({ name, value }) => ({ name, value: replace(value) }));
+  return { ...chain, callee: mapArguments(chain.callee, replace), arguments: args };
 }

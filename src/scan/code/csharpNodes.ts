@@ -1,9 +1,9 @@
 /** What C#'s nodes are called by, where they are at home, and what functions give back. */
-import type { KnownNode } from './knownNode.ts';
-import { childOf, field, named, part } from './nodes.ts';
-import { Places } from './places.ts';
+import type { SyntaxNode } from './knownNode.ts';
+import { childAt, field, findChild, namedChildren } from './nodes.ts';
+import { ScopeFinder } from './places.ts';
 
-export const places = new Places({
+export const scopeFinder = new ScopeFinder({
   classes:
     'class_declaration struct_declaration interface_declaration record_declaration record_struct_declaration enum_declaration',
   functions:
@@ -12,44 +12,45 @@ export const places = new Places({
 });
 
 /** The name without type arguments: `GetValue<string>` → `GetValue`. */
-export function nameOf(node: KnownNode | undefined): string {
+export function readName(node: SyntaxNode | undefined): string {
   if (node === undefined) return '';
   if (node.type === 'qualified_name' || node.type === 'alias_qualified_name')
-    return nameOf(field(node, 'name'));
+    return readName(field(node, 'name'));
   return node.text.replace(/\s*[<(].*$/s, '');
 }
 
 /** `[SentTo("orders")]` is of the class `SentToAttribute`. */
-export function attributeClass(attribute: KnownNode | undefined): string {
-  return `${nameOf(part(attribute, 'name')).replace(/Attribute$/, '')}Attribute`;
+export function getAttributeClassName(attribute: SyntaxNode | undefined): string {
+  return `${readName(childAt(attribute, 'name')).replace(/Attribute$/, '')}Attribute`;
 }
 
 /** `IOptions<KafkaOptions>` goes by the type of what it holds. */
-export function typeOf(node: KnownNode | undefined): string | undefined {
+export function readType(node: SyntaxNode | undefined): string | undefined {
   if (node === undefined || node.type === 'implicit_type') return undefined;
-  const held = /^(?:Microsoft\.Extensions\.Options\.)?(?:IOptions(?:Monitor|Snapshot)?|Lazy)<(.*)>\??$/s;
-  return held.exec(node.text)?.[1] ?? node.text;
+  const wrapperType =
+    /^(?:Microsoft\.Extensions\.Options\.)?(?:IOptions(?:Monitor|Snapshot)?|Lazy)<(.*)>\??$/s;
+  return wrapperType.exec(node.text)?.[1] ?? node.text;
 }
 
 /** What stands behind an equals sign: the value of a variable, the default of a parameter. */
-export function assignedTo(node: KnownNode): KnownNode | undefined {
-  return named(node).find(isAssigned);
+export function findInitializer(node: SyntaxNode): SyntaxNode | undefined {
+  return namedChildren(node).find(isInitializer);
 }
 
-export function isAssigned(node: KnownNode): boolean {
+export function isInitializer(node: SyntaxNode): boolean {
   return node.previous?.type === '=';
 }
 
 /** A block, or an expression behind an arrow; an abstract method has none. */
-export function bodyOf(node: KnownNode): KnownNode | undefined {
-  return field(node, 'body') ?? childOf(node, 'arrow_expression_clause');
+export function findBody(node: SyntaxNode): SyntaxNode | undefined {
+  return field(node, 'body') ?? findChild(node, 'arrow_expression_clause');
 }
 
 /**
  * What a method, an accessor or a lambda gives back: an expression body, or what its `return` statements say.
  */
-export function returnedBy(node: KnownNode): readonly KnownNode[] {
-  const body = bodyOf(node);
+export function findReturnedNodes(node: SyntaxNode): readonly SyntaxNode[] {
+  const body = findBody(node);
   if (body === undefined) return [];
-  return body.type === 'block' ? node.descendants(['return_statement'], places.functions) : [body];
+  return body.type === 'block' ? node.descendants(['return_statement'], scopeFinder.functions) : [body];
 }

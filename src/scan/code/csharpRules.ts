@@ -2,10 +2,10 @@
  * Where C# programs name topics: Confluent's client, Streamiz, KafkaFlow, MassTransit, Azure Functions, and
  * others.
  */
-import type { Found } from '../recogniser.ts';
+import type { RecogniserResult } from '../recogniser.ts';
 import { containerRules } from './containerRules.ts';
-import type { Text } from './program.ts';
-import type { Rule } from './rules.ts';
+import type { StringLiteral } from './program.ts';
+import type { LibraryRule } from './rules.ts';
 
 /** Namespaces are imported as a whole, so that they tell of a file, and not of a name in it. */
 export const csharpLibraries = /kafka|^Streamiz\./i;
@@ -21,7 +21,7 @@ const consumer = /consumer|kafka/i;
 const admin = /admin|kafka/i;
 
 /** Confluent.Kafka, and what speaks of its types. */
-const confluent: readonly Rule[] = [
+const confluent: readonly LibraryRule[] = [
   { form: 'call', name: /^Produce(?:Async)?$/, on: producer, places: ['0', 'topic'], arguments: [2, 4] },
   { form: 'call', name: /^Subscribe$/, on: consumer, places: ['0', 'topic', 'topics'] },
   {
@@ -47,7 +47,7 @@ const confluent: readonly Rule[] = [
  * Moq: `producer.Verify(p => p.ProduceAsync(…))`. The lambda's parameter has no written type. An expression
  * tree cannot omit optional arguments, so a call of Confluent's producer always has three.
  */
-const mocks: readonly Rule[] = [
+const mocks: readonly LibraryRule[] = [
   {
     form: 'call',
     name: /^Produce(?:Async)?$/,
@@ -60,7 +60,7 @@ const mocks: readonly Rule[] = [
 ];
 
 /** Classes around a client, by names that people give them. */
-const wrappers: readonly Rule[] = [
+const wrappers: readonly LibraryRule[] = [
   {
     form: 'call',
     name: /^(?:Publish|Send|SendMessage|PublishMessage)(?:Async)?$/,
@@ -71,7 +71,7 @@ const wrappers: readonly Rule[] = [
   { form: 'annotation', name: /^Kafka(?:Topic|Consumer|Listener|Message)$/, places: ['0', 'topic', 'Topic'] },
 ];
 
-const streams: readonly Rule[] = [
+const streams: readonly LibraryRule[] = [
   {
     form: 'call',
     name: /^(?:Stream|Table|GlobalTable)$/,
@@ -88,7 +88,7 @@ const streams: readonly Rule[] = [
   },
 ];
 
-const kafkaFlow: readonly Rule[] = [
+const kafkaFlow: readonly LibraryRule[] = [
   {
     form: 'call',
     name: /^(?:Topics?|ManualAssignPartitions)$/,
@@ -110,7 +110,7 @@ const kafkaFlow: readonly Rule[] = [
   },
 ];
 
-const massTransitRules: readonly Rule[] = [
+const massTransitRules: readonly LibraryRule[] = [
   { form: 'call', name: /^AddProducer$/, places: ['0', 'topicName'], library: massTransit },
   { form: 'call', name: /^TopicEndpoint$/, places: ['0', 'topicName'], library: massTransit, role: 'reads' },
   // `topicProducerProvider.GetProducer<OrderPlaced>(new Uri("topic:orders"))`
@@ -118,12 +118,12 @@ const massTransitRules: readonly Rule[] = [
 ];
 
 /** Azure Functions: the broker's address comes first. */
-const azure: readonly Rule[] = [
+const azure: readonly LibraryRule[] = [
   { form: 'annotation', name: /^KafkaTrigger$/, places: ['1', 'topic', 'Topic'] },
   { form: 'annotation', name: /^Kafka(?:Output)?$/, places: ['1', 'topic', 'Topic'], role: 'writes' },
 ];
 
-const wolverine: readonly Rule[] = [
+const wolverine: readonly LibraryRule[] = [
   {
     form: 'call',
     name: /^(?:ListenToKafkaTopics?|ToKafkaTopic|UseKafkaTopic)$/,
@@ -132,7 +132,7 @@ const wolverine: readonly Rule[] = [
 ];
 
 /** Silverback, Akka.NET, Orleans, Brighter, CAP, SlimMessageBus, Rebus, KafkaNet. */
-const others: readonly Rule[] = [
+const otherLibraries: readonly LibraryRule[] = [
   { form: 'new', name: /^Kafka(?:Producer|Consumer)Endpoint$/, places: ['0+'], library: /^Silverback/ },
   {
     form: 'call',
@@ -162,7 +162,7 @@ const others: readonly Rule[] = [
  * `services.AddKafkaConsumer(options => options.Topic = "orders")`, where the project or a library defines
  * that method.
  */
-const optionSetter: Rule = {
+const optionSetter: LibraryRule = {
   form: 'call',
   name: /^Topic(?:s|Names?)?=$/,
   on: /^(?:[a-z]|opts?|options|cfg|config)$/,
@@ -171,7 +171,7 @@ const optionSetter: Rule = {
   places: ['0'],
 };
 
-export const csharpRules: readonly Rule[] = [
+export const csharpRules: readonly LibraryRule[] = [
   ...confluent,
   ...mocks,
   ...wrappers,
@@ -180,12 +180,12 @@ export const csharpRules: readonly Rule[] = [
   ...massTransitRules,
   ...azure,
   ...wolverine,
-  ...others,
+  ...otherLibraries,
   optionSetter,
   ...containerRules,
 ];
 
 /** Azure reads `%Orders%` from the settings. */
-export function withoutSettings({ value, start, end }: Text): Found {
+export function expandCsharpLiteral({ value, start, end }: StringLiteral): RecogniserResult {
   return { names: value.includes('%') ? [] : [{ name: value, start, end }] };
 }

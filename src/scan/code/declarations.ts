@@ -2,68 +2,91 @@
  * What declarations have in common in many languages: the forms of `forms.ts` are expressions, these are
  * notes.
  */
-import { isItself } from './callWords.ts';
-import { callOf, choiceOf, elementOf, type Given, type Note, reference } from './forms.ts';
-import type { KnownNode } from './knownNode.ts';
-import { field, type Part, part, textAt } from './nodes.ts';
-import type { Places } from './places.ts';
-import { type Expression, lastName, methodCall, type Text } from './program.ts';
+import { selfReference } from './callWords.ts';
+import {
+  type ArgumentsReader,
+  createCall,
+  createChoice,
+  createElementAccess,
+  createReference,
+  type DeclarationReader,
+} from './forms.ts';
+import type { SyntaxNode } from './knownNode.ts';
+import { type ChildSelector, childAt, field, textAt } from './nodes.ts';
+import type { ScopeFinder } from './places.ts';
+import { createMethodCall, type Expression, type StringLiteral, simpleName } from './program.ts';
 import type { ReadExpression } from './readProgram.ts';
 
 /** What a part says, undefined where nothing is written. */
-export function written(node: KnownNode, which: Part, of: ReadExpression): Expression | undefined {
-  const value = part(node, which);
-  return value === undefined ? undefined : of(value);
+export function readOptional(
+  node: SyntaxNode,
+  selector: ChildSelector,
+  read: ReadExpression,
+): Expression | undefined {
+  const value = childAt(node, selector);
+  return value === undefined ? undefined : read(value);
 }
 
 /** `name = …` and `this.name = …`: another value for what is declared elsewhere. */
-export function assignment(places: Places): Note {
-  return (node, to, of) => {
-    const target = of(field(node, 'left'));
-    const value = of(field(node, 'right'));
-    if (target.kind === 'member' && isItself.test(lastName(target.of) ?? ''))
-      to.declare({ name: target.name, ...places.classOf(node), value });
-    else if (target.kind === 'member') to.assignMember(target, value);
+export function declareAssignment(scopeFinder: ScopeFinder): DeclarationReader {
+  return (node, collector, read) => {
+    const target = read(field(node, 'left'));
+    const value = read(field(node, 'right'));
+    if (target.kind === 'member' && selfReference.test(simpleName(target.object) ?? ''))
+      collector.declare({ name: target.name, ...scopeFinder.enclosingClass(node), value });
+    else if (target.kind === 'member') collector.assignMember(target, value);
     else if (target.kind === 'reference' && value.kind !== 'other')
-      to.declare({ name: target.name, ...places.functionOf(node), value, isAssignment: true });
+      collector.declare({
+        name: target.name,
+        ...scopeFinder.enclosingFunction(node),
+        value,
+        isAssignment: true,
+      });
   };
 }
 
 /** `ORDERS("orders")`: an entry of an enum is made by the enum's own constructor. */
-export function enumEntry(places: Places, name: Part, argumentsOf: Given): Note {
-  return (node, to, of) => {
-    const place = places.classOf(node);
-    const { owner = '' } = place;
+export function declareEnumEntry(
+  scopeFinder: ScopeFinder,
+  name: ChildSelector,
+  readArguments: ArgumentsReader,
+): DeclarationReader {
+  return (node, collector, read) => {
+    const scope = scopeFinder.enclosingClass(node);
+    const { owner = '' } = scope;
     const at = node.startIndex;
     const entry = textAt(node, name);
-    const start = part(node, name)?.startIndex ?? at;
+    const start = childAt(node, name)?.startIndex ?? at;
     // The range ends before the identifier's last letter, so that no fix replaces the identifier by a topic
     // name.
-    const entryName: Text = { kind: 'text', value: entry, start, end: start + entry.length - 1 };
-    const value = { ...callOf(reference(owner, at), argumentsOf(node, of), at, 'new'), entryName };
-    to.declare({ name: entry, ...place, type: owner, value });
+    const entryName: StringLiteral = { kind: 'text', value: entry, start, end: start + entry.length - 1 };
+    const value = {
+      ...createCall(createReference(owner, at), readArguments(node, read), at, 'new'),
+      entryName,
+    };
+    collector.declare({ name: entry, ...scope, type: owner, value });
   };
 }
 
 /** What a function gives back by statements of its own, not by those of functions in it. */
-export function returned(
-  function_: KnownNode,
+export function readReturnValues(
+  functionNode: SyntaxNode,
   statement: string,
-  { functions }: Places,
-  of: ReadExpression,
+  { functions }: ScopeFinder,
+  read: ReadExpression,
 ): readonly Expression[] {
-  return function_.descendants([statement], functions).map(of);
+  return functionNode.descendants([statement], functions).map(read);
 }
 
 /** What `for (key, value in map)` binds: the keys, and the elements of a list or a map. */
 export function keysAndValues(list: Expression, at: number): readonly [Expression, Expression] {
-  return [elementOf(methodCall(list, 'keys', [], at), at), elementOf(list, at)];
+  return [createElementAccess(createMethodCall(list, 'keys', [], at), at), createElementAccess(list, at)];
 }
 
 /**
  * See `Parameter.argumentCount`. `isVariadic` means that the last parameter takes any number of arguments.
  */
-export function argumentCountOf(
+export function getArgumentCountRange(
   count: number,
   optionalCount: number,
   isVariadic: boolean,
@@ -72,6 +95,6 @@ export function argumentCountOf(
 }
 
 export function anyOf(...options: readonly (Expression | undefined)[]): Expression | undefined {
-  const known = options.filter((one) => one !== undefined);
-  return known.length === 0 ? undefined : choiceOf(known);
+  const definedOptions = options.filter((option) => option !== undefined);
+  return definedOptions.length === 0 ? undefined : createChoice(definedOptions);
 }

@@ -2,8 +2,8 @@
  * Records which files and outline lookups a result was computed from, so that a cached result can be
  * validated.
  */
-import type { Outlines } from './imports.ts';
-import type { Family } from './outline.ts';
+import type { OutlineIndex } from './imports.ts';
+import type { LanguageFamily } from './outline.ts';
 
 /** The prefix of a key for the content of a file. All other keys are those of `outlineKey`. */
 export const fileKeyPrefix = '/';
@@ -14,7 +14,7 @@ const maxKeys = 1_000;
 /**
  * The key for the files that declare a name. The empty name stands for the files that re-export other files.
  */
-export function outlineKey(family: Family, name: string): string {
+export function outlineKey(family: LanguageFamily, name: string): string {
   return `${family} ${name}`;
 }
 
@@ -40,15 +40,15 @@ export class Dependencies {
   }
 
   /** Wraps the outlines, so that each lookup is recorded. */
-  recording(outlines: Outlines): Outlines {
+  withRecording(outlines: OutlineIndex): OutlineIndex {
     return {
-      declaring: (name, family) => {
+      findDeclaring: (name, family) => {
         this.#add(outlineKey(family, name));
-        return outlines.declaring(name, family);
+        return outlines.findDeclaring(name, family);
       },
-      passing: (family) => {
+      findReExporting: (family) => {
         this.#add(outlineKey(family, ''));
-        return outlines.passing(family);
+        return outlines.findReExporting(family);
       },
     };
   }

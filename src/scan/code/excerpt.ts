@@ -3,8 +3,8 @@
  * affect a topic name, and the comments. In apache/kafka, that is two thirds of the text.
  */
 import { partitionPoint } from '../../base/partitionPoint.ts';
-import { column, rowLength, type SyntaxTree } from '../syntaxTree.ts';
-import { type Layout, layoutOf, type Method, type Range } from './layout.ts';
+import { nodeColumn, nodeRowLength, type SyntaxTree } from '../syntaxTree.ts';
+import { type MethodBody, type OffsetRange, type SourceLayout, scanLayout } from './layout.ts';
 import type { Import } from './program.ts';
 
 /** Shorter bodies are always kept. They include getters, setters and factories. */
@@ -31,9 +31,13 @@ export interface Excerpt {
  * Keeps the code that matches one of the `patterns`, and the code that it gets its values from. Returns
  * undefined to keep all.
  */
-export function excerptOf(text: string, isJava: boolean, patterns: readonly RegExp[]): Excerpt | undefined {
-  const layout = layoutOf(text, isJava);
-  const removable = layout && removableCode(text, layout, patterns);
+export function createExcerpt(
+  text: string,
+  isJava: boolean,
+  patterns: readonly RegExp[],
+): Excerpt | undefined {
+  const layout = scanLayout(text, isJava);
+  const removable = layout && findRemovableCode(text, layout, patterns);
   if (layout === undefined || removable === undefined) return undefined;
   const cuts = [...layout.comments, ...layout.imports, ...removable].sort((a, b) => a.start - b.start);
   const pieces = [...cuts, { start: text.length }].map(({ start }, index) =>
@@ -47,39 +51,39 @@ export function excerptOf(text: string, isJava: boolean, patterns: readonly RegE
 }
 
 /** A pattern for any of the words, or no pattern if there are none. */
-export function wordPatterns(words: readonly string[], after = String.raw`(?![\w$])`): readonly RegExp[] {
+export function wordPatterns(words: readonly string[], suffix = String.raw`(?![\w$])`): readonly RegExp[] {
   const escaped = [...new Set(words)].map((word) => word.replace(/\W/g, '\\$&'));
-  return escaped.length === 0 ? [] : [new RegExp(String.raw`(?<![\w$])(?:${escaped.join('|')})${after}`)];
+  return escaped.length === 0 ? [] : [new RegExp(String.raw`(?<![\w$])(?:${escaped.join('|')})${suffix}`)];
 }
 
-function removableCode(
+function findRemovableCode(
   text: string,
-  { methods, textFields, otherCallables }: Layout,
+  { methods, stringFields, otherCallables }: SourceLayout,
   seeds: readonly RegExp[],
-): readonly Range[] | undefined {
+): readonly OffsetRange[] | undefined {
   const patterns = [
     ...seeds,
     ...wordPatterns(otherCallables),
-    ...wordPatterns(textFields, String.raw`\s*(?:=(?!=)|\+=|\.(?:add|put)\w*\()`),
+    ...wordPatterns(stringFields, String.raw`\s*(?:=(?!=)|\+=|\.(?:add|put)\w*\()`),
   ];
-  const needed = new Set<Method>();
+  const needed = new Set<MethodBody>();
   let added: readonly RegExp[] = patterns;
   for (let round = 0; added.length > 0; round += 1) {
     if (round === maxCallerRounds) return undefined;
     const current = added;
-    const found = methods.filter(
+    const matching = methods.filter(
       (method) => !needed.has(method) && matchesAny(current, text.slice(method.start, method.end)),
     );
-    for (const method of found) needed.add(method);
+    for (const method of matching) needed.add(method);
     // The callers of a needed method may pass the topic to it.
-    added = wordPatterns(found.flatMap(({ name, takesTopic }) => (takesTopic ? [name] : [])));
+    added = wordPatterns(matching.flatMap(({ name, takesTopic }) => (takesTopic ? [name] : [])));
     patterns.push(...added);
   }
-  return methods.flatMap((method): readonly Range[] => {
-    const { start, end, returnsText, testStart } = method;
+  return methods.flatMap((method): readonly OffsetRange[] => {
+    const { start, end, mayReturnString, testStart } = method;
     if (!needed.has(method) && testStart !== undefined) return [{ start: testStart, end: end + 1 }];
-    if (end - start < minBodyLength || returnsText) return [];
-    return needed.has(method) ? removableStatements(text, method, patterns) : [method];
+    if (end - start < minBodyLength || mayReturnString) return [];
+    return needed.has(method) ? findRemovableStatements(text, method, patterns) : [method];
   });
 }
 
@@ -87,12 +91,16 @@ function removableCode(
  * Goes backwards through a body, and keeps the statements that give a value to a variable that kept code
  * mentions.
  */
-function removableStatements(text: string, method: Method, patterns: readonly RegExp[]): readonly Range[] {
+function findRemovableStatements(
+  text: string,
+  method: MethodBody,
+  patterns: readonly RegExp[],
+): readonly OffsetRange[] {
   const mentioned = new Set<string>();
-  const removable: Range[] = [];
-  let keptEnd = method.end;
+  const removable: OffsetRange[] = [];
+  let retainedEnd = method.end;
   for (const statement of method.statements.toReversed()) {
-    for (const word of text.slice(statement.end, keptEnd).match(/[\w$]+/g) ?? []) mentioned.add(word);
+    for (const word of text.slice(statement.end, retainedEnd).match(/[\w$]+/g) ?? []) mentioned.add(word);
     const code = text.slice(statement.start, statement.end);
     const withoutComments = code.replace(/^[ \t]*\/\/.*$/gm, '').trimStart();
     const effect = callStatement.exec(withoutComments) ?? assignment.exec(withoutComments);
@@ -101,7 +109,7 @@ function removableStatements(text: string, method: Method, patterns: readonly Re
     const isRemovable =
       effect !== null && !mentioned.has(effect[1] ?? '') && isBalanced(code) && !matchesAny(patterns, code);
     if (isRemovable) removable.push({ start: statement.start, end: statement.end - 1 });
-    keptEnd = isRemovable ? statement.start : statement.end;
+    retainedEnd = isRemovable ? statement.start : statement.end;
   }
   return removable;
 }
@@ -114,7 +122,7 @@ function isBalanced(code: string): boolean {
   return code.split('(').length === code.split(')').length;
 }
 
-function restoreOffsets(nodes: Int32Array, cuts: readonly Range[]): Int32Array {
+function restoreOffsets(nodes: Int32Array, cuts: readonly OffsetRange[]): Int32Array {
   /** For each cut: its offset in the excerpt, and the length that is removed up to and including it. */
   const positions: number[] = [];
   const shifts: number[] = [];
@@ -123,15 +131,15 @@ function restoreOffsets(nodes: Int32Array, cuts: readonly Range[]): Int32Array {
     shifts.push((shifts.at(-1) ?? 0) + end - start);
   }
   // The number of cuts before the current node. Nodes are in the order of their starts.
-  let before = 0;
-  for (let row = 0; row < nodes.length; row += rowLength) {
-    const start = nodes[row + column.start] ?? 0;
-    const end = nodes[row + column.end] ?? 0;
-    while (before < positions.length && (positions[before] ?? 0) <= start) before += 1;
-    const containsCut = before < positions.length && (positions[before] ?? 0) < end;
-    const beforeEnd = containsCut ? partitionPoint(positions, (position) => position < end) : before;
-    nodes[row + column.start] = start + (shifts[before - 1] ?? 0);
-    nodes[row + column.end] = end + (shifts[beforeEnd - 1] ?? 0);
+  let cutsBefore = 0;
+  for (let row = 0; row < nodes.length; row += nodeRowLength) {
+    const start = nodes[row + nodeColumn.start] ?? 0;
+    const end = nodes[row + nodeColumn.end] ?? 0;
+    while (cutsBefore < positions.length && (positions[cutsBefore] ?? 0) <= start) cutsBefore += 1;
+    const containsCut = cutsBefore < positions.length && (positions[cutsBefore] ?? 0) < end;
+    const cutsBeforeEnd = containsCut ? partitionPoint(positions, (position) => position < end) : cutsBefore;
+    nodes[row + nodeColumn.start] = start + (shifts[cutsBefore - 1] ?? 0);
+    nodes[row + nodeColumn.end] = end + (shifts[cutsBeforeEnd - 1] ?? 0);
   }
   return nodes;
 }

@@ -1,39 +1,39 @@
 /** A function's value for one call: the arguments in the place of its parameters. */
-import { type Argument, type Expression, other, type Reference } from './program.ts';
+import { type Argument, type Expression, type Reference, unknownValue } from './program.ts';
 
 /** Deeper expressions are not filled. */
-const deepest = 12;
+const maxDepth = 12;
 
 /** `argumentFor` gives what stands for a name that means a parameter, undefined for every other name. */
-export function filled(
+export function substituteArguments(
   expression: Expression,
-  argumentFor: (reference: Reference) => Expression | undefined,
+  getArgument: (reference: Reference) => Expression | undefined,
   depth = 0,
 ): Expression {
-  if (depth > deepest) return other;
-  const fill = (one: Expression) => filled(one, argumentFor, depth + 1);
-  const fillArgument = (one: Argument) => ({ ...one, value: fill(one.value) });
+  if (depth > maxDepth) return unknownValue;
+  const substitute = (child: Expression) => substituteArguments(child, getArgument, depth + 1);
+  const substituteInArgument = (argument: Argument) => ({ ...argument, value: substitute(argument.value) });
   switch (expression.kind) {
     case 'reference': {
-      const argument = argumentFor(expression);
+      const argument = getArgument(expression);
       return argument ?? expression;
     }
     case 'choice':
-      return { kind: 'choice', options: expression.options.map(fill) };
+      return { kind: 'choice', options: expression.options.map(substitute) };
     case 'joined':
-      return { kind: 'joined', parts: expression.parts.map(fill) };
+      return { kind: 'joined', parts: expression.parts.map(substitute) };
     case 'sequence':
-      return { kind: 'sequence', items: expression.items.map(fill) };
+      return { kind: 'sequence', items: expression.items.map(substitute) };
     case 'member':
-      return { ...expression, of: fill(expression.of) };
+      return { ...expression, object: substitute(expression.object) };
     case 'mapping': {
-      const entries = expression.entries.map((entry) => ({ ...entry, value: fill(entry.value) }));
+      const entries = expression.entries.map((entry) => ({ ...entry, value: substitute(entry.value) }));
       return { ...expression, entries };
     }
     case 'call': {
       const { callee } = expression;
-      const of = callee.kind === 'member' ? { ...callee, of: fill(callee.of) } : callee;
-      return { ...expression, callee: of, arguments: expression.arguments.map(fillArgument) };
+      const newCallee = callee.kind === 'member' ? { ...callee, of: substitute(callee.object) } : callee;
+      return { ...expression, callee: newCallee, arguments: expression.arguments.map(substituteInArgument) };
     }
     default:
       return expression;

@@ -8,47 +8,62 @@
  *
  * What only one language has is a function in its own table.
  */
-import type { KnownNode } from './knownNode.ts';
-import { around, childOf, field, named, type Part, part, type TypeList, textAt, typesIn } from './nodes.ts';
+import type { SyntaxNode } from './knownNode.ts';
+import {
+  type ChildSelector,
+  childAt,
+  field,
+  findAncestor,
+  findChild,
+  type NodeTypeList,
+  namedChildren,
+  splitNodeTypes,
+  textAt,
+} from './nodes.ts';
 import {
   type Argument,
   anyElement,
   type Call,
-  type Entry,
   type Expression,
-  type Member,
+  type MappingEntry,
+  type MemberAccess,
   type Reference,
-  type Text,
+  type StringLiteral,
 } from './program.ts';
-import type { ReadExpression, Syntax } from './readProgram.ts';
+import type { LanguageSyntax, ReadExpression } from './readProgram.ts';
 
 /** By a type of node, or by several with blanks between them. */
-export type Table<T> = Readonly<Record<string, T>>;
+export type NodeTable<T> = Readonly<Record<string, T>>;
 
 /** What a node stands for; `of` reads those below it. */
-export type Form = Syntax['expression'];
+export type ExpressionReader = LanguageSyntax['expression'];
 /** What a node declares or imports: `(node, to, of) => to.declare({ … })`. */
-export type Note = Syntax['note'];
+export type DeclarationReader = LanguageSyntax['declarations'];
 
-export function syntaxOf(tables: { readonly expressions: Table<Form>; readonly notes: Table<Note> }): Syntax {
-  const forms = byType(tables.expressions);
-  const notes = byType(tables.notes);
+export function createSyntax(tables: {
+  readonly expressions: NodeTable<ExpressionReader>;
+  readonly declarations: NodeTable<DeclarationReader>;
+}): LanguageSyntax {
+  const readers = byType(tables.expressions);
+  const notes = byType(tables.declarations);
   return {
-    expression: (node, of) => forms.get(node.type)?.(node, of),
-    note: (node, to, of) => notes.get(node.type)?.(node, to, of),
+    expression: (node, read) => readers.get(node.type)?.(node, read),
+    declarations: (node, collector, read) => notes.get(node.type)?.(node, collector, read),
   };
 }
 
-function byType<T>(table: Table<T>): ReadonlyMap<string, T> {
-  return new Map(Object.entries(table).flatMap(([types, one]) => typesIn(types).map((type) => [type, one])));
+function byType<T>(table: NodeTable<T>): ReadonlyMap<string, T> {
+  return new Map(
+    Object.entries(table).flatMap(([types, value]) => splitNodeTypes(types).map((type) => [type, value])),
+  );
 }
 
 /** The first of several forms that the node has. */
-export function firstOf(...forms: readonly Form[]): Form {
-  return (node, of) => {
-    for (const form of forms) {
-      const read = form(node, of);
-      if (read !== undefined) return read;
+export function firstOf(...readers: readonly ExpressionReader[]): ExpressionReader {
+  return (node, readChild) => {
+    for (const reader of readers) {
+      const expression = reader(node, readChild);
+      if (expression !== undefined) return expression;
     }
     return undefined;
   };
@@ -57,25 +72,26 @@ export function firstOf(...forms: readonly Form[]): Form {
 // Names and members
 
 /** `topic`, `this` */
-export const name: Form = (node) => reference(node.text, node.startIndex);
+export const identifier: ExpressionReader = (node) => createReference(node.text, node.startIndex);
 
 /** What adds nothing to another expression: `(topic)`, `await topic`, `return topic`. */
-export function inner(which: Part): Form {
-  return (node, of) => of(part(node, which));
+export function inner(selector: ChildSelector): ExpressionReader {
+  return (node, read) => read(childAt(node, selector));
 }
 
 /** `Topics.ORDERS`, `Topics::ORDERS`, `$this->orders` */
-export function member(owner: Part, property: Part): Form {
-  return (node, of) => memberOf(of(part(node, owner)), textAt(node, property), node.startIndex);
+export function member(owner: ChildSelector, property: ChildSelector): ExpressionReader {
+  return (node, read) => createMember(read(childAt(node, owner)), textAt(node, property), node.startIndex);
 }
 
 /** `topics["created"]`, `topics[0]`; with anything else any element may be meant. */
-export function element(list: Part, index: Part): Form {
-  return (node, of) => memberOf(of(part(node, list)), keyOf(part(node, index), of), node.startIndex);
+export function element(list: ChildSelector, index: ChildSelector): ExpressionReader {
+  return (node, read) =>
+    createMember(read(childAt(node, list)), readIndexKey(childAt(node, index), read), node.startIndex);
 }
 
-export function keyOf(index: KnownNode | undefined, of: ReadExpression): string {
-  const key = of(index);
+export function readIndexKey(index: SyntaxNode | undefined, read: ReadExpression): string {
+  const key = read(index);
   if (key.kind === 'text') return key.value;
   return index !== undefined && /^\d+$/.test(index.text) ? index.text : anyElement;
 }
@@ -83,28 +99,31 @@ export function keyOf(index: KnownNode | undefined, of: ReadExpression): string 
 // Literals
 
 /** A literal: its text, or what it is put together from. One with escapes is no name. */
-export const literal: Form = (node, of) => {
-  const inside = named(node).filter(({ type }) => !/_(?:start|end|encoding)$/.test(type));
-  const isText = ({ type }: KnownNode) => /(?:content|fragment)$/.test(type);
-  if (inside.some(hasEscape)) return undefined;
-  const parts = inside.map((one) => (isText(one) ? textOf(one) : of(one)));
-  const [only = textBetween(node, node.text.length - 1, 1), ...more] = parts;
-  return more.length === 0 && only.kind === 'text' ? only : { kind: 'joined', parts };
+export const literal: ExpressionReader = (node, read) => {
+  const children = namedChildren(node).filter(({ type }) => !/_(?:start|end|encoding)$/.test(type));
+  const isText = ({ type }: SyntaxNode) => /(?:content|fragment)$/.test(type);
+  if (children.some(hasEscape)) return undefined;
+  const parts = children.map((child) => (isText(child) ? toStringLiteral(child) : read(child)));
+  const [first = toTrimmedLiteral(node, node.text.length - 1, 1), ...rest] = parts;
+  return rest.length === 0 && first.kind === 'text' ? first : { kind: 'joined', parts };
 };
 
 /** Literals one after the other: `"orders." "created"` */
-export const concatenation: Form = (node, of) => ({ kind: 'joined', parts: named(node).map(of) });
+export const concatenation: ExpressionReader = (node, read) => ({
+  kind: 'joined',
+  parts: namedChildren(node).map(read),
+});
 
-function hasEscape(node: KnownNode): boolean {
-  return node.type === 'escape_sequence' || childOf(node, 'escape_sequence') !== undefined;
+function hasEscape(node: SyntaxNode): boolean {
+  return node.type === 'escape_sequence' || findChild(node, 'escape_sequence') !== undefined;
 }
 
-export function textOf(node: KnownNode): Text {
+export function toStringLiteral(node: SyntaxNode): StringLiteral {
   return { kind: 'text', value: node.text, start: node.startIndex, end: node.endIndex };
 }
 
 /** The text of a node without so many characters before and after it. */
-export function textBetween(node: KnownNode, before: number, after: number): Text {
+export function toTrimmedLiteral(node: SyntaxNode, before: number, after: number): StringLiteral {
   const end = node.text.length - after;
   const value = node.text.slice(before, end);
   return { kind: 'text', value, start: node.startIndex + before, end: node.startIndex + end };
@@ -113,184 +132,210 @@ export function textBetween(node: KnownNode, before: number, after: number): Tex
 // Lists and mappings
 
 /** `["orders", "payments"]` */
-export const list: Form = (node, of) => ({ kind: 'sequence', items: named(node).map(of) });
+export const list: ExpressionReader = (node, read) => ({
+  kind: 'sequence',
+  items: namedChildren(node).map(read),
+});
 
 /** What a node says of a mapping. */
-export type Entries = (node: KnownNode, of: ReadExpression) => readonly Entry[];
+export type EntriesReader = (node: SyntaxNode, read: ReadExpression) => readonly MappingEntry[];
 
 /** `{ orders: 3 }`, with what each kind of thing in it adds. */
-export function mapping(parts: Table<Entries>): Form {
-  const entries = entriesOf(parts);
-  return (node, of) => ({ kind: 'mapping', entries: entries(node, of), at: node.startIndex });
+export function mapping(parts: NodeTable<EntriesReader>): ExpressionReader {
+  const entries = createEntriesReader(parts);
+  return (node, read) => ({ kind: 'mapping', entries: entries(node, read), offset: node.startIndex });
 }
 
-export function entriesOf(parts: Table<Entries>): Entries {
-  const known = byType(parts);
-  return (node, of) => named(node).flatMap((one) => known.get(one.type)?.(one, of) ?? []);
+export function createEntriesReader(parts: NodeTable<EntriesReader>): EntriesReader {
+  const byNodeType = byType(parts);
+  return (node, read) =>
+    namedChildren(node).flatMap((child) => byNodeType.get(child.type)?.(child, read) ?? []);
 }
 
 /** `orders: 3` */
-export function entry(key: Part, value: Part): Entries {
-  return (node, of) => {
-    const said = part(node, key);
-    return said === undefined ? [] : [entryOf(said, of(part(node, value)), of)];
+export function entry(key: ChildSelector, value: ChildSelector): EntriesReader {
+  return (node, read) => {
+    const keyNode = childAt(node, key);
+    return keyNode === undefined ? [] : [toEntry(keyNode, read(childAt(node, value)), read)];
   };
 }
 
-export function entryOf(key: KnownNode, value: Expression, of: ReadExpression): Entry {
-  const text = of(key);
-  return text.kind === 'text' ? { key: text.value, text, value } : { key: key.text, value };
+export function toEntry(key: SyntaxNode, value: Expression, read: ReadExpression): MappingEntry {
+  const keyLiteral = read(key);
+  return keyLiteral.kind === 'text' ? { key: keyLiteral.value, keyLiteral, value } : { key: key.text, value };
 }
 
 /** `...defaults`: what is in another mapping. */
-export const spread: Entries = (node, of) => {
-  const whole = of(part(node, 0));
-  return whole.kind === 'mapping' ? whole.entries : [];
+export const spread: EntriesReader = (node, read) => {
+  const source = read(childAt(node, 0));
+  return source.kind === 'mapping' ? source.entries : [];
 };
 
 // Calls
 
 /** How the arguments of a call are read. */
-export type Given = (call: KnownNode, of: ReadExpression) => readonly Argument[];
+export type ArgumentsReader = (call: SyntaxNode, read: ReadExpression) => readonly Argument[];
 
 /** The arguments in a part of the call; the table has those that are more than a value. */
-export function given(
-  where: Part | ((call: KnownNode) => KnownNode | undefined),
-  special: Table<Given> = {},
-): Given {
-  const known = byType(special);
-  return (node, of) => {
-    const all = typeof where === 'function' ? where(node) : part(node, where);
-    return named(all).flatMap((one) => known.get(one.type)?.(one, of) ?? [{ value: of(one) }]);
+export function argumentList(
+  selector: ChildSelector | ((call: SyntaxNode) => SyntaxNode | undefined),
+  special: NodeTable<ArgumentsReader> = {},
+): ArgumentsReader {
+  const byNodeType = byType(special);
+  return (node, read) => {
+    const listNode = typeof selector === 'function' ? selector(node) : childAt(node, selector);
+    return namedChildren(listNode).flatMap(
+      (child) => byNodeType.get(child.type)?.(child, read) ?? [{ value: read(child) }],
+    );
   };
 }
 
 /** `topics = "orders"`, or a value alone. */
-export function labelled(label: Part, value: Part): Given {
-  return (node, of) => [{ name: part(node, label)?.text, value: of(part(node, value)) }];
+export function namedArgument(label: ChildSelector, value: ChildSelector): ArgumentsReader {
+  return (node, read) => [{ name: childAt(node, label)?.text, value: read(childAt(node, value)) }];
 }
 
 /** What a mapping says, as named arguments: `topic: "orders"`, `**options`. */
-export function byKey(entries: Entries): Given {
-  return (node, of) => argumentsBy(entries(node, of));
+export function entriesAsArguments(entries: EntriesReader): ArgumentsReader {
+  return (node, read) => toArguments(entries(node, read));
 }
 
-function argumentsBy(entries: readonly Entry[]): readonly Argument[] {
+function toArguments(entries: readonly MappingEntry[]): readonly Argument[] {
   return entries.map(({ key, value }) => ({ name: key, value }));
 }
 
-const values: Given = given('arguments');
+const values: ArgumentsReader = argumentList('arguments');
 
 /** `send(topic)`, `producer.send(topic)` where what is called is one part. */
-export function call(callee: Part, read = values): Form {
-  return (node, of) => callOf(of(part(node, callee)), read(node, of), node.startIndex);
+export function call(callee: ChildSelector, readArguments = values): ExpressionReader {
+  return (node, read) => createCall(read(childAt(node, callee)), readArguments(node, read), node.startIndex);
 }
 
 /** The same where the receiver, if any, and the name of the method are two parts. */
-export function method(receiver: Part, property: Part, read = values): Form {
-  return (node, of) => {
-    const on = part(node, receiver);
+export function method(
+  receiver: ChildSelector,
+  property: ChildSelector,
+  readArguments = values,
+): ExpressionReader {
+  return (node, read) => {
+    const receiverNode = childAt(node, receiver);
     const at = node.startIndex;
-    const called = textAt(node, property);
-    const callee = on === undefined ? reference(called, at) : memberOf(of(on), called, at);
-    return callOf(callee, read(node, of), at);
+    const methodName = textAt(node, property);
+    const callee =
+      receiverNode === undefined
+        ? createReference(methodName, at)
+        : createMember(read(receiverNode), methodName, at);
+    return createCall(callee, readArguments(node, read), at);
   };
 }
 
 /** `new ProducerRecord(topic)` */
-export function construction(type: Part, read = values): Form {
-  return (node, of) => callOf(of(part(node, type)), read(node, of), node.startIndex, 'new');
+export function construction(type: ChildSelector, readArguments = values): ExpressionReader {
+  return (node, read) =>
+    createCall(read(childAt(node, type)), readArguments(node, read), node.startIndex, 'new');
 }
 
 /** `@KafkaListener(topics = "orders")` */
-export function annotation(type: Part, read = values): Form {
-  return (node, of) => callOf(of(part(node, type)), read(node, of), node.startIndex, 'annotation');
+export function annotation(type: ChildSelector, readArguments = values): ExpressionReader {
+  return (node, read) =>
+    createCall(read(childAt(node, type)), readArguments(node, read), node.startIndex, 'annotation');
 }
 
 // One of several, and put together
 
 /** `isNew ? "created" : "changed"`, and the one result of a lambda, which is no function by itself. */
-export function choice(...options: readonly Part[]): Form {
-  return (node, of) => choiceOf(options.map((one) => of(part(node, one))));
+export function choice(...options: readonly ChildSelector[]): ExpressionReader {
+  return (node, read) => createChoice(options.map((selector) => read(childAt(node, selector))));
 }
 
 /** The arms of a `switch` or `match`, which are of these types and stand in a part of it. */
-export function arms(where: Part | undefined, types: string): Form {
-  const known = new Set(typesIn(types));
-  return (node, of) => {
-    const body = where === undefined ? node : part(node, where);
-    return choiceOf(
-      named(body)
-        .filter(({ type }) => known.has(type))
-        .map(of),
+export function arms(selector: ChildSelector | undefined, types: string): ExpressionReader {
+  const byNodeType = new Set(splitNodeTypes(types));
+  return (node, read) => {
+    const body = selector === undefined ? node : childAt(node, selector);
+    return createChoice(
+      namedChildren(body)
+        .filter(({ type }) => byNodeType.has(type))
+        .map(read),
     );
   };
 }
 
 /** What an operator makes of its two sides; nothing is known of those that a table leaves out. */
-export function binary(operators: Table<Operator>): Form {
-  const known = byType(operators);
-  return (node, of) => {
-    const operator = known.get(textAt(node, 'operator'));
-    return operator?.([of(field(node, 'left')), of(field(node, 'right'))], node.startIndex);
+export function binary(operators: NodeTable<BinaryOperator>): ExpressionReader {
+  const byNodeType = byType(operators);
+  return (node, read) => {
+    const operator = byNodeType.get(textAt(node, 'operator'));
+    return operator?.([read(field(node, 'left')), read(field(node, 'right'))], node.startIndex);
   };
 }
 
-export type Operator = (sides: readonly [left: Expression, right: Expression], at: number) => Expression;
+export type BinaryOperator = (
+  operands: readonly [left: Expression, right: Expression],
+  at: number,
+) => Expression;
 
 /** `"orders." + region`, `topics + ["orders"]` */
-export const joined: Operator = (sides) =>
-  sides.some(({ kind }) => kind === 'sequence')
-    ? { kind: 'sequence', items: sides }
-    : { kind: 'joined', parts: sides };
+export const concatOperator: BinaryOperator = (operands) =>
+  operands.some(({ kind }) => kind === 'sequence')
+    ? { kind: 'sequence', items: operands }
+    : { kind: 'joined', parts: operands };
 
 /** `topic ?? "orders"` */
-export const either: Operator = (sides) => choiceOf(sides);
+export const eitherOperator: BinaryOperator = (operands) => createChoice(operands);
 
 /** `isOn && topic` */
-export const right: Operator = ([, value]) => value;
+export const rightOperator: BinaryOperator = ([, value]) => value;
 
 /** `"orders.%s" % region` is a call of `format` by another name. */
-export const formatted: Operator = ([template, fill], at) => {
+export const formatOperator: BinaryOperator = ([template, fill], at) => {
   const values = fill.kind === 'sequence' ? fill.items : [fill];
-  const all = fill.kind === 'mapping' ? argumentsBy(fill.entries) : values.map((value) => ({ value }));
-  return callOf(memberOf(template, 'format', at), all, at);
+  const args = fill.kind === 'mapping' ? toArguments(fill.entries) : values.map((value) => ({ value }));
+  return createCall(createMember(template, 'format', at), args, at);
 };
 
 /** `record.topic == "orders"` is a call by another name. */
-export const compared: Operator = ([left, value], at) => callOf(memberOf(left, '==', at), [{ value }], at);
+export const equalsOperator: BinaryOperator = ([left, value], at) =>
+  createCall(createMember(left, '==', at), [{ value }], at);
 
 /** `switch (topic) { case "orders": … }` compares as often as it has cases. */
-export function caseOf(switches: TypeList, subject: Part, value: Part): Form {
-  const types = new Set(typesIn(switches));
-  return (node, of) =>
-    compared([of(part(around(node, types), subject)), of(part(node, value))], node.startIndex);
+export function switchCase(
+  switches: NodeTypeList,
+  subject: ChildSelector,
+  value: ChildSelector,
+): ExpressionReader {
+  const types = new Set(splitNodeTypes(switches));
+  return (node, read) =>
+    equalsOperator(
+      [read(childAt(findAncestor(node, types), subject)), read(childAt(node, value))],
+      node.startIndex,
+    );
 }
 
 // The expressions themselves
 
-export function reference(said: string, at: number): Reference {
-  return { kind: 'reference', name: said, at };
+export function createReference(symbolName: string, offset: number): Reference {
+  return { kind: 'reference', name: symbolName, offset };
 }
 
-export function memberOf(of: Expression, property: string, at: number): Member {
-  return { kind: 'member', of, name: property, at };
+export function createMember(object: Expression, property: string, offset: number): MemberAccess {
+  return { kind: 'member', object, name: property, offset };
 }
 
 /** What a loop takes out of a list. */
-export function elementOf(of: Expression, at: number): Member {
-  return memberOf(of, anyElement, at);
+export function createElementAccess(collection: Expression, at: number): MemberAccess {
+  return createMember(collection, anyElement, at);
 }
 
-export function callOf(
+export function createCall(
   callee: Expression,
-  arguments_: readonly Argument[],
-  at: number,
-  form: Call['form'] = 'call',
+  args: readonly Argument[],
+  offset: number,
+  reader: Call['form'] = 'call',
 ): Call {
-  return { kind: 'call', form, callee, arguments: arguments_, at };
+  return { kind: 'call', form: reader, callee, arguments: args, offset };
 }
 
-export function choiceOf(options: readonly Expression[]): Expression {
+export function createChoice(options: readonly Expression[]): Expression {
   return { kind: 'choice', options };
 }

@@ -1,11 +1,11 @@
 /** Where Go programs name topics: sarama, kafka-go, franz-go, confluent-kafka-go, goka, Watermill. */
 import { containerRules } from './containerRules.ts';
-import type { Rule } from './rules.ts';
+import type { LibraryRule } from './rules.ts';
 
 export const goLibraries = /kafka|sarama|franz-go|goka|redpanda/i;
 
 /** All but other brokers' clients and what else sends and subscribes. */
-export const goNeutral =
+export const goNeutralModules =
   /^(?!.*(?:nats|mqtt|amqp|rabbitmq|redis|pulsar|pubsub|nsq|\bsqs\b|\bsns\b|kinesis|stomp|aws-sdk|cloud\.google|azure|zeromq|websocket|watermill-(?!kafka)))/i;
 
 const confluent = /confluent-kafka-go/;
@@ -15,7 +15,7 @@ const kafkaGo = /segmentio\/kafka-go/;
 const sarama = /sarama/;
 const watermill = /watermill/;
 
-const saramaRules: readonly Rule[] = [
+const saramaRules: readonly LibraryRule[] = [
   {
     form: 'struct',
     name: /^(?:Producer|Consumer)Message$|^AbortedTransaction$/,
@@ -48,7 +48,7 @@ const saramaRules: readonly Rule[] = [
   { form: 'call', name: /^NewConsumer$/, places: ['2'], arguments: [4, 4], library: sarama },
 ];
 
-const kafkaGoRules: readonly Rule[] = [
+const kafkaGoRules: readonly LibraryRule[] = [
   {
     form: 'struct',
     name: /^(?:Writer|WriterConfig|ReaderConfig|TopicConfig|TopicPartition|TopicPartitionsConfig|OffsetFetchRequest|FetchRequest|ProduceRequest|Partition)$/,
@@ -74,7 +74,7 @@ const kafkaGoRules: readonly Rule[] = [
   { form: 'call', name: /^LookupPartitions$/, places: ['3'], library: kafkaGo },
 ];
 
-const franzRules: readonly Rule[] = [
+const franzRules: readonly LibraryRule[] = [
   { form: 'struct', name: /^Record$/, places: ['Topic'], library: franz, role: 'writes' },
   { form: 'struct', name: /^FetchTopic$/, places: ['Topic'], library: franz },
   {
@@ -106,7 +106,7 @@ const franzRules: readonly Rule[] = [
   { form: 'call', name: /^(?:UpdatePartitions|CreatePartitions)$/, places: ['2+'], library: franz },
 ];
 
-const confluentRules: readonly Rule[] = [
+const confluentRules: readonly LibraryRule[] = [
   { form: 'struct', name: /^Message$/, places: ['TopicPartition.Topic'], library: confluent, role: 'writes' },
   {
     form: 'struct',
@@ -132,7 +132,7 @@ const confluentRules: readonly Rule[] = [
   { form: 'call', name: /^NewTopicCollectionOfTopicNames$/, places: ['0'], library: confluent },
 ];
 
-const gokaRules: readonly Rule[] = [
+const gokaRules: readonly LibraryRule[] = [
   { form: 'call', name: /^(?:Stream|Table)$/, on: goka, places: ['0'], library: goka },
   { form: 'call', name: /^(?:Input|Output|Join|Lookup|Visitor)$/, on: goka, places: ['0'], library: goka },
   { form: 'call', name: /^Inputs$/, on: goka, places: ['0'], library: goka },
@@ -147,7 +147,7 @@ const gokaRules: readonly Rule[] = [
   { form: 'call', name: /^Emit$/, on: /ctx|context/i, places: ['0'], library: goka },
 ];
 
-const watermillRules: readonly Rule[] = [
+const watermillRules: readonly LibraryRule[] = [
   { form: 'call', name: /^Publish$/, on: /pub/i, places: ['0'], library: watermill },
   { form: 'call', name: /^Subscribe$/, on: /sub/i, places: ['1'], library: watermill },
   {
@@ -162,7 +162,7 @@ const watermillRules: readonly Rule[] = [
 ];
 
 /** CloudEvents over Kafka. */
-const cloudEventsRules: readonly Rule[] = [
+const cloudEventsRules: readonly LibraryRule[] = [
   {
     form: 'call',
     name: /^NewSender(?:FromClient|FromSyncProducer)?$/,
@@ -181,13 +181,13 @@ const cloudEventsRules: readonly Rule[] = [
   { form: 'call', name: /^(?:WithSenderTopic|WithReceiverTopics)$/, places: ['0'], library: /cloudevents/ },
 ];
 
-const goCdkRules: readonly Rule[] = [
+const goCdkRules: readonly LibraryRule[] = [
   { form: 'call', name: /^OpenTopic$/, on: /^kafkapubsub$/, places: ['2'], role: 'writes' },
   { form: 'call', name: /^OpenSubscription$/, on: /^kafkapubsub$/, places: ['3'], role: 'reads' },
 ];
 
 /** Records and clients of the other libraries, and wrappers that look like them. */
-const anyRules: readonly Rule[] = [
+const genericRules: readonly LibraryRule[] = [
   {
     form: 'struct',
     name: /^(?:ProducerMessage|ConsumerMessage|ReaderConfig|WriterConfig|TopicPartition|TopicSpecification)$/,
@@ -197,13 +197,13 @@ const anyRules: readonly Rule[] = [
 
 /** Fields that are set one by one. */
 const setter = { form: 'call', name: /^(?:Topic|GroupTopics|Topics)=$/, places: ['0'] } as const;
-const setters: readonly Rule[] = [
+const setters: readonly LibraryRule[] = [
   { ...setter, on: /Message$|Config$|^TopicPartition$|Writer$|Reader$|Record$|^TopicSpecification$/ },
   { ...setter, on: /^(?:ProducerMessage|Writer|WriterConfig)$/, role: 'writes' },
   { ...setter, on: /^(?:ReaderConfig|ConsumerGroupConfig)$/, role: 'reads' },
 ];
 
-export const goRules: readonly Rule[] = [
+export const goRules: readonly LibraryRule[] = [
   ...saramaRules,
   ...kafkaGoRules,
   ...franzRules,
@@ -212,7 +212,7 @@ export const goRules: readonly Rule[] = [
   ...watermillRules,
   ...cloudEventsRules,
   ...goCdkRules,
-  ...anyRules,
+  ...genericRules,
   ...setters,
   ...containerRules,
 ];

@@ -1,287 +1,306 @@
 /** How Go is read: its nodes as the expressions and declarations of `program.ts`. */
-import { keysAndValues, returned } from './declarations.ts';
+import { keysAndValues, readReturnValues } from './declarations.ts';
 import {
   binary,
   call,
-  callOf,
-  caseOf,
-  choiceOf,
-  compared,
+  concatOperator,
+  createCall,
+  createChoice,
+  createSyntax,
   element,
-  entryOf,
+  equalsOperator,
+  identifier,
   inner,
-  joined,
   literal,
   member,
-  name,
-  syntaxOf,
+  switchCase,
+  toEntry,
 } from './forms.ts';
-import type { KnownNode } from './knownNode.ts';
-import { around, field, fields, named, part, textAt } from './nodes.ts';
-import { extent, Places, wholeFile } from './places.ts';
-import { type Entry, type Expression, methodCall } from './program.ts';
-import type { Notes, ReadExpression } from './readProgram.ts';
+import type { SyntaxNode } from './knownNode.ts';
+import { childAt, field, fields, findAncestor, namedChildren, textAt } from './nodes.ts';
+import { fileScope, ScopeFinder, toScopeRange } from './places.ts';
+import { createMethodCall, type Expression, type MappingEntry } from './program.ts';
+import type { DeclarationCollector, ReadExpression } from './readProgram.ts';
 
-const places = new Places({
+const scopeFinder = new ScopeFinder({
   functions: 'function_declaration method_declaration func_literal',
   blocks: 'block for_statement if_statement source_file',
 });
 
-export const goSyntax = syntaxOf({
+export const goSyntax = createSyntax({
   expressions: {
     'interpreted_string_literal raw_string_literal': literal,
-    'identifier field_identifier package_identifier type_identifier': name,
+    'identifier field_identifier package_identifier type_identifier': identifier,
     qualified_type: member('package', 'name'),
     selector_expression: member('operand', 'field'),
     index_expression: element('operand', 'index'),
     call_expression: call('function'),
-    'const_spec var_spec': typed,
-    composite_literal: (node, of) => composite(field(node, 'type'), field(node, 'body'), of),
-    literal_value: untyped,
-    assignment_statement: setter,
-    binary_expression: binary({ '+': joined, '==': compared }),
-    expression_case: caseOf('expression_switch_statement', 'value', 'value'),
+    'const_spec var_spec': readTypedVariable,
+    composite_literal: (node, read) => readCompositeLiteral(field(node, 'type'), field(node, 'body'), read),
+    literal_value: readUntypedLiteral,
+    assignment_statement: readAssignment,
+    binary_expression: binary({ '+': concatOperator, '==': equalsOperator }),
+    expression_case: switchCase('expression_switch_statement', 'value', 'value'),
     unary_expression: inner('operand'),
     'parenthesized_expression literal_element return_statement expression_list variadic_argument': inner(0),
   },
-  notes: {
-    package_clause: (node, to) => to.package(textAt(node, 0)),
-    import_spec: imported,
-    'const_spec var_spec': (node, to, of) =>
-      variables(node, fields(node, 'name'), field(node, 'value'), to, of),
-    'short_var_declaration assignment_statement': (node, to, of) =>
-      variables(node, listOf(field(node, 'left')), field(node, 'right'), to, of),
-    range_clause: ranged,
-    field_declaration: structField,
-    composite_literal: structFields,
+  declarations: {
+    package_clause: (node, collector) => collector.package(textAt(node, 0)),
+    import_spec: collectImport,
+    'const_spec var_spec': (node, collector, read) =>
+      declareVariables(node, fields(node, 'name'), field(node, 'value'), collector, read),
+    'short_var_declaration assignment_statement': (node, collector, read) =>
+      declareVariables(node, toNodeList(field(node, 'left')), field(node, 'right'), collector, read),
+    range_clause: declareRangeVariables,
+    field_declaration: declareStructField,
+    composite_literal: declareFieldValues,
     'function_declaration method_declaration': declareFunction,
-    method_elem: interfaceMethod,
-    func_literal: parameters,
-    call_expression: flag,
+    method_elem: declareInterfaceMethod,
+    func_literal: declareParameters,
+    call_expression: declareFlagDefault,
   },
 });
 
 /** `var orders goka.Stream = "orders"` makes a stream of the text, as `goka.Stream("orders")` does. */
-function typed(node: KnownNode, of: ReadExpression): Expression | undefined {
+function readTypedVariable(node: SyntaxNode, read: ReadExpression): Expression | undefined {
   const type = field(node, 'type');
   const value = field(node, 'value');
   if (type?.type !== 'qualified_type' || value === undefined) return undefined;
-  return callOf(of(type), [{ value: of(value) }], node.startIndex);
+  return createCall(read(type), [{ value: read(value) }], node.startIndex);
 }
 
 /**
  * A list, a map or a struct; elements without a type of their own have that of the list's or map's elements.
  */
-function composite(
-  type: KnownNode | undefined,
-  body: KnownNode | undefined,
-  of: ReadExpression,
+function readCompositeLiteral(
+  type: SyntaxNode | undefined,
+  body: SyntaxNode | undefined,
+  read: ReadExpression,
 ): Expression | undefined {
   if (body === undefined) return undefined;
-  const elements = named(body);
-  const valueIn = (one: KnownNode | undefined) => of(part(one, 0));
-  const isKeyed = elements.some((one) => one.type === 'keyed_element');
+  const elements = namedChildren(body);
+  const readValue = (child: SyntaxNode | undefined) => read(childAt(child, 0));
+  const isKeyed = elements.some((child) => child.type === 'keyed_element');
   const isEmptyStruct =
     elements.length === 0 && /^(?:type_identifier|qualified_type)$/.test(type?.type ?? '');
-  const names = isKeyed || type === undefined ? [] : fieldsOf(type);
+  const names = isKeyed || type === undefined ? [] : findFieldNames(type);
   if (!isEmptyStruct && !isKeyed && names.length === 0)
-    return { kind: 'sequence', items: elements.map(valueIn) };
-  const entries = elements.flatMap((one, index): readonly Entry[] => {
-    if (!isKeyed) return [{ key: names[index] ?? '', value: valueIn(one) }];
-    const key = field(one, 'key');
-    return key === undefined ? [] : [entryOf(key, valueIn(field(one, 'value')), of)];
+    return { kind: 'sequence', items: elements.map(readValue) };
+  const entries = elements.flatMap((child, index): readonly MappingEntry[] => {
+    if (!isKeyed) return [{ key: names[index] ?? '', value: readValue(child) }];
+    const key = field(child, 'key');
+    return key === undefined ? [] : [toEntry(key, readValue(field(child, 'value')), read)];
   });
-  const isStruct = type !== undefined && elementTypeOf(type) === undefined;
-  return { kind: 'mapping', type: isStruct ? type.text : undefined, entries, at: body.startIndex };
+  const isStruct = type !== undefined && findElementType(type) === undefined;
+  return { kind: 'mapping', type: isStruct ? type.text : undefined, entries, offset: body.startIndex };
 }
 
 /** The type of what is in a list or a map. */
-function elementTypeOf(type: KnownNode | undefined): KnownNode | undefined {
-  return part(type, 'element') ?? part(type, 'value');
+function findElementType(type: SyntaxNode | undefined): SyntaxNode | undefined {
+  return childAt(type, 'element') ?? childAt(type, 'value');
 }
 
 /** The names of a struct's fields in their order, where the file tells them. */
-function fieldsOf(type: KnownNode): readonly string[] {
-  const struct = type.type === 'struct_type' ? type : declaredStruct(type);
-  const all = struct?.descendants(['field_declaration']) ?? [];
-  return all.flatMap((one) => fields(one, 'name').map(({ text }) => text));
+function findFieldNames(type: SyntaxNode): readonly string[] {
+  const struct = type.type === 'struct_type' ? type : findDeclaredStruct(type);
+  const fieldNodes = struct?.descendants(['field_declaration']) ?? [];
+  return fieldNodes.flatMap((child) => fields(child, 'name').map(({ text }) => text));
 }
 
-function declaredStruct(type: KnownNode): KnownNode | undefined {
+function findDeclaredStruct(type: SyntaxNode): SyntaxNode | undefined {
   if (type.type !== 'type_identifier') return undefined;
-  const declared = named(around(type, new Set(['source_file'])))
-    .filter((one) => one.type === 'type_declaration')
-    .flatMap(named)
-    .find((one) => textAt(one, 'name') === type.text);
-  const struct = part(declared, 'type');
+  const declared = namedChildren(findAncestor(type, new Set(['source_file'])))
+    .filter((child) => child.type === 'type_declaration')
+    .flatMap(namedChildren)
+    .find((child) => textAt(child, 'name') === type.text);
+  const struct = childAt(declared, 'type');
   return struct?.type === 'struct_type' ? struct : undefined;
 }
 
 /** `{Topic: "orders"}` in a list: a struct of the type that the list says. */
-function untyped(node: KnownNode, of: ReadExpression): Expression | undefined {
-  const holder = around(node, new Set(['composite_literal']));
-  const body = part(holder, 'body');
-  const above = node.parent?.parent;
-  const isElement = above?.id === body?.id || above?.parent?.id === body?.id;
-  const type = elementTypeOf(part(holder, 'type'));
+function readUntypedLiteral(node: SyntaxNode, read: ReadExpression): Expression | undefined {
+  const compositeLiteral = findAncestor(node, new Set(['composite_literal']));
+  const body = childAt(compositeLiteral, 'body');
+  const ancestor = node.parent?.parent;
+  const isElement = ancestor?.id === body?.id || ancestor?.parent?.id === body?.id;
+  const type = findElementType(childAt(compositeLiteral, 'type'));
   if (!isElement || type === undefined) return undefined;
   // `[]*Config`
-  return composite(type.type === 'pointer_type' ? part(type, 0) : type, node, of);
+  return readCompositeLiteral(type.type === 'pointer_type' ? childAt(type, 0) : type, node, read);
 }
 
 /**
  * `message.Topic = "orders"` is read as a call of what sets the field: `Topic=`;
  * `topics["created"] = "orders"` as one of `put`.
  */
-function setter(node: KnownNode, of: ReadExpression): Expression | undefined {
-  const [left] = listOf(field(node, 'left'));
-  const [right] = listOf(field(node, 'right'));
+function readAssignment(node: SyntaxNode, read: ReadExpression): Expression | undefined {
+  const [left] = toNodeList(field(node, 'left'));
+  const [right] = toNodeList(field(node, 'right'));
   if (left === undefined || right === undefined) return undefined;
-  const receiver = of(field(left, 'operand'));
+  const receiver = read(field(left, 'operand'));
   const at = node.startIndex;
   if (left.type === 'index_expression')
-    return methodCall(receiver, 'put', [of(field(left, 'index')), of(right)], at);
+    return createMethodCall(receiver, 'put', [read(field(left, 'index')), read(right)], at);
   if (left.type !== 'selector_expression') return undefined;
-  return methodCall(receiver, `${textAt(left, 'field')}=`, [of(right)], at);
+  return createMethodCall(receiver, `${textAt(left, 'field')}=`, [read(right)], at);
 }
 
-function imported(node: KnownNode, to: Notes): void {
+function collectImport(node: SyntaxNode, collector: DeclarationCollector): void {
   const module = textAt(node, 'path').slice(1, -1);
-  const local = field(node, 'name')?.text ?? packageOf(module);
-  to.import({ module, local: local === '.' ? undefined : local });
+  const local = field(node, 'name')?.text ?? getPackageName(module);
+  collector.import({ module, local: local === '.' ? undefined : local });
 }
 
 /**
  * The name of a package by its path: `github.com/segmentio/kafka-go` is `kafka`, `…/sarama/v2` is `sarama`.
  */
-function packageOf(path: string): string {
-  const last = path.split('/').findLast((one) => !/^v\d+$/.test(one)) ?? path;
+function getPackageName(path: string): string {
+  const last = path.split('/').findLast((child) => !/^v\d+$/.test(child)) ?? path;
   return last.replace(/\.v\d+$/, '').replace(/^go-|-go$/, '');
 }
 
 /**
- * `flag.StringVar(&topic, "topic", "orders", "what it is")`: what a variable holds when nobody says
+ * `declareFlagDefault.StringVar(&topic, "topic", "orders", "what it is")`: what a variable holds when nobody says
  * otherwise.
  */
-function flag(node: KnownNode, to: Notes, of: ReadExpression): void {
-  const function_ = textAt(field(node, 'function'), 'field');
-  if (!/^String\w*VarP?$/.test(function_)) return;
-  const [variable, ...rest] = named(field(node, 'arguments'));
+function declareFlagDefault(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
+  const functionName = textAt(field(node, 'function'), 'field');
+  if (!/^String\w*VarP?$/.test(functionName)) return;
+  const [variable, ...rest] = namedChildren(field(node, 'arguments'));
   const target = variable?.type === 'unary_expression' ? field(variable, 'operand') : undefined;
-  const value = of(rest[function_.endsWith('P') ? 2 : 1]);
+  const value = read(rest[functionName.endsWith('P') ? 2 : 1]);
   if (target?.type === 'identifier')
-    for (const place of [places.scopeOf(node), wholeFile]) to.declare({ name: target.text, ...place, value });
+    for (const scope of [scopeFinder.enclosingScope(node), fileScope])
+      collector.declare({ name: target.text, ...scope, value });
 }
 
-function variables(
-  node: KnownNode,
-  names: readonly KnownNode[],
-  right: KnownNode | undefined,
-  to: Notes,
-  of: ReadExpression,
+function declareVariables(
+  node: SyntaxNode,
+  names: readonly SyntaxNode[],
+  right: SyntaxNode | undefined,
+  collector: DeclarationCollector,
+  read: ReadExpression,
 ): void {
-  const values = listOf(right);
+  const values = toNodeList(right);
   // An assignment is another value of what the function has declared.
   const isAssignment = node.type === 'assignment_statement' ? true : undefined;
-  for (const [index, one] of names.entries()) {
+  for (const [index, child] of names.entries()) {
     // A function may give several values.
     const value = values.length === 1 ? values[0] : values[index];
-    if (one.type !== 'identifier' || one.text === '_') continue;
-    to.declare({
-      name: one.text,
-      ...(isAssignment ? places.functionOf(node) : places.scopeOf(node)),
+    if (child.type !== 'identifier' || child.text === '_') continue;
+    collector.declare({
+      name: child.text,
+      ...(isAssignment ? scopeFinder.enclosingFunction(node) : scopeFinder.enclosingScope(node)),
       type: field(node, 'type')?.text,
-      value: value && of(value),
+      value: value && read(value),
       isAssignment,
     });
   }
 }
 
 /** `for key, topic := range topics`. */
-function ranged(node: KnownNode, to: Notes, of: ReadExpression): void {
-  const values = keysAndValues(of(field(node, 'right')), node.startIndex);
-  for (const [index, one] of listOf(field(node, 'left')).entries())
-    to.declare({ name: one.text, ...places.scopeOf(node), value: values[index] });
+function declareRangeVariables(
+  node: SyntaxNode,
+  collector: DeclarationCollector,
+  read: ReadExpression,
+): void {
+  const values = keysAndValues(read(field(node, 'right')), node.startIndex);
+  for (const [index, child] of toNodeList(field(node, 'left')).entries())
+    collector.declare({ name: child.text, ...scopeFinder.enclosingScope(node), value: values[index] });
 }
 
-function parameters(node: KnownNode, to: Notes): void {
+function declareParameters(node: SyntaxNode, collector: DeclarationCollector): void {
   // `send := func(topic string) { … }`
   const variable = node.parent?.parent?.type === 'short_var_declaration' ? node.parent.parent : undefined;
-  const called = textAt(
+  const functionName = textAt(
     variable === undefined ? node : field(variable, 'left'),
     variable === undefined ? 'name' : 0,
   );
   let index = 0;
   for (const list of ['receiver', 'parameters', 'result']) {
-    const isGiven = list === 'parameters';
-    for (const one of named(field(node, list)).filter(({ type }) => type.endsWith('parameter_declaration')))
-      for (const said of fields(one, 'name')) {
-        const parameter = isGiven ? { of: called, index } : undefined;
-        to.declare({ name: said.text, ...extent(node), type: textAt(one, 'type'), parameter });
-        if (isGiven) index += 1;
+    const isParameterList = list === 'parameters';
+    for (const child of namedChildren(field(node, list)).filter(({ type }) =>
+      type.endsWith('parameter_declaration'),
+    ))
+      for (const nameNode of fields(child, 'name')) {
+        const parameter = isParameterList ? { of: functionName, index } : undefined;
+        collector.declare({
+          name: nameNode.text,
+          ...toScopeRange(node),
+          type: textAt(child, 'type'),
+          parameter,
+        });
+        if (isParameterList) index += 1;
       }
   }
 }
 
-function structField(node: KnownNode, to: Notes): void {
-  const struct = around(node, new Set(['type_spec']));
+function declareStructField(node: SyntaxNode, collector: DeclarationCollector): void {
+  const struct = findAncestor(node, new Set(['type_spec']));
   if (struct === undefined) return;
   const owner = textAt(struct, 'name');
   const type = textAt(node, 'type');
-  for (const one of fields(node, 'name'))
-    to.declare({ name: one.text, ...wholeFile, owner, type, value: taggedDefault(field(node, 'tag')) });
+  for (const child of fields(node, 'name'))
+    collector.declare({
+      name: child.text,
+      ...fileScope,
+      owner,
+      type,
+      value: readTagDefault(field(node, 'tag')),
+    });
 }
 
 /** `env:"TOPIC" envDefault:"orders"`: what libraries put into a field when nothing is set. */
-function taggedDefault(tag: KnownNode | undefined): Expression | undefined {
-  const found = /(?:envDefault|env-default|default):"([^"]+)"/.exec(tag?.text ?? '');
-  if (found === null || tag === undefined) return undefined;
-  const [whole, value = ''] = found;
-  const end = tag.startIndex + found.index + whole.length - 1;
+function readTagDefault(tag: SyntaxNode | undefined): Expression | undefined {
+  const match = /(?:envDefault|env-default|default):"([^"]+)"/.exec(tag?.text ?? '');
+  if (match === null || tag === undefined) return undefined;
+  const [matchedText, value = ''] = match;
+  const end = tag.startIndex + match.index + matchedText.length - 1;
   return { kind: 'text', value, start: end - value.length, end };
 }
 
 /** `Config{Topic: "orders"}`: what the fields of the file's own structs hold. */
-function structFields(node: KnownNode, to: Notes, of: ReadExpression): void {
+function declareFieldValues(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
   const type = field(node, 'type');
-  const made = of(node);
-  if (type?.type !== 'type_identifier' || made.kind !== 'mapping') return;
-  for (const { key, value } of made.entries) to.declare({ name: key, ...wholeFile, owner: type.text, value });
+  const structLiteral = read(node);
+  if (type?.type !== 'type_identifier' || structLiteral.kind !== 'mapping') return;
+  for (const { key, value } of structLiteral.entries)
+    collector.declare({ name: key, ...fileScope, owner: type.text, value });
 }
 
-function declareFunction(node: KnownNode, to: Notes, of: ReadExpression): void {
-  parameters(node, to);
-  to.declare({
+function declareFunction(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
+  declareParameters(node, collector);
+  collector.declare({
     name: textAt(node, 'name'),
-    ...wholeFile,
+    ...fileScope,
     owner: field(node, 'receiver')?.descendants(['type_identifier'])[0]?.text,
-    type: resultTypeOf(node),
-    value: choiceOf(returned(node, 'return_statement', places, of)),
+    type: readResultType(node),
+    value: createChoice(readReturnValues(node, 'return_statement', scopeFinder, read)),
     isFunction: true,
   });
 }
 
-function interfaceMethod(node: KnownNode, to: Notes): void {
-  const owner = textAt(around(node, new Set(['type_spec'])), 'name');
-  parameters(node, to);
+function declareInterfaceMethod(node: SyntaxNode, collector: DeclarationCollector): void {
+  const owner = textAt(findAncestor(node, new Set(['type_spec'])), 'name');
+  declareParameters(node, collector);
   // The range is the interface's own, which distinguishes its parameters from those of other methods with
   // this name.
-  const range = extent(node.parent ?? node);
-  to.declare({
+  const range = toScopeRange(node.parent ?? node);
+  collector.declare({
     name: textAt(node, 'name'),
     ...range,
     owner,
-    type: resultTypeOf(node),
+    type: readResultType(node),
     isFunction: true,
     isAbstract: true,
   });
 }
 
-function resultTypeOf(function_: KnownNode): string | undefined {
-  return field(function_, 'result')?.descendants(['type_identifier', 'qualified_type'])[0]?.text;
+function readResultType(functionNode: SyntaxNode): string | undefined {
+  return field(functionNode, 'result')?.descendants(['type_identifier', 'qualified_type'])[0]?.text;
 }
 
-function listOf(node: KnownNode | undefined): readonly KnownNode[] {
+function toNodeList(node: SyntaxNode | undefined): readonly SyntaxNode[] {
   if (node === undefined) return [];
-  return node.type === 'expression_list' ? named(node) : [node];
+  return node.type === 'expression_list' ? namedChildren(node) : [node];
 }

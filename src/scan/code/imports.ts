@@ -4,122 +4,136 @@
  * the name of a package, and at the end of it perhaps names within.
  */
 import { nearestFiles } from '../../naming/services.ts';
-import type { Family, Outline } from './outline.ts';
+import type { LanguageFamily, Outline } from './outline.ts';
 import type { Import } from './program.ts';
 
 /** What there is to see from a file. */
-export interface Viewpoint {
+export interface ImportContext {
   readonly path: string;
-  readonly family: Family;
+  readonly family: LanguageFamily;
   readonly package: string | undefined;
   readonly imports: readonly Import[];
 }
 
 /** The outlines of a folder. */
-export interface Outlines {
+export interface OutlineIndex {
   /** Files of the family that may declare the name. */
-  declaring(name: string, family: Family): readonly Outline[];
+  findDeclaring(name: string, family: LanguageFamily): readonly Outline[];
   /** Files of the family that pass on what others declare. */
-  passing(family: Family): readonly Outline[];
+  findReExporting(family: LanguageFamily): readonly Outline[];
 }
 
 /** A file, and the name there of what is meant: `ORDERS`, or `Topics.ORDERS`. */
-export interface Meant {
+export interface SymbolLocation {
   readonly path: string;
   /** Empty where the name means the file itself, or its package: what follows it is declared there. */
   readonly names: readonly string[];
 }
 
 /** Exported names that stand for what a file exports without a name. */
-const unnamed = 'default';
-const sharesPackage: ReadonlySet<Family> = new Set(['jvm', 'go', 'csharp', 'php']);
+const defaultExport = 'default';
+const familiesWithPackageScope: ReadonlySet<LanguageFamily> = new Set(['jvm', 'go', 'csharp', 'php']);
 
-/** @param next what follows the name: `ORDERS` in `Topics.ORDERS` */
-export function meantBy(
+/** @param memberName what follows the name: `ORDERS` in `Topics.ORDERS` */
+export function resolveSymbol(
   name: string,
-  next: string | undefined,
-  from: Viewpoint,
-  outlines: Outlines,
-): readonly Meant[] {
-  const meant = from.imports.flatMap(({ module, local }) => {
-    if (local === name && module === 'django.conf.settings') return djangoSettings(next, from, outlines);
-    if (local === name) return importedBy(module, next, from, outlines);
+  memberName: string | undefined,
+  importer: ImportContext,
+  outlines: OutlineIndex,
+): readonly SymbolLocation[] {
+  const imported = importer.imports.flatMap(({ module, local }) => {
+    if (local === name && module === 'django.conf.settings')
+      return resolveDjangoSetting(memberName, importer, outlines);
+    if (local === name) return resolveImport(module, memberName, importer, outlines);
     // A module whose names are all known here.
-    return local === undefined ? declaredIn(partsOf(module, from), name, [name], from, outlines) : [];
+    return local === undefined
+      ? findInModule(splitModule(module, importer), name, [name], importer, outlines)
+      : [];
   });
-  const all = meant.length > 0 ? meant : besides(name, from, outlines);
-  const seen = new Set<string>([from.path]);
+  const candidates = imported.length > 0 ? imported : resolveWithoutImport(name, importer, outlines);
+  const seen = new Set<string>([importer.path]);
   // Several services of a repository may have a module or a package of the same name.
   return nearestFiles(
-    from.path,
-    all.filter(({ path }) => !seen.has(path) && seen.add(path)),
+    importer.path,
+    candidates.filter(({ path }) => !seen.has(path) && seen.add(path)),
   );
 }
 
 /** Django's `settings` object has the variables of `settings.py`, or of the files in a `settings` folder. */
-function djangoSettings(name: string | undefined, from: Viewpoint, outlines: Outlines): readonly Meant[] {
+function resolveDjangoSetting(
+  name: string | undefined,
+  importer: ImportContext,
+  outlines: OutlineIndex,
+): readonly SymbolLocation[] {
   return outlines
-    .declaring(name ?? '', from.family)
+    .findDeclaring(name ?? '', importer.family)
     .filter(({ module }) => module.slice(-2).includes('settings'))
     .map(({ path }) => ({ path, names: [] }));
 }
 
 /** Of the same package, or of a language whose names are known everywhere. */
-function besides(name: string, from: Viewpoint, outlines: Outlines): readonly Meant[] {
-  const isBeside = (other: Outline): boolean => {
-    if (from.family === 'ruby') return true;
-    if (!sharesPackage.has(from.family)) return false;
-    if (from.family === 'go') return folderOf(other.path) === folderOf(from.path);
-    const isAround = from.family === 'csharp' && from.package?.startsWith(`${other.package}.`) === true;
-    return other.package === from.package || isAround;
+function resolveWithoutImport(
+  name: string,
+  importer: ImportContext,
+  outlines: OutlineIndex,
+): readonly SymbolLocation[] {
+  const isVisible = (other: Outline): boolean => {
+    if (importer.family === 'ruby') return true;
+    if (!familiesWithPackageScope.has(importer.family)) return false;
+    if (importer.family === 'go') return getFolder(other.path) === getFolder(importer.path);
+    const isOuterNamespace =
+      importer.family === 'csharp' && importer.package?.startsWith(`${other.package}.`) === true;
+    return other.package === importer.package || isOuterNamespace;
   };
-  const declaring = outlines.declaring(name, from.family);
-  const beside = declaring.filter(isBeside);
+  const declaring = outlines.findDeclaring(name, importer.family);
+  const visible = declaring.filter(isVisible);
   // C# may import namespaces for all files of a project at once.
-  const found =
-    beside.length === 0 && from.family === 'csharp' && declaring.length === 1 ? declaring : beside;
-  return found.map(({ path }) => ({ path, names: [name] }));
+  const matches =
+    visible.length === 0 && importer.family === 'csharp' && declaring.length === 1 ? declaring : visible;
+  return matches.map(({ path }) => ({ path, names: [name] }));
 }
 
 /** The whole module, a name in it, or a member of such a name. */
-function importedBy(
+function resolveImport(
   module: string,
-  next: string | undefined,
-  from: Viewpoint,
-  outlines: Outlines,
-): readonly Meant[] {
-  const parts = partsOf(module, from);
+  memberName: string | undefined,
+  importer: ImportContext,
+  outlines: OutlineIndex,
+): readonly SymbolLocation[] {
+  const parts = splitModule(module, importer);
   const [last = '', owner = ''] = parts.toReversed();
-  const found = [
-    ...declaredIn(parts.slice(0, -1), last, [last], from, outlines),
-    ...(next === undefined ? [] : declaredIn(parts, next, [], from, outlines)),
-    ...declaredIn(parts.slice(0, -2), owner, [owner, last], from, outlines),
+  const matches = [
+    ...findInModule(parts.slice(0, -1), last, [last], importer, outlines),
+    ...(memberName === undefined ? [] : findInModule(parts, memberName, [], importer, outlines)),
+    ...findInModule(parts.slice(0, -2), owner, [owner, last], importer, outlines),
   ];
-  if (found.length > 0 || from.family !== 'javascript') return found;
-  return declaredIn(parts, unnamed, [unnamed], from, outlines);
+  if (matches.length > 0 || importer.family !== 'javascript') return matches;
+  return findInModule(parts, defaultExport, [defaultExport], importer, outlines);
 }
 
-function declaredIn(
-  home: readonly string[],
+function findInModule(
+  moduleParts: readonly string[],
   name: string,
   names: readonly string[],
-  from: Viewpoint,
-  outlines: Outlines,
-): readonly Meant[] {
-  if (home.length === 0) return [];
-  const declaring = outlines.declaring(name, from.family);
+  importer: ImportContext,
+  outlines: OutlineIndex,
+): readonly SymbolLocation[] {
+  if (moduleParts.length === 0) return [];
+  const declaring = outlines.findDeclaring(name, importer.family);
   if (declaring.length === 0) return [];
-  const barrels = outlines.passing(from.family).filter((barrel) => isFileOf(home, barrel));
-  const homes = [home, ...barrels.flatMap(passedOnBy)];
+  const barrels = outlines
+    .findReExporting(importer.family)
+    .filter((barrel) => matchesModule(moduleParts, barrel));
+  const modules = [moduleParts, ...barrels.flatMap(getReExportedModules)];
   return declaring
-    .filter((file) => homes.some((one) => isFileOf(one, file)))
+    .filter((file) => modules.some((candidate) => matchesModule(candidate, file)))
     .map(({ path }) => ({ path, names }));
 }
 
 /** `index.ts` has what it exports from `topics.ts`: a module, or a name in one. */
-function passedOnBy(barrel: Outline): readonly (readonly string[])[] {
-  return barrel.passesOn.flatMap((module) => {
-    const parts = partsOf(module, barrel);
+function getReExportedModules(barrel: Outline): readonly (readonly string[])[] {
+  return barrel.reExports.flatMap((module) => {
+    const parts = splitModule(module, barrel);
     return [parts, parts.slice(0, -1)];
   });
 }
@@ -128,20 +142,23 @@ function passedOnBy(barrel: Outline): readonly (readonly string[])[] {
  * A module by its parts. One that is told from the file's own place begins with the folder, and is marked by
  * an empty part.
  */
-function partsOf(module: string, { path, family }: Pick<Viewpoint, 'path' | 'family'>): readonly string[] {
-  const here = folderOf(path);
+function splitModule(
+  module: string,
+  { path, family }: Pick<ImportContext, 'path' | 'family'>,
+): readonly string[] {
+  const folder = getFolder(path);
   switch (family) {
     case 'go':
       return module.split('/');
     case 'javascript': {
       const parts = module.replace(/\.[cm]?[jt]sx?(?=$|\/)/, '').split('/');
-      if (parts[0] === '.' || parts[0] === '..') return absolute(here, parts);
+      if (parts[0] === '.' || parts[0] === '..') return resolveRelative(folder, parts);
       return /^[@~#]$/.test(parts[0] ?? '') ? parts.slice(1) : parts;
     }
     case 'python': {
       const dots = /^\.*/.exec(module)?.[0].length ?? 0;
       const parts = module.slice(dots).split('.');
-      return dots === 0 ? parts : absolute(here, [...Array<string>(dots - 1).fill('..'), ...parts]);
+      return dots === 0 ? parts : resolveRelative(folder, [...Array<string>(dots - 1).fill('..'), ...parts]);
     }
     case 'rust':
       return module.split('::').filter((part) => !/^(?:crate|self|super)$/.test(part));
@@ -150,26 +167,29 @@ function partsOf(module: string, { path, family }: Pick<Viewpoint, 'path' | 'fam
   }
 }
 
-function absolute(folder: string, parts: readonly string[]): readonly string[] {
-  const whole = folder === '' ? [] : folder.split('/');
+function resolveRelative(folder: string, parts: readonly string[]): readonly string[] {
+  const resolved = folder === '' ? [] : folder.split('/');
   for (const part of parts) {
-    if (part === '..') whole.pop();
-    else if (part !== '.' && part !== '') whole.push(part);
+    if (part === '..') resolved.pop();
+    else if (part !== '.' && part !== '') resolved.push(part);
   }
-  return ['', ...whole];
+  return ['', ...resolved];
 }
 
 /** Whether the parts name the file, the folder whose main file it is, or its package. */
-function isFileOf(parts: readonly string[], { module: file, family, package: package_ }: Outline): boolean {
-  if (parts[0] === '') return parts.length === file.length + 1 && isEndOf(file, parts);
+function matchesModule(
+  parts: readonly string[],
+  { module: file, family, package: packageName }: Outline,
+): boolean {
+  if (parts[0] === '') return parts.length === file.length + 1 && isSuffixOf(file, parts);
   if (family === 'go')
-    return isEndOf(file.slice(0, -1), parts) && (file.length > 1 || package_ === parts.at(-1));
-  if (package_ !== undefined) {
-    const [wanted, own] = [parts.join('.'), package_.replaceAll('\\', '.')];
+    return isSuffixOf(file.slice(0, -1), parts) && (file.length > 1 || packageName === parts.at(-1));
+  if (packageName !== undefined) {
+    const [requested, declared] = [parts.join('.'), packageName.replaceAll('\\', '.')];
     // A nested class is imported through the top-level class, which is named like the file.
-    return wanted === own || (family === 'jvm' && wanted === `${own}.${file.at(-1)}`);
+    return requested === declared || (family === 'jvm' && requested === `${declared}.${file.at(-1)}`);
   }
-  return isEndOf(parts, file) || (family === 'javascript' && isInPackage(parts, file));
+  return isSuffixOf(parts, file) || (family === 'javascript' && isInPackage(parts, file));
 }
 
 /** `@shop/topics` is a package of the same repository, in a folder of that name. */
@@ -178,11 +198,11 @@ function isInPackage(parts: readonly string[], file: readonly string[]): boolean
   return scope.startsWith('@') && scope.length > 1 && parts.length === 2 && file.slice(0, -1).includes(name);
 }
 
-function isEndOf(end: readonly string[], whole: readonly string[]): boolean {
+function isSuffixOf(end: readonly string[], whole: readonly string[]): boolean {
   if (end.length > whole.length) return false;
   return end.every((part, index) => part === whole[whole.length - end.length + index]);
 }
 
-function folderOf(path: string): string {
+function getFolder(path: string): string {
   return path.slice(0, Math.max(0, path.lastIndexOf('/')));
 }

@@ -1,53 +1,59 @@
 /** How Java is read: its nodes as the expressions and declarations of `program.ts`. */
-import { findsAnnotation, textType } from './callWords.ts';
-import { argumentCountOf, assignment, enumEntry, returned, written } from './declarations.ts';
+import { annotationLookupCall, stringLikeType } from './callWords.ts';
+import {
+  declareAssignment,
+  declareEnumEntry,
+  getArgumentCountRange,
+  readOptional,
+  readReturnValues,
+} from './declarations.ts';
 import {
   annotation,
+  argumentList,
   arms,
   binary,
-  callOf,
-  caseOf,
   choice,
-  choiceOf,
-  compared,
+  concatOperator,
   construction,
-  elementOf,
+  createCall,
+  createChoice,
+  createElementAccess,
+  createReference,
+  createSyntax,
+  equalsOperator,
   firstOf,
-  given,
+  identifier,
   inner,
-  joined,
-  labelled,
   list,
   literal,
   member,
   method,
-  name,
-  reference,
-  syntaxOf,
+  namedArgument,
+  switchCase,
 } from './forms.ts';
-import { callWith, handedOver } from './handedOver.ts';
-import { injected } from './injected.ts';
-import type { KnownNode } from './knownNode.ts';
-import { around, childOf, field, fields, named, part, textAt } from './nodes.ts';
-import { extent, Places } from './places.ts';
-import { type Expression, other } from './program.ts';
-import type { Notes, ReadExpression } from './readProgram.ts';
+import { findEnclosingCall, getCallbackArgument } from './handedOver.ts';
+import { readInjectedValue } from './injected.ts';
+import type { SyntaxNode } from './knownNode.ts';
+import { childAt, field, fields, findAncestor, findChild, namedChildren, textAt } from './nodes.ts';
+import { ScopeFinder, toScopeRange } from './places.ts';
+import { type Expression, unknownValue } from './program.ts';
+import type { DeclarationCollector, ReadExpression } from './readProgram.ts';
 
-const places = new Places({
+const scopeFinder = new ScopeFinder({
   classes:
     'class_declaration interface_declaration enum_declaration record_declaration annotation_type_declaration',
   functions: 'method_declaration constructor_declaration lambda_expression',
   blocks: 'block for_statement enhanced_for_statement try_with_resources_statement program',
 });
 
-const elements = { element_value_pair: labelled('key', 'value') };
-const argumentsOf = given('arguments', elements);
-const elementsOf = given((list_) => list_, elements);
+const annotationElementReaders = { element_value_pair: namedArgument('key', 'value') };
+const readArguments = argumentList('arguments', annotationElementReaders);
+const readAnnotationElements = argumentList((listNode) => listNode, annotationElementReaders);
 
-export const javaSyntax = syntaxOf({
+export const javaSyntax = createSyntax({
   expressions: {
     string_literal: literal,
-    'identifier type_identifier this super': name,
+    'identifier type_identifier this super': identifier,
     field_access: member('object', 'field'),
     'scoped_identifier scoped_type_identifier method_reference': member(0, -1),
     'generic_type class_literal parenthesized_expression': inner(0),
@@ -57,58 +63,63 @@ export const javaSyntax = syntaxOf({
     ternary_expression: choice('consequence', 'alternative'),
     switch_expression: arms('body', 'switch_rule'),
     switch_rule: inner(-1),
-    binary_expression: binary({ '+': joined, '==': compared }),
-    switch_label: caseOf('switch_expression', 'condition', 0),
+    binary_expression: binary({ '+': concatOperator, '==': equalsOperator }),
+    switch_label: switchCase('switch_expression', 'condition', 0),
     assignment_expression: inner('right'),
-    method_invocation: firstOf(annotationFound, method('object', 'name', argumentsOf)),
-    object_creation_expression: construction('type', argumentsOf),
-    explicit_constructor_invocation: constructorCall,
-    'annotation marker_annotation': annotation('name', argumentsOf),
+    method_invocation: firstOf(readAnnotationLookup, method('object', 'name', readArguments)),
+    object_creation_expression: construction('type', readArguments),
+    explicit_constructor_invocation: readConstructorCall,
+    'annotation marker_annotation': annotation('name', readArguments),
     // An annotation is an object, too, of the type that the program may have for it.
-    annotation_argument_list: (node, of) =>
-      callOf(of(field(node.parent, 'name')), elementsOf(node, of), node.startIndex, 'new'),
+    annotation_argument_list: (node, read) =>
+      createCall(
+        read(field(node.parent, 'name')),
+        readAnnotationElements(node, read),
+        node.startIndex,
+        'new',
+      ),
   },
-  notes: {
-    package_declaration: (node, to) => to.package(textAt(node, -1)),
-    import_declaration: imported,
-    'field_declaration constant_declaration local_variable_declaration': variables,
-    resource: (node, to, of) =>
-      to.declare({
+  declarations: {
+    package_declaration: (node, collector) => collector.package(textAt(node, -1)),
+    import_declaration: collectImport,
+    'field_declaration constant_declaration local_variable_declaration': declareVariables,
+    resource: (node, collector, read) =>
+      collector.declare({
         name: textAt(node, 'name'),
-        ...places.scopeOf(node),
-        type: typeOf(node),
-        value: written(node, 'value', of),
+        ...scopeFinder.enclosingScope(node),
+        type: readType(node),
+        value: readOptional(node, 'value', read),
       }),
-    enhanced_for_statement: (node, to, of) =>
-      to.declare({
+    enhanced_for_statement: (node, collector, read) =>
+      collector.declare({
         name: textAt(node, 'name'),
-        ...extent(node),
-        type: typeOf(node),
-        value: elementOf(of(field(node, 'value')), node.startIndex),
+        ...toScopeRange(node),
+        type: readType(node),
+        value: createElementAccess(read(field(node, 'value')), node.startIndex),
       }),
-    assignment_expression: assignment(places),
-    formal_parameters: parameters,
-    annotation_type_element_declaration: element,
-    lambda_expression: lambda,
-    enum_constant: enumEntry(places, 'name', argumentsOf),
-    method_declaration: (node, to, of) =>
-      to.declare({
+    assignment_expression: declareAssignment(scopeFinder),
+    formal_parameters: declareParameters,
+    annotation_type_element_declaration: declareAnnotationElement,
+    lambda_expression: declareLambdaParameters,
+    enum_constant: declareEnumEntry(scopeFinder, 'name', readArguments),
+    method_declaration: (node, collector, read) =>
+      collector.declare({
         name: textAt(node, 'name'),
-        ...places.scopeOf(node),
-        type: typeOf(node),
-        value: field(node, 'body') && resultOf(node, of),
+        ...scopeFinder.enclosingScope(node),
+        type: readType(node),
+        value: field(node, 'body') && readMethodResult(node, read),
         isFunction: true,
         isAbstract: field(node, 'body') === undefined,
       }),
   },
 });
 
-function imported(node: KnownNode, to: Notes): void {
+function collectImport(node: SyntaxNode, collector: DeclarationCollector): void {
   const module = textAt(node, 0);
-  to.import({ module, local: childOf(node, 'asterisk') ? undefined : module.split('.').at(-1) });
+  collector.import({ module, local: findChild(node, 'asterisk') ? undefined : module.split('.').at(-1) });
 }
 
-function typeOf(node: KnownNode): string | undefined {
+function readType(node: SyntaxNode): string | undefined {
   const type = textAt(node, 'type');
   return type === 'var' ? undefined : type;
 }
@@ -116,76 +127,94 @@ function typeOf(node: KnownNode): string | undefined {
 /**
  * Inlining a method for each call is expensive, so it is done only if the result can contain a topic name.
  */
-function resultOf(method_: KnownNode, of: ReadExpression): Expression {
-  const hasParameters = named(field(method_, 'parameters')).length > 0;
-  if (hasParameters && !textType.test(textAt(method_, 'type'))) return other;
-  return choiceOf(returned(method_, 'return_statement', places, of));
+function readMethodResult(methodNode: SyntaxNode, read: ReadExpression): Expression {
+  const hasParameters = namedChildren(field(methodNode, 'parameters')).length > 0;
+  if (hasParameters && !stringLikeType.test(textAt(methodNode, 'type'))) return unknownValue;
+  return createChoice(readReturnValues(methodNode, 'return_statement', scopeFinder, read));
 }
 
-function variables(node: KnownNode, to: Notes, of: ReadExpression): void {
-  for (const one of fields(node, 'declarator'))
-    to.declare({
-      name: textAt(one, 'name'),
-      ...places.scopeOf(node),
-      type: typeOf(node),
-      value: written(one, 'value', of) ?? injected(node, of),
+function declareVariables(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
+  for (const declarator of fields(node, 'declarator'))
+    collector.declare({
+      name: textAt(declarator, 'name'),
+      ...scopeFinder.enclosingScope(node),
+      type: readType(node),
+      value: readOptional(declarator, 'value', read) ?? readInjectedValue(node, read),
     });
 }
 
-function parameters(node: KnownNode, to: Notes, of: ReadExpression): void {
-  const function_ = node.parent;
-  if (function_ === undefined) return;
-  const owner = textAt(function_, 'name');
-  const isMember = function_.type === 'record_declaration' || function_.type === 'constructor_declaration';
-  const argumentCount = argumentCountOf(
-    named(node).length,
+function declareParameters(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
+  const functionNode = node.parent;
+  if (functionNode === undefined) return;
+  const owner = textAt(functionNode, 'name');
+  const isMember =
+    functionNode.type === 'record_declaration' || functionNode.type === 'constructor_declaration';
+  const argumentCount = getArgumentCountRange(
+    namedChildren(node).length,
     0,
-    childOf(node, 'spread_parameter') !== undefined,
+    findChild(node, 'spread_parameter') !== undefined,
   );
-  for (const [index, one] of named(node).entries())
-    to.declare({
+  for (const [index, parameterNode] of namedChildren(node).entries())
+    collector.declare({
       // `String... topics` has its name a level below.
-      name: textAt(childOf(one, 'variable_declarator') ?? one, 'name'),
-      ...extent(function_),
+      name: textAt(findChild(parameterNode, 'variable_declarator') ?? parameterNode, 'name'),
+      ...toScopeRange(functionNode),
       owner: isMember ? owner : undefined,
-      type: textAt(one, 'type'),
-      value: injected(one, of),
-      parameter: { of: owner, index, argumentCount },
+      type: textAt(parameterNode, 'type'),
+      value: readInjectedValue(parameterNode, read),
+      parameter: { functionName: owner, index, argumentCount },
     });
 }
 
 /** `super("orders")` and `this("orders")` call a constructor of the superclass or of the class itself. */
-function constructorCall(node: KnownNode, of: ReadExpression): Expression {
-  const class_ = around(node, places.classes);
+function readConstructorCall(node: SyntaxNode, read: ReadExpression): Expression {
+  const classNode = findAncestor(node, scopeFinder.classes);
   const type =
-    textAt(node, 'constructor') === 'this' ? part(class_, 'name') : part(part(class_, 'superclass'), 0);
-  return callOf(of(type), argumentsOf(node, of), node.startIndex, 'new');
+    textAt(node, 'constructor') === 'this'
+      ? childAt(classNode, 'name')
+      : childAt(childAt(classNode, 'superclass'), 0);
+  return createCall(read(type), readArguments(node, read), node.startIndex, 'new');
 }
 
 /** `type.getAnnotation(SentTo.class)` is whichever annotation of that type the program has. */
-function annotationFound(node: KnownNode, of: ReadExpression): Expression | undefined {
-  const isFound = findsAnnotation.test(textAt(node, 'name'));
-  const type = isFound ? childOf(field(node, 'arguments'), 'class_literal') : undefined;
-  return type && callOf(of(type), [], node.startIndex, 'new');
+function readAnnotationLookup(node: SyntaxNode, read: ReadExpression): Expression | undefined {
+  const isLookup = annotationLookupCall.test(textAt(node, 'name'));
+  const type = isLookup ? findChild(field(node, 'arguments'), 'class_literal') : undefined;
+  return type && createCall(read(type), [], node.startIndex, 'new');
 }
 
 /** `String value();` in an annotation's type: what is said where it is used. */
-function element(node: KnownNode, to: Notes, of: ReadExpression): void {
-  const place = places.scopeOf(node);
-  const { owner = '' } = place;
-  const said = textAt(node, 'name');
-  const parameter = { of: owner, index: said === 'value' ? 0 : -1 };
-  to.declare({ name: said, ...place, value: written(node, 'value', of), parameter });
-  to.declare({ name: said, ...place, value: reference(said, node.startIndex), isFunction: true });
+function declareAnnotationElement(
+  node: SyntaxNode,
+  collector: DeclarationCollector,
+  read: ReadExpression,
+): void {
+  const scope = scopeFinder.enclosingScope(node);
+  const { owner = '' } = scope;
+  const symbolName = textAt(node, 'name');
+  const parameter = { of: owner, index: symbolName === 'value' ? 0 : -1 };
+  collector.declare({ name: symbolName, ...scope, value: readOptional(node, 'value', read), parameter });
+  collector.declare({
+    name: symbolName,
+    ...scope,
+    value: createReference(symbolName, node.startIndex),
+    isFunction: true,
+  });
 }
 
 /** What the call that the lambda is given to hands over to its parameters. */
-function lambda(node: KnownNode, to: Notes, of: ReadExpression): void {
-  const one = field(node, 'parameters');
-  const all = one?.type === 'identifier' ? [one] : named(one);
-  for (const [index, each] of all.entries()) {
-    const value = handedOver(callWith(node, of), index, all.length);
-    const said = each.type === 'identifier' ? each.text : textAt(each, 'name');
-    if (value !== undefined) to.declare({ name: said, ...extent(node), value });
+function declareLambdaParameters(
+  node: SyntaxNode,
+  collector: DeclarationCollector,
+  read: ReadExpression,
+): void {
+  const parameterList = field(node, 'parameters');
+  const parameterNodes =
+    parameterList?.type === 'identifier' ? [parameterList] : namedChildren(parameterList);
+  for (const [index, parameterNode] of parameterNodes.entries()) {
+    const value = getCallbackArgument(findEnclosingCall(node, read), index, parameterNodes.length);
+    const symbolName =
+      parameterNode.type === 'identifier' ? parameterNode.text : textAt(parameterNode, 'name');
+    if (value !== undefined) collector.declare({ name: symbolName, ...toScopeRange(node), value });
   }
 }

@@ -2,15 +2,21 @@
  * Where Java and Kotlin programs name topics: Kafka's own clients and Streams, and the frameworks on them.
  */
 import { containerRules } from './containerRules.ts';
-import { afterTopicOption, inAddress, inAssignment, inConstant, inProperties } from './picks.ts';
-import type { Rule } from './rules.ts';
+import {
+  afterTopicOption,
+  fromCamelConstant,
+  fromCamelUri,
+  fromSparkAssignment,
+  fromTestProperties,
+} from './picks.ts';
+import type { LibraryRule } from './rules.ts';
 
 /** Packages of Kafka libraries; a plain `org.springframework.messaging` is RabbitMQ's too. */
 export const jvmLibraries =
   /kafka|^io\.smallrye\.reactive\.messaging|^org\.eclipse\.microprofile\.reactive\.messaging|^io\.confluent|^org\.springframework\.cloud\.stream|^io\.cloudevents\.kafka|^akka\.|^org\.apache\.pekko|^org\.apache\.spark|^io\.ktor\.|redpanda/i;
 
 /** What serves several brokers: it opens no file, and is not foreign in one. */
-export const jvmNeutral =
+export const jvmNeutralModules =
   /^(?!(?:org\.springframework\.(?:amqp|jms|pulsar|data|integration\.(?!kafka)|mail|web|http|ws|jdbc)|com\.rabbitmq|org\.apache\.(?:pulsar|activemq|camel|qpid|rocketmq|http)|(?:jakarta|javax)\.(?:jms|mail|websocket|ws)|org\.eclipse\.paho|com\.hivemq|io\.nats|redis|io\.lettuce|org\.redisson|com\.amazonaws|software\.amazon|io\.awspring|com\.google\.(?:cloud|api|pubsub|firebase)|com\.azure|com\.solace|com\.hazelcast|org\.zeromq|io\.moquette|io\.vertx\.(?!kafka)|io\.smallrye\.reactive\.messaging\.(?:amqp|mqtt|rabbitmq|pulsar|jms)|io\.micronaut\.(?:rabbitmq|mqtt|nats|jms|pulsar|http|websocket)|com\.intuit|okhttp3|retrofit2|io\.ktor\.(?:websocket|client)|io\.netty|org\.java_websocket)(?:\.|$))/;
 
 const spring = /^org\.springframework(\.|$)/;
@@ -30,7 +36,7 @@ const template =
 const consumer = /consumer$|^consumer|receiver|streamprocessor$/i;
 const builder = /builder|topology|^streams?$|^sb$/i;
 
-const annotations: readonly Rule[] = [
+const annotations: readonly LibraryRule[] = [
   { form: 'annotation', name: /^(?:KafkaListener|KafkaListeners|BatchKafkaListener)$/, places: ['topics'] },
   { form: 'annotation', name: /^(?:TopicPartition)$/, places: ['topic'], role: 'reads' },
   { form: 'annotation', name: /^(?:EmbeddedKafka|KafkaTest)$/, places: ['topics', 'value', '0'] },
@@ -46,7 +52,7 @@ const annotations: readonly Rule[] = [
   { form: 'annotation', name: /^(?:InputTopic|OutputTopic)$/, places: ['0', 'value', 'topic'] },
 ];
 
-const clients: readonly Rule[] = [
+const clients: readonly LibraryRule[] = [
   { form: 'new', name: /^ProducerRecord$/, places: ['0', 'topic'] },
   { form: 'new', name: /^(?:ConsumerRecord|MockConsumerRecord)$/, places: ['0', 'topic'] },
   {
@@ -74,12 +80,12 @@ const clients: readonly Rule[] = [
   { form: 'new', name: /^ConfigResource$/, first: /\bTOPIC$/, places: ['1'] },
 ];
 
-const springRules: readonly Rule[] = [
+const springRules: readonly LibraryRule[] = [
   {
     form: 'annotation',
     name: /^(?:SpringBootTest|TestPropertySource)$/,
     places: ['properties'],
-    pick: inProperties,
+    pick: fromTestProperties,
     hint: /topic|destination/i,
     saysKafka: true,
   },
@@ -157,13 +163,13 @@ const springRules: readonly Rule[] = [
  * Spark, whose options are strings: `subscribePattern` is a regular expression. Scala makes a strategy, Java
  * calls for one.
  */
-const sparkRules: readonly Rule[] = [
+const sparkRules: readonly LibraryRule[] = [
   {
     form: 'call',
     name: /^option$/,
     first: /^assign$/,
     places: ['1'],
-    pick: inAssignment,
+    pick: fromSparkAssignment,
     library: spark,
     role: 'reads',
   },
@@ -206,7 +212,7 @@ const replyTopic = {
 } as const;
 
 /** A message names its topic in a header. */
-const headers: readonly Rule[] = [
+const headers: readonly LibraryRule[] = [
   { form: 'call', name: /^(?:add|setHeader)$/, ...replyTopic },
   { form: 'new', name: /^RecordHeader$/, ...replyTopic },
   {
@@ -219,7 +225,7 @@ const headers: readonly Rule[] = [
   },
 ];
 
-const streamsRules: readonly Rule[] = [
+const streamsRules: readonly LibraryRule[] = [
   {
     form: 'call',
     name: /^(?:stream|table|globalTable)$/,
@@ -249,7 +255,7 @@ const flinkBuilder = {
   on: /kafka|source|sink|builder|serializ/i,
 } as const;
 
-const frameworks: readonly Rule[] = [
+const frameworks: readonly LibraryRule[] = [
   {
     form: 'call',
     name: /^send$/,
@@ -306,7 +312,7 @@ const frameworks: readonly Rule[] = [
   },
 ];
 
-const springIntegration: readonly Rule[] = [
+const springIntegration: readonly LibraryRule[] = [
   { form: 'call', name: /^messageDrivenChannelAdapter$/, on: /^Kafka$/, places: ['1+'], role: 'reads' },
   {
     form: 'call',
@@ -332,13 +338,13 @@ const camel = {
   saysKafka: true,
 } as const;
 
-const camelRules: readonly Rule[] = [
-  { ...camel, name: /^(?:from|pollEnrich)$/, places: ['0'], pick: inAddress, role: 'reads' },
+const camelRules: readonly LibraryRule[] = [
+  { ...camel, name: /^(?:from|pollEnrich)$/, places: ['0'], pick: fromCamelUri, role: 'reads' },
   {
     ...camel,
     name: /^(?:toD?|wireTap|deadLetterChannel|sendBody\w*)$/,
     places: ['0'],
-    pick: inAddress,
+    pick: fromCamelUri,
     role: 'writes',
   },
   {
@@ -353,13 +359,13 @@ const camelRules: readonly Rule[] = [
     name: /^setHeader$/,
     first: /^KafkaConstants\.OVERRIDE_TOPIC$/,
     places: ['1'],
-    pick: inConstant,
+    pick: fromCamelConstant,
     role: 'writes',
   },
 ];
 
 /** Calls that other rules match without a direction, in chains that have one. */
-const directions: readonly Rule[] = [
+const directions: readonly LibraryRule[] = [
   {
     form: 'call',
     name: /^withTopics?$/,
@@ -384,7 +390,7 @@ const directions: readonly Rule[] = [
   },
 ];
 
-export const jvmRules: readonly Rule[] = [
+export const jvmRules: readonly LibraryRule[] = [
   ...annotations,
   ...clients,
   ...springRules,

@@ -3,38 +3,38 @@
  * it.
  */
 import { partitionPoint } from '../../base/partitionPoint.ts';
-import { column, rowLength, type SyntaxTree } from '../syntaxTree.ts';
+import { nodeColumn, nodeRowLength, type SyntaxTree } from '../syntaxTree.ts';
 import type { Expression } from './program.ts';
 
-const none: readonly KnownNode[] = [];
+const noNodes: readonly SyntaxNode[] = [];
 
-export class KnownNode {
+export class SyntaxNode {
   /** The offset of its row in the tree. */
   readonly id: number;
   readonly type: string;
   readonly isNamed: boolean;
-  readonly parent: KnownNode | undefined;
+  readonly parent: SyntaxNode | undefined;
   /** The expression that the node stands for, once `readProgram` has read it. */
   expression: Expression | undefined;
   readonly #tree: SyntaxTree;
-  #children: readonly KnownNode[] | undefined;
-  #named: readonly KnownNode[] | undefined;
+  #children: readonly SyntaxNode[] | undefined;
+  #named: readonly SyntaxNode[] | undefined;
 
-  constructor(tree: SyntaxTree, id = 0, parent?: KnownNode) {
+  constructor(tree: SyntaxTree, id = 0, parent?: SyntaxNode) {
     this.#tree = tree;
     this.id = id;
     this.parent = parent;
-    const kind = tree.kinds[this.#cell(column.kind)];
+    const kind = tree.kinds[this.#cell(nodeColumn.kind)];
     this.type = kind?.type ?? '';
     this.isNamed = kind?.isNamed ?? false;
   }
 
   get startIndex(): number {
-    return this.#cell(column.start);
+    return this.#cell(nodeColumn.start);
   }
 
   get endIndex(): number {
-    return this.#cell(column.end);
+    return this.#cell(nodeColumn.end);
   }
 
   get text(): string {
@@ -42,83 +42,83 @@ export class KnownNode {
   }
 
   /** Includes keywords and punctuation. */
-  get children(): readonly KnownNode[] {
+  get children(): readonly SyntaxNode[] {
     if (this.#children !== undefined) return this.#children;
     const { named } = this;
-    const children: KnownNode[] = [];
+    const children: SyntaxNode[] = [];
     let nextNamed = 0;
-    for (let row = this.id + rowLength; row < this.#cell(column.after); row = this.#rowAfter(row)) {
+    for (let row = this.id + nodeRowLength; row < this.#cell(nodeColumn.after); row = this.#rowAfter(row)) {
       const child = named[nextNamed];
       if (child?.id === row) nextNamed += 1;
-      children.push(child?.id === row ? child : new KnownNode(this.#tree, row, this));
+      children.push(child?.id === row ? child : new SyntaxNode(this.#tree, row, this));
     }
     this.#children = children;
     return children;
   }
 
-  get named(): readonly KnownNode[] {
+  get named(): readonly SyntaxNode[] {
     if (this.#named !== undefined) return this.#named;
     const { nodes, kinds } = this.#tree;
-    const end = this.#cell(column.after);
-    if (end <= this.id + rowLength) return none;
-    const named: KnownNode[] = [];
-    for (let row = this.id + rowLength; row < end; row = this.#rowAfter(row))
-      if (kinds[nodes[row + column.kind] ?? 0]?.isNamed === true)
-        named.push(new KnownNode(this.#tree, row, this));
+    const end = this.#cell(nodeColumn.after);
+    if (end <= this.id + nodeRowLength) return noNodes;
+    const named: SyntaxNode[] = [];
+    for (let row = this.id + nodeRowLength; row < end; row = this.#rowAfter(row))
+      if (kinds[nodes[row + nodeColumn.kind] ?? 0]?.isNamed === true)
+        named.push(new SyntaxNode(this.#tree, row, this));
     this.#named = named;
     return named;
   }
 
-  get previous(): KnownNode | undefined {
+  get previous(): SyntaxNode | undefined {
     return this.#sibling(-1);
   }
 
-  get next(): KnownNode | undefined {
+  get next(): SyntaxNode | undefined {
     return this.#sibling(1);
   }
 
   /** The first child in a field. */
-  field(name: string): KnownNode | undefined {
+  field(name: string): SyntaxNode | undefined {
     const { nodes, fields } = this.#tree;
-    for (let row = this.id + rowLength; row < this.#cell(column.after); row = this.#rowAfter(row)) {
-      if (fields[nodes[row + column.field] ?? 0] !== name) continue;
+    for (let row = this.id + nodeRowLength; row < this.#cell(nodeColumn.after); row = this.#rowAfter(row)) {
+      if (fields[nodes[row + nodeColumn.field] ?? 0] !== name) continue;
       return this.named.find(({ id }) => id === row) ?? this.children.find(({ id }) => id === row);
     }
     return undefined;
   }
 
   /** The named children in a field. */
-  fields(name: string): readonly KnownNode[] {
-    return this.named.filter((child) => this.#tree.fields[child.#cell(column.field)] === name);
+  fields(name: string): readonly SyntaxNode[] {
+    return this.named.filter((child) => this.#tree.fields[child.#cell(nodeColumn.field)] === name);
   }
 
   /** The nodes of some types, itself among them, in the order of the text; `closed` ones are not entered. */
-  descendants(types: readonly string[], closed?: ReadonlySet<string>): readonly KnownNode[] {
-    const found: KnownNode[] = [];
-    const waiting: KnownNode[] = [this];
-    for (let node = waiting.pop(); node !== undefined; node = waiting.pop()) {
-      if (types.includes(node.type)) found.push(node);
-      if (node !== this && closed?.has(node.type) === true) continue;
-      pushReversed(waiting, node.named);
+  descendants(types: readonly string[], boundaries?: ReadonlySet<string>): readonly SyntaxNode[] {
+    const matches: SyntaxNode[] = [];
+    const pending: SyntaxNode[] = [this];
+    for (let node = pending.pop(); node !== undefined; node = pending.pop()) {
+      if (types.includes(node.type)) matches.push(node);
+      if (node !== this && boundaries?.has(node.type) === true) continue;
+      pushReversed(pending, node.named);
     }
-    return found;
+    return matches;
   }
 
-  #sibling(distance: number): KnownNode | undefined {
-    const siblings = this.parent?.children ?? none;
+  #sibling(distance: number): SyntaxNode | undefined {
+    const siblings = this.parent?.children ?? noNodes;
     return siblings[partitionPoint(siblings, ({ id }) => id < this.id) + distance];
   }
 
   #rowAfter(row: number): number {
-    return this.#tree.nodes[row + column.after] ?? Number.POSITIVE_INFINITY;
+    return this.#tree.nodes[row + nodeColumn.after] ?? Number.POSITIVE_INFINITY;
   }
 
-  #cell(place: number): number {
-    return this.#tree.nodes[this.id + place] ?? 0;
+  #cell(columnIndex: number): number {
+    return this.#tree.nodes[this.id + columnIndex] ?? 0;
   }
 }
 
 /** Pushes one node at a time, because a table of numbers has more children than a call may have arguments. */
-export function pushReversed(stack: KnownNode[], nodes: readonly KnownNode[]): void {
-  for (let index = nodes.length - 1; index >= 0; index -= 1) stack.push(nodes[index] as KnownNode);
+export function pushReversed(stack: SyntaxNode[], nodes: readonly SyntaxNode[]): void {
+  for (let index = nodes.length - 1; index >= 0; index -= 1) stack.push(nodes[index] as SyntaxNode);
 }

@@ -3,28 +3,31 @@
  * it. Other brokers have topics too, so such a literal counts only if the same name is a Kafka topic
  * elsewhere in the project.
  */
-import type { Occurrence } from '../recogniser.ts';
+import type { NameOccurrence } from '../recogniser.ts';
 import { saysOther, usesOtherBroker } from '../text/brokers.ts';
 
 const label = String.raw`topic(?:_?name|_[A-Z_]{1,60})?["']?\]?`;
 /** A type and an assignment, a colon, the parenthesis of a call, or the default of an SQL column. */
 const separator = String.raw`(?:\s*:\s*str(?:ing)?)?\s*(?::=?|=>?|\()|\s[\w ()]{1,40}\sDEFAULT`;
-const labelled = new RegExp(String.raw`${label}(?:${separator})\s*(["'])([\w.-]{3,249})\1(?!\s*\+)`, 'gi');
+const labelledLiteral = new RegExp(
+  String.raw`${label}(?:${separator})\s*(["'])([\w.-]{3,249})\1(?!\s*\+)`,
+  'gi',
+);
 const otherLabel = /_(?:GROUP|KEY|PREFIX|SUFFIX|CONFIG|HEADER)(?![A-Z])/;
 const commentStart = /(?:^|\s)(?:\/\/|#|\/?\*|--)/;
 /** A file with more labels is data, or a test of a Kafka tool that the rules cover anyway. */
 const maxLiterals = 100;
 
-export function labelledLiterals(text: string): readonly Occurrence[] {
-  const found: Occurrence[] = [];
-  for (const { 0: match, 2: name = '', index } of text.matchAll(labelled)) {
+export function findLabelledLiterals(text: string): readonly NameOccurrence[] {
+  const literals: NameOccurrence[] = [];
+  for (const { 0: match, 2: name = '', index } of text.matchAll(labelledLiteral)) {
     const before = text.slice(Math.max(0, index - 200), index);
     // A quoted key in lower case usually belongs to the body of a message or a response.
     if (/^topic["']/.test(match) || otherLabel.test(match.slice(0, -name.length))) continue;
     if (commentStart.test(before.slice(before.lastIndexOf('\n') + 1))) continue;
     if (saysOther(before + text.slice(index, index + 200))) continue;
     const end = index + match.length - 1;
-    if (found.push({ name, start: end - name.length, end, tentative: 'label' }) === maxLiterals) break;
+    if (literals.push({ name, start: end - name.length, end, tentative: 'label' }) === maxLiterals) break;
   }
-  return found.length > 0 && usesOtherBroker(text) ? [] : found;
+  return literals.length > 0 && usesOtherBroker(text) ? [] : literals;
 }

@@ -2,35 +2,35 @@
  * Finds the methods, statements, comments and imports of a Java or Scala file by its punctuation, without a
  * parser.
  */
-import { messageWord, textType } from './callWords.ts';
+import { messageWord, stringLikeType } from './callWords.ts';
 import type { Import } from './program.ts';
 
-export interface Range {
+export interface OffsetRange {
   readonly start: number;
   /** Exclusive. */
   readonly end: number;
 }
 
 /** The range is that of the body, without its braces. */
-export interface Method extends Range {
+export interface MethodBody extends OffsetRange {
   readonly name: string;
   readonly takesTopic: boolean;
   /** Also true for a constructor, which sets the fields. */
-  readonly returnsText: boolean;
+  readonly mayReturnString: boolean;
   /** The offset of the annotation of a test. No code calls such a method. */
   readonly testStart: number | undefined;
   /** The statements that end in a semicolon and contain no block, in the order of the text. */
-  readonly statements: readonly Range[];
+  readonly statements: readonly OffsetRange[];
 }
 
-export interface Layout {
-  readonly methods: readonly Method[];
+export interface SourceLayout {
+  readonly methods: readonly MethodBody[];
   /** The contents of the block comments outside of methods. */
-  readonly comments: readonly Range[];
+  readonly comments: readonly OffsetRange[];
   /** Java only. */
-  readonly imports: readonly (Range & Import)[];
+  readonly imports: readonly (OffsetRange & Import)[];
   /** The fields that methods can assign or add topic names to. */
-  readonly textFields: readonly string[];
+  readonly stringFields: readonly string[];
   /**
    * The records, classes and functions that take a text and are not among `methods`. Their code is never
    * removed.
@@ -38,8 +38,8 @@ export interface Layout {
   readonly otherCallables: readonly string[];
 }
 
-type OpenMethod = Omit<Method, 'end' | 'statements'> & {
-  readonly statements: Range[];
+type OpenMethod = Omit<MethodBody, 'end' | 'statements'> & {
+  readonly statements: OffsetRange[];
   readonly depth: number;
 };
 
@@ -51,44 +51,45 @@ const javaMethod =
   /(?<![\w$.])([\w$.]+(?:<[^(){};=]*>)?(?:\[\])*)\s+([\w$]+)\s*\(([^=]*)\)\s*(?:throws[\w\s.,]+)?$/;
 const scalaMethod = /^def\s+([\w$]+)([[(][\s\S]*)?:\s*([^:()=]+?)\s*=\s*$/;
 const javaImport = /^\s*import\s+(?:static\s+)?([\w$.]*[\w$])(\.\*)?$/;
-const textField =
+const stringField =
   /\bString\b[^\n(=]{0,80}?([\w$]+)\s*(?:$|=\s*(?:new|null)\b)|\bvar\s+([\w$]+)\s*:[^\n=]{0,80}String/g;
-const callableWithText = /(?<![\w$.])([\w$]+)(?:\[[^\]]*\]|<[^>]*>)?\([^()]{0,500}\bString\b/g;
+const callableWithString = /(?<![\w$.])([\w$]+)(?:\[[^\]]*\]|<[^>]*>)?\([^()]{0,500}\bString\b/g;
 
 /** Returns undefined if the braces do not match. */
-export function layoutOf(text: string, isJava: boolean): Layout | undefined {
+export function scanLayout(text: string, isJava: boolean): SourceLayout | undefined {
   const layout = {
-    methods: [] as Method[],
-    comments: [] as Range[],
-    imports: [] as (Range & Import)[],
+    methods: [] as MethodBody[],
+    comments: [] as OffsetRange[],
+    imports: [] as (OffsetRange & Import)[],
     textFields: [] as string[],
     otherCallables: [] as string[],
   };
   let depth = 0;
-  let open: OpenMethod | undefined;
+  let currentMethod: OpenMethod | undefined;
   /** The end of the last brace, semicolon or comment between declarations. */
   let boundary = 0;
   for (const { 0: token, index } of text.matchAll(tokens)) {
     const end = index + token.length;
-    if (token.length > 1 && (open !== undefined || !token.startsWith('/*'))) continue;
+    if (token.length > 1 && (currentMethod !== undefined || !token.startsWith('/*'))) continue;
     if (token === '}') depth -= 1;
-    if (open === undefined) {
+    if (currentMethod === undefined) {
       const start = Math.max(boundary, index - maxHeaderLength);
       const before = text.slice(start, index);
-      const header = token === '{' ? methodHeader(before, start, isJava) : undefined;
-      if (header !== undefined) open = { ...header, start: end, statements: [], depth };
-      else for (const [, name = ''] of before.matchAll(callableWithText)) layout.otherCallables.push(name);
+      const header = token === '{' ? parseMethodHeader(before, start, isJava) : undefined;
+      if (header !== undefined) currentMethod = { ...header, start: end, statements: [], depth };
+      else for (const [, name = ''] of before.matchAll(callableWithString)) layout.otherCallables.push(name);
       if (token.length > 4) layout.comments.push({ start: index + 2, end: end - 2 });
       const [, module, wildcard] = (isJava && token === ';' && javaImport.exec(before)) || [];
       if (module !== undefined)
         layout.imports.push({ start, end, module, local: wildcard ? undefined : module.split('.').at(-1) });
       else
-        for (const [, java, scala] of before.matchAll(textField)) layout.textFields.push(java ?? scala ?? '');
+        for (const [, java, scala] of before.matchAll(stringField))
+          layout.textFields.push(java ?? scala ?? '');
     } else if (token === ';' && isJava) {
-      open.statements.push({ start: boundary, end });
-    } else if (token === '}' && open.depth === depth) {
-      layout.methods.push({ ...open, end: index });
-      open = undefined;
+      currentMethod.statements.push({ start: boundary, end });
+    } else if (token === '}' && currentMethod.depth === depth) {
+      layout.methods.push({ ...currentMethod, end: index });
+      currentMethod = undefined;
     }
     if (token === '{') depth += 1;
     boundary = end;
@@ -97,20 +98,20 @@ export function layoutOf(text: string, isJava: boolean): Layout | undefined {
 }
 
 /** Reads the text before an opening brace, which starts at the offset `start`. */
-function methodHeader(
+function parseMethodHeader(
   before: string,
   start: number,
   isJava: boolean,
-): Omit<Method, keyof Range | 'statements'> | undefined {
+): Omit<MethodBody, keyof OffsetRange | 'statements'> | undefined {
   const java = isJava ? javaMethod.exec(before) : null;
   const scala = isJava ? null : scalaMethod.exec(before.slice(Math.max(0, before.lastIndexOf('def '))));
   const [type = '', name, parameters = ''] = java?.slice(1) ?? [scala?.[3], scala?.[1], scala?.[2]];
   if (name === undefined || type === 'record') return undefined;
-  const annotation = isJava ? /^\s*@(?:Parameterized)?Test\b/.test(before) : false;
+  const isTest = isJava ? /^\s*@(?:Parameterized)?Test\b/.test(before) : false;
   return {
     name,
-    takesTopic: textType.test(parameters) || messageWord.test(parameters),
-    returnsText: /^(?:public|protected|private|new)$/.test(type) || textType.test(type),
-    testStart: annotation ? start : undefined,
+    takesTopic: stringLikeType.test(parameters) || messageWord.test(parameters),
+    mayReturnString: /^(?:public|protected|private|new)$/.test(type) || stringLikeType.test(type),
+    testStart: isTest ? start : undefined,
   };
 }

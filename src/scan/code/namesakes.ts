@@ -9,36 +9,38 @@ import { type Scope, ScopeTree } from './scopeTree.ts';
 type Declarations = readonly Declaration[];
 type DeclarationScope = Scope<Declaration>;
 
-const none: Declarations = [];
+const noDeclarations: Declarations = [];
 /**
  * Above this number of assignments, a use gets only the last assignment before it, if that one has certainly
  * run.
  */
 const maxMergedAssignments = 16;
 
-export class Namesakes {
+export class SymbolDeclarations {
   /** Those that are members of a class or the like. */
   readonly members: Declarations;
   #implementations: Declarations | undefined;
   readonly #declared: ScopeTree<Declaration>;
   readonly #assigned: ScopeTree<Declaration>;
   readonly #functions: ScopeTree<Declaration>;
-  readonly #membersByPlace: ScopeTree<Declaration>;
+  readonly #membersByScope: ScopeTree<Declaration>;
   readonly #membersByOwner = new Map<string, Declaration[]>();
   /** What was declared in one scope and assigned in another, by both. */
-  readonly #together = new Map<DeclarationScope, Map<DeclarationScope, Declarations>>();
+  readonly #merged = new Map<DeclarationScope, Map<DeclarationScope, Declarations>>();
 
-  constructor(written: Declarations) {
-    this.#declared = new ScopeTree(written.filter(({ isAssignment }) => isAssignment !== true));
-    const all = written.map((one) => (one.isAssignment === true ? this.#atHome(one) : one));
-    this.members = all.filter(({ owner }) => owner !== undefined);
-    this.#assigned = new ScopeTree(all.filter(({ isAssignment }) => isAssignment === true));
-    this.#functions = new ScopeTree(all.filter(({ isFunction }) => isFunction === true));
-    this.#membersByPlace = new ScopeTree(this.members);
+  constructor(declarations: Declarations) {
+    this.#declared = new ScopeTree(declarations.filter(({ isAssignment }) => isAssignment !== true));
+    const scoped = declarations.map((declaration) =>
+      declaration.isAssignment === true ? this.#withDeclaredScope(declaration) : declaration,
+    );
+    this.members = scoped.filter(({ owner }) => owner !== undefined);
+    this.#assigned = new ScopeTree(scoped.filter(({ isAssignment }) => isAssignment === true));
+    this.#functions = new ScopeTree(scoped.filter(({ isFunction }) => isFunction === true));
+    this.#membersByScope = new ScopeTree(this.members);
     for (const member of this.members) {
-      const same = this.#membersByOwner.get(member.owner ?? '');
-      if (same === undefined) this.#membersByOwner.set(member.owner ?? '', [member]);
-      else same.push(member);
+      const existing = this.#membersByOwner.get(member.owner ?? '');
+      if (existing === undefined) this.#membersByOwner.set(member.owner ?? '', [member]);
+      else existing.push(member);
     }
   }
 
@@ -46,50 +48,54 @@ export class Namesakes {
    * What a function gives a field, or a variable around it, is known wherever that is:
    * `init { topic = "orders" }`.
    */
-  #atHome(assignment: Declaration): Declaration {
+  #withDeclaredScope(assignment: Declaration): Declaration {
     if (this.#declared.hasWithin(assignment)) return assignment;
-    const home = this.#declared.around(assignment.from, assignment.to);
-    if (home === undefined) return assignment;
-    const owner = home.own.find((one) => one.owner !== undefined)?.owner;
-    return { ...assignment, from: home.from, to: home.to, owner };
+    const scope = this.#declared.findInnermost(assignment.from, assignment.to);
+    if (scope === undefined) return assignment;
+    const owner = scope.items.find((declaration) => declaration.owner !== undefined)?.owner;
+    return { ...assignment, from: scope.from, to: scope.to, owner };
   }
 
   /** What classes have where the one above them has something abstract. */
   get implementations(): Declarations {
     this.#implementations ??= this.members.filter(
-      (one) => one.isAbstract !== true && one.value !== undefined,
+      (member) => member.isAbstract !== true && member.value !== undefined,
     );
     return this.#implementations;
   }
 
   /** Those of the innermost scope that has any, and what the name is given anywhere around the place. */
-  meantAt(at: number): Declarations {
-    const declared = this.#declared.around(at);
-    const assigned = this.#assigned.around(at);
-    const many = assigned !== undefined && assigned.own.length > maxMergedAssignments ? assigned.own : none;
-    const last = many[partitionPoint(many, ({ end = 0 }) => end <= at) - 1];
+  resolveAt(at: number): Declarations {
+    const declared = this.#declared.findInnermost(at);
+    const assigned = this.#assigned.findInnermost(at);
+    const manyAssignments =
+      assigned !== undefined && assigned.items.length > maxMergedAssignments
+        ? assigned.items
+        : noDeclarations;
+    const last = manyAssignments[partitionPoint(manyAssignments, ({ end = 0 }) => end <= at) - 1];
     if (last !== undefined && at < (last.blockEnd ?? 0)) return [last];
-    if (declared === undefined || assigned === undefined) return (declared ?? assigned)?.own ?? none;
-    const known = this.#together.get(declared) ?? new Map<DeclarationScope, Declarations>();
-    this.#together.set(declared, known);
-    const meant = known.get(assigned) ?? [...declared.own, ...outwards(assigned)];
-    known.set(assigned, meant);
-    return meant;
+    if (declared === undefined || assigned === undefined)
+      return (declared ?? assigned)?.items ?? noDeclarations;
+    const byAssignedScope = this.#merged.get(declared) ?? new Map<DeclarationScope, Declarations>();
+    this.#merged.set(declared, byAssignedScope);
+    const merged = byAssignedScope.get(assigned) ?? [...declared.items, ...withOuterDeclarations(assigned)];
+    byAssignedScope.set(assigned, merged);
+    return merged;
   }
 
-  membersOf(owner: string): Declarations {
-    return this.#membersByOwner.get(owner) ?? none;
+  getMembers(owner: string): Declarations {
+    return this.#membersByOwner.get(owner) ?? noDeclarations;
   }
 
   /** Members of the classes around a place. */
-  membersAt(at: number): Declarations {
-    const scope = this.#membersByPlace.around(at);
-    return scope === undefined ? none : outwards(scope);
+  getMembersAt(at: number): Declarations {
+    const scope = this.#membersByScope.findInnermost(at);
+    return scope === undefined ? noDeclarations : withOuterDeclarations(scope);
   }
 
   /** The innermost function of the name that is known in all of the range. */
-  functionAround({ from, to }: Declaration): Declaration | undefined {
-    return this.#functions.around(from, to)?.own[0];
+  findEnclosingFunction({ from, to }: Declaration): Declaration | undefined {
+    return this.#functions.findInnermost(from, to)?.items[0];
   }
 }
 
@@ -97,9 +103,10 @@ export class Namesakes {
  * The declarations of the scope and of those around it. Returns the scope's own list if there is no outer
  * scope.
  */
-function outwards(scope: DeclarationScope): Declarations {
-  if (scope.outer === undefined) return scope.own;
+function withOuterDeclarations(scope: DeclarationScope): Declarations {
+  if (scope.outer === undefined) return scope.items;
   const lists: Declarations[] = [];
-  for (let one: DeclarationScope | undefined = scope; one !== undefined; one = one.outer) lists.push(one.own);
+  for (let current: DeclarationScope | undefined = scope; current !== undefined; current = current.outer)
+    lists.push(current.items);
   return lists.flat();
 }

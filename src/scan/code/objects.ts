@@ -3,30 +3,30 @@
  * class, or a section of the configuration. Where the result is not known here, it remembers the access path
  * for the code that supplies the object.
  */
-import { extendPath, propertyKey } from './access.ts';
-import { isGetter, keepsList, looksUp, passesOn, unwraps } from './callWords.ts';
+import { extendAccessPath, toPropertyKey } from './access.ts';
+import { getterCall, listPreservingCall, mapLookupCall, passThroughCall, unwrapCall } from './callWords.ts';
 import type { OpenFile } from './crossFileResolver.ts';
 import type { ClassHeader } from './outline.ts';
-import type { Outside } from './outside.ts';
+import type { ExternalSymbols } from './outside.ts';
 import {
-  type Access,
+  type AccessStep,
   anyElement,
   type Call,
+  type ConfigSection,
   type Expression,
+  expressionText,
   type Instance,
-  type Member,
-  propertyOf,
-  type Section,
-  said,
+  type MemberAccess,
+  toPropertyName,
 } from './program.ts';
 import { declaredTopic } from './sections.ts';
-import type { Values } from './values.ts';
+import type { ValueResolver } from './values.ts';
 
-type Found = readonly Expression[];
+type ResolvedValues = readonly Expression[];
 
 /** A member, with the call that is made on it if there is one. */
 export interface MemberRead {
-  readonly member: Member;
+  readonly member: MemberAccess;
   readonly call?: Call;
 }
 
@@ -35,24 +35,29 @@ const maxSupertypeDepth = 3;
 
 const maxSettingDepth = 8;
 
-export class Objects {
-  readonly #values: Values;
-  readonly #outside: Outside | undefined;
+export class MemberResolver {
+  readonly #values: ValueResolver;
+  readonly #externalSymbols: ExternalSymbols | undefined;
 
-  constructor(values: Values, outside: Outside | undefined) {
+  constructor(values: ValueResolver, externalSymbols: ExternalSymbols | undefined) {
     this.#values = values;
-    this.#outside = outside;
+    this.#externalSymbols = externalSymbols;
   }
 
-  read(receiver: Expression, read: MemberRead): Found {
+  read(receiver: Expression, read: MemberRead): ResolvedValues {
     switch (receiver.kind) {
       case 'handedOver': {
-        if (keepsValue(read)) return [receiver];
-        const access = hasArguments(read) ? undefined : extendPath(receiver.access, accessOf(read));
+        if (returnsReceiver(read)) return [receiver];
+        const access = hasArguments(read) ? undefined : extendAccessPath(receiver.access, toAccessStep(read));
         return access === undefined ? [] : [{ ...receiver, access }];
       }
       case 'foreign':
-        return this.#outside?.resolveIn(receiver.path, this.#applied(receiver.path, receiver.by, read)) ?? [];
+        return (
+          this.#externalSymbols?.resolveIn(
+            receiver.path,
+            this.#applyRead(receiver.path, receiver.expression, read),
+          ) ?? []
+        );
       case 'call':
         return this.#readConstructed(receiver, read);
       case 'instance':
@@ -67,56 +72,59 @@ export class Objects {
   /**
    * `event.topic()`, where `event` was created by `new OrderCreated(…)` and another file declares that class.
    */
-  #readConstructed(creation: Call, read: MemberRead): Found {
+  #readConstructed(creation: Call, read: MemberRead): ResolvedValues {
     const { member, call } = read;
     // The object gets its values later, or from a framework.
     if (creation.form === 'new' && creation.arguments.length === 0)
-      return (this.#outside?.instancesOf(said(creation.callee)) ?? []).flatMap((one) =>
-        this.#readInstance(one, read, 0),
+      return (this.#externalSymbols?.resolveType(expressionText(creation.callee)) ?? []).flatMap((instance) =>
+        this.#readInstance(instance, read, 0),
       );
-    if (creation === member.of) return [];
+    if (creation === member.object) return [];
     const callee = { ...member, of: creation };
     return (
-      this.#outside?.resolve(call === undefined ? callee : { ...call, callee }, this.#values.texts) ?? []
+      this.#externalSymbols?.resolve(
+        call === undefined ? callee : { ...call, callee },
+        this.#values.resolveStrings,
+      ) ?? []
     );
   }
 
-  #readInstance(instance: Instance, read: MemberRead, depth: number): Found {
+  #readInstance(instance: Instance, read: MemberRead, depth: number): ResolvedValues {
     const { path, owner } = instance;
-    const outside = this.#outside;
-    if (outside === undefined) return [];
-    const access = extendPath(instance.access, accessOf(read));
-    const stored = access === undefined ? [] : [{ ...instance, access }];
-    if (instance.access.length > 0 && keepsValue(read)) return [instance];
-    if (instance.access.length > 0) return hasArguments(read) ? [] : stored;
-    const kind = outside.inspect(path, (file) => memberKind(file, owner, read.member.name));
-    if (kind === 'missing' && (read.member.name === anyElement || keepsValue(read))) return [instance];
+    const externalSymbols = this.#externalSymbols;
+    if (externalSymbols === undefined) return [];
+    const access = extendAccessPath(instance.access, toAccessStep(read));
+    const deferred = access === undefined ? [] : [{ ...instance, access }];
+    if (instance.access.length > 0 && returnsReceiver(read)) return [instance];
+    if (instance.access.length > 0) return hasArguments(read) ? [] : deferred;
+    const kind = externalSymbols.inspect(path, (file) => getMemberKind(file, owner, read.member.name));
+    if (kind === 'missing' && (read.member.name === anyElement || returnsReceiver(read))) return [instance];
     if (kind === 'missing')
       return depth < maxSupertypeDepth ? this.#readInherited(instance, read, depth) : [];
     // The class knows all of its entries, but not which of them this instance is.
-    if (kind === 'ofEnum') return stored;
-    const declared = outside.resolveIn(
+    if (kind === 'ofEnum') return deferred;
+    const declared = externalSymbols.resolveIn(
       path,
-      this.#applied(path, { kind: 'reference', name: owner, at: 0 }, read),
+      this.#applyRead(path, { kind: 'reference', name: owner, offset: 0 }, read),
     );
-    return hasArguments(read) && kind !== 'abstract' ? declared : [...declared, ...stored];
+    return hasArguments(read) && kind !== 'abstract' ? declared : [...declared, ...deferred];
   }
 
   /**
    * A repository's inherited `findAll()` returns instances of its type argument, as in
    * `JpaRepository<Outbox, Long>`.
    */
-  #readInherited(instance: Instance, read: MemberRead, depth: number): Found {
+  #readInherited(instance: Instance, read: MemberRead, depth: number): ResolvedValues {
     const { path, owner } = instance;
     const inHeader = (part: keyof ClassHeader): readonly Instance[] =>
-      this.#outside?.inspect(path, ({ scopes, outside }) =>
-        (scopes.headerOf(owner)?.[part] ?? []).flatMap((type) => outside.instancesOf(type)),
+      this.#externalSymbols?.inspect(path, ({ scopes, externalSymbols }) =>
+        (scopes.getClassHeader(owner)?.[part] ?? []).flatMap((type) => externalSymbols.resolveType(type)),
       ) ?? [];
     // Go declares the methods of a struct in any file of its package.
-    const inPackage = this.#outside?.inspect(path, ({ view, outside }) =>
-      view.family === 'go' && depth === 0
+    const inPackage = this.#externalSymbols?.inspect(path, ({ importContext, externalSymbols }) =>
+      importContext.family === 'go' && depth === 0
         ? [owner, read.member.name]
-            .flatMap((name) => outside.meantBy(name))
+            .flatMap((name) => externalSymbols.locateSymbol(name))
             .map((file) => ({ ...instance, path: file.path }))
         : [],
     );
@@ -128,41 +136,43 @@ export class Objects {
     return [instance, ...inHeader('typeArguments')];
   }
 
-  #readSection(section: Section, read: MemberRead): Found {
+  #readSection(section: ConfigSection, read: MemberRead): ResolvedValues {
     const { member, call } = read;
-    const child = (name: string): Section => ({ ...section, keys: [...section.keys, name] });
+    const child = (name: string): ConfigSection => ({ ...section, keys: [...section.keys, name] });
     if (section.keys.length === maxSettingDepth || section.prefix === declaredTopic) return [section];
     if (
       call !== undefined &&
       hasArguments(read) &&
-      (looksUp.test(member.name) || /^GetSection$/.test(member.name))
+      (mapLookupCall.test(member.name) || /^GetSection$/.test(member.name))
     )
-      return this.#values.argument(call, 0).flatMap((key) => (key.kind === 'text' ? [child(key.value)] : []));
-    if (keepsValue(read) || /^(?:\*|\d+|(?:Current)?Value)$/.test(member.name)) return [section];
-    return hasArguments(read) ? [] : [child(propertyOf(member.name))];
+      return this.#values
+        .resolveArgument(call, 0)
+        .flatMap((key) => (key.kind === 'text' ? [child(key.value)] : []));
+    if (returnsReceiver(read) || /^(?:\*|\d+|(?:Current)?Value)$/.test(member.name)) return [section];
+    return hasArguments(read) ? [] : [child(toPropertyName(member.name))];
   }
 
   /** The same read on an expression of another file. */
-  #applied(path: string, object: Expression, { member, call }: MemberRead): Expression {
+  #applyRead(path: string, object: Expression, { member, call }: MemberRead): Expression {
     const callee = { ...member, of: object };
     if (call === undefined) return callee;
-    const given = this.#outside?.exportArguments(path, call, this.#values.texts) ?? [];
-    return { ...call, callee, arguments: given };
+    const args = this.#externalSymbols?.exportArguments(path, call, this.#values.resolveStrings) ?? [];
+    return { ...call, callee, arguments: args };
   }
 }
 
-function memberKind(
+function getMemberKind(
   { scopes }: OpenFile,
   owner: string,
   name: string,
 ): 'abstract' | 'concrete' | 'missing' | 'ofEnum' {
-  const members = scopes.propertyIn(owner, propertyKey(name));
+  const members = scopes.getProperty(owner, toPropertyKey(name));
   if (members.length === 0) return 'missing';
-  if (scopes.entriesOf(owner).length > 1) return 'ofEnum';
+  if (scopes.getEnumEntries(owner).length > 1) return 'ofEnum';
   return members.every(({ isAbstract }) => isAbstract === true) ? 'abstract' : 'concrete';
 }
 
-function accessOf({ member, call }: MemberRead): Access {
+function toAccessStep({ member, call }: MemberRead): AccessStep {
   return { name: member.name, isCall: call !== undefined };
 }
 
@@ -174,7 +184,11 @@ function hasArguments({ call }: MemberRead): boolean {
  * Whether the call returns its receiver, as far as topic names are concerned: `topic.trim()`,
  * `rows.stream()`.
  */
-function keepsValue({ member: { name }, call }: MemberRead): boolean {
+function returnsReceiver({ member: { name }, call }: MemberRead): boolean {
   if (call === undefined) return false;
-  return unwraps.test(name) || keepsList.test(name) || (passesOn.test(name) && !isGetter.test(name));
+  return (
+    unwrapCall.test(name) ||
+    listPreservingCall.test(name) ||
+    (passThroughCall.test(name) && !getterCall.test(name))
+  );
 }

@@ -2,9 +2,9 @@
  * Outbox tables that a connector relays, so that no code of the project reads the topic from a row. A value
  * in such a row counts as a topic only if another file uses the same topic. See `Purpose.tentative`.
  */
-import { propertyKey } from './access.ts';
+import { toPropertyKey } from './access.ts';
 import type { OpenFile } from './crossFileResolver.ts';
-import type { TopicProperty } from './sinks.ts';
+import type { PropertySink } from './sinks.ts';
 
 /** The columns that a relay routes by. Debezium's default is `aggregatetype`. */
 const routingColumn = /^(?:topic(?:name)?|destination|eventtype|aggregatetype)$/;
@@ -13,17 +13,17 @@ export function declaresOutbox(text: string): boolean {
   return /\b(?:class|record|type|interface)\s+\w*Out[bB]ox/.test(text);
 }
 
-export function outboxProperties({ view: { path }, scopes }: OpenFile): readonly TopicProperty[] {
+export function findOutboxProperties({ importContext: { path }, scopes }: OpenFile): readonly PropertySink[] {
   return scopes.classNames
     .filter((owner) => /Out[bB]ox/.test(owner))
     .flatMap((owner) =>
       scopes
-        .membersIn(owner)
+        .getMembers(owner)
         .filter(
           ({ name, isFunction }) =>
-            isFunction !== true && routingColumn.test(propertyKey(name).replaceAll('_', '')),
+            isFunction !== true && routingColumn.test(toPropertyKey(name).replaceAll('_', '')),
         )
-        .map(({ name }): TopicProperty => {
+        .map(({ name }): PropertySink => {
           const access = [{ name, isCall: false }];
           return { kind: 'property', path, owner, access, purpose: { role: 'writes', tentative: 'outbox' } };
         }),

@@ -11,19 +11,19 @@ export interface Outline {
    * The parts of that path as an import has them: without the ending, or the name of a folder's main file.
    */
   readonly module: readonly string[];
-  readonly family: Family;
+  readonly family: LanguageFamily;
   /** As the file writes it: `demo.shop`, `Demo\Shop`. */
   readonly package: string | undefined;
   /** Types, and what stands outside of them: constants, variables, functions. */
   readonly names: readonly string[];
   /** Modules of which it passes on what they declare: `export * from './topics'`. */
-  readonly passesOn: readonly string[];
+  readonly reExports: readonly string[];
 }
 
 /** Languages whose files import each other. */
-export type Family = 'csharp' | 'go' | 'javascript' | 'jvm' | 'php' | 'python' | 'ruby' | 'rust';
+export type LanguageFamily = 'csharp' | 'go' | 'javascript' | 'jvm' | 'php' | 'python' | 'ruby' | 'rust';
 
-const families: readonly (readonly [RegExp, Family])[] = [
+const families: readonly (readonly [RegExp, LanguageFamily])[] = [
   [/\.(?:java|kts?|scala|groovy)$/, 'jvm'],
   [/\.(?:[cm]?[jt]s|[jt]sx)$/, 'javascript'],
   [/\.py$/, 'python'],
@@ -35,48 +35,52 @@ const families: readonly (readonly [RegExp, Family])[] = [
 ];
 
 /** Undefined for what is no program of a language that is read. */
-export function familyOf(path: string): Family | undefined {
+export function getLanguageFamily(path: string): LanguageFamily | undefined {
   return families.find(([paths]) => paths.test(path))?.[1];
 }
 
 /** Scala's `package shop` below `package demo` is `demo.shop`. */
-const packages = /^[ \t]*(?:package|namespace)\s+([\w.\\]+)(?:\s*\n\s*package\s+(?!object\b)([\w.]+))?/m;
-const types = /\b(?:class|interface|enum|object|record|struct|trait|module|type)\s+([A-Za-z_$][\w$]*)/g;
+const packageDeclaration =
+  /^[ \t]*(?:package|namespace)\s+([\w.\\]+)(?:\s*\n\s*package\s+(?!object\b)([\w.]+))?/m;
+const typeDeclaration =
+  /\b(?:class|interface|enum|object|record|struct|trait|module|type)\s+([A-Za-z_$][\w$]*)/g;
 /** At the start of a line, or one tab in, as in Go's `const ( … )`. */
-const values =
+const valueDeclaration =
   /^\t?(?:[a-z]+(?:\(\w+\))?[ \t]+)*(?:\([^)\n]*\)\s*)?([A-Za-z_$][\w$]*)(?=\s*(?:[(=<]|:[^:]|[\w.[\]*]+\s*=[^=]))/gm;
-const passedOn =
+const reExport =
   /\bexport\s+(?:type\s+)?(?:\*(?:\s+as\s+\w+)?|\{[^}]*\})\s*from\s*['"]([^'"]+)['"]|\bpub\s+use\s+([\w:]+)/g;
 /** What JavaScript exports by a name that it is not declared by. */
-const exported = /\bexports\.([\w$]+)\s*=|\bas\s+([\w$]+)\s*[,}]|\bexport\s+default\b|\bmodule\.exports\s*=/g;
+const renamedExport =
+  /\bexports\.([\w$]+)\s*=|\bas\s+([\w$]+)\s*[,}]|\bexport\s+default\b|\bmodule\.exports\s*=/g;
 /** A Python package passes on what its `__init__.py` imports. */
 const packageImports = /^from\s+(\.[\w.]*)\s+import\b/gm;
 
-export function outlineOf(path: string, text: string): Outline | undefined {
-  const family = familyOf(path);
+export function createOutline(path: string, text: string): Outline | undefined {
+  const family = getLanguageFamily(path);
   if (family === undefined) return undefined;
   const names = new Set<string>();
-  for (const pattern of [types, values]) for (const [, name = ''] of text.matchAll(pattern)) names.add(name);
+  for (const pattern of [typeDeclaration, valueDeclaration])
+    for (const [, name = ''] of text.matchAll(pattern)) names.add(name);
   if (family === 'javascript') {
-    for (const [, property, other] of text.matchAll(exported)) names.add(property ?? other ?? 'default');
+    for (const [, property, alias] of text.matchAll(renamedExport)) names.add(property ?? alias ?? 'default');
   }
-  const passesOn = path.endsWith('__init__.py') ? packageImports : passedOn;
+  const reExportPattern = path.endsWith('__init__.py') ? packageImports : reExport;
   return {
     path,
     module: path.replace(/(?:(?:^|\/)(?:index|__init__|mod))?\.\w+$/, '').match(/[^/]+/g) ?? [],
     family,
-    package: packages
+    package: packageDeclaration
       .exec(text)
       ?.slice(1)
-      .filter((one) => one !== undefined)
+      .filter((part) => part !== undefined)
       .join('.'),
     names: [...names],
-    passesOn: [...text.matchAll(passesOn)].map(([, module, used]) => module ?? used ?? ''),
+    reExports: [...text.matchAll(reExportPattern)].map(([, module, rustPath]) => module ?? rustPath ?? ''),
   };
 }
 
 /** The functions that a JavaScript module exports by name. Returns undefined if it may export any of them. */
-export function exportedNamesIn(text: string): ReadonlySet<string> | undefined {
+export function findExportedNames(text: string): ReadonlySet<string> | undefined {
   if (/\bexports\b|\bexport\s*(?:[{=]|default\b)/.test(text)) return undefined;
   return new Set(
     Array.from(text.matchAll(/\bexport\s[^=({<:]{0,200}/g)).flatMap(([head]) => head.split(/[^\w$]+/)),
@@ -99,15 +103,17 @@ const endOfHeader =
 const rustImplementations = /\bimpl(?:<[^>]*>)?\s+(\w+)(?:<[^>]*>)?\s+for\s+(\w+)/g;
 
 /** Reads the headers of all classes of a file, by class name. A header may name too many types. */
-export function classHeadersIn(text: string): ReadonlyMap<string, ClassHeader> {
+export function findClassHeaders(text: string): ReadonlyMap<string, ClassHeader> {
   const headers = new Map<string, ClassHeader>();
-  const typesIn = (code: string): string[] => code.match(/\b[A-Z]\w*/g)?.slice(0, maxHeaderTypes) ?? [];
-  for (const [, name = '', written = ''] of text.matchAll(classHeaders)) {
+  const findTypeNames = (code: string): string[] => code.match(/\b[A-Z]\w*/g)?.slice(0, maxHeaderTypes) ?? [];
+  for (const [, name = '', headerText = ''] of text.matchAll(classHeaders)) {
     // Parentheses hold the parameters of a constructor. Only in Python, where nothing follows them, they hold
     // the supertypes.
-    const [header = ''] = written.replace(/\([^()]*\)(?=\s*\S)/g, '').split(endOfHeader);
-    const supertypes = typesIn(header.replace(/[<[][^<>[\]]*[>\]]/g, '').replace(/[<[][^<>[\]]*[>\]]/g, ''));
-    const typeArguments = typesIn(header).filter((type) => !supertypes.includes(type));
+    const [header = ''] = headerText.replace(/\([^()]*\)(?=\s*\S)/g, '').split(endOfHeader);
+    const supertypes = findTypeNames(
+      header.replace(/[<[][^<>[\]]*[>\]]/g, '').replace(/[<[][^<>[\]]*[>\]]/g, ''),
+    );
+    const typeArguments = findTypeNames(header).filter((type) => !supertypes.includes(type));
     if (!headers.get(name)?.supertypes.length) headers.set(name, { supertypes, typeArguments });
   }
   for (const [, trait = '', name = ''] of text.matchAll(rustImplementations))

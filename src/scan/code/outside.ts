@@ -2,43 +2,43 @@
  * The rest of the project as one file sees it: which file declares a name that this file uses, and what its
  * value is there.
  */
-import { isItself } from './callWords.ts';
+import { selfReference } from './callWords.ts';
 import type { CrossFileResolver, OpenFile, ParsedFile } from './crossFileResolver.ts';
 import { Dependencies } from './dependencies.ts';
-import { type Meant, meantBy, type Outlines } from './imports.ts';
+import { type OutlineIndex, resolveSymbol, type SymbolLocation } from './imports.ts';
 import {
   type Argument,
   type Call,
   type Expression,
   type Instance,
-  lastName,
-  other,
   type Reference,
-  type Text,
+  type StringLiteral,
+  simpleName,
+  unknownValue,
 } from './program.ts';
 
 /** Converts the arguments of a call for another file. */
-type TextsOf = (argument: Expression) => readonly Text[];
+type ResolveStrings = (argument: Expression) => readonly StringLiteral[];
 
 /** A longer type has generic arguments that do not lead to a topic. */
 const maxNamesPerType = 6;
 
-export class Outside {
+export class ExternalSymbols {
   readonly #file: ParsedFile;
   readonly #resolver: CrossFileResolver;
-  readonly #outlines: Outlines;
-  readonly #meant = new Map<string, readonly Meant[]>();
+  readonly #outlines: OutlineIndex;
+  readonly #symbolCache = new Map<string, readonly SymbolLocation[]>();
   readonly #dependencies = new Dependencies();
   #importedNames: ReadonlySet<string | undefined> | undefined;
 
   constructor(file: ParsedFile, resolver: CrossFileResolver) {
     this.#file = file;
     this.#resolver = resolver;
-    this.#outlines = this.#dependencies.recording(resolver.project.outlines);
+    this.#outlines = this.#dependencies.withRecording(resolver.project.outlines);
   }
 
   get path(): string {
-    return this.#file.view.path;
+    return this.#file.importContext.path;
   }
 
   /**
@@ -50,12 +50,14 @@ export class Outside {
   }
 
   /** Resolves a chain of members and calls whose first name another file declares. */
-  resolve(expression: Expression, textsOf: TextsOf): readonly Expression[] {
-    const root = rootOf(expression);
-    if (root === undefined || isItself.test(root.name) || !this.#isOutside(root)) return [];
-    return this.meantBy(root.name, nextOf(expression)).flatMap(({ path, names }) => {
-      const there = translate(expression, names, (call) => this.exportArguments(path, call, textsOf));
-      return there === undefined ? [] : this.resolveIn(path, there);
+  resolve(expression: Expression, resolveStrings: ResolveStrings): readonly Expression[] {
+    const root = findChainRoot(expression);
+    if (root === undefined || selfReference.test(root.name) || !this.#isExternal(root)) return [];
+    return this.locateSymbol(root.name, findFirstMember(expression)).flatMap(({ path, names }) => {
+      const translated = translate(expression, names, (call) =>
+        this.exportArguments(path, call, resolveStrings),
+      );
+      return translated === undefined ? [] : this.resolveIn(path, translated);
     });
   }
 
@@ -74,7 +76,7 @@ export class Outside {
     const file = this.#resolver.open(path);
     if (file === undefined) return undefined;
     const result = read(file);
-    this.#dependencies.addAll(file.outside.dependencies);
+    this.#dependencies.addAll(file.externalSymbols.dependencies);
     return result;
   }
 
@@ -82,18 +84,22 @@ export class Outside {
    * Replaces each argument by the literals that it may be, because names of this file mean nothing in another
    * one.
    */
-  exportArguments(path: string, { callee, arguments: given }: Call, textsOf: TextsOf): readonly Argument[] {
-    const name = lastName(callee) ?? '';
+  exportArguments(
+    path: string,
+    { callee, arguments: args }: Call,
+    resolveStrings: ResolveStrings,
+  ): readonly Argument[] {
+    const name = simpleName(callee) ?? '';
     // Resolving an argument may open many more files.
-    if (given.length === 0 || this.inspect(path, ({ scopes }) => scopes.ignoresArguments(name)) !== false)
-      return given.map(() => ({ value: other }));
-    const exported = (text: Text): Text => ({
+    if (args.length === 0 || this.inspect(path, ({ scopes }) => scopes.ignoresArguments(name)) !== false)
+      return args.map(() => ({ value: unknownValue }));
+    const exported = (text: StringLiteral): StringLiteral => ({
       ...text,
-      elsewhere: text.elsewhere ?? { path: this.path, by: text },
+      origin: text.origin ?? { path: this.path, expression: text },
     });
-    return given.map(({ name, value }) => ({
+    return args.map(({ name, value }) => ({
       name,
-      value: { kind: 'choice', options: textsOf(value).map(exported) },
+      value: { kind: 'choice', options: resolveStrings(value).map(exported) },
     }));
   }
 
@@ -101,59 +107,60 @@ export class Outside {
    * The files that declare a name which this file does not declare. `next` follows it, as `ORDERS` in
    * `Topics.ORDERS`.
    */
-  meantBy(name: string, next?: string): readonly Meant[] {
-    const key = `${name}.${next ?? ''}`;
-    const known = this.#meant.get(key) ?? meantBy(name, next, this.#file.view, this.#outlines);
-    this.#meant.set(key, known);
-    return known;
+  locateSymbol(name: string, memberName?: string): readonly SymbolLocation[] {
+    const key = `${name}.${memberName ?? ''}`;
+    const locations =
+      this.#symbolCache.get(key) ?? resolveSymbol(name, memberName, this.#file.importContext, this.#outlines);
+    this.#symbolCache.set(key, locations);
+    return locations;
   }
 
   /** The project's classes in a written type: `Outbox` in `List<Outbox>`, `Config` in `*config.Config`. */
-  instancesOf(type: string): readonly Instance[] {
+  resolveType(type: string): readonly Instance[] {
     const names = type.match(/[\w$]+(?:\.[\w$]+)*/g) ?? [];
     return names.slice(0, maxNamesPerType).flatMap((name) => {
       const [first = '', ...rest] = name.split('.');
       const owner = rest.at(-1) ?? first;
-      if (!/^[A-Z]/.test(owner) && this.#file.view.family !== 'go') return [];
-      const isDeclaredHere = rest.length === 0 && this.#file.scopes.membersIn(owner).length > 0;
-      const paths = isDeclaredHere ? [this.path] : this.meantBy(first, rest[0]).map(({ path }) => path);
+      if (!/^[A-Z]/.test(owner) && this.#file.importContext.family !== 'go') return [];
+      const isDeclaredHere = rest.length === 0 && this.#file.scopes.getMembers(owner).length > 0;
+      const paths = isDeclaredHere ? [this.path] : this.locateSymbol(first, rest[0]).map(({ path }) => path);
       return paths.map((path): Instance => ({ kind: 'instance', path, owner, access: [] }));
     });
   }
 
   isImported(name: string): boolean {
-    this.#importedNames ??= new Set(this.#file.view.imports.map(({ local }) => local));
+    this.#importedNames ??= new Set(this.#file.importContext.imports.map(({ local }) => local));
     return this.#importedNames.has(name);
   }
 
-  #isOutside(root: Reference): boolean {
-    return !this.#file.scopes.knows(root) || this.isImported(root.name);
+  #isExternal(root: Reference): boolean {
+    return !this.#file.scopes.declares(root) || this.isImported(root.name);
   }
 
   /** A literal of this file may come back from another one, for example as the result of a call. */
   #import(value: Expression): Expression {
     if (value.kind === 'sequence') return { ...value, items: value.items.map((item) => this.#import(item)) };
-    const isOwnText = value.kind === 'text' && value.elsewhere?.path === this.path;
-    return isOwnText ? { ...value, elsewhere: undefined } : value;
+    const isOwnText = value.kind === 'text' && value.origin?.path === this.path;
+    return isOwnText ? { ...value, origin: undefined } : value;
   }
 }
 
 /** The name that a chain of members and calls begins with. */
-export function rootOf(expression: Expression): Reference | undefined {
+export function findChainRoot(expression: Expression): Reference | undefined {
   let link = expression;
   while (link.kind === 'member' || link.kind === 'call')
-    link = link.kind === 'member' ? link.of : link.callee;
+    link = link.kind === 'member' ? link.object : link.callee;
   return link.kind === 'reference' ? link : undefined;
 }
 
 /** The member that follows the first name of a chain. */
-function nextOf(expression: Expression): string | undefined {
-  let next: string | undefined;
+function findFirstMember(expression: Expression): string | undefined {
+  let memberName: string | undefined;
   for (let link = expression; link.kind === 'member' || link.kind === 'call'; ) {
-    if (link.kind === 'member') next = link.name;
-    link = link.kind === 'member' ? link.of : link.callee;
+    if (link.kind === 'member') memberName = link.name;
+    link = link.kind === 'member' ? link.object : link.callee;
   }
-  return next;
+  return memberName;
 }
 
 /**
@@ -165,23 +172,23 @@ function translate(
   names: readonly string[],
   exportArguments: (call: Call) => readonly Argument[],
 ): Expression | undefined {
-  const at = 0;
+  const offset = 0;
   switch (expression.kind) {
     case 'reference': {
-      const [first, ...more] = names;
+      const [first, ...rest] = names;
       if (first === undefined) return undefined;
-      const root: Expression = { kind: 'reference', name: first, at };
-      return more.reduce<Expression>((of, name) => ({ kind: 'member', of, name, at }), root);
+      const root: Expression = { kind: 'reference', name: first, offset };
+      return rest.reduce<Expression>((object, name) => ({ kind: 'member', object, name, offset }), root);
     }
     case 'member': {
       const { name } = expression;
-      const of = translate(expression.of, names, exportArguments);
-      if (of !== undefined) return { kind: 'member', of, name, at };
-      return expression.of.kind === 'reference' ? { kind: 'reference', name, at } : undefined;
+      const object = translate(expression.object, names, exportArguments);
+      if (object !== undefined) return { kind: 'member', object, name, offset };
+      return expression.object.kind === 'reference' ? { kind: 'reference', name, offset } : undefined;
     }
     case 'call': {
       const callee = translate(expression.callee, names, exportArguments);
-      return callee && { ...expression, callee, arguments: exportArguments(expression), at };
+      return callee && { ...expression, callee, arguments: exportArguments(expression), offset };
     }
     default:
       return undefined;

@@ -2,19 +2,19 @@
  * Where PHP programs name topics: php-rdkafka, longlang/phpkafka, kafka-php, Laravel Kafka, Enqueue, and
  * others.
  */
-import type { Rule } from './rules.ts';
+import type { LibraryRule } from './rules.ts';
 
 export const phpLibraries = /kafka/i;
 
 /** Every namespace but those of other brokers. */
-export const phpNeutral =
+export const phpNeutralModules =
   /^(?!(?:PhpAmqpLib|AMQP\w*|Bunny|OldSound|Predis|Redis\w*|PhpMqtt|Mosquitto|Bluerhinos|Pheanstalk|Stomp|Aws|Google|Pulsar|Nats|Basis|Interop\\Amqp|Enqueue\\(?!RdKafka)\w+|Illuminate\\Support\\Facades\\(?:Redis|Queue|Mail|Event|Broadcast))(?:\\|$))/;
 
 const producer = /producer|kafka/i;
 const consumer = /consumer|kafka/i;
 
 /** php-rdkafka, and the SimpleKafkaClient extension. */
-const rdkafka: readonly Rule[] = [
+const rdkafka: readonly LibraryRule[] = [
   { form: 'call', name: /^(?:newTopic|getTopicHandle)$/, places: ['0'] },
   { form: 'call', name: /^subscribe$/, on: consumer, places: ['0+'] },
   { form: 'call', name: /^queryWatermarkOffsets$/, places: ['0'] },
@@ -22,7 +22,7 @@ const rdkafka: readonly Rule[] = [
 ];
 
 /** longlang/phpkafka, also in Hyperf. */
-const phpKafka: readonly Rule[] = [
+const phpKafka: readonly LibraryRule[] = [
   {
     form: 'call',
     name: /^(?:send|produce|publish)$/,
@@ -36,13 +36,13 @@ const phpKafka: readonly Rule[] = [
 ];
 
 /** nmred/kafka-php: lists of records. */
-const kafkaPhp: readonly Rule[] = [
+const kafkaPhp: readonly LibraryRule[] = [
   { form: 'call', name: /^send$/, on: producer, places: ['topic'] },
   { form: 'new', name: /^Producer$/, places: ['topic'] },
 ];
 
 /** mateusjunges/laravel-kafka. */
-const laravel: readonly Rule[] = [
+const laravel: readonly LibraryRule[] = [
   {
     form: 'call',
     name: /^(?:onTopic|publishOn|assertPublishedOn|assertPublishedOnTimes|assertPublishedTimesOn|withDlq)$/,
@@ -53,14 +53,14 @@ const laravel: readonly Rule[] = [
 ];
 
 /** jobcloud/php-kafka-lib. */
-const jobcloud: readonly Rule[] = [
+const jobcloud: readonly LibraryRule[] = [
   { form: 'call', name: /^create$/, on: /^KafkaProducerMessage$/, places: ['0'] },
   { form: 'call', name: /^with(?:Additional)?Subscription$/, places: ['0'] },
   { form: 'new', name: /^TopicSubscription$/, places: ['0'] },
 ];
 
 /** Enqueue's transport, where a queue is a topic; Ecotone's attributes. */
-const frameworks: readonly Rule[] = [
+const frameworks: readonly LibraryRule[] = [
   { form: 'call', name: /^create(?:Topic|Queue)$/, places: ['0'], library: /RdKafka/ },
   { form: 'annotation', name: /^KafkaConsumer$/, places: ['1', 'topics'] },
   {
@@ -72,7 +72,7 @@ const frameworks: readonly Rule[] = [
   { form: 'call', name: /^createWithReferenceName$/, on: /^TopicConfiguration$/, places: ['1'] },
 ];
 
-export const phpRules: readonly Rule[] = [
+export const phpRules: readonly LibraryRule[] = [
   ...rdkafka,
   ...phpKafka,
   ...kafkaPhp,

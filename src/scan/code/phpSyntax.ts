@@ -2,189 +2,207 @@
  * How PHP is read: its nodes as the expressions and declarations of `program.ts`. Variables go by their names
  * without `$`.
  */
-import { isItself } from './callWords.ts';
-import { anyOf, keysAndValues, returned, written } from './declarations.ts';
+import { selfReference } from './callWords.ts';
+import { anyOf, keysAndValues, readOptional, readReturnValues } from './declarations.ts';
 import {
   annotation,
+  argumentList,
   arms,
   binary,
   call,
   choice,
-  choiceOf,
-  compared,
+  concatOperator,
   construction,
-  either,
+  createChoice,
+  createMember,
+  createReference,
+  createSyntax,
+  eitherOperator,
   element,
-  entryOf,
-  given,
+  equalsOperator,
   inner,
-  joined,
-  labelled,
   literal,
   member,
-  memberOf,
   method,
-  reference,
-  syntaxOf,
+  namedArgument,
+  toEntry,
 } from './forms.ts';
-import { callWith, handedOver } from './handedOver.ts';
-import type { KnownNode } from './knownNode.ts';
-import { childOf, field, named, textAt } from './nodes.ts';
-import { extent, Places, wholeFile } from './places.ts';
-import { type Expression, lastName } from './program.ts';
-import type { Notes, ReadExpression } from './readProgram.ts';
+import { findEnclosingCall, getCallbackArgument } from './handedOver.ts';
+import type { SyntaxNode } from './knownNode.ts';
+import { field, findChild, namedChildren, textAt } from './nodes.ts';
+import { fileScope, ScopeFinder, toScopeRange } from './places.ts';
+import { type Expression, simpleName } from './program.ts';
+import type { DeclarationCollector, ReadExpression } from './readProgram.ts';
 
 /** A closure sees what is around an arrow function, and what it is said to use: it sees all here. */
-const places = new Places({
+const scopeFinder = new ScopeFinder({
   classes: 'class_declaration enum_declaration interface_declaration trait_declaration',
   functions: 'method_declaration function_definition anonymous_function arrow_function',
   blocks: 'program',
 });
 
-const argument = { argument: labelled('name', -1) };
-const argumentsOf = given('arguments', argument);
+const argumentReaders = { argument: namedArgument('name', -1) };
+const readArguments = argumentList('arguments', argumentReaders);
 
-export const phpSyntax = syntaxOf({
+export const phpSyntax = createSyntax({
   expressions: {
     'string encapsed_string': literal,
-    'variable_name name relative_scope qualified_name': (node) => reference(bare(node.text), node.startIndex),
+    'variable_name name relative_scope qualified_name': (node) =>
+      createReference(toSimpleName(node.text), node.startIndex),
     'member_access_expression nullsafe_member_access_expression': member('object', 'name'),
-    scoped_property_access_expression: (node, of) =>
-      memberOf(of(field(node, 'scope')), bare(textAt(node, 'name')), node.startIndex),
+    scoped_property_access_expression: (node, read) =>
+      createMember(read(field(node, 'scope')), toSimpleName(textAt(node, 'name')), node.startIndex),
     class_constant_access_expression: member(0, 1),
     subscript_expression: element(0, 1),
     'parenthesized_expression expression_statement return_statement': inner(0),
     'variadic_unpacking clone_expression': inner(0),
     cast_expression: inner('value'),
     assignment_expression: inner('right'),
-    array_creation_expression: array,
+    array_creation_expression: readArray,
     // `topic ?: "orders"` has no body.
-    conditional_expression: (node, of) =>
-      choiceOf([field(node, 'body') ?? field(node, 'condition'), field(node, 'alternative')].map(of)),
+    conditional_expression: (node, read) =>
+      createChoice([field(node, 'body') ?? field(node, 'condition'), field(node, 'alternative')].map(read)),
     match_expression: arms('body', 'match_conditional_expression match_default_expression'),
     'match_conditional_expression match_default_expression': inner('return_expression'),
-    binary_expression: binary({ '.': joined, '?? ||': either, '== ===': compared }),
+    binary_expression: binary({ '.': concatOperator, '?? ||': eitherOperator, '== ===': equalsOperator }),
     arrow_function: choice('body'),
-    anonymous_function: gives,
-    function_call_expression: call('function', argumentsOf),
-    'member_call_expression nullsafe_member_call_expression': method('object', 'name', argumentsOf),
-    scoped_call_expression: method('scope', 'name', argumentsOf),
+    anonymous_function: readResult,
+    function_call_expression: call('function', readArguments),
+    'member_call_expression nullsafe_member_call_expression': method('object', 'name', readArguments),
+    scoped_call_expression: method('scope', 'name', readArguments),
     object_creation_expression: construction(
       0,
-      given((node) => childOf(node, 'arguments'), argument),
+      argumentList((node) => findChild(node, 'arguments'), argumentReaders),
     ),
-    attribute: annotation(0, given('parameters', argument)),
+    attribute: annotation(0, argumentList('parameters', argumentReaders)),
   },
-  notes: {
-    namespace_definition: (node, to) => to.package(textAt(node, 'name')),
-    namespace_use_clause: imported,
-    qualified_name: (node, to) => {
+  declarations: {
+    namespace_definition: (node, collector) => collector.package(textAt(node, 'name')),
+    namespace_use_clause: collectImport,
+    qualified_name: (node, collector) => {
       // A name in full is used without being imported.
       if (node.parent?.type !== 'namespace_use_clause')
-        to.import({ module: node.text.replace(/^\\/, ''), local: bare(node.text) });
+        collector.import({ module: node.text.replace(/^\\/, ''), local: toSimpleName(node.text) });
     },
-    const_element: (node, to, of) =>
-      to.declare({ name: textAt(node, 0), ...places.scopeOf(node), value: written(node, 1, of) }),
-    property_element: property,
-    enum_case: (node, to, of) => {
-      const place = places.scopeOf(node);
-      to.declare({
+    const_element: (node, collector, read) =>
+      collector.declare({
+        name: textAt(node, 0),
+        ...scopeFinder.enclosingScope(node),
+        value: readOptional(node, 1, read),
+      }),
+    property_element: declareProperty,
+    enum_case: (node, collector, read) => {
+      const scope = scopeFinder.enclosingScope(node);
+      collector.declare({
         name: textAt(node, 'name'),
-        ...place,
-        type: place.owner,
-        value: written(node, 'value', of),
+        ...scope,
+        type: scope.owner,
+        value: readOptional(node, 'value', read),
       });
     },
-    'assignment_expression augmented_assignment_expression': assigned,
-    foreach_statement: loop,
-    function_call_expression: defined,
-    'method_declaration function_definition': (node, to, of) =>
-      to.declare({
+    'assignment_expression augmented_assignment_expression': declareAssignment,
+    foreach_statement: declareLoopVariables,
+    function_call_expression: declareDefine,
+    'method_declaration function_definition': (node, collector, read) =>
+      collector.declare({
         name: textAt(node, 'name'),
-        ...places.scopeOf(node),
+        ...scopeFinder.enclosingScope(node),
         type: field(node, 'return_type')?.text,
-        value: field(node, 'body') && gives(node, of),
+        value: field(node, 'body') && readResult(node, read),
         isFunction: true,
         isAbstract: field(node, 'body') === undefined,
       }),
-    formal_parameters: parameters,
+    formal_parameters: declareParameters,
   },
 });
 
 /** `\RdKafka\Producer` and `$producer` by their last names. */
-function bare(name: string): string {
+function toSimpleName(name: string): string {
   return name.replace(/^.*\\|^\$/, '');
 }
 
 /** An array with keys is a mapping, one without is a list. */
-function array(node: KnownNode, of: ReadExpression): Expression {
-  const items = named(node)
+function readArray(node: SyntaxNode, read: ReadExpression): Expression {
+  const items = namedChildren(node)
     .filter(({ type }) => type === 'array_element_initializer')
-    .map(named);
+    .map(namedChildren);
   if (items.every(({ length }) => length < 2))
-    return { kind: 'sequence', items: items.map(([item]) => of(item)) };
+    return { kind: 'sequence', items: items.map(([item]) => read(item)) };
   const entries = items.flatMap(([key, value]) =>
-    key === undefined || value === undefined ? [] : [entryOf(key, of(value), of)],
+    key === undefined || value === undefined ? [] : [toEntry(key, read(value), read)],
   );
-  return { kind: 'mapping', entries, at: node.startIndex };
+  return { kind: 'mapping', entries, offset: node.startIndex };
 }
 
-function gives(node: KnownNode, of: ReadExpression): Expression {
-  return choiceOf(returned(node, 'return_statement', places, of));
+function readResult(node: SyntaxNode, read: ReadExpression): Expression {
+  return createChoice(readReturnValues(node, 'return_statement', scopeFinder, read));
 }
 
-function imported(node: KnownNode, to: Notes): void {
+function collectImport(node: SyntaxNode, collector: DeclarationCollector): void {
   const group = node.parent?.type === 'namespace_use_group' ? node.parent.parent : undefined;
   const prefix = group === undefined ? '' : `${textAt(group, 0)}\\`;
-  const said = textAt(node, 0);
-  to.import({ module: prefix + said, local: field(node, 'alias')?.text ?? bare(said) });
+  const importedName = textAt(node, 0);
+  collector.import({
+    module: prefix + importedName,
+    local: field(node, 'alias')?.text ?? toSimpleName(importedName),
+  });
 }
 
-function property(node: KnownNode, to: Notes, of: ReadExpression): void {
-  const value = written(node, 'default_value', of);
+function declareProperty(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
+  const value = readOptional(node, 'default_value', read);
   const type = value === undefined ? field(node.parent, 'type')?.text : undefined;
-  to.declare({ name: bare(textAt(node, 'name')), ...places.scopeOf(node), type, value });
+  collector.declare({
+    name: toSimpleName(textAt(node, 'name')),
+    ...scopeFinder.enclosingScope(node),
+    type,
+    value,
+  });
 }
 
-function assigned(node: KnownNode, to: Notes, of: ReadExpression): void {
-  const target = of(field(node, 'left'));
-  const value = of(field(node, 'right'));
-  if (target.kind === 'reference') to.declare({ name: target.name, ...places.scopeOf(node), value });
-  if (target.kind === 'member' && isItself.test(lastName(target.of) ?? ''))
-    to.declare({ name: target.name, ...places.classOf(node), value });
+function declareAssignment(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
+  const target = read(field(node, 'left'));
+  const value = read(field(node, 'right'));
+  if (target.kind === 'reference')
+    collector.declare({ name: target.name, ...scopeFinder.enclosingScope(node), value });
+  if (target.kind === 'member' && selfReference.test(simpleName(target.object) ?? ''))
+    collector.declare({ name: target.name, ...scopeFinder.enclosingClass(node), value });
 }
 
 /** `foreach ($topics as $topic)`, `foreach ($topics as $key => $topic)` */
-function loop(node: KnownNode, to: Notes, of: ReadExpression): void {
-  const [list, target] = named(node);
-  const [key, value] = target?.type === 'pair' ? named(target) : [undefined, target];
-  const [keys, values] = keysAndValues(of(list), node.startIndex);
-  const place = places.scopeOf(node);
-  if (value !== undefined) to.declare({ name: bare(value.text), ...place, value: values });
-  if (key !== undefined) to.declare({ name: bare(key.text), ...place, value: keys });
+function declareLoopVariables(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
+  const [list, target] = namedChildren(node);
+  const [key, value] = target?.type === 'pair' ? namedChildren(target) : [undefined, target];
+  const [keys, values] = keysAndValues(read(list), node.startIndex);
+  const scope = scopeFinder.enclosingScope(node);
+  if (value !== undefined) collector.declare({ name: toSimpleName(value.text), ...scope, value: values });
+  if (key !== undefined) collector.declare({ name: toSimpleName(key.text), ...scope, value: keys });
 }
 
 /** `define("TOPIC", "orders")` */
-function defined(node: KnownNode, to: Notes, of: ReadExpression): void {
-  const [said, value] = textAt(node, 'function') === 'define' ? argumentsOf(node, of) : [];
-  if (said?.value.kind === 'text' && value !== undefined)
-    to.declare({ name: said.value.value, ...wholeFile, value: value.value });
+function declareDefine(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
+  const [nameArgument, value] = textAt(node, 'function') === 'define' ? readArguments(node, read) : [];
+  if (nameArgument?.value.kind === 'text' && value !== undefined)
+    collector.declare({ name: nameArgument.value.value, ...fileScope, value: value.value });
 }
 
-function parameters(node: KnownNode, to: Notes, of: ReadExpression): void {
-  const function_ = node.parent;
-  if (function_ === undefined) return;
-  const class_ = places.scopeOf(function_);
-  const said = field(function_, 'name')?.text;
-  const called = said === '__construct' ? class_.owner : said;
-  for (const [index, one] of named(node).entries()) {
+function declareParameters(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
+  const functionNode = node.parent;
+  if (functionNode === undefined) return;
+  const classScope = scopeFinder.enclosingScope(functionNode);
+  const declaredName = field(functionNode, 'name')?.text;
+  const functionName = declaredName === '__construct' ? classScope.owner : declaredName;
+  for (const [index, parameterNode] of namedChildren(node).entries()) {
     const declaration = {
-      name: bare(textAt(one, 'name')),
-      type: field(one, 'type')?.text,
-      value: anyOf(written(one, 'default_value', of), handedOver(callWith(function_, of), index)),
-      parameter: called === undefined ? undefined : { of: called, index },
+      name: toSimpleName(textAt(parameterNode, 'name')),
+      type: field(parameterNode, 'type')?.text,
+      value: anyOf(
+        readOptional(parameterNode, 'default_value', read),
+        getCallbackArgument(findEnclosingCall(functionNode, read), index),
+      ),
+      parameter: functionName === undefined ? undefined : { of: functionName, index },
     };
-    to.declare({ ...declaration, ...extent(function_) });
-    if (one.type === 'property_promotion_parameter') to.declare({ ...declaration, ...class_ });
+    collector.declare({ ...declaration, ...toScopeRange(functionNode) });
+    if (parameterNode.type === 'property_promotion_parameter')
+      collector.declare({ ...declaration, ...classScope });
   }
 }

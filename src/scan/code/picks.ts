@@ -2,82 +2,89 @@
  * Names that are only a part of what a call is given: of an address, of JSON, of a command. See `Rule.pick`.
  */
 import { isTuning } from '../text/topicKeys.ts';
-import { type Expression, said, type Text } from './program.ts';
-import type { Values } from './values.ts';
+import { type Expression, expressionText, type StringLiteral } from './program.ts';
+import type { ValueResolver } from './values.ts';
 
-export type Picker = (given: readonly Expression[], values: Values) => readonly Expression[];
+export type TopicExtractor = (args: readonly Expression[], values: ValueResolver) => readonly Expression[];
 
 /** Camel's `"kafka:orders?brokers=…"`, also as `"kafka:" + ORDERS + "?brokers=" + brokers`. */
-export const inAddress: Picker = (given, values) =>
-  given.flatMap((address): readonly Expression[] => {
-    const parts = partsOf(address);
+export const fromCamelUri: TopicExtractor = (args, values) =>
+  args.flatMap((address): readonly Expression[] => {
+    const parts = flattenParts(address);
     const [first = address, topic, options] = parts;
-    if (parts.some((part) => said(part).includes('topicIsPattern=true'))) return [];
+    if (parts.some((part) => expressionText(part).includes('topicIsPattern=true'))) return [];
     if (topic === undefined)
-      return matchesIn(first, /(?<=^kafka:(?:\/\/)?)[\w.,-]+(?=$|\?(?!.*topicIsPattern=true))/g, values);
-    if (said(first) !== 'kafka:') return matchesIn(first, /(?<=^kafka:(?:\/\/)?)[\w.,-]+(?=\?)/g, values);
-    return options === undefined || said(options).startsWith('?') ? [topic] : [];
+      return findMatches(first, /(?<=^kafka:(?:\/\/)?)[\w.,-]+(?=$|\?(?!.*topicIsPattern=true))/g, values);
+    if (expressionText(first) !== 'kafka:')
+      return findMatches(first, /(?<=^kafka:(?:\/\/)?)[\w.,-]+(?=\?)/g, values);
+    return options === undefined || expressionText(options).startsWith('?') ? [topic] : [];
   });
 
 /** Spark's `{"orders": [0, 1]}`. */
-export const inAssignment: Picker = (given, values) =>
-  given.flatMap((json) => matchesIn(json, /(?<=")[\w.-]+(?="\s*:\s*\[)/g, values));
+export const fromSparkAssignment: TopicExtractor = (args, values) =>
+  args.flatMap((json) => findMatches(json, /(?<=")[\w.-]+(?="\s*:\s*\[)/g, values));
 
 /** `"--topic", "orders"` */
-export const afterTopicOption: Picker = (given) =>
-  given.flatMap((word, index) => (said(word) === '--topic' ? given.slice(index + 1, index + 2) : []));
+export const afterTopicOption: TopicExtractor = (args) =>
+  args.flatMap((word, index) => (expressionText(word) === '--topic' ? args.slice(index + 1, index + 2) : []));
 
 /** Camel's `constant("orders")`, or the name alone. */
-export const inConstant: Picker = (given) =>
-  given.flatMap((one) =>
-    one.kind === 'call' && said(one.callee) === 'constant' ? one.arguments.map(({ value }) => value) : [one],
+export const fromCamelConstant: TopicExtractor = (args) =>
+  args.flatMap((argument) =>
+    argument.kind === 'call' && expressionText(argument.callee) === 'constant'
+      ? argument.arguments.map(({ value }) => value)
+      : [argument],
   );
 
 /** The first argument, if a later one mentions Kafka: `default="orders", help="Kafka topic to read"`. */
-export const ifHelpMentionsKafka: Picker = ([value, ...help]) =>
-  value !== undefined && help.some((text) => /\bkafka\b/i.test(said(text))) ? [value] : [];
+export const ifHelpMentionsKafka: TopicExtractor = ([value, ...help]) =>
+  value !== undefined && help.some((text) => /\bkafka\b/i.test(expressionText(text))) ? [value] : [];
 
 /** Spring's test properties: `"kafka.topics.paid=orders"` and `"kafka.topics.paid=" + ORDERS`. */
-export const inProperties: Picker = (given, values) =>
-  given
+export const fromTestProperties: TopicExtractor = (args, values) =>
+  args
     .flatMap((list) => (list.kind === 'sequence' ? list.items : [list]))
     .flatMap((property): readonly Expression[] => {
-      const [first = property, ...rest] = partsOf(property);
-      const key = said(first).split('=')[0] ?? '';
+      const [first = property, ...rest] = flattenParts(property);
+      const key = expressionText(first).split('=')[0] ?? '';
       if (
         !/topic|destination$/i.test(key) ||
         !/kafka|cloud\.stream/i.test(key) ||
         isTuning(key.replace(/.*\./, ''))
       )
         return [];
-      if (rest.length === 0) return matchesIn(first, /(?<==\s?)(?!(?:true|false)$)[\w.-]+$/g, values);
-      return rest.length === 1 && said(first).endsWith('=') ? rest : [];
+      if (rest.length === 0) return findMatches(first, /(?<==\s?)(?!(?:true|false)$)[\w.-]+$/g, values);
+      return rest.length === 1 && expressionText(first).endsWith('=') ? rest : [];
     });
 
 /** A variable that holds topic names: `KAFKA_CREATE_TOPICS`, `KAFKA_ORDERS_TOPIC`, `KAFKA_TOPIC_NAME`. */
 const topicVariable = /^(?!.*_(?:AUTO|ENABLE|ALLOW)_)\w*KAFKA_(?:\w+_)?TOPICS?(?:_NAMES?)?$/;
 
 /** `("KAFKA_TOPIC", "orders")` or `({ KAFKA_CREATE_TOPICS: "orders:1:1,payments:3:1" })`. */
-export const inEnvironment: Picker = ([first, second], values) => {
+export const fromEnvironment: TopicExtractor = ([first, second], values) => {
   if (first === undefined) return [];
   const variables =
     second === undefined
       ? values.resolve(first).flatMap((value) => (value.kind === 'mapping' ? value.entries : []))
-      : [{ key: said(first), value: second }];
+      : [{ key: expressionText(first), value: second }];
   return variables
     .filter(({ key }) => topicVariable.test(key))
-    .flatMap(({ value }) => matchesIn(value, /(?<=^|, ?)(?!(?:true|false)$)[\w.-]+(?=$|,|:\d)/g, values));
+    .flatMap(({ value }) => findMatches(value, /(?<=^|, ?)(?!(?:true|false)$)[\w.-]+(?=$|,|:\d)/g, values));
 };
 
-function partsOf(expression: Expression): readonly Expression[] {
-  return expression.kind === 'joined' ? expression.parts.flatMap(partsOf) : [expression];
+function flattenParts(expression: Expression): readonly Expression[] {
+  return expression.kind === 'joined' ? expression.parts.flatMap(flattenParts) : [expression];
 }
 
 /** Only in literals that this file writes in one piece: of others the place of a part is unknown. */
-function matchesIn(expression: Expression, pattern: RegExp, values: Values): readonly Text[] {
+function findMatches(
+  expression: Expression,
+  pattern: RegExp,
+  values: ValueResolver,
+): readonly StringLiteral[] {
   return values
-    .texts(expression)
-    .filter(({ value, start, end, elsewhere }) => elsewhere === undefined && end - start === value.length)
+    .resolveStrings(expression)
+    .filter(({ value, start, end, origin }) => origin === undefined && end - start === value.length)
     .flatMap((text) =>
       [...text.value.matchAll(pattern)].map(({ 0: value, index }) => {
         const start = text.start + index;

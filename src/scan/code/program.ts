@@ -5,22 +5,22 @@
  */
 
 export type Expression =
-  | Text
+  | StringLiteral
   | Reference
-  | Member
+  | MemberAccess
   | Call
   | Sequence
   | Mapping
-  | Joined
+  | Concatenation
   | Choice
-  | HandedOver
-  | Foreign
+  | ParameterValue
+  | ExternalValue
   | Instance
-  | Section
-  | Other;
+  | ConfigSection
+  | UnknownValue;
 
 /** A string literal: `value` without quotes; offsets are those of what stands between the quotes. */
-export interface Text {
+export interface StringLiteral {
   readonly kind: 'text';
   readonly value: string;
   readonly start: number;
@@ -28,33 +28,33 @@ export interface Text {
   /** The key of a setting whose value this is: no file of the program holds it. */
   readonly setting?: string | undefined;
   /** Where another file holds the literal; undefined for this one. */
-  readonly elsewhere?: Elsewhere | undefined;
+  readonly origin?: LiteralOrigin | undefined;
 }
 
 /** How one file comes to a literal in another. */
-export interface Elsewhere {
+export interface LiteralOrigin {
   /** The file that holds it. */
   readonly path: string;
   /** What leads there, by the names of that file. */
-  readonly by: Expression;
+  readonly expression: Expression;
 }
 
 /**
- * A name: of a variable, a constant, a parameter, a class. `at` is where it is said, which decides what it
+ * A name: of a variable, a constant, a parameter, a class. `offset` is where it is said, which decides what it
  * means.
  */
 export interface Reference {
   readonly kind: 'reference';
   readonly name: string;
-  readonly at: number;
+  readonly offset: number;
 }
 
-/** `of.name`, also `Of::name`, `$this->name`, `of["name"]`; a place in a list is a name in digits. */
-export interface Member {
+/** `functionName.name`, also `Of::name`, `$this->name`, `of["name"]`; a place in a list is a name in digits. */
+export interface MemberAccess {
   readonly kind: 'member';
-  readonly of: Expression;
+  readonly object: Expression;
   readonly name: string;
-  readonly at: number;
+  readonly offset: number;
 }
 
 /** The name of a member that nobody can tell: `topics[kind]`, and what a loop takes out of a list. */
@@ -66,9 +66,9 @@ export interface Call {
   readonly callee: Expression;
   readonly arguments: readonly Argument[];
   /** For the construction of an enum entry: the value of its `name()`. */
-  readonly entryName?: Text;
+  readonly entryName?: StringLiteral;
   /** The start of the call, as an offset. */
-  readonly at: number;
+  readonly offset: number;
 }
 
 export interface Argument {
@@ -88,19 +88,19 @@ export interface Mapping {
   readonly kind: 'mapping';
   /** The type of a struct literal, or that of the variable it is given to: `kafka.Message`. */
   readonly type?: string | undefined;
-  readonly entries: readonly Entry[];
-  readonly at: number;
+  readonly entries: readonly MappingEntry[];
+  readonly offset: number;
 }
 
-export interface Entry {
+export interface MappingEntry {
   readonly key: string;
   /** The key as a literal, where it is written as one. */
-  readonly text?: Text | undefined;
+  readonly keyLiteral?: StringLiteral | undefined;
   readonly value: Expression;
 }
 
 /** A text put together: `"a" + b`, a template. */
-export interface Joined {
+export interface Concatenation {
   readonly kind: 'joined';
   readonly parts: readonly Expression[];
 }
@@ -112,15 +112,15 @@ export interface Choice {
 }
 
 /** What the callers of a function hand to a parameter of it, from wherever they are. */
-export interface HandedOver {
+export interface ParameterValue {
   readonly kind: 'handedOver';
-  readonly to: Declaration;
+  readonly declaration: Declaration;
   /** The members that the function reads from the argument. */
-  readonly access: readonly Access[];
+  readonly access: readonly AccessStep[];
 }
 
 /** One step of an access path: a field, or a method without arguments. */
-export interface Access {
+export interface AccessStep {
   readonly name: string;
   readonly isCall: boolean;
 }
@@ -129,11 +129,11 @@ export interface Access {
  * A value of another file that is resolved only when it is read, such as an enum entry or the entry of a
  * mapping.
  */
-export interface Foreign {
+export interface ExternalValue {
   readonly kind: 'foreign';
   readonly path: string;
   /** Written with the top-level names of that file. */
-  readonly by: Expression;
+  readonly expression: Expression;
 }
 
 /**
@@ -145,11 +145,11 @@ export interface Instance {
   /** The file that declares the class. */
   readonly path: string;
   readonly owner: string;
-  readonly access: readonly Access[];
+  readonly access: readonly AccessStep[];
 }
 
 /** An object that a framework fills from the configuration, or a member of such an object. */
-export interface Section {
+export interface ConfigSection {
   readonly kind: 'section';
   /** The key of the object itself. See `unknownPrefix` in `sections.ts`. */
   readonly prefix: string;
@@ -157,11 +157,11 @@ export interface Section {
 }
 
 /** Whatever holds no topic name. */
-export interface Other {
+export interface UnknownValue {
   readonly kind: 'other';
 }
 
-export const other: Other = { kind: 'other' };
+export const unknownValue: UnknownValue = { kind: 'other' };
 
 /** A variable, constant, field, parameter, function or enum entry. */
 export interface Declaration {
@@ -193,7 +193,7 @@ export interface Declaration {
 
 export interface Parameter {
   /** The name of the function. */
-  readonly of: string;
+  readonly functionName: string;
   readonly index: number;
   /** The number of arguments that a call of the function can have. It distinguishes overloads. */
   readonly argumentCount?: readonly [min: number, max: number] | undefined;
@@ -224,41 +224,46 @@ export interface Program {
   /** Mappings with a type. */
   readonly structs: readonly Mapping[];
   /** Topic names in the SQL that its strings hold. */
-  readonly inStatements?: readonly Text[];
+  readonly sqlTopicNames?: readonly StringLiteral[];
 }
 
 /**
- * `of.name(…)`, where a text means such a call and spells it otherwise: `topics[kind] = "orders"` is a `put`.
+ * `functionName.name(…)`, where a text means such a call and spells it otherwise: `topics[kind] = "orders"` is a `put`.
  */
-export function methodCall(of: Expression, name: string, given: readonly Expression[], at: number): Call {
-  const callee: Expression = { kind: 'member', of, name, at };
-  return { kind: 'call', form: 'call', callee, arguments: given.map((value) => ({ value })), at };
+export function createMethodCall(
+  receiver: Expression,
+  name: string,
+  args: readonly Expression[],
+  offset: number,
+): Call {
+  const callee: Expression = { kind: 'member', object: receiver, name, offset };
+  return { kind: 'call', form: 'call', callee, arguments: args.map((value) => ({ value })), offset };
 }
 
 /** The last part of a dotted name: `Topics.ORDERS` → `ORDERS`; undefined where there is none. */
-export function lastName(expression: Expression): string | undefined {
+export function simpleName(expression: Expression): string | undefined {
   return expression.kind === 'reference' || expression.kind === 'member' ? expression.name : undefined;
 }
 
 /** The property that a getter returns: `getTopicName` → `topicName`. Any other name is returned as it is. */
-export function propertyOf(getter: string): string {
+export function toPropertyName(getter: string): string {
   return getter.replace(/^[gG]et([A-Z])/, (_, letter: string) => letter.toLowerCase());
 }
 
 /** A literal's text, or a constant as it is said: `Topics.ORDERS`. */
-export function said(expression: Expression): string {
+export function expressionText(expression: Expression): string {
   if (expression.kind === 'text') return expression.value;
   if (expression.kind === 'reference') return expression.name;
-  return expression.kind === 'member' ? `${said(expression.of)}.${expression.name}` : '';
+  return expression.kind === 'member' ? `${expressionText(expression.object)}.${expression.name}` : '';
 }
 
 /**
  * `com.shop.Topics<String>` → `Topics`; `[]kafka.Message` → `Message`; `Mock<Foo>` → `Foo`; `Option<Foo>`
  * stays `Option`.
  */
-export function simpleType(type: string): string {
-  const held = /^(?:[\w.]*\.)?(?:Mock|Mocked|Lazy)<(.+)>$/s.exec(type)?.[1];
-  if (held !== undefined) return simpleType(held);
-  const bare = type.replace(/<.*$/s, '').replace(/[^\w$.:\\]/g, '');
-  return bare.split(/[.:\\]/).at(-1) ?? bare;
+export function simpleTypeName(type: string): string {
+  const wrapped = /^(?:[\w.]*\.)?(?:Mock|Mocked|Lazy)<(.+)>$/s.exec(type)?.[1];
+  if (wrapped !== undefined) return simpleTypeName(wrapped);
+  const unparameterised = type.replace(/<.*$/s, '').replace(/[^\w$.:\\]/g, '');
+  return unparameterised.split(/[.:\\]/).at(-1) ?? unparameterised;
 }

@@ -3,8 +3,8 @@
  * tools.
  */
 import { containerRules } from './containerRules.ts';
-import { ifHelpMentionsKafka, inAssignment } from './picks.ts';
-import type { Rule } from './rules.ts';
+import { fromSparkAssignment, ifHelpMentionsKafka } from './picks.ts';
+import type { LibraryRule } from './rules.ts';
 
 /** `from x import y` is the module `x.y`. */
 export const pythonLibraries = /kafka|^faust\b|^quixstreams\b|^faststream\.confluent\b|^redpanda/i;
@@ -12,7 +12,7 @@ export const pythonLibraries = /kafka|^faust\b|^quixstreams\b|^faststream\.confl
 /**
  * Every module but those of other brokers and of the network: nothing tells the program's own from the rest.
  */
-export const pythonNeutral =
+export const pythonNeutralModules =
   /^(?!(?:pika|aio_pika|aiormq|amqp|aioamqp|kombu|celery|paho|aiomqtt|asyncio_mqtt|gmqtt|amqtt|hbmqtt|pulsar|nats|stan|redis|aioredis|google|boto3|botocore|aioboto3|aiobotocore|azure|stomp|proton|zmq|gnsq|nsq|rq|dramatiq|requests|httpx|aiohttp|websockets?|socketio|socket|smtplib|faststream\.(?:rabbit|nats|redis|mqtt))\b)/;
 
 /** A broker of FastStream's takes the message first. */
@@ -21,7 +21,7 @@ const consumer = /consumer|kafka|^c$/i;
 const admin = /admin|kafka|^a$/i;
 
 /** kafka-python, confluent-kafka, aiokafka: what is made. */
-const made: readonly Rule[] = [
+const constructors: readonly LibraryRule[] = [
   { form: 'call', name: /^(?:KafkaConsumer|AIOKafkaConsumer)$/, places: ['0+'] },
   { form: 'call', name: /^(?:TopicPartition|NewTopic|ClusterMetadata)$/, places: ['0', 'topic', 'name'] },
   { form: 'call', name: /^NewPartitions$/, places: ['0', 'topic'], arguments: [2, 3] },
@@ -32,7 +32,7 @@ const made: readonly Rule[] = [
 ];
 
 /** The same libraries: what is called. */
-const clients: readonly Rule[] = [
+const clients: readonly LibraryRule[] = [
   {
     form: 'call',
     name: /^(?:produce|send|send_and_wait|asend|publish)$/,
@@ -66,7 +66,7 @@ const clients: readonly Rule[] = [
 ];
 
 /** Faust and Quix Streams, whose application makes the topics. */
-const streams: readonly Rule[] = [
+const streams: readonly LibraryRule[] = [
   {
     form: 'call',
     name: /^topic$/,
@@ -79,7 +79,7 @@ const streams: readonly Rule[] = [
 ];
 
 /** FastStream and FastKafka. */
-const fastStream: readonly Rule[] = [
+const fastStream: readonly LibraryRule[] = [
   {
     form: 'call',
     name: /^(?:subscriber|publisher)$/,
@@ -107,8 +107,8 @@ const fastStream: readonly Rule[] = [
 /** Spark, whose options are strings: `subscribePattern` is a regular expression. */
 const sparkOption = { form: 'call', name: /^option$/, places: ['1'], library: /^spark\.kafka$/ } as const;
 const sparkOptions = { ...sparkOption, name: /^options$/, separator: ',' } as const;
-const spark: readonly Rule[] = [
-  { ...sparkOption, first: /^assign$/, pick: inAssignment, role: 'reads' },
+const spark: readonly LibraryRule[] = [
+  { ...sparkOption, first: /^assign$/, pick: fromSparkAssignment, role: 'reads' },
   { ...sparkOption, first: /^subscribe$/, separator: ',', role: 'reads' },
   { ...sparkOption, first: /^topic$/, separator: ',', role: 'writes' },
   { ...sparkOptions, places: ['subscribe'], role: 'reads' },
@@ -116,7 +116,7 @@ const spark: readonly Rule[] = [
 ];
 
 /** Flink, Beam, Bytewax, Airflow, Pathway. */
-const pipelines: readonly Rule[] = [
+const pipelines: readonly LibraryRule[] = [
   {
     form: 'call',
     name: /^option$/,
@@ -154,7 +154,7 @@ const pipelines: readonly Rule[] = [
 ];
 
 /** Infrastructure as code: AWS CDK's event sources, Pulumi's topics. */
-const infrastructure: readonly Rule[] = [
+const infrastructure: readonly LibraryRule[] = [
   { form: 'call', name: /^(?:ManagedKafkaEventSource|SelfManagedKafkaEventSource)$/, places: ['topic'] },
   { form: 'call', name: /^Topic$/, places: ['name'], library: /^pulumi_kafka/ },
 ];
@@ -167,13 +167,13 @@ const topicOption = {
   hint: /["']--[\w-]{0,8}topic/,
 } as const;
 
-const commandLine: readonly Rule[] = [
+const commandLine: readonly LibraryRule[] = [
   { ...topicOption, places: ['default'], separator: ',' },
   { ...topicOption, places: ['default', 'help'], separator: ',', pick: ifHelpMentionsKafka, saysKafka: true },
 ];
 
-export const pythonRules: readonly Rule[] = [
-  ...made,
+export const pythonRules: readonly LibraryRule[] = [
+  ...constructors,
   ...clients,
   ...streams,
   ...fastStream,

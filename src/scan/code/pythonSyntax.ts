@@ -1,248 +1,285 @@
 /** How Python is read: its nodes as the expressions and declarations of `program.ts`. */
-import { isItself } from './callWords.ts';
-import { returned, written } from './declarations.ts';
+import { selfReference } from './callWords.ts';
+import { readOptional, readReturnValues } from './declarations.ts';
 import {
+  argumentList,
   binary,
-  byKey,
-  callOf,
   choice,
-  choiceOf,
-  compared,
   concatenation,
-  either,
+  concatOperator,
+  createCall,
+  createChoice,
+  createElementAccess,
+  createMember,
+  createReference,
+  createSyntax,
+  eitherOperator,
   element,
-  elementOf,
+  entriesAsArguments,
   entry,
+  equalsOperator,
   firstOf,
-  formatted,
-  given,
+  formatOperator,
+  identifier,
   inner,
-  joined,
-  labelled,
   list,
   literal,
   mapping,
   member,
-  memberOf,
-  name,
-  reference,
-  right,
+  namedArgument,
+  rightOperator,
   spread,
-  syntaxOf,
 } from './forms.ts';
-import { callWith, handedOver } from './handedOver.ts';
-import type { KnownNode } from './knownNode.ts';
-import { around, field, fields, named, part, perFile, textAt } from './nodes.ts';
-import { extent, Places, wholeFile } from './places.ts';
-import { type Argument, type Declaration, type Expression, lastName, other } from './program.ts';
-import type { Notes, ReadExpression } from './readProgram.ts';
+import { findEnclosingCall, getCallbackArgument } from './handedOver.ts';
+import type { SyntaxNode } from './knownNode.ts';
+import { childAt, field, fields, findAncestor, memoisePerFile, namedChildren, textAt } from './nodes.ts';
+import { fileScope, ScopeFinder, toScopeRange } from './places.ts';
+import { type Argument, type Declaration, type Expression, simpleName, unknownValue } from './program.ts';
+import type { DeclarationCollector, ReadExpression } from './readProgram.ts';
 
-const places = new Places({
+const scopeFinder = new ScopeFinder({
   classes: 'class_definition',
   functions: 'function_definition lambda',
   blocks: 'list_comprehension set_comprehension generator_expression module',
 });
 
-export const pythonSyntax = syntaxOf({
+export const pythonSyntax = createSyntax({
   expressions: {
     string: literal,
     concatenated_string: concatenation,
-    identifier: name,
+    identifier,
     attribute: member('object', 'attribute'),
-    subscript: firstOf(topicOfClient, element('value', 'subscript')),
+    subscript: firstOf(readPyKafkaTopic, element('value', 'subscript')),
     'parenthesized_expression expression_statement return_statement list_splat as_pattern await': inner(0),
     named_expression: inner('value'),
     interpolation: inner('expression'),
     assignment: inner('right'),
     'list tuple set expression_list': list,
-    'list_comprehension set_comprehension generator_expression': (node, of) => ({
+    'list_comprehension set_comprehension generator_expression': (node, read) => ({
       kind: 'sequence',
-      items: [of(field(node, 'body'))],
+      items: [read(field(node, 'body'))],
     }),
     dictionary: mapping({ pair: entry('key', 'value'), dictionary_splat: spread }),
     conditional_expression: choice(0, 2),
-    boolean_operator: binary({ or: either, and: right }),
-    comparison_operator: (node, of) =>
+    boolean_operator: binary({ or: eitherOperator, and: rightOperator }),
+    comparison_operator: (node, read) =>
       /^[^"']*[^=!<>]==/.test(node.text)
-        ? compared([of(part(node, 0)), of(part(node, 1))], node.startIndex)
+        ? equalsOperator([read(childAt(node, 0)), read(childAt(node, 1))], node.startIndex)
         : undefined,
-    binary_operator: binary({ '+': joined, '%': formatted }),
+    binary_operator: binary({ '+': concatOperator, '%': formatOperator }),
     lambda: choice('body'),
-    call: (node, of) => callOf(of(calledBy(field(node, 'function'))), argumentsOf(node, of), node.startIndex),
+    call: (node, read) =>
+      createCall(
+        read(unwrapMockAssertion(field(node, 'function'))),
+        readArguments(node, read),
+        node.startIndex,
+      ),
   },
-  notes: {
-    import_statement: (node, to) => {
-      for (const one of named(node)) importedWhole(one, to);
+  declarations: {
+    import_statement: (node, collector) => {
+      for (const child of namedChildren(node)) collectImport(child, collector);
     },
-    import_from_statement: importedFrom,
-    assignment: assigned,
-    named_expression: (node, to, of) =>
-      bound(field(node, 'name'), { ...places.scopeOf(node), value: of(field(node, 'value')) }, to),
-    as_pattern: (node, to, of) =>
-      bound(part(field(node, 'alias'), 0), { ...places.scopeOf(node), value: of(part(node, 0)) }, to),
-    'for_statement for_in_clause': loop,
+    import_from_statement: collectImportFrom,
+    assignment: declareAssignment,
+    named_expression: (node, collector, read) =>
+      declarePattern(
+        field(node, 'name'),
+        { ...scopeFinder.enclosingScope(node), value: read(field(node, 'value')) },
+        collector,
+      ),
+    as_pattern: (node, collector, read) =>
+      declarePattern(
+        childAt(field(node, 'alias'), 0),
+        { ...scopeFinder.enclosingScope(node), value: read(childAt(node, 0)) },
+        collector,
+      ),
+    'for_statement for_in_clause': declareLoopVariables,
     function_definition: declareFunction,
-    lambda_parameters: (node, to, of) => {
+    lambda_parameters: (node, collector, read) => {
       const lambda = node.parent;
       if (lambda === undefined) return;
-      for (const [index, one] of named(node).entries())
-        bound(one, { ...extent(lambda), value: handedOver(callWith(lambda, of), index) }, to);
+      for (const [index, child] of namedChildren(node).entries())
+        declarePattern(
+          child,
+          { ...toScopeRange(lambda), value: getCallbackArgument(findEnclosingCall(lambda, read), index) },
+          collector,
+        );
     },
-    call: called,
+    call: collectFromCall,
   },
 });
 
 /** PyKafka's `client.topics["orders"]` is a call by another name. */
-function topicOfClient(node: KnownNode, of: ReadExpression): Expression | undefined {
+function readPyKafkaTopic(node: SyntaxNode, read: ReadExpression): Expression | undefined {
   const topics = field(node, 'value');
   if (textAt(topics, 'attribute') !== 'topics' || !usesPyKafka(node)) return undefined;
-  return callOf(of(topics), [{ value: of(field(node, 'subscript')) }], node.startIndex);
+  return createCall(read(topics), [{ value: read(field(node, 'subscript')) }], node.startIndex);
 }
 
-const usesPyKafka = perFile(({ text }) => text.includes('pykafka'));
+const usesPyKafka = memoisePerFile(({ text }) => text.includes('pykafka'));
 
 /** `producer.send.assert_called_once_with("orders")` says what `producer.send` was called with. */
-function calledBy(function_: KnownNode | undefined): KnownNode | undefined {
-  const isAsserted = /^assert_(?:any_)?(?:call|await)\w*$/.test(textAt(function_, 'attribute'));
-  return isAsserted ? part(function_, 'object') : function_;
+function unwrapMockAssertion(callee: SyntaxNode | undefined): SyntaxNode | undefined {
+  const isAsserted = /^assert_(?:any_)?(?:call|await)\w*$/.test(textAt(callee, 'attribute'));
+  return isAsserted ? childAt(callee, 'object') : callee;
 }
 
-const listed = given('arguments', {
-  keyword_argument: labelled('name', 'value'),
-  dictionary_splat: byKey(spread),
+const readArgumentList = argumentList('arguments', {
+  keyword_argument: namedArgument('name', 'value'),
+  dictionary_splat: entriesAsArguments(spread),
 });
 
 /** `send(topic for topic in topics)` is given one thing without brackets of its own. */
-function argumentsOf(node: KnownNode, of: ReadExpression): readonly Argument[] {
-  const all = field(node, 'arguments');
-  return all?.type === 'generator_expression' ? [{ value: of(all) }] : listed(node, of);
+function readArguments(node: SyntaxNode, read: ReadExpression): readonly Argument[] {
+  const listNode = field(node, 'arguments');
+  return listNode?.type === 'generator_expression'
+    ? [{ value: read(listNode) }]
+    : readArgumentList(node, read);
 }
 
-function importedWhole(node: KnownNode, to: Notes): void {
+function collectImport(node: SyntaxNode, collector: DeclarationCollector): void {
   const module = (field(node, 'name') ?? node).text;
-  to.import({ module, local: field(node, 'alias')?.text ?? module.split('.')[0] });
+  collector.import({ module, local: field(node, 'alias')?.text ?? module.split('.')[0] });
 }
 
-function importedFrom(node: KnownNode, to: Notes): void {
+function collectImportFrom(node: SyntaxNode, collector: DeclarationCollector): void {
   const module = textAt(node, 'module_name');
   const names = fields(node, 'name');
-  if (names.length === 0) to.import({ module });
-  for (const one of names) {
-    const said = (field(one, 'name') ?? one).text;
-    const path = module.endsWith('.') ? `${module}${said}` : `${module}.${said}`;
-    to.import({ module: path, local: field(one, 'alias')?.text ?? said });
+  if (names.length === 0) collector.import({ module });
+  for (const child of names) {
+    const symbolName = (field(child, 'name') ?? child).text;
+    const path = module.endsWith('.') ? `${module}${symbolName}` : `${module}.${symbolName}`;
+    collector.import({ module: path, local: field(child, 'alias')?.text ?? symbolName });
   }
 }
 
-function assigned(node: KnownNode, to: Notes, of: ReadExpression): void {
+function declareAssignment(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
   const left = field(node, 'left');
-  const target = of(left);
+  const target = read(left);
   // `topic = None` in a class leaves it to those that are made of it.
-  const isOpen = field(node, 'right')?.type === 'none';
+  const isNone = field(node, 'right')?.type === 'none';
   const declared = {
     type: field(node, 'type')?.text,
-    value: isOpen ? undefined : written(node, 'right', of),
+    value: isNone ? undefined : readOptional(node, 'right', read),
   };
-  if (target.kind === 'member' && isItself.test(lastName(target.of) ?? ''))
-    to.declare({ name: target.name, ...places.classOf(node), ...declared });
-  else if (target.kind === 'member') to.assignMember(target, declared.value ?? other);
+  if (target.kind === 'member' && selfReference.test(simpleName(target.object) ?? ''))
+    collector.declare({ name: target.name, ...scopeFinder.enclosingClass(node), ...declared });
+  else if (target.kind === 'member') collector.assignMember(target, declared.value ?? unknownValue);
   else if (isGlobal(node, left))
-    bound(left, { ...places.functionOf(node), ...declared, isAssignment: true }, to);
-  else bound(left, { ...places.scopeOf(node), ...declared }, to);
+    declarePattern(
+      left,
+      { ...scopeFinder.enclosingFunction(node), ...declared, isAssignment: true },
+      collector,
+    );
+  else declarePattern(left, { ...scopeFinder.enclosingScope(node), ...declared }, collector);
 }
 
 /** Whether the function around says `global topic`: then it is another value of what the file declares. */
-function isGlobal(node: KnownNode, variable: KnownNode | undefined): boolean {
-  const body = field(around(node, places.functions), 'body');
-  const statements = named(body).filter(({ type }) => type === 'global_statement');
-  return statements.some((one) => named(one).some(({ text }) => text === variable?.text));
+function isGlobal(node: SyntaxNode, variable: SyntaxNode | undefined): boolean {
+  const body = field(findAncestor(node, scopeFinder.functions), 'body');
+  const statements = namedChildren(body).filter(({ type }) => type === 'global_statement');
+  return statements.some((child) => namedChildren(child).some(({ text }) => text === variable?.text));
 }
 
-function loop(node: KnownNode, to: Notes, of: ReadExpression): void {
+function declareLoopVariables(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
   const at = node.startIndex;
   // Through a mapping, Python goes by its keys.
-  const elements = callOf(reference('iter', at), [{ value: of(field(node, 'right')) }], at);
-  bound(field(node, 'left'), { ...places.scopeOf(node), value: elementOf(elements, at) }, to);
+  const elements = createCall(createReference('iter', at), [{ value: read(field(node, 'right')) }], at);
+  declarePattern(
+    field(node, 'left'),
+    { ...scopeFinder.enclosingScope(node), value: createElementAccess(elements, at) },
+    collector,
+  );
 }
 
 /** Declares what a target binds: a name, or parts of the value. */
-function bound(target: KnownNode | undefined, whole: Omit<Declaration, 'name'>, to: Notes): void {
-  if (target?.type === 'identifier') to.declare({ name: target.text, ...whole });
+function declarePattern(
+  target: SyntaxNode | undefined,
+  declaration: Omit<Declaration, 'name'>,
+  collector: DeclarationCollector,
+): void {
+  if (target?.type === 'identifier') collector.declare({ name: target.text, ...declaration });
   if (target?.type !== 'pattern_list' && target?.type !== 'tuple_pattern') return;
-  const { from, to: end, value } = whole;
-  for (const [index, child] of named(target).entries()) {
-    const part_ = value === undefined ? other : memberOf(value, String(index), target.startIndex);
-    bound(child, { from, to: end, value: part_ }, to);
+  const { from, to: end, value } = declaration;
+  for (const [index, child] of namedChildren(target).entries()) {
+    const element =
+      value === undefined ? unknownValue : createMember(value, String(index), target.startIndex);
+    declarePattern(child, { from, to: end, value: element }, collector);
   }
 }
 
-function declareFunction(node: KnownNode, to: Notes, of: ReadExpression): void {
-  const said = textAt(node, 'name');
-  const place = places.scopeOf(node);
-  const decorators = decoratorsOf(node).map(({ text }) => text);
+function declareFunction(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
+  const symbolName = textAt(node, 'name');
+  const scope = scopeFinder.enclosingScope(node);
+  const decorators = findDecorators(node).map(({ text }) => text);
   const isProperty = decorators.some((text) => /^@\w*property\b/.test(text));
-  const value = choiceOf(returned(node, 'return_statement', places, of));
-  to.declare({
-    name: said,
-    ...place,
+  const value = createChoice(readReturnValues(node, 'return_statement', scopeFinder, read));
+  collector.declare({
+    name: symbolName,
+    ...scope,
     type: field(node, 'return_type')?.text,
     value,
     isFunction: isProperty ? undefined : true,
   });
-  const isMethod = place.owner !== undefined && !decorators.includes('@staticmethod');
-  const called_ = said === '__init__' && place.owner !== undefined ? place.owner : said;
-  for (const [position, one] of named(field(node, 'parameters')).entries()) {
-    const variable = field(one, 'name') ?? (one.type === 'typed_parameter' ? part(one, 0) : one);
+  const isMethod = scope.owner !== undefined && !decorators.includes('@staticmethod');
+  const functionName = symbolName === '__init__' && scope.owner !== undefined ? scope.owner : symbolName;
+  for (const [position, child] of namedChildren(field(node, 'parameters')).entries()) {
+    const variable = field(child, 'name') ?? (child.type === 'typed_parameter' ? childAt(child, 0) : child);
     if (variable?.type !== 'identifier') continue;
-    const declared = { name: variable.text, ...extent(node) };
-    const cases = parametrized(node, variable.text, of);
-    if (cases !== undefined) to.declare({ ...declared, value: cases });
-    to.declare({
+    const declared = { name: variable.text, ...toScopeRange(node) };
+    const cases = readParametrizedValue(node, variable.text, read);
+    if (cases !== undefined) collector.declare({ ...declared, value: cases });
+    collector.declare({
       ...declared,
-      type: field(one, 'type')?.text,
-      value: written(one, 'value', of),
-      parameter: { of: called_, index: isMethod ? position - 1 : position },
+      type: field(child, 'type')?.text,
+      value: readOptional(child, 'value', read),
+      parameter: { functionName, index: isMethod ? position - 1 : position },
     });
   }
 }
 
-function decoratorsOf(function_: KnownNode): readonly KnownNode[] {
-  const whole = function_.parent;
-  return whole?.type === 'decorated_definition'
-    ? named(whole).filter(({ type }) => type === 'decorator')
+function findDecorators(functionNode: SyntaxNode): readonly SyntaxNode[] {
+  const definition = functionNode.parent;
+  return definition?.type === 'decorated_definition'
+    ? namedChildren(definition).filter(({ type }) => type === 'decorator')
     : [];
 }
 
 /** `@pytest.mark.parametrize("topic,count", [("orders", 1)])`: what a test's parameter is in turn. */
-function parametrized(function_: KnownNode, name: string, of: ReadExpression): Expression | undefined {
-  for (const decorator of decoratorsOf(function_)) {
-    const marked = decorator.text.includes('parametrize') ? of(part(decorator, 0)) : other;
-    const [names, cases] = marked.kind === 'call' ? marked.arguments : [];
+function readParametrizedValue(
+  functionNode: SyntaxNode,
+  name: string,
+  read: ReadExpression,
+): Expression | undefined {
+  for (const decorator of findDecorators(functionNode)) {
+    const decoratorCall = decorator.text.includes('parametrize') ? read(childAt(decorator, 0)) : unknownValue;
+    const [names, cases] = decoratorCall.kind === 'call' ? decoratorCall.arguments : [];
     if (names === undefined || cases === undefined) continue;
-    const all = names.value.kind === 'sequence' ? names.value.items : [names.value];
-    const texts = all.flatMap((one) => (one.kind === 'text' ? one.value.split(',') : []));
-    const index = texts.findIndex((one) => one.trim() === name);
+    const nameExpressions = names.value.kind === 'sequence' ? names.value.items : [names.value];
+    const texts = nameExpressions.flatMap((child) => (child.kind === 'text' ? child.value.split(',') : []));
+    const index = texts.findIndex((child) => child.trim() === name);
     if (index === -1) continue;
     const at = decorator.startIndex;
-    const one = elementOf(cases.value, at);
-    return texts.length === 1 ? one : memberOf(one, String(index), at);
+    const child = createElementAccess(cases.value, at);
+    return texts.length === 1 ? child : createMember(child, String(index), at);
   }
   return undefined;
 }
 
 /** What `argparse` and Spark's readers say by a call. */
-function called(node: KnownNode, to: Notes, of: ReadExpression): void {
+function collectFromCall(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
   const method = textAt(field(node, 'function'), 'attribute');
   if (method === 'format' && /^\(\s*["']kafka["']\s*\)$/.test(textAt(node, 'arguments')))
-    to.import({ module: 'spark.kafka' });
+    collector.import({ module: 'spark.kafka' });
   if (method !== 'add_argument') return;
-  const given = argumentsOf(node, of);
-  const flag = given.flatMap((one) =>
-    one.name === undefined && one.value.kind === 'text' ? [one.value.value] : [],
+  const args = readArguments(node, read);
+  const flags = args.flatMap((child) =>
+    child.name === undefined && child.value.kind === 'text' ? [child.value.value] : [],
   );
-  const value = given.find((one) => one.name === 'default')?.value ?? other;
-  const long = flag.find((one) => one.startsWith('--')) ?? flag[0] ?? '';
+  const value = args.find((child) => child.name === 'default')?.value ?? unknownValue;
+  const longFlag = flags.find((child) => child.startsWith('--')) ?? flags[0] ?? '';
   // `arguments.topic` is a member of what `parse_args()` gives.
-  const member = long.replace(/^-+/, '').replaceAll('-', '_');
-  for (const owner of ['parse_args', 'Namespace']) to.declare({ name: member, ...wholeFile, owner, value });
+  const member = longFlag.replace(/^-+/, '').replaceAll('-', '_');
+  for (const owner of ['parse_args', 'Namespace'])
+    collector.declare({ name: member, ...fileScope, owner, value });
 }

@@ -1,37 +1,37 @@
 /** Walks a syntax tree once and gathers a `Program`, by what a language's syntax says of each node. */
 import type { SyntaxTree } from '../syntaxTree.ts';
-import { callsByName } from './handedOver.ts';
-import { KnownNode, pushReversed } from './knownNode.ts';
+import { expandFunctionReference } from './handedOver.ts';
+import { pushReversed, SyntaxNode } from './knownNode.ts';
 import {
   type Call,
+  createMethodCall,
   type Declaration,
   type Expression,
   type Import,
   type Mapping,
-  type Member,
-  methodCall,
-  other,
+  type MemberAccess,
   type Program,
+  unknownValue,
 } from './program.ts';
-import { namesInStatements } from './statements.ts';
+import { findSqlTopicNames } from './statements.ts';
 
 /** How a language's nodes are read. Both functions are asked for every node; most mean nothing to them. */
-export interface Syntax {
+export interface LanguageSyntax {
   /**
    * What a node stands for as an expression, undefined for nodes that are none; `of` reads the nodes below.
    */
-  readonly expression: (node: KnownNode, of: ReadExpression) => Expression | undefined;
+  readonly expression: (node: SyntaxNode, read: ReadExpression) => Expression | undefined;
   /** Tells `notes` what the node declares or imports. */
-  readonly note: (node: KnownNode, notes: Notes, of: ReadExpression) => void;
+  readonly declarations: (node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression) => void;
 }
 
-export type ReadExpression = (node: KnownNode | undefined) => Expression;
+export type ReadExpression = (node: SyntaxNode | undefined) => Expression;
 
-export interface Notes {
+export interface DeclarationCollector {
   readonly declare: (declaration: Declaration) => void;
-  readonly import: (what: Import) => void;
+  readonly import: (imported: Import) => void;
   /** Records `object.name = value` as a call of the method `name=`. */
-  readonly assignMember: (target: Member, value: Expression) => void;
+  readonly assignMember: (target: MemberAccess, value: Expression) => void;
   /** The package or namespace of the file; where it has several, the first one counts. */
   readonly package: (name: string) => void;
 }
@@ -39,28 +39,28 @@ export interface Notes {
 /**
  * Deeper nesting than this is a machine's text, not a program's: it is not read, so that no stack overflows.
  */
-const deepestExpression = 150;
+const maxExpressionDepth = 150;
 
-export function readProgram(tree: SyntaxTree, { expression, note }: Syntax): Program {
+export function readProgram(tree: SyntaxTree, { expression, declarations: note }: LanguageSyntax): Program {
   const imports: Import[] = [];
   const declarations = new Map<string, Declaration[]>();
   const calls: Call[] = [];
   const structs: Mapping[] = [];
-  let package_: string | undefined;
+  let packageName: string | undefined;
   let depth = 0;
   const of: ReadExpression = (node) => {
-    if (node === undefined || depth > deepestExpression) return other;
+    if (node === undefined || depth > maxExpressionDepth) return unknownValue;
     if (node.expression !== undefined) return node.expression;
     depth += 1;
-    node.expression = expression(node, of) ?? other;
+    node.expression = expression(node, of) ?? unknownValue;
     depth -= 1;
     return node.expression;
   };
-  const file = new KnownNode(tree);
+  const file = new SyntaxNode(tree);
   let current = file;
-  const notes: Notes = {
+  const collector: DeclarationCollector = {
     declare: ({ name, from, to, owner, type, value, parameter, isFunction, isAbstract, isAssignment }) => {
-      const [end, blockEnd] = [current.endIndex, isAssignment && blockEndOf(current)];
+      const [end, blockEnd] = [current.endIndex, isAssignment && findBlockEnd(current)];
       // One shape for all declarations keeps the analysis fast.
       const declaration = {
         name,
@@ -76,16 +76,16 @@ export function readProgram(tree: SyntaxTree, { expression, note }: Syntax): Pro
         end,
         blockEnd,
       };
-      const same = declarations.get(declaration.name);
-      if (same === undefined) declarations.set(declaration.name, [declaration]);
-      else same.push(declaration);
+      const existing = declarations.get(declaration.name);
+      if (existing === undefined) declarations.set(declaration.name, [declaration]);
+      else existing.push(declaration);
     },
-    assignMember: ({ of: object, name, at }, value) => {
-      if (value.kind !== 'other') calls.push(methodCall(object, `${name}=`, [value], at));
+    assignMember: ({ object, name, offset }, value) => {
+      if (value.kind !== 'other') calls.push(createMethodCall(object, `${name}=`, [value], offset));
     },
-    import: (what) => imports.push(what),
+    import: (imported) => imports.push(imported),
     package: (name) => {
-      package_ ??= name;
+      packageName ??= name;
     },
   };
   // Visits the named nodes in the order of the text, without recursion.
@@ -93,23 +93,23 @@ export function readProgram(tree: SyntaxTree, { expression, note }: Syntax): Pro
   for (let node = pending.pop(); node !== undefined; node = pending.pop()) {
     pushReversed(pending, node.named);
     current = node;
-    note(node, notes, of);
-    const read = of(node);
-    if (read.kind === 'call' && read.at === node.startIndex) calls.push(read);
-    if (read.kind === 'mapping' && read.type !== undefined) structs.push(read);
+    note(node, collector, of);
+    const value = of(node);
+    if (value.kind === 'call' && value.offset === node.startIndex) calls.push(value);
+    if (value.kind === 'mapping' && value.type !== undefined) structs.push(value);
   }
   return {
-    ...(package_ === undefined ? {} : { package: package_ }),
+    ...(packageName === undefined ? {} : { package: packageName }),
     text: tree.text,
     imports,
     declarations,
-    calls: [...new Set(calls)].flatMap((call) => [call, ...callsByName(call)]),
+    calls: [...new Set(calls)].flatMap((call) => [call, ...expandFunctionReference(call)]),
     structs: [...new Set(structs)],
-    inStatements: namesInStatements(file),
+    sqlTopicNames: findSqlTopicNames(file),
   };
 }
 
-function blockEndOf({ parent }: KnownNode): number | undefined {
+function findBlockEnd({ parent }: SyntaxNode): number | undefined {
   const block = parent?.type === 'expression_statement' ? parent.parent : parent;
   return /block|program|source_file|statement_list/.test(block?.type ?? '') ? block?.endIndex : undefined;
 }

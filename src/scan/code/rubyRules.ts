@@ -2,24 +2,24 @@
  * Where Ruby programs name topics: ruby-kafka, rdkafka, WaterDrop, Karafka, Racecar, DeliveryBoy, Phobos,
  * Deimos.
  */
-import type { Rule } from './rules.ts';
+import type { LibraryRule } from './rules.ts';
 
 /** Modules are constants here: a program says `Karafka` where another imports it. */
 export const rubyLibraries =
   /ka(?:ra)?fka|WaterDrop|Racecar|DeliveryBoy|Phobos|Deimos|Poseidon|^ApplicationConsumer$/i;
 
 /** Every constant but those of other brokers. */
-export const rubyNeutral =
+export const rubyNeutralModules =
   /^(?!(?:Bunny|MarchHare|AMQP|Hutch|Sneakers|Advanced|MQTT|PahoMqtt|Redis|Sidekiq|Resque|NATS|STOMP|Stomp|Aws|Shoryuken|Google|Pulsar|ActionCable|Faye|Pusher)\b)/;
 
 /** What Karafka's routes and consumers say has no receiver. */
-const none = /(?!)/;
+const noReceiver = /(?!)/;
 const producer = /producer|ka(?:ra)?fka|waterdrop|delivery_?boy|phobos|client/i;
 const consumer = /consumer|ka(?:ra)?fka/i;
 const admin = /admin|ka(?:ra)?fka|client|cluster/i;
 
 /** ruby-kafka, rdkafka, WaterDrop, DeliveryBoy, Phobos: producers. */
-const producers: readonly Rule[] = [
+const producers: readonly LibraryRule[] = [
   {
     form: 'call',
     name: /^(?:produce|produce_a?sync|produce_many_a?sync|buffer|buffer_many|deliver|deliver_message|deliver_async!?|publish|async_publish)$/,
@@ -33,7 +33,7 @@ const producers: readonly Rule[] = [
 ];
 
 /** ruby-kafka and rdkafka: consumers and what they read from. */
-const consumers: readonly Rule[] = [
+const consumers: readonly LibraryRule[] = [
   { form: 'call', name: /^subscribe$/, on: consumer, places: ['0+'] },
   { form: 'call', name: /^(?:each_message|fetch_messages)$/, on: consumer, places: ['topic'] },
   {
@@ -45,7 +45,7 @@ const consumers: readonly Rule[] = [
   { form: 'call', name: /^(?:add_topic|add_topic_and_partitions_with_offsets)$/, places: ['0'] },
 ];
 
-const admins: readonly Rule[] = [
+const admins: readonly LibraryRule[] = [
   {
     form: 'call',
     name: /^(?:create_topic|delete_topic|describe_topic|alter_topic|create_partitions|create_partitions_for|partitions_for|last_offset_for|read_topic|watermark_offsets|topic_info)$/,
@@ -56,8 +56,8 @@ const admins: readonly Rule[] = [
 ];
 
 /** Karafka: routes, and the tests of its consumers. */
-const karafka: readonly Rule[] = [
-  { form: 'call', name: /^(?:topic|active_job_topic)$/, on: none, bare: true, places: ['0'] },
+const karafka: readonly LibraryRule[] = [
+  { form: 'call', name: /^(?:topic|active_job_topic)$/, on: noReceiver, bare: true, places: ['0'] },
   { form: 'call', name: /^dead_letter_queue$/, places: ['topic'], role: 'writes' },
   { form: 'call', name: /^consumer_for$/, on: /^karafka$/, places: ['0'], saysKafka: true },
   { form: 'call', name: /^produce$/, on: /^karafka$/, places: ['topic'], saysKafka: true },
@@ -65,8 +65,14 @@ const karafka: readonly Rule[] = [
 ];
 
 /** Racecar's consumers name their topics in the class. */
-const racecar: readonly Rule[] = [
-  { form: 'call', name: /^subscribes_to$/, on: none, bare: true, places: ['0+'] },
+const racecar: readonly LibraryRule[] = [
+  { form: 'call', name: /^subscribes_to$/, on: noReceiver, bare: true, places: ['0+'] },
 ];
 
-export const rubyRules: readonly Rule[] = [...producers, ...consumers, ...admins, ...karafka, ...racecar];
+export const rubyRules: readonly LibraryRule[] = [
+  ...producers,
+  ...consumers,
+  ...admins,
+  ...karafka,
+  ...racecar,
+];

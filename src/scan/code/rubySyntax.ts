@@ -1,62 +1,64 @@
 /** How Ruby is read: its nodes as the expressions and declarations of `program.ts`. */
-import { returned, written } from './declarations.ts';
+import { readOptional, readReturnValues } from './declarations.ts';
 import {
+  argumentList,
   arms,
   binary,
-  byKey,
-  callOf,
   choice,
-  choiceOf,
-  compared,
   concatenation,
-  either,
+  concatOperator,
+  createCall,
+  createChoice,
+  createMember,
+  createReference,
+  createSyntax,
+  eitherOperator,
   element,
-  entryOf,
-  formatted,
-  given,
+  entriesAsArguments,
+  equalsOperator,
+  formatOperator,
+  identifier,
   inner,
-  joined,
   list,
   literal,
   mapping,
-  memberOf,
-  name,
-  reference,
   spread,
-  syntaxOf,
-  textBetween,
-  textOf,
+  toEntry,
+  toStringLiteral,
+  toTrimmedLiteral,
 } from './forms.ts';
-import { callWith, handedOver } from './handedOver.ts';
-import type { KnownNode } from './knownNode.ts';
-import { field, named, textAt } from './nodes.ts';
-import { extent, Places } from './places.ts';
-import { type Argument, type Entry, type Expression, other } from './program.ts';
-import type { Notes, ReadExpression } from './readProgram.ts';
+import { findEnclosingCall, getCallbackArgument } from './handedOver.ts';
+import type { SyntaxNode } from './knownNode.ts';
+import { field, namedChildren, textAt } from './nodes.ts';
+import { ScopeFinder, toScopeRange } from './places.ts';
+import { type Argument, type Expression, type MappingEntry, unknownValue } from './program.ts';
+import type { DeclarationCollector, ReadExpression } from './readProgram.ts';
 
-const places = new Places({
+const scopeFinder = new ScopeFinder({
   classes: 'class module',
   functions: 'method singleton_method',
   blocks: 'block do_block lambda program',
-  nameOf: (class_) => textAt(class_, 'name').split('::').at(-1),
+  getClassName: (classNode) => textAt(classNode, 'name').split('::').at(-1),
 });
 
-export const rubySyntax = syntaxOf({
+export const rubySyntax = createSyntax({
   expressions: {
     'string delimited_symbol': literal,
     chained_string: concatenation,
-    simple_symbol: (node) => textBetween(node, 1, 0),
-    'bare_string bare_symbol': textOf,
-    'identifier constant instance_variable class_variable global_variable self': name,
-    scope_resolution: (node, of) => {
+    simple_symbol: (node) => toTrimmedLiteral(node, 1, 0),
+    'bare_string bare_symbol': toStringLiteral,
+    'identifier constant instance_variable class_variable global_variable self': identifier,
+    scope_resolution: (node, read) => {
       const scope = field(node, 'scope');
-      const said = textAt(node, 'name');
+      const symbolName = textAt(node, 'name');
       const at = node.startIndex;
-      return scope === undefined ? reference(said, at) : memberOf(of(scope), said, at);
+      return scope === undefined
+        ? createReference(symbolName, at)
+        : createMember(read(scope), symbolName, at);
     },
     element_reference: element('object', 1),
     'array string_array symbol_array right_assignment_list': list,
-    hash: mapping({ pair }),
+    hash: mapping({ pair: readPair }),
     'splat_argument return argument_list interpolation': inner(0),
     'assignment operator_assignment': inner('right'),
     'block_argument lambda block do_block when': inner('body'),
@@ -64,116 +66,138 @@ export const rubySyntax = syntaxOf({
     'then else begin parenthesized_statements body_statement block_body': inner(-1),
     'conditional if unless elsif': choice('consequence', 'alternative'),
     case: arms(undefined, 'when else'),
-    binary: binary({ '+': joined, '%': formatted, '|| or': either, '==': compared }),
-    'call super': called,
+    binary: binary({
+      '+': concatOperator,
+      '%': formatOperator,
+      '|| or': eitherOperator,
+      '==': equalsOperator,
+    }),
+    'call super': readCall,
   },
-  notes: {
-    constant: (node, to) => {
+  declarations: {
+    constant: (node, collector) => {
       // Bundler requires a program's gems: that a constant is said is all there is of an import.
-      if (!isDeclared(node)) to.import({ module: node.text, local: node.text });
+      if (!isDeclared(node)) collector.import({ module: node.text, local: node.text });
     },
-    'assignment operator_assignment': assigned,
-    'method singleton_method': method,
-    'block do_block': blockParameters,
-    call: declaring,
+    'assignment operator_assignment': declareAssignment,
+    'method singleton_method': declareMethod,
+    'block do_block': declareBlockParameters,
+    call: collectFromCall,
   },
 });
 
 /** `topic:` alone is the variable of that name. */
-function pair(node: KnownNode, of: ReadExpression): readonly Entry[] {
+function readPair(node: SyntaxNode, read: ReadExpression): readonly MappingEntry[] {
   const key = field(node, 'key');
   if (key === undefined) return [];
-  const { key: said, text } = entryOf(key, other, of);
-  return [{ key: said, text, value: written(node, 'value', of) ?? reference(said, node.startIndex) }];
+  const { key: symbolName, keyLiteral } = toEntry(key, unknownValue, read);
+  return [
+    {
+      key: symbolName,
+      keyLiteral,
+      value: readOptional(node, 'value', read) ?? createReference(symbolName, node.startIndex),
+    },
+  ];
 }
 
-function called(node: KnownNode, of: ReadExpression): Expression {
+function readCall(node: SyntaxNode, read: ReadExpression): Expression {
   const at = node.startIndex;
   const receiver = field(node, 'receiver');
-  const said = field(node, 'method')?.text ?? node.type;
-  if (receiver === undefined) return callOf(reference(said, at), argumentsOf(node, of), at);
-  return said === 'new'
-    ? callOf(of(receiver), argumentsOf(node, of), at, 'new')
-    : callOf(memberOf(of(receiver), said, at), argumentsOf(node, of), at);
+  const symbolName = field(node, 'method')?.text ?? node.type;
+  if (receiver === undefined)
+    return createCall(createReference(symbolName, at), readArguments(node, read), at);
+  return symbolName === 'new'
+    ? createCall(read(receiver), readArguments(node, read), at, 'new')
+    : createCall(createMember(read(receiver), symbolName, at), readArguments(node, read), at);
 }
 
 /** Methods whose block makes a value that they give back. */
-const takesValueOfBlock = /^(?:fetch|map|flat_map|collect|filter_map)$/;
+const blockValueCall = /^(?:fetch|map|flat_map|collect|filter_map)$/;
 
-const listed = given('arguments', { pair: byKey(pair), hash_splat_argument: byKey(spread) });
+const readArgumentList = argumentList('arguments', {
+  pair: entriesAsArguments(readPair),
+  hash_splat_argument: entriesAsArguments(spread),
+});
 
-function argumentsOf(node: KnownNode, of: ReadExpression): readonly Argument[] {
-  const block = takesValueOfBlock.test(textAt(node, 'method')) ? written(node, 'block', of) : undefined;
-  return [...listed(node, of), ...(block === undefined ? [] : [{ value: block }])];
+function readArguments(node: SyntaxNode, read: ReadExpression): readonly Argument[] {
+  const block = blockValueCall.test(textAt(node, 'method')) ? readOptional(node, 'block', read) : undefined;
+  return [...readArgumentList(node, read), ...(block === undefined ? [] : [{ value: block }])];
 }
 
 /** True for the name of a class, and for names in another's: `Kafka` in `Shop::Kafka`. */
-function isDeclared(node: KnownNode): boolean {
-  const above = node.parent;
-  if (above === undefined) return false;
-  if (places.classes.has(above.type)) return true;
-  if (above.type === 'assignment') return field(above, 'left')?.id === node.id;
-  const isInAnother = above.type === 'scope_resolution' && field(above, 'scope') !== undefined;
-  return isInAnother && field(above, 'name')?.id === node.id;
+function isDeclared(node: SyntaxNode): boolean {
+  const parent = node.parent;
+  if (parent === undefined) return false;
+  if (scopeFinder.classes.has(parent.type)) return true;
+  if (parent.type === 'assignment') return field(parent, 'left')?.id === node.id;
+  const isQualified = parent.type === 'scope_resolution' && field(parent, 'scope') !== undefined;
+  return isQualified && field(parent, 'name')?.id === node.id;
 }
 
-function assigned(node: KnownNode, to: Notes, of: ReadExpression): void {
+function declareAssignment(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
   const left = field(node, 'left');
-  const value = of(field(node, 'right'));
+  const value = read(field(node, 'right'));
   if (left === undefined) return;
   if (left.type === 'left_assignment_list') {
-    for (const [index, one] of named(left).entries()) {
-      const part_ = memberOf(value, String(index), node.startIndex);
-      to.declare({ name: one.text, ...places.scopeOf(node), value: part_ });
+    for (const [index, child] of namedChildren(left).entries()) {
+      const element = createMember(value, String(index), node.startIndex);
+      collector.declare({ name: child.text, ...scopeFinder.enclosingScope(node), value: element });
     }
   } else if (left.type.endsWith('variable')) {
-    to.declare({ name: left.text, ...places.classOf(node), value });
+    collector.declare({ name: left.text, ...scopeFinder.enclosingClass(node), value });
   } else if (left.type === 'identifier' || left.type === 'constant') {
-    to.declare({ name: left.text, ...places.scopeOf(node), value });
+    collector.declare({ name: left.text, ...scopeFinder.enclosingScope(node), value });
   }
 }
 
-function method(node: KnownNode, to: Notes, of: ReadExpression): void {
-  const said = textAt(node, 'name');
-  const place = places.classOf(node);
-  const value = choiceOf([...returned(node, 'return', places, of), of(field(node, 'body'))]);
-  to.declare({ name: said, ...place, value, isFunction: true });
-  const called_ = said === 'initialize' ? (place.owner ?? said) : said;
-  for (const [index, one] of named(field(node, 'parameters')).entries())
-    to.declare({
-      name: (field(one, 'name') ?? one).text,
-      ...extent(node),
-      value: written(one, 'value', of),
-      parameter: { of: called_, index },
+function declareMethod(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
+  const symbolName = textAt(node, 'name');
+  const scope = scopeFinder.enclosingClass(node);
+  const value = createChoice([
+    ...readReturnValues(node, 'return', scopeFinder, read),
+    read(field(node, 'body')),
+  ]);
+  collector.declare({ name: symbolName, ...scope, value, isFunction: true });
+  const functionName = symbolName === 'initialize' ? (scope.owner ?? symbolName) : symbolName;
+  for (const [index, child] of namedChildren(field(node, 'parameters')).entries())
+    collector.declare({
+      name: (field(child, 'name') ?? child).text,
+      ...toScopeRange(node),
+      value: readOptional(child, 'value', read),
+      parameter: { functionName, index },
     });
 }
 
 /** What `topics.each { |topic| … }` hands to its block. */
-function blockParameters(node: KnownNode, to: Notes, of: ReadExpression): void {
-  const call = callWith(node, of);
+function declareBlockParameters(
+  node: SyntaxNode,
+  collector: DeclarationCollector,
+  read: ReadExpression,
+): void {
+  const call = findEnclosingCall(node, read);
   // With two parameters the first takes the key of a hash, or an element beside its index or a memo.
-  const isOfHash = call?.callee.kind === 'member' && call.callee.of.kind === 'mapping';
-  for (const [index, one] of named(field(node, 'parameters')).entries()) {
-    const value = index === (isOfHash ? 1 : 0) ? handedOver(call, 0) : undefined;
-    to.declare({ name: (field(one, 'name') ?? one).text, ...extent(node), value });
+  const isOnHash = call?.callee.kind === 'member' && call.callee.object.kind === 'mapping';
+  for (const [index, child] of namedChildren(field(node, 'parameters')).entries()) {
+    const value = index === (isOnHash ? 1 : 0) ? getCallbackArgument(call, 0) : undefined;
+    collector.declare({ name: (field(child, 'name') ?? child).text, ...toScopeRange(node), value });
   }
 }
 
 /** `require "kafka"`, `attr_reader :topic`, and RSpec's `let(:topic) { … }`. */
-function declaring(node: KnownNode, to: Notes, of: ReadExpression): void {
-  const said = textAt(node, 'method');
-  const all = named(field(node, 'arguments'));
-  const [first] = all;
-  if (/^attr_(?:reader|accessor)$/.test(said))
-    for (const one of all) {
-      const attribute = one.text.slice(1);
-      const value = reference(`@${attribute}`, node.startIndex);
-      to.declare({ name: attribute, ...places.classOf(node), value });
+function collectFromCall(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
+  const symbolName = textAt(node, 'method');
+  const args = namedChildren(field(node, 'arguments'));
+  const [first] = args;
+  if (/^attr_(?:reader|accessor)$/.test(symbolName))
+    for (const child of args) {
+      const attribute = child.text.slice(1);
+      const value = createReference(`@${attribute}`, node.startIndex);
+      collector.declare({ name: attribute, ...scopeFinder.enclosingClass(node), value });
     }
   // `require_relative "kafka/client"`
-  const required = /^require/.test(said) ? of(first) : other;
-  if (required.kind === 'text') to.import({ module: required.value });
+  const required = /^require/.test(symbolName) ? read(first) : unknownValue;
+  if (required.kind === 'text') collector.import({ module: required.value });
   const block = field(node, 'block');
-  if (/^let!?$/.test(said) && block !== undefined && first?.type === 'simple_symbol')
-    to.declare({ name: first.text.slice(1), ...places.scopeOf(node), value: of(block) });
+  if (/^let!?$/.test(symbolName) && block !== undefined && first?.type === 'simple_symbol')
+    collector.declare({ name: first.text.slice(1), ...scopeFinder.enclosingScope(node), value: read(block) });
 }

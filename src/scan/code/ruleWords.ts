@@ -2,7 +2,7 @@
  * Finds out from a text alone which rules can apply to it. Searching a text costs a hundredth of parsing it,
  * and in a repository of Kafka tools every file mentions Kafka, but few name a topic.
  */
-import type { Rule } from './rules.ts';
+import type { LibraryRule } from './rules.ts';
 
 /**
  * Follows the name in a call: arguments, type arguments, a block or a text. `as` follows an import that gets
@@ -16,10 +16,10 @@ interface RuleGroup {
   readonly calls: RegExp;
 }
 
-export class RuleWords {
+export class RulePrefilter {
   readonly #groups: readonly RuleGroup[];
 
-  constructor(rules: readonly Rule[]) {
+  constructor(rules: readonly LibraryRule[]) {
     const groups = new Map<string, Omit<RuleGroup, 'calls'> & { readonly words: string[] }>();
     for (const { form, name, on, hint = on, library } of rules) {
       const key = `${hint} ${library}`;
@@ -27,8 +27,8 @@ export class RuleWords {
       groups.set(key, group);
       // An assignment to a member is read as a call of `member=`.
       const word = name.source.replace(/(?<![=(|:])=\$$/, '$');
-      const after = word === name.source ? afterCalledName : String.raw`\s*=(?!=)`;
-      group.words.push(inText(word) + (form === 'struct' ? '' : after));
+      const suffix = word === name.source ? afterCalledName : String.raw`\s*=(?!=)`;
+      group.words.push(toWordPattern(word) + (form === 'struct' ? '' : suffix));
     }
     this.#groups = Array.from(groups.values(), ({ words, ...group }) => ({
       ...group,
@@ -40,7 +40,7 @@ export class RuleWords {
    * Yields patterns for the calls in the text that a rule may match.
    * @param modules the modules that the text imports, if they are known
    */
-  *callsIn(text: string, modules?: readonly string[]): Generator<RegExp> {
+  *findCallPatterns(text: string, modules?: readonly string[]): Generator<RegExp> {
     for (const { receiver, library, calls } of this.#groups) {
       if (library !== undefined && modules?.some((module) => library.test(module)) === false) continue;
       if ((receiver?.test(text) ?? true) && calls.test(text)) yield calls;
@@ -50,10 +50,10 @@ export class RuleWords {
 
 /** Finds a name or type anywhere in a text. Returns undefined for a pattern that cannot be searched for. */
 export function wordPattern({ source, flags }: RegExp): RegExp | undefined {
-  return source.includes('(?!') ? undefined : new RegExp(inText(source), flags);
+  return source.includes('(?!') ? undefined : new RegExp(toWordPattern(source), flags);
 }
 
 /** Converts a pattern for a whole name into a pattern for a word in a text. */
-function inText(source: string): string {
+function toWordPattern(source: string): string {
   return `(?:${source.replace(/(?<![[\\])\^/g, String.raw`(?<![\w$])`).replace(/(?<!\\)\$(?![\w\]])/g, String.raw`(?![\w$])`)})`;
 }

@@ -6,37 +6,37 @@
 
 import { addTo } from '../../base/multimap.ts';
 import { validateTopicName } from '../../naming/validity.ts';
-import type { Found, Occurrence, Role, Tentative } from '../recogniser.ts';
-import type { Picker } from './picks.ts';
+import type { NameOccurrence, RecogniserResult, TentativeReason, TopicRole } from '../recogniser.ts';
+import type { TopicExtractor } from './picks.ts';
 import {
   type Argument,
   type Call,
-  type Entry,
   type Expression,
-  lastName,
+  expressionText,
   type Mapping,
-  other,
+  type MappingEntry,
   type Program,
-  said,
-  simpleType,
-  type Text,
+  type StringLiteral,
+  simpleName,
+  simpleTypeName,
+  unknownValue,
 } from './program.ts';
-import { isAdministrative, roleOf } from './roles.ts';
-import type { Types } from './types.ts';
-import type { Values } from './values.ts';
+import { inferRole, isAdministrative } from './roles.ts';
+import type { TypeResolver } from './types.ts';
+import type { ValueResolver } from './values.ts';
 
 /** The direction and kind of a use. */
-export interface Purpose {
-  readonly role: Role | undefined;
+export interface UsePurpose {
+  readonly role: TopicRole | undefined;
   /** Set if the value is a topic only with evidence from other files. */
-  readonly tentative?: Tentative | undefined;
+  readonly tentative?: TentativeReason | undefined;
   /** The call creates, describes or deletes the topic. */
   readonly isAdministrative?: true | undefined;
 }
 
 /** A call that does something with a topic. */
-export interface Use extends Purpose {
-  readonly at: number;
+export interface TopicCallSite extends UsePurpose {
+  readonly offset: number;
   /** The sink that the call passes the topic to. See `sinkId`. */
   readonly supplies?: string;
   /**
@@ -47,18 +47,18 @@ export interface Use extends Purpose {
 }
 
 /** An expression where a topic belongs. */
-export interface Place {
+export interface TopicSite {
   readonly value: Expression;
   /** Its texts hold several names with this between them. */
   readonly separator?: string | undefined;
-  readonly through?: Occurrence['through'];
-  /** For a place without a use. See `Purpose.tentative`. */
-  readonly tentative?: Tentative | undefined;
+  readonly through?: NameOccurrence['through'];
+  /** For a place without a use. See `UsePurpose.tentative`. */
+  readonly tentative?: TentativeReason | undefined;
   /** Undefined for what another file uses. */
-  readonly use?: Use | undefined;
+  readonly use?: TopicCallSite | undefined;
 }
 
-export interface Rule {
+export interface LibraryRule {
   readonly form: 'call' | 'new' | 'annotation' | 'struct';
   /** The name of what is called, made or annotated, without what it is a member of; the type of a struct. */
   readonly name: RegExp;
@@ -99,7 +99,7 @@ export interface Rule {
    */
   readonly chain?: RegExp;
   /** Takes the names out of what stands in the places. */
-  readonly pick?: Picker;
+  readonly pick?: TopicExtractor;
   /**
    * The call itself says Kafka: it holds in a library for many brokers, and in a file that imports none of
    * Kafka's.
@@ -108,32 +108,32 @@ export interface Rule {
   /** For a common name: what else a file must say to be worth parsing. */
   readonly hint?: RegExp;
   /** Where the name does not tell it. */
-  readonly role?: Role;
-  readonly tentative?: Tentative;
+  readonly role?: TopicRole;
+  readonly tentative?: TentativeReason;
 }
 
 /** What there is to say of a language beside its syntax. */
-export interface Dialect {
-  readonly rules: readonly Rule[];
+export interface LanguageRules {
+  readonly rules: readonly LibraryRule[];
   /**
-   * Modules of Kafka libraries: a file that imports none of them holds no names, but see `Rule.saysKafka`.
+   * Modules of Kafka libraries: a file that imports none of them holds no names, but see `LibraryRule.saysKafka`.
    */
   readonly libraries: RegExp;
   /**
    * Modules that open no file, and yet are not foreign where they meet Kafka's: the program's own, and those
    * that serve several brokers.
    */
-  readonly neutral?: RegExp;
+  readonly neutralModules?: RegExp;
   /**
    * Modules by which one file of a project tells the broker of all: NestJS's handlers say nothing of Kafka,
-   * `main.ts` does. `said` is how it says so, `gate` what the files hold that it speaks for. A project that
-   * also says `others` has several brokers, and nobody can tell which is meant.
+   * `main.ts` does. `declaration` is how it says so, `prefilter` what the files hold that it speaks for. A project that
+   * also says `otherBrokers` has several brokers, and nobody can tell which is meant.
    */
   readonly projectWide?: {
     readonly module: RegExp;
-    readonly said: RegExp;
-    readonly gate: RegExp;
-    readonly others: RegExp;
+    readonly declaration: RegExp;
+    readonly prefilter: RegExp;
+    readonly otherBrokers: RegExp;
   };
   /**
    * The language's libraries take named arguments, but no objects of options. Other arguments need not be
@@ -143,11 +143,11 @@ export interface Dialect {
   /** The types of clients that other files may reach through a field. See `ClientField`. */
   readonly clientTypes?: RegExp;
   /** Makes names of a literal; undefined for the literal itself. For texts with placeholders in them. */
-  readonly expand?: (text: Text) => Found;
+  readonly expand?: (text: StringLiteral) => RecogniserResult;
 }
 
 /** Of a record's topic with a text, which every language has: it does nothing with the topic. */
-export const comparison: Rule = {
+export const topicComparisonRule: LibraryRule = {
   form: 'call',
   name: /^(?:==|equals(?:IgnoreCase)?)$/,
   on: /^topic$/i,
@@ -155,47 +155,47 @@ export const comparison: Rule = {
 };
 
 /** What stands where a topic belongs, by the rules of the libraries that the program uses. */
-export function topicPlaces(
+export function findTopicSites(
   { imports, structs, calls }: Program,
-  { rules, libraries, neutral = own, hasNoOptionObjects = false }: Dialect,
-  values: Values,
-  types: Types,
-): readonly Place[] {
+  { rules, libraries, neutralModules = localModule, hasNoOptionObjects = false }: LanguageRules,
+  values: ValueResolver,
+  types: TypeResolver,
+): readonly TopicSite[] {
   const modules = imports.map(({ module }) => module);
   const usesKafka = modules.some((module) => libraries.test(module));
-  const matcher = new Matcher(values, types, [libraries, neutral], hasNoOptionObjects);
-  const open = (usesKafka ? [...rules, comparison] : rules.filter(({ saysKafka }) => saysKafka)).filter(
-    ({ library }) => library === undefined || modules.some((module) => library.test(module)),
-  );
+  const matcher = new RuleMatcher(values, types, [libraries, neutralModules], hasNoOptionObjects);
+  const activeRules = (
+    usesKafka ? [...rules, topicComparisonRule] : rules.filter(({ saysKafka }) => saysKafka)
+  ).filter(({ library }) => library === undefined || modules.some((module) => library.test(module)));
   const callsByName = groupByName(calls, types);
-  return open.flatMap((rule) => {
-    const places: readonly (Call | Mapping)[] =
+  return activeRules.flatMap((rule) => {
+    const candidates: readonly (Call | Mapping)[] =
       rule.form === 'struct'
         ? structs
         : [...callsByName].flatMap(([name, named]) => (rule.name.test(name) ? named : []));
-    return places.flatMap((place) => {
-      const found = matcher
-        .expressionsAt(place, rule)
-        .filter((value) => rule !== comparison || !isRefused(value));
-      const isUse = found.length > 0 && rule !== comparison;
+    return candidates.flatMap((candidate) => {
+      const expressions = matcher
+        .findTopicExpressions(candidate, rule)
+        .filter((value) => rule !== topicComparisonRule || !isIllegalName(value));
+      const isUse = expressions.length > 0 && rule !== topicComparisonRule;
       const use = isUse
         ? {
-            at: place.at,
-            role: rule.role ?? roleOf(place),
+            at: candidate.offset,
+            role: rule.role ?? inferRole(candidate),
             tentative: rule.tentative,
-            isAdministrative: isAdministrative(place),
+            isAdministrative: isAdministrative(candidate),
           }
         : undefined;
-      return found.map((value) => ({ value, separator: rule.separator, use }));
+      return expressions.map((value) => ({ value, separator: rule.separator, use }));
     });
   });
 }
 
 /** A file has far fewer distinct names than calls, so each rule is tested against the names. */
-function groupByName(calls: readonly Call[], types: Types): ReadonlyMap<string, readonly Call[]> {
+function groupByName(calls: readonly Call[], types: TypeResolver): ReadonlyMap<string, readonly Call[]> {
   const byName = new Map<string, Call[]>();
   for (const call of calls) {
-    for (const name of new Set(types.namesOf(call.callee))) {
+    for (const name of new Set(types.getCalleeNames(call.callee))) {
       addTo(byName, name, call);
     }
   }
@@ -203,119 +203,138 @@ function groupByName(calls: readonly Call[], types: Types): ReadonlyMap<string, 
 }
 
 /** `topic == "."` checks a name, and names no topic. */
-function isRefused(value: Expression): boolean {
+function isIllegalName(value: Expression): boolean {
   return value.kind === 'text' && validateTopicName(value.value) !== undefined;
 }
 
-class Matcher {
-  readonly #values: Values;
-  readonly #types: Types;
-  readonly #welcome: readonly RegExp[];
+class RuleMatcher {
+  readonly #values: ValueResolver;
+  readonly #types: TypeResolver;
+  readonly #allowedModules: readonly RegExp[];
   readonly #hasNoOptionObjects: boolean;
-  readonly #foreign = new Map<Expression, boolean>();
+  readonly #otherLibraryCache = new Map<Expression, boolean>();
 
-  constructor(values: Values, types: Types, welcome: readonly RegExp[], hasNoOptionObjects: boolean) {
+  constructor(
+    values: ValueResolver,
+    types: TypeResolver,
+    allowedModules: readonly RegExp[],
+    hasNoOptionObjects: boolean,
+  ) {
     this.#hasNoOptionObjects = hasNoOptionObjects;
     this.#values = values;
     this.#types = types;
-    this.#welcome = welcome;
+    this.#allowedModules = allowedModules;
   }
 
   /** What a call or a struct has by a rule where topics stand. */
-  expressionsAt(place: Call | Mapping, rule: Rule): readonly Expression[] {
-    if (place.kind === 'mapping') {
-      if (rule.form !== 'struct' || !rule.name.test(simpleType(place.type ?? ''))) return [];
-      if (this.#isForeign(place)) return [];
-      return this.#placesIn([{ value: place }], rule);
+  findTopicExpressions(candidate: Call | Mapping, rule: LibraryRule): readonly Expression[] {
+    if (candidate.kind === 'mapping') {
+      if (rule.form !== 'struct' || !rule.name.test(simpleTypeName(candidate.type ?? ''))) return [];
+      if (this.#isFromOtherLibrary(candidate)) return [];
+      return this.#selectAll([{ value: candidate }], rule);
     }
-    if (!this.#isCallOf(place, rule) || !isOnChain(place, rule)) return [];
-    const given = this.#placesIn(place.arguments, rule);
-    return rule.pick?.(given, this.#values) ?? given;
+    if (!this.#matchesCall(candidate, rule) || !matchesChain(candidate, rule)) return [];
+    const args = this.#selectAll(candidate.arguments, rule);
+    return rule.pick?.(args, this.#values) ?? args;
   }
 
-  #isCallOf(call: Call, { form, on, bare, first, unless, saysKafka, arguments: count }: Rule): boolean {
+  #matchesCall(
+    call: Call,
+    { form, on, bare, first, unless, saysKafka, arguments: count }: LibraryRule,
+  ): boolean {
     if (call.form !== form) return false;
-    if (first !== undefined && !first.test(said(call.arguments[0]?.value ?? other))) return false;
-    if (unless !== undefined && call.arguments.some(({ value }) => unless.test(said(value)))) return false;
+    if (first !== undefined && !first.test(expressionText(call.arguments[0]?.value ?? unknownValue)))
+      return false;
+    if (unless !== undefined && call.arguments.some(({ value }) => unless.test(expressionText(value))))
+      return false;
     if (count !== undefined && (call.arguments.length < count[0] || call.arguments.length > count[1]))
       return false;
-    if (!saysKafka && this.#isForeign(call.callee)) return false;
+    if (!saysKafka && this.#isFromOtherLibrary(call.callee)) return false;
     const isOnReceiver =
-      on === undefined || (call.callee.kind === 'member' ? this.#is(call.callee.of, on) : bare === true);
-    return isOnReceiver && !this.#types.isOwn(call.callee);
+      on === undefined ||
+      (call.callee.kind === 'member' ? this.#matchesReceiver(call.callee.object, on) : bare === true);
+    return isOnReceiver && !this.#types.isProjectFunction(call.callee);
   }
 
-  #is(receiver: Expression, on: RegExp): boolean {
-    const types = this.#types.typesOf(receiver).filter((type) => !saysNothing.test(type));
+  #matchesReceiver(receiver: Expression, on: RegExp): boolean {
+    const types = this.#types.getTypes(receiver).filter((type) => !uninformativeType.test(type));
     if (types.length > 0) return types.some((type) => on.test(type));
-    return on.test(lastName(receiver) ?? '');
+    return on.test(simpleName(receiver) ?? '');
   }
 
   /** True where the file tells that it belongs to another library. */
-  #isForeign(expression: Expression): boolean {
-    const known = this.#foreign.get(expression) ?? this.#comesFromOthers(expression);
-    this.#foreign.set(expression, known);
-    return known;
+  #isFromOtherLibrary(expression: Expression): boolean {
+    const result = this.#otherLibraryCache.get(expression) ?? this.#computeIsFromOtherLibrary(expression);
+    this.#otherLibraryCache.set(expression, result);
+    return result;
   }
 
-  #comesFromOthers(expression: Expression): boolean {
-    const modules = this.#types.modulesOf(expression);
-    return modules.length > 0 && !modules.some((module) => this.#welcome.some((one) => one.test(module)));
+  #computeIsFromOtherLibrary(expression: Expression): boolean {
+    const modules = this.#types.getModules(expression);
+    return (
+      modules.length > 0 &&
+      !modules.some((module) => this.#allowedModules.some((pattern) => pattern.test(module)))
+    );
   }
 
-  #placesIn(given: readonly Argument[], { places, beside }: Rule): readonly Expression[] {
-    return places.flatMap((place) => {
-      const [first = '', ...path] = place.split('.');
-      const start = this.#start(given, first, path.length === 0 ? beside : undefined);
-      return this.#follow(start, path, beside);
+  #selectAll(args: readonly Argument[], { places, beside }: LibraryRule): readonly Expression[] {
+    return places.flatMap((selector) => {
+      const [first = '', ...path] = selector.split('.');
+      const start = this.#selectArguments(args, first, path.length === 0 ? beside : undefined);
+      return this.#followPath(start, path, beside);
     });
   }
 
-  #start(given: readonly Argument[], first: string, beside?: RegExp): readonly Expression[] {
+  #selectArguments(args: readonly Argument[], first: string, beside?: RegExp): readonly Expression[] {
     const [, index, andAfter] = /^(\d+)(\+?)$/.exec(first) ?? [];
     if (index !== undefined) {
       const from = Number(index);
-      const ones = andAfter === '' ? given.slice(from, from + 1) : given.slice(from);
-      return ones.filter(({ name }) => name === undefined).map(({ value }) => value);
+      const selected = andAfter === '' ? args.slice(from, from + 1) : args.slice(from);
+      return selected.filter(({ name }) => name === undefined).map(({ value }) => value);
     }
-    const named = given.filter(({ name }) => name === first).map(({ value }) => value);
+    const named = args.filter(({ name }) => name === first).map(({ value }) => value);
     if (this.#hasNoOptionObjects) return named;
-    const positional = given.filter(({ name }) => name === undefined).map(({ value }) => value);
-    return [...named, ...this.#follow(positional, [first], beside)];
+    const positional = args.filter(({ name }) => name === undefined).map(({ value }) => value);
+    return [...named, ...this.#followPath(positional, [first], beside)];
   }
 
-  #follow(values: readonly Expression[], path: readonly string[], beside?: RegExp): readonly Expression[] {
+  #followPath(
+    values: readonly Expression[],
+    path: readonly string[],
+    beside?: RegExp,
+  ): readonly Expression[] {
     const [key, ...rest] = path;
     if (key === undefined) return values;
     const entries = values
-      .flatMap((value) => this.#values.elements(value).filter((element) => element.kind === 'mapping'))
+      .flatMap((value) => this.#values.resolveElements(value).filter((element) => element.kind === 'mapping'))
       .filter(({ entries }) => rest.length > 0 || beside === undefined || hasKey(entries, beside))
       .flatMap(({ entries }) => entries);
     const next =
       key === '@keys'
-        ? entries.flatMap(({ text }) => (text === undefined ? [] : [text]))
+        ? entries.flatMap(({ keyLiteral }) => (keyLiteral === undefined ? [] : [keyLiteral]))
         : entries.filter((entry) => key === '*' || entry.key === key).map(({ value }) => value);
-    return this.#follow(next, rest, beside);
+    return this.#followPath(next, rest, beside);
   }
 }
 
-function isOnChain({ callee }: Call, { chain }: Rule): boolean {
-  return chain === undefined || (callee.kind === 'member' && chain.test(chainOf(callee.of)));
+function matchesChain({ callee }: Call, { chain }: LibraryRule): boolean {
+  return chain === undefined || (callee.kind === 'member' && chain.test(formatChain(callee.object)));
 }
 
-function chainOf(link: Expression): string {
-  if (link.kind === 'call') return `${chainOf(link.callee)}(${said(link.arguments[0]?.value ?? other)})`;
-  return link.kind === 'member' ? `${chainOf(link.of)}.${link.name}` : said(link);
+function formatChain(link: Expression): string {
+  if (link.kind === 'call')
+    return `${formatChain(link.callee)}(${expressionText(link.arguments[0]?.value ?? unknownValue)})`;
+  return link.kind === 'member' ? `${formatChain(link.object)}.${link.name}` : expressionText(link);
 }
 
-function hasKey(entries: readonly Entry[], like: RegExp): boolean {
-  return entries.some(({ key }) => like.test(key));
+function hasKey(entries: readonly MappingEntry[], pattern: RegExp): boolean {
+  return entries.some(({ key }) => pattern.test(key));
 }
 
 /**
  * Modules of the program itself, which may pass on what a library has: `./kafka`, `../messaging/producer`.
  */
-const own = /^(?!@[a-z])(?:[.@~#/]|src\/|app[/.]|lib\/)/;
+const localModule = /^(?!@[a-z])(?:[.@~#/]|src\/|app[/.]|lib\/)/;
 
-const saysNothing =
+const uninformativeType =
   /^(?:unknown|any|object|Object|var|val|dynamic|T|mixed|Any|interface|self|Self|auto|let|null|ReturnType|InstanceType|Awaited|Namespace|\w*Mock|create_autospec|patch)$/;

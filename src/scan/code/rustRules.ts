@@ -1,12 +1,12 @@
 /** Where Rust programs name topics: rdkafka, kafka, rskafka, samsa, and the libraries beside them. */
-import type { Found } from '../recogniser.ts';
-import type { Text } from './program.ts';
-import type { Rule } from './rules.ts';
+import type { RecogniserResult } from '../recogniser.ts';
+import type { StringLiteral } from './program.ts';
+import type { LibraryRule } from './rules.ts';
 
 export const rustLibraries = /kafka|^samsa(?:::|$)|^schema_registry_converter(?:::|$)/i;
 
 /** Every module but those of other brokers. */
-export const rustNeutral =
+export const rustNeutralModules =
   /^(?!(?:lapin|amqprs|amqp\w*|rumqtt\w*|paho_mqtt|mqtt\w*|async_nats|nats|redis|fred|deadpool_redis|pulsar|google_cloud_\w+|gcloud_\w+|aws_sdk_\w+|rusoto_\w+|azure_\w+|zmq|zeromq|fluvio|stomp\w*|iggy|rabbitmq_stream_client|tokio::sync|std::sync)(?:::|$))/;
 
 const rdkafka = /kafka/i;
@@ -17,7 +17,7 @@ const consumer = /consumer|kafka|^ClientConfig$/i;
 const admin = /admin|controller|kafka|^client$/i;
 
 /** rdkafka, and rdkafka-like names of wrappers around it. */
-const rdkafkaRules: readonly Rule[] = [
+const rdkafkaRules: readonly LibraryRule[] = [
   { form: 'call', name: /^to$/, on: /^(?:Future|Base)Record$/, places: ['0'] },
   { form: 'struct', name: /^(?:Future|Base)Record$/, places: ['topic'] },
   { form: 'call', name: /^subscribe$/, on: consumer, places: ['0'] },
@@ -43,7 +43,7 @@ const rdkafkaRules: readonly Rule[] = [
 ];
 
 /** kafka, the client without librdkafka. */
-const kafkaRust: readonly Rule[] = [
+const kafkaRust: readonly LibraryRule[] = [
   { form: 'call', name: /^from_(?:key_)?value$/, on: /^Record$/, places: ['0'] },
   { form: 'struct', name: /^Record$/, places: ['topic'] },
   { form: 'call', name: /^with_topic(?:_partitions)?$/, places: ['0'] },
@@ -62,27 +62,27 @@ const kafkaRust: readonly Rule[] = [
 ];
 
 /** rskafka. */
-const rskafka: readonly Rule[] = [
+const rskafka: readonly LibraryRule[] = [
   { form: 'call', name: /^partition_client$/, places: ['0'] },
   { form: 'call', name: /^(?:create_topic|delete_topic)$/, on: admin, places: ['0'] },
 ];
 
 /** samsa. */
-const samsaRules: readonly Rule[] = [
+const samsaRules: readonly LibraryRule[] = [
   { form: 'call', name: /^assign$/, on: /^TopicPartitionsBuilder$|^new$/, places: ['0'], library: samsa },
   { form: 'struct', name: /^ProduceMessage$/, places: ['topic'], library: samsa },
   { form: 'call', name: /^(?:create|delete)_topics?$/, places: ['1', '2'], library: samsa },
 ];
 
 /** kafka-protocol's names, the subjects of schema_registry_converter, sea-streamer's streams. */
-const others: readonly Rule[] = [
+const otherLibraries: readonly LibraryRule[] = [
   { form: 'call', name: /^TopicName$/, places: ['0'], library: /^kafka_protocol/ },
   { form: 'call', name: /^TopicNameStrategy(?:WithSchema)?$/, places: ['0'] },
   { form: 'call', name: /^new$/, on: /^StreamKey$/, places: ['0'], library: /^sea_streamer.*kafka/i },
 ];
 
 /** Functions and classes around a client, by names that people give them. */
-const wrappers: readonly Rule[] = [
+const wrappers: readonly LibraryRule[] = [
   {
     form: 'call',
     name: /^(?:publish|produce|send|send_message|send_event)$/,
@@ -92,16 +92,16 @@ const wrappers: readonly Rule[] = [
   },
 ];
 
-export const rustRules: readonly Rule[] = [
+export const rustRules: readonly LibraryRule[] = [
   ...rdkafkaRules,
   ...kafkaRust,
   ...rskafka,
   ...samsaRules,
-  ...others,
+  ...otherLibraries,
   ...wrappers,
 ];
 
 /** What `{:?}` and the like stand for is not known. */
-export function withoutGaps({ value, start, end }: Text): Found {
+export function expandRustLiteral({ value, start, end }: StringLiteral): RecogniserResult {
   return { names: /[{}]/.test(value) ? [] : [{ name: value, start, end }] };
 }

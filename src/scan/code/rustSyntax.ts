@@ -3,42 +3,42 @@
  * matter.
  */
 import {
+  argumentList,
   arms,
   binary,
-  callOf,
   choice,
-  compared,
+  concatOperator,
+  createCall,
+  createEntriesReader,
+  createReference,
+  createSyntax,
   element,
-  entriesOf,
   entry,
-  given,
+  equalsOperator,
+  identifier,
   inner,
-  joined,
   list,
   literal,
   member,
-  name,
-  reference,
-  syntaxOf,
 } from './forms.ts';
-import type { KnownNode } from './knownNode.ts';
-import { field, part, textAt } from './nodes.ts';
-import { type Expression, lastName } from './program.ts';
+import type { SyntaxNode } from './knownNode.ts';
+import { childAt, field, textAt } from './nodes.ts';
+import { type Expression, simpleName } from './program.ts';
 import type { ReadExpression } from './readProgram.ts';
-import { implementedBy, lastOf, notes } from './rustDeclarations.ts';
-import { group, macro } from './rustTokens.ts';
+import { findSelfType, findTailExpression, rustDeclarations } from './rustDeclarations.ts';
+import { readMacro, readTokenTree } from './rustTokens.ts';
 
 /** The value itself, and its type, by the name of the type. */
-const itself = (node: KnownNode) => reference(implementedBy(node) ?? node.text, node.startIndex);
+const readSelf = (node: SyntaxNode) => createReference(findSelfType(node) ?? node.text, node.startIndex);
 
-export const rustSyntax = syntaxOf({
+export const rustSyntax = createSyntax({
   expressions: {
     // Bytes are no text.
-    'string_literal raw_string_literal': (node, of) =>
-      /^[bc]/.test(node.text) ? undefined : literal(node, of),
-    self: itself,
-    'identifier type_identifier field_identifier': (node, of) =>
-      node.text === 'Self' ? itself(node) : name(node, of),
+    'string_literal raw_string_literal': (node, read) =>
+      /^[bc]/.test(node.text) ? undefined : literal(node, read),
+    self: readSelf,
+    'identifier type_identifier field_identifier': (node, read) =>
+      node.text === 'Self' ? readSelf(node) : identifier(node, read),
     generic_type: inner('type'),
     generic_function: inner('function'),
     'scoped_identifier scoped_type_identifier': member('path', 'name'),
@@ -49,61 +49,63 @@ export const rustSyntax = syntaxOf({
     'parenthesized_expression try_expression await_expression return_expression unary_expression': inner(-1),
     'else_clause async_block unsafe_block': inner(-1),
     closure_expression: choice('body'),
-    block: (node, of) => of(lastOf(node)),
+    block: (node, read) => read(findTailExpression(node)),
     if_expression: choice('consequence', 'alternative'),
     match_expression: arms('body', 'match_arm'),
     match_arm: inner('value'),
-    binary_expression: binary({ '+': joined, '==': compared }),
-    call_expression: called,
-    struct_expression: struct,
-    macro_invocation: macro,
-    token_tree: group,
+    binary_expression: binary({ '+': concatOperator, '==': equalsOperator }),
+    call_expression: readCall,
+    struct_expression: readStruct,
+    macro_invocation: readMacro,
+    token_tree: readTokenTree,
   },
-  notes,
+  declarations: rustDeclarations,
 });
 
-const values = given('arguments');
+const readArguments = argumentList('arguments');
 
-function called(node: KnownNode, of: ReadExpression): Expression {
-  const made = madeBy(field(node, 'function'));
-  if (made !== undefined) return callOf(of(made), [], node.startIndex, 'new');
-  const callee = of(field(node, 'function'));
-  const all = values(node, of);
-  const [first] = all;
-  return first !== undefined && isHolder(callee) ? first.value : callOf(callee, all, node.startIndex);
+function readCall(node: SyntaxNode, read: ReadExpression): Expression {
+  const createdType = findCreatedType(field(node, 'function'));
+  if (createdType !== undefined) return createCall(read(createdType), [], node.startIndex, 'new');
+  const callee = read(field(node, 'function'));
+  const args = readArguments(node, read);
+  const [first] = args;
+  return first !== undefined && isSmartPointer(callee)
+    ? first.value
+    : createCall(callee, args, node.startIndex);
 }
 
 /** `config.create::<StreamConsumer>()` makes what its type argument says. */
-function madeBy(function_: KnownNode | undefined): KnownNode | undefined {
-  const isMaker = /^create(?:_with_context)?$/.test(textAt(part(function_, 'function'), 'field'));
-  return isMaker ? part(part(function_, 'type_arguments'), -1) : undefined;
+function findCreatedType(callee: SyntaxNode | undefined): SyntaxNode | undefined {
+  const isFactory = /^create(?:_with_context)?$/.test(textAt(childAt(callee, 'function'), 'field'));
+  return isFactory ? childAt(childAt(callee, 'type_arguments'), -1) : undefined;
 }
 
 /** `Lazy::new(|| …)`, `Arc::new(…)`, `Cow::Borrowed(…)` are what they hold. */
-function isHolder(callee: Expression): boolean {
+function isSmartPointer(callee: Expression): boolean {
   return (
     callee.kind === 'member' &&
     /^(?:new|from|Borrowed|Owned|from_static|from_static_str|from_string)$/.test(callee.name) &&
     /^(?:Lazy|LazyLock|LazyCell|Arc|Rc|Box|Cow|StrBytes|SmolStr|ArcStr|HashSet|BTreeSet)$/.test(
-      lastName(callee.of) ?? '',
+      simpleName(callee.object) ?? '',
     )
   );
 }
 
-const entriesIn = entriesOf({
+const readFields = createEntriesReader({
   field_initializer: entry('field', 'value'),
   shorthand_field_initializer: entry(0, 0),
 });
 
 /** `Settings { topic: "orders" }` */
-function struct(node: KnownNode, of: ReadExpression): Expression {
+function readStruct(node: SyntaxNode, read: ReadExpression): Expression {
   const body = field(node, 'body');
-  const said = textAt(node, 'name');
-  const type = said === 'Self' ? implementedBy(node) : said;
+  const typeName = textAt(node, 'name');
+  const type = typeName === 'Self' ? findSelfType(node) : typeName;
   return {
     kind: 'mapping',
     type,
-    entries: body === undefined ? [] : entriesIn(body, of),
-    at: node.startIndex,
+    entries: body === undefined ? [] : readFields(body, read),
+    offset: node.startIndex,
   };
 }

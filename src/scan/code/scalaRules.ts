@@ -1,13 +1,13 @@
 /** Where Scala programs name topics: all that Java's libraries have, and the libraries made for Scala. */
 import { jvmRules } from './jvmRules.ts';
-import type { Rule } from './rules.ts';
+import type { LibraryRule } from './rules.ts';
 
 const fs2 = /^fs2\.kafka/;
 const zio = /^zio\.kafka/;
 const spark = /^org\.apache\.spark/;
 const embedded = /embeddedkafka/i;
 
-export const scalaRules: readonly Rule[] = [
+export const scalaRules: readonly LibraryRule[] = [
   ...jvmRules,
   { form: 'call', name: /^subscribeTo$/, places: ['0+'], library: fs2 },
   {

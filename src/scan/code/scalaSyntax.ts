@@ -4,52 +4,52 @@
  */
 import {
   annotation,
+  argumentList,
   arms,
+  type BinaryOperator,
   binary,
-  callOf,
   choice,
-  compared,
+  concatOperator,
   construction,
-  elementOf,
+  createCall,
+  createElementAccess,
+  createMember,
+  createReference,
+  createSyntax,
+  equalsOperator,
   firstOf,
-  given,
+  identifier,
   inner,
-  joined,
-  keyOf,
-  labelled,
   list,
   member,
-  memberOf,
-  name,
-  type Operator,
-  reference,
-  syntaxOf,
-  textBetween,
+  namedArgument,
+  readIndexKey,
+  toTrimmedLiteral,
 } from './forms.ts';
-import type { KnownNode } from './knownNode.ts';
-import { childOf, field, named, part, perFile, textAt } from './nodes.ts';
-import { type Argument, type Expression, lastName, methodCall } from './program.ts';
+import type { SyntaxNode } from './knownNode.ts';
+import { childAt, field, findChild, memoisePerFile, namedChildren, textAt } from './nodes.ts';
+import { type Argument, createMethodCall, type Expression, simpleName } from './program.ts';
 import type { ReadExpression } from './readProgram.ts';
-import { notes } from './scalaDeclarations.ts';
+import { scalaDeclarations } from './scalaDeclarations.ts';
 
-const listed = given('arguments', { assignment_expression: labelled('left', 'right') });
+const readArgumentList = argumentList('arguments', { assignment_expression: namedArgument('left', 'right') });
 
 /** `topics ++ more`, `"orders" :: topics` */
-const together: Operator = (items) => ({ kind: 'sequence', items });
-const pair: Operator = ([left, right], at) =>
-  callOf(reference('Pair', at), [{ value: left }, { value: right }], at, 'new');
+const listConcatOperator: BinaryOperator = (items) => ({ kind: 'sequence', items });
+const pairOperator: BinaryOperator = ([left, right], at) =>
+  createCall(createReference('Pair', at), [{ value: left }, { value: right }], at, 'new');
 /** `topics += "orders"` */
-const added: Operator = ([topics, more], at) => methodCall(topics, 'add', [more], at);
+const addOperator: BinaryOperator = ([topics, element], at) => createMethodCall(topics, 'add', [element], at);
 
-export const scalaSyntax = syntaxOf({
+export const scalaSyntax = createSyntax({
   expressions: {
-    'string interpolated_string': text,
+    'string interpolated_string': readString,
     interpolated_string_expression: inner(1),
     'interpolation parenthesized_expression ascription_expression return_expression postfix_expression':
       inner(0),
-    'identifier type_identifier': name,
+    'identifier type_identifier': identifier,
     'stable_identifier stable_type_identifier': member(0, -1),
-    field_expression: property,
+    field_expression: readFieldExpression,
     generic_type: inner('type'),
     generic_function: inner('function'),
     'block indented_block': inner(-1),
@@ -59,42 +59,48 @@ export const scalaSyntax = syntaxOf({
     match_expression: arms('body', 'case_clause'),
     'case_clause try_expression': inner('body'),
     infix_expression: firstOf(
-      binary({ '+': joined, '++ ::: :: :+ +:': together, '->': pair, '==': compared, '+= ++=': added }),
-      spoken,
+      binary({
+        '+': concatOperator,
+        '++ ::: :: :+ +:': listConcatOperator,
+        '->': pairOperator,
+        '==': equalsOperator,
+        '+= ++=': addOperator,
+      }),
+      readInfixCall,
     ),
-    call_expression: called,
-    instance_expression: construction(0, listed),
-    extends_clause: construction('type', listed),
-    annotation: annotation('name', listed),
-    assignment_expression: assigned,
+    call_expression: readCall,
+    instance_expression: construction(0, readArgumentList),
+    extends_clause: construction('type', readArgumentList),
+    annotation: annotation('name', readArgumentList),
+    assignment_expression: readAssignment,
   },
-  notes,
+  declarations: scalaDeclarations,
 });
 
 /** `stream to "orders"` is a call. */
-function spoken(node: KnownNode, of: ReadExpression): Expression {
-  const [left, right] = [of(field(node, 'left')), of(field(node, 'right'))];
-  return methodCall(left, textAt(node, 'operator'), [right], node.startIndex);
+function readInfixCall(node: SyntaxNode, read: ReadExpression): Expression {
+  const [left, right] = [read(field(node, 'left')), read(field(node, 'right'))];
+  return createMethodCall(left, textAt(node, 'operator'), [right], node.startIndex);
 }
 
 /**
  * The grammar has nodes for the gaps in a text, `$kind` and `${kind.name}`, and none for what stands between
  * them.
  */
-function text(node: KnownNode, of: ReadExpression): Expression | undefined {
-  if (childOf(node, 'escape_sequence') !== undefined) return undefined;
+function readString(node: SyntaxNode, read: ReadExpression): Expression | undefined {
+  if (findChild(node, 'escape_sequence') !== undefined) return undefined;
   const quotes = node.text.startsWith('"""') ? 3 : 1;
   const { length } = node.text;
   const parts: Expression[] = [];
   let from = quotes;
-  for (const gap of named(node)) {
-    const to = gap.startIndex - node.startIndex;
-    if (to > from) parts.push(textBetween(node, from, length - to));
-    parts.push(of(gap));
-    from = gap.endIndex - node.startIndex;
+  for (const interpolation of namedChildren(node)) {
+    const to = interpolation.startIndex - node.startIndex;
+    if (to > from) parts.push(toTrimmedLiteral(node, from, length - to));
+    parts.push(read(interpolation));
+    from = interpolation.endIndex - node.startIndex;
   }
-  if (parts.length === 0) return textBetween(node, quotes, quotes);
-  if (from < length - quotes) parts.push(textBetween(node, from, quotes));
+  if (parts.length === 0) return toTrimmedLiteral(node, quotes, quotes);
+  if (from < length - quotes) parts.push(toTrimmedLiteral(node, from, quotes));
   return { kind: 'joined', parts };
 }
 
@@ -102,62 +108,65 @@ function text(node: KnownNode, of: ReadExpression): Expression | undefined {
  * Methods that are called without brackets, where they tell something of a name; the first ones give back the
  * same.
  */
-const givesSame =
+const identityMethod =
   /^(?:as(?:Java|Scala)\w*|to(?:Seq|Vector|IndexedSeq|Iterable|Buffer|Map|Nel|NonEmpty\w*|Chunk)|iterator|get|some|pure)$/;
-const isMethod =
+const parameterlessMethod =
   /^(?:trim|to(?:String|List|Set|Array|LowerCase|UpperCase)|capitalize|strip\w+|size|length|keys|keySet|values|distinct|sorted|reverse)$/;
 
-function property(node: KnownNode, of: ReadExpression): Expression {
-  const owner = of(field(node, 'value'));
-  const said = textAt(node, 'field');
+function readFieldExpression(node: SyntaxNode, read: ReadExpression): Expression {
+  const owner = read(field(node, 'value'));
+  const memberName = textAt(node, 'field');
   const at = node.startIndex;
-  const isCalled = part(node.parent, 'function')?.id === node.id;
-  if (!isCalled && givesSame.test(said)) return owner;
-  if (!isCalled && isMethod.test(said)) return methodCall(owner, said, [], at);
-  return said === 'head' ? elementOf(owner, at) : memberOf(owner, said, at);
+  const isCalled = childAt(node.parent, 'function')?.id === node.id;
+  if (!isCalled && identityMethod.test(memberName)) return owner;
+  if (!isCalled && parameterlessMethod.test(memberName)) return createMethodCall(owner, memberName, [], at);
+  return memberName === 'head' ? createElementAccess(owner, at) : createMember(owner, memberName, at);
 }
 
-const isCollection =
+const collectionFactory =
   /^(?:List|Seq|Set|Vector|Array|IndexedSeq|Iterable|Iterator|LazyList|Chunk|(?:List|Array)?Buffer|\w+Set|NonEmpty\w+)$/;
-const isHolder = /^(?:Option|Some|Right|Success|Try|IO|ZIO|Value|successful|succeed|pure)$/;
+const wrapperFactory = /^(?:Option|Some|Right|Success|Try|IO|ZIO|Value|successful|succeed|pure)$/;
 
-function called(node: KnownNode, of: ReadExpression): Expression {
-  const callee = of(field(node, 'function'));
-  const all = argumentsOf(node, of);
+function readCall(node: SyntaxNode, read: ReadExpression): Expression {
+  const callee = read(field(node, 'function'));
+  const args = readArguments(node, read);
   const at = node.startIndex;
   // `stream("orders")(consumed)` is one call with two lists of arguments.
-  if (callee.kind === 'call') return callOf(callee.callee, [...callee.arguments, ...all], at, callee.form);
-  const said = lastName(callee) ?? '';
-  if (collectionsIn(node).has(said))
-    return memberOf(callee, keyOf(part(field(node, 'arguments'), 0), of), at);
+  if (callee.kind === 'call')
+    return createCall(callee.callee, [...callee.arguments, ...args], at, callee.form);
+  const memberName = simpleName(callee) ?? '';
+  if (getCollectionNames(node).has(memberName))
+    return createMember(callee, readIndexKey(childAt(field(node, 'arguments'), 0), read), at);
   // `NonEmptyList.of("orders")`
-  const isMaker = callee.kind === 'member' && /^(?:of|one|apply|single|fromIterable)$/.test(said);
-  const made = isMaker ? (lastName(callee.of) ?? '') : said;
-  if (isCollection.test(made)) return { kind: 'sequence', items: all.map(({ value }) => value) };
-  if (isHolder.test(said) && all[0] !== undefined) return all[0].value;
-  return callOf(callee, all, at, /^[A-Z]/.test(said) ? 'new' : 'call');
+  const isFactory = callee.kind === 'member' && /^(?:of|one|apply|single|fromIterable)$/.test(memberName);
+  const typeName = isFactory ? (simpleName(callee.object) ?? '') : memberName;
+  if (collectionFactory.test(typeName)) return { kind: 'sequence', items: args.map(({ value }) => value) };
+  if (wrapperFactory.test(memberName) && args[0] !== undefined) return args[0].value;
+  return createCall(callee, args, at, /^[A-Z]/.test(memberName) ? 'new' : 'call');
 }
 
 /** The names of lists and maps in the file: `topics("created")` is what is in one at a key. */
-const collectionsIn = perFile((file) => {
-  const held = file.descendants(['val_definition']).filter((one) => {
-    const maker = textAt(field(one, 'value'), 'function').split(/[.[]/).at(0) ?? '';
-    return /^(?:\w*Map|List|(?:Indexed)?Seq|Vector|Array)$/.test(maker);
+const getCollectionNames = memoisePerFile((file) => {
+  const collections = file.descendants(['val_definition']).filter((definition) => {
+    const factory = textAt(field(definition, 'value'), 'function').split(/[.[]/).at(0) ?? '';
+    return /^(?:\w*Map|List|(?:Indexed)?Seq|Vector|Array)$/.test(factory);
   });
-  return new Set(held.map((one) => textAt(one, 'pattern')));
+  return new Set(collections.map((definition) => textAt(definition, 'pattern')));
 });
 
 /** In round brackets, or a block that is the only argument. */
-function argumentsOf(node: KnownNode, of: ReadExpression): readonly Argument[] {
-  const all = field(node, 'arguments');
-  return all === undefined || all.type === 'arguments' ? listed(node, of) : [{ value: of(all) }];
+function readArguments(node: SyntaxNode, read: ReadExpression): readonly Argument[] {
+  const listNode = field(node, 'arguments');
+  return listNode === undefined || listNode.type === 'arguments'
+    ? readArgumentList(node, read)
+    : [{ value: read(listNode) }];
 }
 
 /** `topics("created") = "orders"` puts something into a map. */
-function assigned(node: KnownNode, of: ReadExpression): Expression {
+function readAssignment(node: SyntaxNode, read: ReadExpression): Expression {
   const left = field(node, 'left');
-  const value = of(field(node, 'right'));
+  const value = read(field(node, 'right'));
   if (left?.type !== 'call_expression') return value;
-  const key = of(part(field(left, 'arguments'), 0));
-  return methodCall(of(field(left, 'function')), 'put', [key, value], node.startIndex);
+  const key = read(childAt(field(left, 'arguments'), 0));
+  return createMethodCall(read(field(left, 'function')), 'put', [key, value], node.startIndex);
 }

@@ -1,39 +1,39 @@
 /** Which declarations a name means where it is said, and which calls hand something to a parameter. */
 
 import { addTo } from '../../base/multimap.ts';
-import { propertyKey } from './access.ts';
-import { adds, isItself, isModule, putsIn } from './callWords.ts';
-import { Namesakes } from './namesakes.ts';
-import { type ClassHeader, classHeadersIn, exportedNamesIn } from './outline.ts';
+import { toPropertyKey } from './access.ts';
+import { addCall, moduleReference, putCall, selfReference } from './callWords.ts';
+import { SymbolDeclarations } from './namesakes.ts';
+import { type ClassHeader, findClassHeaders, findExportedNames } from './outline.ts';
 import {
   type Argument,
   type Call,
   type Declaration,
   type Expression,
-  lastName,
-  type Member,
+  type MemberAccess,
   type Program,
   type Reference,
-  simpleType,
+  simpleName,
+  simpleTypeName,
 } from './program.ts';
 import { ScopeTree } from './scopeTree.ts';
-import { settingsPrefixes } from './sections.ts';
+import { findSettingsPrefixes } from './sections.ts';
 
-const none: readonly Declaration[] = [];
+const noDeclarations: readonly Declaration[] = [];
 
-export class Scopes {
+export class SymbolTable {
   readonly #declarations: Program['declarations'];
-  readonly #namesakes = new Map<string, Namesakes>();
-  readonly #callsOf = new Map<string, Call[]>();
+  readonly #symbols = new Map<string, SymbolDeclarations>();
+  readonly #callsByName = new Map<string, Call[]>();
   /** Calls that put something into what they are called on. */
   readonly insertions: Call[] = [];
   /** The same by what is declared; made when it is first asked for. */
-  #growth: ReadonlyMap<Declaration, readonly Call[]> | undefined;
+  #insertionsByDeclaration: ReadonlyMap<Declaration, readonly Call[]> | undefined;
   /** What the file's calls give a parameter, once it is found. */
-  readonly #given = new Map<Declaration, readonly Expression[]>();
+  readonly #argumentsByParameter = new Map<Declaration, readonly Expression[]>();
   /** Types of what is declared without one, once they are found. */
   readonly #types = new Map<Declaration, readonly string[]>();
-  readonly #parametersOf = new Map<string, Declaration[]>();
+  readonly #parametersByFunction = new Map<string, Declaration[]>();
   readonly #parameterScopes = new Map<string, ScopeTree<Declaration>>();
   readonly #membersByOwner = new Map<string, Declaration[]>();
 
@@ -48,93 +48,98 @@ export class Scopes {
     this.#text = text;
     this.#declarations = declarations;
     for (const call of calls) {
-      const name = lastName(call.callee);
+      const name = simpleName(call.callee);
       if (name === undefined || call.form === 'annotation') continue;
-      addTo(this.#callsOf, name, call);
-      if (call.callee.kind === 'member' && (putsIn.test(name) || adds.test(name))) this.insertions.push(call);
+      addTo(this.#callsByName, name, call);
+      if (call.callee.kind === 'member' && (putCall.test(name) || addCall.test(name)))
+        this.insertions.push(call);
     }
     for (const declaration of [...declarations.values()].flat()) {
       const { owner, parameter } = declaration;
       if (owner !== undefined) addTo(this.#membersByOwner, owner, declaration);
-      if (parameter !== undefined) addTo(this.#parametersOf, parameter.of, declaration);
+      if (parameter !== undefined) addTo(this.#parametersByFunction, parameter.functionName, declaration);
     }
   }
 
   /** The declarations a name may mean where it is said. */
-  declarationsOf({ name, at }: Pick<Reference, 'name' | 'at'>): readonly Declaration[] {
-    return this.#named(name)?.meantAt(at) ?? none;
+  resolveReference({ name, offset }: Pick<Reference, 'name' | 'at'>): readonly Declaration[] {
+    return this.#getSymbol(name)?.resolveAt(offset) ?? noDeclarations;
   }
 
   /** Whether the file declares what the name means where it is said, or members of it. */
-  knows(reference: Reference): boolean {
-    return this.declarationsOf(reference).length > 0 || this.membersIn(reference.name).length > 0;
+  declares(reference: Reference): boolean {
+    return this.resolveReference(reference).length > 0 || this.getMembers(reference.name).length > 0;
   }
 
   /** A place where the name means what other files may see of it. */
-  outermost(name: string): number {
-    return widest(this.#declarations.get(name) ?? none)?.from ?? 0;
+  getTopLevelOffset(name: string): number {
+    return findWidest(this.#declarations.get(name) ?? noDeclarations)?.from ?? 0;
   }
 
   /** The declarations of `of.name`: of the class that `of` names, or of the one around for `this`. */
-  membersOf({ of, name, at }: Member): readonly Declaration[] {
-    const named = this.#named(name);
+  resolveMember({ object, name, offset }: MemberAccess): readonly Declaration[] {
+    const symbol = this.#getSymbol(name);
     // `new Topics().orders`
-    const owner = lastName(of.kind === 'call' && of.form === 'new' ? of.callee : of);
-    if (named === undefined || named.members.length === 0 || owner === undefined) return none;
-    if (isItself.test(owner)) {
-      const inside = named.membersAt(at);
-      return inside.length > 0 ? inside : named.members;
+    const owner = simpleName(object.kind === 'call' && object.form === 'new' ? object.callee : object);
+    if (symbol === undefined || symbol.members.length === 0 || owner === undefined) return noDeclarations;
+    if (selfReference.test(owner)) {
+      const enclosing = symbol.getMembersAt(offset);
+      return enclosing.length > 0 ? enclosing : symbol.members;
     }
-    const direct = named.membersOf(owner);
+    const direct = symbol.getMembers(owner);
     if (direct.length > 0) return direct;
-    const [type, ...more] = new Set(this.#typesOf(of));
-    const members = named.membersOf(type ?? '');
-    return more.length === 0 ? members : [...members, ...more.flatMap((one) => named.membersOf(one))];
+    const [type, ...otherTypes] = new Set(this.#getTypes(object));
+    const members = symbol.getMembers(type ?? '');
+    return otherTypes.length === 0
+      ? members
+      : [...members, ...otherTypes.flatMap((otherType) => symbol.getMembers(otherType))];
   }
 
   /**
    * For an abstract member of `this`: the members of that name, which are in the classes made of this one.
    */
-  namesakesOf({ of, name }: Member): readonly Declaration[] {
-    return isItself.test(lastName(of) ?? '') ? (this.#named(name)?.members ?? none) : none;
+  findOverrides({ object, name }: MemberAccess): readonly Declaration[] {
+    return selfReference.test(simpleName(object) ?? '')
+      ? (this.#getSymbol(name)?.members ?? noDeclarations)
+      : noDeclarations;
   }
 
   /** The declarations of a reference or a member. */
-  declared(expression: Expression): readonly Declaration[] {
-    if (expression.kind === 'reference') return this.declarationsOf(expression);
-    return expression.kind === 'member' ? this.membersOf(expression) : [];
+  getDeclarations(expression: Expression): readonly Declaration[] {
+    if (expression.kind === 'reference') return this.resolveReference(expression);
+    return expression.kind === 'member' ? this.resolveMember(expression) : [];
   }
 
-  functionsOf(callee: Expression): readonly Declaration[] {
-    return this.declared(callee).filter(({ isFunction }) => isFunction === true);
+  getFunctions(callee: Expression): readonly Declaration[] {
+    return this.getDeclarations(callee).filter(({ isFunction }) => isFunction === true);
   }
 
   /** What stands in the place of something abstract: what the file's classes have by that name. */
-  implemented(declared: readonly Declaration[]): readonly Declaration[] {
+  getImplementations(declared: readonly Declaration[]): readonly Declaration[] {
     const [first] = declared;
     if (first === undefined || !declared.every(({ isAbstract }) => isAbstract === true)) return declared;
-    return this.#named(first.name)?.implementations ?? none;
+    return this.#getSymbol(first.name)?.implementations ?? noDeclarations;
   }
 
-  parametersOf(function_: string): readonly Declaration[] {
-    return this.#parametersOf.get(function_) ?? none;
+  getParameters(functionName: string): readonly Declaration[] {
+    return this.#parametersByFunction.get(functionName) ?? noDeclarations;
   }
 
   /** The members of the class or enum, and those of them that bear the name. */
-  membersIn(owner: string | undefined, name?: string): readonly Declaration[] {
-    if (name === undefined) return this.#membersByOwner.get(owner ?? '') ?? none;
-    return this.#named(name)?.membersOf(owner ?? '') ?? none;
+  getMembers(owner: string | undefined, name?: string): readonly Declaration[] {
+    if (name === undefined) return this.#membersByOwner.get(owner ?? '') ?? noDeclarations;
+    return this.#getSymbol(name)?.getMembers(owner ?? '') ?? noDeclarations;
   }
 
-  /** The fields, constructor parameters and getters of a class whose `propertyKey` is `key`. */
-  propertyIn(owner: string, key: string): readonly Declaration[] {
+  /** The fields, constructor parameters and getters of a class whose `toPropertyKey` is `key`. */
+  getProperty(owner: string, key: string): readonly Declaration[] {
     let byKey = this.#propertiesByOwner.get(owner);
     if (byKey === undefined) {
       byKey = new Map();
-      for (const member of this.membersIn(owner)) addTo(byKey, propertyKey(member.name), member);
+      for (const member of this.getMembers(owner)) addTo(byKey, toPropertyKey(member.name), member);
       this.#propertiesByOwner.set(owner, byKey);
     }
-    return byKey.get(key) ?? none;
+    return byKey.get(key) ?? noDeclarations;
   }
 
   /**
@@ -142,22 +147,25 @@ export class Scopes {
    * change.
    */
   ignoresArguments(name: string): boolean {
-    const functions = this.#declarations.get(name)?.filter(({ isFunction }) => isFunction === true) ?? none;
+    const functions =
+      this.#declarations.get(name)?.filter(({ isFunction }) => isFunction === true) ?? noDeclarations;
     return (
       functions.length > 0 && functions.every(({ value }) => value === undefined || value.kind === 'other')
     );
   }
 
   /** The position of the constructor argument that becomes the member. */
-  constructorIndexOf(owner: string, name: string): number | undefined {
-    for (const member of this.membersIn(owner, name)) {
-      const assigned = member.value?.kind === 'reference' ? this.declarationsOf(member.value) : [];
-      const parameter = member.parameter ?? assigned.find((one) => one.parameter?.of === owner)?.parameter;
+  getConstructorIndex(owner: string, name: string): number | undefined {
+    for (const member of this.getMembers(owner, name)) {
+      const assigned = member.value?.kind === 'reference' ? this.resolveReference(member.value) : [];
+      const parameter =
+        member.parameter ??
+        assigned.find((declaration) => declaration.parameter?.functionName === owner)?.parameter;
       if (parameter !== undefined) return parameter.index;
     }
-    if (this.parametersOf(owner).length > 0) return undefined;
+    if (this.getParameters(owner).length > 0) return undefined;
     // Lombok and Python's dataclasses generate a constructor from the fields, in their order.
-    const fields = this.membersIn(owner)
+    const fields = this.getMembers(owner)
       .filter(
         ({ isFunction, value, type }) => isFunction !== true && value === undefined && type !== undefined,
       )
@@ -169,9 +177,9 @@ export class Scopes {
   /** The innermost class around an offset. */
   classAt(at: number): string | undefined {
     this.#classes ??= new ScopeTree(
-      [...this.#membersByOwner.values()].flatMap((members) => widest(members) ?? []),
+      [...this.#membersByOwner.values()].flatMap((members) => findWidest(members) ?? []),
     );
-    return this.#classes.around(at)?.own[0]?.owner;
+    return this.#classes.findInnermost(at)?.items[0]?.owner;
   }
 
   /** The names of the classes that have members. */
@@ -180,112 +188,120 @@ export class Scopes {
   }
 
   /** Returns undefined if the file does not declare the class. */
-  headerOf(owner: string): ClassHeader | undefined {
-    this.#headers ??= classHeadersIn(this.#text);
+  getClassHeader(owner: string): ClassHeader | undefined {
+    this.#headers ??= findClassHeaders(this.#text);
     return this.#headers.get(owner);
   }
 
-  supertypesOf(owner: string): readonly string[] {
-    return this.headerOf(owner)?.supertypes ?? [];
+  getSupertypes(owner: string): readonly string[] {
+    return this.getClassHeader(owner)?.supertypes ?? [];
   }
 
   /** Whether another JavaScript module can import the function. */
   mayExport(name: string): boolean {
-    this.#exports ??= { names: exportedNamesIn(this.#text) };
+    this.#exports ??= { names: findExportedNames(this.#text) };
     return this.#exports.names?.has(name) ?? true;
   }
 
   /** The key of the configuration section that an annotation binds to the class. */
-  settingsPrefixOf(owner: string): string | undefined {
-    this.#settingsPrefixes ??= settingsPrefixes(this.#text);
+  getSettingsPrefix(owner: string): string | undefined {
+    this.#settingsPrefixes ??= findSettingsPrefixes(this.#text);
     return this.#settingsPrefixes.get(owner);
   }
 
   /** What the file's own calls give a parameter. */
-  givenTo(declaration: Declaration): readonly Expression[] {
+  getArguments(declaration: Declaration): readonly Expression[] {
     const { parameter } = declaration;
     if (parameter === undefined) return [];
-    const known = this.#given.get(declaration);
-    if (known !== undefined) return known;
-    this.#given.set(declaration, []);
-    const owner = this.homeOf(declaration);
-    const calls = (this.#callsOf.get(parameter.of) ?? []).filter(({ callee }) => this.#isOn(callee, owner));
-    const given = calls.flatMap((call) => argumentFor(declaration, call.arguments) ?? []);
-    this.#given.set(declaration, given);
-    return given;
+    const cached = this.#argumentsByParameter.get(declaration);
+    if (cached !== undefined) return cached;
+    this.#argumentsByParameter.set(declaration, []);
+    const owner = this.getParameterOwner(declaration);
+    const calls = (this.#callsByName.get(parameter.functionName) ?? []).filter(({ callee }) =>
+      this.#isMethodOf(callee, owner),
+    );
+    const args = calls.flatMap((call) => findArgument(declaration, call.arguments) ?? []);
+    this.#argumentsByParameter.set(declaration, args);
+    return args;
   }
 
   /** The calls that put something into what is declared: `topics.add("orders")`. */
-  growthOf(declaration: Declaration): readonly Call[] {
-    this.#growth ??= this.#grown();
-    return this.#growth.get(declaration) ?? [];
+  getInsertions(declaration: Declaration): readonly Call[] {
+    this.#insertionsByDeclaration ??= this.#indexInsertions();
+    return this.#insertionsByDeclaration.get(declaration) ?? [];
   }
 
-  #grown(): ReadonlyMap<Declaration, readonly Call[]> {
-    const growth = new Map<Declaration, Call[]>();
+  #indexInsertions(): ReadonlyMap<Declaration, readonly Call[]> {
+    const insertions = new Map<Declaration, Call[]>();
     for (const call of this.insertions) {
-      const declared = call.callee.kind === 'member' ? this.declared(call.callee.of) : [];
-      for (const one of declared) addTo(growth, one, call);
+      const declared = call.callee.kind === 'member' ? this.getDeclarations(call.callee.object) : [];
+      for (const declaration of declared) addTo(insertions, declaration, call);
     }
-    return growth;
+    return insertions;
   }
 
   /** The entries of an enum, or the constants of a class of its own kind. */
-  entriesOf(type: string): readonly Declaration[] {
-    return this.membersIn(type).filter(
-      (one) => one.type === type && one.value !== undefined && one.isFunction !== true,
+  getEnumEntries(type: string): readonly Declaration[] {
+    return this.getMembers(type).filter(
+      (member) => member.type === type && member.value !== undefined && member.isFunction !== true,
     );
   }
 
   /** Whether the function's parameters are known in the scope: a variable in it may be made of them. */
-  isIn(function_: string, { from, to }: Declaration): boolean {
+  isInFunction(functionName: string, { from, to }: Declaration): boolean {
     const scopes =
-      this.#parameterScopes.get(function_) ?? new ScopeTree(this.#parametersOf.get(function_) ?? none);
-    this.#parameterScopes.set(function_, scopes);
-    return scopes.around(from, to) !== undefined;
+      this.#parameterScopes.get(functionName) ??
+      new ScopeTree(this.#parametersByFunction.get(functionName) ?? noDeclarations);
+    this.#parameterScopes.set(functionName, scopes);
+    return scopes.findInnermost(from, to) !== undefined;
   }
 
   /**
    * The class whose method takes the parameter; null for a function of no class, undefined for a constructor.
    */
-  homeOf(declaration: Declaration): string | null | undefined {
-    const home = this.#named(declaration.parameter?.of ?? '')?.functionAround(declaration);
-    return home === undefined ? undefined : (home.owner ?? null);
+  getParameterOwner(declaration: Declaration): string | null | undefined {
+    const functionDeclaration = this.#getSymbol(
+      declaration.parameter?.functionName ?? '',
+    )?.findEnclosingFunction(declaration);
+    return functionDeclaration === undefined ? undefined : (functionDeclaration.owner ?? null);
   }
 
   /** Whether a method of `owner` is what is called: `response.send("hello")` is not the file's own `send`. */
-  #isOn(callee: Expression, owner: string | null | undefined): boolean {
+  #isMethodOf(callee: Expression, owner: string | null | undefined): boolean {
     if (owner === undefined || callee.kind !== 'member') return true;
-    const receiver = lastName(callee.of);
-    if (owner === null) return receiver !== undefined && isModule.test(receiver);
-    if (receiver !== undefined && (isItself.test(receiver) || receiver === owner)) return true;
-    const types = callee.of.kind === 'call' ? [lastName(callee.of.callee)] : this.#typesOf(callee.of);
+    const receiver = simpleName(callee.object);
+    if (owner === null) return receiver !== undefined && moduleReference.test(receiver);
+    if (receiver !== undefined && (selfReference.test(receiver) || receiver === owner)) return true;
+    const types =
+      callee.object.kind === 'call' ? [simpleName(callee.object.callee)] : this.#getTypes(callee.object);
     return types.includes(owner);
   }
 
-  #typesOf(expression: Expression): readonly string[] {
-    return this.declared(expression).flatMap((declaration) => this.#typesOfDeclared(declaration));
+  #getTypes(expression: Expression): readonly string[] {
+    return this.getDeclarations(expression).flatMap((declaration) => this.#getDeclarationTypes(declaration));
   }
 
-  #typesOfDeclared(declaration: Declaration): readonly string[] {
-    if (declaration.type !== undefined) return [simpleType(declaration.type)];
-    const known = this.#types.get(declaration);
-    if (known !== undefined) return known;
+  #getDeclarationTypes(declaration: Declaration): readonly string[] {
+    if (declaration.type !== undefined) return [simpleTypeName(declaration.type)];
+    const cached = this.#types.get(declaration);
+    if (cached !== undefined) return cached;
     // What is given to it may be told by its own type: then that tells nothing.
     this.#types.set(declaration, []);
-    const values = [declaration.value, ...this.givenTo(declaration)];
-    const types = [...new Set(values.flatMap((value) => (value?.kind === 'call' ? makersOf(value) : [])))];
+    const values = [declaration.value, ...this.getArguments(declaration)];
+    const types = [
+      ...new Set(values.flatMap((value) => (value?.kind === 'call' ? getCreatorNames(value) : []))),
+    ];
     this.#types.set(declaration, types);
     return types;
   }
 
-  #named(name: string): Namesakes | undefined {
-    const known = this.#namesakes.get(name);
-    const all = this.#declarations.get(name);
-    if (known !== undefined || all === undefined) return known;
-    const made = new Namesakes(all);
-    this.#namesakes.set(name, made);
-    return made;
+  #getSymbol(name: string): SymbolDeclarations | undefined {
+    const cached = this.#symbols.get(name);
+    const declarations = this.#declarations.get(name);
+    if (cached !== undefined || declarations === undefined) return cached;
+    const symbol = new SymbolDeclarations(declarations);
+    this.#symbols.set(name, symbol);
+    return symbol;
   }
 }
 
@@ -293,35 +309,37 @@ export class Scopes {
  * The name of what is called, and of what a chain of calls begins with: `new Bus().on(…)` and `Bus.create()`
  * are a `Bus`.
  */
-function makersOf(call: Call): readonly string[] {
+function getCreatorNames(call: Call): readonly string[] {
   const names: string[] = [];
-  let one: Expression = call;
-  while (one.kind === 'call') {
-    if (one === call || one.form === 'new') names.push(lastName(one.callee) ?? '');
-    one = one.callee.kind === 'member' ? one.callee.of : one.callee;
+  let link: Expression = call;
+  while (link.kind === 'call') {
+    if (link === call || link.form === 'new') names.push(simpleName(link.callee) ?? '');
+    link = link.callee.kind === 'member' ? link.callee.object : link.callee;
   }
-  const maker = lastName(one) ?? '';
-  return /^[A-Z]/.test(maker) ? [...names, maker] : names;
+  const rootName = simpleName(link) ?? '';
+  return /^[A-Z]/.test(rootName) ? [...names, rootName] : names;
 }
 
 /** What a call's arguments give a parameter: by its name, else by its place. */
-export function argumentFor(
+export function findArgument(
   { name, parameter }: Pick<Declaration, 'name' | 'parameter'>,
-  given: readonly Argument[],
+  args: readonly Argument[],
 ): Expression | undefined {
   const [minCount, maxCount] = parameter?.argumentCount ?? [0, Number.POSITIVE_INFINITY];
   // The named arguments of a C# constructor call include the properties of its initializer.
-  if (given.length < minCount || (given.length > maxCount && given[maxCount]?.name === undefined))
+  if (args.length < minCount || (args.length > maxCount && args[maxCount]?.name === undefined))
     return undefined;
-  const byPlace = given[parameter?.index ?? -1];
+  const positional = args[parameter?.index ?? -1];
   const argument =
-    given.find((one) => one.name === name) ?? (byPlace?.name === undefined ? byPlace : undefined);
+    args.find((candidate) => candidate.name === name) ??
+    (positional?.name === undefined ? positional : undefined);
   return argument?.value;
 }
 
-function widest(declarations: readonly Declaration[]): Declaration | undefined {
-  let found: Declaration | undefined;
-  for (const one of declarations)
-    if (found === undefined || one.to - one.from > found.to - found.from) found = one;
-  return found;
+function findWidest(declarations: readonly Declaration[]): Declaration | undefined {
+  let widestSoFar: Declaration | undefined;
+  for (const declaration of declarations)
+    if (widestSoFar === undefined || declaration.to - declaration.from > widestSoFar.to - widestSoFar.from)
+      widestSoFar = declaration;
+  return widestSoFar;
 }

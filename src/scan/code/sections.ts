@@ -3,16 +3,16 @@
  * Go structs and Python settings. A member of such an object is a setting, and the members on the way to it
  * spell the setting's key.
  */
-import { settingAt } from './lookups.ts';
+import { createSettingValue } from './lookups.ts';
 import {
+  type ConfigSection,
   type Declaration,
   type Expression,
   type Reference,
-  type Section,
-  simpleType,
-  type Text,
+  type StringLiteral,
+  simpleTypeName,
 } from './program.ts';
-import type { Scopes } from './scopes.ts';
+import type { SymbolTable } from './scopes.ts';
 
 /**
  * Starts a key whose section is unknown: `*Producer.topic` ends in `topic`, preferably in a section named
@@ -32,36 +32,36 @@ const keyValueStore = /^(?:Properties|I?Configuration)$/;
  * The section that a field, parameter or variable stands for, if any. `values` are those that the file gives
  * it.
  */
-export function sectionOfDeclaration(
+export function sectionFromDeclaration(
   { name, owner, type, parameter, isFunction }: Declaration,
-  scopes: Scopes,
+  scopes: SymbolTable,
   values: readonly Expression[],
-): readonly Section[] {
+): readonly ConfigSection[] {
   if (isFunction === true) return [];
-  const prefix = scopes.settingsPrefixOf(owner ?? '');
+  const prefix = scopes.getSettingsPrefix(owner ?? '');
   if (prefix !== undefined) return [{ kind: 'section', prefix, keys: [name] }];
   if (values.some(({ kind }) => kind === 'section' || kind === 'text' || kind === 'mapping')) return [];
-  if (type === undefined) return parameter === undefined ? sectionOfName({ name }) : [];
+  if (type === undefined) return parameter === undefined ? sectionFromName({ name }) : [];
   if (type === 'NewTopic' && values.length === 0 && owner !== undefined)
     return [{ kind: 'section', prefix: declaredTopic, keys: [name] }];
-  const bound = simpleType(/^IOptions\w*<(.+)>\??$/s.exec(type)?.[1] ?? type);
-  if (!settingsType.test(bound) || keyValueStore.test(bound)) return [];
-  return [{ kind: 'section', prefix: unknownPrefix + bound.replace(settingsType, ''), keys: [] }];
+  const boundType = simpleTypeName(/^IOptions\w*<(.+)>\??$/s.exec(type)?.[1] ?? type);
+  if (!settingsType.test(boundType) || keyValueStore.test(boundType)) return [];
+  return [{ kind: 'section', prefix: unknownPrefix + boundType.replace(settingsType, ''), keys: [] }];
 }
 
 /** For a variable without a written type, only its name shows that it holds settings. */
-export function sectionOfName({ name }: Pick<Reference, 'name'>): readonly Section[] {
+export function sectionFromName({ name }: Pick<Reference, 'name'>): readonly ConfigSection[] {
   return settingsVariable.test(name) ? [{ kind: 'section', prefix: unknownPrefix, keys: [] }] : [];
 }
 
 /** Returns undefined for the settings object itself. */
-export function settingOfSection({ prefix, keys }: Section): Text | undefined {
+export function sectionToSetting({ prefix, keys }: ConfigSection): StringLiteral | undefined {
   if (keys.length === 0) return undefined;
-  return settingAt([prefix, ...keys].filter((part) => part !== '').join('.'));
+  return createSettingValue([prefix, ...keys].filter((part) => part !== '').join('.'));
 }
 
 /** The prefixes that Spring, Micronaut and Quarkus annotations give to classes, by class name. */
-export function settingsPrefixes(text: string): ReadonlyMap<string, string> {
+export function findSettingsPrefixes(text: string): ReadonlyMap<string, string> {
   const annotated =
     /@(?:ConfigurationProperties|ConfigMapping)\b(?:\([^"()]{0,80}"([^"]*)")?[^{;]{0,600}?\b(?:class|record|interface)\s+(\w+)/g;
   return new Map(Array.from(text.matchAll(annotated), ([, prefix = '', name = '']) => [name, prefix]));

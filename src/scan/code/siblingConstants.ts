@@ -2,10 +2,10 @@
 
 import { addTo } from '../../base/multimap.ts';
 import { validateTopicName } from '../../naming/validity.ts';
-import type { Declaration, Expression, Program, Text } from './program.ts';
+import type { Declaration, Expression, Program, StringLiteral } from './program.ts';
 
 /** Constants that stand among topic names and are something else. */
-const otherPurpose =
+const nonTopicName =
   /group|prefix|suffix|base|pattern|header|key$|_key_|client|server|separator|delimiter|config|property|format|env|policy|compression|encoding|reset|retention|strategy|mode|type$|count|factor|auto|mqtt|amqp|rabbit|sns/i;
 
 /**
@@ -15,14 +15,14 @@ const topicsGroup = /topic_?(?:s|names?|constants?|consts?|enum|types?|list|map)
 
 interface Constant {
   readonly name: string;
-  readonly text: Text;
+  readonly text: StringLiteral;
 }
 
 /** `isTopicAt` reports whether the literal that starts at an offset is already known to be a topic name. */
-export function siblingConstants(
+export function findSiblingConstants(
   { declarations, text: source }: Program,
   isTopicAt: (start: number) => boolean,
-): readonly Text[] {
+): readonly StringLiteral[] {
   const topLevelClasses = source.match(/^(?:\w+ )*(?:class|object|interface) \w+/gm) ?? [];
   const isOnlyTopics = topLevelClasses.length === 1 && topLevelClasses[0].endsWith('Topics');
   return [...groupConstants([...declarations.values()].flat())].flatMap(([group, constants]) => {
@@ -35,7 +35,7 @@ export function siblingConstants(
     // A name without a separator among names that all have one is something else.
     const needsSeparator = known.every(({ text }) => /[._-]/.test(text.value));
     return constants
-      .filter((constant) => isNamedTopic(constant) && !otherPurpose.test(constant.name))
+      .filter((constant) => isNamedTopic(constant) && !nonTopicName.test(constant.name))
       .map(({ text }) => text)
       .filter(({ value }) => validateTopicName(value) === undefined && /^[a-z].*[a-z\d]$/i.test(value))
       .filter(({ value }) => !needsSeparator || /[._-]/.test(value));
@@ -54,7 +54,7 @@ function groupConstants(declarations: readonly Declaration[]): ReadonlyMap<strin
     if (value === undefined || parameter !== undefined || isFunction === true || isAssignment === true)
       continue;
     if (value.kind === 'mapping')
-      for (const entry of value.entries) add(`${name} ${value.at}`, entry.key, entry.value);
+      for (const entry of value.entries) add(`${name} ${value.offset}`, entry.key, entry.value);
     else if (value.kind === 'call' && owner !== undefined && type === owner)
       for (const [index, argument] of value.arguments.entries())
         add(`${owner} ${index}`, name, argument.value);

@@ -3,19 +3,19 @@
  * call exports them, and each file that mentions a sink is analysed with it, even if that file does not
  * import a Kafka library.
  */
-import { formatPath } from './access.ts';
-import { familyOf } from './outline.ts';
-import type { Access, Declaration } from './program.ts';
-import type { Purpose } from './rules.ts';
-import { calledWord } from './wordSet.ts';
+import { formatAccessPath } from './access.ts';
+import { getLanguageFamily } from './outline.ts';
+import type { AccessStep, Declaration } from './program.ts';
+import type { UsePurpose } from './rules.ts';
+import { toCalledWord } from './wordSet.ts';
 
-export type Sink = Wrapper | TopicProperty | ClientField;
+export type Sink = WrapperSink | PropertySink | ClientFieldSink;
 
 /**
  * A function or constructor that passes a parameter on to a place where a topic belongs:
  * `publish(topic, event)`.
  */
-export interface Wrapper {
+export interface WrapperSink {
   readonly kind: 'wrapper';
   /** The file that declares the function. */
   readonly path: string;
@@ -30,23 +30,23 @@ export interface Wrapper {
   readonly parameter: Pick<Declaration, 'name' | 'parameter'>;
   readonly parameterCount: number;
   /** Leads from the argument to the topic name. */
-  readonly access: readonly Access[];
-  readonly purpose: Purpose;
+  readonly access: readonly AccessStep[];
+  readonly purpose: UsePurpose;
 }
 
 /** A property of a class that is read as a topic name, such as the `topic` column of an outbox row. */
-export interface TopicProperty {
+export interface PropertySink {
   readonly kind: 'property';
   /** The file that declares the class. */
   readonly path: string;
   readonly owner: string;
   /** Starts with the property, and leads from there to the topic name. */
-  readonly access: readonly Access[];
-  readonly purpose: Purpose;
+  readonly access: readonly AccessStep[];
+  readonly purpose: UsePurpose;
 }
 
 /** A field that holds a Kafka client, which other files can call without importing the library. */
-export interface ClientField {
+export interface ClientFieldSink {
   readonly kind: 'client';
   readonly path: string;
   readonly owner: string;
@@ -62,39 +62,40 @@ export function sinkId(sink: Sink): string {
   const { role = '', tentative = '' } = sink.purpose;
   const target =
     sink.kind === 'wrapper' ? `.${sink.name} ${sink.parameter.parameter?.index}/${sink.parameterCount}` : '';
-  return `${path} ${owner}${target}${formatPath(sink.access)} ${role} ${tentative}`;
+  return `${path} ${owner}${target}${formatAccessPath(sink.access)} ${role} ${tentative}`;
 }
 
 /**
  * A file can use the sink only if it contains `word`, and all words of at least one of the `alternatives`.
  * See `WordSet`.
  */
-export function wordsOfSink(sink: Sink): {
+export function getRequiredWords(sink: Sink): {
   readonly word: string;
   readonly alternatives: readonly (readonly string[])[];
 } {
-  const family = familyOf(sink.path);
-  if (sink.kind === 'property') return { word: sink.owner, alternatives: [wordsToReach(sink.path)] };
+  const family = getLanguageFamily(sink.path);
+  if (sink.kind === 'property')
+    return { word: sink.owner, alternatives: [getEnclosingClassWords(sink.path)] };
   if (sink.kind === 'client') return { word: sink.name, alternatives: [[sink.owner]] };
   const { path, name, owner, supertypes, isExtension } = sink;
   // C# omits the end of `SentToAttribute` where it uses the attribute.
-  const bare = family === 'csharp' ? name.replace(/(?<=.)Attribute$/, '') : name;
-  const word = family === 'jvm' ? calledWord(bare) : bare;
+  const shortName = family === 'csharp' ? name.replace(/(?<=.)Attribute$/, '') : name;
+  const word = family === 'jvm' ? toCalledWord(shortName) : shortName;
   // Only these languages write the type of a receiver in the file that uses it.
   if ((family !== 'jvm' && family !== 'csharp') || isExtension) return { word, alternatives: [[]] };
   const isScalaMethod = path.endsWith('.scala') && owner === undefined && /^[a-z]/.test(name);
-  const own = [
+  const ownerWords = [
     ...(owner === undefined ? [] : [owner]),
-    ...(isScalaMethod ? [stemOf(path)] : wordsToReach(path)),
+    ...(isScalaMethod ? [getFileStem(path)] : getEnclosingClassWords(path)),
   ];
-  return { word, alternatives: [own, ...supertypes.map((type) => [type])] };
+  return { word, alternatives: [ownerWords, ...supertypes.map((type) => [type])] };
 }
 
 /** A Java class is reached through the top-level class of its file, which is named like the file. */
-function wordsToReach(path: string): readonly string[] {
-  return path.endsWith('.java') ? [stemOf(path)] : [];
+function getEnclosingClassWords(path: string): readonly string[] {
+  return path.endsWith('.java') ? [getFileStem(path)] : [];
 }
 
-function stemOf(path: string): string {
+function getFileStem(path: string): string {
   return path.slice(path.lastIndexOf('/') + 1, path.lastIndexOf('.'));
 }

@@ -2,15 +2,15 @@
  * Spring's placeholders in a literal: `${app.topics.orders:orders}` is the name `orders`, and a key whose
  * value is one.
  */
-import type { Found, Occurrence } from '../recogniser.ts';
-import { propertyOf, type Text } from './program.ts';
+import type { NameOccurrence, RecogniserResult } from '../recogniser.ts';
+import { type StringLiteral, toPropertyName } from './program.ts';
 import { unknownPrefix } from './sections.ts';
 
 /**
  * The names in a literal of a Spring program, in Kotlin with `\$` for `$`; a literal without placeholders is
  * itself a name.
  */
-export function expandPlaceholders({ value, start, end }: Text): Found {
+export function expandPlaceholders({ value, start, end }: StringLiteral): RecogniserResult {
   if (!/[$#]\{/.test(value)) return { names: [{ name: value, start, end }] };
   // `#{@topics.orders}` and `#{topics.getOrders()}` read a property of a bean, which is usually bound to the
   // configuration.
@@ -18,23 +18,25 @@ export function expandPlaceholders({ value, start, end }: Text): Found {
   if (members !== undefined)
     return {
       names: [],
-      topicProperties: [unknownPrefix + members.replaceAll('()', '').split('.').map(propertyOf).join('.')],
+      topicProperties: [
+        unknownPrefix + members.replaceAll('()', '').split('.').map(toPropertyName).join('.'),
+      ],
     };
-  const names: Occurrence[] = [];
+  const names: NameOccurrence[] = [];
   const topicProperties: string[] = [];
-  const whole = /^(?:#\{.*)?\\?\$\{([^{}:]+)(:[^{}]*)?\}/.exec(value);
-  const [, key, fallback] = whole ?? [];
+  const match = /^(?:#\{.*)?\\?\$\{([^{}:]+)(:[^{}]*)?\}/.exec(value);
+  const [, key, fallback] = match ?? [];
   // Text around the placeholder makes a name that only the running program knows.
-  const isAlone = whole !== null && (value.startsWith('#{') || whole[0].length === value.length);
+  const isAlone = match !== null && (value.startsWith('#{') || match[0].length === value.length);
   if (key === undefined || !isAlone) return { names };
   topicProperties.push(key.trim());
   if (fallback !== undefined) {
-    let at = start + whole[0].length - 1 - (fallback.length - 1);
+    let offset = start + match[0].length - 1 - (fallback.length - 1);
     for (const piece of value.includes('split') ? fallback.slice(1).split(',') : [fallback.slice(1)]) {
-      const from = at + piece.length - piece.trimStart().length;
+      const nameStart = offset + piece.length - piece.trimStart().length;
       if (piece.trim() !== '')
-        names.push({ name: piece.trim(), start: from, end: from + piece.trim().length });
-      at += piece.length + 1;
+        names.push({ name: piece.trim(), start: nameStart, end: nameStart + piece.trim().length });
+      offset += piece.length + 1;
     }
   }
   return { names, topicProperties };

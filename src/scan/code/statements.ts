@@ -2,32 +2,32 @@
  * SQL in the strings of a program: the tables and streams that Flink, ksqlDB and ClickHouse make of topics.
  */
 import { sqlNames } from '../text/sql.ts';
-import type { KnownNode } from './knownNode.ts';
-import { named } from './nodes.ts';
-import type { Text } from './program.ts';
+import type { SyntaxNode } from './knownNode.ts';
+import { namedChildren } from './nodes.ts';
+import type { StringLiteral } from './program.ts';
 
-export const statementPattern = /\bCREATE\s+(?:\w+\s+){0,3}(?:TABLE|STREAM|SOURCE|SINK)\b/i;
+export const sqlStatementPattern = /\bCREATE\s+(?:\w+\s+){0,3}(?:TABLE|STREAM|SOURCE|SINK)\b/i;
 /** Literals, and what puts them together, in all grammars. */
-const strings = /string|^(?:binary|additive|infix)_|^heredoc/;
+const stringNodeType = /string|^(?:binary|additive|infix)_|^heredoc/;
 
-export function hasStatement(text: string): boolean {
-  return statementPattern.test(text);
+export function hasSqlStatement(text: string): boolean {
+  return sqlStatementPattern.test(text);
 }
 
 /** The names that are written out in the statements of a file. */
-export function namesInStatements(file: KnownNode): readonly Text[] {
-  const found: (readonly Text[])[] = [];
-  const waiting = [file];
-  for (let node = waiting.pop(); node !== undefined; node = waiting.pop()) {
-    if (!hasStatement(node.text)) continue;
-    if (!strings.test(node.type)) for (const child of named(node)) waiting.push(child);
+export function findSqlTopicNames(file: SyntaxNode): readonly StringLiteral[] {
+  const names: (readonly StringLiteral[])[] = [];
+  const pending = [file];
+  for (let node = pending.pop(); node !== undefined; node = pending.pop()) {
+    if (!hasSqlStatement(node.text)) continue;
+    if (!stringNodeType.test(node.type)) for (const child of namedChildren(node)) pending.push(child);
     // A string by itself is Python's documentation.
-    else if (node.parent?.type !== 'expression_statement') found.push(namesIn(node));
+    else if (node.parent?.type !== 'expression_statement') names.push(findNamesInString(node));
   }
-  return found.flat();
+  return names.flat();
 }
 
-function namesIn({ text, startIndex }: KnownNode): readonly Text[] {
+function findNamesInString({ text, startIndex }: SyntaxNode): readonly StringLiteral[] {
   const code = text.replace(/(?<=\s)(?:\/\/|#|--).*|\/\*[^*]*\*\//g, (comment) => ' '.repeat(comment.length));
   return sqlNames(code).flatMap(({ name, start, end }) => {
     const quoted = code.slice(code.lastIndexOf("'", start), code.indexOf("'", end) + 1);

@@ -1,97 +1,113 @@
-/** Finds the code that gives a value to a property which is read as a topic name. See `TopicProperty`. */
-import { applyPath, propertyKey, setterKey } from './access.ts';
+/** Finds the code that gives a value to a property which is read as a topic name. See `PropertySink`. */
+import { applyAccessPath, toPropertyKey, toSetterKey } from './access.ts';
 import type { OpenFile } from './crossFileResolver.ts';
-import { rootOf } from './outside.ts';
-import { type Call, type Entry, type Expression, lastName, propertyOf, said } from './program.ts';
-import { classesOf } from './projectClasses.ts';
-import type { Place } from './rules.ts';
-import { sinkId, type TopicProperty } from './sinks.ts';
+import { findChainRoot } from './outside.ts';
+import {
+  type Call,
+  type Expression,
+  expressionText,
+  type MappingEntry,
+  simpleName,
+  toPropertyName,
+} from './program.ts';
+import { resolveClasses } from './projectClasses.ts';
+import type { TopicSite } from './rules.ts';
+import { type PropertySink, sinkId } from './sinks.ts';
 
 /**
  * The values that the file's classes, constructor calls, builders, setters and struct literals give to the
  * property.
  */
-export function propertyValues(file: OpenFile, property: TopicProperty): readonly Place[] {
+export function findPropertySites(file: OpenFile, property: PropertySink): readonly TopicSite[] {
   const { path, owner, purpose } = property;
   const [{ name } = { name: '' }, ...rest] = property.access;
-  const key = propertyKey(name);
-  const through = path === file.view.path ? undefined : { name: `${owner}.${propertyOf(name)}`, path };
-  const placeOf = (value: Expression, at: number, certainty?: 'fallback' | 'nameOnly'): Place => ({
-    value: applyPath(value, rest, at),
+  const key = toPropertyKey(name);
+  const through =
+    path === file.importContext.path ? undefined : { name: `${owner}.${toPropertyName(name)}`, path };
+  const createSite = (value: Expression, offset: number, certainty?: 'fallback' | 'nameOnly'): TopicSite => ({
+    value: applyAccessPath(value, rest, offset),
     through,
-    use: { at, ...purpose, supplies: sinkId(property), certainty },
+    use: { offset, ...purpose, supplies: sinkId(property), certainty },
   });
   const { program, scopes } = file;
   const isOwner = (type: string): boolean => isOwnerType(file, type, property);
   const classes = scopes.classNames.filter(
-    (type) => isOwner(type) || scopes.supertypesOf(type).some(isOwner),
+    (type) => isOwner(type) || scopes.getSupertypes(type).some(isOwner),
   );
   const declared = classes.flatMap((type) =>
-    scopes.propertyIn(type, key).map(({ name: member, isFunction = false, from, end = from }) => {
-      const value = applyPath(
-        { kind: 'reference', name: type, at: from },
+    scopes.getProperty(type, key).map(({ name: member, isFunction = false, from, end = from }) => {
+      const value = applyAccessPath(
+        { kind: 'reference', name: type, offset: from },
         [{ name: member, isCall: isFunction }],
         from,
       );
       // The class itself shows only which names are possible. The code that reads the property has the use.
-      return placeOf(value, end, type === owner ? 'nameOnly' : 'fallback');
+      return createSite(value, end, type === owner ? 'nameOnly' : 'fallback');
     }),
   );
   const inStructs = program.structs
     .filter(({ type = '' }) => isOwner(type))
-    .flatMap(({ entries, at }) => valuesWithKey(entries, key).map((value) => placeOf(value, at)));
+    .flatMap(({ entries, offset }) => valuesWithKey(entries, key).map((value) => createSite(value, offset)));
   const inCalls = program.calls.flatMap((call) =>
-    assignedBy(call, key, property, file).map((value) => placeOf(value, call.at)),
+    findAssignedValues(call, key, property, file).map((value) => createSite(value, call.offset)),
   );
   return [...declared, ...inStructs, ...inCalls];
 }
 
-function isOwnerType({ outside }: OpenFile, type: string, { owner, path }: TopicProperty): boolean {
+function isOwnerType({ externalSymbols }: OpenFile, type: string, { owner, path }: PropertySink): boolean {
   return (
-    type.endsWith(owner) && outside.instancesOf(type).some((one) => one.owner === owner && one.path === path)
+    type.endsWith(owner) &&
+    externalSymbols.resolveType(type).some((instance) => instance.owner === owner && instance.path === path)
   );
 }
 
-function assignedBy(call: Call, key: string, property: TopicProperty, file: OpenFile): readonly Expression[] {
-  const { callee, arguments: given } = call;
-  const method = lastName(callee) ?? '';
+function findAssignedValues(
+  call: Call,
+  key: string,
+  property: PropertySink,
+  file: OpenFile,
+): readonly Expression[] {
+  const { callee, arguments: args } = call;
+  const method = simpleName(callee) ?? '';
   const isConstructor = method === property.owner;
-  const entries = given.flatMap(({ name, value }): readonly Entry[] => {
+  const entries = args.flatMap(({ name, value }): readonly MappingEntry[] => {
     if (name !== undefined) return [{ key: name, value }];
     return value.kind === 'mapping' ? value.entries : [];
   });
   const named = valuesWithKey(entries, key);
   if (isConstructor) {
-    if (!isOwnerType(file, said(callee), property)) return [];
-    return named.length > 0 ? named : positionalArgument(call, key, property, file);
+    if (!isOwnerType(file, expressionText(callee), property)) return [];
+    return named.length > 0 ? named : findPositionalArgument(call, key, property, file);
   }
-  const isSetter = given.length === 1 && setterKey(method) === key;
-  const values = isSetter ? given.map(({ value }) => value) : named;
+  const isSetter = args.length === 1 && toSetterKey(method) === key;
+  const values = isSetter ? args.map(({ value }) => value) : named;
   if (values.length === 0 || callee.kind !== 'member' || /^(?:find|filter|get|count|delete)/i.test(method))
     return [];
   const isOnOwner =
-    isOwnerType(file, rootOf(callee)?.name ?? '', property) ||
-    classesOf(file, callee.of).some(({ owner, path }) => owner === property.owner && path === property.path);
+    isOwnerType(file, findChainRoot(callee)?.name ?? '', property) ||
+    resolveClasses(file, callee.object).some(
+      ({ owner, path }) => owner === property.owner && path === property.path,
+    );
   return isOnOwner ? values : [];
 }
 
-function positionalArgument(
+function findPositionalArgument(
   call: Call,
   key: string,
-  { path, owner }: TopicProperty,
-  { outside }: OpenFile,
+  { path, owner }: PropertySink,
+  { externalSymbols }: OpenFile,
 ): readonly Expression[] {
   // An explicit constructor is a wrapper, so its calls are matched as those of a wrapper.
-  const index = outside.inspect(path, ({ scopes }) => {
-    const field = scopes.propertyIn(owner, key).find(({ isFunction }) => isFunction !== true);
-    return field && scopes.parametersOf(owner).length === 0
-      ? scopes.constructorIndexOf(owner, field.name)
+  const index = externalSymbols.inspect(path, ({ scopes }) => {
+    const field = scopes.getProperty(owner, key).find(({ isFunction }) => isFunction !== true);
+    return field && scopes.getParameters(owner).length === 0
+      ? scopes.getConstructorIndex(owner, field.name)
       : undefined;
   });
   const argument = call.arguments[index ?? -1];
   return argument === undefined || argument.name !== undefined ? [] : [argument.value];
 }
 
-function valuesWithKey(entries: readonly Entry[], key: string): readonly Expression[] {
-  return entries.filter((entry) => propertyKey(entry.key) === key).map(({ value }) => value);
+function valuesWithKey(entries: readonly MappingEntry[], key: string): readonly Expression[] {
+  return entries.filter((entry) => toPropertyKey(entry.key) === key).map(({ value }) => value);
 }

@@ -3,7 +3,7 @@
  * as code.
  */
 import { containerRules } from './containerRules.ts';
-import type { Rule } from './rules.ts';
+import type { LibraryRule } from './rules.ts';
 
 /** `import { x } from "y"` is the module `y/x`: a name with Kafka in it is as good as a package's. */
 export const typescriptLibraries = /kafka|^sinek(?:\/|$)/i;
@@ -11,7 +11,7 @@ export const typescriptLibraries = /kafka|^sinek(?:\/|$)/i;
 /**
  * The program's own modules; Nest's, whose decorators and clients are every broker's; what tests expect with.
  */
-export const typescriptNeutral =
+export const typescriptNeutralModules =
   /^[.~#/]|^@\/|^(?:src|app|lib)\/|^@(?:app|apps|src|lib|libs|shared|common|core)\/|^@nestjs\/|^(?:vitest|@jest\/globals|chai|sinon|(?:node:)?assert)(?:\/|$)/;
 
 const producer = /producer|transaction|^txn?$|kafka/i;
@@ -20,18 +20,18 @@ const admin = /admin|kafka/i;
 const anyClient = /producer|consumer|admin|client|kafka/i;
 
 /** Any call but those that print, store or draw what they are given. */
-const handsOver =
+const forwardingCall =
   /^(?!(?:stringify|parse|log|info|debug|warn|error|trace|dispatch|save|insert\w*|update\w*|set[A-Z]\w*State|setState|use[A-Z]\w*|json|render|assign)$)./;
 
 /**
  * Records and partitions of any client, wherever they are handed over: to a client, to a wrapper around one,
  * to the expectation of a test.
  */
-const records: readonly Rule[] = [
-  { form: 'call', name: handsOver, places: ['topic', 'topicMessages.topic'], beside: /^messages$/ },
+const records: readonly LibraryRule[] = [
+  { form: 'call', name: forwardingCall, places: ['topic', 'topicMessages.topic'], beside: /^messages$/ },
   {
     form: 'call',
-    name: handsOver,
+    name: forwardingCall,
     places: ['topic'],
     beside: /^(?:partition|numPartitions|replicationFactor)$/,
   },
@@ -44,7 +44,7 @@ const records: readonly Rule[] = [
 ];
 
 /** KafkaJS, which @confluentinc/kafka-javascript speaks, too. */
-const kafkaJs: readonly Rule[] = [
+const kafkaJs: readonly LibraryRule[] = [
   { form: 'call', name: /^(?:send|sendBatch)$/, on: producer, places: ['topic', 'topicMessages.topic'] },
   { form: 'call', name: /^sendOffsets$/, on: producer, places: ['topics.topic'] },
   { form: 'call', name: /^subscribe$/, on: consumer, places: ['topic', 'topics'] },
@@ -74,7 +74,7 @@ const kafkaJs: readonly Rule[] = [
 ];
 
 /** Wrappers with the name of what they wrap: `kafkaProducer.send("orders", event)`. */
-const wrappers: readonly Rule[] = [
+const wrappers: readonly LibraryRule[] = [
   {
     form: 'call',
     name: /^(?:send|sendMessage|produce|publish)$/,
@@ -87,7 +87,7 @@ const wrappers: readonly Rule[] = [
 ];
 
 /** @platformatic/kafka. */
-const platformatic: readonly Rule[] = [
+const platformatic: readonly LibraryRule[] = [
   { form: 'call', name: /^send$/, on: producer, places: ['messages.topic'] },
   {
     form: 'call',
@@ -105,7 +105,7 @@ const platformatic: readonly Rule[] = [
 ];
 
 /** node-rdkafka, and the callback interface of @confluentinc/kafka-javascript. */
-const rdkafka: readonly Rule[] = [
+const rdkafka: readonly LibraryRule[] = [
   { form: 'call', name: /^(?:createReadStream)$/, places: ['topics', '2'] },
   { form: 'call', name: /^createWriteStream$/, places: ['topic'] },
   { form: 'call', name: /^createTopic$/, on: anyClient, places: ['topic'] },
@@ -116,7 +116,7 @@ const rdkafka: readonly Rule[] = [
 ];
 
 /** kafka-node. */
-const kafkaNode: readonly Rule[] = [
+const kafkaNode: readonly LibraryRule[] = [
   { form: 'new', name: /^(?:Consumer|HighLevelConsumer)$/, places: ['1.topic'] },
   { form: 'new', name: /^(?:ConsumerGroup|ConsumerGroupStream)$/, places: ['1'] },
   { form: 'call', name: /^(?:addTopics)$/, on: consumer, places: ['0', '0.topic'] },
@@ -139,7 +139,7 @@ const kafkaNode: readonly Rule[] = [
 ];
 
 /** Fastify's plugin, and k6's extension. */
-const plugins: readonly Rule[] = [
+const plugins: readonly LibraryRule[] = [
   {
     form: 'call',
     name: /^push$/,
@@ -153,7 +153,7 @@ const plugins: readonly Rule[] = [
 ];
 
 /** NestJS. */
-const nest: readonly Rule[] = [
+const nest: readonly LibraryRule[] = [
   {
     form: 'call',
     name: /^(?:EventPattern|MessagePattern)$/,
@@ -171,7 +171,7 @@ const nest: readonly Rule[] = [
 ];
 
 /** Confluent's serializers, which take the topic for the subject. */
-const schemaRegistry: readonly Rule[] = [
+const schemaRegistry: readonly LibraryRule[] = [
   {
     form: 'call',
     name: /^(?:serialize|deserialize)$/,
@@ -183,7 +183,7 @@ const schemaRegistry: readonly Rule[] = [
 ];
 
 /** Streams on Node: kafka-streams; sinek's clients take their topics when they are made. */
-const streams: readonly Rule[] = [
+const streams: readonly LibraryRule[] = [
   { form: 'call', name: /^(?:getKStream|getKTable|getGKTable)$/, places: ['0'] },
   { form: 'call', name: /^to$/, on: /stream|table/i, places: ['0'], library: /kafka-streams/ },
   { form: 'new', name: /^NConsumer$/, places: ['0'] },
@@ -191,13 +191,13 @@ const streams: readonly Rule[] = [
 ];
 
 /** Infrastructure as code: AWS CDK's event sources, Pulumi's topics. */
-const infrastructure: readonly Rule[] = [
+const infrastructure: readonly LibraryRule[] = [
   { form: 'new', name: /^(?:ManagedKafkaEventSource|SelfManagedKafkaEventSource)$/, places: ['topic'] },
   { form: 'new', name: /^Topic$/, places: ['1.name'], library: /^@pulumi\/kafka/ },
   { form: 'new', name: /^KafkaTopic$/, places: ['1.topicName', '2.topicName'] },
 ];
 
-export const typescriptRules: readonly Rule[] = [
+export const typescriptRules: readonly LibraryRule[] = [
   ...records,
   ...kafkaJs,
   ...wrappers,

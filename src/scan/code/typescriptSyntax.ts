@@ -2,39 +2,40 @@
 import {
   binary,
   call,
-  caseOf,
   choice,
-  compared,
+  concatOperator,
   construction,
-  either,
+  createEntriesReader,
+  createSyntax,
+  eitherOperator,
   element,
-  entriesOf,
   entry,
+  equalsOperator,
+  identifier,
   inner,
-  joined,
   list,
   literal,
   member,
-  name,
-  right,
+  rightOperator,
   spread,
-  syntaxOf,
+  switchCase,
 } from './forms.ts';
-import type { KnownNode } from './knownNode.ts';
-import { around, childOf, part } from './nodes.ts';
-import { gives, notes, typeOf } from './typescriptDeclarations.ts';
+import type { SyntaxNode } from './knownNode.ts';
+import { childAt, findAncestor, findChild } from './nodes.ts';
+import { readFunctionResult, readTypeAnnotation, typescriptDeclarations } from './typescriptDeclarations.ts';
 
-const entriesIn = entriesOf({
+const readEntries = createEntriesReader({
   pair: entry('key', 'value'),
-  shorthand_property_identifier: (node, of) => [{ key: node.text, value: of(node) }],
+  shorthand_property_identifier: (node, read) => [{ key: node.text, value: read(node) }],
   spread_element: spread,
 });
 
-export const typescriptSyntax = syntaxOf({
+export const typescriptSyntax = createSyntax({
   expressions: {
     'string template_string': literal,
-    'identifier type_identifier shorthand_property_identifier this': name,
-    super: (node, of) => (node.parent?.type === 'call_expression' ? of(classAbove(node)) : name(node, of)),
+    'identifier type_identifier shorthand_property_identifier this': identifier,
+    super: (node, read) =>
+      node.parent?.type === 'call_expression' ? read(findSuperclass(node)) : identifier(node, read),
     member_expression: member('object', 'property'),
     subscript_expression: element('object', 'index'),
     'parenthesized_expression as_expression satisfies_expression non_null_expression': inner(0),
@@ -42,43 +43,48 @@ export const typescriptSyntax = syntaxOf({
     'spread_element template_substitution computed_property_name': inner(0),
     type_assertion: inner(-1),
     array: list,
-    object: (node, of) => ({
+    object: (node, read) => ({
       kind: 'mapping',
-      type: typeAround(node),
-      entries: entriesIn(node, of),
-      at: node.startIndex,
+      type: findContextualType(node),
+      entries: readEntries(node, read),
+      offset: node.startIndex,
     }),
     ternary_expression: choice('consequence', 'alternative'),
-    binary_expression: binary({ '+': joined, '?? ||': either, '&&': right, '== ===': compared }),
-    switch_case: caseOf('switch_statement', 'value', 'value'),
+    binary_expression: binary({
+      '+': concatOperator,
+      '?? ||': eitherOperator,
+      '&&': rightOperator,
+      '== ===': equalsOperator,
+    }),
+    switch_case: switchCase('switch_statement', 'value', 'value'),
     assignment_expression: inner('right'),
-    'arrow_function function_expression': gives,
+    'arrow_function function_expression': readFunctionResult,
     call_expression: call('function'),
     new_expression: construction('constructor'),
   },
-  notes,
+  declarations: typescriptDeclarations,
 });
 
 /** `super(…)` makes an object of the class that this one extends. */
-function classAbove(node: KnownNode): KnownNode | undefined {
-  const heritage = childOf(around(node, classes), 'class_heritage');
-  return part(childOf(heritage, 'extends_clause'), 'value');
+function findSuperclass(node: SyntaxNode): SyntaxNode | undefined {
+  const heritage = findChild(findAncestor(node, classes), 'class_heritage');
+  return childAt(findChild(heritage, 'extends_clause'), 'value');
 }
 
 const classes = new Set(['class_declaration', 'class', 'abstract_class_declaration']);
 
 /** The type that an object literal is said to be of, by its variable, by `as` or by `satisfies`. */
-function typeAround(node: KnownNode): string | undefined {
-  const above = node.parent;
-  switch (above?.type) {
+function findContextualType(node: SyntaxNode): string | undefined {
+  const parent = node.parent;
+  switch (parent?.type) {
     case 'as_expression':
     case 'satisfies_expression':
-      return part(above, 1)?.text ?? typeAround(above);
+      return childAt(parent, 1)?.text ?? findContextualType(parent);
     case 'array':
-      return typeAround(above)?.replace(/\[\]$|^Array<(.*)>$/, '$1');
+      return findContextualType(parent)?.replace(/\[\]$|^Array<(.*)>$/, '$1');
     case 'variable_declarator':
     case 'public_field_definition':
-      return typeOf(above);
+      return readTypeAnnotation(parent);
     default:
       return undefined;
   }

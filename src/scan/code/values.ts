@@ -1,35 +1,40 @@
 /**
  * Resolves the values that an expression may have. It follows constants, fields, enum entries, functions,
- * parameters and defaults through one file, and passes names that the file does not declare to `Outside`.
+ * parameters and defaults through one file, and passes names that the file does not declare to `ExternalSymbols`.
  */
 
 import { addTo } from '../../base/multimap.ts';
 import { resolveBuiltinCall } from './builtinCalls.ts';
-import { collected, isItself, pairs } from './callWords.ts';
-import { propertyArgument } from './constructions.ts';
-import { filled } from './filled.ts';
-import { keyOfMember, settingAt } from './lookups.ts';
-import { mapOfPairs, pairOf, putBy, valuesAt } from './mappings.ts';
-import { type MemberRead, Objects } from './objects.ts';
-import type { Outside } from './outside.ts';
+import { collectionType, pairFactory, selfReference } from './callWords.ts';
+import { findPropertyArgument } from './constructions.ts';
+import { substituteArguments } from './filled.ts';
+import { createSettingValue, getSettingKey } from './lookups.ts';
+import {
+  createMapFromPairs,
+  createPairFromArguments,
+  getInsertedValues,
+  getMappingValues,
+} from './mappings.ts';
+import { type MemberRead, MemberResolver } from './objects.ts';
+import type { ExternalSymbols } from './outside.ts';
 import {
   anyElement,
   type Call,
   type Declaration,
   type Expression,
-  lastName,
   type Mapping,
-  type Member,
-  other,
-  propertyOf,
+  type MemberAccess,
   type Reference,
   type Sequence,
-  simpleType,
-  type Text,
+  type StringLiteral,
+  simpleName,
+  simpleTypeName,
+  toPropertyName,
+  unknownValue,
 } from './program.ts';
-import { argumentFor, type Scopes } from './scopes.ts';
-import { sectionOfDeclaration, sectionOfName, settingOfSection } from './sections.ts';
-import { combined, maxValues } from './texts.ts';
+import { findArgument, type SymbolTable } from './scopes.ts';
+import { sectionFromDeclaration, sectionFromName, sectionToSetting } from './sections.ts';
+import { concatenateAll, maxValues } from './texts.ts';
 import type { WorkBudget } from './workBudget.ts';
 
 /**
@@ -38,49 +43,49 @@ import type { WorkBudget } from './workBudget.ts';
  */
 const maxInlinedCalls = 1_000;
 
-type Found = readonly Expression[];
+type ResolvedValues = readonly Expression[];
 
 /** Resolves each expression and each declaration of a file once. */
-export class Values {
-  readonly #scopes: Scopes;
+export class ValueResolver {
+  readonly #scopes: SymbolTable;
   readonly #budget: WorkBudget;
-  readonly #outside: Outside | undefined;
-  readonly #objects: Objects;
-  readonly #byExpression = new Map<Expression, Found>();
+  readonly #externalSymbols: ExternalSymbols | undefined;
+  readonly #members: MemberResolver;
+  readonly #byExpression = new Map<Expression, ResolvedValues>();
   /** By the identity of the list: thousands of references may mean the same declarations. */
-  readonly #byDeclarations = new Map<readonly Declaration[], Found>();
-  readonly #byDeclaration = new Map<Declaration, Found>();
+  readonly #byDeclarations = new Map<readonly Declaration[], ResolvedValues>();
+  readonly #byDeclaration = new Map<Declaration, ResolvedValues>();
   /** The functions that are being inlined. A recursive call has no value. */
-  readonly #entered = new Set<Declaration>();
+  readonly #inlining = new Set<Declaration>();
   #inlinedCalls = 0;
   #stored: Map<string, Expression[]> | undefined;
 
-  constructor(scopes: Scopes, budget: WorkBudget, outside?: Outside) {
+  constructor(scopes: SymbolTable, budget: WorkBudget, externalSymbols?: ExternalSymbols) {
     this.#scopes = scopes;
     this.#budget = budget;
-    this.#outside = outside;
-    this.#objects = new Objects(this, outside);
+    this.#externalSymbols = externalSymbols;
+    this.#members = new MemberResolver(this, externalSymbols);
   }
 
   /** Follows names to literals, lists, mappings, objects and calls whose result is unknown. */
-  readonly resolve = (expression: Expression): Found => {
+  readonly resolve = (expression: Expression): ResolvedValues => {
     const { kind } = expression;
     if (kind === 'text' || kind === 'sequence' || kind === 'mapping') return [expression];
-    return this.#once(this.#byExpression, expression, () => this.#resolve(expression));
+    return this.#memoise(this.#byExpression, expression, () => this.#resolve(expression));
   };
 
   /**
    * The string literals that the expression may be, including those in lists. A joined text is a literal at
    * its last part.
    */
-  readonly texts = (expression: Expression): readonly Text[] =>
-    this.elements(expression).flatMap((value) => {
-      if (value.kind === 'section') return settingOfSection(value) ?? [];
+  readonly resolveStrings = (expression: Expression): readonly StringLiteral[] =>
+    this.resolveElements(expression).flatMap((value) => {
+      if (value.kind === 'section') return sectionToSetting(value) ?? [];
       return value.kind === 'text' ? [value] : [];
     });
 
   /** Like `resolve`, with the elements of lists in place of the lists. */
-  elements(expression: Expression): Found {
+  resolveElements(expression: Expression): ResolvedValues {
     const elements: Expression[] = [];
     // `topics = topics + [more]` is a list that contains itself.
     const seen = new Set<Sequence>();
@@ -97,28 +102,30 @@ export class Values {
     return elements;
   }
 
-  argument(call: Call, index: number): Found {
+  resolveArgument(call: Call, index: number): ResolvedValues {
     const argument = call.arguments[index];
     return argument === undefined ? [] : this.resolve(argument.value);
   }
 
   /** One text for each combination of the parts. */
-  join(parts: readonly Expression[]): Found {
+  join(parts: readonly Expression[]): ResolvedValues {
     const texts = parts.map((part) => this.resolve(part).filter((value) => value.kind === 'text'));
-    const areWritten = parts.map(({ kind }) => kind === 'text');
+    const isLiteralPart = parts.map(({ kind }) => kind === 'text');
     // With an optional prefix that may be empty, the whole may be what the caller passes for the other part.
-    const [required, ...more] = parts.filter((_, index) => !texts[index]?.some(({ value }) => value === ''));
+    const [required, ...otherRequired] = parts.filter(
+      (_, index) => !texts[index]?.some(({ value }) => value === ''),
+    );
     const supplied =
-      required === undefined || more.length > 0 ? [] : this.resolve(required).filter(isSupplied);
-    return [...combined(texts, areWritten, this.#budget), ...supplied];
+      required === undefined || otherRequired.length > 0 ? [] : this.resolve(required).filter(isSupplied);
+    return [...concatenateAll(texts, isLiteralPart, this.#budget), ...supplied];
   }
 
   /** The values that the file puts into any map or configuration under a key. */
-  storedAt(key: string): Found {
+  resolveStored(key: string): ResolvedValues {
     if (this.#stored === undefined) {
       this.#stored = new Map();
       for (const call of this.#scopes.insertions) {
-        const [name] = this.argument(call, 0);
+        const [name] = this.resolveArgument(call, 0);
         const value = call.arguments[1]?.value;
         if (name?.kind === 'text' && value !== undefined) addTo(this.#stored, name.value, value);
       }
@@ -127,55 +134,55 @@ export class Values {
   }
 
   /** The members of an enum or of a class of constants. */
-  constantsOf(type: string): Mapping {
-    const members = this.#scopes.membersIn(type);
-    const entries = members.flatMap(({ name, value, isFunction, parameter, type: written }) => {
-      const isConstant = value?.kind === 'text' || value?.kind === 'joined' || written === type;
+  getConstants(type: string): Mapping {
+    const members = this.#scopes.getMembers(type);
+    const entries = members.flatMap(({ name, value, isFunction, parameter, type: declaredType }) => {
+      const isConstant = value?.kind === 'text' || value?.kind === 'joined' || declaredType === type;
       return value !== undefined && isConstant && isFunction !== true && parameter === undefined
         ? [{ key: name, value }]
         : [];
     });
-    return { kind: 'mapping', entries, at: 0 };
+    return { kind: 'mapping', entries, offset: 0 };
   }
 
   /** Caches a result. While it is being computed, the cache holds an empty one, which ends every cycle. */
-  #once<Key>(cache: Map<Key, Found>, key: Key, compute: () => Found): Found {
+  #memoise<Key>(cache: Map<Key, ResolvedValues>, key: Key, compute: () => ResolvedValues): ResolvedValues {
     const cached = cache.get(key);
     if (cached !== undefined) return cached;
     cache.set(key, []);
-    const all = this.#budget.descend(compute);
-    if (all === undefined) {
+    const computed = this.#budget.descend(compute);
+    if (computed === undefined) {
       cache.delete(key);
       return [];
     }
-    const values = all.length < 2 ? all : this.#limited(all);
+    const values = computed.length < 2 ? computed : this.#deduplicateAndLimit(computed);
     cache.set(key, values);
     return values;
   }
 
-  #limited(all: Found): Found {
-    this.#budget.spend(all.length);
-    const distinct = [...new Map(all.map((value) => [identityOf(value), value])).values()];
+  #deduplicateAndLimit(computed: ResolvedValues): ResolvedValues {
+    this.#budget.spend(computed.length);
+    const distinct = [...new Map(computed.map((value) => [getIdentity(value), value])).values()];
     if (distinct.length <= maxValues) return distinct;
     const texts = distinct.filter(({ kind }) => kind === 'text');
-    if (texts.length > maxValues) this.#budget.cutOff();
+    if (texts.length > maxValues) this.#budget.recordCutoff();
     return [...texts, ...distinct.filter(({ kind }) => kind !== 'text')].slice(0, maxValues);
   }
 
-  #resolve(expression: Expression): Found {
+  #resolve(expression: Expression): ResolvedValues {
     switch (expression.kind) {
       case 'reference':
-        return this.#reference(expression);
+        return this.#resolveReference(expression);
       case 'member':
-        return this.#member(expression);
+        return this.#resolveMember(expression);
       case 'choice':
         return expression.options.flatMap(this.resolve);
       case 'joined':
         return this.join(expression.parts);
       case 'call':
-        return this.#call(expression);
+        return this.#resolveCall(expression);
       case 'foreign':
-        return this.#outside?.resolveIn(expression.path, expression.by) ?? [];
+        return this.#externalSymbols?.resolveIn(expression.path, expression.expression) ?? [];
       case 'other':
         return [];
       default:
@@ -183,94 +190,109 @@ export class Values {
     }
   }
 
-  #reference(reference: Reference): Found {
-    const declarations = this.#scopes.declarationsOf(reference);
-    const own = this.#declared(this.#scopes.implemented(declarations));
-    if (own.some(isConcrete)) return own;
-    const others = this.#elsewhere(reference);
-    const isType = /^[A-Z].*[a-z]/.test(reference.name) && this.#outside?.isImported(reference.name) === true;
+  #resolveReference(reference: Reference): ResolvedValues {
+    const declarations = this.#scopes.resolveReference(reference);
+    const local = this.#resolveDeclarations(this.#scopes.getImplementations(declarations));
+    if (local.some(isConcrete)) return local;
+    const external = this.#resolveExternal(reference);
+    const isType =
+      /^[A-Z].*[a-z]/.test(reference.name) && this.#externalSymbols?.isImported(reference.name) === true;
     const inherited =
-      others.length > 0 || isType ? [] : this.#ofOwnClass({ ...reference, kind: 'member', of: other });
-    return [...own, ...others, ...inherited, ...(declarations.length > 0 ? [] : sectionOfName(reference))];
+      external.length > 0 || isType
+        ? []
+        : this.#resolveOwnClassMember({ ...reference, kind: 'member', object: unknownValue });
+    return [
+      ...local,
+      ...external,
+      ...inherited,
+      ...(declarations.length > 0 ? [] : sectionFromName(reference)),
+    ];
   }
 
-  #elsewhere(expression: Expression): Found {
-    return this.#outside?.resolve(expression, this.texts) ?? [];
+  #resolveExternal(expression: Expression): ResolvedValues {
+    return this.#externalSymbols?.resolve(expression, this.resolveStrings) ?? [];
   }
 
   /** Reads a member that the enclosing class leaves abstract, or inherits from a class in another file. */
-  #ofOwnClass(member: Member, call?: Call): Found {
-    const owner = this.#scopes.classAt(member.at);
-    const path = this.#outside?.path;
+  #resolveOwnClassMember(member: MemberAccess, call?: Call): ResolvedValues {
+    const owner = this.#scopes.classAt(member.offset);
+    const path = this.#externalSymbols?.path;
     if (owner === undefined || path === undefined) return [];
-    const declared = this.#scopes.declarationsOf(member);
+    const declared = this.#scopes.resolveReference(member);
     const access = [{ name: member.name, isCall: call !== undefined }];
     if (declared.length > 0)
       return declared.every(isOverridable) ? [{ kind: 'instance', path, owner, access }] : [];
-    const supertypes = this.#scopes.supertypesOf(owner).flatMap((type) => this.#instancesOf(type));
+    const supertypes = this.#scopes.getSupertypes(owner).flatMap((type) => this.#resolveType(type));
     return supertypes.flatMap((supertype) =>
-      this.#objects.read(supertype, call ? { member, call } : { member }),
+      this.#members.read(supertype, call ? { member, call } : { member }),
     );
   }
 
-  #instancesOf(type: string | undefined): Found {
-    return type === undefined ? [] : (this.#outside?.instancesOf(type) ?? []);
+  #resolveType(type: string | undefined): ResolvedValues {
+    return type === undefined ? [] : (this.#externalSymbols?.resolveType(type) ?? []);
   }
 
-  #declared(declarations: readonly Declaration[]): Found {
+  #resolveDeclarations(declarations: readonly Declaration[]): ResolvedValues {
     if (declarations.length === 0) return [];
-    return this.#once(this.#byDeclarations, declarations, () =>
-      declarations.flatMap((one) => this.#once(this.#byDeclaration, one, () => this.#valuesOf(one))),
+    return this.#memoise(this.#byDeclarations, declarations, () =>
+      declarations.flatMap((declaration) =>
+        this.#memoise(this.#byDeclaration, declaration, () => this.#resolveDeclaration(declaration)),
+      ),
     );
   }
 
-  #valuesOf(declaration: Declaration): Found {
+  #resolveDeclaration(declaration: Declaration): ResolvedValues {
     const { value, type, parameter } = declaration;
-    const assigned = [...(value === undefined ? [] : [value]), ...this.#scopes.givenTo(declaration)];
-    const inserted = this.#scopes.growthOf(declaration).flatMap((call) => putBy(call, this.resolve));
+    const assigned = [...(value === undefined ? [] : [value]), ...this.#scopes.getArguments(declaration)];
+    const inserted = this.#scopes
+      .getInsertions(declaration)
+      .flatMap((call) => getInsertedValues(call, this.resolve));
     const known = [...assigned.flatMap(this.resolve), ...inserted];
-    const entries = known.length > 0 || type === undefined ? [] : this.#scopes.entriesOf(simpleType(type));
+    const entries =
+      known.length > 0 || type === undefined ? [] : this.#scopes.getEnumEntries(simpleTypeName(type));
     return [
       ...known,
       // A value of an enum whose origin is unknown may be any of its entries.
-      ...entries.flatMap((entry) => this.resolve(entry.value ?? other)),
+      ...entries.flatMap((entry) => this.resolve(entry.value ?? unknownValue)),
       ...(parameter === undefined ? [] : [{ kind: 'handedOver', to: declaration, access: [] } as const]),
-      ...(entries.length > 0 || known.some(isConcrete) ? [] : this.#instancesOf(type)),
-      ...sectionOfDeclaration(declaration, this.#scopes, known),
+      ...(entries.length > 0 || known.some(isConcrete) ? [] : this.#resolveType(type)),
+      ...sectionFromDeclaration(declaration, this.#scopes, known),
     ];
   }
 
-  #member(member: Member): Found {
-    const others = this.#elsewhere(member);
-    if (others.some(isConcrete)) return others;
-    const receivers = this.resolve(member.of);
-    const constructed = receivers.flatMap((one) =>
-      one.kind === 'call' ? this.#constructed(one, member.name) : [],
+  #resolveMember(member: MemberAccess): ResolvedValues {
+    const external = this.#resolveExternal(member);
+    if (external.some(isConcrete)) return external;
+    const receivers = this.resolve(member.object);
+    const constructed = receivers.flatMap((receiver) =>
+      receiver.kind === 'call' ? this.#resolveConstructedProperty(receiver, member.name) : [],
     );
     if (constructed.length > 0) return constructed;
-    const declared = this.#scopes.membersOf(member);
+    const declared = this.#scopes.resolveMember(member);
     const isAbstract = declared.every(
       ({ value, parameter }) => value === undefined && parameter === undefined,
     );
-    const namesakes = declared.length > 0 && isAbstract ? this.#scopes.namesakesOf(member) : [];
-    const own = this.#declared(namesakes.length > 0 ? namesakes : declared);
-    const key = keyOfMember(member);
+    const overrides = declared.length > 0 && isAbstract ? this.#scopes.findOverrides(member) : [];
+    const local = this.#resolveDeclarations(overrides.length > 0 ? overrides : declared);
+    const key = getSettingKey(member);
     return [
-      ...others,
-      ...own,
-      ...(own.length > 0 ? [] : receivers.flatMap((receiver) => this.#inLiteral(receiver, member.name))),
-      ...(key === undefined ? this.#inObjects(receivers, { member }) : [settingAt(key)]),
+      ...external,
+      ...local,
+      ...(local.length > 0
+        ? []
+        : receivers.flatMap((receiver) => this.#resolveLiteralMember(receiver, member.name))),
+      ...(key === undefined ? this.#resolveObjectMember(receivers, { member }) : [createSettingValue(key)]),
     ];
   }
 
-  #inLiteral(literal: Expression, name: string): Found {
+  #resolveLiteralMember(literal: Expression, name: string): ResolvedValues {
     switch (literal.kind) {
       case 'mapping':
-        return valuesAt(literal, name).flatMap(this.resolve);
+        return getMappingValues(literal, name).flatMap(this.resolve);
       case 'sequence':
         return name === anyElement
           ? literal.items.flatMap(this.resolve)
-          : this.resolve(literal.items[Number.parseInt(name, 10) || 0] ?? other);
+          : this.resolve(literal.items[Number.parseInt(name, 10) || 0] ?? unknownValue);
       case 'text':
         // `Topics.ORDERS.value`, where the enum entry is its text.
         return [literal];
@@ -279,82 +301,90 @@ export class Values {
     }
   }
 
-  #inObjects(receivers: Found, read: MemberRead): Found {
+  #resolveObjectMember(receivers: ResolvedValues, read: MemberRead): ResolvedValues {
     const { member, call } = read;
-    if (member.of.kind === 'reference' && isItself.test(member.of.name))
-      return this.#ofOwnClass(member, call);
-    return receivers.flatMap((receiver) => this.#objects.read(receiver, read));
+    if (member.object.kind === 'reference' && selfReference.test(member.object.name))
+      return this.#resolveOwnClassMember(member, call);
+    return receivers.flatMap((receiver) => this.#members.read(receiver, read));
   }
 
-  #constructed(call: Call, name: string): Found {
-    return this.resolve(propertyArgument(call, name, this.#scopes) ?? other);
+  #resolveConstructedProperty(call: Call, name: string): ResolvedValues {
+    return this.resolve(findPropertyArgument(call, name, this.#scopes) ?? unknownValue);
   }
 
-  #call(call: Call): Found {
+  #resolveCall(call: Call): ResolvedValues {
     const { callee, form } = call;
     if (form === 'annotation') return [];
-    if (form === 'new') return this.#created(call);
-    const receivers = callee.kind === 'member' ? this.resolve(callee.of) : [];
-    const inObjects = (): Found => {
-      if (callee.kind === 'member') return this.#inObjects(receivers, { member: callee, call });
+    if (form === 'new') return this.#resolveConstruction(call);
+    const receivers = callee.kind === 'member' ? this.resolve(callee.object) : [];
+    const resolveInObjects = (): ResolvedValues => {
+      if (callee.kind === 'member') return this.#resolveObjectMember(receivers, { member: callee, call });
       return callee.kind === 'reference'
-        ? this.#ofOwnClass({ ...callee, kind: 'member', of: other }, call)
+        ? this.#resolveOwnClassMember({ ...callee, kind: 'member', object: unknownValue }, call)
         : [];
     };
-    const gotten = this.#gotten(call, receivers);
-    if (gotten.length > 0) return [...gotten, ...this.#inObjects(receivers.filter(isSupplied), readOf(call))];
-    const returned = this.#returned(call);
-    const found = returned.some(isConcrete) ? returned : [...returned, ...this.#elsewhere(call)];
-    const builtin = found.some(isConcrete) ? [] : resolveBuiltinCall(call, receivers, this);
-    return [...found, ...inObjects(), ...builtin];
+    const getterValues = this.#resolveGetter(call, receivers);
+    if (getterValues.length > 0)
+      return [
+        ...getterValues,
+        ...this.#resolveObjectMember(receivers.filter(isSupplied), toMemberRead(call)),
+      ];
+    const returned = this.#resolveFunctionResult(call);
+    const results = returned.some(isConcrete) ? returned : [...returned, ...this.#resolveExternal(call)];
+    const builtin = results.some(isConcrete) ? [] : resolveBuiltinCall(call, receivers, this);
+    return [...results, ...resolveInObjects(), ...builtin];
   }
 
-  #created(call: Call): Found {
-    const name = lastName(call.callee) ?? '';
-    if (pairs.test(name) && call.arguments.length === 2) return [pairOf(call)];
-    if (name === 'Map') return [...mapOfPairs(call, this.resolve), call];
-    return collected.test(name) ? this.argument(call, 0) : [call];
+  #resolveConstruction(call: Call): ResolvedValues {
+    const name = simpleName(call.callee) ?? '';
+    if (pairFactory.test(name) && call.arguments.length === 2) return [createPairFromArguments(call)];
+    if (name === 'Map') return [...createMapFromPairs(call, this.resolve), call];
+    return collectionType.test(name) ? this.resolveArgument(call, 0) : [call];
   }
 
   /** The result of a getter on a mapping or on an object that this file creates. */
-  #gotten({ callee }: Call, receivers: Found): Found {
-    const returned = this.#scopes.functionsOf(callee).flatMap(({ value }) => {
+  #resolveGetter({ callee }: Call, receivers: ResolvedValues): ResolvedValues {
+    const returned = this.#scopes.getFunctions(callee).flatMap(({ value }) => {
       const result = value?.kind === 'choice' ? value.options[0] : value;
-      return (result && lastName(result)) ?? [];
+      return (result && simpleName(result)) ?? [];
     });
-    const property = returned[0] ?? propertyOf(lastName(callee) ?? '');
+    const property = returned[0] ?? toPropertyName(simpleName(callee) ?? '');
     return receivers.flatMap((receiver) => {
-      if (receiver.kind === 'mapping') return valuesAt(receiver, property).flatMap(this.resolve);
-      return receiver.kind === 'call' ? this.#constructed(receiver, property) : [];
+      if (receiver.kind === 'mapping') return getMappingValues(receiver, property).flatMap(this.resolve);
+      return receiver.kind === 'call' ? this.#resolveConstructedProperty(receiver, property) : [];
     });
   }
 
   /** The result of a function of this file for the arguments of one call. */
-  #returned(call: Call): Found {
+  #resolveFunctionResult(call: Call): ResolvedValues {
     const { callee } = call;
-    const functions = this.#scopes.functionsOf(callee);
+    const functions = this.#scopes.getFunctions(callee);
     // A getter that Lombok, a record or Kotlin generates has no declaration.
     if (functions.length === 0 && callee.kind === 'member' && call.arguments.length === 0)
-      return this.#declared(this.#scopes.membersOf({ ...callee, name: propertyOf(callee.name) }));
-    if (this.#entered.size === 0) this.#inlinedCalls = 0;
-    const values = this.#scopes.implemented(functions).flatMap((function_) => this.#inlined(function_, call));
+      return this.#resolveDeclarations(
+        this.#scopes.resolveMember({ ...callee, name: toPropertyName(callee.name) }),
+      );
+    if (this.#inlining.size === 0) this.#inlinedCalls = 0;
+    const values = this.#scopes
+      .getImplementations(functions)
+      .flatMap((declaration) => this.#inlineCall(declaration, call));
     const isText = values.some(({ kind }) => kind === 'text');
-    return isText ? values : [...values, ...this.#instancesOf(functions[0]?.type)];
+    return isText ? values : [...values, ...this.#resolveType(functions[0]?.type)];
   }
 
-  #inlined(function_: Declaration, call: Call): Found {
-    const { name, value } = function_;
-    if (value === undefined || this.#entered.has(function_)) return [];
-    if (call.arguments.length === 0 && this.#scopes.parametersOf(name).length === 0)
+  #inlineCall(declaration: Declaration, call: Call): ResolvedValues {
+    const { name, value } = declaration;
+    if (value === undefined || this.#inlining.has(declaration)) return [];
+    if (call.arguments.length === 0 && this.#scopes.getParameters(name).length === 0)
       return this.resolve(value);
     if (this.#inlinedCalls === maxInlinedCalls) {
-      this.#budget.cutOff();
+      this.#budget.recordCutoff();
       return [];
     }
     this.#inlinedCalls += 1;
-    this.#entered.add(function_);
-    const values = this.resolve(this.#filled(value, name, call, 0));
-    this.#entered.delete(function_);
+    this.#inlining.add(declaration);
+    const values = this.resolve(this.#substitute(value, name, call, 0));
+    this.#inlining.delete(declaration);
     return values;
   }
 
@@ -362,16 +392,21 @@ export class Values {
    * Replaces the parameters in an expression by the arguments of a call, also where local variables lead to
    * them.
    */
-  #filled(expression: Expression, function_: string, call: Call, depth: number): Expression {
-    return filled(expression, (reference) => {
-      if (!this.#budget.spend()) return other;
-      const declared = this.#scopes.declarationsOf(reference);
-      if (declared.some(({ parameter }) => parameter?.of === function_)) {
-        const options = declared.map((one) => argumentFor(one, call.arguments) ?? one.value ?? other);
+  #substitute(expression: Expression, functionName: string, call: Call, depth: number): Expression {
+    return substituteArguments(expression, (reference) => {
+      if (!this.#budget.spend()) return unknownValue;
+      const declared = this.#scopes.resolveReference(reference);
+      if (declared.some(({ parameter }) => parameter?.functionName === functionName)) {
+        const options = declared.map(
+          (declaration) => findArgument(declaration, call.arguments) ?? declaration.value ?? unknownValue,
+        );
         return { kind: 'choice', options };
       }
-      if (depth > 4 || !declared.some((one) => this.#scopes.isIn(function_, one))) return undefined;
-      const options = declared.map(({ value = other }) => this.#filled(value, function_, call, depth + 1));
+      if (depth > 4 || !declared.some((declaration) => this.#scopes.isInFunction(functionName, declaration)))
+        return undefined;
+      const options = declared.map(({ value = unknownValue }) =>
+        this.#substitute(value, functionName, call, depth + 1),
+      );
       return { kind: 'choice', options };
     });
   }
@@ -392,14 +427,17 @@ function isOverridable({ isAbstract, owner }: Declaration): boolean {
   return isAbstract === true && owner !== undefined;
 }
 
-function readOf(call: Call): MemberRead {
-  const { callee, at } = call;
-  return { member: callee.kind === 'member' ? callee : { kind: 'member', of: other, name: '', at }, call };
+function toMemberRead(call: Call): MemberRead {
+  const { callee, offset } = call;
+  return {
+    member: callee.kind === 'member' ? callee : { kind: 'member', object: unknownValue, name: '', offset },
+    call,
+  };
 }
 
 /** Values from other files are equal by content, because each way to them creates a new object. */
-function identityOf(value: Expression): unknown {
-  if (value.kind === 'text') return `${value.elsewhere?.path}:${value.start} ${value.value}`;
+function getIdentity(value: Expression): unknown {
+  if (value.kind === 'text') return `${value.origin?.path}:${value.start} ${value.value}`;
   if (value.kind === 'section') return `${value.prefix} ${value.keys.join('.')}`;
   if (value.kind !== 'instance') return value;
   return `${value.path} ${value.owner} ${value.access.map(({ name }) => name).join('.')}`;

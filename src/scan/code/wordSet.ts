@@ -16,7 +16,7 @@ const isWordCharacter = Uint8Array.from({ length: 128 }, (_, code) =>
 );
 
 /** A word set also contains this variant of each word that arguments or type arguments follow. */
-export function calledWord(word: string): string {
+export function toCalledWord(word: string): string {
   return word + callMark;
 }
 
@@ -26,7 +26,7 @@ export function hashWord(word: string): number {
   return hash;
 }
 
-export function wordSetOf(text: string): WordSet {
+export function createWordSet(text: string): WordSet {
   const hashes: number[] = [];
   // Drops most repetitions, so that little is left to sort.
   const recent = new Int32Array(recentSize);

@@ -33,7 +33,7 @@ export class WorkBudget {
   /** Returns false, and counts a cutoff, if no steps are left. */
   spend(steps = 1): boolean {
     if (this.isExhausted) {
-      this.cutOff();
+      this.recordCutoff();
       return false;
     }
     this.#steps += steps;
@@ -46,7 +46,7 @@ export class WorkBudget {
    */
   descend<T>(work: () => T): T | undefined {
     if (this.#depth >= maxDepth) {
-      this.cutOff();
+      this.recordCutoff();
       return undefined;
     }
     if (!this.spend()) return undefined;
@@ -57,7 +57,7 @@ export class WorkBudget {
   }
 
   /** Records that a caller dropped work because of a limit of its own. */
-  cutOff(): void {
+  recordCutoff(): void {
     this.#cutoffs += 1;
   }
 }

@@ -2,7 +2,7 @@
  * Topics that a script passes to programs other than Kafka's tools. The caller must have evidence that the
  * script is about Kafka, because the commands themselves have none.
  */
-import type { Occurrence } from '../recogniser.ts';
+import type { NameOccurrence } from '../recogniser.ts';
 import { saysOther } from './brokers.ts';
 import { isCommandOrFile, variableNames } from './environment.ts';
 import { isMessageFunction, namesOf, valuesOf } from './kafkaCommands.ts';
@@ -23,7 +23,7 @@ export function applicationNames(
   known?: Variables,
   start = 0,
   depth = 0,
-): readonly Occurrence[] {
+): readonly NameOccurrence[] {
   if (!/topic/i.test(text)) return [];
   const variables = new Variables(known);
   const passed = commandsOf(text, variables, start).flatMap((command) => {
@@ -47,7 +47,7 @@ export function applicationNames(
  * Values of variables that are called "topic", wherever the script passes them:
  * `topics=(orders:3 payments:6)`.
  */
-function variableValues(variables: Variables): readonly Occurrence[] {
+function variableValues(variables: Variables): readonly NameOccurrence[] {
   return variables
     .own()
     .flatMap(([name, values]) =>
@@ -72,7 +72,7 @@ function isList(name: string, value: string): boolean {
  * `$topic = "orders"`, `$topics = @("orders", "payments")`,
  * `$topics = @(@{ Name = "orders"; Policy = "compact" })`.
  */
-function powerShellValues(text: string, start: number): readonly Occurrence[] {
+function powerShellValues(text: string, start: number): readonly NameOccurrence[] {
   const assignment = /^[ \t]*(?:\[[\w[\]]{1,20}\] ?)?\$(?:env:)?(\w+)[ \t]*=[ \t]*(@?\([^()]*\)|["'].*)/gm;
   return [...text.matchAll(assignment)].flatMap(({ 0: whole, 1: name = '', 2: list = '', index }) => {
     const item = list.includes('@{')
@@ -88,7 +88,7 @@ function powerShellValues(text: string, start: number): readonly Occurrence[] {
 }
 
 /** `--topic orders`, `--input-topic=orders`, Go's `-topic orders` and PowerShell's `-Topic "orders"`. */
-export function optionValues(command: Command): readonly Occurrence[] {
+export function optionValues(command: Command): readonly NameOccurrence[] {
   const isTopicOption = (option: string) =>
     /^--?[A-Za-z]/.test(option) && isTopicKey(option) && !saysOther(option) && !isSwitch.test(option);
   return valuesOf(command, { test: isTopicOption })
@@ -114,7 +114,7 @@ function isApplication(command: Command): boolean {
 const marker = /^(?:[\\$]*[<{%@_]+ ?(\w+?) ?[\\>}%@_]+|([A-Z_]+))$/;
 
 /** `sed "s/<TOPIC>/orders/"` fills a template. */
-function substitutions(command: Command, variables: Variables): readonly Occurrence[] {
+function substitutions(command: Command, variables: Variables): readonly NameOccurrence[] {
   if (!command.some(([word]) => word?.text === 'sed')) return [];
   return command.flatMap(([word]) =>
     [...(word?.text ?? '').matchAll(/(?:^|;) ?s([/|#~])([^/|#~]{1,80})\1([^/|#~]{1,250})\1/g)].flatMap(

@@ -1,5 +1,5 @@
 /** AsyncAPI 2 and 3: the channels of a document that has a Kafka server, or bindings for Kafka. */
-import type { Occurrence } from '../recogniser.ts';
+import type { NameOccurrence } from '../recogniser.ts';
 import { type ConfigNode, entryOf, textOf } from './configTree.ts';
 import { nameAt } from './names.ts';
 
@@ -7,7 +7,7 @@ export function isAsyncApi(tree: ConfigNode): boolean {
   return textOf(tree, 'asyncapi') !== undefined;
 }
 
-export function channelNames(tree: ConfigNode): readonly Occurrence[] {
+export function channelNames(tree: ConfigNode): readonly NameOccurrence[] {
   const version = textOf(tree, 'asyncapi')?.value ?? '';
   const channels = entryOf(tree, 'channels');
   if (channels?.kind !== 'map') return [];

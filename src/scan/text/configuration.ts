@@ -1,7 +1,7 @@
 /**
  * YAML, JSON, properties and env files: how a whole file is read. The rules are in the files beside this one.
  */
-import type { Found, Occurrence, Source } from '../recogniser.ts';
+import type { NameOccurrence, RecogniserInput, RecogniserResult } from '../recogniser.ts';
 import { channelNames, isAsyncApi } from './asyncApi.ts';
 import { blockTree } from './blockTree.ts';
 import { hasBrokerAddress, isAboutKafka, saysKafka } from './brokers.ts';
@@ -20,27 +20,27 @@ import { inSource } from './writtenText.ts';
 import { xmlTree } from './xmlTree.ts';
 import { yamlTrees } from './yamlTree.ts';
 
-export function findInYaml(source: Source): Found {
+export function findInYaml(source: RecogniserInput): RecogniserResult {
   return found(source, yamlTrees);
 }
 
-export function findInJson(source: Source): Found {
+export function findInJson(source: RecogniserInput): RecogniserResult {
   return found(source, (text) => jsonTree(text) ?? []);
 }
 
-export function findInProperties(source: Source): Found {
+export function findInProperties(source: RecogniserInput): RecogniserResult {
   return found(source, propertiesTree);
 }
 
 /** INI files, and all that is called `.conf`: some have brackets, others only lines. */
-export function findInSections(source: Source): Found {
+export function findInSections(source: RecogniserInput): RecogniserResult {
   const hasBrackets = /[{[(][ \t]*(?:#.*)?$|=>?[ \t]*[[{]|^\w+\(/m.test(source.text);
   const { names } = found(source, hasBrackets ? blockTree : iniTree);
   return { names: distinct([...names, ...comparedNames(source.text)]) };
 }
 
 /** Conditions of Logstash: `if [@metadata][kafka][topic] == "orders"`. */
-function comparedNames(text: string): readonly Occurrence[] {
+function comparedNames(text: string): readonly NameOccurrence[] {
   return [
     ...text.matchAll(/^[ \t}]*(?:else )?if \[@metadata\]\[kafka\]\[topic\] ?[=!]= ?["']([\w.-]+)/gm),
   ].flatMap(({ 0: whole, 1: value = '', index }) =>
@@ -48,16 +48,16 @@ function comparedNames(text: string): readonly Occurrence[] {
   );
 }
 
-export function findInBlocks(source: Source): Found {
+export function findInBlocks(source: RecogniserInput): RecogniserResult {
   return found(source, blockTree);
 }
 
-export function findInEnvironment(source: Source): Found {
+export function findInEnvironment(source: RecogniserInput): RecogniserResult {
   return found(source, environmentTree);
 }
 
 /** Documents are XML, too: only what stands beside a value says that it is Kafka's. */
-export function findInXml({ text, topicProperties }: Source): Found {
+export function findInXml({ text, topicProperties }: RecogniserInput): RecogniserResult {
   return {
     names: saysKafka(text)
       ? distinct(settingNames(xmlTree(text), topicProperties, { mayBeDocument: true }))
@@ -76,7 +76,10 @@ const telling =
   /partitions|connector\.class|bindings|messaging|storage\.topic|projects|provisioning|EventSourceMapping|\bmsk\b|\brpk\b|\bkaf\b/i;
 
 /** Most files that speak of topics mean others: a look at their words is much cheaper than a tree. */
-function found(source: Source, parse: (text: string) => ConfigNode | readonly ConfigNode[]): Found {
+function found(
+  source: RecogniserInput,
+  parse: (text: string) => ConfigNode | readonly ConfigNode[],
+): RecogniserResult {
   const { path, text, topicProperties } = source;
   const isKafkaFile = kafkaFile.test(path);
   const mayHold =
@@ -103,7 +106,7 @@ function namesIn(
   tree: ConfigNode,
   topicProperties: ReadonlySet<string>,
   context: SettingsContext,
-): readonly Occurrence[] {
+): readonly NameOccurrence[] {
   if (isAsyncApi(tree)) return channelNames(tree);
   const aboutKafka = isAboutKafka(wordsOf(tree));
   return [
@@ -118,7 +121,11 @@ function namesIn(
 /**
  * Files within a file: the entries of a ConfigMap, the configuration that a chart or a variable passes on.
  */
-function fileNames(node: ConfigNode, topicProperties: ReadonlySet<string>, key = ''): readonly Occurrence[] {
+function fileNames(
+  node: ConfigNode,
+  topicProperties: ReadonlySet<string>,
+  key = '',
+): readonly NameOccurrence[] {
   if (node.kind === 'list') return node.items.flatMap((item) => fileNames(item, topicProperties));
   if (node.kind === 'map') {
     return node.entries.flatMap((entry) => fileNames(entry.value, topicProperties, entry.key));
@@ -131,12 +138,12 @@ export function namesInFile(
   path: string,
   text: string,
   topicProperties: ReadonlySet<string> = new Set(),
-): readonly Occurrence[] {
+): readonly NameOccurrence[] {
   const form = formOf(path) ?? (/topic|destination/i.test(text) ? formOf(`.${looksLike(text)}`) : undefined);
   return form?.({ path, text, topicProperties }).names.map(withoutRole) ?? [];
 }
 
-function formOf(name: string): ((source: Source) => Found) | undefined {
+function formOf(name: string): ((source: RecogniserInput) => RecogniserResult) | undefined {
   if (/\.ya?ml$/.test(name)) return findInYaml;
   if (/\.json$/.test(name)) return findInJson;
   if (/\.properties$/.test(name)) return findInProperties;

@@ -2,7 +2,7 @@
  * Kafka Connect: a connector's `topics` are Kafka's, whatever system it connects and whether or not a word
  * says Kafka. What belongs to that system says so in the key: `mqtt.topics`.
  */
-import type { Occurrence } from '../recogniser.ts';
+import type { NameOccurrence } from '../recogniser.ts';
 import { saysOther } from './brokers.ts';
 import {
   type ConfigEntry,
@@ -16,7 +16,7 @@ import { nameAt } from './names.ts';
 import { inSource, namesInText } from './writtenText.ts';
 
 /** The names in connectors anywhere below the node. */
-export function connectorNames(node: ConfigNode): readonly Occurrence[] {
+export function connectorNames(node: ConfigNode): readonly NameOccurrence[] {
   if (node.kind === 'text') return [];
   if (node.kind === 'list') return node.items.flatMap(connectorNames);
   if (entryOf(node, 'connector.class') !== undefined) return namesOf(node);
@@ -41,7 +41,7 @@ const quotedPair = /(["'])([\w.-]{1,200})\\?\1\s{0,80}[:=]\s{0,80}\\?(["'])((?:(
  * Returns the names in connector definitions within a script or a statement. It reads pairs of strings
  * instead of parsing, because variables and nested quotes make such JSON invalid until the script runs.
  */
-export function inlineConnectorNames(text: string): readonly Occurrence[] {
+export function inlineConnectorNames(text: string): readonly NameOccurrence[] {
   if (!text.includes('connector.class')) return [];
   const code = text.replace(/^[ \t]*#.*/gm, (comment) => ' '.repeat(comment.length));
   const connectors: ConfigEntry[][] = [[]];
@@ -59,7 +59,7 @@ export function inlineConnectorNames(text: string): readonly Occurrence[] {
 /** Keys whose value maps topics to tables or indexes: `orders:order_index,payments:payment_index`. */
 const topicMap = /(?:^|\.)topics?(?:2\w+|\.(?:to\.)?\w+)\.?map$/i;
 
-function namesOf({ entries }: ConfigMap): readonly Occurrence[] {
+function namesOf({ entries }: ConfigMap): readonly NameOccurrence[] {
   const texts = new Map(entries.flatMap(({ key, value }) => (value.kind === 'text' ? [[key, value]] : [])));
   const isSink = /Sink/.test(texts.get('connector.class')?.value ?? '');
   return entries.flatMap(({ key, value }) => {
@@ -75,7 +75,7 @@ function namesOf({ entries }: ConfigMap): readonly Occurrence[] {
 }
 
 /** Returns the first group of each match. The group must end the match. */
-function matchedNames(text: ConfigNode, pattern: RegExp): readonly Occurrence[] {
+function matchedNames(text: ConfigNode, pattern: RegExp): readonly NameOccurrence[] {
   if (text.kind !== 'text') return [];
   const names = [...text.value.matchAll(pattern)].flatMap(({ 0: whole, 1: value = '', index }) =>
     nameAt({ value, start: index + whole.length - value.length }),
@@ -93,6 +93,6 @@ function isTopic(key: string, texts: ReadonlyMap<string, ConfigText>): boolean {
   return /(?:^|[._-])topics?(?:\.name)?$/.test(key);
 }
 
-function valueNames(value: ConfigNode, separator: RegExp): readonly Occurrence[] {
+function valueNames(value: ConfigNode, separator: RegExp): readonly NameOccurrence[] {
   return value.kind === 'text' ? namesInText(value, separator) : [];
 }

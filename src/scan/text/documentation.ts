@@ -2,7 +2,7 @@
  * Markdown and the like: names in fenced blocks and in commands between backticks, as hints. Prose names
  * nothing.
  */
-import type { Example, Found, Occurrence, Source } from '../recogniser.ts';
+import type { CodeExample, NameOccurrence, RecogniserInput, RecogniserResult } from '../recogniser.ts';
 import {
   findInBlocks,
   findInEnvironment,
@@ -18,9 +18,9 @@ import { findInDockerfile, findInShell } from './shell.ts';
 import { findInSql } from './sql.ts';
 import { findInTerraform } from './terraform.ts';
 
-type Find = (text: string) => readonly Occurrence[];
+type Find = (text: string) => readonly NameOccurrence[];
 
-const source = (text: string): Source => ({ path: '', text, topicProperties: new Set() });
+const source = (text: string): RecogniserInput => ({ path: '', text, topicProperties: new Set() });
 const languages: readonly (readonly [language: RegExp, find: Find])[] = [
   [
     /^(?:bash|sh|shell|shell-session|sh-session|console|zsh|powershell|ps1|bat|cmd|makefile)$/i,
@@ -71,12 +71,12 @@ const programs: Readonly<Record<string, string>> = {
   clojure: 'clj',
 };
 
-export function findInDocumentation({ text }: Source): Found {
+export function findInDocumentation({ text }: RecogniserInput): RecogniserResult {
   const blocks = [...blocksIn(text, fence, 2), ...blocksIn(text, sourceBlock, 1)];
   const found = [...blocks.flatMap(namesIn), ...inline(text)];
   return {
     names: distinct(found).map((name) => ({ ...name, mention: true })),
-    examples: blocks.flatMap(({ language, body, start }): readonly Example[] => {
+    examples: blocks.flatMap(({ language, body, start }): readonly CodeExample[] => {
       const extension = programs[language.toLowerCase()];
       return extension === undefined ? [] : [{ path: `example.${extension}`, text: body, start }];
     }),
@@ -98,13 +98,13 @@ function blocksIn(text: string, pattern: RegExp, language: 1 | 2): readonly Bloc
   });
 }
 
-function namesIn({ language, body, start }: Block): readonly Occurrence[] {
+function namesIn({ language, body, start }: Block): readonly NameOccurrence[] {
   const [, find] = languages.find(([name]) => name.test(language)) ?? [];
   return (find?.(body) ?? []).map((name) => moved(name, start));
 }
 
 /** `kcat -t orders` in a sentence. */
-function inline(text: string): readonly Occurrence[] {
+function inline(text: string): readonly NameOccurrence[] {
   return [...text.matchAll(/(?<!`)`([^`\n]+)`(?!`)/g)].flatMap((match) =>
     mentionsTool(match[1] ?? '')
       ? shellNames(match[1] ?? '').map((name) => moved(name, match.index + 1))

@@ -2,7 +2,7 @@
  * What a text of a configuration may hold: a script, or a file of its own. Offsets are brought back to the
  * source.
  */
-import type { Occurrence } from '../recogniser.ts';
+import type { NameOccurrence } from '../recogniser.ts';
 import { applicationNames, optionValues } from './applicationCommands.ts';
 import { type ConfigNode, isProse } from './configTree.ts';
 import { inlineConnectorNames } from './connectors.ts';
@@ -19,7 +19,7 @@ const scriptKeys =
  * Returns the names in scripts anywhere below the node.
  * @param aboutKafka the file is about Kafka, so an option `--topic` of any program takes a Kafka topic
  */
-export function scriptNames(node: ConfigNode, aboutKafka: boolean, key = ''): readonly Occurrence[] {
+export function scriptNames(node: ConfigNode, aboutKafka: boolean, key = ''): readonly NameOccurrence[] {
   if (node.kind === 'map') {
     const shared = node.entries.flatMap(({ key: name, value }) =>
       // The keys below `scripts` in a package.json are the names of the scripts.
@@ -46,7 +46,7 @@ export function scriptNames(node: ConfigNode, aboutKafka: boolean, key = ''): re
 }
 
 /** Commands, and variables set for one: `KAFKA_TOPIC=orders node index.js`. */
-function textNames(text: string, isKafkaScript: boolean): readonly Occurrence[] {
+function textNames(text: string, isKafkaScript: boolean): readonly NameOccurrence[] {
   const options = text.includes('=') ? optionNames(text) : [];
   const statements = /\bCREATE\s/i.test(text) ? sqlNames(text) : [];
   const commands = mentionsTool(text) ? shellNames(text) : [];
@@ -64,7 +64,7 @@ function textNames(text: string, isKafkaScript: boolean): readonly Occurrence[] 
 }
 
 /** `entrypoint: rpk` beside `command: topic create orders`. */
-function splitCommand(node: ConfigNode & { kind: 'map' }): readonly Occurrence[] {
+function splitCommand(node: ConfigNode & { kind: 'map' }): readonly NameOccurrence[] {
   const textAt = (key: RegExp) => node.entries.find((entry) => key.test(entry.key))?.value;
   const entrypoint = textAt(/^entrypoint$/);
   const command = textAt(/^(?:command|args)$/);

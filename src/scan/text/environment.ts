@@ -2,7 +2,7 @@
  * Topics in variables of the environment: `KAFKA_TOPIC`, `ORDERS_TOPIC`, `KAFKA_CREATE_TOPICS`, wherever
  * these are set.
  */
-import type { Occurrence } from '../recogniser.ts';
+import type { NameOccurrence } from '../recogniser.ts';
 import { hasBrokerAddress, saysKafka, saysOther, usesOtherBroker } from './brokers.ts';
 import { type ConfigNode, type ConfigText, type Setting, textOf } from './configTree.ts';
 import { namesIn, type Piece, split } from './names.ts';
@@ -27,7 +27,7 @@ export function isVariable(key: string): boolean {
 export function environmentNames(
   { path, text, holder }: Setting,
   aboutKafka: boolean,
-): readonly Occurrence[] {
+): readonly NameOccurrence[] {
   const isKafka = aboutKafka || holder?.isAboutKafka === true;
   return inSource(text, variableNames(path.at(-1) ?? '', { value: text.value, start: 0 }, isKafka));
 }
@@ -49,7 +49,7 @@ const aside = /(?:^|_)(?:CREATE|DELETE|ENABLE|PREFIX|SUFFIX|PATTERN|REGEX|PARTIT
  * Returns the names that a variable holds. Its key may be in any spelling: `Kafka__ReadTopic`, `kafka.topic`.
  * @param isKafka the variables or the file around it are about Kafka
  */
-export function variableNames(spelling: string, piece: Piece, isKafka: boolean): readonly Occurrence[] {
+export function variableNames(spelling: string, piece: Piece, isKafka: boolean): readonly NameOccurrence[] {
   if (!/topic|destination|dl[qt]|dead/i.test(spelling)) return [];
   const key = keyWords(spelling).join('_').toUpperCase();
   // `KAFKA_FCM_TOPIC` is a Kafka topic for push notifications, and `FCM_TOPIC` belongs to Firebase.
@@ -83,7 +83,7 @@ export function variableNames(spelling: string, piece: Piece, isKafka: boolean):
  * `${KAFKA_TOPIC:-orders}`. Scripts also keep state in variables such as `TOPIC_STATUS`, so one that is not
  * exported needs a key or value that fits.
  */
-export function assignedNames(text: string, isKafka: boolean): readonly Occurrence[] {
+export function assignedNames(text: string, isKafka: boolean): readonly NameOccurrence[] {
   if (!/[=$]/.test(text)) return [];
   const given = /\$\{([A-Z][A-Z0-9_]*):[-=]([^{}$\n]*)\}/g;
   const assigned =
@@ -109,7 +109,7 @@ export function assignedNames(text: string, isKafka: boolean): readonly Occurren
  * Settings that a program is started with: `--kafka.producer.topic=orders`, `-Dkafka.topic=orders`,
  * `--set kafka.topic=orders`.
  */
-export function optionNames(text: string): readonly Occurrence[] {
+export function optionNames(text: string): readonly NameOccurrence[] {
   const option = /(?<!\S)["']?((?:--|-D)[\w.-]+|[\w-]+(?:\.[\w-]+)+)=("[^"\n]*"|'[^'\n]*'|[^\s"']+)/g;
   return [...text.matchAll(option)].flatMap(({ 0: whole, 1: key = '', 2: value = '', index }) =>
     saysKafka(key) && !saysOther(key) && isTopicKey(key.split('.').at(-1) ?? '')
@@ -126,13 +126,13 @@ export function environmentLists(
   node: ConfigNode,
   aboutKafka: boolean,
   wanted: TopicProperties,
-): readonly Occurrence[] {
+): readonly NameOccurrence[] {
   if (node.kind === 'text') return [];
   if (node.kind === 'map')
     return node.entries.flatMap(({ value }) => environmentLists(value, aboutKafka, wanted));
   const pairs = node.items.flatMap(pairOf);
   const isKafka = aboutKafka || pairs.some(({ key, text }) => saysKafka(key) || hasBrokerAddress(text.value));
-  const namesOf = (key: string, piece: Piece): readonly Occurrence[] =>
+  const namesOf = (key: string, piece: Piece): readonly NameOccurrence[] =>
     wanted.hasVariable(key) ? namesIn(piece) : variableNames(key, piece, isKafka);
   return [
     ...pairs.flatMap(({ key, text, from }) =>

@@ -1,5 +1,5 @@
 /** Which words of a command are topics: Kafka's own scripts, kcat, rpk, kaf, kafkactl, Confluent's CLI. */
-import type { Occurrence } from '../recogniser.ts';
+import type { NameOccurrence } from '../recogniser.ts';
 import { namesIn } from './names.ts';
 import { handedTopics, substituted } from './shellFunctions.ts';
 import { type Alternatives, type Command, commandsOf, pieces, Variables, type Word } from './shellWords.ts';
@@ -64,7 +64,7 @@ const tools: readonly Tool[] = [
 ];
 
 /** The names in a script that begins at `start`; `known` are variables that it has from elsewhere. */
-export function shellNames(text: string, known?: Variables, start = 0, depth = 0): readonly Occurrence[] {
+export function shellNames(text: string, known?: Variables, start = 0, depth = 0): readonly NameOccurrence[] {
   const variables = new Variables(known);
   const commands = [...commandsOf(text, variables, start), ...substituted(text, variables, start)];
   const handed = handedTopics(text, commands, variables, topicsOf);
@@ -75,7 +75,7 @@ export function shellNames(text: string, known?: Variables, start = 0, depth = 0
 }
 
 /** The names in one command, also where another program runs it: `docker exec …`. */
-export function commandNames(command: Command, variables?: Variables, depth = 0): readonly Occurrence[] {
+export function commandNames(command: Command, variables?: Variables, depth = 0): readonly NameOccurrence[] {
   if (!isRun(command)) return [];
   // A command may be handed to another shell in quotes.
   const scripts =
@@ -155,7 +155,7 @@ function toolOf(word: Word | undefined): Tool | undefined {
 }
 
 /** `orders`, `orders:0,1` and lists of them. */
-export function namesOf(word: Word): readonly Occurrence[] {
+export function namesOf(word: Word): readonly NameOccurrence[] {
   if (word.isUnknown) return [];
   const bare = word.text.replace(/:[\d,-]*$/, '');
   return namesIn({ value: bare, start: word.start });

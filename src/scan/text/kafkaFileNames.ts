@@ -1,8 +1,8 @@
 /** The topics of a `.kafka` file; one with a template in it is known only when it runs. */
 import { parseKafkaFile } from '../../kafkaFile/parse.ts';
-import type { Found, Source } from '../recogniser.ts';
+import type { RecogniserInput, RecogniserResult } from '../recogniser.ts';
 
-export function findInKafkaFile({ text }: Source): Found {
+export function findInKafkaFile({ text }: RecogniserInput): RecogniserResult {
   return {
     names: parseKafkaFile(text).blocks.flatMap(({ start, block }) =>
       block.properties

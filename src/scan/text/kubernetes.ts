@@ -2,13 +2,13 @@
  * Kubernetes resources that are topics, or that name some: the operators of Strimzi, Confluent, Redpanda,
  * Aiven.
  */
-import type { Occurrence } from '../recogniser.ts';
+import type { NameOccurrence } from '../recogniser.ts';
 import { saysKafka } from './brokers.ts';
 import { type ConfigNode, entryOf, textOf } from './configTree.ts';
 import { nameAt } from './names.ts';
 
 /** The name of a topic resource: what its spec says, else what the resource is called. */
-export function resourceNames(tree: ConfigNode): readonly Occurrence[] {
+export function resourceNames(tree: ConfigNode): readonly NameOccurrence[] {
   const kind = textOf(tree, 'kind')?.value ?? '';
   const group = textOf(tree, 'apiVersion')?.value ?? '';
   if (entryOf(tree, 'items')?.kind === 'list') {
@@ -29,7 +29,7 @@ export function resourceNames(tree: ConfigNode): readonly Occurrence[] {
 }
 
 /** Dapr's brokers are components of other files: only what this one is called may say which. */
-function subscribedName(spec: ConfigNode | undefined): readonly Occurrence[] {
+function subscribedName(spec: ConfigNode | undefined): readonly NameOccurrence[] {
   const topic = textOf(spec, 'topic');
   const isKafka = saysKafka(textOf(spec, 'pubsubname')?.value ?? '');
   return isKafka && topic !== undefined ? nameAt(topic) : [];

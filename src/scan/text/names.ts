@@ -1,7 +1,7 @@
 /**
  * From a value in a topic's place to the names in it: placeholders give their defaults, lists several names.
  */
-import type { Occurrence } from '../recogniser.ts';
+import type { NameOccurrence } from '../recogniser.ts';
 
 /** A text and where it stands; its offsets are exact as long as it is written without escapes. */
 export interface Piece {
@@ -20,18 +20,18 @@ const placeholder = new RegExp(
 );
 
 /** The names in a value: one, or several with commas, semicolons or pipes between them. */
-export function namesIn(piece: Piece, separator: RegExp = /[,;]/): readonly Occurrence[] {
+export function namesIn(piece: Piece, separator: RegExp = /[,;]/): readonly NameOccurrence[] {
   return split(withoutBrackets(withDefault(piece)), separator).flatMap((one) => nameAt(withDefault(one)));
 }
 
 /** A text that is a name as it stands. */
-export function nameAt({ value, start }: Piece): readonly Occurrence[] {
+export function nameAt({ value, start }: Piece): readonly NameOccurrence[] {
   return isName(value) ? [{ name: value, start, end: start + value.length }] : [];
 }
 
 /** Each place once, in the order of the text. */
-export function distinct(names: readonly Occurrence[]): readonly Occurrence[] {
-  const byStart = new Map<number, Occurrence>();
+export function distinct(names: readonly NameOccurrence[]): readonly NameOccurrence[] {
+  const byStart = new Map<number, NameOccurrence>();
   // An occurrence has one role. If a setting is both read and written, the map shows the publisher.
   for (const name of names) {
     const known = byStart.get(name.start)?.role;
@@ -41,7 +41,7 @@ export function distinct(names: readonly Occurrence[]): readonly Occurrence[] {
 }
 
 /** The occurrence in a text that begins so much further on. */
-export function moved(name: Occurrence, by: number): Occurrence {
+export function moved(name: NameOccurrence, by: number): NameOccurrence {
   return { ...name, start: name.start + by, end: name.end + by };
 }
 

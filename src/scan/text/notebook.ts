@@ -2,9 +2,9 @@
  * Jupyter notebooks: the code cells are one Python program, whose names are hints like those of any example.
  */
 import { findNodeAtLocation, parseTree } from 'jsonc-parser';
-import type { Found, Source } from '../recogniser.ts';
+import type { RecogniserInput, RecogniserResult } from '../recogniser.ts';
 
-export function findInNotebook({ text }: Source): Found {
+export function findInNotebook({ text }: RecogniserInput): RecogniserResult {
   const root = parseTree(text);
   let program = '';
   for (const cell of (root && findNodeAtLocation(root, ['cells']))?.children ?? []) {

@@ -1,5 +1,5 @@
 /** Placeholders that refer to another key of the same file: `destination: ${app.orders}`. */
-import type { Occurrence, Role } from '../recogniser.ts';
+import type { NameOccurrence, TopicRole } from '../recogniser.ts';
 import type { ConfigText, Setting } from './configTree.ts';
 import { namesInText } from './writtenText.ts';
 
@@ -18,7 +18,7 @@ export class References {
    * Returns the names in a value and in the settings that it refers to. Each key is followed once for each
    * role, which ends cycles and keeps the work linear.
    */
-  namesOf(text: ConfigText, role: Role | undefined): readonly Occurrence[] {
+  namesOf(text: ConfigText, role: TopicRole | undefined): readonly NameOccurrence[] {
     const texts = [text];
     for (const { value } of texts)
       for (const part of value.split(',')) {

@@ -3,7 +3,7 @@
  * the path, what stands beside it, or the whole file where no other broker is in it. Values that merely look
  * like names are never taken.
  */
-import type { Occurrence } from '../recogniser.ts';
+import type { NameOccurrence } from '../recogniser.ts';
 import { hasBrokerAddress, saysKafka, saysOther, usesOtherBroker } from './brokers.ts';
 import { routeNames } from './camel.ts';
 import { type ConfigNode, labelsOf, type Setting, settingsOf, wordsOf } from './configTree.ts';
@@ -54,7 +54,7 @@ export function settingNames(
   tree: ConfigNode,
   topicProperties: ReadonlySet<string>,
   { mayBeDocument = false, isKafkaFile = false }: SettingsContext = {},
-): readonly Occurrence[] {
+): readonly NameOccurrence[] {
   const settings = settingsOf(tree);
   const peers = new Peers(settings);
   const bindings = new StreamBindings(settings);

@@ -1,5 +1,5 @@
 /** Scripts, Dockerfiles and Makefiles: the commands in them, and the variables that they set for others. */
-import type { Found, Occurrence, Source } from '../recogniser.ts';
+import type { NameOccurrence, RecogniserInput, RecogniserResult } from '../recogniser.ts';
 import { applicationNames } from './applicationCommands.ts';
 import { isAboutKafka } from './brokers.ts';
 import { namesInFile } from './configuration.ts';
@@ -12,7 +12,7 @@ import { pieces, Variables } from './shellWords.ts';
 import { sqlNames } from './sql.ts';
 import { asPosixScript } from './windowsScripts.ts';
 
-export function findInShell({ path, text }: Source): Found {
+export function findInShell({ path, text }: RecogniserInput): RecogniserResult {
   const commands = withoutPrinted(text);
   const isKafka = isAboutKafka(text);
   const names = [
@@ -28,7 +28,7 @@ export function findInShell({ path, text }: Source): Found {
 }
 
 /** `RUN` and `CMD` are commands, the JSON form of one with brackets and commas; `ENV` sets variables. */
-export function findInDockerfile({ text }: Source): Found {
+export function findInDockerfile({ text }: RecogniserInput): RecogniserResult {
   const blanks = (part: string) => ' '.repeat(part.length);
   const commands = text
     .replace(
@@ -53,7 +53,7 @@ export function findInDockerfile({ text }: Source): Found {
 }
 
 /** Make sets variables with `:=` and `?=`, and writes `$(NAME)`, and `$$name` for the shell's. */
-export function findInMakefile({ text }: Source): Found {
+export function findInMakefile({ text }: RecogniserInput): RecogniserResult {
   const variables = new Variables();
   for (const { 0: whole, 1: name = '', 2: value = '', index } of text.matchAll(
     /^([A-Za-z_]\w*)[ \t]*[:?+]?=[ \t]*([^\n#]*)/gm,
@@ -78,7 +78,7 @@ export function findInMakefile({ text }: Source): Found {
 }
 
 /** Here-documents: files that the script writes, resources for kubectl, connectors for curl. */
-function documents(text: string): readonly Occurrence[] {
+function documents(text: string): readonly NameOccurrence[] {
   return hereDocuments(text).flatMap(({ value, start, opening }) => {
     const [, path = ''] = /(?:>|\btee(?:[ \t]+-a)?[ \t])[ \t]*["']?([^\s"'<>|;&]+)/.exec(opening) ?? [];
     return namesInFile(path, value).map((name) => moved(name, start));

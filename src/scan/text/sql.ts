@@ -1,9 +1,9 @@
 /** SQL over streams: ksqlDB, Flink, RisingWave, Materialize, ClickHouse. */
-import type { Found, Occurrence, Source } from '../recogniser.ts';
+import type { NameOccurrence, RecogniserInput, RecogniserResult } from '../recogniser.ts';
 import { inlineConnectorNames } from './connectors.ts';
 import { distinct, moved, namesIn } from './names.ts';
 
-export function findInSql({ text }: Source): Found {
+export function findInSql({ text }: RecogniserInput): RecogniserResult {
   return { names: distinct(sqlNames(withoutComments(text))) };
 }
 
@@ -11,7 +11,7 @@ export function findInSql({ text }: Source): Found {
  * The same for statements in another text, such as a command's: there `--` is a comment only before the rest
  * of a line.
  */
-export function sqlNames(text: string): readonly Occurrence[] {
+export function sqlNames(text: string): readonly NameOccurrence[] {
   if (!/kafka|connector/i.test(text)) return [];
   const code = text.replace(/^[ \t]*--[ \t].*/gm, (comment) => ' '.repeat(comment.length));
   return statementsOf(code).flatMap(({ statement, start }) => [

@@ -1,5 +1,5 @@
 /** Spring Cloud Stream: the binder and the direction of each binding in a configuration file. */
-import type { Role } from '../recogniser.ts';
+import type { TopicRole } from '../recogniser.ts';
 import { saysKafka, saysOther } from './brokers.ts';
 import type { Setting } from './configTree.ts';
 import { keyWords } from './topicKeys.ts';
@@ -22,7 +22,7 @@ export class StreamBindings {
   readonly #binderTypes = new Map<string, string>();
   /** The binder-specific sections in which a binding has properties: `kafka`, `rabbit`. */
   readonly #sections = new Map<string, Set<string>>();
-  readonly #roles = new Map<string, Set<Role>>();
+  readonly #roles = new Map<string, Set<TopicRole>>();
   /** The generated name of a function's binding, by its alias. */
   readonly #aliased = new Map<string, string>();
   #defaultBinder: string | undefined;
@@ -47,7 +47,7 @@ export class StreamBindings {
   }
 
   /** Returns the direction of the binding whose destination is at `path`, if the file determines it. */
-  roleOf(path: string): Role | undefined {
+  roleOf(path: string): TopicRole | undefined {
     const name = destination.exec(path)?.[1];
     if (name === undefined) return undefined;
     const [, function_, direction] = functionBinding.exec(this.#aliased.get(name) ?? name) ?? [];
@@ -98,7 +98,7 @@ function isOtherBinder(type: string): boolean {
 }
 
 /** The convention of annotation-based bindings: `input`, `orders-out`, `outboundOrders`. */
-function roleInName(name: string): Role | undefined {
+function roleInName(name: string): TopicRole | undefined {
   const words = keyWords(name).filter((word) => !/^(?:channel|binding|\d+)$/.test(word));
   const last =
     phrasalVerb.test(words.at(-2) ?? '') && /^(?:in|out)$/.test(words.at(-1) ?? '') ? '' : words.at(-1);

@@ -3,7 +3,7 @@
  * text ends with its quote or its line, so that one which is never closed is not looked through to the end of
  * the file.
  */
-import type { Found, Occurrence, Source } from '../recogniser.ts';
+import type { NameOccurrence, RecogniserInput, RecogniserResult } from '../recogniser.ts';
 import { isAboutKafka, saysKafka } from './brokers.ts';
 import type { ConfigEntry, ConfigNode } from './configTree.ts';
 import { inlineConnectorNames } from './connectors.ts';
@@ -34,7 +34,7 @@ interface Block {
   readonly start: number;
 }
 
-export function findInTerraform({ text }: Source): Found {
+export function findInTerraform({ text }: RecogniserInput): RecogniserResult {
   const code = withoutComments(text);
   const blocks = blocksOf(code);
   const values = valuesOf(blocks);
@@ -49,7 +49,7 @@ export function findInTerraform({ text }: Source): Found {
   return { names: distinct(names) };
 }
 
-function resourceNames({ labels, body, start }: Block, values: TerraformValues): readonly Occurrence[] {
+function resourceNames({ labels, body, start }: Block, values: TerraformValues): readonly NameOccurrence[] {
   if (labels[0] !== 'resource') return [];
   const type = labels[1] ?? '';
   if (type === 'aws_pipes_pipe') return pipeNames({ labels, body, start }, values);
@@ -67,7 +67,7 @@ function resourceNames({ labels, body, start }: Block, values: TerraformValues):
 }
 
 /** The source of a pipe of Amazon's is a block in a block. */
-function pipeNames({ body, start }: Block, values: TerraformValues): readonly Occurrence[] {
+function pipeNames({ body, start }: Block, values: TerraformValues): readonly NameOccurrence[] {
   const source = /\b(?:managed_streaming|self_managed)_kafka_parameters\s*\{/g;
   return [...body.matchAll(source)].flatMap(({ 0: opening, index }) => {
     const from = index + opening.length;
@@ -86,7 +86,7 @@ function isOfTopic(body: string): boolean {
 }
 
 /** A resource of Strimzi's written out: `kind = "KafkaTopic"`. */
-function manifestNames({ labels, body, start }: Block): readonly Occurrence[] {
+function manifestNames({ labels, body, start }: Block): readonly NameOccurrence[] {
   if (labels[1] !== 'kubernetes_manifest' || !/\bkind\s*=\s*"KafkaTopic"/.test(body)) return [];
   const said =
     /\btopicName\s*=\s*("[^"]*")/.exec(body) ?? /\bmetadata\s*=\s*\{[^{}]*?\bname\s*=\s*("[^"]*")/.exec(body);
@@ -148,7 +148,7 @@ function valuesOf(blocks: readonly Block[]): TerraformValues {
 }
 
 /** The names that a value may be: none of a map, whose keys say what is theirs. */
-function textNames(node: ConfigNode | undefined): readonly Occurrence[] {
+function textNames(node: ConfigNode | undefined): readonly NameOccurrence[] {
   if (node === undefined || node.kind === 'map') return [];
   return node.kind === 'list' ? node.items.flatMap(textNames) : namesIn(node);
 }
@@ -157,7 +157,7 @@ function textNames(node: ConfigNode | undefined): readonly Occurrence[] {
  * A module is handed its topics by all kinds of keys: they count where it says Kafka, as in any
  * configuration.
  */
-function moduleNames({ labels, body, start }: Block, values: TerraformValues): readonly Occurrence[] {
+function moduleNames({ labels, body, start }: Block, values: TerraformValues): readonly NameOccurrence[] {
   if (labels[0] !== 'module' || !saysKafka(body)) return [];
   const entries = attributesOf(body, start).flatMap(({ name, value, at }): ConfigEntry[] => {
     const node = values.read({ value, start: at });
@@ -170,7 +170,7 @@ function moduleNames({ labels, body, start }: Block, values: TerraformValues): r
  * Defaults of variables, and locals, that are called "topics". The resources that use them are usually in
  * another file.
  */
-function declaredNames({ labels, body, start }: Block, isKafka: boolean): readonly Occurrence[] {
+function declaredNames({ labels, body, start }: Block, isKafka: boolean): readonly NameOccurrence[] {
   if (labels[0] !== 'variable' && labels[0] !== 'locals') return [];
   const isKafkaFile = isKafka || (labels[0] === 'variable' && isAboutKafka(body));
   return attributesOf(body, start).flatMap(({ name, value, at }) => {
@@ -186,7 +186,7 @@ function declaredNames({ labels, body, start }: Block, isKafka: boolean): readon
 }
 
 /** Environment of a function or container in the file: `KAFKA_TOPIC = "orders"`. */
-function environment({ body, start, labels }: Block): readonly Occurrence[] {
+function environment({ body, start, labels }: Block): readonly NameOccurrence[] {
   if (labels[0] !== 'resource' && labels[0] !== 'module') return [];
   const isKafka = saysKafka(body);
   const map = /^[ \t]*"?([A-Z][A-Z0-9_]*_?TOPICS?[A-Z0-9_]*)"?[ \t]*[=:][ \t]*("[^"\n]*")/gm;

@@ -28,7 +28,7 @@ const translations =
   /(?:^|\/)(?:i18n|l10n|locales|translations)\/(?:[^/]*[._])?[a-z]{2}(?:[-_][A-Z]{2})?(?:\/[^/]+)?\.(?:json|ya?ml|properties)$/;
 
 /** Configuration that is longer has been written by a program. */
-const largest = 512 * 1024;
+const maxLength = 512 * 1024;
 
 /** Files by how they end, also as templates and examples: `application.yml.j2`. */
 function called(ending: string): RegExp {
@@ -36,42 +36,52 @@ function called(ending: string): RegExp {
 }
 
 export const textRecognisers: readonly Recogniser[] = [
-  { paths: /\.kafka$/, gate: /topic/, find: findInKafkaFile },
-  { paths: translations, gate: /(?!)/, find: findInJson },
-  { paths: called('ya?ml'), gate: configured, largest, readsProperties: true, find: findInYaml },
-  { paths: /(?:^|\/)(?:package-lock|npm-shrinkwrap|composer\.lock)\.json$/, gate: /(?!)/, find: findInJson },
-  { paths: /(?:^|\/)\.eddy\/schemas\.json$/, gate: /topic/, largest, find: findInSchemaChoices },
-  { paths: called('jsonc?'), gate: topic, largest, readsProperties: true, find: findInJson },
-  { paths: called('properties'), gate: configured, readsProperties: true, find: findInProperties },
-  { paths: called('ini|cfg|conf'), gate: configured, largest, readsProperties: true, find: findInSections },
-  { paths: called('toml|alloy|river|hcl|nomad|tfvars'), gate: /topic/i, largest, find: findInBlocks },
-  { paths: called('xml|config'), gate: /topic|["']kafka:/i, largest, find: findInXml },
+  { paths: /\.kafka$/, prefilter: /topic/, find: findInKafkaFile },
+  { paths: translations, prefilter: /(?!)/, find: findInJson },
+  { paths: called('ya?ml'), prefilter: configured, maxLength, readsProperties: true, find: findInYaml },
+  {
+    paths: /(?:^|\/)(?:package-lock|npm-shrinkwrap|composer\.lock)\.json$/,
+    prefilter: /(?!)/,
+    find: findInJson,
+  },
+  { paths: /(?:^|\/)\.eddy\/schemas\.json$/, prefilter: /topic/, maxLength, find: findInSchemaChoices },
+  { paths: called('jsonc?'), prefilter: topic, maxLength, readsProperties: true, find: findInJson },
+  { paths: called('properties'), prefilter: configured, readsProperties: true, find: findInProperties },
+  {
+    paths: called('ini|cfg|conf'),
+    prefilter: configured,
+    maxLength,
+    readsProperties: true,
+    find: findInSections,
+  },
+  { paths: called('toml|alloy|river|hcl|nomad|tfvars'), prefilter: /topic/i, maxLength, find: findInBlocks },
+  { paths: called('xml|config'), prefilter: /topic|["']kafka:/i, maxLength, find: findInXml },
   {
     paths:
       /(?:^|\/)\.env(?:[._-][\w.-]+|rc)?$|\.env(?:\.(?:dist|example|sample|template))?$|(?:^|\/)env[._-](?:dev|development|local|docker|test|staging|prod|production|dist|example|sample|template)$/i,
-    gate: topic,
+    prefilter: topic,
     readsProperties: true,
     find: findInEnvironment,
   },
-  { paths: /\.(?:http|rest)$/, gate: /topic/i, largest, hasLabels: true, find: findInHttpRequests },
-  { paths: /(?:^|\/)kafka[-_./]topics\.(?:txt|list)$/i, gate: /\w/, largest, find: findInTopicList },
-  { paths: /\.ipynb$/, gate: /kafka|faust|quixstreams/i, find: findInNotebook },
-  { paths: /\.(?:tf|tofu)$/, gate: topic, find: findInTerraform },
-  { paths: /\.(?:k?sql)$/i, gate: topic, hasLabels: true, find: findInSql },
+  { paths: /\.(?:http|rest)$/, prefilter: /topic/i, maxLength, hasLabels: true, find: findInHttpRequests },
+  { paths: /(?:^|\/)kafka[-_./]topics\.(?:txt|list)$/i, prefilter: /\w/, maxLength, find: findInTopicList },
+  { paths: /\.ipynb$/, prefilter: /kafka|faust|quixstreams/i, find: findInNotebook },
+  { paths: /\.(?:tf|tofu)$/, prefilter: topic, find: findInTerraform },
+  { paths: /\.(?:k?sql)$/i, prefilter: topic, hasLabels: true, find: findInSql },
   {
     paths: /\.(?:sh|bash|zsh|ksh|bat|cmd|psm?1)$|(?:^|\/)(?:Jenkinsfile|Procfile)$/i,
-    gate: topic,
+    prefilter: topic,
     find: findInShell,
   },
   {
     paths: /(?:^|\/)(?:Dockerfile|Containerfile)(?:\.[\w.-]+)?$|\.Dockerfile$/i,
-    gate: topic,
+    prefilter: topic,
     find: findInDockerfile,
   },
   {
     paths: /(?:^|\/)(?:GNU)?[Mm]akefile(?:\.\w+)?$|\.mk$|(?:^|\/)justfile$/,
-    gate: topic,
+    prefilter: topic,
     find: findInMakefile,
   },
-  { paths: /\.(?:mdx?|markdown|adoc|asciidoc|rst)$/i, gate: topic, find: findInDocumentation },
+  { paths: /\.(?:mdx?|markdown|adoc|asciidoc|rst)$/i, prefilter: topic, find: findInDocumentation },
 ];

@@ -2,10 +2,10 @@
  * Text files with one topic in each line, which a script reads to create the topics: `orders`,
  * `payments:3:1`.
  */
-import type { Found, Source } from '../recogniser.ts';
+import type { RecogniserInput, RecogniserResult } from '../recogniser.ts';
 import { nameAt } from './names.ts';
 
-export function findInTopicList({ text }: Source): Found {
+export function findInTopicList({ text }: RecogniserInput): RecogniserResult {
   const lines = [...text.matchAll(/^[^#\s].*/gm)];
   const names = lines.map(({ 0: line, index }) => ({
     value: /^[\w.-]+(?=$|\s*$|[\s:,;|]+\d)/.exec(line)?.[0],

@@ -1,7 +1,7 @@
 /**
  * Topics that are said by several keys together: in access rules, in lists with partitions, as keys of a map.
  */
-import type { Occurrence } from '../recogniser.ts';
+import type { NameOccurrence } from '../recogniser.ts';
 import { saysKafka } from './brokers.ts';
 import { type ConfigMap, type ConfigNode, entryOf, textOf } from './configTree.ts';
 import { nameAt, namesIn } from './names.ts';
@@ -12,7 +12,7 @@ export function mappedNames(
   node: ConfigNode,
   aboutKafka: boolean,
   path: readonly string[] = [],
-): readonly Occurrence[] {
+): readonly NameOccurrence[] {
   if (node.kind === 'text') return [];
   if (node.kind === 'list') {
     const above = path.at(-1) ?? '';
@@ -38,7 +38,7 @@ export function mappedNames(
 }
 
 /** `{type: topic, name: orders}`, as access rules have it, and `{resource: topic, name: orders}`. */
-function resourceNames(map: ConfigMap): readonly Occurrence[] {
+function resourceNames(map: ConfigMap): readonly NameOccurrence[] {
   const type = ['type', 'resource', 'resourceType'].map((key) => textOf(map, key)?.value.toLowerCase());
   const name = textOf(map, 'name') ?? textOf(map, 'resourceName');
   const pattern = textOf(map, 'patternType')?.value ?? 'literal';
@@ -46,7 +46,7 @@ function resourceNames(map: ConfigMap): readonly Occurrence[] {
 }
 
 /** `topics: [{name: orders, partitions: 3}]`, and `[{name: topics, value: orders}]` as Dapr has it. */
-function listedNames(item: ConfigMap, above: string, aboutKafka: boolean): readonly Occurrence[] {
+function listedNames(item: ConfigMap, above: string, aboutKafka: boolean): readonly NameOccurrence[] {
   const name = textOf(item, 'name');
   const value = textOf(item, 'value');
   if (name === undefined) return [];

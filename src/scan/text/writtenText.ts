@@ -3,7 +3,7 @@
  * back to the source.
  */
 import { partitionPoint } from '../../base/partitionPoint.ts';
-import type { Occurrence } from '../recogniser.ts';
+import type { NameOccurrence } from '../recogniser.ts';
 import type { ConfigText, Line } from './configTree.ts';
 import { namesIn } from './names.ts';
 
@@ -46,12 +46,12 @@ function readMark(mark: string): string {
 }
 
 /** The names in a text that stands in a topic's place. */
-export function namesInText(text: ConfigText, separator?: RegExp): readonly Occurrence[] {
+export function namesInText(text: ConfigText, separator?: RegExp): readonly NameOccurrence[] {
   return inSource(text, namesIn({ value: text.value, start: 0 }, separator));
 }
 
 /** The occurrences within a text's value, by the offsets of the source. */
-export function inSource(text: ConfigText, names: readonly Occurrence[]): readonly Occurrence[] {
+export function inSource(text: ConfigText, names: readonly NameOccurrence[]): readonly NameOccurrence[] {
   return names.map((name) => ({
     ...name,
     start: sourceOffset(text, name.start),

@@ -1,9 +1,9 @@
 /** Where C and C++ programs name topics: librdkafka, cppkafka, modern-cpp-kafka. */
-import type { Rule } from '../code/rules.ts';
+import type { LibraryRule } from '../code/rules.ts';
 
 const consumer = /^(?!.*(?:mqtt|amqp|pulsar|redis|nats|zmq|rocket)).*(?:consumer|kafka)/i;
 
-export const cRules: readonly Rule[] = [
+export const cRules: readonly LibraryRule[] = [
   {
     form: 'call',
     name: /^(?:RD_KAFKA_V_TOPIC|rd_kafka_(?:New|Delete)Topic_new|rd_kafka_NewPartitions_new)$/,

@@ -1,7 +1,7 @@
 /** Where Erlang and Elixir programs name topics: brod, Broadway, Kaffe, KafkaEx. */
-import type { Rule } from '../code/rules.ts';
+import type { LibraryRule } from '../code/rules.ts';
 
-export const erlangRules: readonly Rule[] = [
+export const erlangRules: readonly LibraryRule[] = [
   // With fewer arguments they take a producer's process, and a key after it.
   {
     form: 'call',

@@ -2,16 +2,16 @@
  * Reads calls, lists, settings and constants out of tokens, as the `Program` that rules are held against.
  * What has an operator in it is unknown, so that no part of a name is taken for a whole one.
  */
-import { callOf, memberOf, reference } from '../code/forms.ts';
+import { createCall, createMember, createReference } from '../code/forms.ts';
 import {
   type Argument,
   type Call,
   type Declaration,
   type Expression,
-  lastName,
   type Mapping,
-  other,
   type Program,
+  simpleName,
+  unknownValue,
 } from '../code/program.ts';
 import { type Lexicon, type Token, tokensOf } from './tokens.ts';
 
@@ -62,11 +62,11 @@ class Reader {
     const name =
       /^(?:=>?|:)$/.test(tokens[1]?.text ?? '') && !this.#isMember(tokens, 1) ? tokens[0]?.text : undefined;
     const first = name === undefined ? 0 : 2;
-    let whole: Expression = other;
+    let whole: Expression = unknownValue;
     for (let index = 0; index < tokens.length; ) {
       const [value, next] = this.#chain(tokens, index);
       if (index === first && next === tokens.length) whole = value;
-      this.#assign(tokens, index, endsValue(tokens[next]) ? value : other);
+      this.#assign(tokens, index, endsValue(tokens[next]) ? value : unknownValue);
       index = next;
     }
     return { name, value: whole };
@@ -77,7 +77,7 @@ class Reader {
     const [name, sign] = [tokens[index - 2], tokens[index - 1]];
     if (sign === undefined) return;
     if (/^\+?=$/.test(sign.text) && name?.kind === 'word' && !this.#isMember(tokens, index - 3))
-      this.#declare(name, { value: sign.text === '=' ? value : other });
+      this.#declare(name, { value: sign.text === '=' ? value : unknownValue });
     else if (
       sign.kind === 'word' &&
       !tokens[index]?.beginsLine &&
@@ -97,19 +97,22 @@ class Reader {
     const isNew = tokens[from]?.text === 'new';
     let index = isNew ? from + 1 : from;
     const first = tokens[index];
-    if (first === undefined || first.kind === 'sign') return [other, index + 1];
+    if (first === undefined || first.kind === 'sign') return [unknownValue, index + 1];
     let value = this.#single(first);
     // Elixir's pipe hands over the first argument.
-    const piped = tokens[from - 1]?.text === '|>' ? [{ value: other }] : [];
+    const piped = tokens[from - 1]?.text === '|>' ? [{ value: unknownValue }] : [];
     const form = tokens[from - 1]?.text === '@' ? 'annotation' : 'call';
     let next: Call['form'] = isNew ? 'new' : form;
     for (index += 1; index < from + longestChain; index += 1) {
       const token = tokens[index];
       if (this.#isMember(tokens, index)) {
         index += 1;
-        value = memberOf(value, tokens[index]?.text ?? '', first.start);
+        value = createMember(value, tokens[index]?.text ?? '', first.start);
       } else if (token?.text === '(' && !token.beginsLine) {
-        value = this.#call(callOf(value, [...piped, ...this.read(token.inside)], first.start, next), token);
+        value = this.#call(
+          createCall(value, [...piped, ...this.read(token.inside)], first.start, next),
+          token,
+        );
         next = 'call';
       } else break;
     }
@@ -119,14 +122,14 @@ class Reader {
   #call(call: Call, { inside: [name], block }: Token): Call {
     this.calls.push(call);
     // Erlang's `-define(TOPIC, <<"orders">>)`.
-    if (lastName(call.callee) === 'define' && name?.kind === 'word')
+    if (simpleName(call.callee) === 'define' && name?.kind === 'word')
       this.#declare({ ...name, block }, { value: call.arguments[1]?.value });
     return call;
   }
 
   /** What follows a type: `Consumer reader`, `string topic("orders")`, `vector topics{"orders"}`. */
   #variable(before: Expression, tokens: readonly Token[], index: number): Read | undefined {
-    const type = lastName(before) ?? '';
+    const type = simpleName(before) ?? '';
     const [name, given] = [tokens[index], tokens[index + 1]];
     if (name?.kind !== 'word' || name.beginsLine || !this.#notation.type?.test(type)) return undefined;
     if (given?.kind !== 'group') {
@@ -135,20 +138,20 @@ class Reader {
     }
     const value =
       given.text === '('
-        ? this.#call(callOf(before, this.read(given.inside), name.start), given)
+        ? this.#call(createCall(before, this.read(given.inside), name.start), given)
         : this.#single(given);
     this.#declare(name, { type, value });
-    return [other, index + 2];
+    return [unknownValue, index + 2];
   }
 
   #single({ kind, text, start, inside }: Token): Expression {
-    if (kind === 'word') return reference(text, start);
+    if (kind === 'word') return createReference(text, start);
     if (kind === 'text') return literal(text, start);
-    if (kind !== 'group') return other;
+    if (kind !== 'group') return unknownValue;
     const parts = this.read(inside);
     const entries = parts.flatMap(({ name, value }) => (name === undefined ? [] : [{ key: name, value }]));
     if (entries.length === 0) return { kind: 'sequence', items: parts.map(({ value }) => value) };
-    const mapping: Mapping = { kind: 'mapping', type: 'Map', entries, at: start };
+    const mapping: Mapping = { kind: 'mapping', type: 'Map', entries, offset: start };
     this.structs.push(mapping);
     return mapping;
   }
@@ -168,7 +171,7 @@ function endsValue(next: Token | undefined): boolean {
  */
 function literal(written: string, at: number): Expression {
   const [, before = '', quote, value = ''] = /^(<*(["']))(.*)\2/.exec(written) ?? [];
-  if (value.includes('\\') || (quote === '"' && /\$|#\{/.test(value))) return other;
+  if (value.includes('\\') || (quote === '"' && /\$|#\{/.test(value))) return unknownValue;
   const start = at + before.length;
   return { kind: 'text', value, start, end: start + value.length };
 }

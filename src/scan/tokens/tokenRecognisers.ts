@@ -2,19 +2,19 @@
  * The languages that are read by their tokens, each file by itself: C, C++, Elixir, Erlang, Groovy, F# and
  * Clojure.
  */
-import { csharpRules, withoutSettings } from '../code/csharpRules.ts';
+import { csharpRules, expandCsharpLiteral } from '../code/csharpRules.ts';
 import { findNames } from '../code/findNames.ts';
-import { jvmLibraries, jvmNeutral, jvmRules } from '../code/jvmRules.ts';
-import type { Dialect } from '../code/rules.ts';
+import { jvmLibraries, jvmNeutralModules, jvmRules } from '../code/jvmRules.ts';
+import type { LanguageRules } from '../code/rules.ts';
 import { expandPlaceholders } from '../code/springPlaceholder.ts';
-import type { Occurrence, Recogniser } from '../recogniser.ts';
+import type { NameOccurrence, Recogniser } from '../recogniser.ts';
 import { nameAt } from '../text/names.ts';
 import { cRules } from './cRules.ts';
 import { erlangRules } from './erlangRules.ts';
 import { type Notation, tokenProgram } from './tokenProgram.ts';
 import { type Lexicon, type Token, tokensOf } from './tokens.ts';
 
-interface TokenLanguage extends Notation, Dialect {
+interface TokenLanguage extends Notation, LanguageRules {
   readonly paths: RegExp;
   /** Matches the modules that a file uses; its group, if any, is the name that the file has for one. */
   readonly imports: RegExp;
@@ -71,7 +71,7 @@ const languages: readonly TokenLanguage[] = [
     paths: /\.groovy$/,
     rules: jvmRules,
     libraries: jvmLibraries,
-    neutral: jvmNeutral,
+    neutralModules: jvmNeutralModules,
     expand: expandPlaceholders,
     imports: /(?<=^import (?:static )?)[\w.]+\.(?:(\w+)|\*)/gm,
     skipped: anyOf(comment, typeArguments),
@@ -86,7 +86,7 @@ const languages: readonly TokenLanguage[] = [
     // F# makes objects with `new` or without.
     rules: csharpRules.flatMap((rule) => (rule.form === 'new' ? [rule, { ...rule, form: 'call' }] : [rule])),
     libraries: /kafka/i,
-    expand: withoutSettings,
+    expand: expandCsharpLiteral,
     imports: /(?<=\bopen )[\w.]+/g,
     skipped: anyOf(/\/\/.*|\(\*(?!\))[\s\S]*?(?:\*\)|$)/, typeArguments),
     opaque: anyOf(longText, character),
@@ -99,7 +99,7 @@ const languages: readonly TokenLanguage[] = [
 function tokenRecogniser(language: TokenLanguage): Recogniser {
   return {
     paths: language.paths,
-    gate: /kafka|kaffe|\bbrod/i,
+    prefilter: /kafka|kaffe|\bbrod/i,
     find: ({ text }) => {
       const imports = [...text.matchAll(language.imports)].map(([module, local]) => ({ module, local }));
       return findNames({ ...tokenProgram(text, language), imports }, language);
@@ -115,7 +115,7 @@ const clojure: Lexicon = {
 };
 
 /** Jackdaw's topics and Kafka's own classes, where the name is written out. */
-function clojureNames(tokens: readonly Token[]): readonly Occurrence[] {
+function clojureNames(tokens: readonly Token[]): readonly NameOccurrence[] {
   return tokens.flatMap(({ kind, text, start, inside }, index) => {
     const before = tokens[index - 1]?.text ?? '';
     if (kind !== 'text') return before === '#_' ? [] : clojureNames(inside);
@@ -128,7 +128,7 @@ export const tokenRecognisers: readonly Recogniser[] = [
   ...languages.map(tokenRecogniser),
   {
     paths: /\.cljc?$/,
-    gate: /jackdaw\.|org\.apache\.kafka/,
+    prefilter: /jackdaw\.|org\.apache\.kafka/,
     find: ({ text }) => ({ names: clojureNames(tokensOf(text, clojure)) }),
   },
 ];

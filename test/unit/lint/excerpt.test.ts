@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import { FolderScan } from '../../../src/lint/folderScan.ts';
 import { minExcerptedLength } from '../../../src/scan/code/codeRecogniser.ts';
-import { recogniserOf } from '../../../src/scan/recognisers.ts';
+import { findRecogniser } from '../../../src/scan/recognisers.ts';
 import { projects } from '../../corpus/projects.ts';
 import { TestFolder } from './files.ts';
 import { installedGrammars } from './installedGrammars.ts';
@@ -60,7 +60,7 @@ class Till {
 describe('the excerpt of a long file', () => {
   it('lacks the code that cannot affect a topic name', () => {
     const context = { sinks: [], externalUses: [], modules: [] };
-    const excerpt = recogniserOf('Till.java')?.language?.excerpt(till + padding, context);
+    const excerpt = findRecogniser('Till.java')?.language?.excerpt(till + padding, context);
     assert.deepEqual(excerpt?.text.match(/padding|unused|tests|import|unrelated\(\) \{\}/g), [
       'unrelated() {}',
     ]);

@@ -9,7 +9,7 @@ import { FolderScan, type ScanProgress } from '../../../src/lint/folderScan.ts';
 import { Grammars } from '../../../src/lint/grammars.ts';
 import { locateNames } from '../../../src/lint/locatedName.ts';
 import type { GrammarName } from '../../../src/scan/recogniser.ts';
-import { recogniserOf } from '../../../src/scan/recognisers.ts';
+import { findRecogniser } from '../../../src/scan/recognisers.ts';
 import type { SyntaxTree } from '../../../src/scan/syntaxTree.ts';
 import { producerOf, TestFolder, whileClosed } from './files.ts';
 import { installedGrammarFile } from './installedGrammars.ts';
@@ -224,7 +224,7 @@ describe('the scan of a folder', () => {
 
   it('looks at configuration again once code says which of its keys name topics', async function () {
     // Nobody reads configuration as long as no recogniser does.
-    if (recogniserOf('application.yml') === undefined) this.skip();
+    if (findRecogniser('application.yml') === undefined) this.skip();
     const placeholder = (key: string): string => `$\{${key}}`;
     const code = (topic: string): string =>
       [

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { recogniserOf } from '../../../src/scan/recognisers.ts';
+import { findRecogniser } from '../../../src/scan/recognisers.ts';
 import { projects } from '../../corpus/projects.ts';
 
 const root = join(import.meta.dirname, '../../..');
@@ -14,7 +14,7 @@ describe('grammars in the package', () => {
     const shipped = [...list.matchAll(/'([\w-]+)'/g), ...build.matchAll(/tree-sitter-(\w+)\.wasm'/g)];
     // Scala's programs are in its unit test.
     const paths = [...projects().flatMap(({ files }) => Object.keys(files)), 'Main.scala'];
-    const used = new Set(paths.flatMap((path) => recogniserOf(path)?.grammar ?? []));
+    const used = new Set(paths.flatMap((path) => findRecogniser(path)?.grammar ?? []));
     assert.deepEqual(shipped.map(([, name]) => name).sort(), [...used].sort());
   });
 });

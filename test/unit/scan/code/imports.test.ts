@@ -10,7 +10,7 @@ import { kotlinSyntax } from '../../../../src/scan/code/kotlinSyntax.ts';
 import { phpSyntax } from '../../../../src/scan/code/phpSyntax.ts';
 import type { Program } from '../../../../src/scan/code/program.ts';
 import { pythonSyntax } from '../../../../src/scan/code/pythonSyntax.ts';
-import { readProgram, type Syntax } from '../../../../src/scan/code/readProgram.ts';
+import { type LanguageSyntax, readProgram } from '../../../../src/scan/code/readProgram.ts';
 import { rubySyntax } from '../../../../src/scan/code/rubySyntax.ts';
 import { rustSyntax } from '../../../../src/scan/code/rustSyntax.ts';
 import { scalaSyntax } from '../../../../src/scan/code/scalaSyntax.ts';
@@ -30,7 +30,7 @@ const syntaxes = {
   ruby: rubySyntax,
   rust: rustSyntax,
   scala: scalaSyntax,
-} satisfies Record<GrammarName, Syntax>;
+} satisfies Record<GrammarName, LanguageSyntax>;
 
 function programOf(grammar: GrammarName, text: string): Promise<Program> {
   return installedGrammars.parse(grammar, text).then((tree) => readProgram(tree, syntaxes[grammar]));

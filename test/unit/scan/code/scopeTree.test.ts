@@ -17,7 +17,7 @@ const known: readonly Known[] = [
 ];
 
 function names(scope: Scope<Known> | undefined): readonly string[] {
-  return scope === undefined ? [] : [...scope.own.map(({ name }) => name), ...names(scope.outer)];
+  return scope === undefined ? [] : [...scope.items.map(({ name }) => name), ...names(scope.outer)];
 }
 
 describe('scopes', () => {
@@ -35,13 +35,13 @@ describe('scopes', () => {
   ];
   for (const [at, expected] of places) {
     it(`around ${at} are ${expected.length === 0 ? 'none' : expected.join(', ')}`, () => {
-      assert.deepEqual(names(tree.around(at)), expected);
+      assert.deepEqual(names(tree.findInnermost(at)), expected);
     });
   }
 
   it('hold a whole range', () => {
-    assert.deepEqual(names(tree.around(25, 40)), ['function', ...file]);
-    assert.deepEqual(names(tree.around(25, 41)), file);
+    assert.deepEqual(names(tree.findInnermost(25, 40)), ['function', ...file]);
+    assert.deepEqual(names(tree.findInnermost(25, 41)), file);
   });
 
   it('are in a range or not', () => {
@@ -56,6 +56,6 @@ describe('scopes', () => {
   });
 
   it('are none where nothing is known', () => {
-    assert.equal(new ScopeTree([]).around(1), undefined);
+    assert.equal(new ScopeTree([]).findInnermost(1), undefined);
   });
 });

@@ -3,7 +3,7 @@
  * as they read, too.
  */
 import assert from 'node:assert/strict';
-import { recogniserOf } from '../../../../src/scan/recognisers.ts';
+import { findRecogniser } from '../../../../src/scan/recognisers.ts';
 import { itFinds } from './markedNames.ts';
 
 describe('topic names under their keys', () => {
@@ -183,7 +183,7 @@ describe('topic names in texts that are not written as they read', () => {
 
 describe('properties that code has for topics', () => {
   const found = (path: string, text: string, ...keys: readonly string[]): readonly string[] =>
-    (recogniserOf(path)?.find({ path, text, topicProperties: new Set(keys) }).names ?? []).map(
+    (findRecogniser(path)?.find({ path, text, topicProperties: new Set(keys) }).names ?? []).map(
       ({ name }) => name,
     );
 

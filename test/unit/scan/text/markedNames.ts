@@ -3,7 +3,7 @@
  * none is to be found.
  */
 import assert from 'node:assert/strict';
-import { recogniserOf } from '../../../../src/scan/recognisers.ts';
+import { findRecogniser } from '../../../../src/scan/recognisers.ts';
 import { namesInText } from './namesInText.ts';
 
 /** What the case is about, the file's path, and its text. */
@@ -21,7 +21,7 @@ export function itFinds(cases: readonly Marked[]): void {
 
 function check(path: string, marked: string): void {
   const text = marked.replaceAll(/[«»]/g, '');
-  const mayHold = recogniserOf(path)?.gate.test(text) === true;
+  const mayHold = findRecogniser(path)?.prefilter.test(text) === true;
   const found = mayHold ? namesInText(path, text) : [];
   assert.equal(withMarks(text, found), marked);
   assert.deepEqual(

@@ -1,7 +1,7 @@
 /** The names in a text of a format that needs no syntax tree. */
-import type { Occurrence } from '../../../../src/scan/recogniser.ts';
-import { recogniserOf } from '../../../../src/scan/recognisers.ts';
+import type { NameOccurrence } from '../../../../src/scan/recogniser.ts';
+import { findRecogniser } from '../../../../src/scan/recognisers.ts';
 
-export function namesInText(path: string, text: string): readonly Occurrence[] {
-  return recogniserOf(path)?.find({ path, text, topicProperties: new Set() }).names ?? [];
+export function namesInText(path: string, text: string): readonly NameOccurrence[] {
+  return findRecogniser(path)?.find({ path, text, topicProperties: new Set() }).names ?? [];
 }
