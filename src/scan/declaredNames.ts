@@ -41,7 +41,7 @@ export function readManifestName(fileName: string, read: () => string): string |
   }
 }
 
-/** Rejects values that a build tool fills in, such as `@project.name@`. */
+/** Returns undefined for a value that a build tool fills in, such as `@project.name@`. */
 function asLiteralName(value: string | undefined): string | undefined {
   return value !== undefined && /^[\w. -]+$/.test(value) ? value : undefined;
 }

@@ -1,19 +1,22 @@
 /**
- * Tells programs that a program has written: minified, bundled, compiled. Their names stand in a source
- * elsewhere, where they can be changed. Only what the text itself shows counts, not what the file is called.
+ * Detects minified, bundled and compiled code. Its topic names should be changed in the original source
+ * instead. Only the content is checked, not the file name.
  */
 
-/** Marks of webpack, esbuild, Parcel and Browserify; a minified bundle is known by its lines. */
+/**
+ * The markers of webpack, esbuild, Parcel and Browserify. A minified bundle is detected by its line length
+ * instead.
+ */
 const bundlerMarker =
   /^[ \t]*(?:function __webpack_require__\(|var __commonJS(?:Min)? = |\/\*{6}\/|var parcelRequire|parcelRequire ?=|\(function\(\)\{function r\(e,n,t\))/m;
 
-/** A much faster test that every match of `bundlerMarker` passes. */
+/** A much faster test that every match of `bundlerMarker` also passes. */
 const bundlerWord = /__webpack_require__|__commonJS|\/\*{6}\/|parcelRequire|function r\(e,n,t\)/;
 
-/** What a compiler ends its files with; a map that is part of the file makes a long line of it. */
+/** The comment that compilers append to their output. An inline source map makes this line very long. */
 const sourceMapComment = /^\n?\/\/[#@] ?sourceMappingURL=[^\n]*\s*$/;
 
-/** Nobody writes longer lines, but for the texts in them: a picture, or JSON in quotes. */
+/** Handwritten lines are longer than this only because of strings, such as an image or quoted JSON. */
 const maxLineLength = 1_000;
 
 export function isGenerated(text: string): boolean {
@@ -21,7 +24,7 @@ export function isGenerated(text: string): boolean {
   return isBundled || sourceMapComment.test(text.slice(text.lastIndexOf('\n//'))) || isMinified(text);
 }
 
-/** Most of it lies in lines of code that are too long for people. */
+/** Returns true if more than half of the text is in very long lines of code. */
 function isMinified(text: string): boolean {
   let longLinesLength = 0;
   for (let start = 0; start < text.length; ) {

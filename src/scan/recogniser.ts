@@ -1,6 +1,6 @@
 /**
- * What a recogniser is: it finds the topic names in one kind of source file. It reads nothing but what it is
- * given, and it judges no name; `recognisers.ts` lists them all.
+ * A recogniser finds the topic names in one type of file. It does no I/O and does not validate the names.
+ * `recognisers.ts` lists all recognisers.
  */
 import type { Language } from './code/codeRecogniser.ts';
 import type { SyntaxTree } from './syntaxTree.ts';
@@ -8,32 +8,31 @@ import type { SyntaxTree } from './syntaxTree.ts';
 /** Whether a program produces to a topic or consumes from it. */
 export type TopicRole = 'writes' | 'reads';
 
-/** A topic name where it is written. */
+/** A topic name and its position in the text. */
 export interface NameOccurrence {
   readonly name: string;
   /**
-   * Offsets in the text, in UTF-16 units, `end` exclusive: the name without its quotes. What lies between
-   * them is the name itself unless the name is put together from parts or written with escapes; only then
-   * must nobody replace it.
+   * The offset of the name without quotes, in UTF-16 code units. `end` is exclusive. If the name is
+   * concatenated or has escapes, the range differs from the name, and a fix must not replace it.
    */
   readonly start: number;
   readonly end: number;
-  /** A name in documentation: worth no more than a hint. */
+  /** True for a name in documentation. Its findings are at most hints. */
   readonly mention?: true;
   /** Set by configuration that declares the direction itself, such as a Spring Cloud Stream binding. */
   readonly role?: TopicRole | undefined;
   readonly tentative?: TentativeReason;
   /**
-   * What makes a topic of it in another file: `Topics.ORDERS` in the one that sends to it, `Bus.publish` in
-   * the one that has it.
+   * The reference in another file that makes this name a topic, such as `Topics.ORDERS` in the file that
+   * sends to it, or `Bus.publish` in the file that declares that wrapper.
    */
   readonly through?: { readonly name: string; readonly path: string } | undefined;
 }
 
 /**
- * The reason why a name counts only if the same topic is known from another place:
- * - `binding`: it names a Spring Cloud Stream binding, and is a topic itself only if the configuration has no
- *   such binding.
+ * The reason why a name counts only if the same topic is also found elsewhere:
+ * - `binding`: it names a Spring Cloud Stream binding, and is a topic only if the configuration has no such
+ *   binding.
  * - `outbox`: it is stored in an outbox row that a connector may route by.
  * - `label`: only the name of its variable or key shows that it is a topic.
  */
@@ -53,53 +52,56 @@ export type GrammarName =
   | 'tsx'
   | 'typescript';
 
-/** What lies before a recogniser. */
+/** The file that a recogniser analyses. */
 export interface RecogniserInput {
-  /** Relative to the folder that is looked through, with `/` between its parts. */
+  /** The path relative to the scanned folder, with forward slashes. */
   readonly path: string;
   readonly text: string;
   /** The syntax tree, for recognisers with a grammar. */
   readonly tree?: SyntaxTree;
   /**
-   * Keys of Spring's properties, such as `app.topics.orders`, whose values are topic names because code
-   * elsewhere in the folder says `${app.topics.orders}` where a topic belongs.
+   * The keys of the settings that code in the folder uses as topics, such as `app.topics.orders` for
+   * `${app.topics.orders}`. Their values are topic names.
    */
   readonly topicProperties: ReadonlySet<string>;
 }
 
 export interface RecogniserResult {
   readonly names: readonly NameOccurrence[];
-  /** A limit ended the analysis early, so names may be missing. */
+  /** True if a limit ended the analysis early, so names may be missing. */
   readonly isIncomplete?: true;
-  /** Programs within the text, such as the examples of a documentation; names in them are mentions. */
+  /** The code examples in the text, such as those in documentation. Their names are mentions. */
   readonly examples?: readonly CodeExample[];
-  /** Keys that stand where a topic belongs, as `${key}` or `${key:default}`: see `RecogniserInput.topicProperties`. */
+  /**
+   * The setting keys that are used as topics, as `${key}` or `${key:default}`. See
+   * `RecogniserInput.topicProperties`.
+   */
   readonly topicProperties?: readonly string[];
 }
 
 export interface CodeExample {
-  /** What the file would be called if it were one: `example.java`. */
+  /** A file name that selects the recogniser, such as `example.java`. */
   readonly path: string;
   readonly text: string;
-  /** Where it begins in the source. */
+  /** The offset of the example in the enclosing text. */
   readonly start: number;
 }
 
 export interface Recogniser {
-  /** Which paths it reads: tested against `RecogniserInput.path`. */
+  /** Matches the paths of the files that this recogniser reads. */
   readonly paths: RegExp;
-  /** Cheap test of the text before it is parsed: without a match there can be no name. */
+  /** A cheap test before parsing. A text that does not match contains no name. */
   readonly prefilter: RegExp;
-  /** A second test, for texts that pass the first. */
+  /** A second test for the texts that pass `prefilter`. */
   readonly mayContainNames?: (text: string) => boolean;
-  /** In UTF-16 units: a longer text is data that only looks like a source, and would take long to parse. */
+  /** The maximum length in UTF-16 code units. A longer text is probably data, and would be slow to parse. */
   readonly maxLength?: number;
-  /** Values of `topicProperties` are looked for even so: any text may hold one. */
+  /** True if the values of `topicProperties` are searched for even in a text that fails `prefilter`. */
   readonly readsProperties?: true;
-  /** Is searched with `labelledLiterals`, like a program. */
+  /** True if the file is searched with `findLabelledLiterals`, like a program. */
   readonly hasLabels?: true;
   readonly grammar?: GrammarName;
-  /** Of programs, which are read beside the others of their folder. */
+  /** Set for programs, which are analysed together with the other files of their folder. */
   readonly language?: Language;
   readonly find: (source: RecogniserInput) => RecogniserResult;
 }

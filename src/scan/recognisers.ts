@@ -1,5 +1,5 @@
 /**
- * Every kind of file that names are looked for in. The first recogniser whose `paths` matches reads the file.
+ * The recognisers for all supported file types. A file is read by the first recogniser whose `paths` matches.
  */
 import { createCodeRecogniser } from './code/codeRecogniser.ts';
 import { csharpLibraries, csharpRules, expandCsharpLiteral } from './code/csharpRules.ts';
@@ -123,8 +123,8 @@ const codeRecognisers: readonly Recogniser[] = [
 const recognisers: readonly Recogniser[] = [...codeRecognisers, ...tokenRecognisers, ...textRecognisers];
 
 /**
- * The recogniser of a file, undefined when no name is looked for in such a file. `path` is relative, with
- * `/`.
+ * Returns the recogniser for a relative path with forward slashes, or undefined if the file type is not
+ * supported.
  */
 export function findRecogniser(path: string): Recogniser | undefined {
   return recognisers.find(({ paths }) => paths.test(path));

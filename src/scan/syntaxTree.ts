@@ -1,22 +1,27 @@
 /**
- * A syntax tree without its comments, as plain data: it needs no parser any more, and passes from thread to
- * thread.
+ * A syntax tree without comments, as plain data. It does not depend on the parser, and can be sent between
+ * threads.
  */
 export interface SyntaxTree {
   readonly text: string;
-  /** A row of `nodeColumn`s for each node, in the order of the text: a node's children follow it. */
+  /** One row per node, in preorder. `nodeColumn` describes the columns. */
   readonly nodes: Int32Array;
-  /** By the numbers in the rows. */
+  /**
+   * The node kinds, by the ID in the `kind` column. `fields` has the names for the IDs in the `field` column.
+   */
   readonly kinds: Readonly<Record<number, NodeKind | undefined>>;
   readonly fields: readonly (string | null)[];
 }
 
 export interface NodeKind {
   readonly type: string;
-  /** False for the words and signs of a language. */
+  /** False for keywords and punctuation. */
   readonly isNamed: boolean;
 }
 
-/** `field` is what the node is to its parent, `after` where the row behind all its descendants begins. */
+/**
+ * The columns of a row. `field` is the node's field in its parent, and `after` is the offset of the first row
+ * after its descendants.
+ */
 export const nodeColumn = { kind: 0, field: 1, start: 2, end: 3, after: 4 } as const;
 export const nodeRowLength = 5;

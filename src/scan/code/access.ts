@@ -25,14 +25,14 @@ export function applyAccessPath(object: Expression, path: readonly AccessStep[],
   );
 }
 
-/** The same for `topic`, `Topic`, `_topic` and `getTopic()`. */
+/** Returns the same key for `topic`, `Topic`, `_topic` and `getTopic()`. */
 export function toPropertyKey(name: string): string {
   return toPropertyName(name.replace(/^[_#]+/, '')).toLowerCase();
 }
 
 /**
- * The `toPropertyKey` that a method sets: `setTopic`, `withTopic`, a builder's `topic`, and the assignment
- * `topic=`.
+ * Returns the key of the property that a method sets, for `setTopic`, `withTopic`, a builder's `topic`, and
+ * the assignment `topic=`.
  */
 export function toSetterKey(method: string): string {
   return toPropertyKey(method.replace(/^(?:set|with)_?|=$/gi, ''));

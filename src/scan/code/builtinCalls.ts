@@ -1,6 +1,6 @@
 /**
- * The values of calls that every language has, recognised by their names: lists, maps, formats, joins and
- * defaults.
+ * Evaluates the calls that all languages have, such as those for lists, maps, formatting, joining and
+ * defaults. They are recognised by name.
  */
 import {
   formatCall,
@@ -34,8 +34,8 @@ import type { ValueResolver } from './values.ts';
 type ResolvedValues = readonly Expression[];
 
 /**
- * `receivers` are the values of the object that the call is made on. The call itself is the value of an
- * unknown call.
+ * Returns the possible results of a call, or the call itself if it is unknown. `receivers` are the resolved
+ * values of its receiver.
  */
 export function resolveBuiltinCall(
   call: Call,
@@ -90,7 +90,10 @@ export function resolveBuiltinCall(
   ];
 }
 
-/** `config.getString(KEY)` returns what `config.put(KEY, "orders")` stored, if the key is about a topic. */
+/**
+ * Resolves `config.getString(KEY)` to the value from `config.put(KEY, "orders")`, if the key contains
+ * "topic".
+ */
 function resolveStoredValue(call: Call, values: ValueResolver): ResolvedValues {
   const isConstantKey = /(?:^|\.)[A-Z][A-Z\d_]*$|[tT]opic/.test(
     expressionText(call.arguments[0]?.value ?? unknownValue),
@@ -111,7 +114,7 @@ function isLiteral(value: Expression): boolean {
   return value.kind === 'text' ? !isSetting(value) : value.kind === 'sequence' || value.kind === 'mapping';
 }
 
-/** `topics.get("orders", fallback)` */
+/** Resolves a map lookup such as `topics.get("orders", fallback)`. */
 function resolveLookup(call: Call, values: ValueResolver): ResolvedValues {
   const { callee, offset } = call;
   if (callee.kind !== 'member') return [];
@@ -125,7 +128,7 @@ function resolveLookup(call: Call, values: ValueResolver): ResolvedValues {
   return [...entry, ...values.resolveArgument(call, 1)];
 }
 
-/** `"orders.{}".format(x)` and `sprintf("orders.%s", x)` have a value if all their arguments have one. */
+/** Resolves `"orders.{}".format(x)` and `sprintf("orders.%s", x)`. All arguments must have a known value. */
 function resolveFormat(call: Call, values: ValueResolver): ResolvedValues {
   const { callee, arguments: args } = call;
   const receivers = callee.kind === 'member' ? values.resolve(callee.object) : [];
@@ -136,7 +139,10 @@ function resolveFormat(call: Call, values: ValueResolver): ResolvedValues {
   );
 }
 
-/** The mapping, list, enum or class of constants that `Object.values(topics)` and `topics.values()` read. */
+/**
+ * Resolves the mapping, list, enum or class of constants that `Object.values(topics)` or `topics.values()`
+ * reads.
+ */
 function resolveCollection(
   { callee, arguments: args }: Call,
   values: ValueResolver,
@@ -148,7 +154,7 @@ function resolveCollection(
   return values.resolve(content).filter((value) => value.kind === 'mapping' || value.kind === 'sequence');
 }
 
-/** The parts of a text if the call splits it, otherwise the value itself. */
+/** Returns the parts of a string if the call splits it, and otherwise the value itself. */
 function resolveSplit(
   value: Expression,
   call: Call,

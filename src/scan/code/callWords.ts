@@ -1,22 +1,22 @@
 /**
- * Names of calls that mean the same in every language, as far as a topic's name goes through them. What only
- * one library calls so belongs into its table.
+ * Patterns for the names of calls that affect the data flow of a topic name in the same way in all languages.
+ * Names that are specific to one library belong in its rules.
  */
 
-/** What a program calls the object or class that it is in. */
+/** The keywords for the current object or class. */
 export const selfReference = /^(?:this|self|cls|static|Self|super|companion)$/;
 
-/** What a program calls the module that it is in. */
+/** The keywords for the current module. */
 export const moduleReference = /^(?:exports|module|self|this)$/;
 
-/** Calls whose last argument is a function that makes an element of a list of an element of another. */
+/** Calls that transform each element of a list with the function in their last argument. */
 export const mapCall = /^(?:map|flatMap|flat_map|collect|mapNotNull)$/;
 
-/** Calls that give back what they are called on, as far as a name is concerned. */
+/** Calls whose result has the same topic name as their receiver. */
 export const passThroughCall =
   /^(?:to_?(?:string|str|owned|vec|list|s|sym|array|set)|into|clone|as_str|c_str|as_ref|freeze|dup|trim|strip|value|name|get\w*|topic\w*|split\w*|iter|into_iter|collect|toArray|stream|parallelStream|distinct|sorted|filter\w*|asSequence|asIterable|toTypedArray|toMutable\w+|toSorted\w+|reversed|shuffled|limit|boxed|lines|use|parse|safeParse|parseAsync|validateSync|Split|ToString|ToList|ToArray|Trim|String|Value)$/i;
 
-/** The names in `passThroughCall` that read a property if the receiver is an object and not a text. */
+/** The names in `passThroughCall` that read a property if the receiver is an object and not a string. */
 export const getterCall = /^(?:get\w+|topic\w*|name|value)$/i;
 
 /** Calls that return the object in an optional, a page or a list. */
@@ -30,55 +30,60 @@ export const messageWord = /topic(?!Partition|Id|Metadata)|destination|channel|o
 export const stringLikeType =
   /[tT]opic(?!Partition|Id)|\b(?:[sS]tring|CharSequence|[oO]bject|Any|[A-Z])\b(?![^<>]*,\s*\w+>$)|(?:Map|Dictionary)</;
 
-/** Calls that give the elements of a list in another order, or some of them. */
+/** Calls that reorder a list or return a part of it. */
 export const listPreservingCall =
   /^(?:slice|reverse|toReversed|sort|toSorted|subList|take|drop|Take|Skip|Reverse|OrderBy|Where|Distinct)$/;
 
-/** Python's ways through a mapping, which are ways through its keys. */
+/** Python functions that iterate over the keys of a mapping. */
 export const keyIterationCall = /^(?:list|tuple|set|sorted|frozenset|iter)$/;
 
-/** Calls that find what a mapping has at a key. */
+/** Calls that return the value of a mapping for a key. */
 export const mapLookupCall =
   /^(?:get|getString|getProperty|fetch|dig|getOrDefault|getOrElse|getOrPut|getValue|computeIfAbsent)$/;
 
-/** Calls that make a pair, and those that make a mapping of pairs. */
+/** Calls that create a pair. `mapFactory` matches those that create a mapping from pairs. */
 export const pairFactory = /^(?:Pair|entry|Entry|SimpleEntry|pair)$/;
 export const mapFactory = /^(?:mapOf|mutableMapOf|hashMapOf|linkedMapOf|sortedMapOf|ofEntries)$/;
 
-/** Calls that make a list of their arguments. */
+/** Calls that create a list from their arguments. */
 export const listFactory =
   /^(?:of|param|asList|listOf|setOf|arrayOf|mutableListOf|mutableSetOf|listOfNotNull|singleton|singletonList|newArrayList|newHashSet|hashSetOf|vec|array|Set|List|Array|frozenset|tuple|list|set|sortedSetOf|ImmutableList|copyOf)$/;
 
-/** Calls that put something into what they are called on: a value at a key, or elements. */
+/** Calls that store a value under a key in their receiver. `addCall` matches those that add elements. */
 export const putCall = /^(?:put|putIfAbsent|set|add|Add|TryAdd|setdefault|store|insert|Set)$/;
 export const addCall = /^(?:add|addAll|addLast|push|append|extend|Add|AddRange|concat)$/;
 
-/** Calls of test libraries that stand for what they are given: `verify(template).send("orders", …)`. */
+/**
+ * Calls of mocking libraries whose result represents their argument, as in
+ * `verify(template).send("orders", …)`.
+ */
 export const mockCall = /^(?:verify|when|whenever|then|given|mock|spy|mockk|spyk|doReturn)$/;
 
 /** Calls that find an annotation by its class: `type.getAnnotation(SentTo.class)`. */
 export const annotationLookupCall = /^(?:find|get)\w*Annotation$/;
 
-/** Collections that are made of another one. */
+/** Types whose constructor copies its argument. */
 export const collectionType = /(?:List|Set|Deque|Queue|Vector|String|Collection)$/;
 
-/** Calls that give back their argument, in another dress. */
+/** Calls that wrap or convert their argument without changing its value. */
 export const wrapperCall =
   /^(?:String|valueOf|from|object|str|string|Some|Just|Ok|ofNullable|requireNonNull|NewString|StringPtr|Ptr|ref|lazy|memo|freeze|Arc|Rc|eq|same|refEq)$/;
 
-/** Calls that fill a template. */
+/** Calls that fill in a format string. */
 export const formatCall = /^(?:s?printf|format|Sprintf|Format|formatted)$/;
 
-/** Calls whose last argument holds when there is nothing at the key that they are given. */
+/** Calls that look up a key, and return their last argument if the key is missing. */
 export const lookupWithDefaultCall =
   /env|config|setting|param|property|lookup|argument|option|fetch|getOr|default|^get$|^var$|^pop$|cmp|coalesce|^Getter$|^str$/i;
 
-/** `flag.String("topic", "orders", "what it is")`: the place of the default among so many arguments. */
+/**
+ * Returns the index of the default value in a call such as Go's `flag.String("topic", "orders", "usage")`.
+ */
 export function getFlagDefaultIndex(name: string, count: number): number | undefined {
   if (/^String(?:Slice|Array)?$/.test(name) && count === 3) return 1;
   return /^String(?:Slice|Array)?P$/.test(name) && count === 4 ? 2 : undefined;
 }
 
-/** Calls whose only argument holds when what they are called on has nothing. */
+/** Calls that return their only argument if the receiver is empty. */
 export const orElseCall =
   /^[Dd]efault$|orElse|unwrap_or|OrDefault|OrElse|^or$|ifEmpty|ifBlank|DefaultIfEmpty|^field$/i;

@@ -12,7 +12,10 @@ import { hasSqlStatement, sqlStatementPattern } from './statements.ts';
 
 export interface LanguageDefinition extends LanguageRules {
   readonly paths: RegExp;
-  /** Matches every file that contains a name, unless another file makes that name a topic. */
+  /**
+   * Matches every file that contains a topic name, except those whose names are used as topics only by other
+   * files.
+   */
   readonly prefilter: RegExp;
   readonly grammar: GrammarName;
   readonly syntax: LanguageSyntax;
@@ -20,21 +23,22 @@ export interface LanguageDefinition extends LanguageRules {
 
 export interface Language extends LanguageDefinition {
   /**
-   * Returns the part of a long text that has to be parsed, or undefined for all of it.
+   * Returns the part of a long text that must be parsed, or undefined to parse all of it.
    * @param context undefined if the file is parsed only for the values that it declares
    */
   readonly excerpt: (text: string, context: FileContext | undefined) => Excerpt | undefined;
 }
 
-/** Shorter files are parsed whole. */
+/** The minimum length for an excerpt. Shorter files are parsed in full. */
 export const minExcerptedLength = 8_000;
 
-/** The forms of `topicComparisonRule` in Java and Scala. */
+/** Matches the Java and Scala code that `topicComparisonRule` applies to. */
 const topicComparison = /\btopic(?:\(\))?\s*(?:\.equals|==|\)\s*\{\s*case\b|match\b)/i;
 
 export function createCodeRecogniser(definition: LanguageDefinition): Recogniser {
   const { paths, prefilter, grammar, syntax, rules, projectWide, clientTypes } = definition;
-  // Only these languages are shortened. Their imports and method bodies can be found without a parser.
+  // Only these languages have excerpts, because their imports and method bodies can be found without a
+  // parser.
   const hasExcerpts = grammar === 'java' || grammar === 'scala';
   const rulePrefilter = new RulePrefilter(hasExcerpts ? rules : [...rules, topicComparisonRule]);
   const clientType = clientTypes && wordPattern(clientTypes);
@@ -57,7 +61,7 @@ export function createCodeRecogniser(definition: LanguageDefinition): Recogniser
         : undefined,
   };
   const hasTopicSites = (text: string): boolean =>
-    // A call in Ruby has no punctuation that a text could be searched for.
+    // A Ruby call needs no parentheses, so a text search cannot find it.
     grammar === 'ruby' ||
     findCallPatterns(text).next().done !== true ||
     (hasExcerpts && topicComparison.test(text)) ||

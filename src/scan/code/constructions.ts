@@ -3,7 +3,10 @@ import { toPropertyKey, toSetterKey } from './access.ts';
 import { type Call, type Expression, simpleName } from './program.ts';
 import type { SymbolTable } from './scopes.ts';
 
-/** `creation` is a call of a constructor, or the `build()` at the end of a builder. */
+/**
+ * Returns the argument that initialises a property. `creation` is a constructor call, or the `build()` at the
+ * end of a builder.
+ */
 export function findPropertyArgument(
   creation: Call,
   name: string,
@@ -18,7 +21,10 @@ export function findPropertyArgument(
   return argument ?? (name === 'name' ? creation.entryName : undefined);
 }
 
-/** The argument of `topic` in `Outbox.builder().topic("orders")`. */
+/**
+ * Returns the argument of a builder method, such as `"orders"` for the key `topic` in
+ * `Outbox.builder().topic("orders")`.
+ */
 function findBuilderArgument(builder: Expression, key: string): Expression | undefined {
   for (let link = builder; link.kind === 'call' && link.callee.kind === 'member'; link = link.callee.object)
     if (toSetterKey(link.callee.name) === key) return link.arguments[0]?.value;

@@ -1,4 +1,7 @@
-/** Environment variables that a program passes to a container, with Testcontainers or .NET Aspire. */
+/**
+ * Rules for the environment variables that a program passes to a container with Testcontainers or .NET
+ * Aspire.
+ */
 import { fromEnvironment } from './picks.ts';
 import type { LibraryRule } from './rules.ts';
 

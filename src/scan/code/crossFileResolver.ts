@@ -1,7 +1,7 @@
 /**
- * Resolves expressions in other files of a project. Each expression is resolved once per scan, and an
- * expression that leads back to itself has no value along that way. Results contain no syntax of the other
- * file, only texts and references to its objects.
+ * Resolves expressions in other files of a project. Each expression is resolved once per scan, and a cyclic
+ * reference has no value. Results contain only strings and references to objects, never the syntax of the
+ * other file.
  */
 import type { ImportContext, OutlineIndex } from './imports.ts';
 import { ExternalSymbols } from './outside.ts';
@@ -21,16 +21,16 @@ export interface ParsedFile {
   readonly importContext: ImportContext;
   readonly program: Program;
   readonly scopes: SymbolTable;
-  /** The length of the text that was parsed. It is that of the excerpt for a long file. */
+  /** The length of the parsed text. For a long file, this is the length of the excerpt. */
   readonly parsedLength: number;
 }
 
-/** The files around the one that is analysed. */
+/** The other files of the scanned folder. */
 export interface Project {
   readonly outlines: OutlineIndex;
   /** Returns undefined for a file that cannot be read or parsed. */
   read(path: string): ParsedFile | undefined;
-  /** Shared by all analyses of one scan. */
+  /** The cache of resolved expressions, shared by all analyses of one scan. */
   readonly resolutions: Map<string, Resolution>;
 }
 
@@ -38,7 +38,7 @@ export interface Resolution {
   readonly values: readonly Expression[];
   /** See `ExternalSymbols.dependencies`. */
   readonly dependencies: ReadonlySet<string>;
-  /** A limit dropped some values. */
+  /** True if a limit dropped some values. */
   readonly isPartial: boolean;
 }
 
@@ -50,12 +50,12 @@ export interface OpenFile extends ParsedFile {
 
 const charactersPerStep = 8;
 /**
- * A function is resolved once for each list of arguments. Below this many nested calls into other files, it
- * is resolved once with unknown arguments, because the number of lists grows exponentially with the depth.
+ * The maximum depth of cross-file calls that are resolved once per argument list. Deeper calls are resolved
+ * once with unknown arguments, because the number of argument lists grows exponentially with the depth.
  */
 const maxNestedCalls = 3;
 
-/** Lives for the analysis of one file. */
+/** Opens the files that the analysis of one file refers to. Each analysis has its own instance. */
 export class CrossFileResolver {
   readonly project: Project;
   readonly #budget: WorkBudget;
@@ -86,7 +86,7 @@ export class CrossFileResolver {
     return file && this.add(file);
   }
 
-  /** Resolves an expression that is written with the top-level names of the file at `path`. */
+  /** Resolves an expression in the top-level scope of the file at `path`. */
   resolve(path: string, original: Expression): Resolution | undefined {
     const withoutArguments = mapArguments(original, () => unknownValue);
     const generalKey = `${path} ${expressionKey(withoutArguments)}`;
@@ -115,8 +115,8 @@ export class CrossFileResolver {
 }
 
 /**
- * Identifies an expression that crosses files. Such an expression is a chain of members and calls with
- * literal arguments.
+ * Returns the cache key of a cross-file expression, which is a chain of members and calls with literal
+ * arguments.
  */
 export function expressionKey(expression: Expression): string {
   switch (expression.kind) {
@@ -137,7 +137,9 @@ export function expressionKey(expression: Expression): string {
   }
 }
 
-/** Gives an expression from another file a position at which its first name has its top-level meaning. */
+/**
+ * Sets the offset of an expression from another file, so that its first name resolves in the top-level scope.
+ */
 export function anchorAtTopLevel(scopes: SymbolTable, expression: Expression): Expression {
   switch (expression.kind) {
     case 'reference':
@@ -153,7 +155,7 @@ export function anchorAtTopLevel(scopes: SymbolTable, expression: Expression): E
 
 function resolveForExport(file: OpenFile, expression: Expression): readonly Expression[] {
   const resolved = file.values.resolve(anchorAtTopLevel(file.scopes, expression));
-  // A type stands for its constants, as in `Object.values(Topics)`.
+  // A type resolves to its constants, as in `Object.values(Topics)`.
   const isType = resolved.length === 0 && /^[A-Z]/.test(simpleName(expression) ?? '');
   const values = isType ? [file.values.getConstants(simpleName(expression) ?? '')] : resolved;
   const objects = values.some((value) => createsObject(value, file))
@@ -186,8 +188,8 @@ function exportValue(file: OpenFile, value: Expression, source: Expression): rea
 }
 
 /**
- * `new Bus()`, Python's `Bus()`, Ruby's `Bus.new` and the end of a builder. Nothing can be read from any
- * other call.
+ * Returns true for `new Bus()`, Python's `Bus()`, Ruby's `Bus.new` and the end of a builder. The members of
+ * other call results cannot be resolved.
  */
 function createsObject(value: Expression, { importContext }: OpenFile): boolean {
   if (value.kind !== 'call') return false;
@@ -207,8 +209,8 @@ function exportText({ importContext }: OpenFile, text: StringLiteral, source: Ex
 }
 
 /**
- * Drops the origins of an argument. Otherwise each file on the way would nest the origins of all files before
- * it.
+ * Removes the origins from an argument. Otherwise they would nest one level deeper for each file that the
+ * argument passes through.
  */
 function withoutOrigins(argument: Expression): Expression {
   if (argument.kind === 'choice') return { kind: 'choice', options: argument.options.map(withoutOrigins) };

@@ -1,4 +1,4 @@
-/** What C# declares and imports, as the declarations of `program.ts`. */
+/** Reads the declarations and imports of a C# file. */
 import {
   findBody,
   findInitializer,
@@ -23,7 +23,7 @@ export const csharpDeclarations: NodeTable<DeclarationReader> = {
   'file_scoped_namespace_declaration namespace_declaration': (node, collector) => {
     const module = textAt(node, 'name');
     collector.package(module);
-    // A program's own namespace is at hand without being imported.
+    // The file's own namespace is visible without an import.
     collector.import({ module });
   },
   'qualified_name generic_name attribute identifier': importKafkaSymbol,
@@ -54,8 +54,8 @@ export const csharpDeclarations: NodeTable<DeclarationReader> = {
 };
 
 /**
- * Namespaces may be imported for a whole project, in another file: a type, an attribute or a method that says
- * Kafka in its name is as good as an import.
+ * Treats a type, attribute or method with "Kafka" in its name as an import, because a global `using` may be
+ * in another file.
  */
 function importKafkaSymbol(node: SyntaxNode, collector: DeclarationCollector): void {
   const { type, text, parent } = node;
@@ -91,10 +91,7 @@ function declareProperty(node: SyntaxNode, collector: DeclarationCollector, read
   });
 }
 
-/**
- * `name = …`: another value for what is declared elsewhere, a member of the class or a variable of the
- * function.
- */
+/** Records `name = …` as another value of a class member or a local variable. */
 function declareAssignment(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
   const left = field(node, 'left');
   const value = read(field(node, 'right'));
@@ -124,7 +121,7 @@ function isMember(node: SyntaxNode, name: string): boolean {
   });
 }
 
-/** `foreach (var topic in topics)`, `foreach (var (topic, handler) in handlers)`. */
+/** Handles `foreach (var topic in topics)` and `foreach (var (topic, handler) in handlers)`. */
 function declareLoopVariables(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
   const left = field(node, 'left');
   const [keys, values] = keysAndValues(read(field(node, 'right')), node.startIndex);
@@ -137,7 +134,10 @@ function declareLoopVariables(node: SyntaxNode, collector: DeclarationCollector,
   if (isPair) collector.declare({ name: textAt(left, 1), ...toScopeRange(node), value: values });
 }
 
-/** `IServiceCollection` for the extension method `AddBus(this IServiceCollection services)`. */
+/**
+ * Returns the type that an extension method extends, such as `IServiceCollection` for
+ * `AddBus(this IServiceCollection services)`.
+ */
 function getExtendedType(method: SyntaxNode): string | undefined {
   const first = namedChildren(field(method, 'parameters'))[0];
   return first?.text.startsWith('this ') === true ? simpleTypeName(textAt(first, 'type')) : undefined;

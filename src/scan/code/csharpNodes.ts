@@ -1,4 +1,4 @@
-/** What C#'s nodes are called by, where they are at home, and what functions give back. */
+/** Helpers that read names, scopes, types and return values from C# syntax nodes. */
 import type { SyntaxNode } from './knownNode.ts';
 import { childAt, field, findChild, namedChildren } from './nodes.ts';
 import { ScopeFinder } from './places.ts';
@@ -11,7 +11,7 @@ export const scopeFinder = new ScopeFinder({
   blocks: 'block for_statement foreach_statement using_statement switch_section compilation_unit',
 });
 
-/** The name without type arguments: `GetValue<string>` → `GetValue`. */
+/** Returns the name without type arguments: `GetValue<string>` → `GetValue`. */
 export function readName(node: SyntaxNode | undefined): string {
   if (node === undefined) return '';
   if (node.type === 'qualified_name' || node.type === 'alias_qualified_name')
@@ -19,12 +19,12 @@ export function readName(node: SyntaxNode | undefined): string {
   return node.text.replace(/\s*[<(].*$/s, '');
 }
 
-/** `[SentTo("orders")]` is of the class `SentToAttribute`. */
+/** Returns the class of an attribute: `[SentTo("orders")]` → `SentToAttribute`. */
 export function getAttributeClassName(attribute: SyntaxNode | undefined): string {
   return `${readName(childAt(attribute, 'name')).replace(/Attribute$/, '')}Attribute`;
 }
 
-/** `IOptions<KafkaOptions>` goes by the type of what it holds. */
+/** Returns the declared type. A wrapper such as `IOptions<KafkaOptions>` is replaced by its type argument. */
 export function readType(node: SyntaxNode | undefined): string | undefined {
   if (node === undefined || node.type === 'implicit_type') return undefined;
   const wrapperType =
@@ -32,7 +32,7 @@ export function readType(node: SyntaxNode | undefined): string | undefined {
   return wrapperType.exec(node.text)?.[1] ?? node.text;
 }
 
-/** What stands behind an equals sign: the value of a variable, the default of a parameter. */
+/** Returns the node after the equals sign, which is the value of a variable or the default of a parameter. */
 export function findInitializer(node: SyntaxNode): SyntaxNode | undefined {
   return namedChildren(node).find(isInitializer);
 }
@@ -41,14 +41,12 @@ export function isInitializer(node: SyntaxNode): boolean {
   return node.previous?.type === '=';
 }
 
-/** A block, or an expression behind an arrow; an abstract method has none. */
+/** Returns the block or expression body. An abstract method has none. */
 export function findBody(node: SyntaxNode): SyntaxNode | undefined {
   return field(node, 'body') ?? findChild(node, 'arrow_expression_clause');
 }
 
-/**
- * What a method, an accessor or a lambda gives back: an expression body, or what its `return` statements say.
- */
+/** Returns the expression body or the `return` statements of a method, accessor or lambda. */
 export function findReturnedNodes(node: SyntaxNode): readonly SyntaxNode[] {
   const body = findBody(node);
   if (body === undefined) return [];

@@ -1,26 +1,31 @@
 /**
- * Where C# programs name topics: Confluent's client, Streamiz, KafkaFlow, MassTransit, Azure Functions, and
- * others.
+ * Rules for C# libraries: Confluent's client, Streamiz, KafkaFlow, MassTransit, Azure Functions and others.
  */
 import type { RecogniserResult } from '../recogniser.ts';
 import { containerRules } from './containerRules.ts';
 import type { StringLiteral } from './program.ts';
 import type { LibraryRule } from './rules.ts';
 
-/** Namespaces are imported as a whole, so that they tell of a file, and not of a name in it. */
+/**
+ * C# imports whole namespaces, so an import identifies the libraries of a file but not the library of a
+ * symbol.
+ */
 export const csharpLibraries = /kafka|^Streamiz\./i;
 
 const flow = /^KafkaFlow(?:\.|$)/;
-/** With a global `using`, only the call of `UsingKafka` shows the library. */
+/** With a global `using`, only the call of `UsingKafka` identifies the library. */
 const massTransit = /^MassTransit(?:\.|$)|^UsingKafka$/;
 const streamiz = /^Streamiz\./;
 
-/** Confluent's producer, and wrappers around one; KafkaFlow's has another order of arguments. */
+/**
+ * Confluent's producer and its wrappers. KafkaFlow's producer is excluded, because its arguments are in a
+ * different order.
+ */
 const producer = /^(?!IMessageProducer$|ITopicProducer$).*(?:producer|kafka)/i;
 const consumer = /consumer|kafka/i;
 const admin = /admin|kafka/i;
 
-/** Confluent.Kafka, and what speaks of its types. */
+/** Confluent.Kafka, and other code that uses its types. */
 const confluent: readonly LibraryRule[] = [
   { form: 'call', name: /^Produce(?:Async)?$/, on: producer, places: ['0', 'topic'], arguments: [2, 4] },
   { form: 'call', name: /^Subscribe$/, on: consumer, places: ['0', 'topic', 'topics'] },
@@ -44,8 +49,8 @@ const confluent: readonly LibraryRule[] = [
 ];
 
 /**
- * Moq: `producer.Verify(p => p.ProduceAsync(…))`. The lambda's parameter has no written type. An expression
- * tree cannot omit optional arguments, so a call of Confluent's producer always has three.
+ * Moq, as in `producer.Verify(p => p.ProduceAsync(…))`. The lambda's parameter has no declared type. An
+ * expression tree cannot omit optional arguments, so a call of Confluent's producer always has three.
  */
 const mocks: readonly LibraryRule[] = [
   {
@@ -59,7 +64,7 @@ const mocks: readonly LibraryRule[] = [
   },
 ];
 
-/** Classes around a client, by names that people give them. */
+/** Custom wrappers around a client, recognised by common names. */
 const wrappers: readonly LibraryRule[] = [
   {
     form: 'call',
@@ -98,7 +103,7 @@ const kafkaFlow: readonly LibraryRule[] = [
   },
   { form: 'call', name: /^DefaultTopic$/, places: ['0+'], library: flow, role: 'writes' },
   { form: 'call', name: /^CreateTopicIfNotExists$/, places: ['0'], library: flow },
-  // Without a topic the first argument is the key.
+  // In the overloads without a topic, the first argument is the key.
   {
     form: 'call',
     name: /^Produce(?:Async)?$/,
@@ -117,7 +122,7 @@ const massTransitRules: readonly LibraryRule[] = [
   { form: 'new', name: /^Uri$/, places: ['0'], separator: 'topic:', library: massTransit, role: 'writes' },
 ];
 
-/** Azure Functions: the broker's address comes first. */
+/** Azure Functions. The first argument is the broker address. */
 const azure: readonly LibraryRule[] = [
   { form: 'annotation', name: /^KafkaTrigger$/, places: ['1', 'topic', 'Topic'] },
   { form: 'annotation', name: /^Kafka(?:Output)?$/, places: ['1', 'topic', 'Topic'], role: 'writes' },
@@ -185,7 +190,10 @@ export const csharpRules: readonly LibraryRule[] = [
   ...containerRules,
 ];
 
-/** Azure reads `%Orders%` from the settings. */
+/**
+ * Returns the name in a literal, or none if it has a placeholder such as `%Orders%`, which Azure reads from
+ * the settings.
+ */
 export function expandCsharpLiteral({ value, start, end }: StringLiteral): RecogniserResult {
   return { names: value.includes('%') ? [] : [{ name: value, start, end }] };
 }

@@ -1,6 +1,6 @@
 /**
- * How C# is read: its nodes as the expressions of `program.ts`. What it declares is `csharpDeclarations.ts`'
- * matter.
+ * Converts C# syntax nodes to the expressions of `program.ts`. Declarations are read in
+ * `csharpDeclarations.ts`.
  */
 import { csharpDeclarations } from './csharpDeclarations.ts';
 import { findReturnedNodes, getAttributeClassName, isInitializer, readName } from './csharpNodes.ts';
@@ -73,9 +73,9 @@ export const csharpSyntax = createSyntax({
     'array_creation_expression implicit_array_creation_expression conditional_access_expression': inner(-1),
     'await_expression parenthesized_expression postfix_unary_expression return_statement': inner(-1),
     'arrow_expression_clause argument spread_element switch_expression_arm': inner(-1),
-    // Its braces are nodes, too.
+    // The braces are named nodes too, so the expression is the second child.
     interpolation: inner(1),
-    // `.. more` in a list
+    // The grammar parses the spread `.. more` in a list as a range.
     range_expression: inner(0),
     cast_expression: (node, read) =>
       toAttributeInstance(field(node, 'type'), read) ?? read(field(node, 'value')),
@@ -98,7 +98,7 @@ export const csharpSyntax = createSyntax({
       const values = argumentList === undefined ? [] : readAttributeArguments(argumentList, read);
       return createCall(createReference(type, node.startIndex), values, node.startIndex, 'annotation');
     },
-    // An attribute is an object, too, of the class that the program may have for it.
+    // An attribute is also an instance of its class, which the project may declare.
     attribute_argument_list: (node, read) => {
       const type = createReference(getAttributeClassName(node.parent), node.startIndex);
       return createCall(type, readAttributeArguments(node, read), node.startIndex, 'new');
@@ -108,9 +108,7 @@ export const csharpSyntax = createSyntax({
   declarations: csharpDeclarations,
 });
 
-/**
- * `options.Value.Topic` is also `options.Topic`: what is written as the type of options is what they hold.
- */
+/** Reads `options.Value.Topic` also as `options.Topic`, because `readType` unwraps `IOptions<T>` to `T`. */
 function readMemberAccess(node: SyntaxNode, read: ReadExpression): Expression {
   const receiver = field(node, 'expression');
   const property = readName(field(node, 'name'));
@@ -124,8 +122,8 @@ function readMemberAccess(node: SyntaxNode, read: ReadExpression): Expression {
 }
 
 /**
- * `nameof(OrderPaid)` is a text. It covers the whole call, so that no fix replaces the symbol by a topic
- * name.
+ * Reads `nameof(OrderPaid)` as a string. Its range covers the whole call, so that no fix replaces the symbol
+ * with a topic name.
  */
 function readNameof(node: SyntaxNode): Expression | undefined {
   const value = textAt(node, 'function') === 'nameof' ? /(\w+)\s*\)$/.exec(node.text)?.[1] : undefined;
@@ -134,12 +132,15 @@ function readNameof(node: SyntaxNode): Expression | undefined {
     : { kind: 'text', value, start: node.startIndex, end: node.endIndex };
 }
 
-/** An attribute of the class, whichever: what it holds is what the program's attributes say. */
+/**
+ * Represents any instance of an attribute class. Its values come from the places where the program applies
+ * the attribute.
+ */
 function toAttributeInstance(type: SyntaxNode | undefined, read: ReadExpression): Expression | undefined {
   return type?.text.endsWith('Attribute') ? createCall(read(type), [], type.startIndex, 'new') : undefined;
 }
 
-/** `type.GetCustomAttributes(true).OfType<SentToAttribute>().Single()` */
+/** Reads a reflection call such as `type.GetCustomAttributes(true).OfType<SentToAttribute>().Single()`. */
 function readAttributeLookup(node: SyntaxNode, read: ReadExpression): Expression | undefined {
   const callee = field(node, 'function');
   const name = childAt(callee, 'name');
@@ -150,7 +151,7 @@ function readAttributeLookup(node: SyntaxNode, read: ReadExpression): Expression
   return receiver.kind === 'call' && receiver.form === 'new' ? receiver : undefined;
 }
 
-/** `new { Topic = "orders" }` */
+/** Reads `new { Topic = "orders" }`. */
 function readAnonymousObject(node: SyntaxNode, read: ReadExpression): Expression {
   const parts = namedChildren(node);
   const entries = parts.flatMap((value, index): readonly MappingEntry[] =>
@@ -160,8 +161,8 @@ function readAnonymousObject(node: SyntaxNode, read: ReadExpression): Expression
 }
 
 /**
- * `new X(…) { Name = … }` is a construction with the properties as named arguments; a list or a dictionary is
- * what is in it; without a type there is nothing but the properties.
+ * Reads `new X(…) { Name = … }` as a constructor call with the properties as named arguments. For a
+ * collection, or if the type is unknown, it returns only the contents of the initializer.
  */
 function readConstruction(
   node: SyntaxNode,
@@ -177,7 +178,7 @@ function readConstruction(
   return createCall(read(type), [...readArguments(node, read), ...properties], node.startIndex, 'new');
 }
 
-/** What stands in braces: properties, the entries of a dictionary, or the elements of a list. */
+/** Reads the properties, dictionary entries or list elements of an initializer. */
 function readInitializer(node: SyntaxNode, read: ReadExpression): Expression {
   const parts = namedChildren(node);
   const entries = parts.flatMap((child): readonly MappingEntry[] => {
@@ -197,7 +198,7 @@ function readInitializer(node: SyntaxNode, read: ReadExpression): Expression {
     : { kind: 'mapping', entries, offset: node.startIndex };
 }
 
-/** An entry of a dictionary always has a text, unlike a property. */
+/** Creates a dictionary entry. Unlike a property, it always has a key literal. */
 function toDictionaryEntry(key: Expression, value: Expression): MappingEntry {
   if (key.kind === 'text') return { key: key.value, keyLiteral: key, value };
   return { key: anyElement, keyLiteral: { kind: 'text', value: '', start: 0, end: 0 }, value };
@@ -207,8 +208,8 @@ const lists = new Set(['initializer_expression', 'element_binding_expression', '
 const betweenTypeAndValue = new Set([...lists, 'argument', 'variable_declarator', 'equals_value_clause']);
 
 /**
- * What `new("orders", 0)` makes: the type of the variable or property, or that of the elements of the list
- * around.
+ * Returns the type that `new("orders", 0)` creates: the type of the variable or property, or the element type
+ * of the enclosing list.
  */
 function findTargetType(node: SyntaxNode): SyntaxNode | undefined {
   let isElement = false;
@@ -227,7 +228,10 @@ function findElementType(type: SyntaxNode): SyntaxNode | undefined {
   return childAt(type.descendants(['type_argument_list'])[0], -1);
 }
 
-/** `: base("orders")` makes an object of the class that this one is derived from. */
+/**
+ * Reads `: base("orders")` and `: this("orders")` as a constructor call of the base class or of the class
+ * itself.
+ */
 function readConstructorInitializer(node: SyntaxNode, read: ReadExpression): Expression {
   const classNode = findAncestor(node, new Set(['class_declaration', 'record_declaration']));
   const isThisCall = node.type === 'constructor_initializer' && node.children[1]?.type === 'this';

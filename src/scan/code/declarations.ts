@@ -1,6 +1,6 @@
 /**
- * What declarations have in common in many languages: the forms of `forms.ts` are expressions, these are
- * notes.
+ * Declaration readers and helpers that several languages share. The shared expression readers are in
+ * `expressionReaders.ts`.
  */
 import { selfReference } from './callWords.ts';
 import {
@@ -17,7 +17,7 @@ import type { ScopeFinder } from './places.ts';
 import { createMethodCall, type Expression, type StringLiteral, simpleName } from './program.ts';
 import type { ReadExpression } from './readProgram.ts';
 
-/** What a part says, undefined where nothing is written. */
+/** Reads a child as an expression. Returns undefined if the child is absent. */
 export function readOptional(
   node: SyntaxNode,
   selector: ChildSelector,
@@ -27,7 +27,7 @@ export function readOptional(
   return value === undefined ? undefined : read(value);
 }
 
-/** `name = …` and `this.name = …`: another value for what is declared elsewhere. */
+/** Returns a reader that records `name = …` and `this.name = …` as another value of an existing symbol. */
 export function declareAssignment(scopeFinder: ScopeFinder): DeclarationReader {
   return (node, collector, read) => {
     const target = read(field(node, 'left'));
@@ -45,7 +45,10 @@ export function declareAssignment(scopeFinder: ScopeFinder): DeclarationReader {
   };
 }
 
-/** `ORDERS("orders")`: an entry of an enum is made by the enum's own constructor. */
+/**
+ * Returns a reader that declares an enum entry such as `ORDERS("orders")` as a call of the enum's
+ * constructor.
+ */
 export function declareEnumEntry(
   scopeFinder: ScopeFinder,
   name: ChildSelector,
@@ -57,7 +60,7 @@ export function declareEnumEntry(
     const at = node.startIndex;
     const entry = textAt(node, name);
     const start = childAt(node, name)?.startIndex ?? at;
-    // The range ends before the identifier's last letter, so that no fix replaces the identifier by a topic
+    // The range ends before the identifier's last letter, so that no fix replaces the identifier with a topic
     // name.
     const entryName: StringLiteral = { kind: 'text', value: entry, start, end: start + entry.length - 1 };
     const value = {
@@ -68,7 +71,7 @@ export function declareEnumEntry(
   };
 }
 
-/** What a function gives back by statements of its own, not by those of functions in it. */
+/** Reads the return statements of a function, without those of nested functions. */
 export function readReturnValues(
   functionNode: SyntaxNode,
   statement: string,
@@ -78,7 +81,7 @@ export function readReturnValues(
   return functionNode.descendants([statement], functions).map(read);
 }
 
-/** What `for (key, value in map)` binds: the keys, and the elements of a list or a map. */
+/** Returns the two values that `for (key, value in map)` binds: any key, and any element. */
 export function keysAndValues(list: Expression, at: number): readonly [Expression, Expression] {
   return [createElementAccess(createMethodCall(list, 'keys', [], at), at), createElementAccess(list, at)];
 }

@@ -5,14 +5,15 @@
 import type { OutlineIndex } from './imports.ts';
 import type { LanguageFamily } from './outline.ts';
 
-/** The prefix of a key for the content of a file. All other keys are those of `outlineKey`. */
+/** The prefix of a key for the content of a file. All other keys come from `outlineKey`. */
 export const fileKeyPrefix = '/';
 /** The key for all programs of the project. It replaces a list that has grown too long. */
 export const wholeProjectKey = '*';
 const maxKeys = 1_000;
 
 /**
- * The key for the files that declare a name. The empty name stands for the files that re-export other files.
+ * Returns the key for the files that declare a name. The empty name selects the files that re-export other
+ * files.
  */
 export function outlineKey(family: LanguageFamily, name: string): string {
   return `${family} ${name}`;
@@ -23,7 +24,7 @@ export class Dependencies {
   /** The sets that were added, with their size at that time. */
   readonly #merged = new Map<ReadonlySet<string>, number>();
 
-  /** A live view: it grows with later lookups. */
+  /** A live view that grows with later lookups. */
   get keys(): ReadonlySet<string> {
     return this.#keys;
   }

@@ -7,15 +7,15 @@ import { nodeColumn, nodeRowLength, type SyntaxTree } from '../syntaxTree.ts';
 import { type MethodBody, type OffsetRange, type SourceLayout, scanLayout } from './layout.ts';
 import type { Import } from './program.ts';
 
-/** Shorter bodies are always kept. They include getters, setters and factories. */
+/** The minimum length of a removable body. Shorter bodies include getters, setters and factories. */
 const minBodyLength = 120;
-/** Callers of callers are followed this far. After that, the whole file is parsed. */
+/** The maximum depth to which callers are followed. Beyond it, the whole file is parsed. */
 const maxCallerRounds = 12;
 
-/** The variable that a statement declares or assigns: `String topic = …`, `this.topic = …`. */
+/** Captures the variable that a statement declares or assigns: `String topic = …`, `this.topic = …`. */
 const assignment =
   /^(?!(?:return|else|case|default|do|throw|yield|assert)\b)[\w$.<>[\], ?]{0,300}?(?<![\w$])([\w$]+)\s*=(?!=)/;
-/** A statement that is only a call. The group is the collection that it adds to, if any. */
+/** Matches a statement that is only a call, and captures the collection that it adds to, if any. */
 const callStatement =
   /^(?!(?:if|for|while|try|switch|return|throw|yield|assert|synchronized|super|this)\s*\()(?:(?:this\.)?([\w$]+)\.(?:add|put|set)\w*|[\w$.]+)\(/;
 
@@ -23,13 +23,13 @@ export interface Excerpt {
   readonly text: string;
   /** The imports that were removed from the text. */
   readonly imports: readonly Import[];
-  /** Returns the tree of the excerpt with the text and the offsets of the whole file. */
+  /** Maps the tree of the excerpt back to the text and offsets of the whole file. */
   restore(tree: SyntaxTree): SyntaxTree;
 }
 
 /**
- * Keeps the code that matches one of the `patterns`, and the code that it gets its values from. Returns
- * undefined to keep all.
+ * Keeps the code that matches one of the `patterns`, and the code whose values flow into it. Returns
+ * undefined if the whole file is needed.
  */
 export function createExcerpt(
   text: string,
@@ -50,7 +50,7 @@ export function createExcerpt(
   };
 }
 
-/** A pattern for any of the words, or no pattern if there are none. */
+/** Returns a pattern that matches any of the words, or an empty list if there are no words. */
 export function wordPatterns(words: readonly string[], suffix = String.raw`(?![\w$])`): readonly RegExp[] {
   const escaped = [...new Set(words)].map((word) => word.replace(/\W/g, '\\$&'));
   return escaped.length === 0 ? [] : [new RegExp(String.raw`(?<![\w$])(?:${escaped.join('|')})${suffix}`)];
@@ -88,8 +88,8 @@ function findRemovableCode(
 }
 
 /**
- * Goes backwards through a body, and keeps the statements that give a value to a variable that kept code
- * mentions.
+ * Finds the statements that can be removed. It walks the body backwards, and keeps each statement that
+ * assigns a variable that later retained code uses.
  */
 function findRemovableStatements(
   text: string,
@@ -104,8 +104,7 @@ function findRemovableStatements(
     const code = text.slice(statement.start, statement.end);
     const withoutComments = code.replace(/^[ \t]*\/\/.*$/gm, '').trimStart();
     const effect = callStatement.exec(withoutComments) ?? assignment.exec(withoutComments);
-    // The last part of a statement that contains a lambda, or of the header of a loop, has unmatched
-    // parentheses.
+    // The tail of a statement with a lambda, or of a loop header, has unmatched parentheses and must stay.
     const isRemovable =
       effect !== null && !mentioned.has(effect[1] ?? '') && isBalanced(code) && !matchesAny(patterns, code);
     if (isRemovable) removable.push({ start: statement.start, end: statement.end - 1 });
@@ -123,14 +122,14 @@ function isBalanced(code: string): boolean {
 }
 
 function restoreOffsets(nodes: Int32Array, cuts: readonly OffsetRange[]): Int32Array {
-  /** For each cut: its offset in the excerpt, and the length that is removed up to and including it. */
+  /** For each cut, its offset in the excerpt and the total length that is removed up to its end. */
   const positions: number[] = [];
   const shifts: number[] = [];
   for (const { start, end } of cuts) {
     positions.push(start - (shifts.at(-1) ?? 0));
     shifts.push((shifts.at(-1) ?? 0) + end - start);
   }
-  // The number of cuts before the current node. Nodes are in the order of their starts.
+  // The number of cuts before the current node. Nodes are sorted by start offset.
   let cutsBefore = 0;
   for (let row = 0; row < nodes.length; row += nodeRowLength) {
     const start = nodes[row + nodeColumn.start] ?? 0;

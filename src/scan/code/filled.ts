@@ -1,10 +1,13 @@
-/** A function's value for one call: the arguments in the place of its parameters. */
+/** Inlines a function call by replacing the parameters in the function's result with the call's arguments. */
 import { type Argument, type Expression, type Reference, unknownValue } from './program.ts';
 
-/** Deeper expressions are not filled. */
+/** Expressions that are nested more deeply become unknown. */
 const maxDepth = 12;
 
-/** `argumentFor` gives what stands for a name that means a parameter, undefined for every other name. */
+/**
+ * Returns the expression with its parameters replaced. `getArgument` returns the argument for a parameter,
+ * and undefined for any other reference.
+ */
 export function substituteArguments(
   expression: Expression,
   getArgument: (reference: Reference) => Expression | undefined,

@@ -1,7 +1,6 @@
 /**
- * Finds the topic names of a program. It collects the places where a topic belongs, from the library rules
- * and from the sinks of other files, and resolves each place to its literals. Some of those literals are in
- * other files.
+ * Finds the topic names of a program. It collects the topic sites from the library rules and from the sinks
+ * of other files, and resolves each site to its literals. Some of those literals are in other files.
  */
 import type { NameOccurrence, RecogniserResult, TentativeReason } from '../recogniser.ts';
 import { formatAccessPath } from './access.ts';
@@ -30,18 +29,20 @@ import { ValueResolver } from './values.ts';
 import { WorkBudget } from './workBudget.ts';
 import { createWrapperSink, findWrapperSites } from './wrappers.ts';
 
-/** An expression of this file that another file uses as a topic. See `Elsewhere.by`. */
+/** An expression of this file that another file uses as a topic. See `LiteralOrigin.expression`. */
 export interface ExternalUse {
   readonly expression: Expression;
   readonly through: NonNullable<NameOccurrence['through']>;
   readonly tentative: TentativeReason | undefined;
 }
 
-/** The facts from other files that the analysis of a file depends on. */
+/** The information from other files that the analysis of a file depends on. */
 export interface FileContext {
   readonly sinks: readonly Sink[];
   readonly externalUses: readonly ExternalUse[];
-  /** Modules that count as imported because they apply to the whole project. See `LanguageRules.projectWide`. */
+  /**
+   * Modules that count as imported because they apply to the whole project. See `LanguageRules.projectWide`.
+   */
   readonly modules: readonly string[];
 }
 
@@ -51,7 +52,7 @@ export interface AnalysisContext extends FileContext {
   readonly budget: WorkBudget;
 }
 
-/** The facts that a file contributes to the contexts of other files. */
+/** The information that a file contributes to the contexts of other files. */
 export interface FileExports {
   readonly externalLiterals: readonly ExternalLiteral[];
   readonly sinks: readonly Sink[];
@@ -61,11 +62,11 @@ export interface FileExports {
 
 export interface ProgramFindings extends RecogniserResult, FileExports {
   readonly uses: readonly TopicUse[];
-  /** See `Outside.dependencies`. */
+  /** See `ExternalSymbols.dependencies`. */
   readonly dependencies: readonly string[];
 }
 
-/** Without `around`, the file is analysed on its own. */
+/** Analyses a program. Without `context`, no other file is considered. */
 export function findNames(
   sourceProgram: Program,
   language: LanguageRules,
@@ -118,7 +119,7 @@ export function findNames(
     const exported =
       file === undefined ? [] : findSinks(site, file).filter((sink) => !hasRule(sink, language));
     for (const sink of exported) sinks.set(sinkId(sink), sink);
-    // A record that is sent has its topic where it is created.
+    // When a record is sent, its topic comes from the call that created the record.
     const records = values
       .resolve(value)
       .flatMap((resolved) => (resolved.kind === 'call' ? [resolved.offset] : []));
@@ -162,23 +163,23 @@ function findSitesFromContext(
   ];
 }
 
-/** The parameters and properties through which other code supplies the topic of a place. */
+/** Returns the parameters and properties through which other code supplies the topic of a site. */
 function findSinks({ value, use }: TopicSite, file: OpenFile): readonly Sink[] {
   const purpose = { role: use?.role, tentative: use?.tentative, isAdministrative: use?.isAdministrative };
   return file.values.resolveElements(value).flatMap((element): readonly Sink[] => {
     if (element.kind !== 'instance' && element.kind !== 'handedOver') return [];
     if (element.access.length > 0 && (purpose.role === undefined || !isAboutMessages(element))) return [];
     if (element.kind === 'handedOver') return [createWrapperSink(file, element, purpose) ?? []].flat();
-    // Another service may fill a request, and then the direction is not its own.
+    // Another service may fill in a request, so this file's role does not apply to that code.
     const role = /(?:Request|Dto|DTO)$/.test(element.owner) ? undefined : purpose.role;
     return element.access.length > 0 ? [{ ...element, kind: 'property', purpose: { ...purpose, role } }] : [];
   });
 }
 
 /**
- * Returns true for an options object, and if the object or its first member is about messages. Other objects
- * are not followed. Tools and libraries pass partitions and nodes through hundreds of classes, and following
- * those finds hardly any topic.
+ * Returns true for an options object, or if the name of the object or its first member relates to messages.
+ * Other objects are not followed. Tools and libraries pass partitions and nodes through hundreds of classes,
+ * and following those finds almost no topics.
  */
 function isAboutMessages(object: Instance | ParameterValue): boolean {
   const description =
@@ -189,7 +190,10 @@ function isAboutMessages(object: Instance | ParameterValue): boolean {
   );
 }
 
-/** In the sources of Apache Kafka, the rules already describe classes such as `ProducerRecord`. */
+/**
+ * Returns true if a rule already covers the sink. This happens in Apache Kafka's own sources, for classes
+ * such as `ProducerRecord`.
+ */
 function hasRule(sink: Sink, { rules }: LanguageRules): boolean {
   const type = sink.kind === 'wrapper' ? (sink.owner ?? sink.name) : sink.owner;
   const isInKafka = sink.path.includes('org/apache/kafka/');

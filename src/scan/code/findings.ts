@@ -1,15 +1,15 @@
-/** Collects the names, uses and setting keys that the places of one program resolve to. */
+/** Collects the names, uses and setting keys that the topic sites of one program resolve to. */
 import type { NameOccurrence, RecogniserResult, TentativeReason } from '../recogniser.ts';
 import type { LiteralOrigin, StringLiteral } from './program.ts';
 import type { TopicCallSite, TopicSite } from './rules.ts';
 import { unknownPrefix } from './sections.ts';
 import { hasFormatPlaceholder } from './texts.ts';
 
-/** A place where a program does something with a topic, wherever the topic's name is written. */
+/** A call site that uses a topic. The topic's name may be declared elsewhere. */
 export interface TopicUse extends TopicCallSite {
-  /** Empty if only the running program or the configuration has the name. */
+  /** The topic name. It is empty if it comes from the configuration or is known only at run time. */
   readonly name: string;
-  /** The key of the setting that has the name. */
+  /** The key of the setting that contains the name. */
   readonly setting?: string;
   /** The sinks through which other code may supply an unknown name. See `sinkId`. */
   readonly suppliedBy?: readonly string[];
@@ -28,7 +28,10 @@ export interface CollectedFindings extends RecogniserResult {
 interface UnknownUse {
   readonly use: TopicCallSite;
   readonly suppliedBy: readonly string[];
-  /** The offsets of the calls that may create the value. If one of them has a topic, so has this use. */
+  /**
+   * The offsets of the calls that may create the record. If one of them has a known topic, this use is not
+   * unknown.
+   */
   readonly records: readonly number[];
 }
 
@@ -44,13 +47,13 @@ export class FindingsCollector {
   readonly #resolvedOffsets = new Set<number>();
   readonly #unknownUses = new Map<number, UnknownUse>();
 
-  /** `expand` finds the names and placeholders in a literal. See `Dialect.expand`. */
+  /** @param expand finds the names and placeholders in a literal. See `LanguageRules.expand`. */
   constructor(expand: (text: StringLiteral) => RecogniserResult = useWholeLiteral) {
     this.#expand = expand;
   }
 
   add(text: StringLiteral, { through, use, tentative = use?.tentative }: Omit<TopicSite, 'value'>): void {
-    // A key with an unknown section is a guess. It may well match no setting.
+    // A key with an unknown section is a guess and may match no setting.
     if (use !== undefined && tentative === undefined && text.setting?.startsWith(unknownPrefix) !== true)
       this.#resolvedOffsets.add(use.offset);
     const expanded =
@@ -69,7 +72,7 @@ export class FindingsCollector {
     }
   }
 
-  /** The use is reported without a name, unless another call of `add` gives it one. */
+  /** Records a use that is reported without a name, unless a call of `add` resolves it. */
   addUnknownUse(use: TopicCallSite, suppliedBy: readonly string[], records: readonly number[]): void {
     if (use.certainty !== undefined || use.tentative !== undefined) return;
     const previous = this.#unknownUses.get(use.offset);
@@ -116,7 +119,7 @@ function useWholeLiteral({ value, start, end }: StringLiteral): RecogniserResult
   return { names: [{ name: value, start, end }] };
 }
 
-/** Blank texts, numbers, regular expressions and templates are not names. */
+/** Returns true for blank strings, numbers, regular expressions and templates. */
 function isNotAName(name: string): boolean {
   return (
     name.trim() === '' || hasFormatPlaceholder(name) || /^\d+$|^\^|[$#%]\{|\{\{|\n|^\{\d*\}|^\*$/.test(name)

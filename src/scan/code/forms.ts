@@ -1,12 +1,11 @@
 /**
- * What expressions look like in a syntax tree: the entries of a language's table, which says by the types of
- * its nodes what they stand for.
+ * Building blocks for the syntax table of a language, which maps node types to expression readers:
  *
- *     'identifier this': name,
- *     field_access: member('object', 'field'),
- *     ternary_expression: choice('consequence', 'alternative'),
+ *    'identifier this': identifier,
+ *    field_access: member('object', 'field'),
+ *    ternary_expression: choice('consequence', 'alternative'),
  *
- * What only one language has is a function in its own table.
+ * A construct that only one language has is read by a function in that language's file.
  */
 import type { SyntaxNode } from './knownNode.ts';
 import {
@@ -32,12 +31,12 @@ import {
 } from './program.ts';
 import type { LanguageSyntax, ReadExpression } from './readProgram.ts';
 
-/** By a type of node, or by several with blanks between them. */
+/** A table whose keys are node types. One key may list several types, separated by spaces. */
 export type NodeTable<T> = Readonly<Record<string, T>>;
 
-/** What a node stands for; `of` reads those below it. */
+/** Converts a node to an expression. Its second parameter converts child nodes. */
 export type ExpressionReader = LanguageSyntax['expression'];
-/** What a node declares or imports: `(node, to, of) => to.declare({ … })`. */
+/** Reports the declarations and imports of a node: `(node, collector, read) => collector.declare({ … })`. */
 export type DeclarationReader = LanguageSyntax['declarations'];
 
 export function createSyntax(tables: {
@@ -58,7 +57,7 @@ function byType<T>(table: NodeTable<T>): ReadonlyMap<string, T> {
   );
 }
 
-/** The first of several forms that the node has. */
+/** Tries several readers, and returns the first result. */
 export function firstOf(...readers: readonly ExpressionReader[]): ExpressionReader {
   return (node, readChild) => {
     for (const reader of readers) {
@@ -71,20 +70,20 @@ export function firstOf(...readers: readonly ExpressionReader[]): ExpressionRead
 
 // Names and members
 
-/** `topic`, `this` */
+/** Reads an identifier, such as `topic` or `this`. */
 export const identifier: ExpressionReader = (node) => createReference(node.text, node.startIndex);
 
-/** What adds nothing to another expression: `(topic)`, `await topic`, `return topic`. */
+/** Reads a node that has the value of its child: `(topic)`, `await topic`, `return topic`. */
 export function inner(selector: ChildSelector): ExpressionReader {
   return (node, read) => read(childAt(node, selector));
 }
 
-/** `Topics.ORDERS`, `Topics::ORDERS`, `$this->orders` */
+/** Reads a member access: `Topics.ORDERS`, `Topics::ORDERS`, `$this->orders`. */
 export function member(owner: ChildSelector, property: ChildSelector): ExpressionReader {
   return (node, read) => createMember(read(childAt(node, owner)), textAt(node, property), node.startIndex);
 }
 
-/** `topics["created"]`, `topics[0]`; with anything else any element may be meant. */
+/** Reads `topics["created"]` or `topics[0]`. Any other index may select any element. */
 export function element(list: ChildSelector, index: ChildSelector): ExpressionReader {
   return (node, read) =>
     createMember(read(childAt(node, list)), readIndexKey(childAt(node, index), read), node.startIndex);
@@ -98,7 +97,7 @@ export function readIndexKey(index: SyntaxNode | undefined, read: ReadExpression
 
 // Literals
 
-/** A literal: its text, or what it is put together from. One with escapes is no name. */
+/** Reads a string literal, with its interpolations. A literal with escape sequences is not a topic name. */
 export const literal: ExpressionReader = (node, read) => {
   const children = namedChildren(node).filter(({ type }) => !/_(?:start|end|encoding)$/.test(type));
   const isText = ({ type }: SyntaxNode) => /(?:content|fragment)$/.test(type);
@@ -108,7 +107,7 @@ export const literal: ExpressionReader = (node, read) => {
   return rest.length === 0 && first.kind === 'text' ? first : { kind: 'joined', parts };
 };
 
-/** Literals one after the other: `"orders." "created"` */
+/** Reads adjacent literals: `"orders." "created"`. */
 export const concatenation: ExpressionReader = (node, read) => ({
   kind: 'joined',
   parts: namedChildren(node).map(read),
@@ -122,7 +121,7 @@ export function toStringLiteral(node: SyntaxNode): StringLiteral {
   return { kind: 'text', value: node.text, start: node.startIndex, end: node.endIndex };
 }
 
-/** The text of a node without so many characters before and after it. */
+/** Converts a node to a literal, without its first `before` and last `after` characters. */
 export function toTrimmedLiteral(node: SyntaxNode, before: number, after: number): StringLiteral {
   const end = node.text.length - after;
   const value = node.text.slice(before, end);
@@ -131,16 +130,16 @@ export function toTrimmedLiteral(node: SyntaxNode, before: number, after: number
 
 // Lists and mappings
 
-/** `["orders", "payments"]` */
+/** Reads a list: `["orders", "payments"]`. */
 export const list: ExpressionReader = (node, read) => ({
   kind: 'sequence',
   items: namedChildren(node).map(read),
 });
 
-/** What a node says of a mapping. */
+/** Returns the entries that a node contributes to a mapping. */
 export type EntriesReader = (node: SyntaxNode, read: ReadExpression) => readonly MappingEntry[];
 
-/** `{ orders: 3 }`, with what each kind of thing in it adds. */
+/** Reads a mapping such as `{ orders: 3 }`. `parts` has a reader for each type of child. */
 export function mapping(parts: NodeTable<EntriesReader>): ExpressionReader {
   const entries = createEntriesReader(parts);
   return (node, read) => ({ kind: 'mapping', entries: entries(node, read), offset: node.startIndex });
@@ -152,7 +151,7 @@ export function createEntriesReader(parts: NodeTable<EntriesReader>): EntriesRea
     namedChildren(node).flatMap((child) => byNodeType.get(child.type)?.(child, read) ?? []);
 }
 
-/** `orders: 3` */
+/** Reads an entry: `orders: 3`. */
 export function entry(key: ChildSelector, value: ChildSelector): EntriesReader {
   return (node, read) => {
     const keyNode = childAt(node, key);
@@ -165,7 +164,7 @@ export function toEntry(key: SyntaxNode, value: Expression, read: ReadExpression
   return keyLiteral.kind === 'text' ? { key: keyLiteral.value, keyLiteral, value } : { key: key.text, value };
 }
 
-/** `...defaults`: what is in another mapping. */
+/** Reads `...defaults`, which copies the entries of another mapping. */
 export const spread: EntriesReader = (node, read) => {
   const source = read(childAt(node, 0));
   return source.kind === 'mapping' ? source.entries : [];
@@ -173,10 +172,13 @@ export const spread: EntriesReader = (node, read) => {
 
 // Calls
 
-/** How the arguments of a call are read. */
+/** Reads the arguments of a call. */
 export type ArgumentsReader = (call: SyntaxNode, read: ReadExpression) => readonly Argument[];
 
-/** The arguments in a part of the call; the table has those that are more than a value. */
+/**
+ * Reads the argument list in a child of the call. `special` has the readers for arguments that are not plain
+ * values.
+ */
 export function argumentList(
   selector: ChildSelector | ((call: SyntaxNode) => SyntaxNode | undefined),
   special: NodeTable<ArgumentsReader> = {},
@@ -190,12 +192,12 @@ export function argumentList(
   };
 }
 
-/** `topics = "orders"`, or a value alone. */
+/** Reads an argument that may have a name: `topics = "orders"`. */
 export function namedArgument(label: ChildSelector, value: ChildSelector): ArgumentsReader {
   return (node, read) => [{ name: childAt(node, label)?.text, value: read(childAt(node, value)) }];
 }
 
-/** What a mapping says, as named arguments: `topic: "orders"`, `**options`. */
+/** Reads mapping entries as named arguments: `topic: "orders"`, `**options`. */
 export function entriesAsArguments(entries: EntriesReader): ArgumentsReader {
   return (node, read) => toArguments(entries(node, read));
 }
@@ -206,12 +208,12 @@ function toArguments(entries: readonly MappingEntry[]): readonly Argument[] {
 
 const values: ArgumentsReader = argumentList('arguments');
 
-/** `send(topic)`, `producer.send(topic)` where what is called is one part. */
+/** Reads a call whose callee is one child node: `send(topic)`, `producer.send(topic)`. */
 export function call(callee: ChildSelector, readArguments = values): ExpressionReader {
   return (node, read) => createCall(read(childAt(node, callee)), readArguments(node, read), node.startIndex);
 }
 
-/** The same where the receiver, if any, and the name of the method are two parts. */
+/** Reads a call whose optional receiver and method name are separate child nodes. */
 export function method(
   receiver: ChildSelector,
   property: ChildSelector,
@@ -229,26 +231,29 @@ export function method(
   };
 }
 
-/** `new ProducerRecord(topic)` */
+/** Reads a constructor call: `new ProducerRecord(topic)`. */
 export function construction(type: ChildSelector, readArguments = values): ExpressionReader {
   return (node, read) =>
     createCall(read(childAt(node, type)), readArguments(node, read), node.startIndex, 'new');
 }
 
-/** `@KafkaListener(topics = "orders")` */
+/** Reads an annotation: `@KafkaListener(topics = "orders")`. */
 export function annotation(type: ChildSelector, readArguments = values): ExpressionReader {
   return (node, read) =>
     createCall(read(childAt(node, type)), readArguments(node, read), node.startIndex, 'annotation');
 }
 
-// One of several, and put together
+// Choices and operators
 
-/** `isNew ? "created" : "changed"`, and the one result of a lambda, which is no function by itself. */
+/**
+ * Reads alternatives, as in `isNew ? "created" : "changed"`. With one option it reads the result of a lambda,
+ * which is not a declared function.
+ */
 export function choice(...options: readonly ChildSelector[]): ExpressionReader {
   return (node, read) => createChoice(options.map((selector) => read(childAt(node, selector))));
 }
 
-/** The arms of a `switch` or `match`, which are of these types and stand in a part of it. */
+/** Reads the arms of a `switch` or `match`. They are the nodes of the given types in the selected child. */
 export function arms(selector: ChildSelector | undefined, types: string): ExpressionReader {
   const byNodeType = new Set(splitNodeTypes(types));
   return (node, read) => {
@@ -261,7 +266,7 @@ export function arms(selector: ChildSelector | undefined, types: string): Expres
   };
 }
 
-/** What an operator makes of its two sides; nothing is known of those that a table leaves out. */
+/** Reads a binary expression. An operator that is not in the table has an unknown value. */
 export function binary(operators: NodeTable<BinaryOperator>): ExpressionReader {
   const byNodeType = byType(operators);
   return (node, read) => {
@@ -275,30 +280,30 @@ export type BinaryOperator = (
   at: number,
 ) => Expression;
 
-/** `"orders." + region`, `topics + ["orders"]` */
+/** Concatenates strings or lists: `"orders." + region`, `topics + ["orders"]`. */
 export const concatOperator: BinaryOperator = (operands) =>
   operands.some(({ kind }) => kind === 'sequence')
     ? { kind: 'sequence', items: operands }
     : { kind: 'joined', parts: operands };
 
-/** `topic ?? "orders"` */
+/** Has the value of either operand: `topic ?? "orders"`. */
 export const eitherOperator: BinaryOperator = (operands) => createChoice(operands);
 
-/** `isOn && topic` */
+/** Has the value of the right operand: `isOn && topic`. */
 export const rightOperator: BinaryOperator = ([, value]) => value;
 
-/** `"orders.%s" % region` is a call of `format` by another name. */
+/** Converts `"orders.%s" % region` to a call of `format`. */
 export const formatOperator: BinaryOperator = ([template, fill], at) => {
   const values = fill.kind === 'sequence' ? fill.items : [fill];
   const args = fill.kind === 'mapping' ? toArguments(fill.entries) : values.map((value) => ({ value }));
   return createCall(createMember(template, 'format', at), args, at);
 };
 
-/** `record.topic == "orders"` is a call by another name. */
+/** Converts `record.topic == "orders"` to a call of `==`. */
 export const equalsOperator: BinaryOperator = ([left, value], at) =>
   createCall(createMember(left, '==', at), [{ value }], at);
 
-/** `switch (topic) { case "orders": … }` compares as often as it has cases. */
+/** Converts each case of `switch (topic) { case "orders": … }` to a comparison. */
 export function switchCase(
   switches: NodeTypeList,
   subject: ChildSelector,
@@ -312,7 +317,7 @@ export function switchCase(
     );
 }
 
-// The expressions themselves
+// Expression factories
 
 export function createReference(symbolName: string, offset: number): Reference {
   return { kind: 'reference', name: symbolName, offset };
@@ -322,7 +327,7 @@ export function createMember(object: Expression, property: string, offset: numbe
   return { kind: 'member', object, name: property, offset };
 }
 
-/** What a loop takes out of a list. */
+/** Creates an access to any element of a collection, such as the value of a loop variable. */
 export function createElementAccess(collection: Expression, at: number): MemberAccess {
   return createMember(collection, anyElement, at);
 }

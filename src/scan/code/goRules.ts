@@ -1,10 +1,10 @@
-/** Where Go programs name topics: sarama, kafka-go, franz-go, confluent-kafka-go, goka, Watermill. */
+/** Rules for Go libraries: sarama, kafka-go, franz-go, confluent-kafka-go, goka and Watermill. */
 import { containerRules } from './containerRules.ts';
 import type { LibraryRule } from './rules.ts';
 
 export const goLibraries = /kafka|sarama|franz-go|goka|redpanda/i;
 
-/** All but other brokers' clients and what else sends and subscribes. */
+/** Matches every module except the clients of other brokers and messaging services. */
 export const goNeutralModules =
   /^(?!.*(?:nats|mqtt|amqp|rabbitmq|redis|pulsar|pubsub|nsq|\bsqs\b|\bsns\b|kinesis|stomp|aws-sdk|cloud\.google|azure|zeromq|websocket|watermill-(?!kafka)))/i;
 
@@ -195,7 +195,7 @@ const genericRules: readonly LibraryRule[] = [
   },
 ];
 
-/** Fields that are set one by one. */
+/** Assignments to individual struct fields. */
 const setter = { form: 'call', name: /^(?:Topic|GroupTopics|Topics)=$/, places: ['0'] } as const;
 const setters: readonly LibraryRule[] = [
   { ...setter, on: /Message$|Config$|^TopicPartition$|Writer$|Reader$|Record$|^TopicSpecification$/ },

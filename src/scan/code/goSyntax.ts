@@ -1,4 +1,4 @@
-/** How Go is read: its nodes as the expressions and declarations of `program.ts`. */
+/** Converts Go syntax nodes to the expressions and declarations of `program.ts`. */
 import { keysAndValues, readReturnValues } from './declarations.ts';
 import {
   binary,
@@ -61,7 +61,7 @@ export const goSyntax = createSyntax({
   },
 });
 
-/** `var orders goka.Stream = "orders"` makes a stream of the text, as `goka.Stream("orders")` does. */
+/** Reads `var orders goka.Stream = "orders"` as the conversion `goka.Stream("orders")`. */
 function readTypedVariable(node: SyntaxNode, read: ReadExpression): Expression | undefined {
   const type = field(node, 'type');
   const value = field(node, 'value');
@@ -70,7 +70,8 @@ function readTypedVariable(node: SyntaxNode, read: ReadExpression): Expression |
 }
 
 /**
- * A list, a map or a struct; elements without a type of their own have that of the list's or map's elements.
+ * Reads a list, map or struct literal. An element without a type of its own has the element type of the
+ * collection.
  */
 function readCompositeLiteral(
   type: SyntaxNode | undefined,
@@ -95,12 +96,12 @@ function readCompositeLiteral(
   return { kind: 'mapping', type: isStruct ? type.text : undefined, entries, offset: body.startIndex };
 }
 
-/** The type of what is in a list or a map. */
+/** Returns the element type of a list or map type. */
 function findElementType(type: SyntaxNode | undefined): SyntaxNode | undefined {
   return childAt(type, 'element') ?? childAt(type, 'value');
 }
 
-/** The names of a struct's fields in their order, where the file tells them. */
+/** Returns the field names of a struct in order, if this file declares the struct. */
 function findFieldNames(type: SyntaxNode): readonly string[] {
   const struct = type.type === 'struct_type' ? type : findDeclaredStruct(type);
   const fieldNodes = struct?.descendants(['field_declaration']) ?? [];
@@ -117,7 +118,7 @@ function findDeclaredStruct(type: SyntaxNode): SyntaxNode | undefined {
   return struct?.type === 'struct_type' ? struct : undefined;
 }
 
-/** `{Topic: "orders"}` in a list: a struct of the type that the list says. */
+/** Reads `{Topic: "orders"}` in a list as a struct of the list's element type. */
 function readUntypedLiteral(node: SyntaxNode, read: ReadExpression): Expression | undefined {
   const compositeLiteral = findAncestor(node, new Set(['composite_literal']));
   const body = childAt(compositeLiteral, 'body');
@@ -130,8 +131,8 @@ function readUntypedLiteral(node: SyntaxNode, read: ReadExpression): Expression 
 }
 
 /**
- * `message.Topic = "orders"` is read as a call of what sets the field: `Topic=`;
- * `topics["created"] = "orders"` as one of `put`.
+ * Reads `message.Topic = "orders"` as a call of `Topic=`, and `topics["created"] = "orders"` as a call of
+ * `put`.
  */
 function readAssignment(node: SyntaxNode, read: ReadExpression): Expression | undefined {
   const [left] = toNodeList(field(node, 'left'));
@@ -152,7 +153,8 @@ function collectImport(node: SyntaxNode, collector: DeclarationCollector): void 
 }
 
 /**
- * The name of a package by its path: `github.com/segmentio/kafka-go` is `kafka`, `…/sarama/v2` is `sarama`.
+ * Returns the package name for an import path: `github.com/segmentio/kafka-go` → `kafka`, `…/sarama/v2` →
+ * `sarama`.
  */
 function getPackageName(path: string): string {
   const last = path.split('/').findLast((child) => !/^v\d+$/.test(child)) ?? path;
@@ -160,8 +162,7 @@ function getPackageName(path: string): string {
 }
 
 /**
- * `declareFlagDefault.StringVar(&topic, "topic", "orders", "what it is")`: what a variable holds when nobody says
- * otherwise.
+ * Declares the default in `flag.StringVar(&topic, "topic", "orders", "usage")` as a value of the variable.
  */
 function declareFlagDefault(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
   const functionName = textAt(field(node, 'function'), 'field');
@@ -182,10 +183,10 @@ function declareVariables(
   read: ReadExpression,
 ): void {
   const values = toNodeList(right);
-  // An assignment is another value of what the function has declared.
+  // An assignment adds another value to an existing variable.
   const isAssignment = node.type === 'assignment_statement' ? true : undefined;
   for (const [index, child] of names.entries()) {
-    // A function may give several values.
+    // One call may return the values of several variables.
     const value = values.length === 1 ? values[0] : values[index];
     if (child.type !== 'identifier' || child.text === '_') continue;
     collector.declare({
@@ -198,7 +199,7 @@ function declareVariables(
   }
 }
 
-/** `for key, topic := range topics`. */
+/** Handles `for key, topic := range topics`. */
 function declareRangeVariables(
   node: SyntaxNode,
   collector: DeclarationCollector,
@@ -250,7 +251,9 @@ function declareStructField(node: SyntaxNode, collector: DeclarationCollector): 
     });
 }
 
-/** `env:"TOPIC" envDefault:"orders"`: what libraries put into a field when nothing is set. */
+/**
+ * Reads the default that configuration libraries take from a struct tag: `env:"TOPIC" envDefault:"orders"`.
+ */
 function readTagDefault(tag: SyntaxNode | undefined): Expression | undefined {
   const match = /(?:envDefault|env-default|default):"([^"]+)"/.exec(tag?.text ?? '');
   if (match === null || tag === undefined) return undefined;
@@ -259,7 +262,7 @@ function readTagDefault(tag: SyntaxNode | undefined): Expression | undefined {
   return { kind: 'text', value, start: end - value.length, end };
 }
 
-/** `Config{Topic: "orders"}`: what the fields of the file's own structs hold. */
+/** Declares the values in `Config{Topic: "orders"}` as values of the struct's fields. */
 function declareFieldValues(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
   const type = field(node, 'type');
   const structLiteral = read(node);
@@ -283,7 +286,7 @@ function declareFunction(node: SyntaxNode, collector: DeclarationCollector, read
 function declareInterfaceMethod(node: SyntaxNode, collector: DeclarationCollector): void {
   const owner = textAt(findAncestor(node, new Set(['type_spec'])), 'name');
   declareParameters(node, collector);
-  // The range is the interface's own, which distinguishes its parameters from those of other methods with
+  // Use the interface's range, which distinguishes the method's parameters from those of other methods with
   // this name.
   const range = toScopeRange(node.parent ?? node);
   collector.declare({

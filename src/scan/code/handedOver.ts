@@ -1,21 +1,24 @@
-/** What a call hands to a function that it is given: `topics.forEach((topic) -> …)`, `admin.let { it.… }`. */
+/**
+ * Models the values that a call passes to its callback, as in `topics.forEach((topic) -> …)` and
+ * `admin.let { it.… }`.
+ */
 import { createCall, createElementAccess, createMember } from './forms.ts';
 import type { SyntaxNode } from './knownNode.ts';
 import { type Call, createMethodCall, type Expression } from './program.ts';
 import type { ReadExpression } from './readProgram.ts';
 
-/** Calls that hand over the elements of what they are called on, one by one. */
+/** Calls that pass each element of their receiver to the callback. */
 const elementCallbackCall =
   /^(?:map|mapTo|mapNotNull|mapToObj|(?:flat|concat|filter)_?[mM]ap|collect|select|reject|for_?[eE]ach|forEachOrdered|try_for_each|each\w*|onEach|peek|filter|filterNot|find|first|firstOrNull|any|all|none|anyMatch|allMatch|noneMatch|some|every|associate\w*|ifPresent|ifPresentOrElse|and_then|doOnNext|Select(?:Many)?|ForEach|Where)$/;
 
-/** Calls that hand over what they are called on; Moq's hand over what a mock stands for. */
+/** Calls that pass their receiver to the callback. Moq's calls pass the mocked object. */
 const receiverCallbackCall =
   /^(?:let|also|use|takeIf|takeUnless|thenApply|thenAccept|thenCompose|Verify|Setup\w*)$/;
 
-/** Functions that take the list beside the function: `array_map(fn ($topic) => …, $topics)`. */
+/** Functions that take the list as their second argument: `array_map(fn ($topic) => …, $topics)`. */
 const listArgumentCall = /^(?:array_map|map|filter)$/;
 
-/** The call that a function is an argument of. */
+/** Returns the call that a callback is an argument of. */
 export function findEnclosingCall(callback: SyntaxNode, read: ReadExpression): Call | undefined {
   let ancestor = callback.parent;
   while (ancestor !== undefined && /argument|annotated_lambda/.test(ancestor.type))
@@ -25,8 +28,8 @@ export function findEnclosingCall(callback: SyntaxNode, read: ReadExpression): C
 }
 
 /**
- * What the parameter at `index` of `count` gets; undefined where nobody can tell. A second one is the half of
- * a pair.
+ * Returns the value of the callback parameter at `index`, or undefined if it is unknown. If `count` is 2, the
+ * parameters are the halves of a pair.
  */
 export function getCallbackArgument(
   call: Call | undefined,
@@ -41,12 +44,12 @@ export function getCallbackArgument(
   if (callee.kind !== 'member') return undefined;
   if (receiverCallbackCall.test(callee.name)) return index === 0 ? callee.object : undefined;
   if (!elementCallbackCall.test(callee.name)) return undefined;
-  // Of a mapping: `topics.forEach((name, partitions) -> …)`.
+  // The receiver is a mapping: `topics.forEach((name, partitions) -> …)`.
   if (count === 2) return createPairAccess(callee.object, index, callee.offset);
   return index === 0 ? createElementAccess(callee.object, callee.offset) : undefined;
 }
 
-/** `topics.forEach(publish)` calls `publish` with each of them. */
+/** Expands `topics.forEach(publish)` to a call of `publish` with any element of `topics`. */
 export function expandFunctionReference(call: Call): readonly Call[] {
   const callback = call.arguments[0]?.value;
   if (callback?.kind !== 'reference' && callback?.kind !== 'member') return [];
@@ -54,7 +57,7 @@ export function expandFunctionReference(call: Call): readonly Call[] {
   return value === undefined ? [] : [createCall(callback, [{ value }], call.offset)];
 }
 
-/** The left (0) or right (1) half of an entry of a mapping, or of a pair in a list. */
+/** Creates an access to the first (0) or second (1) half of any map entry, or of any pair in a list. */
 export function createPairAccess(read: Expression, index: number, at: number): Expression {
   const options = [createMethodCall(read, 'entries', [], at), read].map((list) =>
     createMember(createElementAccess(list, at), String(index), at),

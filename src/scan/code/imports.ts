@@ -1,13 +1,13 @@
 /**
- * Which file of a folder a name means that is used in another: by the imports that say so, or since both are
- * of one package. Languages differ in how they write a module, hardly in what it tells: the path of a file or
- * the name of a package, and at the end of it perhaps names within.
+ * Resolves a symbol to the files that declare it, through imports or a shared package. Module syntax differs
+ * between languages, but a module is always a file path or a package name, optionally followed by symbol
+ * names.
  */
 import { nearestFiles } from '../../naming/services.ts';
 import type { LanguageFamily, Outline } from './outline.ts';
 import type { Import } from './program.ts';
 
-/** What there is to see from a file. */
+/** The properties of a file that determine which symbols it can see. */
 export interface ImportContext {
   readonly path: string;
   readonly family: LanguageFamily;
@@ -15,26 +15,32 @@ export interface ImportContext {
   readonly imports: readonly Import[];
 }
 
-/** The outlines of a folder. */
+/** An index of the outlines of a folder. */
 export interface OutlineIndex {
-  /** Files of the family that may declare the name. */
+  /** Returns the files of the family that may declare the name. */
   findDeclaring(name: string, family: LanguageFamily): readonly Outline[];
-  /** Files of the family that pass on what others declare. */
+  /** Returns the files of the family that re-export symbols of other files. */
   findReExporting(family: LanguageFamily): readonly Outline[];
 }
 
-/** A file, and the name there of what is meant: `ORDERS`, or `Topics.ORDERS`. */
+/** The file that declares a symbol, and the symbol's qualified name there: `ORDERS` or `Topics.ORDERS`. */
 export interface SymbolLocation {
   readonly path: string;
-  /** Empty where the name means the file itself, or its package: what follows it is declared there. */
+  /**
+   * The parts of the qualified name. Empty if the symbol is the module or package itself, so that its members
+   * are declared in the file.
+   */
   readonly names: readonly string[];
 }
 
-/** Exported names that stand for what a file exports without a name. */
+/** The name of a JavaScript default export. */
 const defaultExport = 'default';
 const familiesWithPackageScope: ReadonlySet<LanguageFamily> = new Set(['jvm', 'go', 'csharp', 'php']);
 
-/** @param memberName what follows the name: `ORDERS` in `Topics.ORDERS` */
+/**
+ * Returns the nearest files that may declare a symbol.
+ * @param memberName the member that follows the name, such as `ORDERS` in `Topics.ORDERS`
+ */
 export function resolveSymbol(
   name: string,
   memberName: string | undefined,
@@ -45,7 +51,7 @@ export function resolveSymbol(
     if (local === name && module === 'django.conf.settings')
       return resolveDjangoSetting(memberName, importer, outlines);
     if (local === name) return resolveImport(module, memberName, importer, outlines);
-    // A module whose names are all known here.
+    // A wildcard import makes all names of the module visible.
     return local === undefined
       ? findInModule(splitModule(module, importer), name, [name], importer, outlines)
       : [];
@@ -71,7 +77,10 @@ function resolveDjangoSetting(
     .map(({ path }) => ({ path, names: [] }));
 }
 
-/** Of the same package, or of a language whose names are known everywhere. */
+/**
+ * Finds a symbol that needs no import, because it is in the same package or the language has only global
+ * names.
+ */
 function resolveWithoutImport(
   name: string,
   importer: ImportContext,
@@ -93,7 +102,7 @@ function resolveWithoutImport(
   return matches.map(({ path }) => ({ path, names: [name] }));
 }
 
-/** The whole module, a name in it, or a member of such a name. */
+/** Resolves an import, which may refer to a whole module, a symbol in it, or a member of such a symbol. */
 function resolveImport(
   module: string,
   memberName: string | undefined,
@@ -130,7 +139,10 @@ function findInModule(
     .map(({ path }) => ({ path, names }));
 }
 
-/** `index.ts` has what it exports from `topics.ts`: a module, or a name in one. */
+/**
+ * Returns the modules that a barrel file such as `index.ts` re-exports. Each path may end in a symbol name,
+ * so both variants are returned.
+ */
 function getReExportedModules(barrel: Outline): readonly (readonly string[])[] {
   return barrel.reExports.flatMap((module) => {
     const parts = splitModule(module, barrel);
@@ -139,8 +151,8 @@ function getReExportedModules(barrel: Outline): readonly (readonly string[])[] {
 }
 
 /**
- * A module by its parts. One that is told from the file's own place begins with the folder, and is marked by
- * an empty part.
+ * Splits a module name into parts. A relative module is resolved against the file's folder, and is marked by
+ * an empty first part.
  */
 function splitModule(
   module: string,
@@ -176,7 +188,7 @@ function resolveRelative(folder: string, parts: readonly string[]): readonly str
   return ['', ...resolved];
 }
 
-/** Whether the parts name the file, the folder whose main file it is, or its package. */
+/** Returns true if the parts refer to the file, to the folder whose main file it is, or to its package. */
 function matchesModule(
   parts: readonly string[],
   { module: file, family, package: packageName }: Outline,
@@ -192,7 +204,10 @@ function matchesModule(
   return isSuffixOf(parts, file) || (family === 'javascript' && isInPackage(parts, file));
 }
 
-/** `@shop/topics` is a package of the same repository, in a folder of that name. */
+/**
+ * Returns true if a scoped package such as `@shop/topics` is in this repository, and the file is in the
+ * folder of that name.
+ */
 function isInPackage(parts: readonly string[], file: readonly string[]): boolean {
   const [scope = '', name = ''] = parts;
   return scope.startsWith('@') && scope.length > 1 && parts.length === 2 && file.slice(0, -1).includes(name);

@@ -1,6 +1,6 @@
 /**
- * What Spring's `@Value`, MicroProfile's `@ConfigProperty` and Micronaut's `@Property` put into a field or
- * parameter.
+ * Reads the value that Spring's `@Value`, MicroProfile's `@ConfigProperty` or Micronaut's `@Property` injects
+ * into a field or parameter.
  */
 import { anyOf } from './declarations.ts';
 import type { SyntaxNode } from './knownNode.ts';
@@ -8,7 +8,7 @@ import { findChild, namedChildren } from './nodes.ts';
 import { type Argument, type Expression, simpleName } from './program.ts';
 import type { ReadExpression } from './readProgram.ts';
 
-/** By the annotations among the node's modifiers, which Java and Kotlin have alike. */
+/** Looks for such an annotation among the node's modifiers, which have the same form in Java and Kotlin. */
 export function readInjectedValue(node: SyntaxNode, read: ReadExpression): Expression | undefined {
   for (const modifier of namedChildren(findChild(node, 'modifiers'))) {
     const annotation = read(modifier);

@@ -1,4 +1,4 @@
-/** How Java is read: its nodes as the expressions and declarations of `program.ts`. */
+/** Converts Java syntax nodes to the expressions and declarations of `program.ts`. */
 import { annotationLookupCall, stringLikeType } from './callWords.ts';
 import {
   declareAssignment,
@@ -70,7 +70,7 @@ export const javaSyntax = createSyntax({
     object_creation_expression: construction('type', readArguments),
     explicit_constructor_invocation: readConstructorCall,
     'annotation marker_annotation': annotation('name', readArguments),
-    // An annotation is an object, too, of the type that the program may have for it.
+    // An annotation is also an instance of its type, which the project may declare.
     annotation_argument_list: (node, read) =>
       createCall(
         read(field(node.parent, 'name')),
@@ -125,7 +125,8 @@ function readType(node: SyntaxNode): string | undefined {
 }
 
 /**
- * Inlining a method for each call is expensive, so it is done only if the result can contain a topic name.
+ * Reads the result of a method only if it can contain a topic name, because inlining a method for each call
+ * is expensive.
  */
 function readMethodResult(methodNode: SyntaxNode, read: ReadExpression): Expression {
   const hasParameters = namedChildren(field(methodNode, 'parameters')).length > 0;
@@ -156,7 +157,7 @@ function declareParameters(node: SyntaxNode, collector: DeclarationCollector, re
   );
   for (const [index, parameterNode] of namedChildren(node).entries())
     collector.declare({
-      // `String... topics` has its name a level below.
+      // The name of a varargs parameter such as `String... topics` is in a child node.
       name: textAt(findChild(parameterNode, 'variable_declarator') ?? parameterNode, 'name'),
       ...toScopeRange(functionNode),
       owner: isMember ? owner : undefined,
@@ -166,7 +167,10 @@ function declareParameters(node: SyntaxNode, collector: DeclarationCollector, re
     });
 }
 
-/** `super("orders")` and `this("orders")` call a constructor of the superclass or of the class itself. */
+/**
+ * Reads `super("orders")` and `this("orders")` as a constructor call of the superclass or of the class
+ * itself.
+ */
 function readConstructorCall(node: SyntaxNode, read: ReadExpression): Expression {
   const classNode = findAncestor(node, scopeFinder.classes);
   const type =
@@ -176,14 +180,17 @@ function readConstructorCall(node: SyntaxNode, read: ReadExpression): Expression
   return createCall(read(type), readArguments(node, read), node.startIndex, 'new');
 }
 
-/** `type.getAnnotation(SentTo.class)` is whichever annotation of that type the program has. */
+/** Reads `type.getAnnotation(SentTo.class)` as any instance of that annotation type. */
 function readAnnotationLookup(node: SyntaxNode, read: ReadExpression): Expression | undefined {
   const isLookup = annotationLookupCall.test(textAt(node, 'name'));
   const type = isLookup ? findChild(field(node, 'arguments'), 'class_literal') : undefined;
   return type && createCall(read(type), [], node.startIndex, 'new');
 }
 
-/** `String value();` in an annotation's type: what is said where it is used. */
+/**
+ * Declares an annotation element such as `String value();`. It gets its values from the uses of the
+ * annotation.
+ */
 function declareAnnotationElement(
   node: SyntaxNode,
   collector: DeclarationCollector,
@@ -202,7 +209,7 @@ function declareAnnotationElement(
   });
 }
 
-/** What the call that the lambda is given to hands over to its parameters. */
+/** Declares the parameters of a lambda, with the values that the enclosing call passes to them. */
 function declareLambdaParameters(
   node: SyntaxNode,
   collector: DeclarationCollector,

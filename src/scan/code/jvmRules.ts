@@ -1,5 +1,6 @@
 /**
- * Where Java and Kotlin programs name topics: Kafka's own clients and Streams, and the frameworks on them.
+ * Rules for Java and Kotlin libraries: Kafka's own clients, Kafka Streams, and the frameworks that are built
+ * on them.
  */
 import { containerRules } from './containerRules.ts';
 import {
@@ -11,11 +12,17 @@ import {
 } from './picks.ts';
 import type { LibraryRule } from './rules.ts';
 
-/** Packages of Kafka libraries; a plain `org.springframework.messaging` is RabbitMQ's too. */
+/**
+ * The packages of Kafka libraries. `org.springframework.messaging` is not included, because RabbitMQ uses it
+ * too.
+ */
 export const jvmLibraries =
   /kafka|^io\.smallrye\.reactive\.messaging|^org\.eclipse\.microprofile\.reactive\.messaging|^io\.confluent|^org\.springframework\.cloud\.stream|^io\.cloudevents\.kafka|^akka\.|^org\.apache\.pekko|^org\.apache\.spark|^io\.ktor\.|redpanda/i;
 
-/** What serves several brokers: it opens no file, and is not foreign in one. */
+/**
+ * Matches every package except those of other brokers and network libraries. See
+ * `LanguageRules.neutralModules`.
+ */
 export const jvmNeutralModules =
   /^(?!(?:org\.springframework\.(?:amqp|jms|pulsar|data|integration\.(?!kafka)|mail|web|http|ws|jdbc)|com\.rabbitmq|org\.apache\.(?:pulsar|activemq|camel|qpid|rocketmq|http)|(?:jakarta|javax)\.(?:jms|mail|websocket|ws)|org\.eclipse\.paho|com\.hivemq|io\.nats|redis|io\.lettuce|org\.redisson|com\.amazonaws|software\.amazon|io\.awspring|com\.google\.(?:cloud|api|pubsub|firebase)|com\.azure|com\.solace|com\.hazelcast|org\.zeromq|io\.moquette|io\.vertx\.(?!kafka)|io\.smallrye\.reactive\.messaging\.(?:amqp|mqtt|rabbitmq|pulsar|jms)|io\.micronaut\.(?:rabbitmq|mqtt|nats|jms|pulsar|http|websocket)|com\.intuit|okhttp3|retrofit2|io\.ktor\.(?:websocket|client)|io\.netty|org\.java_websocket)(?:\.|$))/;
 
@@ -27,7 +34,7 @@ const kafkaCdi = /^(?:org\.aerogear|net\.wessendorf)\.kafka/;
 const spark = /^org\.apache\.spark/;
 const beam = /^org\.apache\.beam/;
 
-/** `addSource(AutoOffsetReset.EARLIEST, "source", "orders")`: the topics begin one place later. */
+/** In `addSource(AutoOffsetReset.EARLIEST, "source", "orders")`, the topics start one argument later. */
 const offsetReset = /\b(?:AutoOffsetReset|EARLIEST|LATEST)\b|Reset$/;
 const notOffsetReset = /^(?!.*(?:\b(?:AutoOffsetReset|EARLIEST|LATEST)\b|Reset$))/;
 
@@ -160,8 +167,8 @@ const springRules: readonly LibraryRule[] = [
 ];
 
 /**
- * Spark, whose options are strings: `subscribePattern` is a regular expression. Scala makes a strategy, Java
- * calls for one.
+ * Spark, whose options are strings. `subscribePattern` is skipped, because it is a regular expression. Scala
+ * constructs a consumer strategy, and Java calls a factory.
  */
 const sparkRules: readonly LibraryRule[] = [
   {
@@ -211,7 +218,7 @@ const replyTopic = {
   library: spring,
 } as const;
 
-/** A message names its topic in a header. */
+/** Messages that have their topic in a header. */
 const headers: readonly LibraryRule[] = [
   { form: 'call', name: /^(?:add|setHeader)$/, ...replyTopic },
   { form: 'new', name: /^RecordHeader$/, ...replyTopic },
@@ -238,8 +245,8 @@ const streamsRules: readonly LibraryRule[] = [
   { form: 'call', name: /^addSource$/, first: notOffsetReset, places: ['1+'], library: streams },
   { form: 'call', name: /^addSource$/, first: offsetReset, places: ['2+'], library: streams },
   { form: 'call', name: /^addSink$/, places: ['1'], library: streams },
-  // The topology's takes seven arguments, or eight with an extractor of timestamps; the builder's takes
-  // fewer.
+  // The method of `Topology` takes seven arguments, or eight with a timestamp extractor. That of
+  // `StreamsBuilder` takes fewer.
   { form: 'call', name: /^addGlobalStore$/, places: ['1'], arguments: [4, 6], library: streams },
   { form: 'call', name: /^addGlobalStore$/, places: ['4'], arguments: [7, 7], library: streams },
   { form: 'call', name: /^addGlobalStore$/, places: ['5'], arguments: [8, 8], library: streams },
@@ -364,7 +371,7 @@ const camelRules: readonly LibraryRule[] = [
   },
 ];
 
-/** Calls that other rules match without a direction, in chains that have one. */
+/** Calls that other rules match without a role, but whose call chain determines one. */
 const directions: readonly LibraryRule[] = [
   {
     form: 'call',

@@ -1,6 +1,5 @@
 /**
- * A node of a syntax tree, as the syntax readers see it. Punctuation gets an object only if a reader needs
- * it.
+ * A node of a syntax tree, for the syntax readers. Objects for punctuation nodes are created only on demand.
  */
 import { partitionPoint } from '../../base/partitionPoint.ts';
 import { nodeColumn, nodeRowLength, type SyntaxTree } from '../syntaxTree.ts';
@@ -9,12 +8,12 @@ import type { Expression } from './program.ts';
 const noNodes: readonly SyntaxNode[] = [];
 
 export class SyntaxNode {
-  /** The offset of its row in the tree. */
+  /** The offset of the node's row in the tree. */
   readonly id: number;
   readonly type: string;
   readonly isNamed: boolean;
   readonly parent: SyntaxNode | undefined;
-  /** The expression that the node stands for, once `readProgram` has read it. */
+  /** The node's expression, cached by `readProgram`. */
   expression: Expression | undefined;
   readonly #tree: SyntaxTree;
   #children: readonly SyntaxNode[] | undefined;
@@ -41,7 +40,7 @@ export class SyntaxNode {
     return this.#tree.text.slice(this.startIndex, this.endIndex);
   }
 
-  /** Includes keywords and punctuation. */
+  /** All children, including keywords and punctuation. */
   get children(): readonly SyntaxNode[] {
     if (this.#children !== undefined) return this.#children;
     const { named } = this;
@@ -77,7 +76,7 @@ export class SyntaxNode {
     return this.#sibling(1);
   }
 
-  /** The first child in a field. */
+  /** Returns the first child in a field. */
   field(name: string): SyntaxNode | undefined {
     const { nodes, fields } = this.#tree;
     for (let row = this.id + nodeRowLength; row < this.#cell(nodeColumn.after); row = this.#rowAfter(row)) {
@@ -87,12 +86,15 @@ export class SyntaxNode {
     return undefined;
   }
 
-  /** The named children in a field. */
+  /** Returns the named children in a field. */
   fields(name: string): readonly SyntaxNode[] {
     return this.named.filter((child) => this.#tree.fields[child.#cell(nodeColumn.field)] === name);
   }
 
-  /** The nodes of some types, itself among them, in the order of the text; `closed` ones are not entered. */
+  /**
+   * Returns the nodes of the given types in source order, including this node. It does not descend into the
+   * types in `boundaries`.
+   */
   descendants(types: readonly string[], boundaries?: ReadonlySet<string>): readonly SyntaxNode[] {
     const matches: SyntaxNode[] = [];
     const pending: SyntaxNode[] = [this];
@@ -118,7 +120,10 @@ export class SyntaxNode {
   }
 }
 
-/** Pushes one node at a time, because a table of numbers has more children than a call may have arguments. */
+/**
+ * Pushes the nodes one at a time, because a large array literal can have more children than a call can have
+ * arguments.
+ */
 export function pushReversed(stack: SyntaxNode[], nodes: readonly SyntaxNode[]): void {
   for (let index = nodes.length - 1; index >= 0; index -= 1) stack.push(nodes[index] as SyntaxNode);
 }

@@ -1,4 +1,4 @@
-/** How Kotlin is read: its nodes as the expressions and declarations of `program.ts`. */
+/** Converts Kotlin syntax nodes to the expressions and declarations of `program.ts`. */
 import { annotationLookupCall, mockCall } from './callWords.ts';
 import {
   anyOf,
@@ -47,7 +47,7 @@ const scopeFinder = new ScopeFinder({
   blocks: 'block for_statement source_file',
 });
 
-/** What may stand beside a name and is not its value. */
+/** The node types that can follow a declared name but are not its value. */
 const nonValueTypes = new Set(['user_type', 'nullable_type', 'function_type', 'modifiers']);
 
 export const kotlinSyntax = createSyntax({
@@ -106,7 +106,7 @@ export const kotlinSyntax = createSyntax({
   },
 });
 
-/** `topics[kind]`, and `topics[kind] = "orders"`: calls by another name. */
+/** Reads `topics[kind]` as a call of `get`, and `topics[kind] = "orders"` as a call of `put`. */
 function readIndexAccess(
   node: SyntaxNode,
   method: 'get' | 'put',
@@ -117,7 +117,7 @@ function readIndexAccess(
   return createMethodCall(read(owner), method, [...keys.map(read), ...value], node.startIndex);
 }
 
-/** What looks like a function with a capital letter makes something. */
+/** Reads a call. A callee that starts with a capital letter is treated as a constructor. */
 function readCall(node: SyntaxNode, read: ReadExpression): Expression {
   const target = read(childAt(node, 0));
   const method = simpleName(target) ?? '';
@@ -138,14 +138,14 @@ function readCall(node: SyntaxNode, read: ReadExpression): Expression {
   return createCall(callee, args, node.startIndex, /^[A-Z]/.test(method) ? 'new' : 'call');
 }
 
-/** `SentTo` in `SentTo::class.java` */
+/** Returns the start of a member chain, such as `SentTo` in `SentTo::class.java`. */
 function findRoot(expression: Expression | undefined): Expression | undefined {
   return expression?.kind === 'member' ? findRoot(expression.object) : expression;
 }
 
 /**
- * `consumer.apply { subscribe(topics) }`, `with(consumer) { … }`: what the call is on, unless the file
- * declares it.
+ * Returns the implicit receiver in `consumer.apply { subscribe(topics) }` or `with(consumer) { … }`, unless
+ * the file declares the called function.
  */
 function findImplicitReceiver(call: SyntaxNode, method: string): SyntaxNode | undefined {
   for (
@@ -161,7 +161,7 @@ function findImplicitReceiver(call: SyntaxNode, method: string): SyntaxNode | un
 
 const lambdas = new Set(['lambda_literal']);
 
-/** What a lambda has as its `this`. */
+/** Returns the node that `this` refers to in a lambda. */
 function findLambdaReceiver(lambda: SyntaxNode): SyntaxNode | undefined {
   const scopeFunction =
     lambda.parent?.type === 'annotated_lambda' ? childAt(lambda.parent.parent, 0) : undefined;
@@ -172,7 +172,7 @@ function findLambdaReceiver(lambda: SyntaxNode): SyntaxNode | undefined {
   return isScope ? childAt(scopeFunction, 0) : undefined;
 }
 
-/** The functions that the file declares. */
+/** Returns the names of the functions that the file declares. */
 const getDeclaredFunctions = memoisePerFile(
   (file) => new Set(file.descendants(['function_declaration']).map((child) => textAt(child, 'name'))),
 );
@@ -191,10 +191,7 @@ function readArguments(node: SyntaxNode, read: ReadExpression): readonly Argumen
   });
 }
 
-/**
- * A literal, or what it is put together from; `\$` begins a placeholder of Spring's and stays as it is
- * written.
- */
+/** Reads a string literal with its interpolations. `\$` starts a Spring placeholder and is left unchanged. */
 function readString(node: SyntaxNode, read: ReadExpression): Expression | undefined {
   const quotes = node.type === 'string_literal' ? 1 : 3;
   const start = node.startIndex + quotes;
@@ -235,7 +232,7 @@ function collectImport(node: SyntaxNode, collector: DeclarationCollector): void 
   });
 }
 
-/** A variable, or two in brackets, that each element is given to. */
+/** Declares the variable, or the destructured pair, that receives each element of a collection. */
 function declareElementVariables(
   variable: SyntaxNode | undefined,
   scopeNode: SyntaxNode,
@@ -259,7 +256,7 @@ function declareElementVariables(
     });
 }
 
-/** What the call that the lambda is given to hands over: to its parameters, else to `it`. */
+/** Declares the parameters of a lambda, or `it`, with the values that the enclosing call passes to them. */
 function declareLambdaParameters(node: SyntaxNode, to: DeclarationCollector, read: ReadExpression): void {
   const call = findEnclosingCall(node, read);
   const parameterNodes = namedChildren(findChild(node, 'lambda_parameters'));
@@ -291,13 +288,13 @@ function declareProperty(node: SyntaxNode, collector: DeclarationCollector, read
   });
 }
 
-/** After the name: `= value`, `by lazy { value }`, `get() = value`. */
+/** Reads the value after a property's name: `= value`, `by lazy { value }` or `get() = value`. */
 function readPropertyValue(node: SyntaxNode, read: ReadExpression): Expression {
   if (node.type === 'property_delegate') return read(childAt(node, 0));
   return read(node.type === 'getter' ? childAt(findChild(node, 'function_body'), 0) : node);
 }
 
-/** The parameters of a class are its properties, too. */
+/** Declares the parameters of a primary constructor, which are also properties of the class. */
 function declareClassParameters(
   node: SyntaxNode,
   collector: DeclarationCollector,
@@ -318,7 +315,10 @@ function declareClassParameters(
   }
 }
 
-/** A default stands behind its parameter, beside it. */
+/**
+ * Declares the parameters of a function. In this grammar, a default value is the next sibling of its
+ * parameter.
+ */
 function declareParameters(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
   const functionNode = node.parent;
   if (functionNode === undefined) return;
@@ -349,7 +349,7 @@ function declareFunction(node: SyntaxNode, to: DeclarationCollector, read: ReadE
   const given =
     body?.type === 'block' ? readReturnValues(node, 'return_expression', scopeFinder, read) : [read(body)];
   const nameNode = field(node, 'name');
-  // An extension is called on what it extends.
+  // The owner of an extension function is the type that it extends.
   const extended = namedChildren(node).find(
     ({ type, endIndex }) => type === 'user_type' && endIndex <= (nameNode?.startIndex ?? 0),
   );
@@ -367,7 +367,7 @@ function declareFunction(node: SyntaxNode, to: DeclarationCollector, read: ReadE
   });
 }
 
-/** `data object Letters : Topic("letters")` is made by the class that it extends. */
+/** Declares `data object Letters : Topic("letters")` as a constructor call of its superclass. */
 function declareObject(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
   const [invocation] =
     findChild(node, 'delegation_specifiers')?.descendants(['constructor_invocation']) ?? [];

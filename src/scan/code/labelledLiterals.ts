@@ -1,13 +1,16 @@
 /**
- * Finds literals that a program calls a topic, as in `TOPIC = "orders"` or `topic: 'orders'`, without parsing
- * it. Other brokers have topics too, so such a literal counts only if the same name is a Kafka topic
+ * Finds literals that are labelled as a topic, as in `TOPIC = "orders"` or `topic: 'orders'`, without
+ * parsing. Other brokers have topics too, so such a literal counts only if the same name is a Kafka topic
  * elsewhere in the project.
  */
 import type { NameOccurrence } from '../recogniser.ts';
 import { saysOther, usesOtherBroker } from '../text/brokers.ts';
 
 const label = String.raw`topic(?:_?name|_[A-Z_]{1,60})?["']?\]?`;
-/** A type and an assignment, a colon, the parenthesis of a call, or the default of an SQL column. */
+/**
+ * The syntax between label and literal: an assignment with an optional type, a colon, an opening parenthesis,
+ * or SQL's `DEFAULT`.
+ */
 const separator = String.raw`(?:\s*:\s*str(?:ing)?)?\s*(?::=?|=>?|\()|\s[\w ()]{1,40}\sDEFAULT`;
 const labelledLiteral = new RegExp(
   String.raw`${label}(?:${separator})\s*(["'])([\w.-]{3,249})\1(?!\s*\+)`,

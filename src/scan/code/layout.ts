@@ -7,19 +7,19 @@ import type { Import } from './program.ts';
 
 export interface OffsetRange {
   readonly start: number;
-  /** Exclusive. */
+  /** The end offset, exclusive. */
   readonly end: number;
 }
 
-/** The range is that of the body, without its braces. */
+/** A method. Its range covers the body without the braces. */
 export interface MethodBody extends OffsetRange {
   readonly name: string;
   readonly takesTopic: boolean;
-  /** Also true for a constructor, which sets the fields. */
+  /** True if the return type can hold a string. Also true for a constructor, which sets fields. */
   readonly mayReturnString: boolean;
-  /** The offset of the annotation of a test. No code calls such a method. */
+  /** The offset of the `@Test` annotation, if there is one. No code calls a test method. */
   readonly testStart: number | undefined;
-  /** The statements that end in a semicolon and contain no block, in the order of the text. */
+  /** The statements that end in a semicolon and contain no block, in source order. */
   readonly statements: readonly OffsetRange[];
 }
 
@@ -27,12 +27,12 @@ export interface SourceLayout {
   readonly methods: readonly MethodBody[];
   /** The contents of the block comments outside of methods. */
   readonly comments: readonly OffsetRange[];
-  /** Java only. */
+  /** The imports. They are collected only for Java. */
   readonly imports: readonly (OffsetRange & Import)[];
   /** The fields that methods can assign or add topic names to. */
   readonly stringFields: readonly string[];
   /**
-   * The records, classes and functions that take a text and are not among `methods`. Their code is never
+   * The records, classes and functions that take a string and are not in `methods`. Their code is never
    * removed.
    */
   readonly otherCallables: readonly string[];
@@ -43,7 +43,7 @@ type OpenMethod = Omit<MethodBody, 'end' | 'statements'> & {
   readonly depth: number;
 };
 
-/** A longer header is not recognised as that of a method, so its body is kept. */
+/** A longer header is not recognised as a method header, so the body is kept. */
 const maxHeaderLength = 2_000;
 
 const tokens = /"""[\s\S]*?"""|"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)'|\/\/.*|\/\*[\s\S]*?(?:\*\/|$)|[{};]/g;
@@ -97,7 +97,7 @@ export function scanLayout(text: string, isJava: boolean): SourceLayout | undefi
   return depth === 0 ? layout : undefined;
 }
 
-/** Reads the text before an opening brace, which starts at the offset `start`. */
+/** Parses the text before an opening brace. `start` is the offset of that text. */
 function parseMethodHeader(
   before: string,
   start: number,

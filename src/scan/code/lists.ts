@@ -1,4 +1,4 @@
-/** Lists that are made of what is in a mapping: its keys, its values, its pairs. */
+/** Models the calls that list the keys, values or entries of a collection, and the calls that join a list. */
 import {
   type Call,
   type Expression,
@@ -11,7 +11,7 @@ import {
 
 type Collection = Mapping | Sequence;
 
-/** Calls that make a list of what is in a mapping, a list or an enum. */
+/** The calls that create a list from a mapping, list or enum, by name. */
 export const collectionViews: ReadonlyMap<string, (collection: Collection) => Sequence> = new Map([
   ['keys', listKeys],
   ['keySet', listKeys],
@@ -44,12 +44,12 @@ function listPairs(collection: Collection): Sequence {
   );
 }
 
-/** Calls that put the elements of a list together. */
+/** Calls that join the elements of a list into a string. */
 export const joinCall = /^(?:join|Join|joinToString|implode|mkString)$/;
 
 /**
- * The parts of `["shop", "orders"].join(".")`, of `".".join(parts)`, and of
- * `String.join(".", "shop", "orders")`.
+ * Returns the parts of the string that `["shop", "orders"].join(".")`, `".".join(parts)` or
+ * `String.join(".", "shop", "orders")` builds.
  */
 export function getJoinedParts(
   { callee, arguments: args }: Call,
@@ -67,7 +67,10 @@ export function getJoinedParts(
   );
 }
 
-/** By all the names that languages have for the two: `[0]`, `.key`, `.getValue()`, `.second`. */
+/**
+ * Creates a pair whose halves have the member names of all languages: `[0]`, `.key`, `.getValue()`,
+ * `.second`.
+ */
 export function createPair(left: Expression, right: Expression): Mapping {
   const toEntries = (names: readonly string[], value: Expression): readonly MappingEntry[] =>
     names.map((key) => ({ key, value }));

@@ -1,7 +1,4 @@
-/**
- * Values that a program takes from its surroundings, variables of the environment and settings by their keys,
- * and their defaults.
- */
+/** Models lookups of environment variables and settings by key, and their default values. */
 import { lookupWithDefaultCall, orElseCall } from './callWords.ts';
 import {
   type Argument,
@@ -20,7 +17,7 @@ const getterCall = /^(?:get|fetch|getorthrow|get_?string|getvalue|getproperty)$/
 const settingsReceiver = /^_?(?:env|environ|environment|server|viper|config\w*|settings)$/i;
 const environmentReceiver = /^_?(?:env|environ|server)$/i;
 
-/** `os.getenv("TOPIC")`, `config.get("kafka.topic")` */
+/** Resolves `os.getenv("TOPIC")` or `config.get("kafka.topic")` to a placeholder for the setting. */
 export function resolveSettingLookup(call: Call, resolve: Resolve): readonly StringLiteral[] {
   const [key] = call.arguments;
   if (key === undefined || !isLookup(call)) return [];
@@ -29,9 +26,7 @@ export function resolveSettingLookup(call: Call, resolve: Resolve): readonly Str
   );
 }
 
-/**
- * `getenv("X", "orders")`, `Environment.get("X").orElse("orders")`: the text that holds when nothing is set.
- */
+/** Resolves the default value in `getenv("X", "orders")` or `Environment.get("X").orElse("orders")`. */
 export function resolveDefault({ callee, arguments: args }: Call, resolve: Resolve): readonly Expression[] {
   const name = simpleName(callee) ?? '';
   const isDefault = orElseCall.test(name);
@@ -46,7 +41,7 @@ export function resolveDefault({ callee, arguments: args }: Call, resolve: Resol
 }
 
 /**
- * Whether what stands before the last argument is a key: a text or a constant, unlike
+ * Returns true if the second-to-last argument is a string or a constant, and so may be a key. It is false for
  * `propertyOf(block, "topic")`.
  */
 function hasKeyArgument(args: readonly Argument[], resolve: Resolve): boolean {
@@ -55,7 +50,7 @@ function hasKeyArgument(args: readonly Argument[], resolve: Resolve): boolean {
   return /^[A-Z][A-Z\d_]+$/.test(simpleName(key) ?? '') || resolve(key).some(({ kind }) => kind === 'text');
 }
 
-/** Whether the call's first argument is the key of such a value. */
+/** Returns true if the call's first argument is the key of a setting or an environment variable. */
 function isLookup({ callee }: Call): boolean {
   const name = simpleName(callee) ?? '';
   if (callee.kind !== 'member') return environmentCall.test(name);
@@ -65,7 +60,7 @@ function isLookup({ callee }: Call): boolean {
   );
 }
 
-/** The key in `process.env.TOPIC`, `os.environ["TOPIC"]`, `configuration["Kafka:Topic"]`. */
+/** Returns the key in `process.env.TOPIC`, `os.environ["TOPIC"]` or `configuration["Kafka:Topic"]`. */
 export function getSettingKey({ object, name }: MemberAccess): string | undefined {
   if (name === anyElement) return undefined;
   const receiverName = simpleName(object) ?? '';
@@ -74,7 +69,7 @@ export function getSettingKey({ object, name }: MemberAccess): string | undefine
     : undefined;
 }
 
-/** The value, as far as anybody knows it. */
+/** Creates a placeholder for the value of a setting, which is looked up later. */
 export function createSettingValue(key: string): StringLiteral {
   const setting = key.replaceAll(':', '.');
   return { kind: 'text', value: `\${${setting}}`, start: 0, end: 0, setting };

@@ -1,6 +1,6 @@
 /**
- * Mappings that calls make: `Map.of("orders", 3)`, `createMapFromArguments("orders" to 3)`, `new Map([["orders", 3]])`,
- * `topics.put("orders", 3)`.
+ * Models the calls that build mappings: `Map.of("orders", 3)`, `mapOf("orders" to 3)`,
+ * `new Map([["orders", 3]])`, `topics.put("orders", 3)`.
  */
 import { addCall, putCall } from './callWords.ts';
 import { createPair, createSequence } from './lists.ts';
@@ -14,10 +14,10 @@ import {
   unknownValue,
 } from './program.ts';
 
-/** What an expression may be after names are followed. */
+/** Returns the possible values of an expression. */
 type Resolve = (expression: Expression) => readonly Expression[];
 
-/** What a call puts into a collection, as a collection. */
+/** Returns the elements or the entry that a call inserts, wrapped in a collection. */
 export function getInsertedValues(call: Call, resolve: Resolve): readonly Expression[] {
   const { arguments: args, offset } = call;
   const [first, second] = args;
@@ -27,7 +27,7 @@ export function getInsertedValues(call: Call, resolve: Resolve): readonly Expres
   return [{ kind: 'mapping', entries: [createEntry(first.value, second.value, resolve)], offset }];
 }
 
-/** `Map.of("orders", 3, "payments", 6)`. */
+/** Evaluates `Map.of("orders", 3, "payments", 6)`. */
 export function createMapFromArguments({ arguments: args, offset }: Call, resolve: Resolve): Mapping {
   const entries = args.flatMap(({ value: key }, index) => {
     const value = args[index + 1]?.value;
@@ -40,7 +40,10 @@ export function createPairFromArguments({ arguments: args }: Call): Mapping {
   return createPair(args[0]?.value ?? unknownValue, args[1]?.value ?? unknownValue);
 }
 
-/** Of the pairs among the arguments, or in a list that is the argument; nothing where there are none. */
+/**
+ * Builds a mapping from the pairs in the arguments, or in a list argument. Returns none if there are no
+ * pairs.
+ */
 export function createMapFromPairs({ arguments: args, offset }: Call, resolve: Resolve): readonly Mapping[] {
   const entries = args
     .flatMap(({ value }) => resolve(value))
@@ -63,7 +66,7 @@ function createEntry(key: Expression, value: Expression, resolve: Resolve): Mapp
   return { key: keyLiteral?.value ?? anyElement, ...(keyLiteral === undefined ? {} : { keyLiteral }), value };
 }
 
-/** What is there by key, for mappings that have been asked before: some have thousands of entries. */
+/** An index for each mapping that has been queried, because some mappings have thousands of entries. */
 const valuesByKeyCache = new WeakMap<Mapping, ReadonlyMap<string, readonly Expression[]>>();
 
 export function getMappingValues(mapping: Mapping, key: string): readonly Expression[] {

@@ -1,6 +1,6 @@
 /**
- * The declarations of one name in a file: which of them are meant in a place, and which belong to a class.
- * The same question gets the same list, so that what is found out of a list can be remembered by it.
+ * The declarations of one name in a file, indexed by scope and by class. The same query returns the same
+ * array, so callers can use it as a cache key.
  */
 import { partitionPoint } from '../../base/partitionPoint.ts';
 import type { Declaration } from './program.ts';
@@ -11,13 +11,13 @@ type DeclarationScope = Scope<Declaration>;
 
 const noDeclarations: Declarations = [];
 /**
- * Above this number of assignments, a use gets only the last assignment before it, if that one has certainly
- * run.
+ * Above this number of assignments, a use resolves only to the last assignment before it, if that one has
+ * certainly run.
  */
 const maxMergedAssignments = 16;
 
 export class SymbolDeclarations {
-  /** Those that are members of a class or the like. */
+  /** The declarations that are members of a class, enum or object. */
   readonly members: Declarations;
   #implementations: Declarations | undefined;
   readonly #declared: ScopeTree<Declaration>;
@@ -25,7 +25,7 @@ export class SymbolDeclarations {
   readonly #functions: ScopeTree<Declaration>;
   readonly #membersByScope: ScopeTree<Declaration>;
   readonly #membersByOwner = new Map<string, Declaration[]>();
-  /** What was declared in one scope and assigned in another, by both. */
+  /** The merged declarations, by the scope of the declaration and then by the scope of the assignment. */
   readonly #merged = new Map<DeclarationScope, Map<DeclarationScope, Declarations>>();
 
   constructor(declarations: Declarations) {
@@ -45,7 +45,7 @@ export class SymbolDeclarations {
   }
 
   /**
-   * What a function gives a field, or a variable around it, is known wherever that is:
+   * Widens an assignment to the scope of the field or outer variable that it assigns, as in
    * `init { topic = "orders" }`.
    */
   #withDeclaredScope(assignment: Declaration): Declaration {
@@ -56,7 +56,7 @@ export class SymbolDeclarations {
     return { ...assignment, from: scope.from, to: scope.to, owner };
   }
 
-  /** What classes have where the one above them has something abstract. */
+  /** The members with a value, which may implement an abstract member. */
   get implementations(): Declarations {
     this.#implementations ??= this.members.filter(
       (member) => member.isAbstract !== true && member.value !== undefined,
@@ -64,7 +64,10 @@ export class SymbolDeclarations {
     return this.#implementations;
   }
 
-  /** Those of the innermost scope that has any, and what the name is given anywhere around the place. */
+  /**
+   * Returns the declarations in the innermost scope that has any, and the assignments in all scopes around
+   * the offset.
+   */
   resolveAt(at: number): Declarations {
     const declared = this.#declared.findInnermost(at);
     const assigned = this.#assigned.findInnermost(at);
@@ -87,21 +90,21 @@ export class SymbolDeclarations {
     return this.#membersByOwner.get(owner) ?? noDeclarations;
   }
 
-  /** Members of the classes around a place. */
+  /** Returns the members of the classes that enclose an offset. */
   getMembersAt(at: number): Declarations {
     const scope = this.#membersByScope.findInnermost(at);
     return scope === undefined ? noDeclarations : withOuterDeclarations(scope);
   }
 
-  /** The innermost function of the name that is known in all of the range. */
+  /** Returns the innermost function with this name whose scope covers the whole declaration. */
   findEnclosingFunction({ from, to }: Declaration): Declaration | undefined {
     return this.#functions.findInnermost(from, to)?.items[0];
   }
 }
 
 /**
- * The declarations of the scope and of those around it. Returns the scope's own list if there is no outer
- * scope.
+ * Returns the declarations of a scope and its outer scopes. Without an outer scope, it returns the scope's
+ * own array.
  */
 function withOuterDeclarations(scope: DeclarationScope): Declarations {
   if (scope.outer === undefined) return scope.items;

@@ -1,15 +1,12 @@
-/**
- * Ways through a syntax tree that every language's reader takes. Each may be asked of a node that is not
- * there.
- */
+/** Helpers for navigating a syntax tree, shared by all languages. Most of them accept a missing node. */
 import type { SyntaxNode } from './knownNode.ts';
 
 type OptionalNode = SyntaxNode | undefined;
 
-/** A part of a node: the name of its field, or its place among the named children; -1 is the last. */
+/** Selects a child by its field name, or by its index among the named children. -1 selects the last one. */
 export type ChildSelector = string | number;
 
-/** Types of nodes, with blanks between them: `'class_declaration enum_declaration'`. */
+/** Node types, separated by spaces: `'class_declaration enum_declaration'`. */
 export type NodeTypeList = string;
 
 export function splitNodeTypes(list: NodeTypeList): readonly string[] {
@@ -32,17 +29,17 @@ export function childAt(node: OptionalNode, selector: ChildSelector): SyntaxNode
   return typeof selector === 'number' ? namedChildren(node).at(selector) : field(node, selector);
 }
 
-/** The text of a part, nothing where there is no such part. */
+/** Returns the text of a child, or an empty string if there is no such child. */
 export function textAt(node: OptionalNode, selector: ChildSelector): string {
   return childAt(node, selector)?.text ?? '';
 }
 
-/** The first child of a type. */
+/** Returns the first named child of a type. */
 export function findChild(node: OptionalNode, type: string): SyntaxNode | undefined {
   return namedChildren(node).find((child) => child.type === type);
 }
 
-/** Remembers what is read off a whole file, for every node in it. */
+/** Returns a function that computes a value once per file, and accepts any node of that file. */
 export function memoisePerFile<T>(read: (file: SyntaxNode) => T): (node: SyntaxNode) => T {
   const cache = new WeakMap<SyntaxNode, T>();
   return (node) => {
@@ -54,7 +51,7 @@ export function memoisePerFile<T>(read: (file: SyntaxNode) => T): (node: SyntaxN
   };
 }
 
-/** The nearest node around this one (itself not included) that has one of the types. */
+/** Returns the nearest ancestor that has one of the types. */
 export function findAncestor(node: SyntaxNode, types: ReadonlySet<string>): SyntaxNode | undefined {
   let ancestor = node.parent;
   while (ancestor !== undefined && !types.has(ancestor.type)) ancestor = ancestor.parent;

@@ -1,7 +1,7 @@
 /**
- * Reads members of values that are not literals: a parameter, an object of another file, any instance of a
- * class, or a section of the configuration. Where the result is not known here, it remembers the access path
- * for the code that supplies the object.
+ * Resolves members of values that are not literals: a parameter, an object from another file, any instance of
+ * a class, or a configuration section. If the value is not known here, it records the access path for the
+ * code that supplies the object.
  */
 import { extendAccessPath, toPropertyKey } from './access.ts';
 import { getterCall, listPreservingCall, mapLookupCall, passThroughCall, unwrapCall } from './callWords.ts';
@@ -24,13 +24,13 @@ import type { ValueResolver } from './values.ts';
 
 type ResolvedValues = readonly Expression[];
 
-/** A member, with the call that is made on it if there is one. */
+/** A member access, with the call if the member is invoked. */
 export interface MemberRead {
   readonly member: MemberAccess;
   readonly call?: Call;
 }
 
-/** Bounds the search for an inherited member, also where classes extend each other. */
+/** Limits the search for an inherited member, even if the class hierarchy has a cycle. */
 const maxSupertypeDepth = 3;
 
 const maxSettingDepth = 8;
@@ -70,11 +70,12 @@ export class MemberResolver {
   }
 
   /**
-   * `event.topic()`, where `event` was created by `new OrderCreated(…)` and another file declares that class.
+   * Resolves `event.topic()`, where `event` was created by `new OrderCreated(…)` and another file declares
+   * that class.
    */
   #readConstructed(creation: Call, read: MemberRead): ResolvedValues {
     const { member, call } = read;
-    // The object gets its values later, or from a framework.
+    // Without arguments, the object gets its values later or from a framework.
     if (creation.form === 'new' && creation.arguments.length === 0)
       return (this.#externalSymbols?.resolveType(expressionText(creation.callee)) ?? []).flatMap((instance) =>
         this.#readInstance(instance, read, 0),
@@ -101,7 +102,7 @@ export class MemberResolver {
     if (kind === 'missing' && (read.member.name === anyElement || returnsReceiver(read))) return [instance];
     if (kind === 'missing')
       return depth < maxSupertypeDepth ? this.#readInherited(instance, read, depth) : [];
-    // The class knows all of its entries, but not which of them this instance is.
+    // The enum declares all of its entries, but only the supplying code shows which one this instance is.
     if (kind === 'ofEnum') return deferred;
     const declared = externalSymbols.resolveIn(
       path,
@@ -111,7 +112,7 @@ export class MemberResolver {
   }
 
   /**
-   * A repository's inherited `findAll()` returns instances of its type argument, as in
+   * Resolves an inherited member. A repository's `findAll()` returns instances of its type argument, as in
    * `JpaRepository<Outbox, Long>`.
    */
   #readInherited(instance: Instance, read: MemberRead, depth: number): ResolvedValues {
@@ -132,7 +133,7 @@ export class MemberResolver {
       this.#readInstance(supertype, read, depth + 1),
     );
     if (inherited.length > 0 || !/^(?:find|save|where)/i.test(read.member.name)) return inherited;
-    // The receiver may also be a library's `Repository<Outbox>`, which stands for the row class itself.
+    // The receiver may also be a library's `Repository<Outbox>`, which resolves to the row class itself.
     return [instance, ...inHeader('typeArguments')];
   }
 
@@ -152,7 +153,7 @@ export class MemberResolver {
     return hasArguments(read) ? [] : [child(toPropertyName(member.name))];
   }
 
-  /** The same read on an expression of another file. */
+  /** Applies the member access to an expression from another file. */
   #applyRead(path: string, object: Expression, { member, call }: MemberRead): Expression {
     const callee = { ...member, of: object };
     if (call === undefined) return callee;
@@ -181,8 +182,7 @@ function hasArguments({ call }: MemberRead): boolean {
 }
 
 /**
- * Whether the call returns its receiver, as far as topic names are concerned: `topic.trim()`,
- * `rows.stream()`.
+ * Returns true if the call's result has the same topic name as its receiver: `topic.trim()`, `rows.stream()`.
  */
 function returnsReceiver({ member: { name }, call }: MemberRead): boolean {
   if (call === undefined) return false;

@@ -1,6 +1,6 @@
 /**
- * Outbox tables that a connector relays, so that no code of the project reads the topic from a row. A value
- * in such a row counts as a topic only if another file uses the same topic. See `Purpose.tentative`.
+ * Finds outbox tables that a connector relays, so that no code in the project reads the topic from a row. A
+ * value in such a row counts as a topic only if another file uses the same topic. See `UsePurpose.tentative`.
  */
 import { toPropertyKey } from './access.ts';
 import type { OpenFile } from './crossFileResolver.ts';

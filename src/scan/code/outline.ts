@@ -1,26 +1,23 @@
 /**
- * What a program may declare for other files, read off its lines: a folder has thousands of programs, and
- * hardly any must be parsed to find the one that holds a constant. It may name too much, never too little of
- * what stands at the top of a file.
+ * An outline lists the symbols that a file may declare, and is built without parsing. It finds the file that
+ * declares a constant among thousands. It may list too many names, but never misses a top-level declaration.
  */
 
 export interface Outline {
-  /** Relative to the folder, with `/`. */
+  /** The path relative to the folder, with forward slashes. */
   readonly path: string;
-  /**
-   * The parts of that path as an import has them: without the ending, or the name of a folder's main file.
-   */
+  /** The path parts as an import writes them, without the extension or the name of a folder's main file. */
   readonly module: readonly string[];
   readonly family: LanguageFamily;
-  /** As the file writes it: `demo.shop`, `Demo\Shop`. */
+  /** The package as it is written in the file: `demo.shop`, `Demo\Shop`. */
   readonly package: string | undefined;
-  /** Types, and what stands outside of them: constants, variables, functions. */
+  /** The names of the types, and of the top-level constants, variables and functions. */
   readonly names: readonly string[];
-  /** Modules of which it passes on what they declare: `export * from './topics'`. */
+  /** The modules that the file re-exports: `export * from './topics'`. */
   readonly reExports: readonly string[];
 }
 
-/** Languages whose files import each other. */
+/** A group of languages whose files can import each other. */
 export type LanguageFamily = 'csharp' | 'go' | 'javascript' | 'jvm' | 'php' | 'python' | 'ruby' | 'rust';
 
 const families: readonly (readonly [RegExp, LanguageFamily])[] = [
@@ -34,25 +31,27 @@ const families: readonly (readonly [RegExp, LanguageFamily])[] = [
   [/\.rs$/, 'rust'],
 ];
 
-/** Undefined for what is no program of a language that is read. */
+/** Returns undefined if the file is not a program in a supported language. */
 export function getLanguageFamily(path: string): LanguageFamily | undefined {
   return families.find(([paths]) => paths.test(path))?.[1];
 }
 
-/** Scala's `package shop` below `package demo` is `demo.shop`. */
+/**
+ * Also matches Scala's chained clauses, where `package demo` followed by `package shop` means `demo.shop`.
+ */
 const packageDeclaration =
   /^[ \t]*(?:package|namespace)\s+([\w.\\]+)(?:\s*\n\s*package\s+(?!object\b)([\w.]+))?/m;
 const typeDeclaration =
   /\b(?:class|interface|enum|object|record|struct|trait|module|type)\s+([A-Za-z_$][\w$]*)/g;
-/** At the start of a line, or one tab in, as in Go's `const ( … )`. */
+/** Matches a declaration at the start of a line, or after one tab as in Go's `const ( … )`. */
 const valueDeclaration =
   /^\t?(?:[a-z]+(?:\(\w+\))?[ \t]+)*(?:\([^)\n]*\)\s*)?([A-Za-z_$][\w$]*)(?=\s*(?:[(=<]|:[^:]|[\w.[\]*]+\s*=[^=]))/gm;
 const reExport =
   /\bexport\s+(?:type\s+)?(?:\*(?:\s+as\s+\w+)?|\{[^}]*\})\s*from\s*['"]([^'"]+)['"]|\bpub\s+use\s+([\w:]+)/g;
-/** What JavaScript exports by a name that it is not declared by. */
+/** Matches JavaScript exports whose name differs from the declared name. */
 const renamedExport =
   /\bexports\.([\w$]+)\s*=|\bas\s+([\w$]+)\s*[,}]|\bexport\s+default\b|\bmodule\.exports\s*=/g;
-/** A Python package passes on what its `__init__.py` imports. */
+/** A Python package re-exports the symbols that its `__init__.py` imports. */
 const packageImports = /^from\s+(\.[\w.]*)\s+import\b/gm;
 
 export function createOutline(path: string, text: string): Outline | undefined {
@@ -79,7 +78,7 @@ export function createOutline(path: string, text: string): Outline | undefined {
   };
 }
 
-/** The functions that a JavaScript module exports by name. Returns undefined if it may export any of them. */
+/** Returns the names that a JavaScript module exports, or undefined if it may export any name. */
 export function findExportedNames(text: string): ReadonlySet<string> | undefined {
   if (/\bexports\b|\bexport\s*(?:[{=]|default\b)/.test(text)) return undefined;
   return new Set(
@@ -97,17 +96,17 @@ export interface ClassHeader {
 const maxHeaderTypes = 8;
 const classHeaders =
   /\b(?:class|interface|enum|object|record|trait)\s+([\w$]+)(?=([^{;]{0,2000}?)(?:[{;]|:[ \t]*\n|\n[ \t]*\n|$))/g;
-/** A line break that the header does not continue after. Ruby has no brace that ends it. */
+/** A line break that ends a class header. Ruby has no brace that ends it. */
 const endOfHeader =
   /(?<![,:(<[\s]|extends|implements|with)\s*\n(?!\s*(?:[,:)]|extends\b|implements\b|with\b))/;
 const rustImplementations = /\bimpl(?:<[^>]*>)?\s+(\w+)(?:<[^>]*>)?\s+for\s+(\w+)/g;
 
-/** Reads the headers of all classes of a file, by class name. A header may name too many types. */
+/** Returns the headers of all classes in a file, by class name. A header may list too many types. */
 export function findClassHeaders(text: string): ReadonlyMap<string, ClassHeader> {
   const headers = new Map<string, ClassHeader>();
   const findTypeNames = (code: string): string[] => code.match(/\b[A-Z]\w*/g)?.slice(0, maxHeaderTypes) ?? [];
   for (const [, name = '', headerText = ''] of text.matchAll(classHeaders)) {
-    // Parentheses hold the parameters of a constructor. Only in Python, where nothing follows them, they hold
+    // Parentheses contain constructor parameters. Only in Python, where nothing follows them, do they contain
     // the supertypes.
     const [header = ''] = headerText.replace(/\([^()]*\)(?=\s*\S)/g, '').split(endOfHeader);
     const supertypes = findTypeNames(

@@ -1,6 +1,6 @@
 /**
- * The rest of the project as one file sees it: which file declares a name that this file uses, and what its
- * value is there.
+ * Resolves the symbols that one file uses and other files declare, and records the dependencies of those
+ * lookups.
  */
 import { selfReference } from './callWords.ts';
 import type { CrossFileResolver, OpenFile, ParsedFile } from './crossFileResolver.ts';
@@ -17,10 +17,13 @@ import {
   unknownValue,
 } from './program.ts';
 
-/** Converts the arguments of a call for another file. */
+/** Resolves an argument to string literals, so that it can be passed to another file. */
 type ResolveStrings = (argument: Expression) => readonly StringLiteral[];
 
-/** A longer type has generic arguments that do not lead to a topic. */
+/**
+ * The maximum number of names that are resolved in one type. Further generic arguments do not lead to a
+ * topic.
+ */
 const maxNamesPerType = 6;
 
 export class ExternalSymbols {
@@ -42,14 +45,14 @@ export class ExternalSymbols {
   }
 
   /**
-   * Everything that was looked up through this object, directly or not. A result is valid until one of these
+   * The keys of all direct and indirect lookups through this object. A result is valid until one of them
    * changes.
    */
   get dependencies(): ReadonlySet<string> {
     return this.#dependencies.keys;
   }
 
-  /** Resolves a chain of members and calls whose first name another file declares. */
+  /** Resolves a chain of members and calls whose first name is declared in another file. */
   resolve(expression: Expression, resolveStrings: ResolveStrings): readonly Expression[] {
     const root = findChainRoot(expression);
     if (root === undefined || selfReference.test(root.name) || !this.#isExternal(root)) return [];
@@ -61,7 +64,7 @@ export class ExternalSymbols {
     });
   }
 
-  /** Resolves an expression that is written with the top-level names of the file at `path`. */
+  /** Resolves an expression in the top-level scope of the file at `path`. */
   resolveIn(path: string, expression: Expression): readonly Expression[] {
     this.#dependencies.addFile(path);
     const resolution = this.#resolver.resolve(path, expression);
@@ -70,7 +73,7 @@ export class ExternalSymbols {
     return resolution.values.map((value) => this.#import(value));
   }
 
-  /** Reads from another file, and records what the reader looks up there. */
+  /** Runs `read` on another file, and records its lookups as dependencies. */
   inspect<T>(path: string, read: (file: OpenFile) => T): T | undefined {
     this.#dependencies.addFile(path);
     const file = this.#resolver.open(path);
@@ -81,8 +84,8 @@ export class ExternalSymbols {
   }
 
   /**
-   * Replaces each argument by the literals that it may be, because names of this file mean nothing in another
-   * one.
+   * Replaces each argument with its possible literals, because this file's symbols are not visible in the
+   * other file.
    */
   exportArguments(
     path: string,
@@ -90,7 +93,7 @@ export class ExternalSymbols {
     resolveStrings: ResolveStrings,
   ): readonly Argument[] {
     const name = simpleName(callee) ?? '';
-    // Resolving an argument may open many more files.
+    // Skip the arguments if the callee ignores them, because resolving an argument may open many more files.
     if (args.length === 0 || this.inspect(path, ({ scopes }) => scopes.ignoresArguments(name)) !== false)
       return args.map(() => ({ value: unknownValue }));
     const exported = (text: StringLiteral): StringLiteral => ({
@@ -104,8 +107,8 @@ export class ExternalSymbols {
   }
 
   /**
-   * The files that declare a name which this file does not declare. `next` follows it, as `ORDERS` in
-   * `Topics.ORDERS`.
+   * Returns the other files that declare a name. `memberName` is the member that follows it, such as `ORDERS`
+   * in `Topics.ORDERS`.
    */
   locateSymbol(name: string, memberName?: string): readonly SymbolLocation[] {
     const key = `${name}.${memberName ?? ''}`;
@@ -115,7 +118,10 @@ export class ExternalSymbols {
     return locations;
   }
 
-  /** The project's classes in a written type: `Outbox` in `List<Outbox>`, `Config` in `*config.Config`. */
+  /**
+   * Returns an instance for each project class in a type: `Outbox` in `List<Outbox>`, `Config` in
+   * `*config.Config`.
+   */
   resolveType(type: string): readonly Instance[] {
     const names = type.match(/[\w$]+(?:\.[\w$]+)*/g) ?? [];
     return names.slice(0, maxNamesPerType).flatMap((name) => {
@@ -137,7 +143,10 @@ export class ExternalSymbols {
     return !this.#file.scopes.declares(root) || this.isImported(root.name);
   }
 
-  /** A literal of this file may come back from another one, for example as the result of a call. */
+  /**
+   * Clears the origin of this file's own literals. They can come back from another file, for example as the
+   * result of a call.
+   */
   #import(value: Expression): Expression {
     if (value.kind === 'sequence') return { ...value, items: value.items.map((item) => this.#import(item)) };
     const isOwnText = value.kind === 'text' && value.origin?.path === this.path;
@@ -145,7 +154,7 @@ export class ExternalSymbols {
   }
 }
 
-/** The name that a chain of members and calls begins with. */
+/** Returns the reference at the start of a chain of members and calls. */
 export function findChainRoot(expression: Expression): Reference | undefined {
   let link = expression;
   while (link.kind === 'member' || link.kind === 'call')
@@ -153,7 +162,7 @@ export function findChainRoot(expression: Expression): Reference | undefined {
   return link.kind === 'reference' ? link : undefined;
 }
 
-/** The member that follows the first name of a chain. */
+/** Returns the name of the member that follows the root of a chain. */
 function findFirstMember(expression: Expression): string | undefined {
   let memberName: string | undefined;
   for (let link = expression; link.kind === 'member' || link.kind === 'call'; ) {
@@ -164,8 +173,8 @@ function findFirstMember(expression: Expression): string | undefined {
 }
 
 /**
- * Replaces the first name of a chain by its `names` in another file. Returns undefined if the chain is only
- * that file's module.
+ * Replaces the root of a chain with its qualified name in another file. Returns undefined if the chain is
+ * only that file's module.
  */
 function translate(
   expression: Expression,

@@ -1,12 +1,9 @@
-/**
- * Where PHP programs name topics: php-rdkafka, longlang/phpkafka, kafka-php, Laravel Kafka, Enqueue, and
- * others.
- */
+/** Rules for PHP libraries: php-rdkafka, longlang/phpkafka, kafka-php, Laravel Kafka, Enqueue and others. */
 import type { LibraryRule } from './rules.ts';
 
 export const phpLibraries = /kafka/i;
 
-/** Every namespace but those of other brokers. */
+/** Matches every namespace except those of other brokers. */
 export const phpNeutralModules =
   /^(?!(?:PhpAmqpLib|AMQP\w*|Bunny|OldSound|Predis|Redis\w*|PhpMqtt|Mosquitto|Bluerhinos|Pheanstalk|Stomp|Aws|Google|Pulsar|Nats|Basis|Interop\\Amqp|Enqueue\\(?!RdKafka)\w+|Illuminate\\Support\\Facades\\(?:Redis|Queue|Mail|Event|Broadcast))(?:\\|$))/;
 
@@ -21,7 +18,7 @@ const rdkafka: readonly LibraryRule[] = [
   { form: 'new', name: /^(?:TopicPartition|NewTopic)$/, places: ['0'] },
 ];
 
-/** longlang/phpkafka, also in Hyperf. */
+/** longlang/phpkafka, which Hyperf also uses. */
 const phpKafka: readonly LibraryRule[] = [
   {
     form: 'call',
@@ -35,7 +32,7 @@ const phpKafka: readonly LibraryRule[] = [
   { form: 'annotation', name: /^Consumer$/, places: ['topic'] },
 ];
 
-/** nmred/kafka-php: lists of records. */
+/** nmred/kafka-php, which takes lists of records. */
 const kafkaPhp: readonly LibraryRule[] = [
   { form: 'call', name: /^send$/, on: producer, places: ['topic'] },
   { form: 'new', name: /^Producer$/, places: ['topic'] },
@@ -59,7 +56,7 @@ const jobcloud: readonly LibraryRule[] = [
   { form: 'new', name: /^TopicSubscription$/, places: ['0'] },
 ];
 
-/** Enqueue's transport, where a queue is a topic; Ecotone's attributes. */
+/** Enqueue's transport, in which a queue is a topic, and Ecotone's attributes. */
 const frameworks: readonly LibraryRule[] = [
   { form: 'call', name: /^create(?:Topic|Queue)$/, places: ['0'], library: /RdKafka/ },
   { form: 'annotation', name: /^KafkaConsumer$/, places: ['1', 'topics'] },

@@ -1,5 +1,5 @@
 /**
- * How PHP is read: its nodes as the expressions and declarations of `program.ts`. Variables go by their names
+ * Converts PHP syntax nodes to the expressions and declarations of `program.ts`. Variable names are stored
  * without `$`.
  */
 import { selfReference } from './callWords.ts';
@@ -34,7 +34,10 @@ import { fileScope, ScopeFinder, toScopeRange } from './places.ts';
 import { type Expression, simpleName } from './program.ts';
 import type { DeclarationCollector, ReadExpression } from './readProgram.ts';
 
-/** A closure sees what is around an arrow function, and what it is said to use: it sees all here. */
+/**
+ * In PHP, only arrow functions and `use` clauses capture outer variables. As a simplification, every closure
+ * sees all of them here.
+ */
 const scopeFinder = new ScopeFinder({
   classes: 'class_declaration enum_declaration interface_declaration trait_declaration',
   functions: 'method_declaration function_definition anonymous_function arrow_function',
@@ -80,7 +83,7 @@ export const phpSyntax = createSyntax({
     namespace_definition: (node, collector) => collector.package(textAt(node, 'name')),
     namespace_use_clause: collectImport,
     qualified_name: (node, collector) => {
-      // A name in full is used without being imported.
+      // A fully qualified name counts as an import.
       if (node.parent?.type !== 'namespace_use_clause')
         collector.import({ module: node.text.replace(/^\\/, ''), local: toSimpleName(node.text) });
     },
@@ -116,12 +119,12 @@ export const phpSyntax = createSyntax({
   },
 });
 
-/** `\RdKafka\Producer` and `$producer` by their last names. */
+/** Removes the namespace or the `$`: `\RdKafka\Producer` → `Producer`, `$producer` → `producer`. */
 function toSimpleName(name: string): string {
   return name.replace(/^.*\\|^\$/, '');
 }
 
-/** An array with keys is a mapping, one without is a list. */
+/** Reads an array with keys as a mapping, and an array without keys as a list. */
 function readArray(node: SyntaxNode, read: ReadExpression): Expression {
   const items = namedChildren(node)
     .filter(({ type }) => type === 'array_element_initializer')
@@ -168,7 +171,7 @@ function declareAssignment(node: SyntaxNode, collector: DeclarationCollector, re
     collector.declare({ name: target.name, ...scopeFinder.enclosingClass(node), value });
 }
 
-/** `foreach ($topics as $topic)`, `foreach ($topics as $key => $topic)` */
+/** Handles `foreach ($topics as $topic)` and `foreach ($topics as $key => $topic)`. */
 function declareLoopVariables(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
   const [list, target] = namedChildren(node);
   const [key, value] = target?.type === 'pair' ? namedChildren(target) : [undefined, target];
@@ -178,7 +181,7 @@ function declareLoopVariables(node: SyntaxNode, collector: DeclarationCollector,
   if (key !== undefined) collector.declare({ name: toSimpleName(key.text), ...scope, value: keys });
 }
 
-/** `define("TOPIC", "orders")` */
+/** Handles `define("TOPIC", "orders")`. */
 function declareDefine(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
   const [nameArgument, value] = textAt(node, 'function') === 'define' ? readArguments(node, read) : [];
   if (nameArgument?.value.kind === 'text' && value !== undefined)

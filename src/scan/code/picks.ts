@@ -1,5 +1,6 @@
 /**
- * Names that are only a part of what a call is given: of an address, of JSON, of a command. See `Rule.pick`.
+ * Extracts topic names that are only part of an argument, such as a URI, a JSON string or a command line. See
+ * `LibraryRule.extract`.
  */
 import { isTuning } from '../text/topicKeys.ts';
 import { type Expression, expressionText, type StringLiteral } from './program.ts';
@@ -7,7 +8,9 @@ import type { ValueResolver } from './values.ts';
 
 export type TopicExtractor = (args: readonly Expression[], values: ValueResolver) => readonly Expression[];
 
-/** Camel's `"kafka:orders?brokers=…"`, also as `"kafka:" + ORDERS + "?brokers=" + brokers`. */
+/**
+ * Extracts the topics from Camel's `"kafka:orders?brokers=…"` or `"kafka:" + ORDERS + "?brokers=" + brokers`.
+ */
 export const fromCamelUri: TopicExtractor = (args, values) =>
   args.flatMap((address): readonly Expression[] => {
     const parts = flattenParts(address);
@@ -20,15 +23,15 @@ export const fromCamelUri: TopicExtractor = (args, values) =>
     return options === undefined || expressionText(options).startsWith('?') ? [topic] : [];
   });
 
-/** Spark's `{"orders": [0, 1]}`. */
+/** Extracts the topics from Spark's `{"orders": [0, 1]}`. */
 export const fromSparkAssignment: TopicExtractor = (args, values) =>
   args.flatMap((json) => findMatches(json, /(?<=")[\w.-]+(?="\s*:\s*\[)/g, values));
 
-/** `"--topic", "orders"` */
+/** Returns the argument after `"--topic"`. */
 export const afterTopicOption: TopicExtractor = (args) =>
   args.flatMap((word, index) => (expressionText(word) === '--topic' ? args.slice(index + 1, index + 2) : []));
 
-/** Camel's `constant("orders")`, or the name alone. */
+/** Unwraps Camel's `constant("orders")`. Other arguments are returned unchanged. */
 export const fromCamelConstant: TopicExtractor = (args) =>
   args.flatMap((argument) =>
     argument.kind === 'call' && expressionText(argument.callee) === 'constant'
@@ -36,11 +39,16 @@ export const fromCamelConstant: TopicExtractor = (args) =>
       : [argument],
   );
 
-/** The first argument, if a later one mentions Kafka: `default="orders", help="Kafka topic to read"`. */
+/**
+ * Returns the first argument if a later one mentions Kafka: `default="orders", help="Kafka topic to read"`.
+ */
 export const ifHelpMentionsKafka: TopicExtractor = ([value, ...help]) =>
   value !== undefined && help.some((text) => /\bkafka\b/i.test(expressionText(text))) ? [value] : [];
 
-/** Spring's test properties: `"kafka.topics.paid=orders"` and `"kafka.topics.paid=" + ORDERS`. */
+/**
+ * Extracts the topics from Spring test properties: `"kafka.topics.paid=orders"` or
+ * `"kafka.topics.paid=" + ORDERS`.
+ */
 export const fromTestProperties: TopicExtractor = (args, values) =>
   args
     .flatMap((list) => (list.kind === 'sequence' ? list.items : [list]))
@@ -60,7 +68,10 @@ export const fromTestProperties: TopicExtractor = (args, values) =>
 /** A variable that holds topic names: `KAFKA_CREATE_TOPICS`, `KAFKA_ORDERS_TOPIC`, `KAFKA_TOPIC_NAME`. */
 const topicVariable = /^(?!.*_(?:AUTO|ENABLE|ALLOW)_)\w*KAFKA_(?:\w+_)?TOPICS?(?:_NAMES?)?$/;
 
-/** `("KAFKA_TOPIC", "orders")` or `({ KAFKA_CREATE_TOPICS: "orders:1:1,payments:3:1" })`. */
+/**
+ * Extracts the topics from `("KAFKA_TOPIC", "orders")` or
+ * `({ KAFKA_CREATE_TOPICS: "orders:1:1,payments:3:1" })`.
+ */
 export const fromEnvironment: TopicExtractor = ([first, second], values) => {
   if (first === undefined) return [];
   const variables =
@@ -76,7 +87,10 @@ function flattenParts(expression: Expression): readonly Expression[] {
   return expression.kind === 'joined' ? expression.parts.flatMap(flattenParts) : [expression];
 }
 
-/** Only in literals that this file writes in one piece: of others the place of a part is unknown. */
+/**
+ * Searches only contiguous literals of this file, because the offset of a match in any other string is
+ * unknown.
+ */
 function findMatches(
   expression: Expression,
   pattern: RegExp,

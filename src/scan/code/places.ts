@@ -1,21 +1,21 @@
-/** Where a declaration is known: the offsets of the scope or class around it. */
+/** Finds the scope in which a declaration is visible. */
 import type { SyntaxNode } from './knownNode.ts';
 import { findAncestor, type NodeTypeList, splitNodeTypes, textAt } from './nodes.ts';
 
-/** `owner` is the class or the like that a member belongs to. */
+/** The offsets of a scope. `owner` is the name of the class, enum or object if it is a member scope. */
 export interface ScopeRange {
   readonly from: number;
   readonly to: number;
   readonly owner?: string | undefined;
 }
 
-/** The nodes of a language in which names are known. */
+/** The node types that open a scope in a language. */
 interface ScopeNodeTypes {
   readonly classes?: NodeTypeList;
   readonly functions: NodeTypeList;
-  /** Whatever else has names of its own: blocks, loops, the file. */
+  /** All other scopes, such as blocks, loops and the file. */
   readonly blocks: NodeTypeList;
-  /** The name of a class, where it is not its `name`. */
+  /** Returns the name of a class. The default reads its `name` field. */
   readonly getClassName?: (classNode: SyntaxNode) => string | undefined;
 }
 
@@ -37,20 +37,23 @@ export class ScopeFinder {
     this.#getClassName = getClassName;
   }
 
-  /** The nearest scope, or the rest of the file. Where it is a class, what stands in it is a member. */
+  /**
+   * Returns the nearest scope, or the file up to the end of the node. A declaration in a class scope is a
+   * member.
+   */
   enclosingScope(node: SyntaxNode): ScopeRange {
     const scope = findAncestor(node, this.#scopes);
     if (scope === undefined) return { from: 0, to: node.endIndex };
     return this.classes.has(scope.type) ? this.#toClassScope(scope) : toScopeRange(scope);
   }
 
-  /** The class around, wherever in it the node stands; the scope where there is none. */
+  /** Returns the scope of the enclosing class at any depth. Falls back to the nearest scope. */
   enclosingClass(node: SyntaxNode): ScopeRange {
     const classNode = findAncestor(node, this.classes);
     return classNode === undefined ? this.enclosingScope(node) : this.#toClassScope(classNode);
   }
 
-  /** The whole function around, the scope where there is none. */
+  /** Returns the scope of the enclosing function. Falls back to the nearest scope. */
   enclosingFunction(node: SyntaxNode): ScopeRange {
     const functionNode = findAncestor(node, this.functions);
     return functionNode === undefined ? this.enclosingScope(node) : toScopeRange(functionNode);
@@ -61,10 +64,10 @@ export class ScopeFinder {
   }
 }
 
-/** What is known all over a node and nowhere else. */
+/** Returns the scope that covers exactly one node. */
 export function toScopeRange(node: SyntaxNode): ScopeRange {
   return { from: node.startIndex, to: node.endIndex };
 }
 
-/** For what is known wherever the file says it. */
+/** The scope of a declaration that is visible in the whole file. */
 export const fileScope: ScopeRange = { from: 0, to: Number.MAX_SAFE_INTEGER };

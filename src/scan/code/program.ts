@@ -1,7 +1,7 @@
 /**
- * A program as far as topic names need it, the same for every language: what is called, what is declared,
- * what is imported. A language's `…Syntax.ts` reads it out of a syntax tree; nothing here knows a language or
- * a library.
+ * A language-independent model of a program, reduced to the calls, declarations and imports that can carry a
+ * topic name. Each language's `…Syntax.ts` builds it from a syntax tree. This file depends on no language or
+ * library.
  */
 
 export type Expression =
@@ -19,29 +19,31 @@ export type Expression =
   | ConfigSection
   | UnknownValue;
 
-/** A string literal: `value` without quotes; offsets are those of what stands between the quotes. */
+/** A string literal. `value` and the offsets exclude the quotes. */
 export interface StringLiteral {
   readonly kind: 'text';
   readonly value: string;
   readonly start: number;
   readonly end: number;
-  /** The key of a setting whose value this is: no file of the program holds it. */
+  /**
+   * The key of the setting that supplies the value, if this is a placeholder and not a literal in the code.
+   */
   readonly setting?: string | undefined;
-  /** Where another file holds the literal; undefined for this one. */
+  /** The origin of a literal from another file. Undefined for a literal of this file. */
   readonly origin?: LiteralOrigin | undefined;
 }
 
-/** How one file comes to a literal in another. */
+/** The file of an external literal, and the expression that resolves to it. */
 export interface LiteralOrigin {
-  /** The file that holds it. */
+  /** The file that contains the literal. */
   readonly path: string;
-  /** What leads there, by the names of that file. */
+  /** The expression that resolves to the literal in the top-level scope of that file. */
   readonly expression: Expression;
 }
 
 /**
- * A name: of a variable, a constant, a parameter, a class. `offset` is where it is said, which decides what it
- * means.
+ * A reference to a variable, constant, parameter or class. `offset` determines the scope in which it is
+ * resolved.
  */
 export interface Reference {
   readonly kind: 'reference';
@@ -49,7 +51,10 @@ export interface Reference {
   readonly offset: number;
 }
 
-/** `functionName.name`, also `Of::name`, `$this->name`, `of["name"]`; a place in a list is a name in digits. */
+/**
+ * `object.name`, `Object::name`, `$this->name` or `object["name"]`. A list index is a name that consists of
+ * digits.
+ */
 export interface MemberAccess {
   readonly kind: 'member';
   readonly object: Expression;
@@ -57,7 +62,7 @@ export interface MemberAccess {
   readonly offset: number;
 }
 
-/** The name of a member that nobody can tell: `topics[kind]`, and what a loop takes out of a list. */
+/** The member name for an unknown key, as in `topics[kind]` or for a loop variable. */
 export const anyElement = '*';
 
 export interface Call {
@@ -65,9 +70,9 @@ export interface Call {
   readonly form: 'call' | 'new' | 'annotation';
   readonly callee: Expression;
   readonly arguments: readonly Argument[];
-  /** For the construction of an enum entry: the value of its `name()`. */
+  /** For the construction of an enum entry, the value of its `name()`. */
   readonly entryName?: StringLiteral;
-  /** The start of the call, as an offset. */
+  /** The offset at which the call starts. */
   readonly offset: number;
 }
 
@@ -77,16 +82,16 @@ export interface Argument {
   readonly value: Expression;
 }
 
-/** An array, a list, a set, a tuple. */
+/** An array, list, set or tuple. */
 export interface Sequence {
   readonly kind: 'sequence';
   readonly items: readonly Expression[];
 }
 
-/** An object, a dictionary, a struct with named fields. */
+/** An object, a dictionary, or a struct with named fields. */
 export interface Mapping {
   readonly kind: 'mapping';
-  /** The type of a struct literal, or that of the variable it is given to: `kafka.Message`. */
+  /** The type of a struct literal, or of the variable that it is assigned to: `kafka.Message`. */
   readonly type?: string | undefined;
   readonly entries: readonly MappingEntry[];
   readonly offset: number;
@@ -94,12 +99,12 @@ export interface Mapping {
 
 export interface MappingEntry {
   readonly key: string;
-  /** The key as a literal, where it is written as one. */
+  /** The key, if it is written as a string literal. */
   readonly keyLiteral?: StringLiteral | undefined;
   readonly value: Expression;
 }
 
-/** A text put together: `"a" + b`, a template. */
+/** A string that is built from parts, such as `"a" + b` or a template. */
 export interface Concatenation {
   readonly kind: 'joined';
   readonly parts: readonly Expression[];
@@ -111,7 +116,7 @@ export interface Choice {
   readonly options: readonly Expression[];
 }
 
-/** What the callers of a function hand to a parameter of it, from wherever they are. */
+/** The value that any caller, in any file, passes to a parameter. */
 export interface ParameterValue {
   readonly kind: 'handedOver';
   readonly declaration: Declaration;
@@ -132,7 +137,7 @@ export interface AccessStep {
 export interface ExternalValue {
   readonly kind: 'foreign';
   readonly path: string;
-  /** Written with the top-level names of that file. */
+  /** The expression that resolves to the value in the top-level scope of that file. */
   readonly expression: Expression;
 }
 
@@ -156,7 +161,7 @@ export interface ConfigSection {
   readonly keys: readonly string[];
 }
 
-/** Whatever holds no topic name. */
+/** A value that cannot contain a topic name. */
 export interface UnknownValue {
   readonly kind: 'other';
 }
@@ -166,21 +171,21 @@ export const unknownValue: UnknownValue = { kind: 'other' };
 /** A variable, constant, field, parameter, function or enum entry. */
 export interface Declaration {
   readonly name: string;
-  /** Where the name is known: the offsets of the block, function, class or file around it. */
+  /** The start offset of the scope: the enclosing block, function, class or file. `to` is its end. */
   readonly from: number;
   readonly to: number;
-  /** The class, enum, object or module it is a member of. */
+  /** The class, enum, object or module that the symbol is a member of. */
   readonly owner?: string | undefined;
-  /** The written type, without its package: `KafkaTemplate<String, Order>`. */
+  /** The declared type, without its package: `KafkaTemplate<String, Order>`. */
   readonly type?: string | undefined;
-  /** What it is given; for a function what it returns; for an enum entry what it is made of. */
+  /** The assigned value, the result of a function, or the constructor call of an enum entry. */
   readonly value?: Expression | undefined;
-  /** For a parameter: whose, and the how manieth. Its values are what the file's own calls hand over. */
+  /** Set for a parameter. Its values are the arguments at the call sites in this file. */
   readonly parameter?: Parameter | undefined;
   readonly isFunction?: true | undefined;
-  /** The classes made of its class say what it is. */
+  /** True if subclasses provide the value. */
   readonly isAbstract?: boolean | undefined;
-  /** It gives another value to what is declared elsewhere. */
+  /** True if this is an assignment to a symbol that is declared elsewhere. */
   readonly isAssignment?: true | undefined;
   /** The offset at which the declaring node ends. `readProgram` sets it. */
   readonly end?: number;
@@ -192,7 +197,7 @@ export interface Declaration {
 }
 
 export interface Parameter {
-  /** The name of the function. */
+  /** The name of the function that declares the parameter. */
   readonly functionName: string;
   readonly index: number;
   /** The number of arguments that a call of the function can have. It distinguishes overloads. */
@@ -200,35 +205,36 @@ export interface Parameter {
 }
 
 /**
- * `import x as local from module`; `module` is the whole path of what is imported where a language has only
- * that.
+ * An import, as in `import x as local from module`. If a language imports by qualified name, `module` is that
+ * whole name.
  */
 export interface Import {
   readonly module: string;
-  /** The name by which the file knows it; undefined for a wildcard. */
+  /** The local name of the import. Undefined for a wildcard. */
   readonly local?: string | undefined;
 }
 
 export interface Program {
-  /** The source, for the few facts that a pattern finds in all languages alike. */
+  /** The source text, for the few properties that a regular expression finds in all languages. */
   readonly text: string;
   /**
-   * Where the file says that its declarations belong: `demo.shop` in Java; in Go only the last part of the
+   * The declared package or namespace, such as `demo.shop` in Java. In Go it is only the last part of the
    * path.
    */
   readonly package?: string | undefined;
   readonly imports: readonly Import[];
   readonly declarations: ReadonlyMap<string, readonly Declaration[]>;
-  /** Calls, constructions and annotations in the order of the text. */
+  /** The calls, constructor calls and annotations, in source order. */
   readonly calls: readonly Call[];
-  /** Mappings with a type. */
+  /** The mappings that have a type. */
   readonly structs: readonly Mapping[];
-  /** Topic names in the SQL that its strings hold. */
+  /** The topic names in the SQL strings of the program. */
   readonly sqlTopicNames?: readonly StringLiteral[];
 }
 
 /**
- * `functionName.name(…)`, where a text means such a call and spells it otherwise: `topics[kind] = "orders"` is a `put`.
+ * Creates `receiver.name(…)` for syntax that acts like a call. For example, `topics[kind] = "orders"` becomes
+ * a `put`.
  */
 export function createMethodCall(
   receiver: Expression,
@@ -240,17 +246,26 @@ export function createMethodCall(
   return { kind: 'call', form: 'call', callee, arguments: args.map((value) => ({ value })), offset };
 }
 
-/** The last part of a dotted name: `Topics.ORDERS` → `ORDERS`; undefined where there is none. */
+/**
+ * Returns the last part of a qualified name: `Topics.ORDERS` → `ORDERS`. Returns undefined for other
+ * expressions.
+ */
 export function simpleName(expression: Expression): string | undefined {
   return expression.kind === 'reference' || expression.kind === 'member' ? expression.name : undefined;
 }
 
-/** The property that a getter returns: `getTopicName` → `topicName`. Any other name is returned as it is. */
+/**
+ * Returns the property that a getter reads: `getTopicName` → `topicName`. Any other name is returned
+ * unchanged.
+ */
 export function toPropertyName(getter: string): string {
   return getter.replace(/^[gG]et([A-Z])/, (_, letter: string) => letter.toLowerCase());
 }
 
-/** A literal's text, or a constant as it is said: `Topics.ORDERS`. */
+/**
+ * Returns the value of a literal, or a qualified name such as `Topics.ORDERS`. Other expressions give an
+ * empty string.
+ */
 export function expressionText(expression: Expression): string {
   if (expression.kind === 'text') return expression.value;
   if (expression.kind === 'reference') return expression.name;

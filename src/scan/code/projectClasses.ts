@@ -3,7 +3,7 @@ import { toPropertyKey } from './access.ts';
 import { anchorAtTopLevel, type OpenFile } from './crossFileResolver.ts';
 import { type Expression, expressionText, type Instance, simpleTypeName, unknownValue } from './program.ts';
 
-/** Bounds the chain of files through which an object is imported, also where they import each other. */
+/** Limits the chain of files through which an object is imported, even if the imports have a cycle. */
 const maxImportDepth = 3;
 
 /** Parameter names that show that an argument is not a topic. */
@@ -31,9 +31,7 @@ export function resolveClasses(file: OpenFile, expression: Expression, depth = 0
   });
 }
 
-/**
- * The written types of a field that a class in another file declares: `ClientKafka` for `this.link.client`.
- */
+/** Returns the declared types of a field of a class in another file: `ClientKafka` for `this.link.client`. */
 export function resolveFieldTypes(file: OpenFile, expression: Expression): readonly string[] {
   const { externalSymbols } = file;
   return resolveObjects(file, expression).flatMap((value) => {
@@ -47,7 +45,7 @@ export function resolveFieldTypes(file: OpenFile, expression: Expression): reado
 }
 
 /**
- * Whether a class of the project has a method that looks like a library's, but whose first argument is not
+ * Returns true if a project class has a method that looks like a library's, but whose first argument is not
  * the topic: `send(key, note)`.
  */
 export function takesPayloadFirst({ externalSymbols }: OpenFile, type: string, method: string): boolean {
@@ -66,8 +64,8 @@ export function takesPayloadFirst({ externalSymbols }: OpenFile, type: string, m
 }
 
 /**
- * Like `Values.resolve`, but it uses written types and skips chains of calls. Resolving those would open many
- * files.
+ * Like `ValueResolver.resolve`, but it prefers declared types and skips call chains, because resolving those
+ * would open many files.
  */
 function resolveObjects(
   { scopes, values, externalSymbols }: OpenFile,
@@ -80,7 +78,10 @@ function resolveObjects(
   return sources.flatMap((source) => (isSimple(source) ? values.resolve(source) : []));
 }
 
-/** A name, a field, a constructor call, or a call on a name: `Publishers.create(config)`. */
+/**
+ * Returns true for a name, a field, a constructor call, or a call on a name such as
+ * `Publishers.create(config)`.
+ */
 function isSimple(expression: Expression): boolean {
   if (expression.kind === 'member') return isSimple(expression.object);
   if (expression.kind !== 'call') return true;

@@ -1,26 +1,27 @@
 /**
- * Where Python programs name topics: the Kafka clients of PyPI, Faust, FastStream, Quix, and the big data
- * tools.
+ * Rules for Python libraries: the Kafka clients on PyPI, Faust, FastStream, Quix and data processing
+ * frameworks.
  */
 import { containerRules } from './containerRules.ts';
 import { fromSparkAssignment, ifHelpMentionsKafka } from './picks.ts';
 import type { LibraryRule } from './rules.ts';
 
-/** `from x import y` is the module `x.y`. */
+/** The modules of Kafka libraries. `from x import y` is recorded as the module `x.y`. */
 export const pythonLibraries = /kafka|^faust\b|^quixstreams\b|^faststream\.confluent\b|^redpanda/i;
 
 /**
- * Every module but those of other brokers and of the network: nothing tells the program's own from the rest.
+ * Matches every module except those of other brokers and network libraries, because a project's own modules
+ * cannot be distinguished from the rest.
  */
 export const pythonNeutralModules =
   /^(?!(?:pika|aio_pika|aiormq|amqp|aioamqp|kombu|celery|paho|aiomqtt|asyncio_mqtt|gmqtt|amqtt|hbmqtt|pulsar|nats|stan|redis|aioredis|google|boto3|botocore|aioboto3|aiobotocore|azure|stomp|proton|zmq|gnsq|nsq|rq|dramatiq|requests|httpx|aiohttp|websockets?|socketio|socket|smtplib|faststream\.(?:rabbit|nats|redis|mqtt))\b)/;
 
-/** A broker of FastStream's takes the message first. */
+/** Excludes FastStream brokers, which take the message first. */
 const producer = /producer|kafka(?!\w*(?:broker|publisher))|^p$/i;
 const consumer = /consumer|kafka|^c$/i;
 const admin = /admin|kafka|^a$/i;
 
-/** kafka-python, confluent-kafka, aiokafka: what is made. */
+/** The constructors of kafka-python, confluent-kafka and aiokafka. */
 const constructors: readonly LibraryRule[] = [
   { form: 'call', name: /^(?:KafkaConsumer|AIOKafkaConsumer)$/, places: ['0+'] },
   { form: 'call', name: /^(?:TopicPartition|NewTopic|ClusterMetadata)$/, places: ['0', 'topic', 'name'] },
@@ -31,7 +32,7 @@ const constructors: readonly LibraryRule[] = [
   { form: 'call', name: /^SerializationContext$/, places: ['0', 'topic'] },
 ];
 
-/** The same libraries: what is called. */
+/** The methods of the same libraries. */
 const clients: readonly LibraryRule[] = [
   {
     form: 'call',
@@ -65,7 +66,7 @@ const clients: readonly LibraryRule[] = [
   },
 ];
 
-/** Faust and Quix Streams, whose application makes the topics. */
+/** Faust and Quix Streams, in which the application object creates the topics. */
 const streams: readonly LibraryRule[] = [
   {
     form: 'call',
@@ -104,7 +105,7 @@ const fastStream: readonly LibraryRule[] = [
   { form: 'call', name: /^(?:consumes|produces)$/, places: ['topic'], library: /^fastkafka/ },
 ];
 
-/** Spark, whose options are strings: `subscribePattern` is a regular expression. */
+/** Spark, whose options are strings. `subscribePattern` is skipped, because it is a regular expression. */
 const sparkOption = { form: 'call', name: /^option$/, places: ['1'], library: /^spark\.kafka$/ } as const;
 const sparkOptions = { ...sparkOption, name: /^options$/, separator: ',' } as const;
 const spark: readonly LibraryRule[] = [

@@ -1,4 +1,4 @@
-/** How Python is read: its nodes as the expressions and declarations of `program.ts`. */
+/** Converts Python syntax nodes to the expressions and declarations of `program.ts`. */
 import { selfReference } from './callWords.ts';
 import { readOptional, readReturnValues } from './declarations.ts';
 import {
@@ -109,7 +109,7 @@ export const pythonSyntax = createSyntax({
   },
 });
 
-/** PyKafka's `client.topics["orders"]` is a call by another name. */
+/** Reads PyKafka's `client.topics["orders"]` as a call of `topics`. */
 function readPyKafkaTopic(node: SyntaxNode, read: ReadExpression): Expression | undefined {
   const topics = field(node, 'value');
   if (textAt(topics, 'attribute') !== 'topics' || !usesPyKafka(node)) return undefined;
@@ -118,7 +118,7 @@ function readPyKafkaTopic(node: SyntaxNode, read: ReadExpression): Expression | 
 
 const usesPyKafka = memoisePerFile(({ text }) => text.includes('pykafka'));
 
-/** `producer.send.assert_called_once_with("orders")` says what `producer.send` was called with. */
+/** Treats `producer.send.assert_called_once_with("orders")` as a call of `producer.send`. */
 function unwrapMockAssertion(callee: SyntaxNode | undefined): SyntaxNode | undefined {
   const isAsserted = /^assert_(?:any_)?(?:call|await)\w*$/.test(textAt(callee, 'attribute'));
   return isAsserted ? childAt(callee, 'object') : callee;
@@ -129,7 +129,9 @@ const readArgumentList = argumentList('arguments', {
   dictionary_splat: entriesAsArguments(spread),
 });
 
-/** `send(topic for topic in topics)` is given one thing without brackets of its own. */
+/**
+ * Reads the arguments. In `send(topic for topic in topics)`, the generator replaces the argument list node.
+ */
 function readArguments(node: SyntaxNode, read: ReadExpression): readonly Argument[] {
   const listNode = field(node, 'arguments');
   return listNode?.type === 'generator_expression'
@@ -156,7 +158,7 @@ function collectImportFrom(node: SyntaxNode, collector: DeclarationCollector): v
 function declareAssignment(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
   const left = field(node, 'left');
   const target = read(left);
-  // `topic = None` in a class leaves it to those that are made of it.
+  // `topic = None` in a class means that subclasses provide the value.
   const isNone = field(node, 'right')?.type === 'none';
   const declared = {
     type: field(node, 'type')?.text,
@@ -174,7 +176,10 @@ function declareAssignment(node: SyntaxNode, collector: DeclarationCollector, re
   else declarePattern(left, { ...scopeFinder.enclosingScope(node), ...declared }, collector);
 }
 
-/** Whether the function around says `global topic`: then it is another value of what the file declares. */
+/**
+ * Returns true if the enclosing function has `global topic`, so that an assignment changes the module's
+ * variable.
+ */
 function isGlobal(node: SyntaxNode, variable: SyntaxNode | undefined): boolean {
   const body = field(findAncestor(node, scopeFinder.functions), 'body');
   const statements = namedChildren(body).filter(({ type }) => type === 'global_statement');
@@ -183,7 +188,7 @@ function isGlobal(node: SyntaxNode, variable: SyntaxNode | undefined): boolean {
 
 function declareLoopVariables(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
   const at = node.startIndex;
-  // Through a mapping, Python goes by its keys.
+  // Python iterates over the keys of a mapping.
   const elements = createCall(createReference('iter', at), [{ value: read(field(node, 'right')) }], at);
   declarePattern(
     field(node, 'left'),
@@ -192,7 +197,7 @@ function declareLoopVariables(node: SyntaxNode, collector: DeclarationCollector,
   );
 }
 
-/** Declares what a target binds: a name, or parts of the value. */
+/** Declares the variables of an assignment target, which is a name or a destructuring pattern. */
 function declarePattern(
   target: SyntaxNode | undefined,
   declaration: Omit<Declaration, 'name'>,
@@ -245,7 +250,7 @@ function findDecorators(functionNode: SyntaxNode): readonly SyntaxNode[] {
     : [];
 }
 
-/** `@pytest.mark.parametrize("topic,count", [("orders", 1)])`: what a test's parameter is in turn. */
+/** Reads the values of a test parameter from `@pytest.mark.parametrize("topic,count", [("orders", 1)])`. */
 function readParametrizedValue(
   functionNode: SyntaxNode,
   name: string,
@@ -266,7 +271,7 @@ function readParametrizedValue(
   return undefined;
 }
 
-/** What `argparse` and Spark's readers say by a call. */
+/** Treats Spark's `format("kafka")` as an import, and declares the options of `argparse`. */
 function collectFromCall(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
   const method = textAt(field(node, 'function'), 'attribute');
   if (method === 'format' && /^\(\s*["']kafka["']\s*\)$/.test(textAt(node, 'arguments')))
@@ -278,7 +283,7 @@ function collectFromCall(node: SyntaxNode, collector: DeclarationCollector, read
   );
   const value = args.find((child) => child.name === 'default')?.value ?? unknownValue;
   const longFlag = flags.find((child) => child.startsWith('--')) ?? flags[0] ?? '';
-  // `arguments.topic` is a member of what `parse_args()` gives.
+  // `arguments.topic` is a member of the result of `parse_args()`.
   const member = longFlag.replace(/^-+/, '').replaceAll('-', '_');
   for (const owner of ['parse_args', 'Namespace'])
     collector.declare({ name: member, ...fileScope, owner, value });

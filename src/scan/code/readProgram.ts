@@ -1,4 +1,4 @@
-/** Walks a syntax tree once and gathers a `Program`, by what a language's syntax says of each node. */
+/** Builds a `Program` in one traversal of a syntax tree, using the readers of its language. */
 import type { SyntaxTree } from '../syntaxTree.ts';
 import { expandFunctionReference } from './handedOver.ts';
 import { pushReversed, SyntaxNode } from './knownNode.ts';
@@ -15,13 +15,11 @@ import {
 } from './program.ts';
 import { findSqlTopicNames } from './statements.ts';
 
-/** How a language's nodes are read. Both functions are asked for every node; most mean nothing to them. */
+/** The readers of a language. Both are called for every named node, and ignore most node types. */
 export interface LanguageSyntax {
-  /**
-   * What a node stands for as an expression, undefined for nodes that are none; `of` reads the nodes below.
-   */
+  /** Converts a node to an expression, or returns undefined if it is not one. `read` converts child nodes. */
   readonly expression: (node: SyntaxNode, read: ReadExpression) => Expression | undefined;
-  /** Tells `notes` what the node declares or imports. */
+  /** Reports the declarations and imports of a node to the collector. */
   readonly declarations: (node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression) => void;
 }
 
@@ -32,13 +30,11 @@ export interface DeclarationCollector {
   readonly import: (imported: Import) => void;
   /** Records `object.name = value` as a call of the method `name=`. */
   readonly assignMember: (target: MemberAccess, value: Expression) => void;
-  /** The package or namespace of the file; where it has several, the first one counts. */
+  /** Sets the package or namespace of the file. Only the first call has an effect. */
   readonly package: (name: string) => void;
 }
 
-/**
- * Deeper nesting than this is a machine's text, not a program's: it is not read, so that no stack overflows.
- */
+/** Deeper expressions occur only in generated code. They are skipped to prevent a stack overflow. */
 const maxExpressionDepth = 150;
 
 export function readProgram(tree: SyntaxTree, { expression, declarations: note }: LanguageSyntax): Program {
@@ -61,7 +57,7 @@ export function readProgram(tree: SyntaxTree, { expression, declarations: note }
   const collector: DeclarationCollector = {
     declare: ({ name, from, to, owner, type, value, parameter, isFunction, isAbstract, isAssignment }) => {
       const [end, blockEnd] = [current.endIndex, isAssignment && findBlockEnd(current)];
-      // One shape for all declarations keeps the analysis fast.
+      // Giving all declarations the same object shape keeps the analysis fast.
       const declaration = {
         name,
         from,
@@ -88,7 +84,7 @@ export function readProgram(tree: SyntaxTree, { expression, declarations: note }
       packageName ??= name;
     },
   };
-  // Visits the named nodes in the order of the text, without recursion.
+  // Visit the named nodes in source order, without recursion.
   const pending = [file];
   for (let node = pending.pop(); node !== undefined; node = pending.pop()) {
     pushReversed(pending, node.named);

@@ -1,7 +1,4 @@
-/**
- * What a program does with the topics it names: it writes to them or reads them, as far as the call's name
- * tells.
- */
+/** Infers from the name of a call whether it writes to a topic, reads from it or manages it. */
 import type { TopicRole } from '../recogniser.ts';
 import { type Call, type Mapping, simpleName, simpleTypeName } from './program.ts';
 
@@ -13,14 +10,17 @@ const readCall =
 const adminCall =
   /^(?:name$|newtopic|newpartitions|topic(?:spec|config|description|listing)|configresource|partitionsfor|(?:create|describe|delete|alter|list|fetch)\w*(?:topic|partition|offset|config))/;
 
-/** Undefined where nobody can tell: who creates or describes a topic does neither. */
+/** Returns undefined if the call neither writes nor reads, or if its name does not show which. */
 export function inferRole(site: Call | Mapping): TopicRole | undefined {
   const name = normaliseName(site);
   if (writeCall.test(name)) return 'writes';
   return readCall.test(name) ? 'reads' : undefined;
 }
 
-/** Returns true for a call that manages a topic. Such a call is not a use whose direction is unknown. */
+/**
+ * Returns true for a call that manages a topic. Such a call is not reported as a use with an unknown
+ * direction.
+ */
 export function isAdministrative(site: Call | Mapping): true | undefined {
   return adminCall.test(normaliseName(site)) || undefined;
 }

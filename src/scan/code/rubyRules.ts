@@ -1,24 +1,23 @@
 /**
- * Where Ruby programs name topics: ruby-kafka, rdkafka, WaterDrop, Karafka, Racecar, DeliveryBoy, Phobos,
- * Deimos.
+ * Rules for Ruby libraries: ruby-kafka, rdkafka, WaterDrop, Karafka, Racecar, DeliveryBoy, Phobos and Deimos.
  */
 import type { LibraryRule } from './rules.ts';
 
-/** Modules are constants here: a program says `Karafka` where another imports it. */
+/** In Ruby, a reference to a constant such as `Karafka` counts as an import. */
 export const rubyLibraries =
   /ka(?:ra)?fka|WaterDrop|Racecar|DeliveryBoy|Phobos|Deimos|Poseidon|^ApplicationConsumer$/i;
 
-/** Every constant but those of other brokers. */
+/** Matches every constant except those of other brokers. */
 export const rubyNeutralModules =
   /^(?!(?:Bunny|MarchHare|AMQP|Hutch|Sneakers|Advanced|MQTT|PahoMqtt|Redis|Sidekiq|Resque|NATS|STOMP|Stomp|Aws|Shoryuken|Google|Pulsar|ActionCable|Faye|Pusher)\b)/;
 
-/** What Karafka's routes and consumers say has no receiver. */
+/** Matches no receiver. The calls in Karafka's routes and consumers have none. */
 const noReceiver = /(?!)/;
 const producer = /producer|ka(?:ra)?fka|waterdrop|delivery_?boy|phobos|client/i;
 const consumer = /consumer|ka(?:ra)?fka/i;
 const admin = /admin|ka(?:ra)?fka|client|cluster/i;
 
-/** ruby-kafka, rdkafka, WaterDrop, DeliveryBoy, Phobos: producers. */
+/** The producers of ruby-kafka, rdkafka, WaterDrop, DeliveryBoy and Phobos. */
 const producers: readonly LibraryRule[] = [
   {
     form: 'call',
@@ -32,7 +31,7 @@ const producers: readonly LibraryRule[] = [
   { form: 'new', name: /^MessageToSend$/, places: ['0'], library: /^Poseidon$/ },
 ];
 
-/** ruby-kafka and rdkafka: consumers and what they read from. */
+/** The consumers and partition lists of ruby-kafka and rdkafka. */
 const consumers: readonly LibraryRule[] = [
   { form: 'call', name: /^subscribe$/, on: consumer, places: ['0+'] },
   { form: 'call', name: /^(?:each_message|fetch_messages)$/, on: consumer, places: ['topic'] },
@@ -55,7 +54,7 @@ const admins: readonly LibraryRule[] = [
   { form: 'call', name: /^partition_count$/, on: producer, places: ['0'] },
 ];
 
-/** Karafka: routes, and the tests of its consumers. */
+/** Karafka's routes and consumer tests. */
 const karafka: readonly LibraryRule[] = [
   { form: 'call', name: /^(?:topic|active_job_topic)$/, on: noReceiver, bare: true, places: ['0'] },
   { form: 'call', name: /^dead_letter_queue$/, places: ['topic'], role: 'writes' },
@@ -64,7 +63,7 @@ const karafka: readonly LibraryRule[] = [
   { form: 'new', name: /^Iterator$/, places: ['0'], library: /^Karafka$/ },
 ];
 
-/** Racecar's consumers name their topics in the class. */
+/** Racecar consumers declare their topics in the class body. */
 const racecar: readonly LibraryRule[] = [
   { form: 'call', name: /^subscribes_to$/, on: noReceiver, bare: true, places: ['0+'] },
 ];

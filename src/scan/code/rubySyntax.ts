@@ -1,4 +1,4 @@
-/** How Ruby is read: its nodes as the expressions and declarations of `program.ts`. */
+/** Converts Ruby syntax nodes to the expressions and declarations of `program.ts`. */
 import { readOptional, readReturnValues } from './declarations.ts';
 import {
   argumentList,
@@ -62,7 +62,7 @@ export const rubySyntax = createSyntax({
     'splat_argument return argument_list interpolation': inner(0),
     'assignment operator_assignment': inner('right'),
     'block_argument lambda block do_block when': inner('body'),
-    // What is said last is the value.
+    // The last expression is the value.
     'then else begin parenthesized_statements body_statement block_body': inner(-1),
     'conditional if unless elsif': choice('consequence', 'alternative'),
     case: arms(undefined, 'when else'),
@@ -76,7 +76,7 @@ export const rubySyntax = createSyntax({
   },
   declarations: {
     constant: (node, collector) => {
-      // Bundler requires a program's gems: that a constant is said is all there is of an import.
+      // Bundler requires the gems automatically, so a reference to a constant is the only sign of an import.
       if (!isDeclared(node)) collector.import({ module: node.text, local: node.text });
     },
     'assignment operator_assignment': declareAssignment,
@@ -86,7 +86,7 @@ export const rubySyntax = createSyntax({
   },
 });
 
-/** `topic:` alone is the variable of that name. */
+/** Reads a hash entry. The shorthand `topic:` refers to the variable of that name. */
 function readPair(node: SyntaxNode, read: ReadExpression): readonly MappingEntry[] {
   const key = field(node, 'key');
   if (key === undefined) return [];
@@ -111,7 +111,7 @@ function readCall(node: SyntaxNode, read: ReadExpression): Expression {
     : createCall(createMember(read(receiver), symbolName, at), readArguments(node, read), at);
 }
 
-/** Methods whose block makes a value that they give back. */
+/** Methods whose result contains the value of their block. */
 const blockValueCall = /^(?:fetch|map|flat_map|collect|filter_map)$/;
 
 const readArgumentList = argumentList('arguments', {
@@ -124,7 +124,10 @@ function readArguments(node: SyntaxNode, read: ReadExpression): readonly Argumen
   return [...readArgumentList(node, read), ...(block === undefined ? [] : [{ value: block }])];
 }
 
-/** True for the name of a class, and for names in another's: `Kafka` in `Shop::Kafka`. */
+/**
+ * Returns true for a constant that is being declared, or that is nested in another one, such as `Kafka` in
+ * `Shop::Kafka`.
+ */
 function isDeclared(node: SyntaxNode): boolean {
   const parent = node.parent;
   if (parent === undefined) return false;
@@ -168,14 +171,18 @@ function declareMethod(node: SyntaxNode, collector: DeclarationCollector, read: 
     });
 }
 
-/** What `topics.each { |topic| … }` hands to its block. */
+/**
+ * Declares the parameters of a block, with the values that a call such as `topics.each { |topic| … }` passes
+ * to them.
+ */
 function declareBlockParameters(
   node: SyntaxNode,
   collector: DeclarationCollector,
   read: ReadExpression,
 ): void {
   const call = findEnclosingCall(node, read);
-  // With two parameters the first takes the key of a hash, or an element beside its index or a memo.
+  // With two parameters, the first is the key for a hash. For a list it is the element, followed by an index
+  // or accumulator.
   const isOnHash = call?.callee.kind === 'member' && call.callee.object.kind === 'mapping';
   for (const [index, child] of namedChildren(field(node, 'parameters')).entries()) {
     const value = index === (isOnHash ? 1 : 0) ? getCallbackArgument(call, 0) : undefined;
@@ -183,7 +190,7 @@ function declareBlockParameters(
   }
 }
 
-/** `require "kafka"`, `attr_reader :topic`, and RSpec's `let(:topic) { … }`. */
+/** Handles `require "kafka"`, `attr_reader :topic`, and RSpec's `let(:topic) { … }`. */
 function collectFromCall(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
   const symbolName = textAt(node, 'method');
   const args = namedChildren(field(node, 'arguments'));

@@ -1,12 +1,12 @@
 /**
- * Finds out from a text alone which rules can apply to it. Searching a text costs a hundredth of parsing it,
- * and in a repository of Kafka tools every file mentions Kafka, but few name a topic.
+ * Uses a text search to decide which rules can apply to a file. Searching costs a hundredth of parsing, and
+ * in a repository of Kafka tools every file mentions Kafka, but few name a topic.
  */
 import type { LibraryRule } from './rules.ts';
 
 /**
- * Follows the name in a call: arguments, type arguments, a block or a text. `as` follows an import that gets
- * another name.
+ * Matches the syntax after a called name: arguments, type arguments, a block or a string. `as` follows the
+ * name in an aliased import.
  */
 const afterCalledName = String.raw`\s*(?:\((?!\s*\))|[{<'":\[!?]|as\b)`;
 
@@ -48,7 +48,10 @@ export class RulePrefilter {
   }
 }
 
-/** Finds a name or type anywhere in a text. Returns undefined for a pattern that cannot be searched for. */
+/**
+ * Converts a pattern for a name or type so that it matches anywhere in a text. Returns undefined if it has a
+ * negative lookahead.
+ */
 export function wordPattern({ source, flags }: RegExp): RegExp | undefined {
   return source.includes('(?!') ? undefined : new RegExp(toWordPattern(source), flags);
 }

@@ -1,7 +1,7 @@
 /**
- * The tables of libraries, as data, and how they are held against a program: which calls, constructions,
- * annotations and structs take a topic name, and where in them. What a name stands for is `values.ts`'s
- * matter.
+ * Defines the format of library rules and matches them against a program. A rule describes a call,
+ * constructor, annotation or struct that takes a topic name, and the position of that name.
+ * `valueResolver.ts` then resolves the matched expressions.
  */
 
 import { addTo } from '../../base/multimap.ts';
@@ -34,100 +34,100 @@ export interface UsePurpose {
   readonly isAdministrative?: true | undefined;
 }
 
-/** A call that does something with a topic. */
+/** A call site that uses a topic. */
 export interface TopicCallSite extends UsePurpose {
   readonly offset: number;
   /** The sink that the call passes the topic to. See `sinkId`. */
   readonly supplies?: string;
   /**
-   * `nameOnly` uses are not on the map. `fallback` uses are on it only if the topic has no other use with the
-   * same role.
+   * `nameOnly` uses are not on the topic map. `fallback` uses are on it only if the topic has no other use
+   * with the same role.
    */
   readonly certainty?: 'fallback' | 'nameOnly' | undefined;
 }
 
-/** An expression where a topic belongs. */
+/** An expression that is used as a topic name. */
 export interface TopicSite {
   readonly value: Expression;
-  /** Its texts hold several names with this between them. */
+  /** The separator, if a string can contain several names. */
   readonly separator?: string | undefined;
   readonly through?: NameOccurrence['through'];
-  /** For a place without a use. See `UsePurpose.tentative`. */
+  /** Applies to a site without a use. See `UsePurpose.tentative`. */
   readonly tentative?: TentativeReason | undefined;
-  /** Undefined for what another file uses. */
+  /** Undefined if the use is in another file, or if the site is only a comparison. */
   readonly use?: TopicCallSite | undefined;
 }
 
 export interface LibraryRule {
   readonly form: 'call' | 'new' | 'annotation' | 'struct';
-  /** The name of what is called, made or annotated, without what it is a member of; the type of a struct. */
+  /** The unqualified name of the function, constructor or annotation, or the type of the struct. */
   readonly name: RegExp;
   /**
-   * What it is called on: its type, or its own name where the file does not tell the type. A rule without it
-   * takes any receiver, and none.
+   * The receiver's type, or its name if the type is unknown. A rule without this matches any receiver or
+   * none.
    */
   readonly on?: RegExp;
-  /** With `on`: also without a receiver, as inside a class of the library's. */
+  /** With `on`, also matches a call without a receiver, as in a subclass of a library class. */
   readonly bare?: true;
   /**
-   * Where topics stand: `0` an argument, `1+` that and all after it, `topic` a named argument or a key of a
-   * mapping among the arguments; then `.key` in what stands there, `.*` every value of it, `.@keys` its keys.
-   * Lists are looked into.
+   * Selectors for the topic arguments. `0` is the first argument, `1+` is the second and all later ones, and
+   * `topic` is a named argument or a key of a mapping argument. A selector may continue with `.key` for one
+   * value, `.*` for all values, or `.@keys` for the keys. Lists are flattened.
    */
   readonly places: readonly string[];
-  /** Only in files that import a module which matches. */
+  /** The rule applies only in files that import a matching module. */
   readonly library?: RegExp;
   /**
-   * The mapping with the topic must have another key like this: what tells a Kafka record from another
-   * broker's.
+   * The mapping with the topic must also have a matching key. This distinguishes a Kafka record from another
+   * broker's message.
    */
   readonly beside?: RegExp;
   /**
-   * What the first argument must say, as a literal or as a constant:
-   * `ConfigResource(RESOURCE_TOPIC, "orders")`.
+   * The first argument must be a matching literal or constant: `ConfigResource(RESOURCE_TOPIC, "orders")`.
    */
   readonly first?: RegExp;
-  /** Not where an argument is such a constant: `Transport.RMQ`. */
+  /** The rule does not apply if any argument is a matching constant, such as `Transport.RMQ`. */
   readonly unless?: RegExp;
-  /** How many arguments there must be, where fewer or more mean something else. */
+  /** The required number of arguments, if other overloads have a different meaning. */
   readonly arguments?: readonly [least: number, most: number];
-  /** Texts hold several names with this between them. */
+  /** The separator, if a string can contain several names. */
   readonly separator?: string;
   /**
-   * All that it is called on, each call with its first argument:
+   * The call chain of the receiver, with the first argument of each call:
    * `TableDescriptor.forConnector(kafka).format(json)`.
    */
   readonly chain?: RegExp;
-  /** Takes the names out of what stands in the places. */
+  /** Extracts the names from the selected arguments. */
   readonly pick?: TopicExtractor;
   /**
-   * The call itself says Kafka: it holds in a library for many brokers, and in a file that imports none of
-   * Kafka's.
+   * True if the call itself identifies Kafka. The rule then also applies to multi-broker libraries, and in
+   * files that import no Kafka library.
    */
   readonly saysKafka?: true;
-  /** For a common name: what else a file must say to be worth parsing. */
+  /** For a common call name, additional text that a file must contain to be worth parsing. */
   readonly hint?: RegExp;
-  /** Where the name does not tell it. */
+  /** The role, if it cannot be inferred from the call's name. */
   readonly role?: TopicRole;
   readonly tentative?: TentativeReason;
 }
 
-/** What there is to say of a language beside its syntax. */
+/** The library rules of a language, and the settings for matching them. */
 export interface LanguageRules {
   readonly rules: readonly LibraryRule[];
   /**
-   * Modules of Kafka libraries: a file that imports none of them holds no names, but see `LibraryRule.saysKafka`.
+   * The modules of Kafka libraries. In a file that imports none of them, only rules with `impliesKafka`
+   * apply.
    */
   readonly libraries: RegExp;
   /**
-   * Modules that open no file, and yet are not foreign where they meet Kafka's: the program's own, and those
-   * that serve several brokers.
+   * Modules that neither enable the rules nor count as another broker's library. These are the project's own
+   * modules, and libraries that support several brokers.
    */
   readonly neutralModules?: RegExp;
   /**
-   * Modules by which one file of a project tells the broker of all: NestJS's handlers say nothing of Kafka,
-   * `main.ts` does. `declaration` is how it says so, `prefilter` what the files hold that it speaks for. A project that
-   * also says `otherBrokers` has several brokers, and nobody can tell which is meant.
+   * Lets one file identify the broker for a whole application. For example, NestJS handlers do not mention
+   * Kafka, but `main.ts` does. `declaration` matches that file, and `prefilter` matches the files that it
+   * applies to. If `otherBrokers` also matches in the application, the broker is ambiguous.
    */
   readonly projectWide?: {
     readonly module: RegExp;
@@ -136,17 +136,19 @@ export interface LanguageRules {
     readonly otherBrokers: RegExp;
   };
   /**
-   * The language's libraries take named arguments, but no objects of options. Other arguments need not be
-   * resolved then.
+   * True if the language's libraries take named arguments but no options objects. Positional arguments then
+   * need not be resolved.
    */
   readonly hasNoOptionObjects?: boolean;
   /** The types of clients that other files may reach through a field. See `ClientField`. */
   readonly clientTypes?: RegExp;
-  /** Makes names of a literal; undefined for the literal itself. For texts with placeholders in them. */
+  /**
+   * Finds the names in a literal that may contain placeholders. By default, the whole literal is the name.
+   */
   readonly expand?: (text: StringLiteral) => RecogniserResult;
 }
 
-/** Of a record's topic with a text, which every language has: it does nothing with the topic. */
+/** Matches a comparison of a record's topic with a string, in any language. It yields a name but no use. */
 export const topicComparisonRule: LibraryRule = {
   form: 'call',
   name: /^(?:==|equals(?:IgnoreCase)?)$/,
@@ -154,7 +156,7 @@ export const topicComparisonRule: LibraryRule = {
   places: ['0'],
 };
 
-/** What stands where a topic belongs, by the rules of the libraries that the program uses. */
+/** Returns the topic sites that the rules of the program's libraries match. */
 export function findTopicSites(
   { imports, structs, calls }: Program,
   { rules, libraries, neutralModules = localModule, hasNoOptionObjects = false }: LanguageRules,
@@ -202,7 +204,10 @@ function groupByName(calls: readonly Call[], types: TypeResolver): ReadonlyMap<s
   return byName;
 }
 
-/** `topic == "."` checks a name, and names no topic. */
+/**
+ * Returns true for a literal that cannot be a topic. `topic == "."` validates a name and does not refer to a
+ * topic.
+ */
 function isIllegalName(value: Expression): boolean {
   return value.kind === 'text' && validateTopicName(value.value) !== undefined;
 }
@@ -226,7 +231,7 @@ class RuleMatcher {
     this.#allowedModules = allowedModules;
   }
 
-  /** What a call or a struct has by a rule where topics stand. */
+  /** Returns the topic expressions of a call or struct, or none if the rule does not match. */
   findTopicExpressions(candidate: Call | Mapping, rule: LibraryRule): readonly Expression[] {
     if (candidate.kind === 'mapping') {
       if (rule.form !== 'struct' || !rule.name.test(simpleTypeName(candidate.type ?? ''))) return [];
@@ -262,7 +267,7 @@ class RuleMatcher {
     return on.test(simpleName(receiver) ?? '');
   }
 
-  /** True where the file tells that it belongs to another library. */
+  /** Returns true if the imports show that the expression belongs to a library other than Kafka's. */
   #isFromOtherLibrary(expression: Expression): boolean {
     const result = this.#otherLibraryCache.get(expression) ?? this.#computeIsFromOtherLibrary(expression);
     this.#otherLibraryCache.set(expression, result);
@@ -331,9 +336,7 @@ function hasKey(entries: readonly MappingEntry[], pattern: RegExp): boolean {
   return entries.some(({ key }) => pattern.test(key));
 }
 
-/**
- * Modules of the program itself, which may pass on what a library has: `./kafka`, `../messaging/producer`.
- */
+/** The project's own modules, which may re-export a library: `./kafka`, `../messaging/producer`. */
 const localModule = /^(?!@[a-z])(?:[.@~#/]|src\/|app[/.]|lib\/)/;
 
 const uninformativeType =

@@ -1,6 +1,6 @@
 /**
- * What Rust declares and imports, as the declarations of `program.ts`. `self` and `Self` go by the name of
- * their type.
+ * Reads the declarations and imports of a Rust file. `self` and `Self` are replaced by the name of their
+ * type.
  */
 import { declareAssignment, readReturnValues } from './declarations.ts';
 import {
@@ -33,12 +33,12 @@ export const rustDeclarations: NodeTable<DeclarationReader> = {
     for (const child of expandUse(field(node, 'argument'))) collectImport(child, node, collector);
   },
   mod_item: (node, collector) => {
-    // `mod topics;` is a file of its own.
+    // `mod topics;` refers to a separate file.
     const local = textAt(node, 'name');
     if (field(node, 'body') === undefined) collector.import({ module: `self::${local}`, local });
   },
   'scoped_identifier scoped_type_identifier': (node, collector) => {
-    // A path in full is used without being imported: `rdkafka::consumer::StreamConsumer`.
+    // A fully qualified path counts as an import: `rdkafka::consumer::StreamConsumer`.
     if (/kafka/i.test(node.text) && findAncestor(node, new Set(['use_declaration'])) === undefined)
       collector.import({ module: node.text, local: textAt(node, 'name') });
   },
@@ -69,7 +69,7 @@ interface UseImport {
   readonly local?: string;
 }
 
-/** `a::{b, c as d, e::*}` → `a::b`, `a::c` as `d`, all of `a::e` */
+/** Expands a use tree. `a::{b, c as d, e::*}` imports `a::b`, `a::c` as `d`, and everything in `a::e`. */
 function expandUse(node: SyntaxNode | undefined, prefix = ''): readonly UseImport[] {
   if (node === undefined) return [];
   // `topics::{self, ORDERS}`
@@ -93,7 +93,10 @@ function toUseImport(path: string): UseImport {
   return { path, local: path.split('::').at(-1) ?? path };
 }
 
-/** Constants may come from a module of the same file. */
+/**
+ * Records an import. An imported constant is also declared as an alias, because its module may be in the same
+ * file.
+ */
 function collectImport({ path, local }: UseImport, node: SyntaxNode, collector: DeclarationCollector): void {
   collector.import({ module: path, local });
   const [name = '', owner, ...outerPath] = path.split('::').reverse();
@@ -103,7 +106,10 @@ function collectImport({ path, local }: UseImport, node: SyntaxNode, collector: 
   collector.declare({ name: local, ...scopeFinder.enclosingScope(node), value });
 }
 
-/** A variable, or those of a pattern: `Some(topic)` is what the option holds, `(a, b)` are the elements. */
+/**
+ * Declares the variables of a pattern. `Some(topic)` binds the content of the option, and `(a, b)` binds the
+ * elements.
+ */
 function declarePattern(
   pattern: SyntaxNode | undefined,
   type: SyntaxNode | undefined,
@@ -141,7 +147,10 @@ function declarePattern(
   }
 }
 
-/** A function's or a closure's; a closure's go by what they are called on: `topics.iter().map(|topic| …)`. */
+/**
+ * Declares the parameters of a function or closure. A closure gets its values from the enclosing call:
+ * `topics.iter().map(|topic| …)`.
+ */
 function declareParameters(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
   const functionNode = node.parent;
   if (functionNode === undefined) return;
@@ -162,7 +171,7 @@ function declareParameters(node: SyntaxNode, collector: DeclarationCollector, re
     });
 }
 
-/** `&mut topic` and `State(topic)` declare a `topic`. */
+/** The syntax around a parameter name. `&mut topic` and `State(topic)` both declare `topic`. */
 const patternSyntax = /^(?:&|mut |ref )+|^(?:\w+::)*[A-Z]\w*\((?=\w+\)$)|\)$/g;
 
 function declareFunction(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
@@ -172,7 +181,7 @@ function declareFunction(node: SyntaxNode, collector: DeclarationCollector, read
   const type = readType(field(node, 'return_type'));
   const name = textAt(node, 'name');
   collector.declare({
-    // What `Display` writes is what `to_string` gives.
+    // `to_string` returns the text that `Display::fmt` writes.
     name: name === 'fmt' ? 'to_string' : name,
     ...place,
     type: type === 'Self' ? (place.owner ?? type) : type,
@@ -181,15 +190,15 @@ function declareFunction(node: SyntaxNode, collector: DeclarationCollector, read
   });
 }
 
-/** The expression at the end of a block. */
+/** Returns the expression at the end of a block. */
 export function findTailExpression(block: SyntaxNode | undefined): SyntaxNode | undefined {
   const last = namedChildren(block).at(-1);
   if (last?.type !== 'expression_statement') return last;
-  // `match … { … }` at the end is a statement to the grammar.
+  // The grammar parses a final `match … { … }` as a statement.
   return last.text.endsWith(';') ? undefined : childAt(last, 0);
 }
 
-/** Fields are known wherever their type is. */
+/** Declares a field with file scope, because it is visible wherever its struct is. */
 function declareStructField(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
   const owner = textAt(findAncestor(node, new Set(['struct_item'])), 'name');
   const type = readType(field(node, 'type'));
@@ -203,7 +212,10 @@ function declareStructField(node: SyntaxNode, collector: DeclarationCollector, r
     });
 }
 
-/** `#[arg(default_value = "orders")]`, `#[serde(default = "default_topic")]`: the latter names a function. */
+/**
+ * Reads `#[arg(default_value = "orders")]`, or `#[serde(default = "default_topic")]`, which refers to a
+ * function.
+ */
 function readAttributeDefault(node: SyntaxNode, read: ReadExpression): Expression | undefined {
   for (const tokens of findAttributeTokens(node)) {
     const isKey = (text: string | undefined) =>
@@ -223,10 +235,10 @@ function readAttributeDefault(node: SyntaxNode, read: ReadExpression): Expressio
   return undefined;
 }
 
-/** envconfig's `default` is the value itself, serde's a function. */
+/** Distinguishes serde's `default`, which is a function name, from envconfig's, which is the value itself. */
 const functionNamePattern = /^(?:\w+::)*[a-z]\w*_\w*$/;
 
-/** The tokens of the attributes before a field or a variant. */
+/** Returns the tokens of the attributes before a field or variant. */
 function findAttributeTokens(node: SyntaxNode): readonly (readonly SyntaxNode[])[] {
   const attributes: (readonly SyntaxNode[])[] = [];
   for (let sibling = node.previous; sibling?.type === 'attribute_item'; sibling = sibling.previous) {
@@ -235,7 +247,7 @@ function findAttributeTokens(node: SyntaxNode): readonly (readonly SyntaxNode[])
   return attributes;
 }
 
-/** `Settings { topic: "orders" }`: what the fields of the file's own structs hold. */
+/** Declares the values in `Settings { topic: "orders" }` as values of the struct's fields. */
 function declareFieldValues(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
   const structLiteral = read(node);
   if (structLiteral.kind !== 'mapping' || structLiteral.type === undefined) return;
@@ -243,7 +255,7 @@ function declareFieldValues(node: SyntaxNode, collector: DeclarationCollector, r
     collector.declare({ name: key, ...fileScope, owner: structLiteral.type, value });
 }
 
-/** An entry of an enum is what strum's attribute says, if any. */
+/** Declares an enum variant. Its value comes from a strum attribute, if there is one. */
 function declareVariant(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
   const owner = textAt(findAncestor(node, new Set(['enum_item'])), 'name');
   collector.declare({
@@ -255,7 +267,7 @@ function declareVariant(node: SyntaxNode, collector: DeclarationCollector, read:
   });
 }
 
-/** `lazy_static! { static ref TOPIC: String = …; }` */
+/** Handles `lazy_static! { static ref TOPIC: String = …; }`. */
 function declareLazyStatics(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
   const tokens = findChild(node, 'token_tree')?.children;
   if (tokens === undefined || !/(?:^|::)lazy_static$/.test(textAt(node, 0))) return;
@@ -271,7 +283,7 @@ function declareLazyStatics(node: SyntaxNode, collector: DeclarationCollector, r
   }
 }
 
-/** The type that the code around belongs to. */
+/** Returns the type of the enclosing `impl` or trait. */
 export function findSelfType(node: SyntaxNode): string | undefined {
   const implNode = findAncestor(node, new Set(['impl_item', 'trait_item']));
   return (childAt(implNode, 'type') ?? childAt(implNode, 'name'))?.text.replace(/<.*$/s, '');

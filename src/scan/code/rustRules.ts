@@ -1,22 +1,24 @@
-/** Where Rust programs name topics: rdkafka, kafka, rskafka, samsa, and the libraries beside them. */
+/** Rules for Rust libraries: rdkafka, kafka, rskafka, samsa and related crates. */
 import type { RecogniserResult } from '../recogniser.ts';
 import type { StringLiteral } from './program.ts';
 import type { LibraryRule } from './rules.ts';
 
 export const rustLibraries = /kafka|^samsa(?:::|$)|^schema_registry_converter(?:::|$)/i;
 
-/** Every module but those of other brokers. */
+/** Matches every module except those of other brokers. */
 export const rustNeutralModules =
   /^(?!(?:lapin|amqprs|amqp\w*|rumqtt\w*|paho_mqtt|mqtt\w*|async_nats|nats|redis|fred|deadpool_redis|pulsar|google_cloud_\w+|gcloud_\w+|aws_sdk_\w+|rusoto_\w+|azure_\w+|zmq|zeromq|fluvio|stomp\w*|iggy|rabbitmq_stream_client|tokio::sync|std::sync)(?:::|$))/;
 
 const rdkafka = /kafka/i;
 const samsa = /^samsa/;
 
-/** rdkafka's configuration makes clients whose type is told elsewhere. */
+/**
+ * Includes rdkafka's `ClientConfig`, because the type of the client that it creates is declared elsewhere.
+ */
 const consumer = /consumer|kafka|^ClientConfig$/i;
 const admin = /admin|controller|kafka|^client$/i;
 
-/** rdkafka, and rdkafka-like names of wrappers around it. */
+/** rdkafka, and wrappers that use the same names. */
 const rdkafkaRules: readonly LibraryRule[] = [
   { form: 'call', name: /^to$/, on: /^(?:Future|Base)Record$/, places: ['0'] },
   { form: 'struct', name: /^(?:Future|Base)Record$/, places: ['topic'] },
@@ -42,7 +44,7 @@ const rdkafkaRules: readonly LibraryRule[] = [
   { form: 'call', name: /^new$/, on: /^OwnedMessage$/, places: ['2'] },
 ];
 
-/** kafka, the client without librdkafka. */
+/** The kafka crate, which does not use librdkafka. */
 const kafkaRust: readonly LibraryRule[] = [
   { form: 'call', name: /^from_(?:key_)?value$/, on: /^Record$/, places: ['0'] },
   { form: 'struct', name: /^Record$/, places: ['topic'] },
@@ -74,14 +76,17 @@ const samsaRules: readonly LibraryRule[] = [
   { form: 'call', name: /^(?:create|delete)_topics?$/, places: ['1', '2'], library: samsa },
 ];
 
-/** kafka-protocol's names, the subjects of schema_registry_converter, sea-streamer's streams. */
+/**
+ * The topic names of kafka-protocol, the subjects of schema_registry_converter, and the streams of
+ * sea-streamer.
+ */
 const otherLibraries: readonly LibraryRule[] = [
   { form: 'call', name: /^TopicName$/, places: ['0'], library: /^kafka_protocol/ },
   { form: 'call', name: /^TopicNameStrategy(?:WithSchema)?$/, places: ['0'] },
   { form: 'call', name: /^new$/, on: /^StreamKey$/, places: ['0'], library: /^sea_streamer.*kafka/i },
 ];
 
-/** Functions and classes around a client, by names that people give them. */
+/** Custom wrappers around a client, recognised by common names. */
 const wrappers: readonly LibraryRule[] = [
   {
     form: 'call',
@@ -101,7 +106,7 @@ export const rustRules: readonly LibraryRule[] = [
   ...wrappers,
 ];
 
-/** What `{:?}` and the like stand for is not known. */
+/** Returns the name in a literal, or none if it has a format placeholder such as `{:?}`. */
 export function expandRustLiteral({ value, start, end }: StringLiteral): RecogniserResult {
   return { names: /[{}]/.test(value) ? [] : [{ name: value, start, end }] };
 }

@@ -1,6 +1,6 @@
 /**
- * How Rust is read: its nodes as the expressions of `program.ts`. What it declares is `rustDeclarations.ts`'
- * matter.
+ * Converts Rust syntax nodes to the expressions of `program.ts`. Declarations are read in
+ * `rustDeclarations.ts`.
  */
 import {
   argumentList,
@@ -28,12 +28,12 @@ import type { ReadExpression } from './readProgram.ts';
 import { findSelfType, findTailExpression, rustDeclarations } from './rustDeclarations.ts';
 import { readMacro, readTokenTree } from './rustTokens.ts';
 
-/** The value itself, and its type, by the name of the type. */
+/** Reads `self` and `Self` as a reference to the enclosing type. */
 const readSelf = (node: SyntaxNode) => createReference(findSelfType(node) ?? node.text, node.startIndex);
 
 export const rustSyntax = createSyntax({
   expressions: {
-    // Bytes are no text.
+    // Byte strings and C strings are not topic names.
     'string_literal raw_string_literal': (node, read) =>
       /^[bc]/.test(node.text) ? undefined : literal(node, read),
     self: readSelf,
@@ -75,13 +75,16 @@ function readCall(node: SyntaxNode, read: ReadExpression): Expression {
     : createCall(callee, args, node.startIndex);
 }
 
-/** `config.create::<StreamConsumer>()` makes what its type argument says. */
+/** Returns the type argument of a factory call such as `config.create::<StreamConsumer>()`. */
 function findCreatedType(callee: SyntaxNode | undefined): SyntaxNode | undefined {
   const isFactory = /^create(?:_with_context)?$/.test(textAt(childAt(callee, 'function'), 'field'));
   return isFactory ? childAt(childAt(callee, 'type_arguments'), -1) : undefined;
 }
 
-/** `Lazy::new(|| …)`, `Arc::new(…)`, `Cow::Borrowed(…)` are what they hold. */
+/**
+ * Returns true for wrappers that have the value of their argument: `Lazy::new(|| …)`, `Arc::new(…)`,
+ * `Cow::Borrowed(…)`.
+ */
 function isSmartPointer(callee: Expression): boolean {
   return (
     callee.kind === 'member' &&
@@ -97,7 +100,7 @@ const readFields = createEntriesReader({
   shorthand_field_initializer: entry(0, 0),
 });
 
-/** `Settings { topic: "orders" }` */
+/** Reads `Settings { topic: "orders" }`. */
 function readStruct(node: SyntaxNode, read: ReadExpression): Expression {
   const body = field(node, 'body');
   const typeName = textAt(node, 'name');

@@ -1,7 +1,7 @@
 /**
- * Expressions in macros. What stands in `vec![…]` or `select! { … }` is tokens to Rust's grammar: here they
- * are read from their end, which tells calls, paths and lists apart. A `token_tree` is a group in brackets
- * with all between them.
+ * Reads the expressions inside Rust macros. The grammar parses the content of `vec![…]` or `select! { … }`
+ * only as tokens. Reading them from the end distinguishes calls, paths and lists. A `token_tree` is a pair of
+ * brackets with its content.
  */
 import { createCall, createMember, createReference } from './forms.ts';
 import type { SyntaxNode } from './knownNode.ts';
@@ -9,7 +9,7 @@ import { findChild, textAt } from './nodes.ts';
 import { type Argument, type Expression, type StringLiteral, unknownValue } from './program.ts';
 import type { ReadExpression } from './readProgram.ts';
 
-/** `name!(…)` as a call of `name`; `concat!` and `format!` put texts together. */
+/** Reads `name!(…)` as a call of `name`. `concat!` and `format!` build strings. */
 export function readMacro(node: SyntaxNode, read: ReadExpression): Expression {
   const name = textAt(node, 0).split('::').at(-1) ?? '';
   return createMacroCall(name, findChild(node, 'token_tree'), node.startIndex, read);
@@ -32,13 +32,13 @@ function createMacroCall(
   return createCall(createReference('format', at), [...formatArgs, ...captured], at);
 }
 
-/** `format!("orders-{region}")` takes the variable of that name. */
+/** Returns the variables that a format string captures, such as `region` in `format!("orders-{region}")`. */
 function findCapturedArguments({ value, start }: StringLiteral): Argument[] {
   const names = [...value.matchAll(/\{([a-z_]\w*)\}/gi)].map(([, name = '']) => name);
   return names.map((name) => ({ name, value: createReference(name, start) }));
 }
 
-/** A group among tokens: `consumer.subscribe(…)` up to its closing bracket, or a list. */
+/** Reads a nested token tree, which is a list or the end of a call such as `consumer.subscribe(…)`. */
 export function readTokenTree(node: SyntaxNode, read: ReadExpression): Expression | undefined {
   if (node.parent?.type !== 'token_tree') return undefined;
   const tokens = node.parent.children;
@@ -49,7 +49,7 @@ export function readTokenTree(node: SyntaxNode, read: ReadExpression): Expressio
   );
 }
 
-/** The expression whose last token is that at `end`. */
+/** Reads the expression whose last token has the index `end`. */
 export function readExpressionEndingAt(
   tokens: readonly SyntaxNode[],
   end: number,
@@ -89,7 +89,9 @@ export function readExpressionEndingAt(
   }
 }
 
-/** The place before `::<str, str>` and before what stands at `end` otherwise. */
+/**
+ * Returns the index of the token before type arguments such as `::<str, str>`, or `end` if there are none.
+ */
 function skipTypeArguments(tokens: readonly SyntaxNode[], end: number): number {
   if (tokens[end]?.type !== '>') return end;
   let depth = 0;
@@ -101,15 +103,14 @@ function skipTypeArguments(tokens: readonly SyntaxNode[], end: number): number {
   return -1;
 }
 
-/** `NewTopic { name: "orders", num_partitions: 1 }` */
+/** Reads `NewTopic { name: "orders", num_partitions: 1 }`. */
 function readStruct(type: string, body: SyntaxNode, read: ReadExpression): Expression {
   const entries = readArguments(body, read).map(({ name = '', value }) => ({ key: name, value }));
   return { kind: 'mapping', type, entries, offset: body.startIndex };
 }
 
 /**
- * What stands between the commas of a group; with a name where one is written, as in `format!` and in
- * structs.
+ * Reads the comma-separated items of a token tree. An item may have a name, as in `format!` and in structs.
  */
 function readArguments(tokenTree: SyntaxNode, read: ReadExpression): readonly Argument[] {
   const tokens = tokenTree.children;

@@ -1,4 +1,4 @@
-/** What Scala declares and imports, as the declarations of `program.ts`. */
+/** Reads the declarations and imports of a Scala file. */
 import { declareAssignment, readOptional, readReturnValues } from './declarations.ts';
 import {
   createChoice,
@@ -22,7 +22,7 @@ const scopeFinder = new ScopeFinder({
 
 export const scalaDeclarations: NodeTable<DeclarationReader> = {
   package_clause: (node, collector) => {
-    // `package demo` and `package shop` below it are `demo.shop`.
+    // `package demo` followed by `package shop` means `demo.shop`.
     const clauses = namedChildren(node.parent).filter(({ type }) => type === 'package_clause');
     collector.package(clauses.map((child) => textAt(child, 'name')).join('.'));
   },
@@ -46,13 +46,13 @@ export const scalaDeclarations: NodeTable<DeclarationReader> = {
       isAbstract: true,
     });
   },
-  // The name of an argument is no variable.
+  // A named argument is not an assignment.
   assignment_expression: (node, collector, read) => {
     if (node.parent?.type !== 'arguments') declareAssignment(scopeFinder)(node, collector, read);
   },
   function_definition: declareFunction,
   class_parameters: (node, collector, read) => {
-    // They are known in the class, and by it.
+    // Class parameters are visible in the class, and are also its members.
     const classNode = node.parent;
     if (classNode === undefined) return;
     const owner = textAt(classNode, 'name');
@@ -65,14 +65,14 @@ export const scalaDeclarations: NodeTable<DeclarationReader> = {
     const list = read(childAt(node, 1));
     const loop = findAncestor(node, new Set(['for_expression'])) ?? node;
     const getPairPart = (index: number) => createPairAccess(list, index, node.startIndex);
-    // `copy = topic` is no loop.
+    // `copy = topic` is a definition, not a generator.
     const isElement = node.children.some(({ type }) => type === '<-');
     const value = isElement ? createElementAccess(list, node.startIndex) : list;
     declarePattern(childAt(node, 0), { scope: toScopeRange(loop), value, getPairPart }, collector);
   },
 };
 
-/** `import demo.{Topics, Names => N, _}` */
+/** Handles `import demo.{Topics, Names => N, _}`. */
 function collectImports(node: SyntaxNode, collector: DeclarationCollector): void {
   const packagePath = fields(node, 'path').map(({ text }) => text);
   const selectors = findChild(node, 'namespace_selectors');
@@ -95,11 +95,11 @@ interface PatternBinding {
   readonly scope: ScopeRange;
   readonly type?: string | undefined;
   readonly value: Expression | undefined;
-  /** What the parts of a pair are. */
+  /** Returns the value of one half of a pair. */
   readonly getPairPart: (index: number) => Expression | undefined;
 }
 
-/** Declares what a pattern binds: a name, or the halves of a pair. */
+/** Declares the variables of a pattern, which is a name or the halves of a pair. */
 function declarePattern(
   pattern: SyntaxNode | undefined,
   binding: PatternBinding,
@@ -117,7 +117,7 @@ function declarePattern(
       declarePattern(field(pattern, 'pattern'), { ...binding, type: textAt(pattern, 'type') }, collector);
       break;
     case 'case_class_pattern':
-      // `Some(topic)` is what the option holds.
+      // `Some(topic)` binds the content of the option.
       if (namedChildren(pattern).length === 2) declarePattern(childAt(pattern, 1), binding, collector);
       break;
     case 'tuple_pattern':
@@ -147,7 +147,7 @@ function declareFunction(node: SyntaxNode, collector: DeclarationCollector, read
   declareParameters(lists, toScopeRange(node), name, collector, read);
 }
 
-/** A function may have several lists of them, which are counted as one. */
+/** Declares the parameters of a function. Multiple parameter lists are numbered as one. */
 function declareParameters(
   lists: readonly SyntaxNode[],
   scope: ScopeRange,
@@ -166,8 +166,8 @@ function declareParameters(
 }
 
 /**
- * `case object Orders extends Topic("orders")`, `case Orders extends Topic("orders")`: made by the class that
- * they extend.
+ * Declares `case object Orders extends Topic("orders")` or `case Orders extends Topic("orders")` as a
+ * constructor call of the superclass.
  */
 function declareEnumEntry(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
   const value = readOptional(node, 'extend', read);
@@ -177,7 +177,8 @@ function declareEnumEntry(node: SyntaxNode, collector: DeclarationCollector, rea
 }
 
 /**
- * What the call that the function is given to hands over. In curly brackets, all that follows is its body.
+ * Declares the parameters of a lambda, with the values that the enclosing call passes to them. In braces, the
+ * rest of the block is its body.
  */
 function declareLambdaParameters(
   node: SyntaxNode,
@@ -200,7 +201,9 @@ function declareLambdaParameters(
   }
 }
 
-/** `case Some(topic) => …` of a `match`, or of a function that a call is given. */
+/**
+ * Declares the variables of `case Some(topic) => …` in a `match`, or in a function that is passed to a call.
+ */
 function declareCaseVariables(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
   const block = node.parent;
   const pattern = field(node, 'pattern');

@@ -1,4 +1,4 @@
-/** Where Scala programs name topics: all that Java's libraries have, and the libraries made for Scala. */
+/** Rules for Scala: all Java rules, and those for libraries that are specific to Scala. */
 import { jvmRules } from './jvmRules.ts';
 import type { LibraryRule } from './rules.ts';
 

@@ -1,6 +1,6 @@
 /**
- * How Scala is read: its nodes as the expressions of `program.ts`. What it declares is
- * `scalaDeclarations.ts`' matter.
+ * Converts Scala syntax nodes to the expressions of `program.ts`. Declarations are read in
+ * `scalaDeclarations.ts`.
  */
 import {
   annotation,
@@ -77,15 +77,15 @@ export const scalaSyntax = createSyntax({
   declarations: scalaDeclarations,
 });
 
-/** `stream to "orders"` is a call. */
+/** Reads `stream to "orders"` as a method call. */
 function readInfixCall(node: SyntaxNode, read: ReadExpression): Expression {
   const [left, right] = [read(field(node, 'left')), read(field(node, 'right'))];
   return createMethodCall(left, textAt(node, 'operator'), [right], node.startIndex);
 }
 
 /**
- * The grammar has nodes for the gaps in a text, `$kind` and `${kind.name}`, and none for what stands between
- * them.
+ * Reads a string. The grammar has nodes for interpolations such as `$kind` and `${kind.name}`, but none for
+ * the text between them.
  */
 function readString(node: SyntaxNode, read: ReadExpression): Expression | undefined {
   if (findChild(node, 'escape_sequence') !== undefined) return undefined;
@@ -105,8 +105,8 @@ function readString(node: SyntaxNode, read: ReadExpression): Expression | undefi
 }
 
 /**
- * Methods that are called without brackets, where they tell something of a name; the first ones give back the
- * same.
+ * Methods without parentheses that return the same value. `parameterlessMethod` matches others that affect a
+ * topic name.
  */
 const identityMethod =
   /^(?:as(?:Java|Scala)\w*|to(?:Seq|Vector|IndexedSeq|Iterable|Buffer|Map|Nel|NonEmpty\w*|Chunk)|iterator|get|some|pure)$/;
@@ -131,7 +131,7 @@ function readCall(node: SyntaxNode, read: ReadExpression): Expression {
   const callee = read(field(node, 'function'));
   const args = readArguments(node, read);
   const at = node.startIndex;
-  // `stream("orders")(consumed)` is one call with two lists of arguments.
+  // `stream("orders")(consumed)` is one call with two argument lists.
   if (callee.kind === 'call')
     return createCall(callee.callee, [...callee.arguments, ...args], at, callee.form);
   const memberName = simpleName(callee) ?? '';
@@ -145,7 +145,10 @@ function readCall(node: SyntaxNode, read: ReadExpression): Expression {
   return createCall(callee, args, at, /^[A-Z]/.test(memberName) ? 'new' : 'call');
 }
 
-/** The names of lists and maps in the file: `topics("created")` is what is in one at a key. */
+/**
+ * Returns the names of the lists and maps in the file. For these, `topics("created")` is an element access
+ * and not a call.
+ */
 const getCollectionNames = memoisePerFile((file) => {
   const collections = file.descendants(['val_definition']).filter((definition) => {
     const factory = textAt(field(definition, 'value'), 'function').split(/[.[]/).at(0) ?? '';
@@ -154,7 +157,7 @@ const getCollectionNames = memoisePerFile((file) => {
   return new Set(collections.map((definition) => textAt(definition, 'pattern')));
 });
 
-/** In round brackets, or a block that is the only argument. */
+/** Reads the arguments in parentheses, or a block that is the only argument. */
 function readArguments(node: SyntaxNode, read: ReadExpression): readonly Argument[] {
   const listNode = field(node, 'arguments');
   return listNode === undefined || listNode.type === 'arguments'
@@ -162,7 +165,7 @@ function readArguments(node: SyntaxNode, read: ReadExpression): readonly Argumen
     : [{ value: read(listNode) }];
 }
 
-/** `topics("created") = "orders"` puts something into a map. */
+/** Reads an assignment. `topics("created") = "orders"` becomes a call of `put`. */
 function readAssignment(node: SyntaxNode, read: ReadExpression): Expression {
   const left = field(node, 'left');
   const value = read(field(node, 'right'));

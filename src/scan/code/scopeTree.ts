@@ -1,24 +1,25 @@
 /**
- * What is known where. Scopes lie in each other or apart, so those around a place are found by halving and by
- * climbing, however many functions have a variable of the same name.
+ * Indexes items by their scope. Scopes are nested or disjoint, so a binary search followed by a walk up the
+ * tree finds the scopes around an offset. This stays fast even if many functions have a variable of the same
+ * name.
  */
 import { partitionPoint } from '../../base/partitionPoint.ts';
 
 interface Range {
   readonly from: number;
-  /** Exclusive. */
+  /** The end offset, exclusive. */
   readonly to: number;
 }
 
-/** All that is known in exactly this range, in the order of the text. */
+/** A range with the items that have exactly this scope, in source order. */
 export interface Scope<T> extends Range {
   readonly items: readonly T[];
-  /** The next scope around it that has anything of its own. */
+  /** The nearest enclosing scope that has items. */
   readonly outer: Scope<T> | undefined;
 }
 
 export class ScopeTree<T extends Range> {
-  /** By where they begin, outer ones first. */
+  /** The scopes, sorted by start offset with outer scopes first. */
   readonly #scopes: readonly Scope<T>[];
 
   constructor(items: readonly T[]) {
@@ -37,26 +38,25 @@ export class ScopeTree<T extends Range> {
     this.#scopes = scopes;
   }
 
-  /** The innermost scope that holds the offsets from `at` up to `end`. */
+  /** Returns the innermost scope that contains the range from `offset` to `end`. */
   findInnermost(offset: number, end: number = offset + 1): Scope<T> | undefined {
     return findScopeReaching(this.#scopes[this.#countStartingAtOrBefore(offset) - 1], end);
   }
 
-  /** Whether some scope lies in the range, or is the same. */
+  /** Returns true if a scope lies within the range or equals it. */
   hasWithin({ from, to }: Range): boolean {
     const last = this.#scopes[this.#countStartingAtOrBefore(to - 1) - 1];
-    // Scopes lie in each other or apart: of those that begin before the end, the last one is in the range if
-    // any is.
+    // Scopes are nested or disjoint. If any scope is in the range, so is the last one that starts before its
+    // end.
     return last !== undefined && last.from >= from && last.to <= to;
   }
 
-  /** How many scopes begin there or before. */
   #countStartingAtOrBefore(offset: number): number {
     return partitionPoint(this.#scopes, ({ from }) => from <= offset);
   }
 }
 
-/** The scope, or the first one around it, that ends no sooner. */
+/** Returns the scope, or its nearest outer scope, that extends at least to `end`. */
 function findScopeReaching<T>(scope: Scope<T> | undefined, end: number): Scope<T> | undefined {
   let current = scope;
   while (current !== undefined && current.to < end) current = current.outer;

@@ -1,4 +1,7 @@
-/** Which declarations a name means where it is said, and which calls hand something to a parameter. */
+/**
+ * The symbol table of one file. It resolves references to declarations, and finds the arguments that call
+ * sites pass to a parameter.
+ */
 
 import { addTo } from '../../base/multimap.ts';
 import { toPropertyKey } from './access.ts';
@@ -25,13 +28,13 @@ export class SymbolTable {
   readonly #declarations: Program['declarations'];
   readonly #symbols = new Map<string, SymbolDeclarations>();
   readonly #callsByName = new Map<string, Call[]>();
-  /** Calls that put something into what they are called on. */
+  /** The calls that insert a value into their receiver. */
   readonly insertions: Call[] = [];
-  /** The same by what is declared; made when it is first asked for. */
+  /** The same calls, by the declaration of the receiver. The index is built on first use. */
   #insertionsByDeclaration: ReadonlyMap<Declaration, readonly Call[]> | undefined;
-  /** What the file's calls give a parameter, once it is found. */
+  /** Caches the arguments that the file's call sites pass to each parameter. */
   readonly #argumentsByParameter = new Map<Declaration, readonly Expression[]>();
-  /** Types of what is declared without one, once they are found. */
+  /** Caches the inferred types of declarations that have no declared type. */
   readonly #types = new Map<Declaration, readonly string[]>();
   readonly #parametersByFunction = new Map<string, Declaration[]>();
   readonly #parameterScopes = new Map<string, ScopeTree<Declaration>>();
@@ -61,22 +64,25 @@ export class SymbolTable {
     }
   }
 
-  /** The declarations a name may mean where it is said. */
+  /** Returns the declarations that a name may refer to at its offset. */
   resolveReference({ name, offset }: Pick<Reference, 'name' | 'at'>): readonly Declaration[] {
     return this.#getSymbol(name)?.resolveAt(offset) ?? noDeclarations;
   }
 
-  /** Whether the file declares what the name means where it is said, or members of it. */
+  /** Returns true if the file declares the referenced symbol, or members of it. */
   declares(reference: Reference): boolean {
     return this.resolveReference(reference).length > 0 || this.getMembers(reference.name).length > 0;
   }
 
-  /** A place where the name means what other files may see of it. */
+  /** Returns an offset at which the name resolves to the declaration that other files can see. */
   getTopLevelOffset(name: string): number {
     return findWidest(this.#declarations.get(name) ?? noDeclarations)?.from ?? 0;
   }
 
-  /** The declarations of `of.name`: of the class that `of` names, or of the one around for `this`. */
+  /**
+   * Returns the declarations of `object.name` in the class that `object` refers to. For `this`, that is the
+   * enclosing class.
+   */
   resolveMember({ object, name, offset }: MemberAccess): readonly Declaration[] {
     const symbol = this.#getSymbol(name);
     // `new Topics().orders`
@@ -96,7 +102,8 @@ export class SymbolTable {
   }
 
   /**
-   * For an abstract member of `this`: the members of that name, which are in the classes made of this one.
+   * For an abstract member of `this`, returns all members with that name, which include those of the
+   * subclasses.
    */
   findOverrides({ object, name }: MemberAccess): readonly Declaration[] {
     return selfReference.test(simpleName(object) ?? '')
@@ -104,7 +111,7 @@ export class SymbolTable {
       : noDeclarations;
   }
 
-  /** The declarations of a reference or a member. */
+  /** Returns the declarations of a reference or a member access. */
   getDeclarations(expression: Expression): readonly Declaration[] {
     if (expression.kind === 'reference') return this.resolveReference(expression);
     return expression.kind === 'member' ? this.resolveMember(expression) : [];
@@ -114,7 +121,7 @@ export class SymbolTable {
     return this.getDeclarations(callee).filter(({ isFunction }) => isFunction === true);
   }
 
-  /** What stands in the place of something abstract: what the file's classes have by that name. */
+  /** Replaces abstract declarations with the concrete members of the same name in this file. */
   getImplementations(declared: readonly Declaration[]): readonly Declaration[] {
     const [first] = declared;
     if (first === undefined || !declared.every(({ isAbstract }) => isAbstract === true)) return declared;
@@ -125,13 +132,13 @@ export class SymbolTable {
     return this.#parametersByFunction.get(functionName) ?? noDeclarations;
   }
 
-  /** The members of the class or enum, and those of them that bear the name. */
+  /** Returns the members of a class or enum, or only those with the given name. */
   getMembers(owner: string | undefined, name?: string): readonly Declaration[] {
     if (name === undefined) return this.#membersByOwner.get(owner ?? '') ?? noDeclarations;
     return this.#getSymbol(name)?.getMembers(owner ?? '') ?? noDeclarations;
   }
 
-  /** The fields, constructor parameters and getters of a class whose `toPropertyKey` is `key`. */
+  /** Returns the fields, constructor parameters and getters of a class whose `toPropertyKey` is `key`. */
   getProperty(owner: string, key: string): readonly Declaration[] {
     let byKey = this.#propertiesByOwner.get(owner);
     if (byKey === undefined) {
@@ -143,8 +150,8 @@ export class SymbolTable {
   }
 
   /**
-   * Whether the file has functions with this name, and none of them returns a value that its arguments could
-   * change.
+   * Returns true if the file has functions with this name, and the result of none of them can depend on its
+   * arguments.
    */
   ignoresArguments(name: string): boolean {
     const functions =
@@ -154,7 +161,7 @@ export class SymbolTable {
     );
   }
 
-  /** The position of the constructor argument that becomes the member. */
+  /** Returns the index of the constructor argument that initialises a member. */
   getConstructorIndex(owner: string, name: string): number | undefined {
     for (const member of this.getMembers(owner, name)) {
       const assigned = member.value?.kind === 'reference' ? this.resolveReference(member.value) : [];
@@ -174,7 +181,7 @@ export class SymbolTable {
     return index === -1 ? undefined : index;
   }
 
-  /** The innermost class around an offset. */
+  /** Returns the innermost class around an offset. */
   classAt(at: number): string | undefined {
     this.#classes ??= new ScopeTree(
       [...this.#membersByOwner.values()].flatMap((members) => findWidest(members) ?? []),
@@ -197,19 +204,19 @@ export class SymbolTable {
     return this.getClassHeader(owner)?.supertypes ?? [];
   }
 
-  /** Whether another JavaScript module can import the function. */
+  /** Returns true if another JavaScript module may be able to import the function. */
   mayExport(name: string): boolean {
     this.#exports ??= { names: findExportedNames(this.#text) };
     return this.#exports.names?.has(name) ?? true;
   }
 
-  /** The key of the configuration section that an annotation binds to the class. */
+  /** Returns the key of the configuration section that an annotation binds to the class. */
   getSettingsPrefix(owner: string): string | undefined {
     this.#settingsPrefixes ??= findSettingsPrefixes(this.#text);
     return this.#settingsPrefixes.get(owner);
   }
 
-  /** What the file's own calls give a parameter. */
+  /** Returns the arguments that the call sites in this file pass to a parameter. */
   getArguments(declaration: Declaration): readonly Expression[] {
     const { parameter } = declaration;
     if (parameter === undefined) return [];
@@ -225,7 +232,7 @@ export class SymbolTable {
     return args;
   }
 
-  /** The calls that put something into what is declared: `topics.add("orders")`. */
+  /** Returns the calls that insert a value into a declared collection: `topics.add("orders")`. */
   getInsertions(declaration: Declaration): readonly Call[] {
     this.#insertionsByDeclaration ??= this.#indexInsertions();
     return this.#insertionsByDeclaration.get(declaration) ?? [];
@@ -240,14 +247,17 @@ export class SymbolTable {
     return insertions;
   }
 
-  /** The entries of an enum, or the constants of a class of its own kind. */
+  /** Returns the entries of an enum, or the constants of a class that have the class itself as their type. */
   getEnumEntries(type: string): readonly Declaration[] {
     return this.getMembers(type).filter(
       (member) => member.type === type && member.value !== undefined && member.isFunction !== true,
     );
   }
 
-  /** Whether the function's parameters are known in the scope: a variable in it may be made of them. */
+  /**
+   * Returns true if the declaration is in the scope of the function's parameters, so that its value may
+   * depend on them.
+   */
   isInFunction(functionName: string, { from, to }: Declaration): boolean {
     const scopes =
       this.#parameterScopes.get(functionName) ??
@@ -257,7 +267,8 @@ export class SymbolTable {
   }
 
   /**
-   * The class whose method takes the parameter; null for a function of no class, undefined for a constructor.
+   * Returns the class whose method has the parameter. Returns null for a free function, and undefined for a
+   * constructor.
    */
   getParameterOwner(declaration: Declaration): string | null | undefined {
     const functionDeclaration = this.#getSymbol(
@@ -266,7 +277,10 @@ export class SymbolTable {
     return functionDeclaration === undefined ? undefined : (functionDeclaration.owner ?? null);
   }
 
-  /** Whether a method of `owner` is what is called: `response.send("hello")` is not the file's own `send`. */
+  /**
+   * Returns true if the callee may be a method of `owner`. For example, `response.send("hello")` does not
+   * call the file's own `send`.
+   */
   #isMethodOf(callee: Expression, owner: string | null | undefined): boolean {
     if (owner === undefined || callee.kind !== 'member') return true;
     const receiver = simpleName(callee.object);
@@ -285,7 +299,7 @@ export class SymbolTable {
     if (declaration.type !== undefined) return [simpleTypeName(declaration.type)];
     const cached = this.#types.get(declaration);
     if (cached !== undefined) return cached;
-    // What is given to it may be told by its own type: then that tells nothing.
+    // Store an empty result first, because the type of an argument may depend on this declaration.
     this.#types.set(declaration, []);
     const values = [declaration.value, ...this.getArguments(declaration)];
     const types = [
@@ -306,8 +320,8 @@ export class SymbolTable {
 }
 
 /**
- * The name of what is called, and of what a chain of calls begins with: `new Bus().on(…)` and `Bus.create()`
- * are a `Bus`.
+ * Returns the callee's name and the class at the start of the chain. Both `new Bus().on(…)` and
+ * `Bus.create()` are treated as a `Bus`.
  */
 function getCreatorNames(call: Call): readonly string[] {
   const names: string[] = [];
@@ -320,7 +334,7 @@ function getCreatorNames(call: Call): readonly string[] {
   return /^[A-Z]/.test(rootName) ? [...names, rootName] : names;
 }
 
-/** What a call's arguments give a parameter: by its name, else by its place. */
+/** Returns the argument for a parameter, by name or else by position. */
 export function findArgument(
   { name, parameter }: Pick<Declaration, 'name' | 'parameter'>,
   args: readonly Argument[],

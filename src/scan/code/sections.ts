@@ -1,7 +1,7 @@
 /**
- * Objects that a framework fills from the configuration: Spring's `@ConfigurationProperties`, .NET options,
- * Go structs and Python settings. A member of such an object is a setting, and the members on the way to it
- * spell the setting's key.
+ * Models objects that a framework fills from the configuration: Spring's `@ConfigurationProperties`, .NET
+ * options, Go structs and Python settings. A member of such an object is a setting, and its access path forms
+ * the setting's key.
  */
 import { createSettingValue } from './lookups.ts';
 import {
@@ -15,8 +15,8 @@ import {
 import type { SymbolTable } from './scopes.ts';
 
 /**
- * Starts a key whose section is unknown: `*Producer.topic` ends in `topic`, preferably in a section named
- * like `Producer`.
+ * Marks a key whose section is unknown. `*Producer.topic` matches keys that end in `topic`, preferably in a
+ * section named like `Producer`.
  */
 export const unknownPrefix = '*';
 
@@ -25,12 +25,12 @@ export const declaredTopic = `${unknownPrefix}NewTopic`;
 
 const settingsType = /(?:Config(?:uration)?|Settings|Options|Properties|Props)(?:Data)?$/;
 const settingsVariable = /^_?(?:cfg|conf|config|settings)$|[a-z_](?:Config|Settings|Options)$/;
-/** These types hold any key. Their keys are arguments of calls, not members. */
+/** These types can hold any key. Their keys are call arguments, not members. */
 const keyValueStore = /^(?:Properties|I?Configuration)$/;
 
 /**
- * The section that a field, parameter or variable stands for, if any. `values` are those that the file gives
- * it.
+ * Returns the section that a field, parameter or variable is bound to, if any. `values` are its values in
+ * this file.
  */
 export function sectionFromDeclaration(
   { name, owner, type, parameter, isFunction }: Declaration,
@@ -49,18 +49,20 @@ export function sectionFromDeclaration(
   return [{ kind: 'section', prefix: unknownPrefix + boundType.replace(settingsType, ''), keys: [] }];
 }
 
-/** For a variable without a written type, only its name shows that it holds settings. */
+/** Guesses from its name whether a variable without a declared type holds settings. */
 export function sectionFromName({ name }: Pick<Reference, 'name'>): readonly ConfigSection[] {
   return settingsVariable.test(name) ? [{ kind: 'section', prefix: unknownPrefix, keys: [] }] : [];
 }
 
-/** Returns undefined for the settings object itself. */
+/**
+ * Converts a member of a section to a setting placeholder. Returns undefined for the settings object itself.
+ */
 export function sectionToSetting({ prefix, keys }: ConfigSection): StringLiteral | undefined {
   if (keys.length === 0) return undefined;
   return createSettingValue([prefix, ...keys].filter((part) => part !== '').join('.'));
 }
 
-/** The prefixes that Spring, Micronaut and Quarkus annotations give to classes, by class name. */
+/** Returns the prefixes that Spring, Micronaut and Quarkus annotations declare, by class name. */
 export function findSettingsPrefixes(text: string): ReadonlyMap<string, string> {
   const annotated =
     /@(?:ConfigurationProperties|ConfigMapping)\b(?:\([^"()]{0,80}"([^"]*)")?[^{;]{0,600}?\b(?:class|record|interface)\s+(\w+)/g;

@@ -1,15 +1,18 @@
-/** Finds topic names that nothing uses yet: the other constants in a class, enum or object of topic names. */
+/**
+ * Finds unused topic names: the other constants in a class, enum or object that contains known topic names.
+ */
 
 import { addTo } from '../../base/multimap.ts';
 import { validateTopicName } from '../../naming/validity.ts';
 import type { Declaration, Expression, Program, StringLiteral } from './program.ts';
 
-/** Constants that stand among topic names and are something else. */
+/** Matches constants that appear among topic names but are not topics. */
 const nonTopicName =
   /group|prefix|suffix|base|pattern|header|key$|_key_|client|server|separator|delimiter|config|property|format|env|policy|compression|encoding|reset|retention|strategy|mode|type$|count|factor|auto|mqtt|amqp|rabbit|sns/i;
 
 /**
- * `Topics`, `KafkaTopicNames`, `TOPIC_MAP`. A number after the name distinguishes groups of the same name.
+ * Matches `Topics`, `KafkaTopicNames` and `TOPIC_MAP`. A number after the name distinguishes groups of the
+ * same name.
  */
 const topicsGroup = /topic_?(?:s|names?|constants?|consts?|enum|types?|list|map)?(?: \d+)?$/i;
 
@@ -32,7 +35,7 @@ export function findSiblingConstants(
     const isNamedTopic = ({ name }: Constant): boolean =>
       topicsGroup.test(group) || /topic/i.test(name) || (isOnlyTopics && group !== '');
     if (!known.some(isNamedTopic)) return [];
-    // A name without a separator among names that all have one is something else.
+    // If all known names have a separator, a value without one is probably not a topic.
     const needsSeparator = known.every(({ text }) => /[._-]/.test(text.value));
     return constants
       .filter((constant) => isNamedTopic(constant) && !nonTopicName.test(constant.name))

@@ -1,7 +1,7 @@
 /**
- * Sinks are the ways in which one file lets other files supply a topic name. The file that contains the Kafka
- * call exports them, and each file that mentions a sink is analysed with it, even if that file does not
- * import a Kafka library.
+ * A sink is a parameter, property or field through which other files can supply a topic name. The file with
+ * the Kafka call exports it. Each file that mentions the sink is analysed with it, even if that file imports
+ * no Kafka library.
  */
 import { formatAccessPath } from './access.ts';
 import { getLanguageFamily } from './outline.ts';
@@ -11,25 +11,22 @@ import { toCalledWord } from './wordSet.ts';
 
 export type Sink = WrapperSink | PropertySink | ClientFieldSink;
 
-/**
- * A function or constructor that passes a parameter on to a place where a topic belongs:
- * `publish(topic, event)`.
- */
+/** A function or constructor whose parameter flows into a topic site: `publish(topic, event)`. */
 export interface WrapperSink {
   readonly kind: 'wrapper';
   /** The file that declares the function. */
   readonly path: string;
-  /** The class name for a constructor. */
+  /** The function name, or the class name for a constructor. */
   readonly name: string;
   /** The class of a method. */
   readonly owner: string | undefined;
   /** The supertypes of that class. A caller may know only the interface. */
   readonly supertypes: readonly string[];
-  /** An extension method of Kotlin or C#: `owner` is the extended type. */
+  /** True for a Kotlin or C# extension method. `owner` is then the extended type. */
   readonly isExtension: boolean;
   readonly parameter: Pick<Declaration, 'name' | 'parameter'>;
   readonly parameterCount: number;
-  /** Leads from the argument to the topic name. */
+  /** The access path from the argument to the topic name. */
   readonly access: readonly AccessStep[];
   readonly purpose: UsePurpose;
 }
@@ -40,7 +37,7 @@ export interface PropertySink {
   /** The file that declares the class. */
   readonly path: string;
   readonly owner: string;
-  /** Starts with the property, and leads from there to the topic name. */
+  /** The access path to the topic name, starting with the property. */
   readonly access: readonly AccessStep[];
   readonly purpose: UsePurpose;
 }
@@ -55,7 +52,7 @@ export interface ClientFieldSink {
   readonly modules: readonly string[];
 }
 
-/** Equal for sinks that have the same effect. */
+/** Returns an ID that is equal for sinks with the same effect. */
 export function sinkId(sink: Sink): string {
   const { path, owner = '' } = sink;
   if (sink.kind === 'client') return `${path} ${owner}.${sink.name}`;
@@ -66,8 +63,8 @@ export function sinkId(sink: Sink): string {
 }
 
 /**
- * A file can use the sink only if it contains `word`, and all words of at least one of the `alternatives`.
- * See `WordSet`.
+ * Returns the words that a file needs in order to use the sink: `word`, and all words of at least one of the
+ * `alternatives`. See `WordSet`.
  */
 export function getRequiredWords(sink: Sink): {
   readonly word: string;
@@ -78,10 +75,10 @@ export function getRequiredWords(sink: Sink): {
     return { word: sink.owner, alternatives: [getEnclosingClassWords(sink.path)] };
   if (sink.kind === 'client') return { word: sink.name, alternatives: [[sink.owner]] };
   const { path, name, owner, supertypes, isExtension } = sink;
-  // C# omits the end of `SentToAttribute` where it uses the attribute.
+  // C# omits the `Attribute` suffix where an attribute is applied.
   const shortName = family === 'csharp' ? name.replace(/(?<=.)Attribute$/, '') : name;
   const word = family === 'jvm' ? toCalledWord(shortName) : shortName;
-  // Only these languages write the type of a receiver in the file that uses it.
+  // Only JVM languages and C# name the receiver's type in the calling file.
   if ((family !== 'jvm' && family !== 'csharp') || isExtension) return { word, alternatives: [[]] };
   const isScalaMethod = path.endsWith('.scala') && owner === undefined && /^[a-z]/.test(name);
   const ownerWords = [
@@ -91,7 +88,10 @@ export function getRequiredWords(sink: Sink): {
   return { word, alternatives: [ownerWords, ...supertypes.map((type) => [type])] };
 }
 
-/** A Java class is reached through the top-level class of its file, which is named like the file. */
+/**
+ * Returns the top-level class of a Java file, which is named like the file. Nested classes are reached
+ * through it.
+ */
 function getEnclosingClassWords(path: string): readonly string[] {
   return path.endsWith('.java') ? [getFileStem(path)] : [];
 }

@@ -1,14 +1,14 @@
 /**
- * Spring's placeholders in a literal: `${app.topics.orders:orders}` is the name `orders`, and a key whose
- * value is one.
+ * Expands Spring placeholders in a literal. `${app.topics.orders:orders}` yields the default name `orders`
+ * and the key of a topic setting.
  */
 import type { NameOccurrence, RecogniserResult } from '../recogniser.ts';
 import { type StringLiteral, toPropertyName } from './program.ts';
 import { unknownPrefix } from './sections.ts';
 
 /**
- * The names in a literal of a Spring program, in Kotlin with `\$` for `$`; a literal without placeholders is
- * itself a name.
+ * Returns the names and setting keys in a literal. Kotlin writes `\$` for `$`. A literal without placeholders
+ * is itself the name.
  */
 export function expandPlaceholders({ value, start, end }: StringLiteral): RecogniserResult {
   if (!/[$#]\{/.test(value)) return { names: [{ name: value, start, end }] };
@@ -26,7 +26,7 @@ export function expandPlaceholders({ value, start, end }: StringLiteral): Recogn
   const topicProperties: string[] = [];
   const match = /^(?:#\{.*)?\\?\$\{([^{}:]+)(:[^{}]*)?\}/.exec(value);
   const [, key, fallback] = match ?? [];
-  // Text around the placeholder makes a name that only the running program knows.
+  // With text around the placeholder, the name is known only at run time.
   const isAlone = match !== null && (value.startsWith('#{') || match[0].length === value.length);
   if (key === undefined || !isAlone) return { names };
   topicProperties.push(key.trim());

@@ -1,5 +1,6 @@
 /**
- * SQL in the strings of a program: the tables and streams that Flink, ksqlDB and ClickHouse make of topics.
+ * Finds topic names in the SQL strings of a program, where Flink, ksqlDB and ClickHouse create tables and
+ * streams from topics.
  */
 import { sqlNames } from '../text/sql.ts';
 import type { SyntaxNode } from './knownNode.ts';
@@ -7,21 +8,21 @@ import { namedChildren } from './nodes.ts';
 import type { StringLiteral } from './program.ts';
 
 export const sqlStatementPattern = /\bCREATE\s+(?:\w+\s+){0,3}(?:TABLE|STREAM|SOURCE|SINK)\b/i;
-/** Literals, and what puts them together, in all grammars. */
+/** The node types of string literals and concatenations in all grammars. */
 const stringNodeType = /string|^(?:binary|additive|infix)_|^heredoc/;
 
 export function hasSqlStatement(text: string): boolean {
   return sqlStatementPattern.test(text);
 }
 
-/** The names that are written out in the statements of a file. */
+/** Returns the names that appear literally in the SQL statements of a file. */
 export function findSqlTopicNames(file: SyntaxNode): readonly StringLiteral[] {
   const names: (readonly StringLiteral[])[] = [];
   const pending = [file];
   for (let node = pending.pop(); node !== undefined; node = pending.pop()) {
     if (!hasSqlStatement(node.text)) continue;
     if (!stringNodeType.test(node.type)) for (const child of namedChildren(node)) pending.push(child);
-    // A string by itself is Python's documentation.
+    // A string that is a statement on its own is a Python docstring.
     else if (node.parent?.type !== 'expression_statement') names.push(findNamesInString(node));
   }
   return names.flat();

@@ -1,21 +1,24 @@
-/** Literals put together and taken apart, each part with its place in the file. */
+/** Concatenates, splits and formats string literals, and tracks the source range of each result. */
 import { type Argument, type Expression, type StringLiteral, unknownValue } from './program.ts';
 import type { WorkBudget } from './workBudget.ts';
 
-/** Two texts as one. It stands where its last written part stands: `"orders" + SUFFIX` at `"orders"`. */
+/**
+ * Concatenates two strings. The result has the range of its last inline literal, so `"orders" + SUFFIX` is
+ * located at `"orders"`.
+ */
 function concatenate(left: StringLiteral, right: StringLiteral, isRightLiteral: boolean): StringLiteral {
   const { start, end, origin } = isRightLiteral && right.value !== '' ? right : left;
   return { kind: 'text', value: left.value + right.value, start, end, origin };
 }
 
-/** The values that are kept for one expression. */
+/** The maximum number of values of one expression. */
 export const maxValues = 500;
-/** Nobody's topic is that long, and a machine's text doubles with every part. */
+/** No topic name is this long, and in generated code a string can double with every part. */
 const maxStringLength = 1_000;
 
 /**
- * One text for every way the parts can be put together; none where a part is unknown.
- * @param isLiteralPart parts that are literals
+ * Returns one string for each combination of the parts' values, or none if a part is unknown.
+ * @param isLiteralPart true for each part that is an inline literal
  */
 export function concatenateAll(
   parts: readonly (readonly StringLiteral[])[],
@@ -35,7 +38,7 @@ export function concatenateAll(
   return results ?? [];
 }
 
-/** A text cut at a separator, each piece without the blanks around it. */
+/** Splits a literal at a separator, and trims each piece. */
 export function splitLiteral(
   { value, start, origin, setting }: StringLiteral,
   separator: string,
@@ -57,20 +60,20 @@ export function splitLiteral(
   });
 }
 
-/** A gap in a template: `{}`, `{region}`, `{0:D4}`, `%s`, `%04d`, `%(region)s`. */
+/** A placeholder in a format string: `{}`, `{region}`, `{0:D4}`, `%s`, `%04d`, `%(region)s`. */
 const placeholder = /(\{\w*(?:[!:][^{}]*)?\}|%(?:\(\w+\))?[-+ #0]*\d*(?:\.\d+)?[a-z])/i;
 
-/** Whether a text is still to be filled in. */
+/** Returns true if a string still contains a format placeholder. */
 export function hasFormatPlaceholder(text: string): boolean {
   return /\{\w*[!:][^{}]*\}|%(?:\(\w+\))?[-+ #0]*\d*(?:\.\d+)?[sdvfxiuq]/.test(text);
 }
 
-/** The parts of a template, with the arguments in its gaps. */
+/** Returns the parts of a format string, with each placeholder replaced by its argument. */
 export function fillTemplate(template: StringLiteral, args: readonly Argument[]): readonly Expression[] {
   let next = 0;
   return template.value.split(placeholder).map((part, index) => {
     if (index % 2 === 0) return { ...template, value: part };
-    // Nobody knows what a width or a format makes of a value: `%04d`.
+    // The result of a placeholder with a width or format, such as `%04d`, is unknown.
     const plain = /^\{(\w*)\}$|^%(?:\((\w+)\))?[a-z]$/i.exec(part);
     const offset = next;
     next += 1;

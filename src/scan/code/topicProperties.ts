@@ -1,4 +1,4 @@
-/** Finds the code that gives a value to a property which is read as a topic name. See `PropertySink`. */
+/** Finds the code that assigns a property which is read as a topic name. See `PropertySink`. */
 import { applyAccessPath, toPropertyKey, toSetterKey } from './access.ts';
 import type { OpenFile } from './crossFileResolver.ts';
 import { findChainRoot } from './outside.ts';
@@ -15,8 +15,8 @@ import type { TopicSite } from './rules.ts';
 import { type PropertySink, sinkId } from './sinks.ts';
 
 /**
- * The values that the file's classes, constructor calls, builders, setters and struct literals give to the
- * property.
+ * Returns the values that the file's classes, constructor calls, builders, setters and struct literals assign
+ * to the property.
  */
 export function findPropertySites(file: OpenFile, property: PropertySink): readonly TopicSite[] {
   const { path, owner, purpose } = property;
@@ -41,7 +41,8 @@ export function findPropertySites(file: OpenFile, property: PropertySink): reado
         [{ name: member, isCall: isFunction }],
         from,
       );
-      // The class itself shows only which names are possible. The code that reads the property has the use.
+      // The class itself shows only which names are possible. The use belongs to the code that reads the
+      // property.
       return createSite(value, end, type === owner ? 'nameOnly' : 'fallback');
     }),
   );
@@ -97,7 +98,7 @@ function findPositionalArgument(
   { path, owner }: PropertySink,
   { externalSymbols }: OpenFile,
 ): readonly Expression[] {
-  // An explicit constructor is a wrapper, so its calls are matched as those of a wrapper.
+  // An explicit constructor is a wrapper sink, so its calls are matched in `wrappers.ts`.
   const index = externalSymbols.inspect(path, ({ scopes }) => {
     const field = scopes.getProperty(owner, key).find(({ isFunction }) => isFunction !== true);
     return field && scopes.getParameters(owner).length === 0

@@ -1,13 +1,11 @@
-/**
- * What something is, as far as the file tells: the type of a receiver, and the library that it comes from.
- */
+/** Infers the type of a receiver, and the library that it comes from. */
 import { mockCall } from './callWords.ts';
 import { type Declaration, type Expression, type Program, simpleName, simpleTypeName } from './program.ts';
 import type { SymbolTable } from './scopes.ts';
 
 const maxDepth = 8;
 
-/** Facts about classes in other files. */
+/** Queries about classes in other files. */
 interface OtherFiles {
   getFieldTypes(expression: Expression): readonly string[];
   takesPayloadFirst(type: string, method: string): boolean;
@@ -16,7 +14,7 @@ interface OtherFiles {
 export class TypeResolver {
   readonly #otherFiles: OtherFiles | undefined;
   readonly #scopes: SymbolTable;
-  /** Modules by the names that the file has for what it imports. */
+  /** The imported modules, by local name. */
   readonly #modules = new Map<string, string[]>();
   readonly #types = new Map<Expression, readonly string[]>();
   readonly #names = new Map<Expression, readonly string[]>();
@@ -32,8 +30,9 @@ export class TypeResolver {
   }
 
   /**
-   * The simple names by which the expression's type goes: written (`KafkaTemplate`), made (`new Producer()`),
-   * or given by a call (`kafka.producer()` is a `producer`). Empty when the file does not tell.
+   * Returns the simple names of the expression's type, or none if it is unknown. The type may be declared
+   * (`KafkaTemplate`), constructed (`new Producer()`), or guessed from a call (`kafka.producer()` is a
+   * `producer`).
    */
   getTypes(expression: Expression, depth = 0): readonly string[] {
     if (depth > maxDepth) return [];
@@ -55,7 +54,7 @@ export class TypeResolver {
         return [...this.getCalleeNames(expression.callee), ...getBuilderClass(expression)];
       const receiverTypes = this.getTypes(expression.callee.object, depth + 1);
       if (receiverTypes.length > 0) return receiverTypes;
-      // `AdminClient.create()` makes one.
+      // A static factory such as `AdminClient.create()` returns its own class.
       const receiverName = simpleName(expression.callee.object) ?? '';
       return [/^[A-Z]/.test(receiverName) ? receiverName : name];
     }
@@ -71,7 +70,7 @@ export class TypeResolver {
     });
   }
 
-  /** What a mock stands for, by its type or else by its name. */
+  /** Returns the types of a mocked object. Falls back to its name. */
   #getMockedTypes(mock: Expression, depth: number): readonly string[] {
     const types = this.getTypes(mock, depth + 1);
     const name = simpleName(mock);
@@ -79,7 +78,7 @@ export class TypeResolver {
   }
 
   /**
-   * The name of what is called, and the one by which a library knows it:
+   * Returns the callee's local name, and its original name if it is imported with an alias:
    * `import { KafkaConsumer as Reader }`.
    */
   getCalleeNames(callee: Expression): readonly string[] {
@@ -97,8 +96,8 @@ export class TypeResolver {
   }
 
   /**
-   * Whether the program declares what is called, with a body, and says of no parameter that it is a topic:
-   * `send(key, letter)`. Then it is no library's, and what it does with its arguments is seen there.
+   * Returns true if the project implements the callee, and no parameter is named like a topic:
+   * `send(key, letter)`. Library rules do not apply to such a call, because its body is analysed instead.
    */
   isProjectFunction(callee: Expression): boolean {
     const declarations = this.#scopes.getFunctions(callee).filter(({ value }) => value !== undefined);
@@ -113,12 +112,12 @@ export class TypeResolver {
     );
   }
 
-  /** The modules that the expression, or what made it, was imported from. */
+  /** Returns the modules that the expression, or the code that created it, was imported from. */
   getModules(expression: Expression, depth = 0): readonly string[] {
     if (depth > maxDepth) return [];
     switch (expression.kind) {
       case 'call': {
-        // A mock is of the library that it stands for.
+        // A mock belongs to the library of the mocked object.
         const [first] = expression.arguments;
         const isMock = mockCall.test(simpleName(expression.callee) ?? '') && first !== undefined;
         return this.getModules(isMock ? first.value : expression.callee, depth + 1);
@@ -157,7 +156,10 @@ export class TypeResolver {
   }
 }
 
-/** The class whose static method begins a chain of calls: `KafkaSource.builder().setTopics("orders")`. */
+/**
+ * Returns the class whose static method starts a call chain, as in
+ * `KafkaSource.builder().setTopics("orders")`.
+ */
 function getBuilderClass(expression: Expression): readonly string[] {
   let root = expression;
   let firstMethod = '';
@@ -171,6 +173,6 @@ function getBuilderClass(expression: Expression): readonly string[] {
 
 const builderFactory = /^(?:[cC]reate|[bB]uilder|newBuilder|of|from|with\w*|New\w*)$/;
 
-/** Calls that give back what they are called on, or the like of it. */
+/** Calls that return their receiver, or an object of a related type. */
 const typePreservingCall =
   /^(?:build|Build\w*|create|connect|start|get|unwrap|expect|clone|new|set\w*|with\w*|Set\w*|With\w*|use|await|as_ref|borrow|lock|apply|also|let|connectRx|getObject|getInstance|instance|value)$/;

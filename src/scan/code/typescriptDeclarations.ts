@@ -1,4 +1,4 @@
-/** What TypeScript and JavaScript declare and import, in the form of `program.ts`. */
+/** Reads the declarations and imports of a TypeScript or JavaScript file. */
 import { selfReference } from './callWords.ts';
 import { anyOf, readOptional, readReturnValues } from './declarations.ts';
 import {
@@ -16,7 +16,7 @@ import { ScopeFinder, toScopeRange } from './places.ts';
 import { type Declaration, type Expression, simpleName, unknownValue } from './program.ts';
 import type { DeclarationCollector, ReadExpression } from './readProgram.ts';
 
-/** Members are known in their class, or in the object that a variable holds. */
+/** An object literal counts as a class, and is named after the variable that holds it. */
 const scopeFinder = new ScopeFinder({
   classes: 'class_declaration class abstract_class_declaration enum_declaration object',
   functions:
@@ -35,7 +35,7 @@ export const typescriptDeclarations: NodeTable<DeclarationReader> = {
     if (module !== undefined) collector.import({ module });
   },
   member_expression: (node, collector) => {
-    // Nest says by a constant what others say by an import.
+    // NestJS selects Kafka with a constant and not with an import.
     if (node.text === 'Transport.KAFKA') collector.import({ module: '@nestjs/microservices/kafka' });
   },
   variable_declarator: declareVariable,
@@ -97,7 +97,7 @@ function collectImport(node: SyntaxNode, collector: DeclarationCollector): void 
   }
 }
 
-/** What a file exports under another name than its own, and what it passes on from another file. */
+/** Records the default export, aliased exports, and re-exports from other files. */
 function collectExport(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
   const module = field(node, 'source')?.text.slice(1, -1);
   const isDefault = node.children.some(({ type }) => type === 'default');
@@ -120,7 +120,7 @@ function collectExport(node: SyntaxNode, collector: DeclarationCollector, read: 
   }
 }
 
-/** The module of a `require`, of an import while the program runs, and of a member of either. */
+/** Returns the module of a `require`, of a dynamic import, or of a member of either. */
 function getRequiredModule(node: SyntaxNode | undefined): string | undefined {
   if (node?.type === 'await_expression' || node?.type === 'parenthesized_expression')
     return getRequiredModule(namedChildren(node)[0]);
@@ -179,7 +179,7 @@ function readInitializer(
   return { value: read(value), isFunction: scopeFinder.functions.has(value.type) ? true : undefined };
 }
 
-/** `name = …` and `this.name = …`: another value for what is declared elsewhere. */
+/** Records `name = …` and `this.name = …` as another value of an existing symbol. */
 function declareAssignment(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
   const left = field(node, 'left');
   const right = field(node, 'right');
@@ -203,7 +203,7 @@ function declareAssignment(node: SyntaxNode, collector: DeclarationCollector, re
   }
 }
 
-/** `module.exports = …` is the default, `exports.ORDERS = …` and `module.exports.ORDERS = …` have a name. */
+/** Returns `default` for `module.exports`, and `ORDERS` for `exports.ORDERS` or `module.exports.ORDERS`. */
 function getExportedName(left: string): string | undefined {
   return left === 'module.exports' ? 'default' : /^(?:module\.)?exports\.(\w+)$/.exec(left)?.[1];
 }
@@ -238,14 +238,14 @@ function declareParameters(
       declarePattern(pattern, declaration, collector, read);
       continue;
     }
-    // Taken apart: the whole has a name that nobody writes.
+    // A destructured parameter gets a synthetic name that cannot occur in the source.
     const value = createReference(`parameter ${specifier.startIndex}`, specifier.startIndex);
     collector.declare({ name: value.name, ...declaration });
     declarePattern(pattern, { ...toScopeRange(functionNode), value }, collector, read);
   }
 }
 
-/** The name by which a function is called. */
+/** Returns the name by which a function is called. */
 function getFunctionName(functionNode: SyntaxNode): string | undefined {
   const ownName = field(functionNode, 'name')?.text;
   const parent = functionNode.parent;
@@ -255,7 +255,7 @@ function getFunctionName(functionNode: SyntaxNode): string | undefined {
   return isInitializer ? field(parent, 'name')?.text : undefined;
 }
 
-/** Declares what a pattern binds: a name, or parts of the value. */
+/** Declares the variables of a name or a destructuring pattern. */
 function declarePattern(
   pattern: SyntaxNode | undefined,
   declaration: Omit<Declaration, 'name'>,
@@ -292,14 +292,14 @@ function declarePattern(
   }
 }
 
-/** What a function gives back. */
+/** Reads the possible results of a function. */
 export function readFunctionResult(node: SyntaxNode, read: ReadExpression): Expression {
   const body = field(node, 'body');
   const isBlock = body?.type === 'statement_block';
   return createChoice(isBlock ? readReturnValues(node, 'return_statement', scopeFinder, read) : [read(body)]);
 }
 
-/** The type that is written at a declaration. */
+/** Returns the type annotation of a declaration. */
 export function readTypeAnnotation(node: SyntaxNode): string | undefined {
   return field(node, 'type')?.text.replace(/^[?!]?:\s*/, '') || undefined;
 }

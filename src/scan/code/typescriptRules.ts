@@ -1,16 +1,17 @@
 /**
- * Where TypeScript and JavaScript programs name topics: the Kafka clients of npm, NestJS, and infrastructure
- * as code.
+ * Rules for TypeScript and JavaScript libraries: the Kafka clients on npm, NestJS, and infrastructure as
+ * code.
  */
 import { containerRules } from './containerRules.ts';
 import type { LibraryRule } from './rules.ts';
 
-/** `import { x } from "y"` is the module `y/x`: a name with Kafka in it is as good as a package's. */
+/**
+ * `import { x } from "y"` is recorded as the module `y/x`, so an imported name with "Kafka" in it also
+ * matches.
+ */
 export const typescriptLibraries = /kafka|^sinek(?:\/|$)/i;
 
-/**
- * The program's own modules; Nest's, whose decorators and clients are every broker's; what tests expect with.
- */
+/** The project's own modules, the NestJS modules that all brokers share, and assertion libraries. */
 export const typescriptNeutralModules =
   /^[.~#/]|^@\/|^(?:src|app|lib)\/|^@(?:app|apps|src|lib|libs|shared|common|core)\/|^@nestjs\/|^(?:vitest|@jest\/globals|chai|sinon|(?:node:)?assert)(?:\/|$)/;
 
@@ -19,13 +20,13 @@ const consumer = /consumer|kafka/i;
 const admin = /admin|kafka/i;
 const anyClient = /producer|consumer|admin|client|kafka/i;
 
-/** Any call but those that print, store or draw what they are given. */
+/** Matches any call except those that log, store or render their arguments. */
 const forwardingCall =
   /^(?!(?:stringify|parse|log|info|debug|warn|error|trace|dispatch|save|insert\w*|update\w*|set[A-Z]\w*State|setState|use[A-Z]\w*|json|render|assign)$)./;
 
 /**
- * Records and partitions of any client, wherever they are handed over: to a client, to a wrapper around one,
- * to the expectation of a test.
+ * The records and partitions of any client, whether they are passed to a client, a wrapper or a test
+ * assertion.
  */
 const records: readonly LibraryRule[] = [
   { form: 'call', name: forwardingCall, places: ['topic', 'topicMessages.topic'], beside: /^messages$/ },
@@ -43,7 +44,7 @@ const records: readonly LibraryRule[] = [
   { form: 'struct', name: /^ConsumerSubscribeTopics?$/, places: ['topics', 'topic'] },
 ];
 
-/** KafkaJS, which @confluentinc/kafka-javascript speaks, too. */
+/** KafkaJS, whose API @confluentinc/kafka-javascript also implements. */
 const kafkaJs: readonly LibraryRule[] = [
   { form: 'call', name: /^(?:send|sendBatch)$/, on: producer, places: ['topic', 'topicMessages.topic'] },
   { form: 'call', name: /^sendOffsets$/, on: producer, places: ['topics.topic'] },
@@ -73,7 +74,7 @@ const kafkaJs: readonly LibraryRule[] = [
   { form: 'call', name: /^(?:describeConfigs|alterConfigs)$/, on: admin, places: ['resources.name'] },
 ];
 
-/** Wrappers with the name of what they wrap: `kafkaProducer.send("orders", event)`. */
+/** Custom wrappers that are named after a client: `kafkaProducer.send("orders", event)`. */
 const wrappers: readonly LibraryRule[] = [
   {
     form: 'call',
@@ -170,7 +171,7 @@ const nest: readonly LibraryRule[] = [
   { form: 'call', name: /^subscribeToResponseOf$/, places: ['0'] },
 ];
 
-/** Confluent's serializers, which take the topic for the subject. */
+/** Confluent's serializers, which derive the subject from the topic. */
 const schemaRegistry: readonly LibraryRule[] = [
   {
     form: 'call',
@@ -182,7 +183,7 @@ const schemaRegistry: readonly LibraryRule[] = [
   },
 ];
 
-/** Streams on Node: kafka-streams; sinek's clients take their topics when they are made. */
+/** kafka-streams, and the clients of sinek, which take their topics in the constructor. */
 const streams: readonly LibraryRule[] = [
   { form: 'call', name: /^(?:getKStream|getKTable|getGKTable)$/, places: ['0'] },
   { form: 'call', name: /^to$/, on: /stream|table/i, places: ['0'], library: /kafka-streams/ },

@@ -1,4 +1,4 @@
-/** How TypeScript and JavaScript are read: their nodes as the expressions of `program.ts`. */
+/** Converts TypeScript and JavaScript syntax nodes to the expressions of `program.ts`. */
 import {
   binary,
   call,
@@ -65,7 +65,7 @@ export const typescriptSyntax = createSyntax({
   declarations: typescriptDeclarations,
 });
 
-/** `super(…)` makes an object of the class that this one extends. */
+/** Returns the superclass, so that `super(…)` can be read as a call of its constructor. */
 function findSuperclass(node: SyntaxNode): SyntaxNode | undefined {
   const heritage = findChild(findAncestor(node, classes), 'class_heritage');
   return childAt(findChild(heritage, 'extends_clause'), 'value');
@@ -73,7 +73,7 @@ function findSuperclass(node: SyntaxNode): SyntaxNode | undefined {
 
 const classes = new Set(['class_declaration', 'class', 'abstract_class_declaration']);
 
-/** The type that an object literal is said to be of, by its variable, by `as` or by `satisfies`. */
+/** Returns the type of an object literal from its variable, from `as` or from `satisfies`. */
 function findContextualType(node: SyntaxNode): string | undefined {
   const parent = node.parent;
   switch (parent?.type) {

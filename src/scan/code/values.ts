@@ -1,6 +1,7 @@
 /**
- * Resolves the values that an expression may have. It follows constants, fields, enum entries, functions,
- * parameters and defaults through one file, and passes names that the file does not declare to `ExternalSymbols`.
+ * Resolves the possible values of an expression. It follows the data flow through the constants, fields, enum
+ * entries, functions, parameters and defaults of one file. `ExternalSymbols` resolves the names that the file
+ * does not declare.
  */
 
 import { addTo } from '../../base/multimap.ts';
@@ -38,8 +39,8 @@ import { concatenateAll, maxValues } from './texts.ts';
 import type { WorkBudget } from './workBudget.ts';
 
 /**
- * The calls that are inlined for one outermost call. Functions that each call the next one twice double this
- * work.
+ * The maximum number of inlined calls per outermost call. The work grows exponentially if each function calls
+ * the next one twice.
  */
 const maxInlinedCalls = 1_000;
 
@@ -52,7 +53,7 @@ export class ValueResolver {
   readonly #externalSymbols: ExternalSymbols | undefined;
   readonly #members: MemberResolver;
   readonly #byExpression = new Map<Expression, ResolvedValues>();
-  /** By the identity of the list: thousands of references may mean the same declarations. */
+  /** Keyed by array identity, because thousands of references may resolve to the same declarations. */
   readonly #byDeclarations = new Map<readonly Declaration[], ResolvedValues>();
   readonly #byDeclaration = new Map<Declaration, ResolvedValues>();
   /** The functions that are being inlined. A recursive call has no value. */
@@ -75,8 +76,8 @@ export class ValueResolver {
   };
 
   /**
-   * The string literals that the expression may be, including those in lists. A joined text is a literal at
-   * its last part.
+   * Returns the possible strings, including those in lists. A concatenated string has the range of its last
+   * inline literal.
    */
   readonly resolveStrings = (expression: Expression): readonly StringLiteral[] =>
     this.resolveElements(expression).flatMap((value) => {
@@ -84,7 +85,7 @@ export class ValueResolver {
       return value.kind === 'text' ? [value] : [];
     });
 
-  /** Like `resolve`, with the elements of lists in place of the lists. */
+  /** Like `resolve`, but flattens lists into their elements. */
   resolveElements(expression: Expression): ResolvedValues {
     const elements: Expression[] = [];
     // `topics = topics + [more]` is a list that contains itself.
@@ -107,11 +108,12 @@ export class ValueResolver {
     return argument === undefined ? [] : this.resolve(argument.value);
   }
 
-  /** One text for each combination of the parts. */
+  /** Returns one string for each combination of the parts' values. */
   join(parts: readonly Expression[]): ResolvedValues {
     const texts = parts.map((part) => this.resolve(part).filter((value) => value.kind === 'text'));
     const isLiteralPart = parts.map(({ kind }) => kind === 'text');
-    // With an optional prefix that may be empty, the whole may be what the caller passes for the other part.
+    // If all other parts may be empty, such as an optional prefix, the result may be the value that a caller
+    // passes for the remaining part.
     const [required, ...otherRequired] = parts.filter(
       (_, index) => !texts[index]?.some(({ value }) => value === ''),
     );
@@ -120,7 +122,7 @@ export class ValueResolver {
     return [...concatenateAll(texts, isLiteralPart, this.#budget), ...supplied];
   }
 
-  /** The values that the file puts into any map or configuration under a key. */
+  /** Returns the values that the file puts into any map or configuration under a key. */
   resolveStored(key: string): ResolvedValues {
     if (this.#stored === undefined) {
       this.#stored = new Map();
@@ -133,7 +135,7 @@ export class ValueResolver {
     return (this.#stored.get(key) ?? []).flatMap(this.resolve);
   }
 
-  /** The members of an enum or of a class of constants. */
+  /** Returns the members of an enum or of a class of constants. */
   getConstants(type: string): Mapping {
     const members = this.#scopes.getMembers(type);
     const entries = members.flatMap(({ name, value, isFunction, parameter, type: declaredType }) => {
@@ -145,7 +147,7 @@ export class ValueResolver {
     return { kind: 'mapping', entries, offset: 0 };
   }
 
-  /** Caches a result. While it is being computed, the cache holds an empty one, which ends every cycle. */
+  /** Caches a result. The cache holds an empty result during the computation, which terminates cycles. */
   #memoise<Key>(cache: Map<Key, ResolvedValues>, key: Key, compute: () => ResolvedValues): ResolvedValues {
     const cached = cache.get(key);
     if (cached !== undefined) return cached;
@@ -213,7 +215,7 @@ export class ValueResolver {
     return this.#externalSymbols?.resolve(expression, this.resolveStrings) ?? [];
   }
 
-  /** Reads a member that the enclosing class leaves abstract, or inherits from a class in another file. */
+  /** Resolves a member that is abstract in the enclosing class, or inherited from a class in another file. */
   #resolveOwnClassMember(member: MemberAccess, call?: Call): ResolvedValues {
     const owner = this.#scopes.classAt(member.offset);
     const path = this.#externalSymbols?.path;
@@ -252,7 +254,7 @@ export class ValueResolver {
       known.length > 0 || type === undefined ? [] : this.#scopes.getEnumEntries(simpleTypeName(type));
     return [
       ...known,
-      // A value of an enum whose origin is unknown may be any of its entries.
+      // An enum value of unknown origin may be any entry of the enum.
       ...entries.flatMap((entry) => this.resolve(entry.value ?? unknownValue)),
       ...(parameter === undefined ? [] : [{ kind: 'handedOver', to: declaration, access: [] } as const]),
       ...(entries.length > 0 || known.some(isConcrete) ? [] : this.#resolveType(type)),
@@ -294,7 +296,7 @@ export class ValueResolver {
           ? literal.items.flatMap(this.resolve)
           : this.resolve(literal.items[Number.parseInt(name, 10) || 0] ?? unknownValue);
       case 'text':
-        // `Topics.ORDERS.value`, where the enum entry is its text.
+        // `Topics.ORDERS.value`, where the enum entry has already resolved to its string.
         return [literal];
       default:
         return [];
@@ -342,7 +344,7 @@ export class ValueResolver {
     return collectionType.test(name) ? this.resolveArgument(call, 0) : [call];
   }
 
-  /** The result of a getter on a mapping or on an object that this file creates. */
+  /** Resolves a getter on a mapping, or on an object that this file creates. */
   #resolveGetter({ callee }: Call, receivers: ResolvedValues): ResolvedValues {
     const returned = this.#scopes.getFunctions(callee).flatMap(({ value }) => {
       const result = value?.kind === 'choice' ? value.options[0] : value;
@@ -355,7 +357,7 @@ export class ValueResolver {
     });
   }
 
-  /** The result of a function of this file for the arguments of one call. */
+  /** Resolves the result of a function in this file for the arguments of one call. */
   #resolveFunctionResult(call: Call): ResolvedValues {
     const { callee } = call;
     const functions = this.#scopes.getFunctions(callee);
@@ -389,8 +391,8 @@ export class ValueResolver {
   }
 
   /**
-   * Replaces the parameters in an expression by the arguments of a call, also where local variables lead to
-   * them.
+   * Replaces the parameters in an expression with the arguments of a call, including those that it reaches
+   * through local variables.
    */
   #substitute(expression: Expression, functionName: string, call: Call, depth: number): Expression {
     return substituteArguments(expression, (reference) => {
@@ -413,7 +415,8 @@ export class ValueResolver {
 }
 
 /**
- * Whether the value ends the search. The other kinds only describe an object whose content is still unknown.
+ * Returns true if the value ends the search. The other kinds only describe an object whose content is still
+ * unknown.
  */
 function isConcrete({ kind }: Expression): boolean {
   return kind !== 'call' && kind !== 'instance' && kind !== 'section' && kind !== 'foreign';
@@ -435,7 +438,10 @@ function toMemberRead(call: Call): MemberRead {
   };
 }
 
-/** Values from other files are equal by content, because each way to them creates a new object. */
+/**
+ * Returns the key for removing duplicates. Values from other files are compared by content, because each
+ * lookup creates a new object.
+ */
 function getIdentity(value: Expression): unknown {
   if (value.kind === 'text') return `${value.origin?.path}:${value.start} ${value.value}`;
   if (value.kind === 'section') return `${value.prefix} ${value.keys.join('.')}`;

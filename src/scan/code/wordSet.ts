@@ -1,6 +1,6 @@
 /**
- * The identifiers of a program, as sorted hashes. It shows which files may use a name without reading them
- * again, and takes about 1 kB per file. A collision only causes one needless analysis.
+ * The identifiers of a program, as sorted hashes. The set shows whether a file may use a name without reading
+ * the file again, and takes about 1 kB. A hash collision only causes one unnecessary analysis.
  */
 import { partitionPoint } from '../../base/partitionPoint.ts';
 
@@ -10,12 +10,15 @@ const fnvOffset = 0x811c9dc5 | 0;
 const fnvPrime = 0x01000193;
 const recentSize = 1024;
 const callMark = '(';
-/** 1 for the ASCII characters of identifiers. */
+/** A lookup table with 1 for each ASCII character that can be in an identifier. */
 const isWordCharacter = Uint8Array.from({ length: 128 }, (_, code) =>
   Number(/[\w$]/.test(String.fromCharCode(code))),
 );
 
-/** A word set also contains this variant of each word that arguments or type arguments follow. */
+/**
+ * Returns the variant of a word that the set also contains if the word is followed by arguments or type
+ * arguments.
+ */
 export function toCalledWord(word: string): string {
   return word + callMark;
 }
@@ -28,7 +31,7 @@ export function hashWord(word: string): number {
 
 export function createWordSet(text: string): WordSet {
   const hashes: number[] = [];
-  // Drops most repetitions, so that little is left to sort.
+  // This small cache drops most duplicates, so that fewer hashes must be sorted.
   const recent = new Int32Array(recentSize);
   const add = (hash: number): void => {
     if (recent[hash & (recentSize - 1)] === hash) return;

@@ -25,7 +25,7 @@ export class WorkBudget {
     return this.#steps >= this.#maxSteps;
   }
 
-  /** How often a limit dropped work. If this is not 0, the result may lack names. */
+  /** The number of times that a limit dropped work. If it is not 0, names may be missing from the result. */
   get cutoffs(): number {
     return this.#cutoffs;
   }
@@ -56,7 +56,7 @@ export class WorkBudget {
     return result;
   }
 
-  /** Records that a caller dropped work because of a limit of its own. */
+  /** Records that work was dropped because of a limit. */
   recordCutoff(): void {
     this.#cutoffs += 1;
   }

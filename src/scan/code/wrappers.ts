@@ -1,6 +1,5 @@
 /**
- * Finds the wrappers that a file declares, and the calls that it makes to the wrappers of other files. See
- * `WrapperSink`.
+ * Finds the wrappers that a file declares, and its calls to the wrappers of other files. See `WrapperSink`.
  */
 
 import { addTo } from '../../base/multimap.ts';
@@ -15,7 +14,7 @@ import { findArgument } from './scopes.ts';
 import { sinkId, type WrapperSink } from './sinks.ts';
 import type { TypeResolver } from './types.ts';
 
-/** Names of untyped receivers that are taken for the project's Kafka wrapper. */
+/** An untyped receiver with such a name is assumed to be the project's Kafka wrapper. */
 const messagingName = /kafka|producer|publisher|bus$|broker/i;
 
 /** Returns undefined if no other file can call the function. */
@@ -55,7 +54,8 @@ export function createWrapperSink(
 }
 
 /**
- * The arguments that the file passes to wrappers of other files. `matchedByRules` has the offsets of calls.
+ * Returns the arguments that the file passes to wrappers of other files. `matchedByRules` has the offsets of
+ * the calls that a rule already matched.
  */
 export function findWrapperSites(
   file: OpenFile,
@@ -68,7 +68,8 @@ export function findWrapperSites(
   return file.program.calls.flatMap((call) =>
     (byName.get(simpleName(call.callee) ?? '') ?? []).flatMap((wrapper): readonly TopicSite[] => {
       const argument = findArgument(wrapper.parameter, call.arguments);
-      // A rule describes the overloads of a method better than the analysis of their code.
+      // Prefer the rule, because it describes the overloads of a method better than the analysis of their
+      // code.
       if (matchedByRules.has(call.offset) && !/topic/i.test(wrapper.parameter.name)) return [];
       if (argument === undefined || !callsWrapper(call, wrapper, file, types)) return [];
       const { name, owner, path, access, purpose } = wrapper;
@@ -110,7 +111,7 @@ function callsWrapper(call: Call, wrapper: WrapperSink, file: OpenFile, types: T
   if (wrapper.isExtension)
     return receiverTypes.length === 0 || receiverTypes.includes(owner) || callee.object.kind === 'call';
   if ((receiverTypes.length > 0 ? receiverTypes : [receiverName]).some(isOwnerType)) return true;
-  // On the JVM, a written type settles the question, and resolving the receiver would open more files.
+  // On the JVM, a declared type is conclusive, and resolving the receiver would open more files.
   if (file.importContext.family === 'jvm' && callee.object.kind !== 'call' && receiverTypes.length > 0)
     return false;
   const classes = resolveClasses(file, callee.object);
@@ -123,9 +124,7 @@ function isOwnObject(receiver: Expression): boolean {
   return receiver.kind === 'reference' && selfReference.test(receiver.name);
 }
 
-/**
- * Whether the class is the wrapper's own, extends it, or is an interface that the wrapper's class implements.
- */
+/** Returns true if the class is the wrapper's class, extends it, or is an interface that it implements. */
 function hasMethod(
   { path, owner }: Instance,
   wrapper: WrapperSink,
