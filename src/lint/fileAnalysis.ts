@@ -1,7 +1,7 @@
 /** Analyses one file in its context, and converts the offsets of the result to lines and columns. */
 import { LineIndex } from '../base/lineIndex.ts';
 import type { ParsedFile, Project } from '../scan/code/crossFileResolver.ts';
-import type { TopicUse } from '../scan/code/findings.ts';
+import type { TopicUse } from '../scan/code/findingsCollector.ts';
 import { type FileContext, type FileExports, findNames } from '../scan/code/findNames.ts';
 import type { LanguageRules } from '../scan/code/rules.ts';
 import { WorkBudget } from '../scan/code/workBudget.ts';

@@ -11,7 +11,7 @@ import type { Excerpt } from '../scan/code/excerpt.ts';
 import type { OutlineIndex } from '../scan/code/imports.ts';
 import { getLanguageFamily, type LanguageFamily, type Outline } from '../scan/code/outline.ts';
 import { readProgram } from '../scan/code/readProgram.ts';
-import { SymbolTable } from '../scan/code/scopes.ts';
+import { SymbolTable } from '../scan/code/symbolTable.ts';
 import { isGenerated } from '../scan/generated.ts';
 import type { SyntaxTree } from '../scan/syntaxTree.ts';
 import { GrammarNotLoaded, type Grammars } from './grammars.ts';

@@ -14,9 +14,8 @@ import {
   pairFactory,
   passThroughCall,
   wrapperCall,
-} from './callWords.ts';
+} from './callPatterns.ts';
 import { collectionViews, createSequence, getJoinedParts, joinCall, listKeys } from './lists.ts';
-import { resolveDefault, resolveSettingLookup } from './lookups.ts';
 import { createMapFromArguments, createMapFromPairs, createPairFromArguments } from './mappings.ts';
 import {
   anyElement,
@@ -28,8 +27,9 @@ import {
   simpleName,
   unknownValue,
 } from './program.ts';
-import { fillTemplate, splitLiteral } from './texts.ts';
-import type { ValueResolver } from './values.ts';
+import { resolveDefault, resolveSettingLookup } from './settingLookups.ts';
+import { fillTemplate, splitLiteral } from './stringLiterals.ts';
+import type { ValueResolver } from './valueResolver.ts';
 
 type ResolvedValues = readonly Expression[];
 

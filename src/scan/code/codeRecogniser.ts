@@ -1,14 +1,14 @@
 /** Builds a recogniser from the syntax of a language and the rules of its libraries. */
 import type { GrammarName, Recogniser } from '../recogniser.ts';
-import { toPropertyKey } from './access.ts';
+import { toPropertyKey } from './accessPath.ts';
 import { createExcerpt, type Excerpt, wordPatterns } from './excerpt.ts';
 import { type FileContext, findNames } from './findNames.ts';
 import { declaresOutbox } from './outboxes.ts';
 import { type LanguageSyntax, readProgram } from './readProgram.ts';
+import { RulePrefilter, wordPattern } from './rulePrefilter.ts';
 import { type LanguageRules, topicComparisonRule } from './rules.ts';
-import { RulePrefilter, wordPattern } from './ruleWords.ts';
 import type { Sink } from './sinks.ts';
-import { hasSqlStatement, sqlStatementPattern } from './statements.ts';
+import { hasSqlStatement, sqlStatementPattern } from './sqlStatements.ts';
 
 export interface LanguageDefinition extends LanguageRules {
   readonly paths: RegExp;

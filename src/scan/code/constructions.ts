@@ -1,7 +1,7 @@
 /** Finds the argument that becomes a property of a new object. */
-import { toPropertyKey, toSetterKey } from './access.ts';
+import { toPropertyKey, toSetterKey } from './accessPath.ts';
 import { type Call, type Expression, simpleName } from './program.ts';
-import type { SymbolTable } from './scopes.ts';
+import type { SymbolTable } from './symbolTable.ts';
 
 /**
  * Returns the argument that initialises a property. `creation` is a constructor call, or the `build()` at the

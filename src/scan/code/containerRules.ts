@@ -2,8 +2,9 @@
  * Rules for the environment variables that a program passes to a container with Testcontainers or .NET
  * Aspire.
  */
-import { fromEnvironment } from './picks.ts';
+
 import type { LibraryRule } from './rules.ts';
+import { fromEnvironment } from './topicExtractors.ts';
 
 const environment = {
   hint: /KAFKA\w*TOPIC/,

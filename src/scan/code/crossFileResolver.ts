@@ -3,8 +3,9 @@
  * reference has no value. Results contain only strings and references to objects, never the syntax of the
  * other file.
  */
+
+import { ExternalSymbols } from './externalSymbols.ts';
 import type { ImportContext, OutlineIndex } from './imports.ts';
-import { ExternalSymbols } from './outside.ts';
 import {
   anyElement,
   type Expression,
@@ -13,8 +14,8 @@ import {
   simpleName,
   unknownValue,
 } from './program.ts';
-import type { SymbolTable } from './scopes.ts';
-import { ValueResolver } from './values.ts';
+import type { SymbolTable } from './symbolTable.ts';
+import { ValueResolver } from './valueResolver.ts';
 import type { WorkBudget } from './workBudget.ts';
 
 export interface ParsedFile {

@@ -1,4 +1,6 @@
 /** Reads the declarations and imports of a C# file. */
+
+import { findEnclosingCall, getCallbackArgument } from './callbackArguments.ts';
 import {
   findBody,
   findInitializer,
@@ -8,14 +10,13 @@ import {
   readType,
   scopeFinder,
 } from './csharpNodes.ts';
-import { anyOf, getArgumentCountRange, keysAndValues } from './declarations.ts';
-import { createChoice, createMember, type DeclarationReader, type NodeTable } from './forms.ts';
-import { findEnclosingCall, getCallbackArgument } from './handedOver.ts';
-import type { SyntaxNode } from './knownNode.ts';
+import { anyOf, getArgumentCountRange, keysAndValues } from './declarationReaders.ts';
+import { createChoice, createMember, type DeclarationReader, type NodeTable } from './expressionReaders.ts';
 import { field, findAncestor, findChild, namedChildren, textAt } from './nodes.ts';
-import { fileScope, toScopeRange } from './places.ts';
 import { simpleTypeName } from './program.ts';
 import type { DeclarationCollector, ReadExpression } from './readProgram.ts';
+import { fileScope, toScopeRange } from './scopeFinder.ts';
+import type { SyntaxNode } from './syntaxNode.ts';
 
 export const csharpDeclarations: NodeTable<DeclarationReader> = {
   using_directive: (node, collector) =>

@@ -1,7 +1,8 @@
 /** Helpers that read names, scopes, types and return values from C# syntax nodes. */
-import type { SyntaxNode } from './knownNode.ts';
+
 import { childAt, field, findChild, namedChildren } from './nodes.ts';
-import { ScopeFinder } from './places.ts';
+import { ScopeFinder } from './scopeFinder.ts';
+import type { SyntaxNode } from './syntaxNode.ts';
 
 export const scopeFinder = new ScopeFinder({
   classes:

@@ -25,11 +25,11 @@ import {
   namedArgument,
   readIndexKey,
   toTrimmedLiteral,
-} from './forms.ts';
-import type { SyntaxNode } from './knownNode.ts';
+} from './expressionReaders.ts';
 import { childAt, field, findAncestor, findChild, namedChildren, textAt } from './nodes.ts';
 import { type Argument, anyElement, type Expression, type MappingEntry } from './program.ts';
 import type { ReadExpression } from './readProgram.ts';
+import type { SyntaxNode } from './syntaxNode.ts';
 
 const argumentReaders = {
   argument: namedArgument('name', -1),

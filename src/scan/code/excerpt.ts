@@ -4,8 +4,8 @@
  */
 import { partitionPoint } from '../../base/partitionPoint.ts';
 import { nodeColumn, nodeRowLength, type SyntaxTree } from '../syntaxTree.ts';
-import { type MethodBody, type OffsetRange, type SourceLayout, scanLayout } from './layout.ts';
 import type { Import } from './program.ts';
+import { type MethodBody, type OffsetRange, type SourceLayout, scanLayout } from './sourceLayout.ts';
 
 /** The minimum length of a removable body. Shorter bodies include getters, setters and factories. */
 const minBodyLength = 120;

@@ -3,10 +3,10 @@
  * of other files, and resolves each site to its literals. Some of those literals are in other files.
  */
 import type { NameOccurrence, RecogniserResult, TentativeReason } from '../recogniser.ts';
-import { formatAccessPath } from './access.ts';
-import { messageWord } from './callWords.ts';
+import { formatAccessPath } from './accessPath.ts';
+import { messageWord } from './callPatterns.ts';
 import { anchorAtTopLevel, CrossFileResolver, type OpenFile, type Project } from './crossFileResolver.ts';
-import { type ExternalLiteral, FindingsCollector, type TopicUse } from './findings.ts';
+import { type ExternalLiteral, FindingsCollector, type TopicUse } from './findingsCollector.ts';
 import type { ImportContext } from './imports.ts';
 import { findOutboxProperties } from './outboxes.ts';
 import {
@@ -19,13 +19,13 @@ import {
 } from './program.ts';
 import { resolveFieldTypes, takesPayloadFirst } from './projectClasses.ts';
 import { findTopicSites, type LanguageRules, type TopicSite } from './rules.ts';
-import { SymbolTable } from './scopes.ts';
 import { findSiblingConstants } from './siblingConstants.ts';
 import { type ClientFieldSink, type Sink, sinkId } from './sinks.ts';
-import { splitLiteral } from './texts.ts';
+import { splitLiteral } from './stringLiterals.ts';
+import { SymbolTable } from './symbolTable.ts';
 import { findPropertySites } from './topicProperties.ts';
-import { TypeResolver } from './types.ts';
-import { ValueResolver } from './values.ts';
+import { TypeResolver } from './typeResolver.ts';
+import { ValueResolver } from './valueResolver.ts';
 import { WorkBudget } from './workBudget.ts';
 import { createWrapperSink, findWrapperSites } from './wrappers.ts';
 

@@ -1,5 +1,5 @@
 /** Converts Go syntax nodes to the expressions and declarations of `program.ts`. */
-import { keysAndValues, readReturnValues } from './declarations.ts';
+import { keysAndValues, readReturnValues } from './declarationReaders.ts';
 import {
   binary,
   call,
@@ -15,12 +15,12 @@ import {
   member,
   switchCase,
   toEntry,
-} from './forms.ts';
-import type { SyntaxNode } from './knownNode.ts';
+} from './expressionReaders.ts';
 import { childAt, field, fields, findAncestor, namedChildren, textAt } from './nodes.ts';
-import { fileScope, ScopeFinder, toScopeRange } from './places.ts';
 import { createMethodCall, type Expression, type MappingEntry } from './program.ts';
 import type { DeclarationCollector, ReadExpression } from './readProgram.ts';
+import { fileScope, ScopeFinder, toScopeRange } from './scopeFinder.ts';
+import type { SyntaxNode } from './syntaxNode.ts';
 
 const scopeFinder = new ScopeFinder({
   functions: 'function_declaration method_declaration func_literal',

@@ -1,12 +1,14 @@
 /** Converts Java syntax nodes to the expressions and declarations of `program.ts`. */
-import { annotationLookupCall, stringLikeType } from './callWords.ts';
+
+import { findEnclosingCall, getCallbackArgument } from './callbackArguments.ts';
+import { annotationLookupCall, stringLikeType } from './callPatterns.ts';
 import {
   declareAssignment,
   declareEnumEntry,
   getArgumentCountRange,
   readOptional,
   readReturnValues,
-} from './declarations.ts';
+} from './declarationReaders.ts';
 import {
   annotation,
   argumentList,
@@ -30,14 +32,13 @@ import {
   method,
   namedArgument,
   switchCase,
-} from './forms.ts';
-import { findEnclosingCall, getCallbackArgument } from './handedOver.ts';
-import { readInjectedValue } from './injected.ts';
-import type { SyntaxNode } from './knownNode.ts';
+} from './expressionReaders.ts';
+import { readInjectedValue } from './injectedValue.ts';
 import { childAt, field, fields, findAncestor, findChild, namedChildren, textAt } from './nodes.ts';
-import { ScopeFinder, toScopeRange } from './places.ts';
 import { type Expression, unknownValue } from './program.ts';
 import type { DeclarationCollector, ReadExpression } from './readProgram.ts';
+import { ScopeFinder, toScopeRange } from './scopeFinder.ts';
+import type { SyntaxNode } from './syntaxNode.ts';
 
 const scopeFinder = new ScopeFinder({
   classes:

@@ -3,14 +3,14 @@
  * on them.
  */
 import { containerRules } from './containerRules.ts';
+import type { LibraryRule } from './rules.ts';
 import {
   afterTopicOption,
   fromCamelConstant,
   fromCamelUri,
   fromSparkAssignment,
   fromTestProperties,
-} from './picks.ts';
-import type { LibraryRule } from './rules.ts';
+} from './topicExtractors.ts';
 
 /**
  * The packages of Kafka libraries. `org.springframework.messaging` is not included, because RabbitMQ uses it

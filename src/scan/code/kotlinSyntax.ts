@@ -1,12 +1,14 @@
 /** Converts Kotlin syntax nodes to the expressions and declarations of `program.ts`. */
-import { annotationLookupCall, mockCall } from './callWords.ts';
+
+import { createPairAccess, findEnclosingCall, getCallbackArgument } from './callbackArguments.ts';
+import { annotationLookupCall, mockCall } from './callPatterns.ts';
 import {
   anyOf,
   declareAssignment,
   declareEnumEntry,
   getArgumentCountRange,
   readReturnValues,
-} from './declarations.ts';
+} from './declarationReaders.ts';
 import {
   arms,
   binary,
@@ -25,12 +27,9 @@ import {
   inner,
   list,
   member,
-} from './forms.ts';
-import { createPairAccess, findEnclosingCall, getCallbackArgument } from './handedOver.ts';
-import { readInjectedValue } from './injected.ts';
-import type { SyntaxNode } from './knownNode.ts';
+} from './expressionReaders.ts';
+import { readInjectedValue } from './injectedValue.ts';
 import { childAt, field, findAncestor, findChild, memoisePerFile, namedChildren, textAt } from './nodes.ts';
-import { ScopeFinder, toScopeRange } from './places.ts';
 import {
   type Argument,
   createMethodCall,
@@ -40,6 +39,8 @@ import {
   simpleTypeName,
 } from './program.ts';
 import type { DeclarationCollector, ReadExpression } from './readProgram.ts';
+import { ScopeFinder, toScopeRange } from './scopeFinder.ts';
+import type { SyntaxNode } from './syntaxNode.ts';
 
 const scopeFinder = new ScopeFinder({
   classes: 'class_declaration object_declaration',

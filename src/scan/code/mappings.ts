@@ -2,7 +2,7 @@
  * Models the calls that build mappings: `Map.of("orders", 3)`, `mapOf("orders" to 3)`,
  * `new Map([["orders", 3]])`, `topics.put("orders", 3)`.
  */
-import { addCall, putCall } from './callWords.ts';
+import { addCall, putCall } from './callPatterns.ts';
 import { createPair, createSequence } from './lists.ts';
 import {
   anyElement,

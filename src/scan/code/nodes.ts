@@ -1,5 +1,5 @@
 /** Helpers for navigating a syntax tree, shared by all languages. Most of them accept a missing node. */
-import type { SyntaxNode } from './knownNode.ts';
+import type { SyntaxNode } from './syntaxNode.ts';
 
 type OptionalNode = SyntaxNode | undefined;
 

@@ -2,7 +2,7 @@
  * Finds outbox tables that a connector relays, so that no code in the project reads the topic from a row. A
  * value in such a row counts as a topic only if another file uses the same topic. See `UsePurpose.tentative`.
  */
-import { toPropertyKey } from './access.ts';
+import { toPropertyKey } from './accessPath.ts';
 import type { OpenFile } from './crossFileResolver.ts';
 import type { PropertySink } from './sinks.ts';
 

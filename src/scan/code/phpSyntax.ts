@@ -2,8 +2,10 @@
  * Converts PHP syntax nodes to the expressions and declarations of `program.ts`. Variable names are stored
  * without `$`.
  */
-import { selfReference } from './callWords.ts';
-import { anyOf, keysAndValues, readOptional, readReturnValues } from './declarations.ts';
+
+import { findEnclosingCall, getCallbackArgument } from './callbackArguments.ts';
+import { selfReference } from './callPatterns.ts';
+import { anyOf, keysAndValues, readOptional, readReturnValues } from './declarationReaders.ts';
 import {
   annotation,
   argumentList,
@@ -26,13 +28,12 @@ import {
   method,
   namedArgument,
   toEntry,
-} from './forms.ts';
-import { findEnclosingCall, getCallbackArgument } from './handedOver.ts';
-import type { SyntaxNode } from './knownNode.ts';
+} from './expressionReaders.ts';
 import { field, findChild, namedChildren, textAt } from './nodes.ts';
-import { fileScope, ScopeFinder, toScopeRange } from './places.ts';
 import { type Expression, simpleName } from './program.ts';
 import type { DeclarationCollector, ReadExpression } from './readProgram.ts';
+import { fileScope, ScopeFinder, toScopeRange } from './scopeFinder.ts';
+import type { SyntaxNode } from './syntaxNode.ts';
 
 /**
  * In PHP, only arrow functions and `use` clauses capture outer variables. As a simplification, every closure

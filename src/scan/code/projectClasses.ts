@@ -1,5 +1,5 @@
 /** Finds which of the project's own classes an expression is an instance of, across files. */
-import { toPropertyKey } from './access.ts';
+import { toPropertyKey } from './accessPath.ts';
 import { anchorAtTopLevel, type OpenFile } from './crossFileResolver.ts';
 import { type Expression, expressionText, type Instance, simpleTypeName, unknownValue } from './program.ts';
 

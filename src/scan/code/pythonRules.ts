@@ -3,8 +3,8 @@
  * frameworks.
  */
 import { containerRules } from './containerRules.ts';
-import { fromSparkAssignment, ifHelpMentionsKafka } from './picks.ts';
 import type { LibraryRule } from './rules.ts';
+import { fromSparkAssignment, ifHelpMentionsKafka } from './topicExtractors.ts';
 
 /** The modules of Kafka libraries. `from x import y` is recorded as the module `x.y`. */
 export const pythonLibraries = /kafka|^faust\b|^quixstreams\b|^faststream\.confluent\b|^redpanda/i;

@@ -1,6 +1,8 @@
 /** Converts Python syntax nodes to the expressions and declarations of `program.ts`. */
-import { selfReference } from './callWords.ts';
-import { readOptional, readReturnValues } from './declarations.ts';
+
+import { findEnclosingCall, getCallbackArgument } from './callbackArguments.ts';
+import { selfReference } from './callPatterns.ts';
+import { readOptional, readReturnValues } from './declarationReaders.ts';
 import {
   argumentList,
   binary,
@@ -29,13 +31,12 @@ import {
   namedArgument,
   rightOperator,
   spread,
-} from './forms.ts';
-import { findEnclosingCall, getCallbackArgument } from './handedOver.ts';
-import type { SyntaxNode } from './knownNode.ts';
+} from './expressionReaders.ts';
 import { childAt, field, fields, findAncestor, memoisePerFile, namedChildren, textAt } from './nodes.ts';
-import { fileScope, ScopeFinder, toScopeRange } from './places.ts';
 import { type Argument, type Declaration, type Expression, simpleName, unknownValue } from './program.ts';
 import type { DeclarationCollector, ReadExpression } from './readProgram.ts';
+import { fileScope, ScopeFinder, toScopeRange } from './scopeFinder.ts';
+import type { SyntaxNode } from './syntaxNode.ts';
 
 const scopeFinder = new ScopeFinder({
   classes: 'class_definition',

@@ -1,7 +1,6 @@
 /** Builds a `Program` in one traversal of a syntax tree, using the readers of its language. */
 import type { SyntaxTree } from '../syntaxTree.ts';
-import { expandFunctionReference } from './handedOver.ts';
-import { pushReversed, SyntaxNode } from './knownNode.ts';
+import { expandFunctionReference } from './callbackArguments.ts';
 import {
   type Call,
   createMethodCall,
@@ -13,7 +12,8 @@ import {
   type Program,
   unknownValue,
 } from './program.ts';
-import { findSqlTopicNames } from './statements.ts';
+import { findSqlTopicNames } from './sqlStatements.ts';
+import { pushReversed, SyntaxNode } from './syntaxNode.ts';
 
 /** The readers of a language. Both are called for every named node, and ignore most node types. */
 export interface LanguageSyntax {

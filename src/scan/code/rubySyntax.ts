@@ -1,5 +1,7 @@
 /** Converts Ruby syntax nodes to the expressions and declarations of `program.ts`. */
-import { readOptional, readReturnValues } from './declarations.ts';
+
+import { findEnclosingCall, getCallbackArgument } from './callbackArguments.ts';
+import { readOptional, readReturnValues } from './declarationReaders.ts';
 import {
   argumentList,
   arms,
@@ -26,13 +28,12 @@ import {
   toEntry,
   toStringLiteral,
   toTrimmedLiteral,
-} from './forms.ts';
-import { findEnclosingCall, getCallbackArgument } from './handedOver.ts';
-import type { SyntaxNode } from './knownNode.ts';
+} from './expressionReaders.ts';
 import { field, namedChildren, textAt } from './nodes.ts';
-import { ScopeFinder, toScopeRange } from './places.ts';
 import { type Argument, type Expression, type MappingEntry, unknownValue } from './program.ts';
 import type { DeclarationCollector, ReadExpression } from './readProgram.ts';
+import { ScopeFinder, toScopeRange } from './scopeFinder.ts';
+import type { SyntaxNode } from './syntaxNode.ts';
 
 const scopeFinder = new ScopeFinder({
   classes: 'class module',

@@ -7,7 +7,6 @@
 import { addTo } from '../../base/multimap.ts';
 import { validateTopicName } from '../../naming/validity.ts';
 import type { NameOccurrence, RecogniserResult, TentativeReason, TopicRole } from '../recogniser.ts';
-import type { TopicExtractor } from './picks.ts';
 import {
   type Argument,
   type Call,
@@ -22,8 +21,9 @@ import {
   unknownValue,
 } from './program.ts';
 import { inferRole, isAdministrative } from './roles.ts';
-import type { TypeResolver } from './types.ts';
-import type { ValueResolver } from './values.ts';
+import type { TopicExtractor } from './topicExtractors.ts';
+import type { TypeResolver } from './typeResolver.ts';
+import type { ValueResolver } from './valueResolver.ts';
 
 /** The direction and kind of a use. */
 export interface UsePurpose {

@@ -2,7 +2,9 @@
  * Reads the declarations and imports of a Rust file. `self` and `Self` are replaced by the name of their
  * type.
  */
-import { declareAssignment, readReturnValues } from './declarations.ts';
+
+import { findEnclosingCall, getCallbackArgument } from './callbackArguments.ts';
+import { declareAssignment, readReturnValues } from './declarationReaders.ts';
 import {
   createCall,
   createChoice,
@@ -11,14 +13,13 @@ import {
   createReference,
   type DeclarationReader,
   type NodeTable,
-} from './forms.ts';
-import { findEnclosingCall, getCallbackArgument } from './handedOver.ts';
-import type { SyntaxNode } from './knownNode.ts';
+} from './expressionReaders.ts';
 import { childAt, field, findAncestor, findChild, namedChildren, textAt } from './nodes.ts';
-import { fileScope, ScopeFinder, toScopeRange } from './places.ts';
 import type { Expression } from './program.ts';
 import type { DeclarationCollector, ReadExpression } from './readProgram.ts';
 import { readExpressionEndingAt } from './rustTokens.ts';
+import { fileScope, ScopeFinder, toScopeRange } from './scopeFinder.ts';
+import type { SyntaxNode } from './syntaxNode.ts';
 
 const scopeFinder = new ScopeFinder({
   classes: 'impl_item trait_item mod_item',

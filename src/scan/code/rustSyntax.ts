@@ -20,13 +20,13 @@ import {
   list,
   literal,
   member,
-} from './forms.ts';
-import type { SyntaxNode } from './knownNode.ts';
+} from './expressionReaders.ts';
 import { childAt, field, textAt } from './nodes.ts';
 import { type Expression, simpleName } from './program.ts';
 import type { ReadExpression } from './readProgram.ts';
 import { findSelfType, findTailExpression, rustDeclarations } from './rustDeclarations.ts';
 import { readMacro, readTokenTree } from './rustTokens.ts';
+import type { SyntaxNode } from './syntaxNode.ts';
 
 /** Reads `self` and `Self` as a reference to the enclosing type. */
 const readSelf = (node: SyntaxNode) => createReference(findSelfType(node) ?? node.text, node.startIndex);

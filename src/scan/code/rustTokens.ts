@@ -3,11 +3,11 @@
  * only as tokens. Reading them from the end distinguishes calls, paths and lists. A `token_tree` is a pair of
  * brackets with its content.
  */
-import { createCall, createMember, createReference } from './forms.ts';
-import type { SyntaxNode } from './knownNode.ts';
+import { createCall, createMember, createReference } from './expressionReaders.ts';
 import { findChild, textAt } from './nodes.ts';
 import { type Argument, type Expression, type StringLiteral, unknownValue } from './program.ts';
 import type { ReadExpression } from './readProgram.ts';
+import type { SyntaxNode } from './syntaxNode.ts';
 
 /** Reads `name!(…)` as a call of `name`. `concat!` and `format!` build strings. */
 export function readMacro(node: SyntaxNode, read: ReadExpression): Expression {

@@ -1,18 +1,19 @@
 /** Reads the declarations and imports of a Scala file. */
-import { declareAssignment, readOptional, readReturnValues } from './declarations.ts';
+
+import { createPairAccess, findEnclosingCall, getCallbackArgument } from './callbackArguments.ts';
+import { declareAssignment, readOptional, readReturnValues } from './declarationReaders.ts';
 import {
   createChoice,
   createElementAccess,
   createMember,
   type DeclarationReader,
   type NodeTable,
-} from './forms.ts';
-import { createPairAccess, findEnclosingCall, getCallbackArgument } from './handedOver.ts';
-import type { SyntaxNode } from './knownNode.ts';
+} from './expressionReaders.ts';
 import { childAt, field, fields, findAncestor, findChild, namedChildren, textAt } from './nodes.ts';
-import { ScopeFinder, type ScopeRange, toScopeRange } from './places.ts';
 import { type Expression, unknownValue } from './program.ts';
 import type { DeclarationCollector, ReadExpression } from './readProgram.ts';
+import { ScopeFinder, type ScopeRange, toScopeRange } from './scopeFinder.ts';
+import type { SyntaxNode } from './syntaxNode.ts';
 
 const scopeFinder = new ScopeFinder({
   classes: 'class_definition object_definition trait_definition enum_definition package_object',

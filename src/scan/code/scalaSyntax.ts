@@ -25,12 +25,12 @@ import {
   namedArgument,
   readIndexKey,
   toTrimmedLiteral,
-} from './forms.ts';
-import type { SyntaxNode } from './knownNode.ts';
+} from './expressionReaders.ts';
 import { childAt, field, findChild, memoisePerFile, namedChildren, textAt } from './nodes.ts';
 import { type Argument, createMethodCall, type Expression, simpleName } from './program.ts';
 import type { ReadExpression } from './readProgram.ts';
 import { scalaDeclarations } from './scalaDeclarations.ts';
+import type { SyntaxNode } from './syntaxNode.ts';
 
 const readArgumentList = argumentList('arguments', { assignment_expression: namedArgument('left', 'right') });
 

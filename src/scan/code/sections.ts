@@ -3,7 +3,7 @@
  * options, Go structs and Python settings. A member of such an object is a setting, and its access path forms
  * the setting's key.
  */
-import { createSettingValue } from './lookups.ts';
+
 import {
   type ConfigSection,
   type Declaration,
@@ -12,7 +12,8 @@ import {
   type StringLiteral,
   simpleTypeName,
 } from './program.ts';
-import type { SymbolTable } from './scopes.ts';
+import { createSettingValue } from './settingLookups.ts';
+import type { SymbolTable } from './symbolTable.ts';
 
 /**
  * Marks a key whose section is unknown. `*Producer.topic` matches keys that end in `topic`, preferably in a

@@ -3,7 +3,7 @@
  * the Kafka call exports it. Each file that mentions the sink is analysed with it, even if that file imports
  * no Kafka library.
  */
-import { formatAccessPath } from './access.ts';
+import { formatAccessPath } from './accessPath.ts';
 import { getLanguageFamily } from './outline.ts';
 import type { AccessStep, Declaration } from './program.ts';
 import type { UsePurpose } from './rules.ts';

@@ -1,7 +1,7 @@
 /** Finds the code that assigns a property which is read as a topic name. See `PropertySink`. */
-import { applyAccessPath, toPropertyKey, toSetterKey } from './access.ts';
+import { applyAccessPath, toPropertyKey, toSetterKey } from './accessPath.ts';
 import type { OpenFile } from './crossFileResolver.ts';
-import { findChainRoot } from './outside.ts';
+import { findChainRoot } from './externalSymbols.ts';
 import {
   type Call,
   type Expression,

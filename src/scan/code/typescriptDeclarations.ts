@@ -1,6 +1,8 @@
 /** Reads the declarations and imports of a TypeScript or JavaScript file. */
-import { selfReference } from './callWords.ts';
-import { anyOf, readOptional, readReturnValues } from './declarations.ts';
+
+import { findEnclosingCall, getCallbackArgument } from './callbackArguments.ts';
+import { selfReference } from './callPatterns.ts';
+import { anyOf, readOptional, readReturnValues } from './declarationReaders.ts';
 import {
   createChoice,
   createElementAccess,
@@ -8,13 +10,12 @@ import {
   createReference,
   type DeclarationReader,
   type NodeTable,
-} from './forms.ts';
-import { findEnclosingCall, getCallbackArgument } from './handedOver.ts';
-import type { SyntaxNode } from './knownNode.ts';
+} from './expressionReaders.ts';
 import { childAt, field, findAncestor, findChild, namedChildren, textAt } from './nodes.ts';
-import { ScopeFinder, toScopeRange } from './places.ts';
 import { type Declaration, type Expression, simpleName, unknownValue } from './program.ts';
 import type { DeclarationCollector, ReadExpression } from './readProgram.ts';
+import { ScopeFinder, toScopeRange } from './scopeFinder.ts';
+import type { SyntaxNode } from './syntaxNode.ts';
 
 /** An object literal counts as a class, and is named after the variable that holds it. */
 const scopeFinder = new ScopeFinder({

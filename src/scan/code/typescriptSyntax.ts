@@ -19,9 +19,9 @@ import {
   rightOperator,
   spread,
   switchCase,
-} from './forms.ts';
-import type { SyntaxNode } from './knownNode.ts';
+} from './expressionReaders.ts';
 import { childAt, findAncestor, findChild } from './nodes.ts';
+import type { SyntaxNode } from './syntaxNode.ts';
 import { readFunctionResult, readTypeAnnotation, typescriptDeclarations } from './typescriptDeclarations.ts';
 
 const readEntries = createEntriesReader({

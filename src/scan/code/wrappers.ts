@@ -3,16 +3,16 @@
  */
 
 import { addTo } from '../../base/multimap.ts';
-import { applyAccessPath } from './access.ts';
-import { selfReference, stringLikeType } from './callWords.ts';
+import { applyAccessPath } from './accessPath.ts';
+import { selfReference, stringLikeType } from './callPatterns.ts';
 import type { OpenFile } from './crossFileResolver.ts';
-import { findChainRoot } from './outside.ts';
+import { findChainRoot } from './externalSymbols.ts';
 import { type Call, type Expression, type Instance, type ParameterValue, simpleName } from './program.ts';
 import { resolveClasses } from './projectClasses.ts';
 import type { TopicSite, UsePurpose } from './rules.ts';
-import { findArgument } from './scopes.ts';
 import { sinkId, type WrapperSink } from './sinks.ts';
-import type { TypeResolver } from './types.ts';
+import { findArgument } from './symbolTable.ts';
+import type { TypeResolver } from './typeResolver.ts';
 
 /** An untyped receiver with such a name is assumed to be the project's Kafka wrapper. */
 const messagingName = /kafka|producer|publisher|bus$|broker/i;

@@ -2,7 +2,7 @@
  * Reads calls, lists, settings and constants out of tokens, as the `Program` that rules are held against.
  * What has an operator in it is unknown, so that no part of a name is taken for a whole one.
  */
-import { createCall, createMember, createReference } from '../code/forms.ts';
+import { createCall, createMember, createReference } from '../code/expressionReaders.ts';
 import {
   type Argument,
   type Call,

@@ -3,9 +3,9 @@
  * streams from topics.
  */
 import { sqlNames } from '../text/sql.ts';
-import type { SyntaxNode } from './knownNode.ts';
 import { namedChildren } from './nodes.ts';
 import type { StringLiteral } from './program.ts';
+import type { SyntaxNode } from './syntaxNode.ts';
 
 export const sqlStatementPattern = /\bCREATE\s+(?:\w+\s+){0,3}(?:TABLE|STREAM|SOURCE|SINK)\b/i;
 /** The node types of string literals and concatenations in all grammars. */

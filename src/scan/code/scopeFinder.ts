@@ -1,6 +1,7 @@
 /** Finds the scope in which a declaration is visible. */
-import type { SyntaxNode } from './knownNode.ts';
+
 import { findAncestor, type NodeTypeList, splitNodeTypes, textAt } from './nodes.ts';
+import type { SyntaxNode } from './syntaxNode.ts';
 
 /** The offsets of a scope. `owner` is the name of the class, enum or object if it is a member scope. */
 export interface ScopeRange {

@@ -1,7 +1,7 @@
 /** Infers the type of a receiver, and the library that it comes from. */
-import { mockCall } from './callWords.ts';
+import { mockCall } from './callPatterns.ts';
 import { type Declaration, type Expression, type Program, simpleName, simpleTypeName } from './program.ts';
-import type { SymbolTable } from './scopes.ts';
+import type { SymbolTable } from './symbolTable.ts';
 
 const maxDepth = 8;
 

@@ -2,7 +2,7 @@
  * Declaration readers and helpers that several languages share. The shared expression readers are in
  * `expressionReaders.ts`.
  */
-import { selfReference } from './callWords.ts';
+import { selfReference } from './callPatterns.ts';
 import {
   type ArgumentsReader,
   createCall,
@@ -10,12 +10,12 @@ import {
   createElementAccess,
   createReference,
   type DeclarationReader,
-} from './forms.ts';
-import type { SyntaxNode } from './knownNode.ts';
+} from './expressionReaders.ts';
 import { type ChildSelector, childAt, field, textAt } from './nodes.ts';
-import type { ScopeFinder } from './places.ts';
 import { createMethodCall, type Expression, type StringLiteral, simpleName } from './program.ts';
 import type { ReadExpression } from './readProgram.ts';
+import type { ScopeFinder } from './scopeFinder.ts';
+import type { SyntaxNode } from './syntaxNode.ts';
 
 /** Reads a child as an expression. Returns undefined if the child is absent. */
 export function readOptional(

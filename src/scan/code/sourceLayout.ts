@@ -2,7 +2,7 @@
  * Finds the methods, statements, comments and imports of a Java or Scala file by its punctuation, without a
  * parser.
  */
-import { messageWord, stringLikeType } from './callWords.ts';
+import { messageWord, stringLikeType } from './callPatterns.ts';
 import type { Import } from './program.ts';
 
 export interface OffsetRange {

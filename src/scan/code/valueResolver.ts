@@ -6,18 +6,16 @@
 
 import { addTo } from '../../base/multimap.ts';
 import { resolveBuiltinCall } from './builtinCalls.ts';
-import { collectionType, pairFactory, selfReference } from './callWords.ts';
+import { collectionType, pairFactory, selfReference } from './callPatterns.ts';
 import { findPropertyArgument } from './constructions.ts';
-import { substituteArguments } from './filled.ts';
-import { createSettingValue, getSettingKey } from './lookups.ts';
+import type { ExternalSymbols } from './externalSymbols.ts';
 import {
   createMapFromPairs,
   createPairFromArguments,
   getInsertedValues,
   getMappingValues,
 } from './mappings.ts';
-import { type MemberRead, MemberResolver } from './objects.ts';
-import type { ExternalSymbols } from './outside.ts';
+import { type MemberRead, MemberResolver } from './memberResolver.ts';
 import {
   anyElement,
   type Call,
@@ -33,9 +31,11 @@ import {
   toPropertyName,
   unknownValue,
 } from './program.ts';
-import { findArgument, type SymbolTable } from './scopes.ts';
 import { sectionFromDeclaration, sectionFromName, sectionToSetting } from './sections.ts';
-import { concatenateAll, maxValues } from './texts.ts';
+import { createSettingValue, getSettingKey } from './settingLookups.ts';
+import { concatenateAll, maxValues } from './stringLiterals.ts';
+import { substituteArguments } from './substituteArguments.ts';
+import { findArgument, type SymbolTable } from './symbolTable.ts';
 import type { WorkBudget } from './workBudget.ts';
 
 /**

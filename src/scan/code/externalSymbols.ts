@@ -2,7 +2,7 @@
  * Resolves the symbols that one file uses and other files declare, and records the dependencies of those
  * lookups.
  */
-import { selfReference } from './callWords.ts';
+import { selfReference } from './callPatterns.ts';
 import type { CrossFileResolver, OpenFile, ParsedFile } from './crossFileResolver.ts';
 import { Dependencies } from './dependencies.ts';
 import { type OutlineIndex, resolveSymbol, type SymbolLocation } from './imports.ts';

@@ -4,7 +4,7 @@
  */
 import { isTuning } from '../text/topicKeys.ts';
 import { type Expression, expressionText, type StringLiteral } from './program.ts';
-import type { ValueResolver } from './values.ts';
+import type { ValueResolver } from './valueResolver.ts';
 
 export type TopicExtractor = (args: readonly Expression[], values: ValueResolver) => readonly Expression[];
 

@@ -1,5 +1,5 @@
 /** Models lookups of environment variables and settings by key, and their default values. */
-import { lookupWithDefaultCall, orElseCall } from './callWords.ts';
+import { lookupWithDefaultCall, orElseCall } from './callPatterns.ts';
 import {
   type Argument,
   anyElement,

@@ -2,10 +2,10 @@
  * Models the values that a call passes to its callback, as in `topics.forEach((topic) -> …)` and
  * `admin.let { it.… }`.
  */
-import { createCall, createElementAccess, createMember } from './forms.ts';
-import type { SyntaxNode } from './knownNode.ts';
+import { createCall, createElementAccess, createMember } from './expressionReaders.ts';
 import { type Call, createMethodCall, type Expression } from './program.ts';
 import type { ReadExpression } from './readProgram.ts';
+import type { SyntaxNode } from './syntaxNode.ts';
 
 /** Calls that pass each element of their receiver to the callback. */
 const elementCallbackCall =

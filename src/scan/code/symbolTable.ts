@@ -4,9 +4,8 @@
  */
 
 import { addTo } from '../../base/multimap.ts';
-import { toPropertyKey } from './access.ts';
-import { addCall, moduleReference, putCall, selfReference } from './callWords.ts';
-import { SymbolDeclarations } from './namesakes.ts';
+import { toPropertyKey } from './accessPath.ts';
+import { addCall, moduleReference, putCall, selfReference } from './callPatterns.ts';
 import { type ClassHeader, findClassHeaders, findExportedNames } from './outline.ts';
 import {
   type Argument,
@@ -21,6 +20,7 @@ import {
 } from './program.ts';
 import { ScopeTree } from './scopeTree.ts';
 import { findSettingsPrefixes } from './sections.ts';
+import { SymbolDeclarations } from './symbolDeclarations.ts';
 
 const noDeclarations: readonly Declaration[] = [];
 

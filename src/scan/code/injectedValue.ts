@@ -2,11 +2,11 @@
  * Reads the value that Spring's `@Value`, MicroProfile's `@ConfigProperty` or Micronaut's `@Property` injects
  * into a field or parameter.
  */
-import { anyOf } from './declarations.ts';
-import type { SyntaxNode } from './knownNode.ts';
+import { anyOf } from './declarationReaders.ts';
 import { findChild, namedChildren } from './nodes.ts';
 import { type Argument, type Expression, simpleName } from './program.ts';
 import type { ReadExpression } from './readProgram.ts';
+import type { SyntaxNode } from './syntaxNode.ts';
 
 /** Looks for such an annotation among the node's modifiers, which have the same form in Java and Kotlin. */
 export function readInjectedValue(node: SyntaxNode, read: ReadExpression): Expression | undefined {

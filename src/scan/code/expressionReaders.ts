@@ -7,7 +7,7 @@
  *
  * A construct that only one language has is read by a function in that language's file.
  */
-import type { SyntaxNode } from './knownNode.ts';
+
 import {
   type ChildSelector,
   childAt,
@@ -30,6 +30,7 @@ import {
   type StringLiteral,
 } from './program.ts';
 import type { LanguageSyntax, ReadExpression } from './readProgram.ts';
+import type { SyntaxNode } from './syntaxNode.ts';
 
 /** A table whose keys are node types. One key may list several types, separated by spaces. */
 export type NodeTable<T> = Readonly<Record<string, T>>;

@@ -3,7 +3,7 @@ import type { NameOccurrence, RecogniserResult, TentativeReason } from '../recog
 import type { LiteralOrigin, StringLiteral } from './program.ts';
 import type { TopicCallSite, TopicSite } from './rules.ts';
 import { unknownPrefix } from './sections.ts';
-import { hasFormatPlaceholder } from './texts.ts';
+import { hasFormatPlaceholder } from './stringLiterals.ts';
 
 /** A call site that uses a topic. The topic's name may be declared elsewhere. */
 export interface TopicUse extends TopicCallSite {

@@ -3,11 +3,17 @@
  * a class, or a configuration section. If the value is not known here, it records the access path for the
  * code that supplies the object.
  */
-import { extendAccessPath, toPropertyKey } from './access.ts';
-import { getterCall, listPreservingCall, mapLookupCall, passThroughCall, unwrapCall } from './callWords.ts';
+import { extendAccessPath, toPropertyKey } from './accessPath.ts';
+import {
+  getterCall,
+  listPreservingCall,
+  mapLookupCall,
+  passThroughCall,
+  unwrapCall,
+} from './callPatterns.ts';
 import type { OpenFile } from './crossFileResolver.ts';
+import type { ExternalSymbols } from './externalSymbols.ts';
 import type { ClassHeader } from './outline.ts';
-import type { ExternalSymbols } from './outside.ts';
 import {
   type AccessStep,
   anyElement,
@@ -20,7 +26,7 @@ import {
   toPropertyName,
 } from './program.ts';
 import { declaredTopic } from './sections.ts';
-import type { ValueResolver } from './values.ts';
+import type { ValueResolver } from './valueResolver.ts';
 
 type ResolvedValues = readonly Expression[];
 
