@@ -21,7 +21,7 @@ describe('a group and an open transaction', () => {
   });
 
   it('is told to rebalance first', () => {
-    const rebalancing = { ...group, reading: { kind: 'rebalancing' } } as const;
+    const rebalancing = { ...group, diagnosis: { kind: 'rebalancing' } } as const;
     assert.equal(withTransactionWait(rebalancing, held(row?.committed ?? 0)), rebalancing);
   });
 });
