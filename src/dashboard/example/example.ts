@@ -31,7 +31,7 @@ export interface ExampleConnection extends Pick<SessionConnection, 'startPractic
 
 export interface ExampleDependencies {
   /** The embedded cluster is undefined unless it is running and selected. */
-  readonly clusters: { readonly own: unknown; readonly current: ExampleConnection | undefined };
+  readonly clusters: { readonly embedded: unknown; readonly current: ExampleConnection | undefined };
   readonly practice: PracticePool;
   readonly activities: Activities;
   /** Stores the ID of the example's topic, because the cluster's data may be persisted across sessions. */
@@ -77,8 +77,8 @@ export class Example {
   }
 
   get #connection(): ExampleConnection | undefined {
-    const { own, current } = this.#deps.clusters;
-    return own === undefined ? undefined : current;
+    const { embedded, current } = this.#deps.clusters;
+    return embedded === undefined ? undefined : current;
   }
 
   /**

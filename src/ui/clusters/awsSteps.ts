@@ -76,7 +76,7 @@ function regionStep(l10n: Localizer): ClusterStep {
       const options = {
         prompt: l10n.t('AWS region of the cluster'),
         value: draft.saved.awsRegion ?? '',
-        problem: validate,
+        validate,
       };
       return applyToDraft(draft, await promptText(options, position), (awsRegion) => ({ awsRegion }));
     },

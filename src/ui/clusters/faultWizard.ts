@@ -65,7 +65,7 @@ const delayStep: WizardStep<FaultDraft> = {
     const options = {
       prompt: vscode.l10n.t('Delay in milliseconds'),
       value: String(previous === anyDelay.delayMs ? usualDelayMs : previous),
-      problem: (text: string) => delayFault(text, vscode.l10n),
+      validate: (text: string) => delayFault(text, vscode.l10n),
     };
     return mapStepResult(await promptText(options, position), (text) => ({
       effect: { kind: 'delay', delayMs: Number(text) } as const,

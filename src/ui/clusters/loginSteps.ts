@@ -50,7 +50,7 @@ function passwordSteps(l10n: Localizer): readonly ClusterStep[] {
       run: async (draft, position) => {
         const requiredMessage = l10n.t('Enter a user name.');
         const validate = (text: string) => (text === '' ? requiredMessage : undefined);
-        const options = { prompt: l10n.t('User name'), value: draft.saved.username ?? '', problem: validate };
+        const options = { prompt: l10n.t('User name'), value: draft.saved.username ?? '', validate };
         return applyToDraft(draft, await promptText(options, position), (username) => ({ username }));
       },
     },
@@ -66,7 +66,7 @@ function tokenSteps(l10n: Localizer): readonly ClusterStep[] {
   const endpoint = {
     prompt: l10n.t('Token endpoint URL. Leave it empty to paste a token.'),
     isNeeded,
-    problem: (text: string) => (text === '' ? undefined : endpointProblemText(text, l10n)),
+    validate: (text: string) => (text === '' ? undefined : endpointProblemText(text, l10n)),
   };
   const scope = l10n.t('Scope, if the token endpoint requires one');
   return [

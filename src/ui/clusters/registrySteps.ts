@@ -57,7 +57,7 @@ function urlStep(l10n: Localizer): ClusterStep {
   const options = {
     prompt: l10n.t('Schema registry URL. Leave it empty if there is none.'),
     placeholder: 'https://registry.example.com:8081',
-    problem: (text: string) =>
+    validate: (text: string) =>
       text === '' || parseRegistryUrl(text) !== undefined
         ? undefined
         : l10n.t('Enter a URL such as http://localhost:8081. The login follows in the next step.'),

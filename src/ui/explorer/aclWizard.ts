@@ -62,7 +62,7 @@ const userStep: WizardStep<NewAcl> = {
     const options = {
       prompt: vscode.l10n.t('User name, or * for all users'),
       value: principal.replace(/^User:/, ''),
-      problem: (text: string) => (text === '' ? requiredMessage : undefined),
+      validate: (text: string) => (text === '' ? requiredMessage : undefined),
     };
     return mapStepResult(await promptText(options, position), (name) => ({
       principal: name.startsWith('User:') ? name : `User:${name}`,
@@ -94,7 +94,7 @@ const resourceSteps: readonly WizardStep<NewAcl>[] = [
           'Name. shop.* stands for all names that start with "shop.", and * for all names.',
         ),
         value: name === clusterResourceName ? '' : `${name}${isPrefix ? '*' : ''}`,
-        problem: (text: string) => (text === '' ? requiredMessage : undefined),
+        validate: (text: string) => (text === '' ? requiredMessage : undefined),
       };
       return mapStepResult(await promptText(options, position), (text) =>
         text !== '*' && text.endsWith('*')

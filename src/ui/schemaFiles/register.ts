@@ -62,7 +62,7 @@ export function registerSchemaFiles({ subscriptions }: vscode.ExtensionContext, 
       { provideCodeLenses, onDidChangeCodeLenses: changed.event },
     ),
   );
-  const dependencies = { clusters, files, topics, remarkOn: checkTopicName };
+  const dependencies = { clusters, files, topics, checkTopicName };
   return {
     'eddy.schemas.checkFile': ({ registry }, uri, subject) =>
       checkFile(dependencies, registry, [uri, subject]),

@@ -129,7 +129,7 @@ describe('when a broker is isolated', () => {
   /** What the explorer does when it looks. */
   function watching(service: ClusterService): () => Promise<ClusterReading> {
     const never = () => ({ dispose: () => undefined });
-    const clusters = { current: { service }, remote: {}, own: undefined };
+    const clusters = { current: { service }, remote: {}, embedded: undefined };
     const live = new LiveCluster({ ...clusters, onDidChange: never, onDidChangeStatus: never });
     live.watch((topics) => topics.filter(({ internal }) => !internal));
     clean.defer(async () => live.dispose());

@@ -317,7 +317,7 @@ describe('cluster tree', () => {
   });
 
   it('counts the names that depart from the convention, and leaves what is wrong with each to its tooltip', () => {
-    const mark = { word: 'naming', explanation: 'The version is missing.', suggestion: 'a.b.event.c.v1' };
+    const mark = { label: 'naming', explanation: 'The version is missing.', suggestion: 'a.b.event.c.v1' };
     const roots = draw({ mark: () => mark, showInternal: true });
     const { view } = node(`topic ${orders}`, roots);
     assert.deepEqual([view.icon, view.description], ['layers', '3,003 messages · 3 partitions']);

@@ -87,12 +87,12 @@ async function openImport(
   location: string,
   searchPaths: Places,
 ): Promise<ConfigFile | 'unreadable' | undefined> {
-  const [, optional, path0 = '', extensionHint = ''] =
+  const [, optional, importPath = '', extensionHint = ''] =
     /^(optional:)?(.*?)(?:\[(\.\w+)\])?$/i.exec(location) ?? [];
-  const isFile = !/^(?!file:|classpath:)[a-z][\w.+-]+:/i.test(path0) && !path0.endsWith('/');
+  const isFile = !/^(?!file:|classpath:)[a-z][\w.+-]+:/i.test(importPath) && !importPath.endsWith('/');
   // An untrusted file could send the contents of other files to an attacker's server.
   if (!isFile || !vscode.workspace.isTrusted) return 'unreadable';
-  for (const path of placesOf(path0, { ...searchPaths, directory: dirname(from.fsPath) })) {
+  for (const path of placesOf(importPath, { ...searchPaths, directory: dirname(from.fsPath) })) {
     const uri = uriWithPath(from, path);
     if ((await statKind(uri)) === 'file') return await readFile(uri, extensionHint);
   }

@@ -53,7 +53,7 @@ describe('the live cluster', () => {
     const clusters = {
       current: { service } as { readonly service: ReadableCluster } | undefined,
       remote: {},
-      get own() {
+      get embedded() {
         return nodes && { nodes };
       },
       onDidChange: (listener: () => void) => {

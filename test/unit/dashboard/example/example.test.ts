@@ -38,7 +38,7 @@ describe('the example', () => {
   function makeExample(): Example {
     return new Example({
       clusters: {
-        get own(): boolean | undefined {
+        get embedded(): boolean | undefined {
           return connection && true;
         },
         get current(): ExampleConnection | undefined {

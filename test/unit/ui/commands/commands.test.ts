@@ -34,7 +34,7 @@ function selectCluster(overrides: object = {}, readOnly = false): void {
     admin: { listReassignments: async () => moves },
     ...overrides,
   };
-  mock.method(Clusters.prototype, 'ensure', async () => ({ service }));
+  mock.method(Clusters.prototype, 'ensureConnection', async () => ({ service }));
   mock.getter(Clusters.prototype, 'current', () => ({ service }));
 }
 

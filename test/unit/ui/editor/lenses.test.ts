@@ -84,7 +84,7 @@ describe('lenses of a producer', () => {
 
   it('start and stop a schedule', () => {
     assert.ok(titles(scheduled).includes('Start scheduled producer (every 3s)'));
-    const running = { producer: { ...idleProducerState, scheduled: 12 } };
+    const running = { producer: { ...idleProducerState, scheduledCount: 12 } };
     const found = lenses(scheduled, running);
     assert.deepEqual(
       found
@@ -96,7 +96,7 @@ describe('lenses of a producer', () => {
   });
 
   it('say where the last records went, and nothing to press while sending', () => {
-    const sent = { producer: { ...idleProducerState, last: 'partition 0, offset 12' } };
+    const sent = { producer: { ...idleProducerState, lastResult: 'partition 0, offset 12' } };
     assert.equal(titles(producer, sent).at(-2), 'partition 0, offset 12');
     assert.deepEqual(titles(producer, { producer: { ...idleProducerState, sending: true } }), [
       'Publishing…',
