@@ -6,7 +6,7 @@ import { effect } from '@preact/signals-core';
 import { fillPlaceholders } from '../src/base/localizer.ts';
 import type { Announcer } from './announcer.ts';
 import { describeGroupState } from './groups/groupState.ts';
-import { result as recordsResult } from './messages/messagesState.ts';
+import { result as messagesResult } from './messages/messagesState.ts';
 import { describeActionResult } from './messages/statusLine.ts';
 import { live } from './practice/watchedGroup.ts';
 import { describePublishResult } from './publish/describeResult.ts';
@@ -45,7 +45,7 @@ export function announceChanges(announcer: Announcer): void {
   });
   announceOnChange(announcer, true, () => {
     const strings = state.strings.value;
-    const actionResult = recordsResult.value;
+    const actionResult = messagesResult.value;
     return strings === undefined || actionResult === null || actionResult.kind === 'exporting'
       ? undefined
       : describeActionResult(actionResult, strings, state.numbers.value);

@@ -27,7 +27,7 @@ export function toTimeLagPoints(points: readonly LagPoint[]): readonly LagPoint[
     return {
       ...point,
       lags,
-      total: extreme(
+      total: pickOrNull(
         Math.max,
         lags.filter((age) => age !== null),
       ),
@@ -52,8 +52,8 @@ export function toLagColumns(points: readonly LagPoint[]): LagColumns {
       rest.length === 0
         ? undefined
         : {
-            low: rows.map((row) => extreme(Math.min, getOtherLags(row))),
-            high: rows.map((row) => extreme(Math.max, getOtherLags(row))),
+            low: rows.map((row) => pickOrNull(Math.min, getOtherLags(row))),
+            high: rows.map((row) => pickOrNull(Math.max, getOtherLags(row))),
           },
     produced: rows.map((row) => row.produced),
     consumed: rows.map((row) => row.consumed),
@@ -98,6 +98,6 @@ function withBreaks(points: readonly LagPoint[]): readonly LagPoint[] {
   return rows;
 }
 
-function extreme(choose: (...values: number[]) => number, values: readonly number[]): number | null {
+function pickOrNull(choose: (...values: number[]) => number, values: readonly number[]): number | null {
   return values.length === 0 ? null : choose(...values);
 }

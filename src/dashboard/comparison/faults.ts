@@ -32,7 +32,7 @@ export function listBrokerFaults(
     activeFaults = [...activeFaults, { kind, broker }];
     const isLast = new Set(activeFaults.map((fault) => fault.broker)).size === brokers;
     if (type === 'stopNode' || wasDown || isLast) continue;
-    faults.push({ at, kind, broker, wasController: controllerAt(at, cluster, events) === broker });
+    faults.push({ at, kind, broker, wasController: findControllerAt(at, cluster, events) === broker });
   }
   return faults.slice(-maxFaults).reverse();
 }
@@ -48,7 +48,7 @@ export function endsFault(request: NodeRequest, { kind, broker }: BrokerFault): 
   return request.type === 'healAll' || (request.type === 'healNode' && request.nodeId === broker);
 }
 
-function controllerAt(
+function findControllerAt(
   at: number,
   cluster: Pick<ClusterInfo, 'controllerId'>,
   events: readonly ClusterEvent[],

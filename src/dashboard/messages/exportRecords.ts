@@ -1,5 +1,5 @@
 /** Writes records as JSON or CSV in chunks, so that the whole output is never in memory. */
-import { setImmediate as turn } from 'node:timers/promises';
+import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
 import { exactText } from '../../messages/bytes.ts';
 import { csvHead, decodedCsvHead, isoTime, writeCsvRow, writeDecodedCsvRow } from '../../messages/csvRow.ts';
 import { isDecoded } from '../../messages/decoded.ts';
@@ -27,7 +27,8 @@ export async function writeRecords(
   target: ExportTarget,
   onProgress: (done: number) => void,
 ): Promise<void> {
-  const { head, foot, separator, formatRecord } = format === 'csv' ? csvLayout(records) : layouts[format];
+  const { head, foot, separator, formatRecord } =
+    format === 'csv' ? createCsvLayout(records) : layouts[format];
   let chunk: string = head;
   for (const [index, record] of records.entries()) {
     chunk += `${index === 0 ? '' : separator}${formatRecord(record)}`;
@@ -35,7 +36,7 @@ export async function writeRecords(
       await target.write(chunk);
       chunk = '';
       onProgress(index + 1);
-      await turn();
+      await yieldToEventLoop();
     }
   }
   await target.write(chunk + foot);
@@ -54,7 +55,7 @@ const layouts = {
 } as const;
 
 /** Adds optional columns only if a record needs them, because scripts may rely on the number of columns. */
-function csvLayout(records: readonly StoredRecord[]): Layout {
+function createCsvLayout(records: readonly StoredRecord[]): Layout {
   const [head, row] = records.some(isDecoded) ? [decodedCsvHead, writeDecodedCsvRow] : [csvHead, writeCsvRow];
   const hasUncommitted = records.some(getUncommittedStatus);
   return {
@@ -88,14 +89,14 @@ export function formatRecordJson(record: StoredRecord): string {
     `"offset":${offset}`,
     `"timestamp":${timestamp < 0 ? 'null' : JSON.stringify(isoTime(timestamp))}`,
     sideMembers(record, 'key'),
-    ...(decoded?.value?.json === undefined ? valueFields(value) : [sideMembers(record, 'value')]),
+    ...(decoded?.value?.json === undefined ? formatValueFields(value) : [sideMembers(record, 'value')]),
     `"headers":[${headers.map((header) => `{"key":${quoted(header.key)},"value":${jsonOfBytes(header.value)}}`).join(',')}]`,
     ...(uncommitted === null ? [] : [`"transaction":"${uncommitted}"`]),
   ];
   return `{${fields.join(',')}}`;
 }
 
-function valueFields(bytes: Uint8Array | null): readonly string[] {
+function formatValueFields(bytes: Uint8Array | null): readonly string[] {
   const exact = jsonOfBytes(bytes);
   const text = (bytes && exactText(bytes)) ?? '';
   const json = text.trim();
