@@ -77,9 +77,9 @@ export function renderFaultPicker(strings: DashboardStrings): TemplateResult {
   return html`${keyed(latest?.at, picker)}`;
 }
 
-function getSelectedValue(faults: Comparison['faults'], played: Comparison['scenario']): string {
-  if (played?.kind === 'outage') return 'zookeeper';
-  return played === null || played.fault.at === faults[0]?.at ? 'latest' : `${played.fault.at}`;
+function getSelectedValue(faults: Comparison['faults'], scenario: Comparison['scenario']): string {
+  if (scenario?.kind === 'outage') return 'zookeeper';
+  return scenario === null || scenario.fault.at === faults[0]?.at ? 'latest' : `${scenario.fault.at}`;
 }
 
 function formatFaultOption(
