@@ -1,5 +1,5 @@
 /**
- * The Abort Transaction command. It takes the transaction from its argument or a quick pick, and asks for
+ * The Abort Transaction command. It takes the transaction from its argument or a quick pick, and prompts for
  * confirmation.
  */
 

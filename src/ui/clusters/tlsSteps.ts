@@ -14,7 +14,7 @@ export function tlsSteps(l10n: Localizer): readonly ClusterStep[] {
 
 export function authorityStep(l10n: Localizer): ClusterStep {
   const placeholder = l10n.t('Certificate authority (CA) to trust');
-  return pemStep('ca', { ask: placeholder, none: l10n.t('CAs trusted by Node.js') }, hasTls, l10n);
+  return pemStep('ca', { placeholder, none: l10n.t('CAs trusted by Node.js') }, hasTls, l10n);
 }
 
 /** The steps for the client certificate, its private key and the key's passphrase. */
@@ -24,8 +24,13 @@ export function identitySteps(placeholder: string, l10n: Localizer): readonly Cl
   const passphrase = l10n.t('Private key passphrase. Leave it empty if there is none.');
   const none = l10n.t('None');
   return [
-    pemStep('cert', { ask: placeholder, none }, hasTls, l10n),
-    pemStep('key', { ask: l10n.t('Private key of the client certificate'), none }, hasCertificate, l10n),
+    pemStep('cert', { placeholder, none }, hasTls, l10n),
+    pemStep(
+      'key',
+      { placeholder: l10n.t('Private key of the client certificate'), none },
+      hasCertificate,
+      l10n,
+    ),
     secretStep('passphrase', { prompt: passphrase, none: l10n.t('No passphrase') }, hasKey, l10n),
   ];
 }
@@ -87,7 +92,7 @@ function hasInlinePem(draft: ClusterDraft, pem: PemField): boolean {
 
 function pemStep(
   pem: PemField,
-  { ask: placeholder, none }: { readonly ask: string; readonly none: string },
+  { placeholder, none }: { readonly placeholder: string; readonly none: string },
   isNeeded: (draft: ClusterDraft) => boolean,
   l10n: Localizer,
 ): ClusterStep {

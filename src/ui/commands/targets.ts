@@ -96,6 +96,7 @@ function readClusterId(row: unknown): string | undefined {
   return typeof row === 'string' ? row : readRow(row).cluster;
 }
 
+/** The `place` field of the result is the row, which identifies a subject, version or schema ID. */
 function registryTarget(place: Row, { registry }: Connection) {
   if (registry === undefined)
     throw new NoRegistryError(vscode.l10n.t('This cluster has no schema registry.'));
