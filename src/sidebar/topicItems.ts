@@ -56,19 +56,19 @@ export function topicsNode(input: TopicsInput, l10n: FormattingLocalizer): TreeN
   const offsets = new Map(input.offsets.map((item) => [`${item.topic}/${item.partition}`, item]));
   const messages = messagesByTopic(input.offsets);
   const visibleTopics = input.topics.filter((topic) => input.showInternal || !topic.internal);
-  const { shown, omittedCount, totalCount } = arrangeTopics(visibleTopics, input.viewOptions, (name) =>
+  const { visible, omittedCount, totalCount } = arrangeTopics(visibleTopics, input.viewOptions, (name) =>
     messages.get(name),
   );
   const groups = groupsByTopic(input.groups);
   const moves = new Map(input.moves.map((move) => [`${move.topic}/${move.partition}`, move]));
-  const children = shown.map((topic) => topicNode(topic, { ...input, offsets, groups, moves }, l10n));
+  const children = visible.map((topic) => topicNode(topic, { ...input, offsets, groups, moves }, l10n));
   const label = l10n.t('Topics');
-  const matching = shown.length + omittedCount;
+  const matching = visible.length + omittedCount;
   const count =
     matching === totalCount
       ? l10n.count(totalCount)
       : l10n.t('{0} of {1}, filtered', l10n.count(matching), l10n.count(totalCount));
-  const misnamed = shown.filter(
+  const misnamed = visible.filter(
     ({ name, internal }) => !internal && input.namingWarning(name) !== undefined,
   ).length;
   const description = joinLabels([count, misnamed === 0 ? undefined : namingIssuesText(misnamed, l10n)]);

@@ -21,7 +21,7 @@ export const defaultViewOptions: TreeViewOptions = {
 };
 
 export interface ArrangedTopics {
-  readonly shown: readonly TopicInfo[];
+  readonly visible: readonly TopicInfo[];
   /** The number of topics that match the filter but exceed the row limit. */
   readonly omittedCount: number;
   /** The number of topics before filtering. */
@@ -46,7 +46,7 @@ export function arrangeTopics(
     return difference === 0 ? byName(a, b) : difference;
   });
   return {
-    shown: sorted.slice(0, maxRows),
+    visible: sorted.slice(0, maxRows),
     omittedCount: Math.max(0, sorted.length - maxRows),
     totalCount: topics.length,
   };

@@ -154,7 +154,7 @@ export class Clusters implements ClusterAccess, vscode.Disposable {
     const reason = errorMessage(error);
     this.#log.error(`${saved.name}: ${reason}`);
     const message = vscode.l10n.t('Cannot connect to {0}: {1}', saved.name, reason);
-    const elsewhere = elsewhereText(saved, this.#remotes.currentLocation, vscode.l10n);
-    void vscode.window.showErrorMessage([message, elsewhere ?? []].flat().join(' '));
+    const locationHint = elsewhereText(saved, this.#remotes.currentLocation, vscode.l10n);
+    void vscode.window.showErrorMessage([message, locationHint ?? []].flat().join(' '));
   }
 }

@@ -58,8 +58,8 @@ export class RemoteClusters {
     const secrets = mergedSecrets(await this.#readSecrets(saved.id), changes);
     await this.#secrets.store(secretKey(saved.id), JSON.stringify(secrets));
     const { list } = this;
-    const isKnown = list.some(({ id }) => id === saved.id);
-    const next = isKnown
+    const exists = list.some(({ id }) => id === saved.id);
+    const next = exists
       ? list.map((existing) => (existing.id === saved.id ? saved : existing))
       : [...list, saved];
     await this.#globalState.update(clustersKey, next);

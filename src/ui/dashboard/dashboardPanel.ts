@@ -278,9 +278,9 @@ function readOptions(value: unknown): OpenDashboardOptions {
     return {};
   }
   const { view, topic, group, partition, offset, time } = value as Readonly<Record<string, unknown>>;
-  const knownView = dashboardViewId.safeParse(view).data;
+  const parsedView = dashboardViewId.safeParse(view).data;
   return {
-    ...(knownView && { view: knownView }),
+    ...(parsedView && { view: parsedView }),
     ...(typeof topic === 'string' ? { topic } : {}),
     ...(typeof group === 'string' ? { group } : {}),
     ...(typeof time === 'number' ? { start: { time } } : {}),

@@ -104,30 +104,30 @@ export class Producers implements vscode.Disposable {
     reference: BlockReference,
     times: number | (() => Promise<number | undefined>),
   ): Promise<void> {
-    const ready = await this.#prepare(reference, () => void this.produce(reference, times));
-    if (ready === undefined) return;
+    const prepared = await this.#prepare(reference, () => void this.produce(reference, times));
+    if (prepared === undefined) return;
     const count = typeof times === 'number' ? times : await times();
     if (count === undefined || this.state(reference).sending) return;
-    const topic = ready.plan.topic.text;
+    const topic = prepared.plan.topic.text;
     this.#updateState(reference, { sending: true, lastResult: undefined, messagesLocation: undefined });
     try {
       const { failure } = await withDelayedProgress(
         vscode.l10n.t('Publishing to {0}', topic),
         (signal, progress) => {
-          const total = count * (ready.rows?.length ?? 1);
+          const total = count * (prepared.rows?.length ?? 1);
           const onProgress = createCountReporter(
             progress,
             total,
             createFormattingLocalizer(vscode.l10n, vscode.env.language),
           );
-          return this.#send(reference, ready, { count, signal, onProgress });
+          return this.#send(reference, prepared, { count, signal, onProgress });
         },
       );
       if (failure !== undefined) {
-        void this.#showFailure(failure, ready.located, topic, () => void this.produce(reference, count));
+        void this.#showFailure(failure, prepared.located, topic, () => void this.produce(reference, count));
         return;
       }
-      for (const problem of findAccidentalContent(ready.located.block))
+      for (const problem of findAccidentalContent(prepared.located.block))
         this.#appendLog(`${topic}: ${localizeProblem(problem, vscode.l10n)}`);
     } finally {
       this.#updateState(reference, { sending: false });
@@ -139,28 +139,28 @@ export class Producers implements vscode.Disposable {
    * occurs.
    */
   async startSchedule(reference: BlockReference): Promise<void> {
-    const ready = await this.#prepare(reference, () => void this.startSchedule(reference));
-    const interval = ready?.plan.intervalMs;
-    if (ready === undefined || interval === undefined || this.#schedules.has(blockId(reference))) {
+    const prepared = await this.#prepare(reference, () => void this.startSchedule(reference));
+    const interval = prepared?.plan.intervalMs;
+    if (prepared === undefined || interval === undefined || this.#schedules.has(blockId(reference))) {
       return;
     }
     const scheduler = new PublishSchedule({
       intervalMs: interval,
       // The schedule continues while a broker is down. The log shows the gap.
       maxFailures: Number.POSITIVE_INFINITY,
-      send: () => this.#sendScheduled(reference, ready),
+      send: () => this.#sendScheduled(reference, prepared),
       ended: () => this.#endSchedule(schedule),
       every,
     });
-    const topic = ready.plan.topic.text;
-    const { connection } = ready;
+    const topic = prepared.plan.topic.text;
+    const { connection } = prepared;
     const schedule: RunningSchedule = { reference, scheduler, connection, topic };
     this.#schedules.set(blockId(reference), schedule);
     const activity = { kind: 'schedule', topic, interval } as const;
     this.#activities.begin(activityId(reference), activity, () => void this.stopSchedule(reference));
     this.#updateState(reference, { scheduledCount: 0 });
     this.#appendLog(
-      ready.rows === undefined
+      prepared.rows === undefined
         ? vscode.l10n.t('{0}: started, one message every {1} s', topic, interval / 1000)
         : vscode.l10n.t('{0}: started, all rows every {1} s', topic, interval / 1000),
     );
@@ -197,8 +197,11 @@ export class Producers implements vscode.Disposable {
     this.#changed.dispose();
   }
 
-  async #sendScheduled(reference: BlockReference, ready: PreparedBlock): Promise<ScheduledSend | undefined> {
-    const { sent, failure } = await this.#send(reference, ready);
+  async #sendScheduled(
+    reference: BlockReference,
+    prepared: PreparedBlock,
+  ): Promise<ScheduledSend | undefined> {
+    const { sent, failure } = await this.#send(reference, prepared);
     const { scheduledCount } = this.state(reference);
     if (scheduledCount === undefined) return undefined;
     this.#updateState(reference, { scheduledCount: scheduledCount + sent.length });
@@ -206,8 +209,8 @@ export class Producers implements vscode.Disposable {
     if (failure.error?.retriable) return { error: failure.error };
     void this.#showFailure(
       failure,
-      ready.located,
-      ready.plan.topic.text,
+      prepared.located,
+      prepared.plan.topic.text,
       () => void this.startSchedule(reference),
     );
     return undefined;
@@ -240,12 +243,12 @@ export class Producers implements vscode.Disposable {
       await createProducingContext(connection, located.document.uri),
     );
     vscode.window.setStatusBarMessage(`$(sync~spin) ${vscode.l10n.t('Publishing…')}`, loading);
-    const ready = await loading;
-    if ('failure' in ready) {
-      void this.#showFailure(ready.failure, located, checked.plan.topic.text, retry);
+    const prepared = await loading;
+    if ('failure' in prepared) {
+      void this.#showFailure(prepared.failure, located, checked.plan.topic.text, retry);
       return undefined;
     }
-    return (await this.#checkTopic(ready.plan, retry)) ? { ...ready, located, connection } : undefined;
+    return (await this.#checkTopic(prepared.plan, retry)) ? { ...prepared, located, connection } : undefined;
   }
 
   /**
@@ -288,16 +291,16 @@ export class Producers implements vscode.Disposable {
    */
   async #send(
     reference: BlockReference,
-    ready: PreparedBlock,
+    prepared: PreparedBlock,
     options?: PublishOptions,
   ): Promise<BlockPublishResult> {
-    const topic = ready.plan.topic.text;
-    const time = ready.plan.timestamp ?? Date.now();
-    const published = await publish(ready, options);
+    const topic = prepared.plan.topic.text;
+    const time = prepared.plan.timestamp ?? Date.now();
+    const published = await publish(prepared, options);
     const { sent, failure } = published;
     if (sent.length > 0) {
       const lastResult = summarizeSent(sent, vscode.l10n);
-      if (ready.connection === this.#clusters.current)
+      if (prepared.connection === this.#clusters.current)
         this.#updateState(reference, {
           lastResult,
           messagesLocation: { topic, ...messagesStartFor(sent, time) },
@@ -305,7 +308,7 @@ export class Producers implements vscode.Disposable {
       const heading = vscode.l10n.t(
         '{0} on {1}: {2}',
         topic,
-        ready.connection.service.profile.name,
+        prepared.connection.service.profile.name,
         lastResult,
       );
       this.#appendLog(`${heading}\n${formatPublishedMessages(published, showsUtc(), vscode.l10n)}`);

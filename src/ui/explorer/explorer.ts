@@ -244,7 +244,7 @@ export class Explorer implements vscode.Disposable {
     const registryTopics =
       this.registry.known === undefined ? [] : topics.filter(({ name }) => name === schemasTopic);
     if (this.#viewOptions.sort === 'records') return [...visibleTopics, ...registryTopics];
-    return [...arrangeTopics(visibleTopics, this.#viewOptions, () => undefined).shown, ...registryTopics];
+    return [...arrangeTopics(visibleTopics, this.#viewOptions, () => undefined).visible, ...registryTopics];
   }
 
   #render(): void {

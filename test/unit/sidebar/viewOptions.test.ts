@@ -7,7 +7,7 @@ import { partition, reading, topic, words } from './support.ts';
 
 const topics = ['b.order', 'a.order', 'c.pay', 'd.order.dlq'].map((name) => topic(name, [partition(0)]));
 const names = (change: Partial<typeof defaultViewOptions>, records: Record<string, number> = {}) =>
-  arrangeTopics(topics, { ...defaultViewOptions, ...change }, (name) => records[name]).shown.map(
+  arrangeTopics(topics, { ...defaultViewOptions, ...change }, (name) => records[name]).visible.map(
     ({ name }) => name,
   );
 
