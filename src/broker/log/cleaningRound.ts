@@ -31,11 +31,11 @@ export class CleaningRound {
   readonly #maxKeys: number;
   #bytesLeft = stepBytes;
 
-  constructor(log: Log, range: CleanableRange, now: number, limits = { mostKeys: defaultMaxKeys }) {
+  constructor(log: Log, range: CleanableRange, now: number, limits = { maxKeys: defaultMaxKeys }) {
     this.#log = log;
     this.#range = range;
     this.#now = now;
-    this.#maxKeys = limits.mostKeys;
+    this.#maxKeys = limits.maxKeys;
     this.#truncations = log.truncationCount;
     this.#work = this.#clean();
   }

@@ -36,7 +36,7 @@ export class ReplicaProgress {
           lastFetchTimestamp: -1,
           lastCaughtUpTimestamp: -1,
           leaderEndOffset: -1,
-          heard: false,
+          hasFetched: false,
         },
       ]),
     );

@@ -87,7 +87,7 @@ export class ReplicaFetcher {
   /** Starts following a partition. Call `restart` once after adding all partitions. */
   add(partition: Partition): void {
     this.remove(partition);
-    const followed = { partition, namedIn: 0 };
+    const followed = { partition, lastListedFetchId: 0 };
     this.#followed.set(partition.key, followed);
     this.#changed.add(followed);
     this.#forgotten.delete(partition.key);

@@ -72,7 +72,7 @@ function tellPlaces(log: Log, files: LogFiles): void {
 
 function gatheringIn(files: Map<string, Buffer>): Storage {
   const never = (): never => {
-    throw new Error('A node directory that is written once only gets new files');
+    throw new Error('Exporting a disk can only create files');
   };
   return {
     replace: (path, bytes) => files.set(path, bytes),

@@ -84,7 +84,7 @@ describe('compaction', () => {
       keyedBatch('x:1'),
     );
     const cleaning = new CleaningRound(log, { firstDirtyOffset: 0, upperBound: 5, dirtyRatio: 1 }, noon, {
-      mostKeys: 1,
+      maxKeys: 1,
     });
     while (cleaning.step());
     assert.equal(log.firstDirtyOffset, 1);

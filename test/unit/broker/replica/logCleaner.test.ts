@@ -25,11 +25,11 @@ class CleaningNode {
         minInsyncReplicas: () => 1,
         admit: () => undefined,
         isEligible: () => true,
-        epochOf: () => 0,
-        lastFetchOf: () => 0,
+        getBrokerEpoch: () => 0,
+        getLastFetchMs: () => 0,
         isAlive: () => true,
-        touched: () => {},
-        highWatermarkMoved: () => {},
+        onChange: () => {},
+        onHighWatermarkChange: () => {},
         alterIsr: () => {},
       };
       return new Partition(host, topic, index, log, log.logEndOffset);

@@ -31,10 +31,10 @@ class Leader {
       admit: () => undefined,
       isAlive: () => true,
       isEligible: (broker: number) => !this.ineligible.has(broker),
-      epochOf: (broker: number) => this.epochs.get(broker) ?? 0,
-      lastFetchOf: () => this.lastFetch,
-      touched: () => {},
-      highWatermarkMoved: () => {},
+      getBrokerEpoch: (broker: number) => this.epochs.get(broker) ?? 0,
+      getLastFetchMs: () => this.lastFetch,
+      onChange: () => {},
+      onHighWatermarkChange: () => {},
       alterIsr: (_partition: Partition, proposed: readonly number[]) => this.proposals.push(proposed),
     };
     const log = new Log({ configs: { ...defaultLogConfig, minInsyncReplicas: minIsr } });
