@@ -13,8 +13,8 @@ import { partitionKey } from './partitionKey.ts';
 import type { ElectionState } from './quorum/quorumState.ts';
 import type { Snapshot } from './quorum/snapshot.ts';
 import { SnapshotStore } from './quorum/snapshotStore.ts';
-import type { OffsetEntry } from './storage/checkpointFile.ts';
-import type { LogRecovery } from './storage/logRecovery.ts';
+import type { OffsetCheckpointEntry } from './storage/checkpointFile.ts';
+import type { LogRecoveryResult } from './storage/logRecovery.ts';
 import { NodeDirectory, type PartitionName } from './storage/nodeDirectory.ts';
 import type { Storage } from './storage/storage.ts';
 
@@ -48,18 +48,18 @@ interface DiskFiles {
 }
 
 interface RecoveredDisk {
-  readonly metadataLog: LogRecovery;
+  readonly metadataLog: LogRecoveryResult;
   readonly metadataSnapshots: readonly Snapshot[];
   readonly quorumState: ElectionState | undefined;
   readonly cleanShutdownEpoch: number | undefined;
   /** The log start offset checkpoint. It lists only logs that start in the middle of a segment. */
-  readonly logStarts: readonly OffsetEntry[];
+  readonly logStarts: readonly OffsetCheckpointEntry[];
   /** The names of all entries in the node's directory. */
   readonly names: Iterable<string>;
 }
 
 export interface RecoveredPartition extends PartitionName {
-  readonly log: LogRecovery;
+  readonly log: LogRecoveryResult;
   readonly highWatermark: number;
 }
 
@@ -162,7 +162,7 @@ export class Disk {
       if (isAssigned(stored)) continue;
       this.#logs.delete(key);
       stored.log.delete();
-      if (this.#directory !== undefined) directories.push(this.#directory.setAside(stored));
+      if (this.#directory !== undefined) directories.push(this.#directory.moveToStray(stored));
     }
     return directories;
   }
@@ -212,7 +212,7 @@ export class Disk {
   #addLog(
     name: PartitionName,
     files: LogFiles | undefined,
-    recovered: LogRecovery | undefined,
+    recovered: LogRecoveryResult | undefined,
     highWatermark: number,
     configs = defaultLogConfig,
   ): StoredLog {
@@ -225,7 +225,7 @@ export class Disk {
     return stored;
   }
 
-  #openLog(configs: LogConfig, files: LogFiles | undefined, recovered: LogRecovery | undefined): Log {
+  #openLog(configs: LogConfig, files: LogFiles | undefined, recovered: LogRecoveryResult | undefined): Log {
     return new Log({
       configs,
       host: this.#logHost,

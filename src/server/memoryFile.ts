@@ -15,7 +15,12 @@ import {
   writeSync,
 } from 'node:fs';
 import type { Segment } from '../broker/log/segment.ts';
-import { type HeldFiles, type HeldLog, segmentParts, segmentPath } from '../broker/storage/heldFiles.ts';
+import {
+  type ExportedDisk,
+  type ExportedLog,
+  segmentParts,
+  segmentPath,
+} from '../broker/storage/heldFiles.ts';
 import type { StoredFile, StoredFiles } from '../broker/storage/storage.ts';
 import { crc32c } from '../protocol/crc32c.ts';
 
@@ -49,7 +54,7 @@ interface Entry {
 /** A segment of one log, on all nodes that hold the same bytes. */
 interface SharedSegment {
   readonly path: string;
-  readonly held: HeldLog;
+  readonly held: ExportedLog;
   readonly segment: Segment;
   readonly parts: readonly Buffer[];
   readonly nodes: number[];
@@ -66,7 +71,7 @@ export function temporaryOf(path: string): string {
   return `${path}.tmp`;
 }
 
-export function writeMemoryFile(path: string, nodes: ReadonlyMap<number, HeldFiles>, room: Room): void {
+export function writeMemoryFile(path: string, nodes: ReadonlyMap<number, ExportedDisk>, room: Room): void {
   const temporary = temporaryOf(path);
   const file = openSync(temporary, 'w');
   try {
@@ -102,7 +107,7 @@ export function readMemoryFile(path: string): SavedMemory | undefined {
   }
 }
 
-function writeAll(file: number, nodes: ReadonlyMap<number, HeldFiles>, room: Room): void {
+function writeAll(file: number, nodes: ReadonlyMap<number, ExportedDisk>, room: Room): void {
   const now = Date.now();
   const entries: Entry[] = [];
   let position = 0;
@@ -121,8 +126,8 @@ function writeAll(file: number, nodes: ReadonlyMap<number, HeldFiles>, room: Roo
     position += size;
     return true;
   };
-  for (const [node, { small }] of nodes)
-    for (const [path, bytes] of small) add({ nodes: [node], path, modified: now }, [bytes]);
+  for (const [node, { smallFiles }] of nodes)
+    for (const [path, bytes] of smallFiles) add({ nodes: [node], path, modified: now }, [bytes]);
   const left: SharedSegment[] = [];
   for (const shared of newestFirst(nodes)) {
     const { held, segment, parts, path } = shared;
@@ -146,7 +151,7 @@ function writeAll(file: number, nodes: ReadonlyMap<number, HeldFiles>, room: Roo
 
 /** Logs of which nothing was written: a segment without records says where each of them goes on. */
 function* endsWithoutRecords(
-  nodes: ReadonlyMap<number, HeldFiles>,
+  nodes: ReadonlyMap<number, ExportedDisk>,
   entries: readonly Entry[],
 ): Generator<readonly [node: number, path: string]> {
   const written = new Set(
@@ -162,7 +167,7 @@ function* endsWithoutRecords(
 }
 
 /** Internal topics first, and of each log the newest segment before the others. */
-function newestFirst(nodes: ReadonlyMap<number, HeldFiles>): readonly SharedSegment[] {
+function newestFirst(nodes: ReadonlyMap<number, ExportedDisk>): readonly SharedSegment[] {
   const byPath = new Map<string, SharedSegment[]>();
   for (const [node, { logs }] of nodes) {
     for (const held of logs) {

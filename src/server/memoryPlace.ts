@@ -11,9 +11,9 @@ import type { Disk } from '../broker/disk.ts';
 import { LogMemory } from '../broker/log/logMemory.ts';
 import { randomUuid } from '../broker/randomUuid.ts';
 import { recoverDisks } from '../broker/storage/diskRecovery.ts';
-import { type HeldFiles, heldFiles } from '../broker/storage/heldFiles.ts';
+import { type ExportedDisk, exportDisk } from '../broker/storage/heldFiles.ts';
 import { RecoveryError, type Storage } from '../broker/storage/storage.ts';
-import { storedClusterId } from '../broker/storage/storedClusterId.ts';
+import { readStoredClusterId } from '../broker/storage/storedClusterId.ts';
 import { codecs } from '../compression/codecs.ts';
 import { newClusterId } from './clusterId.ts';
 import type { StorageLoss } from './control.ts';
@@ -88,8 +88,8 @@ export class MemoryPlace {
 
   #save(cluster: Remains, deadline: number): void {
     const { clusterId, nodeIds } = cluster;
-    const filesOf = (nodeId: number): HeldFiles =>
-      heldFiles(cluster.disk(nodeId), { clusterId, nodeId, directoryId: randomUuid(Math.random) }, nodeIds);
+    const filesOf = (nodeId: number): ExportedDisk =>
+      exportDisk(cluster.disk(nodeId), { clusterId, nodeId, directoryId: randomUuid(Math.random) }, nodeIds);
     const nodes = new Map(nodeIds.map((nodeId) => [nodeId, filesOf(nodeId)]));
     const { bavail, bsize } = statfsSync(dirname(this.#file));
     writeMemoryFile(this.#file, nodes, { deadline, bytes: bavail * bsize - spareBytes });
@@ -105,7 +105,9 @@ function readDisks(file: string, nodeIds: readonly number[], log: Log): Starting
     const [had, have] = [saved.nodes.size, nodeIds.length];
     if (had !== have) throw new RecoveryError(`It had ${had} brokers, and this one has ${have}.`);
     const memory = new LogMemory();
-    const clusterIds = Array.from(saved.nodes, ([nodeId, files]) => storedClusterId(nodeId, nodeIds, files));
+    const clusterIds = Array.from(saved.nodes, ([nodeId, files]) =>
+      readStoredClusterId(nodeId, nodeIds, files),
+    );
     const clusterId = clusterIds.find((id) => id !== undefined) ?? newClusterId(Math.random);
     const recoveries = nodeIds.map((nodeId) => ({
       nodeId,

@@ -10,7 +10,7 @@ import { randomUuid } from '../broker/randomUuid.ts';
 import { recoverDisks } from '../broker/storage/diskRecovery.ts';
 import { RecoveryError } from '../broker/storage/storage.ts';
 import { StorageQueue } from '../broker/storage/storageQueue.ts';
-import { storedClusterId } from '../broker/storage/storedClusterId.ts';
+import { readStoredClusterId } from '../broker/storage/storedClusterId.ts';
 import { codecs } from '../compression/codecs.ts';
 import { newClusterId } from './clusterId.ts';
 import type { StorageLoss, StorageOptions } from './control.ts';
@@ -62,7 +62,7 @@ export class Persistence {
       const files = await readNodes(directory, nodeIds);
       const queue = new StorageQueue();
       const memory = new LogMemory();
-      const known = [...files].map(([nodeId, stored]) => storedClusterId(nodeId, nodeIds, stored));
+      const known = [...files].map(([nodeId, stored]) => readStoredClusterId(nodeId, nodeIds, stored));
       const clusterIds = new Set(known.filter((id) => id !== undefined));
       if (clusterIds.size > 1) throw new RecoveryError('The stored brokers belong to different clusters.');
       const [clusterId = newClusterId(Math.random)] = clusterIds;
@@ -73,13 +73,13 @@ export class Persistence {
         voters: nodeIds,
         path: resolve(directory, nodeDirectory(nodeId)),
         files: stored,
-        storage: queue.under(nodeDirectory(nodeId)),
+        storage: queue.forDirectory(nodeDirectory(nodeId)),
         options: { compression: codecs, memory, random: Math.random },
         restoresStrays,
         report: (message: string, loss?: StorageLoss) => log(`broker ${nodeId}: ${message}`, loss),
       }));
       const disks = recoverDisks(recoveries);
-      await requireSpace(directory, queue.waitingBytes);
+      await requireSpace(directory, queue.pendingBytes);
       return new Persistence({ directory, flush }, { clusterId, memory, lock, disks, queue });
     } catch (error) {
       await lock?.release();
@@ -121,7 +121,7 @@ export class Persistence {
    * Whether so much waits to be written that a client has to wait, too, until `progress` says to look again.
    */
   mustWait(): boolean {
-    const mustWait = this.#queue.waitingBytes > maxWaitingBytes;
+    const mustWait = this.#queue.pendingBytes > maxWaitingBytes;
     this.#hasPushedBack ||= mustWait;
     return mustWait;
   }

@@ -6,7 +6,7 @@
 import type { Disk } from '../../src/broker/disk.ts';
 import { LogMemory } from '../../src/broker/log/logMemory.ts';
 import { recoverDisk, recoverDisks } from '../../src/broker/storage/diskRecovery.ts';
-import type { NodeRecovery } from '../../src/broker/storage/storedNode.ts';
+import type { NodeRecoveryOptions } from '../../src/broker/storage/storedNode.ts';
 import { SimulatedDisk, type SimulatedDiskOptions } from './simulatedDisk.ts';
 
 export interface SimulatedDisksOptions extends SimulatedDiskOptions {
@@ -67,7 +67,7 @@ export class SimulatedDisks {
     return this.#of(nodeId).files.cutPower();
   }
 
-  #recovery(nodeId: number): NodeRecovery {
+  #recovery(nodeId: number): NodeRecoveryOptions {
     return {
       nodeId,
       clusterId: 'simulated',

@@ -3,15 +3,15 @@
  * they have in common: the checksums of a gigabyte are worth computing once.
  */
 
-const checked = new WeakMap<ArrayBufferLike, Map<number, number>>();
+const verifiedEnds = new WeakMap<ArrayBufferLike, Map<number, number>>();
 
 /** Everything before `end` was found whole. */
-export function rememberWhole(bytes: Buffer, end: number): void {
-  const known = checked.get(bytes.buffer) ?? new Map<number, number>();
-  checked.set(bytes.buffer, known.set(bytes.byteOffset, Math.max(end, wholeUpTo(bytes))));
+export function markVerified(bytes: Buffer, end: number): void {
+  const endsByOffset = verifiedEnds.get(bytes.buffer) ?? new Map<number, number>();
+  verifiedEnds.set(bytes.buffer, endsByOffset.set(bytes.byteOffset, Math.max(end, getVerifiedEnd(bytes))));
 }
 
 /** Whole batches end here that need not be looked at again. */
-export function wholeUpTo(bytes: Buffer): number {
-  return checked.get(bytes.buffer)?.get(bytes.byteOffset) ?? 0;
+export function getVerifiedEnd(bytes: Buffer): number {
+  return verifiedEnds.get(bytes.buffer)?.get(bytes.byteOffset) ?? 0;
 }

@@ -5,64 +5,69 @@
  */
 import type { MetadataImage } from '../controller/metadataImage.ts';
 import { Disk } from '../disk.ts';
-import { levelLogs } from './logLevelling.ts';
-import { passOverLostEnds } from './lostEnds.ts';
-import { takeInTopics } from './lostTopics.ts';
-import { levelMetadata, type RecoveredMetadata, recoverSnapshots } from './metadataRecovery.ts';
+import { syncReplicaLogs } from './logLevelling.ts';
+import { skipLostOffsets } from './lostEnds.ts';
+import { restoreOrphanedTopics } from './lostTopics.ts';
+import { type RecoveredMetadata, recoverSnapshots, syncMetadataLogs } from './metadataRecovery.ts';
 import { formatDirectory, metadataDirectory } from './nodeDirectory.ts';
 import { metaPropertiesName, quorumStateName, readMetaProperties, readQuorumState } from './nodeFiles.ts';
-import { setOlderTopicsAside } from './olderTopics.ts';
-import { messages, recoverDirectory, restoreLogs } from './partitionRecovery.ts';
-import { type NodeRecovery, StoredNode } from './storedNode.ts';
+import { moveStaleTopicDirectories } from './olderTopics.ts';
+import { formatMessagesWere, recoverDirectory, restoreLogs } from './partitionRecovery.ts';
+import { type NodeRecoveryOptions, StoredNode } from './storedNode.ts';
 
 /** The disk of a node that starts by itself, beside others that run. */
-export function recoverDisk(recovery: NodeRecovery): Disk {
+export function recoverDisk(recovery: NodeRecoveryOptions): Disk {
   const disk = recoverDisks([recovery]).get(recovery.nodeId);
   if (disk === undefined) throw new RangeError(`There is no node ${recovery.nodeId}`);
   return disk;
 }
 
 /** Of every node that starts now, by its id. Directories that have never been used are made ready first. */
-export function recoverDisks(recoveries: readonly NodeRecovery[]): ReadonlyMap<number, Disk> {
+export function recoverDisks(recoveries: readonly NodeRecoveryOptions[]): ReadonlyMap<number, Disk> {
   const nodes = recoveries.map((recovery) => new StoredNode(recovery));
   const others = (node: StoredNode): readonly StoredNode[] => nodes.filter((other) => other !== node);
   const disks = new Map(nodes.map((node) => [node.recovery.nodeId, openDisk(node, others(node))]));
   const lostEnd = Math.max(...nodes.map((node) => node.lostEnds.get(metadataDirectory) ?? 0));
-  const metadata = levelMetadata([...disks.values()], lostEnd);
+  const metadata = syncMetadataLogs([...disks.values()], lostEnd);
   const { image } = metadata;
   for (const node of nodes) restoreLogs(node, others(node), image, disks);
   const reports = new Map(recoveries.map(({ nodeId, report }) => [nodeId, report]));
-  for (const [nodeId, names] of setOlderTopicsAside(disks, image))
+  for (const [nodeId, names] of moveStaleTopicDirectories(disks, image))
     for (const name of names)
       reports.get(nodeId)?.(`an older topic's directory was put aside as ${name}`, 'aside');
-  takeInLostTopics(recoveries, disks, metadata);
-  passOverLostEnds(nodes, disks, image, (nodeId, name, count) =>
-    reports.get(nodeId)?.(`${name}: the last ${messages(count)} gone from every broker`, 'gone'),
+  recoverLostTopics(recoveries, disks, metadata);
+  skipLostOffsets(nodes, disks, image, (nodeId, name, count) =>
+    reports.get(nodeId)?.(`${name}: the last ${formatMessagesWere(count)} gone from every broker`, 'gone'),
   );
-  levelLogs(disks, image, (nodeId, name, count) =>
-    reports.get(nodeId)?.(`${name} was gone: ${messages(count)} taken from other brokers`),
+  syncReplicaLogs(disks, image, (nodeId, name, count) =>
+    reports.get(nodeId)?.(`${name} was gone: ${formatMessagesWere(count)} taken from other brokers`),
   );
-  for (const node of nodes) distrust(node, disks.get(node.recovery.nodeId), image);
+  for (const node of nodes) verifyCleanShutdown(node, disks.get(node.recovery.nodeId), image);
   return disks;
 }
 
 /**
  * Topics that the metadata has lost, or that somebody asks for. It takes all nodes to tell which there are.
  */
-function takeInLostTopics(
-  recoveries: readonly NodeRecovery[],
+function recoverLostTopics(
+  recoveries: readonly NodeRecoveryOptions[],
   disks: ReadonlyMap<number, Disk>,
-  { image, isCut, isGone }: RecoveredMetadata,
+  { image, isTruncated, isEmpty }: RecoveredMetadata,
 ): void {
   const [first] = recoveries;
-  const isDamaged = isCut || isGone;
-  const isWanted = isDamaged || recoveries.some(({ restoresStrays }) => restoresStrays === true);
-  const topics = isWanted && recoveries.length === first?.voters.length ? takeInTopics(disks, image) : [];
-  const why = isDamaged ? 'the metadata was damaged on all brokers' : 'as asked for';
-  const kept = 'Their configs are gone, and their messages are kept for ever until you set them again';
+  const isDamaged = isTruncated || isEmpty;
+  const shouldRestore = isDamaged || recoveries.some(({ restoresStrays }) => restoresStrays === true);
+  const topics =
+    shouldRestore && recoveries.length === first?.voters.length ? restoreOrphanedTopics(disks, image) : [];
+  const reason = isDamaged ? 'the metadata was damaged on all brokers' : 'as asked for';
+  const retentionNote =
+    'Their configs are gone, and their messages are kept for ever until you set them again';
   if (topics.length > 0)
-    first?.report(`${why}: taken in again from their folders: ${topics.join(', ')}. ${kept}`, 'gone');
-  else if (isCut) first?.report(`${why}: its last changes are gone`, 'gone');
+    first?.report(
+      `${reason}: taken in again from their folders: ${topics.join(', ')}. ${retentionNote}`,
+      'gone',
+    );
+  else if (isTruncated) first?.report(`${reason}: its last changes are gone`, 'gone');
 }
 
 /** With its metadata, and no other log yet. */
@@ -85,12 +90,12 @@ function openDisk(node: StoredNode, others: readonly StoredNode[]): Disk {
  * After a clean stop it is known how much there was. A node that has less now must not say that it has
  * everything: it would be believed, and might lead while somebody else has more.
  */
-function distrust(node: StoredNode, disk: Disk | undefined, image: MetadataImage): void {
+function verifyCleanShutdown(node: StoredNode, disk: Disk | undefined, image: MetadataImage): void {
   if (node.cleanShutdownEpoch === undefined || disk === undefined) return;
   for (const [directory, { topic, partition }] of node.highWatermarks) {
-    const known = image.topicsByName.get(topic);
-    if (known?.partitions[partition]?.replicas.includes(node.recovery.nodeId) !== true) continue;
-    const end = disk.log(known.id, partition)?.logEndOffset ?? 0;
-    if (end < node.committed(directory)) disk.saveCleanShutdown(undefined);
+    const topicImage = image.topicsByName.get(topic);
+    if (topicImage?.partitions[partition]?.replicas.includes(node.recovery.nodeId) !== true) continue;
+    const end = disk.log(topicImage.id, partition)?.logEndOffset ?? 0;
+    if (end < node.checkpointedHighWatermark(directory)) disk.saveCleanShutdown(undefined);
   }
 }

@@ -10,11 +10,11 @@ import type { Segment } from '../log/segment.ts';
 /**
  * An epoch begins behind the last record of the one before it, and no later than with its own first batch.
  */
-interface Beginning {
+interface EpochStartRange {
   readonly epoch: number;
-  readonly least: number;
-  readonly most: number;
-  readonly first: number;
+  readonly minOffset: number;
+  readonly maxOffset: number;
+  readonly firstBatchOffset: number;
 }
 
 export function recoverEpochs(
@@ -22,40 +22,40 @@ export function recoverEpochs(
   segments: readonly Segment[],
 ): LeaderEpochCache {
   const epochs = new LeaderEpochCache();
-  let known = 0;
-  for (const { epoch, least, most, first } of beginningsOf(segments)) {
-    let start = first;
-    for (let entry = checkpoint[known]; entry !== undefined && entry.epoch <= epoch; ) {
-      const isPossible = entry.startOffset >= least && entry.startOffset <= most;
+  let checkpointIndex = 0;
+  for (const { epoch, minOffset, maxOffset, firstBatchOffset } of findEpochStartRanges(segments)) {
+    let start = firstBatchOffset;
+    for (let entry = checkpoint[checkpointIndex]; entry !== undefined && entry.epoch <= epoch; ) {
+      const isPossible = entry.startOffset >= minOffset && entry.startOffset <= maxOffset;
       if (isPossible && entry.epoch === epoch) start = entry.startOffset;
       else if (isPossible) epochs.assign(entry.epoch, entry.startOffset);
-      entry = checkpoint[++known];
+      entry = checkpoint[++checkpointIndex];
     }
-    if (epoch !== ever) epochs.assign(epoch, start);
+    if (epoch !== unbounded) epochs.assign(epoch, start);
   }
   return epochs;
 }
 
-const ever = Number.POSITIVE_INFINITY;
+const unbounded = Number.POSITIVE_INFINITY;
 
 /** The last one stands for all epochs that may have begun behind the last record. */
-function beginningsOf(segments: readonly Segment[]): readonly Beginning[] {
-  const beginnings: Beginning[] = [];
-  let latest = -1;
+function findEpochStartRanges(segments: readonly Segment[]): readonly EpochStartRange[] {
+  const ranges: EpochStartRange[] = [];
+  let latestEpoch = -1;
   let end = 0;
   for (const segment of segments) {
-    for (let place = segment.first(); !segment.isEnd(place); place = segment.next(place)) {
-      const bytes = segment.bytes(place);
-      const epoch = readLeaderEpoch(bytes, place.position);
-      if (epoch > latest) {
-        const first = readBaseOffset(bytes, place.position);
+    for (let location = segment.first(); !segment.isEnd(location); location = segment.next(location)) {
+      const bytes = segment.bytes(location);
+      const epoch = readLeaderEpoch(bytes, location.position);
+      if (epoch > latestEpoch) {
+        const firstBatchOffset = readBaseOffset(bytes, location.position);
         // A log whose beginning was deleted begins somewhere in its first segment.
-        const most = latest === -1 ? ever : first;
-        latest = epoch;
-        beginnings.push({ epoch, least: end, most, first });
+        const maxOffset = latestEpoch === -1 ? unbounded : firstBatchOffset;
+        latestEpoch = epoch;
+        ranges.push({ epoch, minOffset: end, maxOffset, firstBatchOffset });
       }
-      end = readLastOffset(bytes, place.position) + 1;
+      end = readLastOffset(bytes, location.position) + 1;
     }
   }
-  return [...beginnings, { epoch: ever, least: end, most: ever, first: ever }];
+  return [...ranges, { epoch: unbounded, minOffset: end, maxOffset: unbounded, firstBatchOffset: unbounded }];
 }

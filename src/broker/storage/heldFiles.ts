@@ -13,7 +13,7 @@ import { segmentName } from './segmentFiles.ts';
 import type { Storage } from './storage.ts';
 
 /** One log of a node. */
-export interface HeldLog {
+export interface ExportedLog {
   /** Its directory. */
   readonly directory: string;
   readonly topic: string;
@@ -22,39 +22,39 @@ export interface HeldLog {
   readonly log: Log;
 }
 
-export interface HeldFiles {
+export interface ExportedDisk {
   /** All files but those of segments, by path. */
-  readonly small: ReadonlyMap<string, Buffer>;
-  readonly logs: readonly HeldLog[];
+  readonly smallFiles: ReadonlyMap<string, Buffer>;
+  readonly logs: readonly ExportedLog[];
 }
 
-export function heldFiles(disk: Disk, properties: MetaProperties, voters: readonly number[]): HeldFiles {
-  const small = new Map<string, Buffer>();
-  const storage = gatheringIn(small);
+export function exportDisk(disk: Disk, properties: MetaProperties, voters: readonly number[]): ExportedDisk {
+  const smallFiles = new Map<string, Buffer>();
+  const storage = createCollectingStorage(smallFiles);
   formatDirectory(storage, properties);
   const directory = new NodeDirectory(storage, voters);
   if (disk.quorumState !== undefined) directory.saveQuorumState(disk.quorumState);
   for (const snapshot of disk.metadataSnapshots.all) directory.snapshotAdded(snapshot);
-  tellPlaces(disk.metadataLog, directory.metadataLog(undefined));
+  writeCheckpoints(disk.metadataLog, directory.metadataLog(undefined));
   const logs = [
     { directory: metadataDirectory, topic: '__cluster_metadata', isInternal: true, log: disk.metadataLog },
   ];
   // Of thousands of partitions most are empty, and made again when they are first needed.
-  const used = [...disk.partitions].filter(({ log }) => log.logEndOffset > 0);
-  for (const stored of used) {
+  const nonEmpty = [...disk.partitions].filter(({ log }) => log.logEndOffset > 0);
+  for (const stored of nonEmpty) {
     const { topic, log } = stored;
-    tellPlaces(log, directory.createPartition(stored));
+    writeCheckpoints(log, directory.createPartition(stored));
     logs.push({ directory: directoryName(stored), topic, isInternal: isInternalTopic(topic), log });
   }
   directory.saveHighWatermarks(
-    used.map(({ topic, partition, highWatermark }) => ({ topic, partition, offset: highWatermark })),
+    nonEmpty.map(({ topic, partition, highWatermark }) => ({ topic, partition, offset: highWatermark })),
   );
   if (disk.cleanShutdownEpoch !== undefined) directory.saveCleanShutdown(disk.cleanShutdownEpoch);
-  return { small, logs };
+  return { smallFiles, logs };
 }
 
 /** The file of a segment. */
-export function segmentPath({ directory }: HeldLog, baseOffset: number): string {
+export function segmentPath({ directory }: ExportedLog, baseOffset: number): string {
   return `${directory}/${segmentName(baseOffset)}.log`;
 }
 
@@ -65,21 +65,21 @@ export function segmentParts(segment: Segment): readonly Buffer[] {
   return parts;
 }
 
-function tellPlaces(log: Log, files: LogFiles): void {
+function writeCheckpoints(log: Log, files: LogFiles): void {
   files.epochsChanged(log.epochs.entries);
   files.startMoved(log.logStartOffset, log.segments);
 }
 
-function gatheringIn(files: Map<string, Buffer>): Storage {
-  const never = (): never => {
+function createCollectingStorage(files: Map<string, Buffer>): Storage {
+  const unsupported = (): never => {
     throw new Error('Exporting a disk can only create files');
   };
   return {
     replace: (path, bytes) => files.set(path, bytes),
     sync: () => {},
-    append: never,
-    truncate: never,
-    remove: never,
-    rename: never,
+    append: unsupported,
+    truncate: unsupported,
+    remove: unsupported,
+    rename: unsupported,
   };
 }

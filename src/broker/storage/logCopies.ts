@@ -9,12 +9,12 @@ import {
   readLastOffset,
   readLeaderEpoch,
 } from '../../protocol/recordBatch.ts';
-import { baseOffsetsOf, segmentName } from './segmentFiles.ts';
+import { listBaseOffsets, segmentName } from './segmentFiles.ts';
 import type { StoredFiles } from './storage.ts';
-import { type LogPlace, wholeBatches } from './wholeBatches.ts';
+import { type LogPosition, validBatchPositions } from './wholeBatches.ts';
 
 /** Which leader epoch a log has at an offset. */
-export type IsOfEpoch = (offset: number, epoch: number) => boolean;
+export type EpochMatcher = (offset: number, epoch: number) => boolean;
 
 export class LogCopies {
   readonly #copies: readonly StoredFiles[];
@@ -26,23 +26,23 @@ export class LogCopies {
 
   /**
    * What any of them has between two offsets, in order.
-   * @param isBeginning whether the log begins there: perhaps inside a batch, which then belongs to it
+   * @param isLogStart whether the log begins there: perhaps inside a batch, which then belongs to it
    */
-  between(from: number, to: number, isRight: IsOfEpoch, isBeginning: boolean): readonly Buffer[] {
-    const all = this.#copies.flatMap((files) => [...batchesBetween(files, from, to)]);
-    const inOrder = all
-      .filter((batch) => isRight(readLastOffset(batch, 0), readLeaderEpoch(batch, 0)))
+  between(from: number, to: number, matchesEpoch: EpochMatcher, isLogStart: boolean): readonly Buffer[] {
+    const batches = this.#copies.flatMap((files) => [...batchesBetween(files, from, to)]);
+    const sorted = batches
+      .filter((batch) => matchesEpoch(readLastOffset(batch, 0), readLeaderEpoch(batch, 0)))
       .sort((a, b) => readBaseOffset(a, 0) - readBaseOffset(b, 0));
     let next = from;
-    return inOrder.filter((batch) => {
-      const isNew = readBaseOffset(batch, 0) >= next || (isBeginning && next === from);
+    return sorted.filter((batch) => {
+      const isNew = readBaseOffset(batch, 0) >= next || (isLogStart && next === from);
       if (isNew) next = readLastOffset(batch, 0) + 1;
       return isNew;
     });
   }
 
   /** Where the others have a batch with the same content, from an offset on. */
-  placesOf(batch: Buffer, from: number): readonly LogPlace[] {
+  findPositions(batch: Buffer, from: number): readonly LogPosition[] {
     const content = batch.subarray(crcStart);
     return this.#copies
       .flatMap((files) => [...batchesBetween(files, from, Number.POSITIVE_INFINITY)])
@@ -53,7 +53,7 @@ export class LogCopies {
 
 /** Those that have anything from `from` on, and nothing from `to` on. */
 function* batchesBetween(files: StoredFiles, from: number, to: number): Generator<Buffer> {
-  const bases = baseOffsetsOf(files);
+  const bases = listBaseOffsets(files);
   const first = Math.max(
     0,
     bases.findLastIndex((base) => base <= from),
@@ -61,7 +61,7 @@ function* batchesBetween(files: StoredFiles, from: number, to: number): Generato
   for (const base of bases.slice(first)) {
     if (base >= to) return;
     const bytes = files.get(`${segmentName(base)}.log`)?.bytes ?? Buffer.alloc(0);
-    for (const position of wholeBatches(bytes)) {
+    for (const position of validBatchPositions(bytes)) {
       const last = readLastOffset(bytes, position);
       if (last >= from && last < to) yield batchView(bytes, position);
     }

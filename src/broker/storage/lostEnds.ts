@@ -8,48 +8,50 @@ import { encodeBatch } from '../../protocol/records.ts';
 import type { MetadataImage } from '../controller/metadataImage.ts';
 import type { Disk } from '../disk.ts';
 import type { Log } from '../log/log.ts';
-import { furthestOf, newLogConfigs } from './logLevelling.ts';
-import { widestSegment } from './logMender.ts';
+import { findMostUpToDateLog, recoveredLogConfig } from './logLevelling.ts';
+import { maxRelativeOffset } from './logMender.ts';
 import { directoryName } from './nodeDirectory.ts';
 import type { StoredNode } from './storedNode.ts';
 
-/** @param lost is told of each partition that has lost messages, how many, and one of its replicas */
-export function passOverLostEnds(
+/** @param onLost is told of each partition that has lost messages, how many, and one of its replicas */
+export function skipLostOffsets(
   nodes: readonly StoredNode[],
   disks: ReadonlyMap<number, Disk>,
   image: MetadataImage,
-  lost: (nodeId: number, directory: string, count: number) => void,
+  onLost: (nodeId: number, directory: string, count: number) => void,
 ): void {
   for (const topic of image.topicsById.values()) {
     topic.partitions.forEach(({ replicas }, index) => {
-      const [first = -1] = replicas;
-      const disk = disks.get(first);
+      const [firstReplica = -1] = replicas;
+      const disk = disks.get(firstReplica);
       // Whoever runs already may have what is missing.
       if (disk === undefined || !replicas.every((nodeId) => disks.has(nodeId))) return;
       const directory = directoryName({ topic: topic.name, partition: index });
-      const known = nodes
+      const knownEnds = nodes
         .filter(({ recovery }) => replicas.includes(recovery.nodeId))
         .map((node) => node.knownEnd(directory));
-      const written = believable(known.map((end) => end.written));
-      const deleted = believable(known.map((end) => end.deleted));
-      const furthest = furthestOf(
+      const written = confirmedOffset(knownEnds.map((end) => end.written));
+      const deleted = confirmedOffset(knownEnds.map((end) => end.deleted));
+      const bestLog = findMostUpToDateLog(
         replicas.flatMap((nodeId) => disks.get(nodeId)?.log(topic.id, index) ?? []),
       );
-      const end = furthest?.logEndOffset ?? 0;
+      const end = bestLog?.logEndOffset ?? 0;
       const next = Math.max(written, deleted);
-      const active = furthest?.segments.at(-1)?.baseOffset ?? next;
-      if (next <= end || next - active > widestSegment) return;
-      passOver(furthest ?? disk.openLog(topic, index, newLogConfigs).log, next);
+      const activeBaseOffset = bestLog?.segments.at(-1)?.baseOffset ?? next;
+      if (next <= end || next - activeBaseOffset > maxRelativeOffset) return;
+      skipTo(bestLog ?? disk.openLog(topic, index, recoveredLogConfig).log, next);
       const count = written - Math.max(end, deleted);
-      if (count > 0) lost(first, directory, count);
+      if (count > 0) onLost(firstReplica, directory, count);
     });
   }
 }
 
 /** The furthest that two nodes say, or the only one that says anything: a digit may be damaged. */
-function believable(ends: readonly number[]): number {
-  const [first = 0, second = first] = ends.filter((end) => end > 0).sort((a, b) => b - a);
-  return second;
+function confirmedOffset(ends: readonly number[]): number {
+  const [firstReplica = 0, secondHighest = firstReplica] = ends
+    .filter((end) => end > 0)
+    .sort((a, b) => b - a);
+  return secondHighest;
 }
 
 /**
@@ -57,7 +59,7 @@ function believable(ends: readonly number[]): number {
  * replica hears of it, and the next start. (A batch without records would do for Kafka, but KafkaJS asks for
  * it again and again.)
  */
-function passOver(log: Log, end: number): void {
+function skipTo(log: Log, end: number): void {
   const baseOffset = log.logEndOffset;
   if (log.sizeBytes === 0) {
     log.truncateFullyAndStartAt(end);

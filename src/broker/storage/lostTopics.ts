@@ -13,33 +13,36 @@ import { offsetsTopicConfigs, offsetsTopicName } from '../group/coordinatorParti
 import { MetadataLog } from '../quorum/metadataLog.ts';
 import { encodeSnapshot } from '../quorum/snapshot.ts';
 
-interface FoundPartition {
+interface OrphanedPartition {
   readonly replicas: number[];
   leaderEpoch: number;
 }
 
-interface FoundTopic {
+interface OrphanedTopic {
   readonly id: string;
   readonly name: string;
   /** By index. */
-  readonly partitions: Map<number, FoundPartition>;
+  readonly partitions: Map<number, OrphanedPartition>;
 }
 
 /** @returns the names of the topics that were taken in */
-export function takeInTopics(disks: ReadonlyMap<number, Disk>, image: MetadataImage): readonly string[] {
-  const found = unknownTopics(disks, image);
-  if (found.length === 0) return [];
+export function restoreOrphanedTopics(
+  disks: ReadonlyMap<number, Disk>,
+  image: MetadataImage,
+): readonly string[] {
+  const orphans = findOrphanedTopics(disks, image);
+  if (orphans.length === 0) return [];
   const offset = image.offset + 1;
   // What formatting writes: a controller that did it now would forget who may lead.
   for (const [name, featureLevel] of bootstrapFeatures)
     if (!image.featureLevels.has(name))
       image.replay({ type: 'FeatureLevel', value: { name, featureLevel } }, offset);
-  for (const topic of found) takeIn(topic, image, offset);
-  const producers = [...disks.values()].flatMap((disk) =>
+  for (const topic of orphans) registerTopic(topic, image, offset);
+  const producerIds = [...disks.values()].flatMap((disk) =>
     [...disk.logs()].flatMap((log) => log.producers.activeProducers().map(({ producerId }) => producerId)),
   );
   // An id that is given again would have its first messages taken for repeated ones.
-  const nextProducerId = producers.reduce((next, id) => Math.max(next, id + 1), image.nextProducerId);
+  const nextProducerId = producerIds.reduce((next, id) => Math.max(next, id + 1), image.nextProducerId);
   const ids = { brokerId: -1, brokerEpoch: -1, nextProducerId };
   image.replay({ type: 'ProducerIds', value: ids }, offset);
   const logs = [...disks.values()].map((disk) => new MetadataLog(disk.metadataLog, disk.metadataSnapshots));
@@ -49,11 +52,14 @@ export function takeInTopics(disks: ReadonlyMap<number, Disk>, image: MetadataIm
   const id = { offset: Math.max(offset, ...logs.map(({ endOffset }) => endOffset)) + 1, epoch };
   const snapshot = encodeSnapshot(id, { lastContainedLogTimestamp: 0, records });
   for (const log of logs) log.install(snapshot);
-  return found.map(({ name }) => name);
+  return orphans.map(({ name }) => name);
 }
 
-function unknownTopics(disks: ReadonlyMap<number, Disk>, image: MetadataImage): readonly FoundTopic[] {
-  const topics = new Map<string, FoundTopic>();
+function findOrphanedTopics(
+  disks: ReadonlyMap<number, Disk>,
+  image: MetadataImage,
+): readonly OrphanedTopic[] {
+  const topics = new Map<string, OrphanedTopic>();
   for (const [nodeId, disk] of disks) {
     for (const { topic: name, topicId: id, partition: index, log } of disk.partitions) {
       if (image.topicsById.has(id)) continue;
@@ -66,16 +72,16 @@ function unknownTopics(disks: ReadonlyMap<number, Disk>, image: MetadataImage): 
     }
   }
   // Of two with one name, an older one was deleted while a node was away: more nodes have the newer.
-  const byCopies = [...topics.values()].sort((a, b) => copiesOf(b) - copiesOf(a));
+  const byReplicaCount = [...topics.values()].sort((a, b) => countReplicas(b) - countReplicas(a));
   const names = new Set(image.topicsByName.keys());
-  return byCopies.filter(({ name }) => !names.has(name) && names.add(name));
+  return byReplicaCount.filter(({ name }) => !names.has(name) && names.add(name));
 }
 
-function copiesOf({ partitions }: FoundTopic): number {
+function countReplicas({ partitions }: OrphanedTopic): number {
   return [...partitions.values()].reduce((sum, { replicas }) => sum + replicas.length, 0);
 }
 
-function takeIn({ id, name, partitions }: FoundTopic, image: MetadataImage, offset: number): void {
+function registerTopic({ id, name, partitions }: OrphanedTopic, image: MetadataImage, offset: number): void {
   image.replay({ type: 'Topic', value: { name, topicId: id } }, offset);
   const count = Math.max(...partitions.keys()) + 1;
   const [sibling] = partitions.values();

@@ -11,16 +11,16 @@ import type { Log } from '../log/log.ts';
 import { MetadataLog } from '../quorum/metadataLog.ts';
 import { decodeSnapshot, type Snapshot } from '../quorum/snapshot.ts';
 import { metadataDirectory } from './nodeDirectory.ts';
-import { snapshotIdOf } from './nodeFiles.ts';
+import { parseSnapshotName } from './nodeFiles.ts';
 import type { StoredNode } from './storedNode.ts';
 
 export interface RecoveredMetadata {
   /** As far as any of the nodes has it; not all of it need be committed. */
   readonly image: MetadataImage;
   /** Whether something is gone that nobody has. */
-  readonly isCut: boolean;
+  readonly isTruncated: boolean;
   /** Whether nobody has any of it, as before the first start. */
-  readonly isGone: boolean;
+  readonly isEmpty: boolean;
 }
 
 /**
@@ -31,16 +31,16 @@ export function recoverSnapshots(node: StoredNode, others: readonly StoredNode[]
   const { storage, report } = node.recovery;
   const snapshots: Snapshot[] = [];
   for (const [name, { bytes }] of node.directory(metadataDirectory)) {
-    const id = snapshotIdOf(name);
+    const id = parseSnapshotName(name);
     if (id === undefined) continue;
     const copies = others.flatMap((other) => other.directory(metadataDirectory).get(name)?.bytes ?? []);
-    const whole = [bytes, ...copies].find((copy) => isReadable({ ...id, bytes: copy }));
-    if (whole !== undefined) snapshots.push({ ...id, bytes: whole });
-    if (whole === bytes) continue;
+    const validBytes = [bytes, ...copies].find((copy) => isReadable({ ...id, bytes: copy }));
+    if (validBytes !== undefined) snapshots.push({ ...id, bytes: validBytes });
+    if (validBytes === bytes) continue;
     const path = `${metadataDirectory}/${name}`;
-    if (whole === undefined) storage.remove(path);
-    else storage.replace(path, whole);
-    report(`${path} was damaged: ${whole === undefined ? 'the metadata is read without it' : 'mended'}`);
+    if (validBytes === undefined) storage.remove(path);
+    else storage.replace(path, validBytes);
+    report(`${path} was damaged: ${validBytes === undefined ? 'the metadata is read without it' : 'mended'}`);
   }
   return snapshots;
 }
@@ -50,28 +50,30 @@ export function recoverSnapshots(node: StoredNode, others: readonly StoredNode[]
  * voted.
  * @param lostEnd up to where there were records before the last ones were damaged on some node
  */
-export function levelMetadata(disks: readonly Disk[], lostEnd: number): RecoveredMetadata {
-  const cut = new Set(disks.filter(closeGaps));
+export function syncMetadataLogs(disks: readonly Disk[], lostEnd: number): RecoveredMetadata {
+  const truncatedDisks = new Set(disks.filter(truncateAtGap));
   const logs = new Map(
     disks.map((disk) => [disk, new MetadataLog(disk.metadataLog, disk.metadataSnapshots)]),
   );
-  const [best, furthest] = [...logs].reduce((one, other) => (isFurther(other[1], one[1]) ? other : one));
-  for (const log of logs.values()) if (log !== furthest) catchUp(log, furthest);
+  const [bestDisk, bestLog] = [...logs].reduce((candidate, other) =>
+    isMoreUpToDate(other[1], candidate[1]) ? other : candidate,
+  );
+  for (const log of logs.values()) if (log !== bestLog) catchUp(log, bestLog);
   const epochs = [...logs].map(([disk, log]) => Math.max(disk.quorumState?.epoch ?? 0, log.end.epoch));
   const epoch = Math.max(...epochs);
   for (const disk of disks) {
     if (disk.quorumState === undefined && epoch > 0)
       disk.saveQuorumState({ epoch: epoch + 1, votedId: -1, leaderId: -1 });
   }
-  const isCut = cut.has(best) || furthest.endOffset < lostEnd;
-  return { image: imageOf(furthest), isCut, isGone: furthest.endOffset === 0 };
+  const isTruncated = truncatedDisks.has(bestDisk) || bestLog.endOffset < lostEnd;
+  return { image: buildImage(bestLog), isTruncated, isEmpty: bestLog.endOffset === 0 };
 }
 
 /**
  * A log without its beginning, or with a gap, can be replayed up to there only.
  * @returns whether there was something behind it
  */
-function closeGaps({ metadataLog: log, metadataSnapshots: snapshots }: Disk): boolean {
+function truncateAtGap({ metadataLog: log, metadataSnapshots: snapshots }: Disk): boolean {
   const start = log.logStartOffset;
   snapshots.removeBefore(start);
   const { earliest } = snapshots;
@@ -80,26 +82,26 @@ function closeGaps({ metadataLog: log, metadataSnapshots: snapshots }: Disk): bo
     return true;
   }
   if (start > 0 && earliest !== undefined) log.advanceLogStartOffset(earliest.offset);
-  const gap = gapIn(log);
+  const gap = findFirstGap(log);
   if (gap !== undefined) log.truncateTo(gap);
   return gap !== undefined;
 }
 
-function isFurther({ end: a }: MetadataLog, { end: b }: MetadataLog): boolean {
+function isMoreUpToDate({ end: a }: MetadataLog, { end: b }: MetadataLog): boolean {
   return a.epoch > b.epoch || (a.epoch === b.epoch && a.offset > b.offset);
 }
 
 /** What a follower would fetch. Where the two logs part, the quorum decides. */
-function catchUp(log: MetadataLog, furthest: MetadataLog): void {
-  const place = furthest.validate(log.end);
-  if (place.kind === 'diverging') return;
-  const snapshot = place.kind === 'snapshot' ? furthest.snapshots.find(place) : undefined;
+function catchUp(log: MetadataLog, bestLog: MetadataLog): void {
+  const validation = bestLog.validate(log.end);
+  if (validation.kind === 'diverging') return;
+  const snapshot = validation.kind === 'snapshot' ? bestLog.snapshots.find(validation) : undefined;
   if (snapshot !== undefined) log.install(snapshot);
-  const rest = furthest.read(log.endOffset, Number.MAX_SAFE_INTEGER);
-  if (rest.length > 0) log.appendFetched(rest);
+  const missingBatches = bestLog.read(log.endOffset, Number.MAX_SAFE_INTEGER);
+  if (missingBatches.length > 0) log.appendFetched(missingBatches);
 }
 
-function imageOf(log: MetadataLog): MetadataImage {
+function buildImage(log: MetadataLog): MetadataImage {
   const image = new MetadataImage();
   const { latest } = log.snapshots;
   if (latest !== undefined)
@@ -115,13 +117,13 @@ function imageOf(log: MetadataLog): MetadataImage {
 }
 
 /** The first offset that is not there although later ones are. */
-function gapIn(log: Log): number | undefined {
+function findFirstGap(log: Log): number | undefined {
   let next = log.logStartOffset;
   for (const segment of log.segments) {
-    for (let place = segment.first(); !segment.isEnd(place); place = segment.next(place)) {
-      const bytes = segment.bytes(place);
-      if (readBaseOffset(bytes, place.position) > next) return next;
-      next = readLastOffset(bytes, place.position) + 1;
+    for (let location = segment.first(); !segment.isEnd(location); location = segment.next(location)) {
+      const bytes = segment.bytes(location);
+      if (readBaseOffset(bytes, location.position) > next) return next;
+      next = readLastOffset(bytes, location.position) + 1;
     }
   }
   return undefined;

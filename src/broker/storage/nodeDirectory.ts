@@ -7,7 +7,7 @@ import type { OffsetAndEpoch } from '../quorum/messages.ts';
 import type { ElectionState } from '../quorum/quorumState.ts';
 import type { Snapshot } from '../quorum/snapshot.ts';
 import type { SnapshotFiles } from '../quorum/snapshotStore.ts';
-import { type OffsetEntry, writeOffsets } from './checkpointFile.ts';
+import { encodeOffsetCheckpoint, type OffsetCheckpointEntry } from './checkpointFile.ts';
 import {
   cleanShutdownName,
   type MetaProperties,
@@ -31,7 +31,7 @@ export const deletedSuffix = '-delete';
 /** The id that Kafka gives the topic of the metadata log. */
 const metadataTopicId = 'AAAAAAAAAAAAAAAAAAAAAQ';
 /** What file systems allow for one name. */
-const longestName = 255;
+const maxFileNameLength = 255;
 
 /** Which partition a log belongs to. */
 export interface PartitionName {
@@ -44,55 +44,55 @@ export class NodeDirectory implements SnapshotFiles {
   readonly #storage: Storage;
   readonly #voters: readonly number[];
   /** Only of logs that start inside a segment: for all others the first segment says it. */
-  readonly #starts = new Map<string, OffsetEntry>();
+  readonly #logStarts = new Map<string, OffsetCheckpointEntry>();
   /** Of directories that were there at the start, or were put aside since. */
-  readonly #names: Set<string>;
+  readonly #usedNames: Set<string>;
   #highWatermarks: Buffer | undefined;
 
-  /** @param found what the log start checkpoint says already, and what there is in the directory */
+  /** @param recovered what the log start checkpoint says already, and what there is in the directory */
   constructor(
     storage: Storage,
     voters: readonly number[],
-    found?: { readonly logStarts: readonly OffsetEntry[]; readonly names: Iterable<string> },
+    recovered?: { readonly logStarts: readonly OffsetCheckpointEntry[]; readonly names: Iterable<string> },
   ) {
     this.#storage = storage;
     this.#voters = voters;
-    this.#names = new Set(found?.names);
-    for (const entry of found?.logStarts ?? []) this.#starts.set(directoryName(entry), entry);
+    this.#usedNames = new Set(recovered?.names);
+    for (const entry of recovered?.logStarts ?? []) this.#logStarts.set(directoryName(entry), entry);
   }
 
   metadataLog(emptySegment: number | undefined): LogFiles {
-    return this.#directory({ topic: '__cluster_metadata', partition: 0 }, emptySegment);
+    return this.#openDirectory({ topic: '__cluster_metadata', partition: 0 }, emptySegment);
   }
 
   createPartition(name: PartitionName): LogFiles {
     const path = `${directoryName(name)}/${partitionMetadataName}`;
     this.#storage.replace(path, writePartitionMetadata(name.topicId));
-    return this.#directory(name, undefined);
+    return this.#openDirectory(name, undefined);
   }
 
   /** @param emptySegment base offset of a segment without records, if the directory has one */
   openPartition(name: PartitionName, emptySegment: number | undefined): LogFiles {
-    return this.#directory(name, emptySegment);
+    return this.#openDirectory(name, emptySegment);
   }
 
   /** Under another name first: a directory that is half gone must not be taken for a log. */
   removePartition(name: PartitionName): void {
     const directory = directoryName(name);
-    const doomed = deletedName(directory, name.topicId);
-    this.#storage.rename(directory, doomed);
-    this.#storage.remove(doomed);
-    if (this.#starts.delete(directory)) this.#writeStarts();
+    const pendingDelete = deletedName(directory, name.topicId);
+    this.#storage.rename(directory, pendingDelete);
+    this.#storage.remove(pendingDelete);
+    if (this.#logStarts.delete(directory)) this.#writeLogStarts();
   }
 
   /** Keeps a partition's directory under a name that is no partition's. @returns that name */
-  setAside(name: Pick<PartitionName, 'topic' | 'partition'>): string {
+  moveToStray(name: Pick<PartitionName, 'topic' | 'partition'>): string {
     const directory = directoryName(name);
-    const aside = freeStrayName(directory, this.#names);
-    this.#names.add(aside);
-    this.#storage.rename(directory, aside);
-    if (this.#starts.delete(directory)) this.#writeStarts();
-    return aside;
+    const strayName = unusedStrayName(directory, this.#usedNames);
+    this.#usedNames.add(strayName);
+    this.#storage.rename(directory, strayName);
+    if (this.#logStarts.delete(directory)) this.#writeLogStarts();
+    return strayName;
   }
 
   saveQuorumState(state: ElectionState): void {
@@ -123,27 +123,30 @@ export class NodeDirectory implements SnapshotFiles {
     this.#storage.remove(`${metadataDirectory}/${snapshotName(id)}`);
   }
 
-  saveHighWatermarks(entries: readonly OffsetEntry[]): void {
-    const bytes = writeOffsets(entries);
+  saveHighWatermarks(entries: readonly OffsetCheckpointEntry[]): void {
+    const bytes = encodeOffsetCheckpoint(entries);
     if (this.#highWatermarks?.equals(bytes) === true) return;
     this.#highWatermarks = bytes;
     this.#storage.replace(highWatermarkCheckpointName, bytes);
   }
 
-  #directory(name: Pick<PartitionName, 'topic' | 'partition'>, emptySegment: number | undefined): LogFiles {
+  #openDirectory(
+    name: Pick<PartitionName, 'topic' | 'partition'>,
+    emptySegment: number | undefined,
+  ): LogFiles {
     const directory = directoryName(name);
     return new PartitionDirectory(this.#storage, directory, emptySegment, (offset, segments) => {
       const { topic, partition } = name;
-      const isInside = segments[0] !== undefined && segments[0].baseOffset < offset;
-      const before = this.#starts.get(directory)?.offset;
-      if (isInside) this.#starts.set(directory, { topic, partition, offset });
-      else this.#starts.delete(directory);
-      if (this.#starts.get(directory)?.offset !== before) this.#writeStarts();
+      const startsInsideSegment = segments[0] !== undefined && segments[0].baseOffset < offset;
+      const previous = this.#logStarts.get(directory)?.offset;
+      if (startsInsideSegment) this.#logStarts.set(directory, { topic, partition, offset });
+      else this.#logStarts.delete(directory);
+      if (this.#logStarts.get(directory)?.offset !== previous) this.#writeLogStarts();
     });
   }
 
-  #writeStarts(): void {
-    this.#storage.replace(logStartCheckpointName, writeOffsets([...this.#starts.values()]));
+  #writeLogStarts(): void {
+    this.#storage.replace(logStartCheckpointName, encodeOffsetCheckpoint([...this.#logStarts.values()]));
   }
 }
 
@@ -167,14 +170,14 @@ function deletedName(directory: string, topicId: string): string {
 export const strayPattern = /^(.+-\d+)\.(\d+)-stray$/;
 
 /** Kafka's name of a directory that belongs to no topic, with a number that tells it from others. */
-export function freeStrayName(directory: string, taken: ReadonlySet<string>): string {
-  const named = (number: number): string => withSuffix(directory, `.${number}-stray`);
+export function unusedStrayName(directory: string, taken: ReadonlySet<string>): string {
+  const toName = (number: number): string => withSuffix(directory, `.${number}-stray`);
   let number = 1;
-  while (taken.has(named(number))) number += 1;
-  return named(number);
+  while (taken.has(toName(number))) number += 1;
+  return toName(number);
 }
 
 /** Cut short where a name would be too long. */
 function withSuffix(directory: string, suffix: string): string {
-  return directory.slice(0, longestName - suffix.length) + suffix;
+  return directory.slice(0, maxFileNameLength - suffix.length) + suffix;
 }

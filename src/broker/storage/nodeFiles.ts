@@ -33,8 +33,8 @@ export function readMetaProperties(bytes: Buffer | undefined): MetaProperties | 
   const clusterId = values.get('cluster.id');
   const nodeId = Number(values.get('node.id'));
   const directoryId = values.get('directory.id');
-  const isWhole = values.get('version') === '1' && Number.isInteger(nodeId);
-  return isWhole && clusterId !== undefined && directoryId !== undefined
+  const isValid = values.get('version') === '1' && Number.isInteger(nodeId);
+  return isValid && clusterId !== undefined && directoryId !== undefined
     ? { clusterId, nodeId, directoryId }
     : undefined;
 }
@@ -73,7 +73,7 @@ export function snapshotName({ offset, epoch }: OffsetAndEpoch): string {
 }
 
 /** @returns undefined for a file that is no snapshot */
-export function snapshotIdOf(name: string): OffsetAndEpoch | undefined {
+export function parseSnapshotName(name: string): OffsetAndEpoch | undefined {
   const [, offset, epoch] = /^(\d{20})-(\d{10})\.checkpoint$/.exec(name) ?? [];
   return offset === undefined ? undefined : { offset: Number(offset), epoch: Number(epoch) };
 }
@@ -88,8 +88,8 @@ export function readQuorumState(bytes: Buffer | undefined): StoredQuorumState | 
   try {
     const { leaderEpoch, votedId, leaderId, currentVoters } = JSON.parse(bytes.toString('utf8'));
     const voters: number[] = currentVoters.map(({ voterId }: { readonly voterId: number }) => voterId);
-    const isWhole = [leaderEpoch, votedId, leaderId, ...voters].every(Number.isInteger);
-    return isWhole ? { epoch: leaderEpoch, votedId, leaderId, voters } : undefined;
+    const isValid = [leaderEpoch, votedId, leaderId, ...voters].every(Number.isInteger);
+    return isValid ? { epoch: leaderEpoch, votedId, leaderId, voters } : undefined;
   } catch {
     return undefined;
   }
@@ -120,8 +120,8 @@ function readLines(bytes: Buffer | undefined, separator: string): ReadonlyMap<st
     lines
       .filter((line) => line.includes(separator) && !line.startsWith('#'))
       .map((line) => {
-        const at = line.indexOf(separator);
-        return [line.slice(0, at).trim(), line.slice(at + 1).trim()];
+        const separatorIndex = line.indexOf(separator);
+        return [line.slice(0, separatorIndex).trim(), line.slice(separatorIndex + 1).trim()];
       }),
   );
 }

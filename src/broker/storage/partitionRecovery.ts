@@ -6,8 +6,8 @@ import { type MetadataImage, topicResource } from '../controller/metadataImage.t
 import type { Disk } from '../disk.ts';
 import { offsetsTopicName } from '../group/coordinatorPartition.ts';
 import { LogCopies } from './logCopies.ts';
-import { type LogRecovery, recoverLog } from './logRecovery.ts';
-import { deletedSuffix, freeStrayName, metadataDirectory } from './nodeDirectory.ts';
+import { type LogRecoveryResult, recoverLog } from './logRecovery.ts';
+import { deletedSuffix, metadataDirectory, unusedStrayName } from './nodeDirectory.ts';
 import { partitionMetadataName, writePartitionMetadata } from './nodeFiles.ts';
 import type { StoredNode, StoredPartition } from './storedNode.ts';
 
@@ -21,20 +21,20 @@ export function restoreLogs(
   const { nodeId, storage, report } = node.recovery;
   for (const directory of node.directories.keys())
     if (directory.endsWith(deletedSuffix)) storage.remove(directory);
-  for (const found of node.partitions()) {
-    const { directory, topic, partition } = found;
-    const topicId = topicIdOf(node, found, image);
+  for (const stored of node.partitions()) {
+    const { directory, topic, partition } = stored;
+    const topicId = resolveTopicId(node, stored, image);
     if (topicId === undefined) {
-      const aside = freeStrayName(directory, new Set(node.directories.keys()));
-      storage.rename(directory, aside);
-      report(`${directory} does not say which topic it belongs to: put aside as ${aside}`, 'aside');
+      const strayName = unusedStrayName(directory, new Set(node.directories.keys()));
+      storage.rename(directory, strayName);
+      report(`${directory} does not say which topic it belongs to: put aside as ${strayName}`, 'aside');
       continue;
     }
-    if (node.topicIdOf(directory) !== topicId)
+    if (node.readTopicId(directory) !== topicId)
       storage.replace(`${directory}/${partitionMetadataName}`, writePartitionMetadata(topicId));
-    const same = others.filter((other) => topicIdOf(other, found, image) === topicId);
-    const log = recoverDirectory(node, directory, same, isCompacted(topic, image));
-    const committed = node.committed(directory);
+    const replicas = others.filter((other) => resolveTopicId(other, stored, image) === topicId);
+    const log = recoverDirectory(node, directory, replicas, isCompacted(topic, image));
+    const committed = node.checkpointedHighWatermark(directory);
     // A log that ends before has lost something, and what it ends with may be what a leader had it cut off.
     const highWatermark = committed > log.logEndOffset ? log.logStartOffset : committed;
     disks.get(nodeId)?.restoreLog({ topic, topicId, partition, log, highWatermark });
@@ -45,20 +45,20 @@ export function restoreLogs(
  * Which topic a directory belongs to: the one that it names, or that the metadata has there where the name is
  * damaged.
  */
-function topicIdOf(
+function resolveTopicId(
   node: StoredNode,
   { directory, topic, partition }: StoredPartition,
   image: MetadataImage,
 ): string | undefined {
-  const said = node.topicIdOf(directory);
-  const known = image.topicsByName.get(topic);
-  if (known?.partitions[partition]?.replicas.includes(node.recovery.nodeId) !== true) return said;
-  return said === undefined || isMisread(said, known.id) ? known.id : said;
+  const storedId = node.readTopicId(directory);
+  const topicImage = image.topicsByName.get(topic);
+  if (topicImage?.partitions[partition]?.replicas.includes(node.recovery.nodeId) !== true) return storedId;
+  return storedId === undefined || isCorruptedId(storedId, topicImage.id) ? topicImage.id : storedId;
 }
 
 /** Ids are drawn at random: one that has most characters of another is that one, damaged. */
-function isMisread(said: string, id: string): boolean {
-  return [...id].filter((character, index) => character === said[index]).length > id.length / 2;
+function isCorruptedId(storedId: string, id: string): boolean {
+  return [...id].filter((character, index) => character === storedId[index]).length > id.length / 2;
 }
 
 /**
@@ -70,26 +70,27 @@ export function recoverDirectory(
   directory: string,
   others: readonly StoredNode[],
   isCompacted = false,
-): LogRecovery {
+): LogRecoveryResult {
   const { storage, options, report } = node.recovery;
   const copies = new LogCopies(others.map((other) => other.directory(directory)));
   const checkpointedStart = node.logStarts.get(directory)?.offset ?? 0;
-  const surroundings = {
+  const context = {
     checkpointedStart,
     copies,
     isCompacted,
     ...(options.memory && { memory: options.memory }),
   };
-  const log = recoverLog(directory, node.directory(directory), storage, surroundings);
+  const log = recoverLog(directory, node.directory(directory), storage, context);
   if (log.lostEnd > 0) node.lostEnds.set(directory, log.lostEnd);
-  const { mended, lost } = log.mending;
+  const { repairedCount, lostRanges } = log.repairs;
   if (log.tornBytes > 0)
     report(`${directory}: cut ${log.tornBytes} bytes off that do not make whole batches`);
-  if (mended > 0) report(`${directory}: ${messages(mended)} damaged, and taken from other brokers`);
+  if (repairedCount > 0)
+    report(`${directory}: ${formatMessagesWere(repairedCount)} damaged, and taken from other brokers`);
   // The metadata has no gap: it ends there, and that is told once.
-  for (const [from, to] of directory === metadataDirectory ? [] : lost) {
-    const what = `${messages(to - from)} damaged on every broker, from offset ${from} on`;
-    report(`${directory}: ${what}. All others can be read`, 'gone');
+  for (const [from, to] of directory === metadataDirectory ? [] : lostRanges) {
+    const description = `${formatMessagesWere(to - from)} damaged on every broker, from offset ${from} on`;
+    report(`${directory}: ${description}. All others can be read`, 'gone');
   }
   return log;
 }
@@ -100,6 +101,6 @@ function isCompacted(topic: string, image: MetadataImage): boolean {
 }
 
 /** The beginning of a sentence. */
-export function messages(count: number): string {
+export function formatMessagesWere(count: number): string {
   return count === 1 ? '1 message was' : `${count} messages were`;
 }

@@ -17,13 +17,13 @@ export function segmentName(baseOffset: number): string {
 }
 
 /** Of the segments in a directory, in order. */
-export function baseOffsetsOf(files: StoredFiles): readonly number[] {
-  const bases = [...files.keys()].map(baseOffsetOf).filter((base) => base !== undefined);
+export function listBaseOffsets(files: StoredFiles): readonly number[] {
+  const bases = [...files.keys()].map(parseBaseOffset).filter((base) => base !== undefined);
   return bases.sort((a, b) => a - b);
 }
 
 /** The base offset in the name of a `.log` file, undefined for any other file. */
-function baseOffsetOf(name: string): number | undefined {
+function parseBaseOffset(name: string): number | undefined {
   const [, digits] = /^(\d{20})\.log$/.exec(name) ?? [];
   return digits === undefined ? undefined : Number(digits);
 }
@@ -32,7 +32,10 @@ function baseOffsetOf(name: string): number | undefined {
  * Where a segment begins, and the last offset in it, as the file of its index says; undefined for any other
  * file, and when that is empty.
  */
-export function indexedRange(name: string, bytes: Buffer): readonly [base: number, last: number] | undefined {
+export function readIndexedRange(
+  name: string,
+  bytes: Buffer,
+): readonly [base: number, last: number] | undefined {
   const [, digits] = /^(\d{20})\.index$/.exec(name) ?? [];
   const end = bytes.length - (bytes.length % offsetEntrySize);
   if (digits === undefined || end === 0) return undefined;
@@ -50,35 +53,35 @@ export function segmentBytes(segment: Segment): Buffer {
  * Both indexes with an entry for every 4 KB of batches (`index.interval.bytes`); at the end the last batch,
  * by which one knows later whether anything is missing, and the newest time.
  */
-export function segmentIndexes(segment: Segment): {
+export function buildSegmentIndexes(segment: Segment): {
   readonly index: Buffer;
   readonly timeIndex: Buffer;
 } {
   const offsets: Buffer[] = [];
   const times: Buffer[] = [];
   let position = 0;
-  let unindexed = 0;
+  let unindexedBytes = 0;
   let newest = { timestamp: -1, offset: segment.baseOffset };
-  let newestInIndex = -1;
+  let lastIndexedTimestamp = -1;
   const addTime = (): void => {
-    if (newest.timestamp <= newestInIndex) return;
-    newestInIndex = newest.timestamp;
+    if (newest.timestamp <= lastIndexedTimestamp) return;
+    lastIndexedTimestamp = newest.timestamp;
     times.push(timeEntry(newest.timestamp, newest.offset - segment.baseOffset));
   };
-  for (let place = segment.first(); !segment.isEnd(place); place = segment.next(place)) {
-    const bytes = segment.bytes(place);
-    const offset = readLastOffset(bytes, place.position);
-    const timestamp = readMaxTimestamp(bytes, place.position);
+  for (let location = segment.first(); !segment.isEnd(location); location = segment.next(location)) {
+    const bytes = segment.bytes(location);
+    const offset = readLastOffset(bytes, location.position);
+    const timestamp = readMaxTimestamp(bytes, location.position);
     if (timestamp > newest.timestamp) newest = { timestamp, offset };
-    const size = readBatchSize(bytes, place.position);
-    const isLast = segment.isEnd(segment.next(place));
-    if (unindexed > indexIntervalBytes || isLast) {
+    const size = readBatchSize(bytes, location.position);
+    const isLast = segment.isEnd(segment.next(location));
+    if (unindexedBytes > indexIntervalBytes || isLast) {
       offsets.push(offsetEntry(offset - segment.baseOffset, position));
       addTime();
-      unindexed = 0;
+      unindexedBytes = 0;
     }
     position += size;
-    unindexed += size;
+    unindexedBytes += size;
   }
   return { index: Buffer.concat(offsets), timeIndex: Buffer.concat(times) };
 }

@@ -26,7 +26,7 @@ interface OpenStep {
 export class StorageQueue {
   #steps: OpenStep[] = [];
   #position = 0;
-  #waitingBytes = 0;
+  #pendingBytes = 0;
 
   /** How many operations there have been, taken or not. */
   get position(): number {
@@ -38,36 +38,37 @@ export class StorageQueue {
   }
 
   /** Bytes of the operations that nobody has taken yet. */
-  get waitingBytes(): number {
-    return this.#waitingBytes;
+  get pendingBytes(): number {
+    return this.#pendingBytes;
   }
 
   /** All there is to do; it is the taker's from now on. */
   take(): readonly StorageStep[] {
     const steps = this.#steps.map(({ lanes }) => lanes);
     this.#steps = [];
-    this.#waitingBytes = 0;
+    this.#pendingBytes = 0;
     return steps;
   }
 
   /** What one node writes to: the files under its directory. */
-  under(node: string): Storage {
-    const at = (path: string): string => `${node}/${path}`;
+  forDirectory(nodeDirectory: string): Storage {
+    const resolve = (path: string): string => `${nodeDirectory}/${path}`;
     const add = (operation: FileOperation, name: string, bytes = 0): void => {
       const end = name.indexOf('/');
       // Internal topics begin with two underscores, and so does the metadata log.
-      const isUsers = end > 0 && !name.startsWith('__');
-      this.#add(operation, isUsers ? `${node}/${name.slice(0, end)}` : undefined);
+      const isUserTopic = end > 0 && !name.startsWith('__');
+      this.#add(operation, isUserTopic ? `${nodeDirectory}/${name.slice(0, end)}` : undefined);
       this.#position += 1;
-      this.#waitingBytes += bytes;
+      this.#pendingBytes += bytes;
     };
     return {
-      append: (path, bytes) => add({ kind: 'append', path: at(path), parts: [bytes] }, path, bytes.length),
-      truncate: (path, size) => add({ kind: 'truncate', path: at(path), size }, path),
-      replace: (path, bytes) => add({ kind: 'replace', path: at(path), bytes }, path, bytes.length),
-      remove: (path) => add({ kind: 'remove', path: at(path) }, path),
-      rename: (from, to) => add({ kind: 'rename', path: at(from), to: at(to) }, from),
-      sync: () => add({ kind: 'sync', path: node }, ''),
+      append: (path, bytes) =>
+        add({ kind: 'append', path: resolve(path), parts: [bytes] }, path, bytes.length),
+      truncate: (path, size) => add({ kind: 'truncate', path: resolve(path), size }, path),
+      replace: (path, bytes) => add({ kind: 'replace', path: resolve(path), bytes }, path, bytes.length),
+      remove: (path) => add({ kind: 'remove', path: resolve(path) }, path),
+      rename: (from, to) => add({ kind: 'rename', path: resolve(from), to: resolve(to) }, from),
+      sync: () => add({ kind: 'sync', path: nodeDirectory }, ''),
     };
   }
 
@@ -75,8 +76,9 @@ export class StorageQueue {
   #add(operation: FileOperation, directory: string | undefined): void {
     const last = this.#steps.at(-1);
     if (directory === undefined) {
-      const before = last?.byDirectory === undefined ? last?.lanes[0]?.at(-1) : undefined;
-      if (!joins(before, operation)) this.#steps.push({ byDirectory: undefined, lanes: [[operation]] });
+      const previous = last?.byDirectory === undefined ? last?.lanes[0]?.at(-1) : undefined;
+      if (!tryMergeAppend(previous, operation))
+        this.#steps.push({ byDirectory: undefined, lanes: [[operation]] });
       return;
     }
     let step = last;
@@ -86,17 +88,17 @@ export class StorageQueue {
     }
     const lane = step.byDirectory?.get(directory);
     if (lane === undefined) {
-      const begun = [operation];
-      step.lanes.push(begun);
-      step.byDirectory?.set(directory, begun);
-    } else if (!joins(lane.at(-1), operation)) lane.push(operation);
+      const newLane = [operation];
+      step.lanes.push(newLane);
+      step.byDirectory?.set(directory, newLane);
+    } else if (!tryMergeAppend(lane.at(-1), operation)) lane.push(operation);
   }
 }
 
 /** Whether an append was added to the one before it. */
-function joins(before: FileOperation | undefined, operation: FileOperation): boolean {
-  if (before?.kind !== 'append' || operation.kind !== 'append' || before.path !== operation.path)
+function tryMergeAppend(previous: FileOperation | undefined, operation: FileOperation): boolean {
+  if (previous?.kind !== 'append' || operation.kind !== 'append' || previous.path !== operation.path)
     return false;
-  before.parts.push(...operation.parts);
+  previous.parts.push(...operation.parts);
   return true;
 }

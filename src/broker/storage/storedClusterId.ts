@@ -9,24 +9,24 @@ import { RecoveryError, type StoredFiles } from './storage.ts';
  * The cluster that a node's files belong to, undefined when it has none yet, or does not say.
  * @throws RecoveryError when they are another node's, or of a cluster with other voters
  */
-export function storedClusterId(
+export function readStoredClusterId(
   nodeId: number,
   voters: readonly number[],
   files: StoredFiles,
 ): string | undefined {
-  const found = readMetaProperties(files.get(metaPropertiesName)?.bytes);
+  const properties = readMetaProperties(files.get(metaPropertiesName)?.bytes);
   const state = readQuorumState(files.get(`${metadataDirectory}/${quorumStateName}`)?.bytes);
   if (state !== undefined && state.voters.length !== voters.length) {
-    const there = state.voters.length;
+    const storedCount = state.voters.length;
     throw new RecoveryError(
-      `The stored cluster has ${there} brokers: start it with ${there}, or delete what is stored.`,
+      `The stored cluster has ${storedCount} brokers: start it with ${storedCount}, or delete what is stored.`,
     );
   }
-  if (found === undefined && state === undefined && files.size > 0) {
+  if (properties === undefined && state === undefined && files.size > 0) {
     throw new RecoveryError(`The directory of broker ${nodeId} has no readable ${metaPropertiesName}.`);
   }
-  if (found !== undefined && found.nodeId !== nodeId) {
-    throw new RecoveryError(`The directory of broker ${nodeId} belongs to broker ${found.nodeId}.`);
+  if (properties !== undefined && properties.nodeId !== nodeId) {
+    throw new RecoveryError(`The directory of broker ${nodeId} belongs to broker ${properties.nodeId}.`);
   }
-  return found?.clusterId;
+  return properties?.clusterId;
 }

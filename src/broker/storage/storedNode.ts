@@ -2,7 +2,7 @@
  * One node's files as they were found when it starts, by directory. What makes no sense is decided elsewhere.
  */
 import type { DiskOptions } from '../disk.ts';
-import { type OffsetEntry, readOffsets } from './checkpointFile.ts';
+import { decodeOffsetCheckpoint, type OffsetCheckpointEntry } from './checkpointFile.ts';
 import {
   directoryName,
   highWatermarkCheckpointName,
@@ -18,7 +18,7 @@ import {
 } from './nodeFiles.ts';
 import type { Storage, StoredFile, StoredFiles } from './storage.ts';
 
-export interface NodeRecovery {
+export interface NodeRecoveryOptions {
   readonly nodeId: number;
   readonly clusterId: string;
   /** For a directory that has never been used. */
@@ -59,26 +59,26 @@ export interface KnownEnd {
 }
 
 export class StoredNode {
-  readonly recovery: NodeRecovery;
+  readonly recovery: NodeRecoveryOptions;
   readonly directories: ReadonlyMap<string, StoredFiles>;
   /**
    * By directory, up to where each partition was committed when that was last written down: at the end, after
    * a clean stop.
    */
-  readonly highWatermarks: ReadonlyMap<string, OffsetEntry>;
+  readonly highWatermarks: ReadonlyMap<string, OffsetCheckpointEntry>;
   /** The log start checkpoint, by directory. */
-  readonly logStarts: ReadonlyMap<string, OffsetEntry>;
+  readonly logStarts: ReadonlyMap<string, OffsetCheckpointEntry>;
   /** The broker epoch of a start that ended in a clean stop. */
   readonly cleanShutdownEpoch: number | undefined;
   /** By directory, up to where there were messages, where the last ones were found to be damaged. */
   readonly lostEnds = new Map<string, number>();
 
-  constructor(recovery: NodeRecovery) {
+  constructor(recovery: NodeRecoveryOptions) {
     const { files } = recovery;
     this.recovery = recovery;
     this.directories = recovery.restoresStrays
-      ? withStrays(byDirectory(files), recovery)
-      : byDirectory(files);
+      ? restoreStrays(groupByDirectory(files), recovery)
+      : groupByDirectory(files);
     this.highWatermarks = offsetsByDirectory(files.get(highWatermarkCheckpointName));
     this.logStarts = offsetsByDirectory(files.get(logStartCheckpointName));
     this.cleanShutdownEpoch = readCleanShutdown(files.get(cleanShutdownName)?.bytes);
@@ -90,24 +90,24 @@ export class StoredNode {
   }
 
   /** What the directory of a partition says; undefined when it does not say. */
-  topicIdOf(directory: string): string | undefined {
+  readTopicId(directory: string): string | undefined {
     return readPartitionMetadata(this.directory(directory).get(partitionMetadataName)?.bytes);
   }
 
   /**
    * Up to where a partition was committed when that was last written down; 0 where nothing is known of it.
    */
-  committed(directory: string): number {
+  checkpointedHighWatermark(directory: string): number {
     const { files } = this.recovery;
-    const written = files.get(highWatermarkCheckpointName)?.modified ?? 0;
-    const made = this.directory(directory).get(partitionMetadataName)?.modified ?? 0;
+    const checkpointMs = files.get(highWatermarkCheckpointName)?.modified ?? 0;
+    const createdMs = this.directory(directory).get(partitionMetadataName)?.modified ?? 0;
     // An older checkpoint speaks of a deleted topic that had the same name.
-    return written < made ? 0 : (this.highWatermarks.get(directory)?.offset ?? 0);
+    return checkpointMs < createdMs ? 0 : (this.highWatermarks.get(directory)?.offset ?? 0);
   }
 
   knownEnd(directory: string): KnownEnd {
     return {
-      written: Math.max(this.committed(directory), this.lostEnds.get(directory) ?? 0),
+      written: Math.max(this.checkpointedHighWatermark(directory), this.lostEnds.get(directory) ?? 0),
       deleted: this.logStarts.get(directory)?.offset ?? 0,
     };
   }
@@ -122,20 +122,20 @@ export class StoredNode {
   }
 }
 
-function offsetsByDirectory(file: StoredFile | undefined): ReadonlyMap<string, OffsetEntry> {
-  return new Map(readOffsets(file?.bytes)?.map((entry) => [directoryName(entry), entry]));
+function offsetsByDirectory(file: StoredFile | undefined): ReadonlyMap<string, OffsetCheckpointEntry> {
+  return new Map(decodeOffsetCheckpoint(file?.bytes)?.map((entry) => [directoryName(entry), entry]));
 }
 
 /**
  * Each under the name that it had, unless something else is there now. Of several, the one that was put aside
  * last.
  */
-function withStrays(
-  found: ReadonlyMap<string, StoredFiles>,
-  { storage, report }: NodeRecovery,
+function restoreStrays(
+  stored: ReadonlyMap<string, StoredFiles>,
+  { storage, report }: NodeRecoveryOptions,
 ): ReadonlyMap<string, StoredFiles> {
-  const directories = new Map(found);
-  const strays = [...found.keys()].flatMap((stray) => {
+  const directories = new Map(stored);
+  const strays = [...stored.keys()].flatMap((stray) => {
     const [, name, number] = strayPattern.exec(stray) ?? [];
     return name === undefined ? [] : [{ stray, name, number: Number(number) }];
   });
@@ -145,20 +145,20 @@ function withStrays(
       continue;
     }
     storage.rename(stray, name);
-    directories.set(name, found.get(stray) ?? new Map());
+    directories.set(name, stored.get(stray) ?? new Map());
     directories.delete(stray);
   }
   return directories;
 }
 
 /** Those that lie in the node's directory itself are not among them. */
-function byDirectory(files: StoredFiles): ReadonlyMap<string, StoredFiles> {
+function groupByDirectory(files: StoredFiles): ReadonlyMap<string, StoredFiles> {
   const directories = new Map<string, Map<string, StoredFile>>();
   for (const [path, file] of files) {
     const [directory = '', name] = path.split('/');
     if (name === undefined) continue;
-    const inside = directories.get(directory) ?? new Map<string, StoredFile>();
-    directories.set(directory, inside.set(name, file));
+    const directoryFiles = directories.get(directory) ?? new Map<string, StoredFile>();
+    directories.set(directory, directoryFiles.set(name, file));
   }
   return directories;
 }

@@ -29,18 +29,18 @@ const magicPosition = 16;
  * A moment of a log: what is written from there on has this offset or a later one, and this leader epoch or a
  * later one.
  */
-export interface LogPlace {
+export interface LogPosition {
   readonly nextOffset: number;
   readonly epoch: number;
 }
 
 /** Whether a batch begins at `position` and is as it was written. */
-export function isWhole(bytes: Buffer, position: number): boolean {
-  return hasWholeContent(bytes, position) && hasOffset(bytes, position);
+export function isValidBatch(bytes: Buffer, position: number): boolean {
+  return hasValidContent(bytes, position) && hasPlausibleOffset(bytes, position);
 }
 
 /** As far as the checksum tells: wherever the batch says that it belongs. */
-function hasWholeContent(bytes: Buffer, position: number): boolean {
+function hasValidContent(bytes: Buffer, position: number): boolean {
   try {
     const size = batchSizeAt(bytes, position);
     return (
@@ -56,8 +56,8 @@ function hasWholeContent(bytes: Buffer, position: number): boolean {
 }
 
 /** Where a batch ends whose contents are whole, as its length says. */
-export function endOfContent(bytes: Buffer, position: number): number | undefined {
-  return hasWholeContent(bytes, position) ? position + readBatchSize(bytes, position) : undefined;
+export function findBatchEnd(bytes: Buffer, position: number): number | undefined {
+  return hasValidContent(bytes, position) ? position + readBatchSize(bytes, position) : undefined;
 }
 
 /**
@@ -65,13 +65,13 @@ export function endOfContent(bytes: Buffer, position: number): number | undefine
  * cover.
  * @returns a copy where that was damaged, undefined when the contents are, too
  */
-export function withWholeContent(batch: Buffer): Buffer | undefined {
-  if (endOfContent(batch, 0) === batch.length) return batch;
+export function repairBatchFraming(batch: Buffer): Buffer | undefined {
+  if (findBatchEnd(batch, 0) === batch.length) return batch;
   if (batch.length < batchHeaderSize) return undefined;
-  const mended = Buffer.from(batch);
-  writeBatchSize(mended, 0, mended.length);
-  writeMagic(mended, 0);
-  return hasWholeContent(mended, 0) ? mended : undefined;
+  const repaired = Buffer.from(batch);
+  writeBatchSize(repaired, 0, repaired.length);
+  writeMagic(repaired, 0);
+  return hasValidContent(repaired, 0) ? repaired : undefined;
 }
 
 /**
@@ -79,21 +79,26 @@ export function withWholeContent(batch: Buffer): Buffer | undefined {
  * behind it is asked: of two that contradict each other, the one that also fits without the other is right.
  * @param later a place in the log that certainly comes after this batch
  */
-export function isInPlace(bytes: Buffer, position: number, before: LogPlace, later: LogPlace): boolean {
+export function isInSequence(
+  bytes: Buffer,
+  position: number,
+  before: LogPosition,
+  later: LogPosition,
+): boolean {
   const baseOffset = readBaseOffset(bytes, position);
   const epoch = readLeaderEpoch(bytes, position);
   if (baseOffset === before.nextOffset && epoch === before.epoch) return true;
   if (baseOffset < before.nextOffset || epoch < before.epoch) return false;
   const next = position + readBatchSize(bytes, position);
-  const behind = placeAt(bytes, next) ?? later;
-  const isBehindRight = behind.nextOffset >= before.nextOffset && behind.epoch >= before.epoch;
-  const isBefore = baseOffset === before.nextOffset || readLastOffset(bytes, position) < behind.nextOffset;
-  return !isBehindRight || (isBefore && epoch <= behind.epoch);
+  const after = readLogPosition(bytes, next) ?? later;
+  const isNextPlausible = after.nextOffset >= before.nextOffset && after.epoch >= before.epoch;
+  const isBefore = baseOffset === before.nextOffset || readLastOffset(bytes, position) < after.nextOffset;
+  return !isNextPlausible || (isBefore && epoch <= after.epoch);
 }
 
 /** Where the log stands as the header of a batch says; undefined where none begins. */
-export function placeAt(bytes: Buffer, position: number): LogPlace | undefined {
-  if (!isHeader(bytes, position)) return undefined;
+export function readLogPosition(bytes: Buffer, position: number): LogPosition | undefined {
+  if (!isPlausibleHeader(bytes, position)) return undefined;
   return { nextOffset: readBaseOffset(bytes, position), epoch: readLeaderEpoch(bytes, position) };
 }
 
@@ -101,13 +106,14 @@ export function placeAt(bytes: Buffer, position: number): LogPlace | undefined {
  * Where, behind damage, the next whole batch begins; undefined when none does. Messages may hold batches of
  * their own: what counts is followed by another batch or by the end.
  */
-export function findWhole(bytes: Buffer, from: number, leastOffset: number): number | undefined {
-  let found = bytes.indexOf(magic, from + magicPosition);
-  for (; found !== -1; found = bytes.indexOf(magic, found + 1)) {
-    const position = found - magicPosition;
-    if (!isHeader(bytes, position) || readBaseOffset(bytes, position) < leastOffset) continue;
+export function findNextValidBatch(bytes: Buffer, from: number, minOffset: number): number | undefined {
+  let magicIndex = bytes.indexOf(magic, from + magicPosition);
+  for (; magicIndex !== -1; magicIndex = bytes.indexOf(magic, magicIndex + 1)) {
+    const position = magicIndex - magicPosition;
+    if (!isPlausibleHeader(bytes, position) || readBaseOffset(bytes, position) < minOffset) continue;
     const end = position + readBatchSize(bytes, position);
-    if ((end === bytes.length || isHeader(bytes, end)) && isWhole(bytes, position)) return position;
+    if ((end === bytes.length || isPlausibleHeader(bytes, end)) && isValidBatch(bytes, position))
+      return position;
   }
   return undefined;
 }
@@ -116,9 +122,9 @@ export function findWhole(bytes: Buffer, from: number, leastOffset: number): num
  * How many messages were in the batches from `position` on that are damaged, but all there. What was being
  * written when a process died ends too soon, and nobody was promised it.
  */
-export function countDamaged(bytes: Buffer, position: number): number {
+export function countDamagedRecords(bytes: Buffer, position: number): number {
   let count = 0;
-  for (let next = position; isHeader(bytes, next); next += readBatchSize(bytes, next)) {
+  for (let next = position; isPlausibleHeader(bytes, next); next += readBatchSize(bytes, next)) {
     if (next + readBatchSize(bytes, next) > bytes.length) break;
     const offsets = readLastOffsetDelta(bytes, next) + 1;
     count += offsets === readRecordCount(bytes, next) ? offsets : 1;
@@ -127,23 +133,23 @@ export function countDamaged(bytes: Buffer, position: number): number {
 }
 
 /** All whole batches of a segment's bytes, by position. */
-export function* wholeBatches(bytes: Buffer): Generator<number, void, undefined> {
+export function* validBatchPositions(bytes: Buffer): Generator<number, void, undefined> {
   let position: number | undefined = 0;
   while (position !== undefined && position < bytes.length) {
-    if (isWhole(bytes, position)) {
+    if (isValidBatch(bytes, position)) {
       yield position;
       position += readBatchSize(bytes, position);
-    } else position = findWhole(bytes, position + 1, 0);
+    } else position = findNextValidBatch(bytes, position + 1, 0);
   }
 }
 
 /** Whether these bytes could begin a batch, by its header alone. */
-function isHeader(bytes: Buffer, position: number): boolean {
+function isPlausibleHeader(bytes: Buffer, position: number): boolean {
   if (position + batchHeaderSize > bytes.length || bytes[position + magicPosition] !== magic) return false;
-  return hasOffset(bytes, position) && readBatchSize(bytes, position) >= batchHeaderSize;
+  return hasPlausibleOffset(bytes, position) && readBatchSize(bytes, position) >= batchHeaderSize;
 }
 
 /** Nobody has written 2^48 messages into one partition. */
-function hasOffset(bytes: Buffer, position: number): boolean {
+function hasPlausibleOffset(bytes: Buffer, position: number): boolean {
   return bytes.readUInt16BE(position) === 0;
 }

@@ -29,7 +29,7 @@ for (const flush of ['os', 'always'] as const) {
       (await readFile(join(directory(), path))).toString();
 
     it('does everything in order, and tells how far it is', async () => {
-      const storage = queue.under('node-1');
+      const storage = queue.forDirectory('node-1');
       storage.append('t-0/0.log', Buffer.from('abc'));
       storage.append('t-0/0.log', Buffer.from('def'));
       storage.truncate('t-0/0.log', 4);
@@ -51,7 +51,7 @@ for (const flush of ['os', 'always'] as const) {
     });
 
     it('forces all to disk where it is asked to, under the names of now', async () => {
-      const storage = queue.under('node-1');
+      const storage = queue.forDirectory('node-1');
       storage.append('t-0/0.log.cleaned', Buffer.from('abc'));
       storage.rename('t-0/0.log.cleaned', 't-0/0.log');
       storage.append('gone-0/0.log', Buffer.from('g'));
@@ -69,7 +69,7 @@ for (const flush of ['os', 'always'] as const) {
     });
 
     it('goes on with what comes while it writes, more files than it keeps open', async () => {
-      const storage = queue.under('node-1');
+      const storage = queue.forDirectory('node-1');
       for (let round = 0; round < 3; round++) {
         for (let file = 0; file < 300; file++) storage.append(`t-${file}/0.log`, Buffer.from(`${round}`));
         files.drain();
@@ -82,14 +82,14 @@ for (const flush of ['os', 'always'] as const) {
     it('adds to what an earlier process has written', async () => {
       await mkdir(join(directory(), 'node-1'));
       await writeFile(join(directory(), 'node-1/0.log'), 'before ');
-      queue.under('node-1').append('0.log', Buffer.from('after'));
+      queue.forDirectory('node-1').append('0.log', Buffer.from('after'));
       await files.close();
       assert.equal(await text('node-1/0.log'), 'before after');
     });
 
     it('stops at the first thing that does not work, and says so', async () => {
       await writeFile(join(directory(), 'node-1'), 'a file where a directory should be');
-      const storage = queue.under('node-1');
+      const storage = queue.forDirectory('node-1');
       storage.append('t-0/0.log', Buffer.from('abc'));
       files.drain();
       await files.close();

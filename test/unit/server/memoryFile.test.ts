@@ -4,7 +4,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { Disk } from '../../../src/broker/disk.ts';
 import { defaultLogConfig } from '../../../src/broker/log/logConfig.ts';
-import { type HeldFiles, heldFiles } from '../../../src/broker/storage/heldFiles.ts';
+import { type ExportedDisk, exportDisk } from '../../../src/broker/storage/heldFiles.ts';
 import { encodeBatch } from '../../../src/protocol/records.ts';
 import { type Room, readMemoryFile, writeMemoryFile } from '../../../src/server/memoryFile.ts';
 import { noon } from '../broker/log/batches.ts';
@@ -36,8 +36,8 @@ describe('the file of a cluster in memory', () => {
   }
 
   function write(room: Room): void {
-    const filesOf = (disk: Disk, index: number): HeldFiles =>
-      heldFiles(disk, { clusterId: 'c', nodeId: index + 1, directoryId: 'd' }, [1, 2]);
+    const filesOf = (disk: Disk, index: number): ExportedDisk =>
+      exportDisk(disk, { clusterId: 'c', nodeId: index + 1, directoryId: 'd' }, [1, 2]);
     writeMemoryFile(file(), new Map(disks.map((disk, index) => [index + 1, filesOf(disk, index)])), room);
   }
 

@@ -14,7 +14,9 @@ describe('DescribeLogDirs', () => {
     const queue = new StorageQueue();
     const voters = [1, 2, 3];
     const openDisk = (nodeId: number): Disk =>
-      new Disk({ files: { path: `/data/node-${nodeId}`, storage: queue.under(`node-${nodeId}`), voters } });
+      new Disk({
+        files: { path: `/data/node-${nodeId}`, storage: queue.forDirectory(`node-${nodeId}`), voters },
+      });
     const test = TestCluster.started({ openDisk });
     assert.deepEqual(directoriesOf(test, 2), ['/data/node-2']);
   });

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { RecoveryError, type StoredFiles } from '../../../../src/broker/storage/storage.ts';
-import { storedClusterId } from '../../../../src/broker/storage/storedClusterId.ts';
+import { readStoredClusterId } from '../../../../src/broker/storage/storedClusterId.ts';
 import { seededRandom } from '../../../simulation/seededRandom.ts';
 import { assertError, type TestCluster } from '../testCluster.ts';
 import { filesUnder, RecordedStorage } from './recordedStorage.ts';
@@ -165,10 +165,10 @@ describe('Recovery of a cluster', () => {
     const storage = new RecordedStorage();
     disksOf(storage, new Map());
     const files = filesUnder(storage.files(), 'node-2/');
-    assert.equal(storedClusterId(2, nodes, files), clusterId);
-    assert.equal(storedClusterId(2, nodes, new Map()), undefined);
-    assert.throws(() => storedClusterId(1, nodes, files), RecoveryError);
+    assert.equal(readStoredClusterId(2, nodes, files), clusterId);
+    assert.equal(readStoredClusterId(2, nodes, new Map()), undefined);
+    assert.throws(() => readStoredClusterId(1, nodes, files), RecoveryError);
     const stranger = new Map([...files].filter(([path]) => path !== 'meta.properties'));
-    assert.throws(() => storedClusterId(2, nodes, stranger), RecoveryError);
+    assert.throws(() => readStoredClusterId(2, nodes, stranger), RecoveryError);
   });
 });

@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { Log } from '../../../../src/broker/log/log.ts';
 import { defaultLogConfig } from '../../../../src/broker/log/logConfig.ts';
-import { readEpochs } from '../../../../src/broker/storage/checkpointFile.ts';
+import { decodeEpochCheckpoint } from '../../../../src/broker/storage/checkpointFile.ts';
 import { LogCopies } from '../../../../src/broker/storage/logCopies.ts';
-import { type LogRecovery, recoverLog } from '../../../../src/broker/storage/logRecovery.ts';
+import { type LogRecoveryResult, recoverLog } from '../../../../src/broker/storage/logRecovery.ts';
 import {
   epochCheckpointName,
   PartitionDirectory,
@@ -135,13 +135,13 @@ function contentsOf(log: Log): Contents {
   };
 }
 
-function recover(files: StoredFiles, repairs: RecordedStorage, copies?: LogCopies): LogRecovery {
+function recover(files: StoredFiles, repairs: RecordedStorage, copies?: LogCopies): LogRecoveryResult {
   const checkpointedStart = Number(files.get(startName)?.bytes ?? 0);
   const surroundings = { checkpointedStart, ...(copies && { copies }) };
   return recoverLog('t-0', filesUnder(files, 't-0/'), repairs.under(''), surroundings);
 }
 
-function open(recovered: LogRecovery): Log {
+function open(recovered: LogRecoveryResult): Log {
   return new Log({ configs, recovered, startOffset: recovered.logStartOffset });
 }
 
@@ -187,13 +187,13 @@ describe('Recovery of a log', () => {
     };
 
     it('loses the batch whose bytes were changed, and nothing behind it', () => {
-      const { contents, mending, survivesCrashes } = recovered(flip(second, 70));
+      const { contents, repairs, survivesCrashes } = recovered(flip(second, 70));
       survivesCrashes();
       const lost = whole.batches.filter((batch) => !contents.batches.includes(batch));
       assert.equal(lost.length, 1);
       assert.deepEqual({ ...contents, batches: [] }, { ...whole, batches: [] });
       const from = Number(second.slice(4, 24));
-      assert.deepEqual(mending, { mended: 0, lost: [[from, from + 2]] });
+      assert.deepEqual(repairs, { repairedCount: 0, lostRanges: [[from, from + 2]] });
     });
 
     it('loses no other batch, whichever byte it is', () => {
@@ -214,9 +214,9 @@ describe('Recovery of a log', () => {
         for (const batch of batchPositions(bytes)) {
           // All that stands before the checksum.
           for (let position = 0; position < 17; position++) {
-            const { contents, mending } = recovered(flip(name, batch + position, 1 << (position % 8)));
+            const { contents, repairs } = recovered(flip(name, batch + position, 1 << (position % 8)));
             assert.deepEqual(contents, whole, `byte ${position} of the batch at ${batch} of ${name}`);
-            assert.deepEqual(mending.lost, []);
+            assert.deepEqual(repairs.lostRanges, []);
           }
         }
       }
@@ -360,7 +360,8 @@ describe('Recovery of a log', () => {
     const files = new Map(history.storage.files());
     const { bytes = Buffer.alloc(0), modified = 0 } = files.get(name) ?? {};
     files.set(name, { bytes: bytes.subarray(0, bytes.length - 1), modified });
-    const epochsOf = (from: StoredFiles) => readEpochs(from.get(`t-0/${epochCheckpointName}`)?.bytes);
+    const epochsOf = (from: StoredFiles) =>
+      decodeEpochCheckpoint(from.get(`t-0/${epochCheckpointName}`)?.bytes);
     assert.equal(epochsOf(files)?.length, 2);
     const repairs = new RecordedStorage(files);
     const recovered = recover(files, repairs);
@@ -406,7 +407,11 @@ function checkCrash(history: History, count: number, torn: number): void {
   const files = history.storage.files(count, torn);
   const repairs = new RecordedStorage(files);
   const recovered = recover(files, repairs);
-  assert.deepEqual([recovered.mending.lost, recovered.lostEnd], [[], 0], 'a crash alone damages nothing');
+  assert.deepEqual(
+    [recovered.repairs.lostRanges, recovered.lostEnd],
+    [[], 0],
+    'a crash alone damages nothing',
+  );
   const found = contentsOf(open(recovered));
   const next = history.moments.findIndex(({ operations }) => operations > count);
   const before = (history.moments.at(next === -1 ? -1 : next - 1) as History['moments'][number]).contents;

@@ -5,7 +5,7 @@ import { StorageQueue } from '../../../../src/broker/storage/storageQueue.ts';
 describe('NodeDirectory', () => {
   it('vouches for the logs once they are on the disk, and no more before anything is added to them', () => {
     const queue = new StorageQueue();
-    const storage = queue.under('n');
+    const storage = queue.forDirectory('n');
     const directory = new NodeDirectory(storage, [1]);
     storage.append('t-0/0.log', Buffer.from('a'));
     directory.saveCleanShutdown(7);

@@ -1,10 +1,10 @@
 import assert from 'node:assert/strict';
 import {
+  parseSnapshotName,
   readCleanShutdown,
   readMetaProperties,
   readPartitionMetadata,
   readQuorumState,
-  snapshotIdOf,
   snapshotName,
   writeCleanShutdown,
   writeMetaProperties,
@@ -50,8 +50,11 @@ describe('The files of a node', () => {
 
   it('name snapshots by where they end', () => {
     assert.equal(snapshotName({ offset: 1234, epoch: 5 }), '00000000000000001234-0000000005.checkpoint');
-    assert.deepEqual(snapshotIdOf('00000000000000001234-0000000005.checkpoint'), { offset: 1234, epoch: 5 });
-    assert.equal(snapshotIdOf('00000000000000001234.log'), undefined);
+    assert.deepEqual(parseSnapshotName('00000000000000001234-0000000005.checkpoint'), {
+      offset: 1234,
+      epoch: 5,
+    });
+    assert.equal(parseSnapshotName('00000000000000001234.log'), undefined);
   });
 
   it('hold the vote in quorum-state, version 0', () => {

@@ -63,8 +63,8 @@ describe('PartitionDirectory', () => {
     files.replaced(log.segments.slice(0, 1), cleaned);
     for (let count = before; count <= storage.length; count++) {
       const left = filesUnder(storage.files(count), 't-0/');
-      const { mending } = recoverLog('t-0', left, new RecordedStorage().under(''), { isCompacted: true });
-      assert.deepEqual(mending, { mended: 0, lost: [] });
+      const { repairs } = recoverLog('t-0', left, new RecordedStorage().under(''), { isCompacted: true });
+      assert.deepEqual(repairs, { repairedCount: 0, lostRanges: [] });
     }
   });
 });

@@ -1,5 +1,9 @@
 import assert from 'node:assert/strict';
-import { baseOffsetsOf, segmentIndexes, segmentName } from '../../../../src/broker/storage/segmentFiles.ts';
+import {
+  buildSegmentIndexes,
+  listBaseOffsets,
+  segmentName,
+} from '../../../../src/broker/storage/segmentFiles.ts';
 import { readBatchSize, readLastOffset } from '../../../../src/protocol/recordBatch.ts';
 import { encodeBatch } from '../../../../src/protocol/records.ts';
 import { append, newLog, noon } from '../log/batches.ts';
@@ -16,7 +20,7 @@ describe('Files of a segment', () => {
     assert.equal(segmentName(12_345), '00000000000000012345');
     const names = ['00000000000000012345.log', 'leader-epoch-checkpoint', '00000000000000000007.log'];
     const files = [...names, '00000000000000000009.index'].map((name) => [name, noFile] as const);
-    assert.deepEqual(baseOffsetsOf(new Map(files)), [7, 12_345]);
+    assert.deepEqual(listBaseOffsets(new Map(files)), [7, 12_345]);
   });
 
   it('are indexed every 4 KB by the last offset of a batch, and by the newest time so far', () => {
@@ -24,7 +28,7 @@ describe('Files of a segment', () => {
     append(log, at(noon, 3000), at(noon + 9, 3000), at(noon + 5, 3000), at(noon + 2, 3000), at(noon + 7, 10));
     const [segment] = log.segments;
     assert.ok(segment !== undefined);
-    const { index, timeIndex } = segmentIndexes(segment);
+    const { index, timeIndex } = buildSegmentIndexes(segment);
     const places: { offset: number; position: number }[] = [];
     let position = 0;
     for (let place = segment.first(); !segment.isEnd(place); place = segment.next(place)) {

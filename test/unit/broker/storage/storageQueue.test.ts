@@ -18,7 +18,7 @@ function inWords(operation: FileOperation): string {
 describe('StorageQueue', () => {
   it("gathers what happens in the directories of users' topics, those of all nodes together", () => {
     const queue = new StorageQueue();
-    const [one, two] = [queue.under('node-1'), queue.under('node-2')];
+    const [one, two] = [queue.forDirectory('node-1'), queue.forDirectory('node-2')];
     for (const letter of ['a', 'b']) {
       one.append('t-0/0.log', Buffer.from(letter));
       two.append('t-0/0.log', Buffer.from(letter));
@@ -26,16 +26,16 @@ describe('StorageQueue', () => {
     one.replace('t-0/0.index', Buffer.from('i'));
     one.append('t-0/2.log', Buffer.from('c'));
     assert.equal(queue.position, 6);
-    assert.equal(queue.waitingBytes, 6);
+    assert.equal(queue.pendingBytes, 6);
     assert.deepEqual(told(queue.take()), [
       'node-1/t-0/0.log+ab, replace node-1/t-0/0.index, node-1/t-0/2.log+c | node-2/t-0/0.log+ab',
     ]);
-    assert.deepEqual([queue.isEmpty, queue.waitingBytes, queue.position], [true, 0, 6]);
+    assert.deepEqual([queue.isEmpty, queue.pendingBytes, queue.position], [true, 0, 6]);
   });
 
   it('takes nothing past what gives it its meaning', () => {
     const queue = new StorageQueue();
-    const storage = queue.under('n');
+    const storage = queue.forDirectory('n');
     const append = (path: string, letter: string): void => storage.append(path, Buffer.from(letter));
     append('t-0/0.log', 'a');
     append('__cluster_metadata-0/0.log', 'm');
@@ -64,7 +64,7 @@ describe('StorageQueue', () => {
 
   it('adds nothing to what has been taken', () => {
     const queue = new StorageQueue();
-    const storage = queue.under('n');
+    const storage = queue.forDirectory('n');
     storage.append('t-0/0.log', Buffer.from('a'));
     const taken = queue.take();
     storage.append('t-0/0.log', Buffer.from('b'));
