@@ -1,7 +1,7 @@
 /**
- * Kafka's checkpoint files: a version, a count, and as many lines. They say where logs start, up to where
- * they are committed and where epochs begin; a file that is missing or damaged reads as none, and what it
- * said is found otherwise.
+ * Encodes and decodes Kafka's checkpoint files: a version, an entry count, and one line per entry. They store
+ * log start offsets, high watermarks and leader epochs. A damaged file is treated as missing, and recovery
+ * derives its data from other files.
  */
 import type { EpochEntry } from '../log/leaderEpochCache.ts';
 
@@ -18,7 +18,7 @@ export function encodeOffsetCheckpoint(entries: readonly OffsetCheckpointEntry[]
   return encode(entries.map(({ topic, partition, offset }) => `${topic} ${partition} ${offset}`));
 }
 
-/** @returns undefined when there is no such file, or none that can be read */
+/** Returns undefined if the file is missing or malformed. */
 export function decodeOffsetCheckpoint(
   bytes: Buffer | undefined,
 ): readonly OffsetCheckpointEntry[] | undefined {
@@ -34,7 +34,7 @@ export function encodeEpochCheckpoint(entries: readonly EpochEntry[]): Buffer {
   return encode(entries.map(({ epoch, startOffset }) => `${epoch} ${startOffset}`));
 }
 
-/** @returns undefined when there is no such file, or none that can be read */
+/** Returns undefined if the file is missing or malformed. */
 export function decodeEpochCheckpoint(bytes: Buffer | undefined): readonly EpochEntry[] | undefined {
   const lines = decode(bytes, /^(\d+) (\d+)$/);
   return lines?.map(([epoch, startOffset]) => ({

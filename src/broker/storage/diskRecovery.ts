@@ -1,7 +1,7 @@
 /**
- * The disks of nodes that start together, out of the files that their last process left. What was half done
- * is finished or undone, and what one of them has lost it takes from the others. A damaged file decides
- * nothing: what cannot be read is found otherwise or put aside, and no log goes because of it.
+ * Recovers the disks of brokers that start together, from the files of the previous process. It completes or
+ * rolls back interrupted operations, and repairs damaged logs from other replicas. No log is deleted because
+ * of a damaged file: unreadable data is derived from other files or moved aside.
  */
 import type { MetadataImage } from '../controller/metadataImage.ts';
 import { Disk } from '../disk.ts';
@@ -15,14 +15,14 @@ import { moveStaleTopicDirectories } from './olderTopics.ts';
 import { formatMessagesWere, recoverDirectory, restoreLogs } from './partitionRecovery.ts';
 import { type NodeRecoveryOptions, StoredNode } from './storedNode.ts';
 
-/** The disk of a node that starts by itself, beside others that run. */
+/** Recovers the disk of a single broker that starts while the others are running. */
 export function recoverDisk(recovery: NodeRecoveryOptions): Disk {
   const disk = recoverDisks([recovery]).get(recovery.nodeId);
   if (disk === undefined) throw new RangeError(`There is no node ${recovery.nodeId}`);
   return disk;
 }
 
-/** Of every node that starts now, by its id. Directories that have never been used are made ready first. */
+/** Recovers the disks of all starting brokers, by node ID. Unused directories are formatted first. */
 export function recoverDisks(recoveries: readonly NodeRecoveryOptions[]): ReadonlyMap<number, Disk> {
   const nodes = recoveries.map((recovery) => new StoredNode(recovery));
   const others = (node: StoredNode): readonly StoredNode[] => nodes.filter((other) => other !== node);
@@ -47,7 +47,8 @@ export function recoverDisks(recoveries: readonly NodeRecoveryOptions[]): Readon
 }
 
 /**
- * Topics that the metadata has lost, or that somebody asks for. It takes all nodes to tell which there are.
+ * Recreates topics from their directories if the metadata is damaged or the user requested it. This requires
+ * that all brokers start together.
  */
 function recoverLostTopics(
   recoveries: readonly NodeRecoveryOptions[],
@@ -70,7 +71,7 @@ function recoverLostTopics(
   else if (isTruncated) first?.report(`${reason}: its last changes are gone`, 'gone');
 }
 
-/** With its metadata, and no other log yet. */
+/** Opens a disk with only its metadata log. The partition logs are restored later. */
 function openDisk(node: StoredNode, others: readonly StoredNode[]): Disk {
   const { files, storage, options, voters, path } = node.recovery;
   if (readMetaProperties(files.get(metaPropertiesName)?.bytes) === undefined)
@@ -87,8 +88,8 @@ function openDisk(node: StoredNode, others: readonly StoredNode[]): Disk {
 }
 
 /**
- * After a clean stop it is known how much there was. A node that has less now must not say that it has
- * everything: it would be believed, and might lead while somebody else has more.
+ * Clears the clean shutdown marker if a log ends before its checkpointed high watermark. Otherwise the
+ * controller could elect this broker although another replica has more data.
  */
 function verifyCleanShutdown(node: StoredNode, disk: Disk | undefined, image: MetadataImage): void {
   if (node.cleanShutdownEpoch === undefined || disk === undefined) return;

@@ -1,14 +1,15 @@
 /**
- * Where leader epochs begin in a log that was read from files. Its batches say it; the checkpoint adds what
- * no batch shows: an epoch in which nothing was written, or whose first records are gone. What contradicts
- * the batches is not believed.
+ * Rebuilds the leader epoch cache of a recovered log from its batches. The checkpoint adds the epochs that
+ * have no records or whose first records were deleted. Checkpoint entries that contradict the batches are
+ * ignored.
  */
 import { readBaseOffset, readLastOffset, readLeaderEpoch } from '../../protocol/recordBatch.ts';
 import { type EpochEntry, LeaderEpochCache } from '../log/leaderEpochCache.ts';
 import type { Segment } from '../log/segment.ts';
 
 /**
- * An epoch begins behind the last record of the one before it, and no later than with its own first batch.
+ * The possible start offsets of an epoch: after the last record of the previous epoch, and not after its own
+ * first batch.
  */
 interface EpochStartRange {
   readonly epoch: number;
@@ -38,7 +39,10 @@ export function recoverEpochs(
 
 const unbounded = Number.POSITIVE_INFINITY;
 
-/** The last one stands for all epochs that may have begun behind the last record. */
+/**
+ * Returns one range per epoch in the batches. A final range covers all epochs that may have started after the
+ * last record.
+ */
 function findEpochStartRanges(segments: readonly Segment[]): readonly EpochStartRange[] {
   const ranges: EpochStartRange[] = [];
   let latestEpoch = -1;
@@ -49,7 +53,7 @@ function findEpochStartRanges(segments: readonly Segment[]): readonly EpochStart
       const epoch = readLeaderEpoch(bytes, location.position);
       if (epoch > latestEpoch) {
         const firstBatchOffset = readBaseOffset(bytes, location.position);
-        // A log whose beginning was deleted begins somewhere in its first segment.
+        // If the start of the log was deleted, the first epoch can start anywhere in the first segment.
         const maxOffset = latestEpoch === -1 ? unbounded : firstBatchOffset;
         latestEpoch = epoch;
         ranges.push({ epoch, minOffset: end, maxOffset, firstBatchOffset });

@@ -1,6 +1,6 @@
 /**
- * What a disk in memory holds, as the files in which Kafka would keep it: a node that is given them goes on
- * as after a clean stop. Nothing is copied. Indexes are left out: they are made again from the batches.
+ * Represents an in-memory disk as Kafka's files, from which a broker can start as after a clean shutdown.
+ * Records are not copied. Indexes are omitted, because recovery rebuilds them.
  */
 import type { Disk } from '../disk.ts';
 import { isInternalTopic } from '../internalTopics.ts';
@@ -12,18 +12,18 @@ import type { MetaProperties } from './nodeFiles.ts';
 import { segmentName } from './segmentFiles.ts';
 import type { Storage } from './storage.ts';
 
-/** One log of a node. */
+/** One log of a broker. */
 export interface ExportedLog {
-  /** Its directory. */
+  /** The name of the log's directory. */
   readonly directory: string;
   readonly topic: string;
-  /** Whether the cluster itself needs it. */
+  /** True for the metadata log and the internal topics, which the cluster needs. */
   readonly isInternal: boolean;
   readonly log: Log;
 }
 
 export interface ExportedDisk {
-  /** All files but those of segments, by path. */
+  /** All files except segments, by path. */
   readonly smallFiles: ReadonlyMap<string, Buffer>;
   readonly logs: readonly ExportedLog[];
 }
@@ -39,7 +39,7 @@ export function exportDisk(disk: Disk, properties: MetaProperties, voters: reado
   const logs = [
     { directory: metadataDirectory, topic: '__cluster_metadata', isInternal: true, log: disk.metadataLog },
   ];
-  // Of thousands of partitions most are empty, and made again when they are first needed.
+  // Skip empty partitions, which can number in the thousands. They are recreated on first use.
   const nonEmpty = [...disk.partitions].filter(({ log }) => log.logEndOffset > 0);
   for (const stored of nonEmpty) {
     const { topic, log } = stored;
@@ -53,12 +53,12 @@ export function exportDisk(disk: Disk, properties: MetaProperties, voters: reado
   return { smallFiles, logs };
 }
 
-/** The file of a segment. */
+/** Returns the path of a segment's file. */
 export function segmentPath({ directory }: ExportedLog, baseOffset: number): string {
   return `${directory}/${segmentName(baseOffset)}.log`;
 }
 
-/** The bytes of a segment's file, piece by piece. */
+/** Returns the contents of a segment's file as a list of views. */
 export function segmentParts(segment: Segment): readonly Buffer[] {
   const parts: Buffer[] = [];
   segment.read(segment.baseOffset, Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY, true, parts);

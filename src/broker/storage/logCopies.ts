@@ -1,6 +1,6 @@
 /**
- * What the directories of other nodes have of one log: where this node's is damaged, theirs may be whole. A
- * batch is known by its offset and its leader epoch, since a leader writes each offset once in its epoch.
+ * Reads other brokers' copies of a log, in order to repair the local one. A batch is identified by its offset
+ * and leader epoch, because a leader writes each offset only once in its epoch.
  */
 import {
   batchView,
@@ -13,20 +13,20 @@ import { listBaseOffsets, segmentName } from './segmentFiles.ts';
 import type { StoredFiles } from './storage.ts';
 import { type LogPosition, validBatchPositions } from './wholeBatches.ts';
 
-/** Which leader epoch a log has at an offset. */
+/** Returns true if the log has this leader epoch at this offset. */
 export type EpochMatcher = (offset: number, epoch: number) => boolean;
 
 export class LogCopies {
   readonly #copies: readonly StoredFiles[];
 
-  /** @param copies the files of each by their names */
+  /** @param copies the files of each copy, by name */
   constructor(copies: readonly StoredFiles[] = []) {
     this.#copies = copies;
   }
 
   /**
-   * What any of them has between two offsets, in order.
-   * @param isLogStart whether the log begins there: perhaps inside a batch, which then belongs to it
+   * Returns the valid batches that any copy has in [from, to), in order and without duplicates.
+   * @param isLogStart true if the log starts at `from`; a batch that contains this offset is then included
    */
   between(from: number, to: number, matchesEpoch: EpochMatcher, isLogStart: boolean): readonly Buffer[] {
     const batches = this.#copies.flatMap((files) => [...batchesBetween(files, from, to)]);
@@ -41,7 +41,7 @@ export class LogCopies {
     });
   }
 
-  /** Where the others have a batch with the same content, from an offset on. */
+  /** Returns the offset and epoch of each batch with the same content, at or after `from`. */
   findPositions(batch: Buffer, from: number): readonly LogPosition[] {
     const content = batch.subarray(crcStart);
     return this.#copies
@@ -51,7 +51,7 @@ export class LogCopies {
   }
 }
 
-/** Those that have anything from `from` on, and nothing from `to` on. */
+/** Yields the valid batches whose last offset is in [from, to). */
 function* batchesBetween(files: StoredFiles, from: number, to: number): Generator<Buffer> {
   const bases = listBaseOffsets(files);
   const first = Math.max(

@@ -1,17 +1,22 @@
 /**
- * Before nodes start together, each replica takes from the others what it lacks, as if every follower had
- * fetched once more before the end. After a crash any of them may lead: none of them then has less than
- * another.
+ * Brings all replicas up to date before the brokers start, as if every follower had fetched once more. Any
+ * replica may be elected after a crash, so none may be behind.
  */
 import type { MetadataImage } from '../controller/metadataImage.ts';
 import type { Disk } from '../disk.ts';
 import type { Log } from '../log/log.ts';
 import { defaultLogConfig } from '../log/logConfig.ts';
 
-/** Until its own configs are known, a log that is made anew has segments of a size that can be freed. */
+/**
+ * The config of a recreated log until its topic's configs are loaded. Segments are small enough to be freed
+ * individually.
+ */
 export const recoveredLogConfig = { ...defaultLogConfig, segmentBytes: 16 * 1024 * 1024 };
 
-/** @param onMissing is told of each partition whose directory was gone, and how many offsets others had */
+/**
+ * Copies missing records to each replica from the most up-to-date one.
+ * @param onMissing called for each partition whose directory was missing, with the number of restored offsets
+ */
 export function syncReplicaLogs(
   disks: ReadonlyMap<number, Disk>,
   image: MetadataImage,
@@ -35,7 +40,7 @@ export function syncReplicaLogs(
   }
 }
 
-/** Who was led last, by what is written, and then who has more: as the quorum compares logs. */
+/** Picks the log with the highest leader epoch, then the highest end offset, as the quorum does. */
 export function findMostUpToDateLog(logs: readonly Log[]): Log | undefined {
   return logs.reduce<Log | undefined>(moreUpToDate, undefined);
 }
@@ -55,8 +60,8 @@ function catchUp(log: Log, bestLog: Log): void {
 }
 
 /**
- * Two logs that have a record of one epoch at the same offset have the same before it. Else followers find
- * out where they part.
+ * Two logs with the same epoch at the same offset are identical up to there. Diverging logs are left to
+ * normal replication.
  */
 function isPrefixOf({ epochs, logStartOffset, logEndOffset }: Log, bestLog: Log): boolean {
   const last = logEndOffset - 1;

@@ -1,4 +1,4 @@
-/** Puts into a damaged log what other nodes' copies of it have, and keeps count of what nobody has. */
+/** Repairs a damaged log from other brokers' copies, and tracks the offsets that no copy has. */
 import {
   readBaseOffset,
   readLastOffset,
@@ -12,14 +12,17 @@ import type { Segment } from '../log/segment.ts';
 import type { LogCopies } from './logCopies.ts';
 import type { LogPosition } from './wholeBatches.ts';
 
-/** Offsets of a segment are stored relative to its first, in 32 bits: no log leaves a larger gap in one. */
+/**
+ * Offsets in a segment are stored as 32-bit values relative to its base offset, so no gap in a segment is
+ * larger than this.
+ */
 export const maxRelativeOffset = 0x7fffffff;
 
-/** What became of the damage in one log, in messages. */
+/** The result of repairing one log. */
 export interface RepairSummary {
-  /** Taken from other nodes. */
+  /** The number of records copied from other brokers. */
   readonly repairedCount: number;
-  /** From the first of these offsets to before the second, nobody has them. */
+  /** The offset ranges [from, to) that no broker has. */
   readonly lostRanges: readonly (readonly [from: number, to: number])[];
 }
 
@@ -30,7 +33,7 @@ export class LogRepair {
   readonly #modifiedSegments = new Set<Segment>();
   #repairedCount = 0;
 
-  /** @param epochs what the log's own checkpoint says */
+  /** @param epochs the entries of the log's leader epoch checkpoint */
   constructor(copies: LogCopies, epochs: readonly EpochEntry[]) {
     this.#copies = copies;
     this.#epochs = new LeaderEpochCache(epochs);
@@ -40,7 +43,7 @@ export class LogRepair {
     return { repairedCount: this.#repairedCount, lostRanges: this.#lostRanges };
   }
 
-  /** Whether a segment is not as its file has it. */
+  /** Returns true if the segment now differs from its file. */
   isModified(segment: Segment): boolean {
     return this.#modifiedSegments.has(segment);
   }
@@ -49,7 +52,7 @@ export class LogRepair {
     this.#modifiedSegments.add(segment);
   }
 
-  /** Everything from the segment's end to before `to` is damaged: what others have of it is appended. */
+  /** Fills the damaged range between the end of the segment and `to` with batches from other copies. */
   repairUpTo(segment: Segment, to: number): void {
     this.#modifiedSegments.add(segment);
     for (const batch of this.findMissingBatches(segment.nextOffset, to)) {
@@ -60,10 +63,12 @@ export class LogRepair {
   }
 
   /**
-   * A batch whose contents are whole, as it was written. Where it belongs its checksum does not cover: its
-   * neighbours say it, and behind the last one of a log others that have it too, or else the checkpoint of
-   * epochs, which is written first. A flipped bit takes it too far, or back before what is there.
-   * @returns undefined when there is no room for it
+   * Repairs the base offset and leader epoch of a batch, which its CRC does not cover. A flipped bit can move
+   * them in either direction.
+   *
+   * The valid range comes from the neighboring batches. For the last batch of a log, other copies decide, and
+   * then the epoch checkpoint, which is written before the batch.
+   * @returns the batch or a repaired copy; undefined if it does not fit between its neighbors
    */
   repairPosition(batch: Buffer, before: LogPosition, after: LogPosition): Buffer | undefined {
     const stated = { nextOffset: Number(batch.readBigInt64BE(0)), epoch: readLeaderEpoch(batch, 0) };
@@ -73,11 +78,12 @@ export class LogRepair {
     const others = this.#copies.findPositions(batch, before.nextOffset);
     const offsets = [stated, ...others].map((position) => position.nextOffset);
     const nextOffset = minInRange(before.nextOffset, maxBaseOffset, offsets);
-    // The last offset: where a log begins inside a batch, the checkpoint knows nothing of what was before.
+    // Use the last offset. If the log starts inside the batch, the checkpoint has no entry for its base
+    // offset.
     const checkpointEpoch = this.#epochs.epochForOffset(nextOffset + readLastOffsetDelta(batch, 0));
     const epochs =
       others.length > 0 ? others.map((position) => position.epoch) : [checkpointEpoch ?? stated.epoch];
-    // Where the checkpoint says the same, it is the batch behind that is damaged.
+    // If the checkpoint confirms this epoch, the following batch is the damaged one.
     const isConfirmed = stated.epoch === checkpointEpoch && checkpointEpoch >= before.epoch;
     const epoch = isConfirmed
       ? stated.epoch
@@ -90,8 +96,8 @@ export class LogRepair {
   }
 
   /**
-   * What others have between two offsets, where a file may be missing, or nothing; `isBeginning` as in
-   * `LogCopies`.
+   * Returns the batches that other copies have in [from, to), and counts them as repaired. See
+   * `LogCopies.between` for `isLogStart`.
    */
   findMissingBatches(from: number, to: number, isLogStart = false): readonly Buffer[] {
     if (from >= to) return [];
@@ -102,22 +108,19 @@ export class LogRepair {
     return batches;
   }
 
-  /**
-   * Another node may have written there in an epoch that this log never saw, before it followed the same
-   * leader.
-   */
+  /** Excludes batches that another replica wrote in a diverging epoch, which this log never had. */
   #matchesEpoch(offset: number, epoch: number): boolean {
     return (this.#epochs.epochForOffset(offset) ?? epoch) === epoch;
   }
 
-  /** Nobody has what was between two offsets; it is counted once. */
+  /** Records that no broker has the offsets in [from, to). Overlapping ranges are counted once. */
   recordLoss(from: number, to: number): void {
     const start = Math.max(from, this.#lostRanges.at(-1)?.[1] ?? 0);
     if (start < to) this.#lostRanges.push([start, to]);
   }
 }
 
-/** The least of these numbers that is possible, or the first possible one when none is. */
+/** Returns the smallest of the numbers in [first, last], or `first` if there is none. */
 function minInRange(first: number, last: number, numbers: readonly number[]): number {
   const possible = numbers.filter(
     (number) => number >= first && number <= last && number - first < maxRelativeOffset,

@@ -1,8 +1,7 @@
 /**
- * A log out of its files, after whatever end the process had: every batch is checked. What is torn at its end
- * is cut off; what is damaged before that is taken from the copies of other nodes, and is a gap where none
- * has it: what stands behind it stays. (Kafka's LogLoader cuts there, and fetches again from whoever leads.)
- * The files are repaired.
+ * Recovers a log from its files and repairs them. Every batch is verified. A torn write at the end is
+ * truncated. Earlier damage is repaired from other brokers' copies, or becomes a gap, and later batches are
+ * retained. (Kafka's LogLoader truncates at the damage and fetches the rest from the leader.)
  */
 import type { EpochEntry } from '../log/leaderEpochCache.ts';
 import { LogMemory } from '../log/logMemory.ts';
@@ -17,34 +16,34 @@ import { buildSegmentIndexes, segmentName } from './segmentFiles.ts';
 import { SegmentRecovery } from './segmentRecovery.ts';
 import type { Storage, StoredFiles } from './storage.ts';
 
-/** A log as its files had it, and what had to be done about them. */
+/** A recovered log and the repairs that it needed. */
 export interface LogRecoveryResult extends RecoveredLog {
   readonly logStartOffset: number;
-  /** Base offset of the segment without records that ends the log, if there is one. */
+  /** The base offset of the empty segment at the end of the log, if any. */
   readonly emptySegment: number | undefined;
-  /** Bytes cut off at the end. */
+  /** The number of bytes truncated from the end. */
   readonly tornBytes: number;
-  /** Up to where there were messages, when the last ones are damaged or gone; 0 when nothing says so. */
+  /** The former end offset if the last records are damaged or missing, otherwise 0. */
   readonly lostEnd: number;
   readonly repairs: RepairSummary;
 }
 
-/** What is known of a log beside its files. */
+/** Information about a log from outside its directory. */
 export interface LogRecoveryContext {
-  /** The log's entry in the log start checkpoint, 0 when it has none. */
+  /** The log's entry in the log start offset checkpoint, or 0. */
   readonly checkpointedStart?: number;
-  /** Counts what the log holds. */
+  /** Tracks the memory of the recovered segments. */
   readonly memory?: LogMemory;
-  /** The same log on other nodes. */
+  /** The copies of this log on other brokers. */
   readonly copies?: LogCopies;
-  /** Compaction leaves gaps: where nothing is, nothing need be missing. */
+  /** In a compacted log, a gap does not imply lost data. */
   readonly isCompacted?: boolean;
 }
 
 /**
- * @param path the log's directory
- * @param files all that is in it, by name
- * @param storage takes the repairs
+ * Recovers the log in the directory `path`.
+ * @param files the files in the directory, by name
+ * @param storage receives the repairs
  */
 export function recoverLog(
   path: string,
@@ -56,14 +55,16 @@ export function recoverLog(
   const checkpoint = decodeEpochCheckpoint(files.get(epochCheckpointName)?.bytes) ?? [];
   const repair = new LogRepair(context.copies ?? new LogCopies(), checkpoint);
   const firstEpochOffset = checkpoint[0]?.startOffset ?? Number.POSITIVE_INFINITY;
-  // Whoever deletes records writes down both: where only one says it, that is damaged, and nothing is hidden.
+  // DeleteRecords updates both checkpoints. If they disagree, one is damaged, so use the lower offset and
+  // hide no records.
   const checkpointedStart = Math.min(context.checkpointedStart ?? 0, firstEpochOffset);
   const recovery = new SegmentRecovery(files, memory, repair, firstEpochOffset, isCompacted);
   recovery.writeRepairs(path, storage);
   const { segments, emptySegment, tornBytes } = recovery;
   const firstOffset = segments[0]?.baseOffset ?? emptySegment ?? 0;
   const lastOffset = Math.max(segments.at(-1)?.nextOffset ?? 0, emptySegment ?? 0);
-  // A start behind the end: a power cut took the last records, and deleted ones are back.
+  // The start can be past the end after a power failure lost the last records. The deleted records then
+  // reappear.
   const isStartPastEnd = checkpointedStart > lastOffset && segments.length > 0;
   const logStartOffset = isStartPastEnd ? firstOffset : Math.max(firstOffset, checkpointedStart);
   const logEndOffset = Math.max(lastOffset, logStartOffset);
@@ -85,8 +86,8 @@ export function recoverLog(
 }
 
 /**
- * The checkpoint must not go on naming an epoch that was cut off: with records of an older one in its place,
- * the log would part from the leader's at the next start, and lose what is committed.
+ * Removes truncated epochs from the checkpoint. If records of an older epoch took their offsets, the log
+ * would appear to diverge at the next start and lose committed records.
  */
 function rewriteEpochCheckpoint(
   path: string,
@@ -99,7 +100,7 @@ function rewriteEpochCheckpoint(
   if (!stored.equals(bytes)) storage.replace(`${path}/${epochCheckpointName}`, bytes);
 }
 
-/** Every segment but the active one has its indexes. */
+/** Rewrites the missing or outdated indexes of all inactive segments. */
 function restoreIndexes(
   path: string,
   files: StoredFiles,

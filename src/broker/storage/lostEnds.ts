@@ -1,7 +1,6 @@
 /**
- * Logs that end before they once did, on every node: damage or a power cut has taken their last messages. The
- * next ones must not get the offsets of those, or a group that has read them would pass over messages that it
- * has never seen.
+ * Handles logs whose last records were lost on every replica, through damage or a power failure. Their
+ * offsets must not be reused, or a group that had already consumed them would skip new records.
  */
 import { controlRecordType, encodeControlKey } from '../../protocol/controlRecords.ts';
 import { encodeBatch } from '../../protocol/records.ts';
@@ -13,7 +12,11 @@ import { maxRelativeOffset } from './logMender.ts';
 import { directoryName } from './nodeDirectory.ts';
 import type { StoredNode } from './storedNode.ts';
 
-/** @param onLost is told of each partition that has lost messages, how many, and one of its replicas */
+/**
+ * Advances each such log to its former end offset.
+ * @param onLost called for each partition that lost records, with one of its replicas and the number of
+ * records
+ */
 export function skipLostOffsets(
   nodes: readonly StoredNode[],
   disks: ReadonlyMap<number, Disk>,
@@ -24,7 +27,7 @@ export function skipLostOffsets(
     topic.partitions.forEach(({ replicas }, index) => {
       const [firstReplica = -1] = replicas;
       const disk = disks.get(firstReplica);
-      // Whoever runs already may have what is missing.
+      // A replica that is already running may still have the records.
       if (disk === undefined || !replicas.every((nodeId) => disks.has(nodeId))) return;
       const directory = directoryName({ topic: topic.name, partition: index });
       const knownEnds = nodes
@@ -46,7 +49,10 @@ export function skipLostOffsets(
   }
 }
 
-/** The furthest that two nodes say, or the only one that says anything: a digit may be damaged. */
+/**
+ * Returns the highest offset that two brokers confirm, because one checkpoint may have a corrupt digit. A
+ * single value is accepted.
+ */
 function confirmedOffset(ends: readonly number[]): number {
   const [firstReplica = 0, secondHighest = firstReplica] = ends
     .filter((end) => end > 0)
@@ -55,9 +61,8 @@ function confirmedOffset(ends: readonly number[]): number {
 }
 
 /**
- * A marker holds the offsets, which all clients pass over: one that ends a transaction of nobody. So every
- * replica hears of it, and the next start. (A batch without records would do for Kafka, but KafkaJS asks for
- * it again and again.)
+ * Fills the offsets with a commit marker that has no producer. All clients skip it, and it is replicated and
+ * persisted. An empty batch would be enough for Kafka, but KafkaJS would fetch it forever.
  */
 function skipTo(log: Log, end: number): void {
   const baseOffset = log.logEndOffset;

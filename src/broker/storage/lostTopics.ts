@@ -1,7 +1,7 @@
 /**
- * Topics whose metadata is gone, made again from what their directories say: name, id and partitions. What
- * nobody can tell any more is set so that nothing goes: messages are kept for ever until somebody says
- * otherwise. The metadata log of every node then begins with a snapshot that has them.
+ * Recreates topics whose metadata is lost, using the name, ID and partitions from their directories. Their
+ * configs cannot be recovered, so retention is set to unlimited. Every broker's metadata log then restarts
+ * from a snapshot that includes them.
  */
 import { bootstrapFeatures } from '../controller/features.ts';
 import { imageRecords } from '../controller/imageRecords.ts';
@@ -21,11 +21,11 @@ interface OrphanedPartition {
 interface OrphanedTopic {
   readonly id: string;
   readonly name: string;
-  /** By index. */
+  /** By partition index. */
   readonly partitions: Map<number, OrphanedPartition>;
 }
 
-/** @returns the names of the topics that were taken in */
+/** Returns the names of the restored topics. */
 export function restoreOrphanedTopics(
   disks: ReadonlyMap<number, Disk>,
   image: MetadataImage,
@@ -33,7 +33,8 @@ export function restoreOrphanedTopics(
   const orphans = findOrphanedTopics(disks, image);
   if (orphans.length === 0) return [];
   const offset = image.offset + 1;
-  // What formatting writes: a controller that did it now would forget who may lead.
+  // Add the bootstrap records here. If the controller bootstrapped later, it would clear the eligible
+  // leaders.
   for (const [name, featureLevel] of bootstrapFeatures)
     if (!image.featureLevels.has(name))
       image.replay({ type: 'FeatureLevel', value: { name, featureLevel } }, offset);
@@ -41,7 +42,7 @@ export function restoreOrphanedTopics(
   const producerIds = [...disks.values()].flatMap((disk) =>
     [...disk.logs()].flatMap((log) => log.producers.activeProducers().map(({ producerId }) => producerId)),
   );
-  // An id that is given again would have its first messages taken for repeated ones.
+  // With a reused producer ID, the first records would be dropped as duplicates.
   const nextProducerId = producerIds.reduce((next, id) => Math.max(next, id + 1), image.nextProducerId);
   const ids = { brokerId: -1, brokerEpoch: -1, nextProducerId };
   image.replay({ type: 'ProducerIds', value: ids }, offset);
@@ -71,7 +72,8 @@ function findOrphanedTopics(
       partition.leaderEpoch = Math.max(partition.leaderEpoch, log.epochs.latestEpoch ?? 0);
     }
   }
-  // Of two with one name, an older one was deleted while a node was away: more nodes have the newer.
+  // Two topics can share a name if the older was deleted while a broker was down. The newer one has more
+  // replicas.
   const byReplicaCount = [...topics.values()].sort((a, b) => countReplicas(b) - countReplicas(a));
   const names = new Set(image.topicsByName.keys());
   return byReplicaCount.filter(({ name }) => !names.has(name) && names.add(name));
@@ -103,7 +105,7 @@ function registerTopic({ id, name, partitions }: OrphanedTopic, image: MetadataI
       partitionEpoch: 0,
       directories: [],
       eligibleLeaderReplicas: null,
-      // All have the same when they start: whoever it is may lead as soon as it is there.
+      // All replicas are identical at startup, so any of them can lead as soon as it registers.
       lastKnownElr: replicas.slice(0, 1),
     };
     image.replay({ type: 'Partition', value }, offset);

@@ -1,7 +1,7 @@
 /**
- * The metadata of nodes that start together. It is one log on all of them, and can have no gap: each copy
- * ends where its damage begins, and takes the rest from the one that goes furthest, as it would from a
- * leader. Then no majority of damaged copies can elect one that lacks what a whole copy has.
+ * Recovers the metadata log of brokers that start together. The log cannot have gaps, so each copy is
+ * truncated at its first damage and then catches up with the most up-to-date copy. This prevents a majority
+ * of damaged copies from electing a leader that lacks records.
  */
 import { RecordError, readBaseOffset, readLastOffset } from '../../protocol/recordBatch.ts';
 import { MetadataImage } from '../controller/metadataImage.ts';
@@ -15,17 +15,17 @@ import { parseSnapshotName } from './nodeFiles.ts';
 import type { StoredNode } from './storedNode.ts';
 
 export interface RecoveredMetadata {
-  /** As far as any of the nodes has it; not all of it need be committed. */
+  /** The image of the most up-to-date copy. It may include uncommitted records. */
   readonly image: MetadataImage;
-  /** Whether something is gone that nobody has. */
+  /** True if records were lost on every broker. */
   readonly isTruncated: boolean;
-  /** Whether nobody has any of it, as before the first start. */
+  /** True if no broker has any metadata, as before the first start. */
   readonly isEmpty: boolean;
 }
 
 /**
- * The snapshots of a node; one that is damaged is taken from another node, where the same id stands for the
- * same bytes.
+ * Returns a broker's valid snapshots. A damaged one is copied from another broker, because equal IDs have
+ * equal bytes.
  */
 export function recoverSnapshots(node: StoredNode, others: readonly StoredNode[]): readonly Snapshot[] {
   const { storage, report } = node.recovery;
@@ -46,9 +46,9 @@ export function recoverSnapshots(node: StoredNode, others: readonly StoredNode[]
 }
 
 /**
- * Gives every node what the furthest has, and each that has lost its vote an epoch in which it cannot have
+ * Brings every copy up to date. A broker that lost its quorum state gets a new epoch, in which it cannot have
  * voted.
- * @param lostEnd up to where there were records before the last ones were damaged on some node
+ * @param lostEnd the highest former end offset of a copy whose last records are damaged
  */
 export function syncMetadataLogs(disks: readonly Disk[], lostEnd: number): RecoveredMetadata {
   const truncatedDisks = new Set(disks.filter(truncateAtGap));
@@ -70,8 +70,8 @@ export function syncMetadataLogs(disks: readonly Disk[], lostEnd: number): Recov
 }
 
 /**
- * A log without its beginning, or with a gap, can be replayed up to there only.
- * @returns whether there was something behind it
+ * Truncates the log at its first gap or missing prefix, because replay cannot continue there. Returns true if
+ * records were removed.
  */
 function truncateAtGap({ metadataLog: log, metadataSnapshots: snapshots }: Disk): boolean {
   const start = log.logStartOffset;
@@ -91,7 +91,7 @@ function isMoreUpToDate({ end: a }: MetadataLog, { end: b }: MetadataLog): boole
   return a.epoch > b.epoch || (a.epoch === b.epoch && a.offset > b.offset);
 }
 
-/** What a follower would fetch. Where the two logs part, the quorum decides. */
+/** Appends the records that a follower would fetch. Diverging logs are left to the quorum. */
 function catchUp(log: MetadataLog, bestLog: MetadataLog): void {
   const validation = bestLog.validate(log.end);
   if (validation.kind === 'diverging') return;
@@ -116,7 +116,7 @@ function buildImage(log: MetadataLog): MetadataImage {
   return image;
 }
 
-/** The first offset that is not there although later ones are. */
+/** Returns the first missing offset before the end of the log. */
 function findFirstGap(log: Log): number | undefined {
   let next = log.logStartOffset;
   for (const segment of log.segments) {

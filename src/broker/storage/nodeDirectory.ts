@@ -1,6 +1,6 @@
 /**
- * A node's own files and the directories of its partitions, as Kafka lays them out: what the disk is told
- * becomes operations on them. It keeps only what the checkpoints say, because those are always written whole.
+ * Translates changes to a broker's disk into operations on its files, in Kafka's layout. It caches only the
+ * checkpoint contents, because checkpoints are always rewritten completely.
  */
 import type { LogFiles } from '../log/logFiles.ts';
 import type { OffsetAndEpoch } from '../quorum/messages.ts';
@@ -28,12 +28,12 @@ export const highWatermarkCheckpointName = 'replication-offset-checkpoint';
 export const logStartCheckpointName = 'log-start-offset-checkpoint';
 export const deletedSuffix = '-delete';
 
-/** The id that Kafka gives the topic of the metadata log. */
+/** Kafka's reserved topic ID for the metadata log. */
 const metadataTopicId = 'AAAAAAAAAAAAAAAAAAAAAQ';
-/** What file systems allow for one name. */
+/** The limit of common file systems. */
 const maxFileNameLength = 255;
 
-/** Which partition a log belongs to. */
+/** Identifies the partition of a log. */
 export interface PartitionName {
   readonly topic: string;
   readonly topicId: string;
@@ -43,13 +43,15 @@ export interface PartitionName {
 export class NodeDirectory implements SnapshotFiles {
   readonly #storage: Storage;
   readonly #voters: readonly number[];
-  /** Only of logs that start inside a segment: for all others the first segment says it. */
+  /**
+   * Only the logs that start inside a segment. For the others, the first segment's name is the start offset.
+   */
   readonly #logStarts = new Map<string, OffsetCheckpointEntry>();
-  /** Of directories that were there at the start, or were put aside since. */
+  /** The directory names that existed at startup, and the stray directories created since. */
   readonly #usedNames: Set<string>;
   #highWatermarks: Buffer | undefined;
 
-  /** @param recovered what the log start checkpoint says already, and what there is in the directory */
+  /** @param recovered the existing log start offset checkpoint and directory names */
   constructor(
     storage: Storage,
     voters: readonly number[],
@@ -71,12 +73,14 @@ export class NodeDirectory implements SnapshotFiles {
     return this.#openDirectory(name, undefined);
   }
 
-  /** @param emptySegment base offset of a segment without records, if the directory has one */
+  /** @param emptySegment the base offset of the directory's empty last segment, if any */
   openPartition(name: PartitionName, emptySegment: number | undefined): LogFiles {
     return this.#openDirectory(name, emptySegment);
   }
 
-  /** Under another name first: a directory that is half gone must not be taken for a log. */
+  /**
+   * Renames the directory before removing it, so that a partly deleted directory is never loaded as a log.
+   */
   removePartition(name: PartitionName): void {
     const directory = directoryName(name);
     const pendingDelete = deletedName(directory, name.topicId);
@@ -85,7 +89,7 @@ export class NodeDirectory implements SnapshotFiles {
     if (this.#logStarts.delete(directory)) this.#writeLogStarts();
   }
 
-  /** Keeps a partition's directory under a name that is no partition's. @returns that name */
+  /** Renames a partition's directory to a stray name, and returns that name. */
   moveToStray(name: Pick<PartitionName, 'topic' | 'partition'>): string {
     const directory = directoryName(name);
     const strayName = unusedStrayName(directory, this.#usedNames);
@@ -101,9 +105,9 @@ export class NodeDirectory implements SnapshotFiles {
   }
 
   /**
-   * The file vouches for all logs: it comes when they are on the disk, and is gone from there before anything
-   * is added to them.
-   * @param brokerEpoch undefined while the node runs: from there on a crash is a crash
+   * Writes or removes the clean shutdown marker. It is written after all logs are synced, and its removal is
+   * synced before any log changes.
+   * @param brokerEpoch undefined removes the marker, at startup
    */
   saveCleanShutdown(brokerEpoch: number | undefined): void {
     if (brokerEpoch === undefined) {
@@ -150,7 +154,7 @@ export class NodeDirectory implements SnapshotFiles {
   }
 }
 
-/** What a directory needs before a node starts in it for the first time. */
+/** Writes the files that a new directory needs before a broker can start in it. */
 export function formatDirectory(storage: Storage, properties: MetaProperties): void {
   storage.replace(metaPropertiesName, writeMetaProperties(properties));
   const path = `${metadataDirectory}/${partitionMetadataName}`;
@@ -161,15 +165,15 @@ export function directoryName({ topic, partition }: Pick<PartitionName, 'topic' 
   return `${topic}-${partition}`;
 }
 
-/** Kafka's: `topic-0.<unique id>-delete`. */
+/** Returns Kafka's name for a deleted directory: `topic-0.<unique id>-delete`. */
 function deletedName(directory: string, topicId: string): string {
   return withSuffix(directory, `.${Buffer.from(topicId, 'base64url').toString('hex')}${deletedSuffix}`);
 }
 
-/** Of such a name: the directory's own, and its number. */
+/** Matches the name of a stray directory. Captures the original name and the number. */
 export const strayPattern = /^(.+-\d+)\.(\d+)-stray$/;
 
-/** Kafka's name of a directory that belongs to no topic, with a number that tells it from others. */
+/** Returns Kafka's name for a directory that belongs to no topic, with the first unused number. */
 export function unusedStrayName(directory: string, taken: ReadonlySet<string>): string {
   const toName = (number: number): string => withSuffix(directory, `.${number}-stray`);
   let number = 1;
@@ -177,7 +181,7 @@ export function unusedStrayName(directory: string, taken: ReadonlySet<string>): 
   return toName(number);
 }
 
-/** Cut short where a name would be too long. */
+/** Appends the suffix, shortening the name if the result would be too long. */
 function withSuffix(directory: string, suffix: string): string {
   return directory.slice(0, maxFileNameLength - suffix.length) + suffix;
 }

@@ -1,7 +1,6 @@
 /**
- * The small files that say who and what a directory belongs to, in Kafka's formats: `meta.properties` of a
- * node, `partition.metadata` of a partition, `quorum-state`, the node's vote, and `.kafka_cleanshutdown`, how
- * it ended.
+ * Encodes and decodes a broker's small state files in Kafka's formats: `meta.properties`,
+ * `partition.metadata`, `quorum-state` and `.kafka_cleanshutdown`.
  */
 import type { OffsetAndEpoch } from '../quorum/messages.ts';
 import type { ElectionState } from '../quorum/quorumState.ts';
@@ -14,7 +13,7 @@ export const cleanShutdownName = '.kafka_cleanshutdown';
 export interface MetaProperties {
   readonly clusterId: string;
   readonly nodeId: number;
-  /** Tells directories apart (KIP-858); new with each directory. */
+  /** The unique ID of the log directory (KIP-858). */
   readonly directoryId: string;
 }
 
@@ -27,7 +26,7 @@ export function writeMetaProperties({ clusterId, nodeId, directoryId }: MetaProp
   ]);
 }
 
-/** @returns undefined when there is no such file, or none that can be read */
+/** Returns undefined if the file is missing or malformed. */
 export function readMetaProperties(bytes: Buffer | undefined): MetaProperties | undefined {
   const values = readLines(bytes, '=');
   const clusterId = values.get('cluster.id');
@@ -43,14 +42,14 @@ export function writePartitionMetadata(topicId: string): Buffer {
   return writeLines(['version: 0', `topic_id: ${topicId}`]);
 }
 
-/** @returns the topic id; undefined when there is no such file, or none that can be read */
+/** Returns the topic ID, or undefined if the file is missing or malformed. */
 export function readPartitionMetadata(bytes: Buffer | undefined): string | undefined {
   const values = readLines(bytes, ':');
   const id = values.get('topic_id') ?? '';
   return values.get('version') === '0' && /^[\w-]{22}$/.test(id) ? id : undefined;
 }
 
-/** Version 0, that of a quorum whose voters are configured (`kraft.version` 0). */
+/** Writes version 0, which is for a quorum with static voters (`kraft.version` 0). */
 export function writeQuorumState(state: ElectionState, voters: readonly number[]): Buffer {
   const { epoch, votedId, leaderId } = state;
   const data = {
@@ -65,14 +64,12 @@ export function writeQuorumState(state: ElectionState, voters: readonly number[]
   return Buffer.from(JSON.stringify(data));
 }
 
-/**
- * Where a snapshot of the metadata log ends, and the epoch of the record before that, are its name (KIP-630).
- */
+/** Returns a snapshot's file name, which consists of its end offset and epoch (KIP-630). */
 export function snapshotName({ offset, epoch }: OffsetAndEpoch): string {
   return `${String(offset).padStart(20, '0')}-${String(epoch).padStart(10, '0')}.checkpoint`;
 }
 
-/** @returns undefined for a file that is no snapshot */
+/** Returns undefined if the name is not that of a snapshot. */
 export function parseSnapshotName(name: string): OffsetAndEpoch | undefined {
   const [, offset, epoch] = /^(\d{20})-(\d{10})\.checkpoint$/.exec(name) ?? [];
   return offset === undefined ? undefined : { offset: Number(offset), epoch: Number(epoch) };
@@ -82,7 +79,7 @@ export interface StoredQuorumState extends ElectionState {
   readonly voters: readonly number[];
 }
 
-/** @returns undefined when there is no such file, or none that can be read */
+/** Returns undefined if the file is missing or malformed. */
 export function readQuorumState(bytes: Buffer | undefined): StoredQuorumState | undefined {
   if (bytes === undefined) return undefined;
   try {
@@ -95,12 +92,12 @@ export function readQuorumState(bytes: Buffer | undefined): StoredQuorumState | 
   }
 }
 
-/** @param brokerEpoch of the start that ended as it should (KIP-966) */
+/** @param brokerEpoch the epoch in which the broker shut down cleanly (KIP-966) */
 export function writeCleanShutdown(brokerEpoch: number): Buffer {
   return Buffer.from(JSON.stringify({ version: 0, brokerEpoch }));
 }
 
-/** @returns the broker epoch; undefined after a crash, or when the file cannot be read */
+/** Returns the broker epoch, or undefined if the file is missing (after a crash) or malformed. */
 export function readCleanShutdown(bytes: Buffer | undefined): number | undefined {
   try {
     const { brokerEpoch } = JSON.parse(bytes?.toString('utf8') ?? '{}');

@@ -1,11 +1,11 @@
 /**
- * A topic may have been deleted, and made again, while a node was away: the old one's directory has the name
- * that the new one's needs.
+ * Handles a topic that was deleted and recreated while a broker was down. The old topic's directories have
+ * the names that the new one needs.
  */
 import type { MetadataImage } from '../controller/metadataImage.ts';
 import type { Disk } from '../disk.ts';
 
-/** @returns the directories that were put aside, by node */
+/** Renames such directories to stray names. Returns the new names by node ID. */
 export function moveStaleTopicDirectories(
   disks: ReadonlyMap<number, Disk>,
   image: MetadataImage,

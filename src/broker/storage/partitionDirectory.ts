@@ -1,7 +1,4 @@
-/**
- * The directory of one partition: what its log tells becomes operations on Kafka's files. Keeps nothing that
- * is in them.
- */
+/** Translates changes to a partition's log into operations on Kafka's files. It caches no file contents. */
 import type { EpochEntry } from '../log/leaderEpochCache.ts';
 import type { LogFiles } from '../log/logFiles.ts';
 import type { Segment } from '../log/segment.ts';
@@ -16,12 +13,12 @@ export class PartitionDirectory implements LogFiles {
   readonly #storage: Storage;
   readonly #path: string;
   readonly #onStartMoved: LogFiles['startMoved'];
-  /** The empty segment at the end that says where the log goes on, if there is one. */
+  /** The base offset of the empty last segment that marks the log end offset, if any. */
   #emptySegment: number | undefined;
 
   /**
-   * @param emptySegment base offset of a segment without records that the directory ends with already
-   * @param startMoved where logs start is written for a node, not for each partition
+   * @param emptySegment the base offset of the directory's empty last segment, if any
+   * @param startMoved writes the log start offset, which is checkpointed per broker instead of per partition
    */
   constructor(
     storage: Storage,
@@ -38,7 +35,7 @@ export class PartitionDirectory implements LogFiles {
   appended({ baseOffset }: Segment, batch: Buffer): void {
     this.#storage.append(this.#segmentPath(baseOffset, 'log'), batch);
     if (this.#emptySegment === undefined) return;
-    // The first batch of an empty log may begin elsewhere than the log ended.
+    // The first batch of an empty log may start at another offset than the empty segment.
     if (this.#emptySegment !== baseOffset) this.#storage.remove(this.#segmentPath(this.#emptySegment, 'log'));
     this.#emptySegment = undefined;
   }
@@ -56,13 +53,13 @@ export class PartitionDirectory implements LogFiles {
     this.#removeIndexes(baseOffset);
   }
 
-  /** The indexes first: alone they would tell of a segment that was lost. */
+  /** Removes the indexes first. Recovery treats an index without its segment as data loss. */
   removed({ baseOffset }: Segment): void {
     this.#removeIndexes(baseOffset);
     this.#storage.remove(this.#segmentPath(baseOffset, 'log'));
   }
 
-  /** The indexes first: those of before would tell of records that compaction has removed. */
+  /** Replaces the indexes first. Recovery would treat the compacted records in an old index as data loss. */
   replaced(oldSegments: readonly Segment[], cleaned: Segment): void {
     this.closed(cleaned);
     this.#storage.replace(this.#segmentPath(cleaned.baseOffset, 'log'), segmentBytes(cleaned));

@@ -1,6 +1,6 @@
 /**
- * What the directories of one node hold: which topic each belongs to, and its log. One that belongs to none
- * that can be told is put aside.
+ * Recovers the partition directories of one broker. A directory whose topic cannot be identified is renamed
+ * to a stray directory.
  */
 import { type MetadataImage, topicResource } from '../controller/metadataImage.ts';
 import type { Disk } from '../disk.ts';
@@ -11,7 +11,7 @@ import { deletedSuffix, metadataDirectory, unusedStrayName } from './nodeDirecto
 import { partitionMetadataName, writePartitionMetadata } from './nodeFiles.ts';
 import type { StoredNode, StoredPartition } from './storedNode.ts';
 
-/** The logs of a node's partitions, each with what is known of it on other nodes. */
+/** Recovers all partition logs of a broker, using the other brokers' copies for repairs. */
 export function restoreLogs(
   node: StoredNode,
   others: readonly StoredNode[],
@@ -35,15 +35,16 @@ export function restoreLogs(
     const replicas = others.filter((other) => resolveTopicId(other, stored, image) === topicId);
     const log = recoverDirectory(node, directory, replicas, isCompacted(topic, image));
     const committed = node.checkpointedHighWatermark(directory);
-    // A log that ends before has lost something, and what it ends with may be what a leader had it cut off.
+    // A log that ends before its high watermark has lost data. Its last records may be ones that were
+    // truncated earlier, so treat none as committed.
     const highWatermark = committed > log.logEndOffset ? log.logStartOffset : committed;
     disks.get(nodeId)?.restoreLog({ topic, topicId, partition, log, highWatermark });
   }
 }
 
 /**
- * Which topic a directory belongs to: the one that it names, or that the metadata has there where the name is
- * damaged.
+ * Returns the topic ID stored in the directory. Falls back to the ID in the metadata if the stored one is
+ * missing or corrupted.
  */
 function resolveTopicId(
   node: StoredNode,
@@ -56,14 +57,14 @@ function resolveTopicId(
   return storedId === undefined || isCorruptedId(storedId, topicImage.id) ? topicImage.id : storedId;
 }
 
-/** Ids are drawn at random: one that has most characters of another is that one, damaged. */
+/** Topic IDs are random, so an ID that shares most characters with another is a corrupted copy of it. */
 function isCorruptedId(storedId: string, id: string): boolean {
   return [...id].filter((character, index) => character === storedId[index]).length > id.length / 2;
 }
 
 /**
- * One log, and a line for a person about all that was done to it.
- * @param others who have the same log
+ * Recovers one log and reports each repair.
+ * @param others the brokers that have a copy of the log
  */
 export function recoverDirectory(
   node: StoredNode,
@@ -87,7 +88,7 @@ export function recoverDirectory(
     report(`${directory}: cut ${log.tornBytes} bytes off that do not make whole batches`);
   if (repairedCount > 0)
     report(`${directory}: ${formatMessagesWere(repairedCount)} damaged, and taken from other brokers`);
-  // The metadata has no gap: it ends there, and that is told once.
+  // The metadata log is truncated at a gap, which is reported separately.
   for (const [from, to] of directory === metadataDirectory ? [] : lostRanges) {
     const description = `${formatMessagesWere(to - from)} damaged on every broker, from offset ${from} on`;
     report(`${directory}: ${description}. All others can be read`, 'gone');
@@ -100,7 +101,7 @@ function isCompacted(topic: string, image: MetadataImage): boolean {
   return topic === offsetsTopicName || policy?.includes('compact') === true;
 }
 
-/** The beginning of a sentence. */
+/** Returns the start of a sentence, such as "2 messages were". */
 export function formatMessagesWere(count: number): string {
   return count === 1 ? '1 message was' : `${count} messages were`;
 }

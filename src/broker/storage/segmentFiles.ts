@@ -1,7 +1,7 @@
 /**
- * One segment's files as Kafka names and fills them: `.log` with the batches as they are, `.index` from
- * offsets to positions, `.timeindex` from times to offsets. The two indexes are for Kafka's tools: ours are
- * made again from the batches.
+ * The names and contents of a segment's files, as in Kafka. `.log` has the raw batches, `.index` maps offsets
+ * to positions, and `.timeindex` maps timestamps to offsets. The indexes are for Kafka's tools; Eddy rebuilds
+ * its own from the batches.
  */
 import { readBatchSize, readLastOffset, readMaxTimestamp } from '../../protocol/recordBatch.ts';
 import { indexIntervalBytes } from '../log/batchIndex.ts';
@@ -11,26 +11,26 @@ import type { StoredFiles } from './storage.ts';
 const offsetEntrySize = 8;
 const timeEntrySize = 12;
 
-/** The name of a segment's file, without its suffix: its base offset in twenty digits. */
+/** Returns a segment's file name without the suffix: the base offset, padded to 20 digits. */
 export function segmentName(baseOffset: number): string {
   return String(baseOffset).padStart(20, '0');
 }
 
-/** Of the segments in a directory, in order. */
+/** Returns the base offsets of the segments in a directory, in ascending order. */
 export function listBaseOffsets(files: StoredFiles): readonly number[] {
   const bases = [...files.keys()].map(parseBaseOffset).filter((base) => base !== undefined);
   return bases.sort((a, b) => a - b);
 }
 
-/** The base offset in the name of a `.log` file, undefined for any other file. */
+/** Returns the base offset of a `.log` file, or undefined for any other file. */
 function parseBaseOffset(name: string): number | undefined {
   const [, digits] = /^(\d{20})\.log$/.exec(name) ?? [];
   return digits === undefined ? undefined : Number(digits);
 }
 
 /**
- * Where a segment begins, and the last offset in it, as the file of its index says; undefined for any other
- * file, and when that is empty.
+ * Returns a segment's base offset and last offset from its `.index` file. Returns undefined for an empty
+ * index or any other file.
  */
 export function readIndexedRange(
   name: string,
@@ -42,7 +42,7 @@ export function readIndexedRange(
   return [Number(digits), Number(digits) + bytes.readInt32BE(end - offsetEntrySize)];
 }
 
-/** The whole segment, as its `.log` file holds it. */
+/** Returns the contents of the segment's `.log` file. */
 export function segmentBytes(segment: Segment): Buffer {
   const views: Buffer[] = [];
   segment.read(segment.baseOffset, Number.POSITIVE_INFINITY, Number.POSITIVE_INFINITY, true, views);
@@ -50,8 +50,8 @@ export function segmentBytes(segment: Segment): Buffer {
 }
 
 /**
- * Both indexes with an entry for every 4 KB of batches (`index.interval.bytes`); at the end the last batch,
- * by which one knows later whether anything is missing, and the newest time.
+ * Builds both indexes with one entry per 4 KB of batches (`index.interval.bytes`). The last batch and the
+ * largest timestamp are always included. Recovery uses the last entry to detect missing records.
  */
 export function buildSegmentIndexes(segment: Segment): {
   readonly index: Buffer;

@@ -1,6 +1,6 @@
 /**
- * The batches of one segment's file: each is checked, and one whose header alone is damaged is put right.
- * What is damaged between two whole ones is mended from the copies of other nodes.
+ * Reads and verifies the batches in a segment file. A batch with only a damaged header is repaired in place.
+ * Damage between two valid batches is repaired from other brokers' copies.
  */
 import {
   batchHeaderSize,
@@ -22,10 +22,10 @@ import {
 } from './wholeBatches.ts';
 
 /**
- * Takes them into a segment.
- * @param previousEpoch of the last batch before this segment, -1 when there is none
- * @param nextSegmentStart where a later segment begins
- * @returns where the last whole batch ends, and its epoch
+ * Appends the file's batches to the segment.
+ * @param previousEpoch the epoch of the last batch before this segment, or -1
+ * @param nextSegmentStart the start of a later segment
+ * @returns the end position and the epoch of the last valid batch
  */
 export function readSegment(
   segment: Segment,
@@ -39,7 +39,8 @@ export function readSegment(
   let epoch = previousEpoch;
   while (position < bytes.length) {
     const before = { nextOffset: segment.nextOffset, epoch };
-    // Another's whole copy may go on where this file was torn, even in a batch's header.
+    // Another replica's verified bytes can extend past the end of this torn file, which may end inside a
+    // header.
     const isVerified =
       position + batchHeaderSize <= verifiedEnd && position + readBatchSize(bytes, position) <= verifiedEnd;
     const isValid =
@@ -68,13 +69,16 @@ export function readSegment(
   return { end: position, epoch };
 }
 
-/** Behind the last batch of a log nothing contradicts what it says of its place. */
+/** The last batch of a log needs an extra check, because no later batch confirms its offset and epoch. */
 function isLastInLog(bytes: Buffer, position: number, nextSegmentStart: LogPosition): boolean {
   const isNewest = nextSegmentStart.nextOffset === Number.POSITIVE_INFINITY;
   return isNewest && position + readBatchSize(bytes, position) === bytes.length;
 }
 
-/** The batch at a position as it was written, when its contents are whole, and where it ends in the file. */
+/**
+ * Returns the batch with a repaired header, and its end position in the file. Returns undefined if its
+ * content is damaged.
+ */
 function repairBatchHeader(
   bytes: Buffer,
   position: number,

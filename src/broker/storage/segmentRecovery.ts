@@ -1,6 +1,6 @@
 /**
- * The segments of a log out of their files: each batch is checked, what is damaged is mended, what is torn at
- * the end is cut off. Nothing that is whole goes, whatever stands before it.
+ * Recovers the segments of a log from their files. It verifies every batch, repairs damage and truncates a
+ * torn write at the end. Valid batches are always retained, even after a damaged range.
  */
 import { readBaseOffset } from '../../protocol/recordBatch.ts';
 import type { LogMemory } from '../log/logMemory.ts';
@@ -13,24 +13,24 @@ import { countDamagedRecords, type LogPosition, readLogPosition } from './wholeB
 
 export class SegmentRecovery {
   readonly segments: Segment[] = [];
-  /** Base offset of the segment without records that ends the log, if there is one. */
+  /** The base offset of the empty segment at the end of the log, if any. */
   emptySegment: number | undefined;
-  /** Bytes behind the last whole batch. */
+  /** The number of bytes after the last valid batch. */
   tornBytes = 0;
-  /** Up to where there were messages, when the last ones are damaged or gone; 0 when nothing says so. */
+  /** The former end offset if the last records are damaged or missing, otherwise 0. */
   lostEnd = 0;
   readonly #files: StoredFiles;
   readonly #memory: LogMemory;
   readonly #repair: LogRepair;
   readonly #baseOffsets: readonly number[];
-  /** Where each segment that has an index begins, and the last offset that was in it. */
+  /** The base offset and last offset of each segment, according to its index file. */
   readonly #indexedRanges: readonly (readonly [base: number, last: number])[];
   readonly #obsoleteBaseOffsets: number[] = [];
   readonly #isCompacted: boolean;
-  /** Of the last batch that was read. */
+  /** The leader epoch of the last batch that was read. */
   #lastEpoch = -1;
 
-  /** @param start where the log began */
+  /** @param start the former log start offset */
   constructor(files: StoredFiles, memory: LogMemory, repair: LogRepair, start: number, isCompacted: boolean) {
     this.#isCompacted = isCompacted;
     this.#files = files;
@@ -55,7 +55,7 @@ export class SegmentRecovery {
     if (first?.sizeBytes === 0 && second !== undefined) first.nextOffset = second.baseOffset;
   }
 
-  /** Whenever this is interrupted, the next start finds the same. */
+  /** Writes the repairs to the files. If this is interrupted, the next recovery has the same result. */
   writeRepairs(path: string, storage: Storage): void {
     const remove = (base: number, ...suffixes: readonly string[]): void => {
       for (const suffix of suffixes) storage.remove(`${path}/${segmentName(base)}.${suffix}`);
@@ -69,7 +69,7 @@ export class SegmentRecovery {
     const obsolete = [...this.#obsoleteBaseOffsets, ...this.#indexedRanges.map(([base]) => base)].filter(
       (base) => !retained.has(base),
     );
-    // The newest first: a log with a gap in it would look whole.
+    // Remove the newest first, because a log with a gap would look intact.
     for (const base of new Set(obsolete.sort((a, b) => b - a))) remove(base, 'index', 'timeindex', 'log');
     const last = this.segments.at(-1);
     const tornBaseOffset = this.emptySegment ?? last?.baseOffset;
@@ -82,9 +82,10 @@ export class SegmentRecovery {
   #loadSegment(base: number): void {
     const file = this.#files.get(`${segmentName(base)}.log`);
     const nextBaseOffset = this.#baseOffsets.find((other) => other > base && this.#fileSize(other) > 0);
-    // What a segment before it holds, too, was merged into that one and not removed yet.
+    // Compaction merged this segment into an earlier one, but did not get to remove it.
     const isAlreadyMerged = base < (this.segments.at(-1)?.nextOffset ?? 0);
-    // One that compaction left nothing of still says where the log begins; elsewhere it says nothing.
+    // An empty first segment still marks the log start. Other empty segments before the last one are
+    // redundant.
     const isLogStart = base === this.#baseOffsets[0] && nextBaseOffset !== undefined;
     const isRedundant = this.#fileSize(base) === 0 && base !== this.#baseOffsets.at(-1) && !isLogStart;
     if (file === undefined || isAlreadyMerged || isRedundant) {
@@ -100,26 +101,26 @@ export class SegmentRecovery {
       const damaged = countDamagedRecords(file.bytes, end);
       if (damaged > 0) this.lostEnd = segment.nextOffset + damaged;
     }
-    // Only what was written last can be torn: before that, everything was whole once.
+    // Only the last segment can have a torn write. In earlier segments, invalid bytes are damage.
     if (end < file.bytes.length && nextBaseOffset !== undefined)
       this.#repair.repairUpTo(segment, nextBaseOffset);
     if (segment.sizeBytes > 0 || isLogStart) this.segments.push(segment);
     else this.emptySegment = base;
   }
 
-  /** Compaction leaves gaps, too: there something is missing where the index of a segment names it. */
+  /** In a compacted log, a gap is damage only if an index refers to an offset in it. */
   #isGapDamage(from: number, to: number): boolean {
     return !this.#isCompacted || this.#indexedRanges.some(([, last]) => last >= from && last < to);
   }
 
-  /** What is missing between two segments, as far as other nodes have it. */
+  /** Fills a gap between two segments from other brokers' copies. */
   #addMissing(from: number, to: number): void {
     const batches = this.#repair.findMissingBatches(from, to, this.segments.length === 0);
     const [first] = batches;
     if (first === undefined) return;
     let segment = this.segments.at(-1);
     if (segment?.sizeBytes !== 0) {
-      // What compaction took from the beginning was there all the same.
+      // Keep the log start offset even if compaction removed the first records.
       const isLogStart = this.#isCompacted && segment === undefined;
       segment = new Segment(isLogStart ? from : readBaseOffset(first, 0), 0, this.#memory);
       this.segments.push(segment);
@@ -128,7 +129,7 @@ export class SegmentRecovery {
     this.#repair.markModified(segment);
   }
 
-  /** What a segment before `to` had, as its index says, and nobody has. */
+  /** Records the offsets before `to` that appear in an index but were not recovered. */
   #recordLostRanges(to: number): void {
     const end = this.segments.at(-1)?.nextOffset ?? 0;
     for (const [base, last] of this.#indexedRanges)
@@ -136,8 +137,8 @@ export class SegmentRecovery {
   }
 
   /**
-   * Where the next segment begins. Of a compacted log several may have been merged into this one and be there
-   * still, but never the newest.
+   * Returns the start of the next segment. For a compacted log it uses the newest segment, because those in
+   * between may already be merged into this one.
    */
   #findNextSegmentStart(base: number): LogPosition {
     const later = this.#baseOffsets.filter((other) => other > base && this.#fileSize(other) > 0);

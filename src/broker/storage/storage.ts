@@ -1,38 +1,38 @@
 /**
- * Where a node's files go: operations on them, in one order. The core only says what is to be done; a host
- * does it later, and whatever moment it dies at, a prefix of the order has been done. Nothing is read here:
- * files are read when a node starts.
+ * An ordered stream of operations on a broker's files. The core only issues them, and the host performs them
+ * later. After a crash, a prefix of the operations has been applied. There are no reads, because files are
+ * read only at startup.
  */
 
 export interface Storage {
-  /** Adds to the end of a file, which need not exist. The bytes are not changed afterwards. */
+  /** Appends to a file, creating it if needed. The caller must not modify the bytes afterwards. */
   append(path: string, bytes: Buffer): void;
-  /** Cuts a file off at `size` bytes. */
+  /** Truncates a file to `size` bytes. */
   truncate(path: string, size: number): void;
-  /** A file has these contents from now on, all of them or, after a crash, what it had before. */
+  /** Replaces a file atomically. After a crash, it has either the old or the new contents. */
   replace(path: string, bytes: Buffer): void;
-  /** Removes a file, or a directory with all that is in it; without effect when there is none. */
+  /** Removes a file or a directory recursively. Does nothing if it does not exist. */
   remove(path: string): void;
-  /** Gives a file or a directory another name, in one step. */
+  /** Renames a file or directory atomically. */
   rename(from: string, to: string): void;
   /**
-   * What was done before, by any node, is forced to the disk before what comes after is done: a power cut
-   * keeps their order.
+   * A write barrier. All earlier operations of every broker are flushed to disk before any later one is
+   * performed.
    */
   sync(): void;
 }
 
-/** A file as it was found when a node starts. */
+/** A file as it was read at startup. */
 export interface StoredFile {
   readonly bytes: Buffer;
-  /** When it was last written to, in milliseconds since the epoch. */
+  /** The modification time in milliseconds since the epoch. */
   readonly modified: number;
 }
 
-/** Files by path, whose parts are separated by `/` on every system. */
+/** Files by path. The separator is `/` on every platform. */
 export type StoredFiles = ReadonlyMap<string, StoredFile>;
 
-/** What is on the disk makes no sense, and going on would lose it. The message is for a person. */
+/** The stored data is inconsistent, and starting would destroy it. The message is shown to the user. */
 export class RecoveryError extends Error {
   override readonly name = 'RecoveryError';
 }

@@ -1,8 +1,9 @@
 /**
- * What is still to be done to the files of all nodes, in one order of steps. Between two other operations,
- * those inside the directories of users' topics are gathered by directory: nobody outside has heard of any of
- * them yet, and none of these logs depends on another. Everything else is a step of its own: the metadata log
- * and the logs of coordinators say what the others mean.
+ * The pending file operations of all brokers, as an ordered list of steps.
+ *
+ * Consecutive operations on user topics form one step, with one lane per directory. This is safe because
+ * those logs are independent and none of the writes has been acknowledged. Every other operation is its own
+ * step, because the metadata log and the coordinator logs determine how the other logs are interpreted.
  */
 import type { Storage } from './storage.ts';
 
@@ -14,11 +15,11 @@ export type FileOperation =
   | { readonly kind: 'rename'; readonly path: string; readonly to: string }
   | { readonly kind: 'sync'; readonly path: string };
 
-/** Lanes may be done at once or in any order, what is in each in its order. */
+/** A list of lanes. Lanes can run concurrently, but the operations in a lane must run in order. */
 export type StorageStep = readonly (readonly FileOperation[])[];
 
 interface OpenStep {
-  /** By directory; undefined in a step that is one operation alone. */
+  /** The lanes by directory. Undefined in a step with a single operation. */
   readonly byDirectory: Map<string, FileOperation[]> | undefined;
   readonly lanes: FileOperation[][];
 }
@@ -28,7 +29,7 @@ export class StorageQueue {
   #position = 0;
   #pendingBytes = 0;
 
-  /** How many operations there have been, taken or not. */
+  /** The total number of operations that were ever added. */
   get position(): number {
     return this.#position;
   }
@@ -37,12 +38,12 @@ export class StorageQueue {
     return this.#steps.length === 0;
   }
 
-  /** Bytes of the operations that nobody has taken yet. */
+  /** The size of the operations that have not been taken yet. */
   get pendingBytes(): number {
     return this.#pendingBytes;
   }
 
-  /** All there is to do; it is the taker's from now on. */
+  /** Removes and returns all pending steps. */
   take(): readonly StorageStep[] {
     const steps = this.#steps.map(({ lanes }) => lanes);
     this.#steps = [];
@@ -50,12 +51,12 @@ export class StorageQueue {
     return steps;
   }
 
-  /** What one node writes to: the files under its directory. */
+  /** Returns the storage of one broker. Its paths are relative to `nodeDirectory`. */
   forDirectory(nodeDirectory: string): Storage {
     const resolve = (path: string): string => `${nodeDirectory}/${path}`;
     const add = (operation: FileOperation, name: string, bytes = 0): void => {
       const end = name.indexOf('/');
-      // Internal topics begin with two underscores, and so does the metadata log.
+      // The names of internal topics and the metadata log start with two underscores.
       const isUserTopic = end > 0 && !name.startsWith('__');
       this.#add(operation, isUserTopic ? `${nodeDirectory}/${name.slice(0, end)}` : undefined);
       this.#position += 1;
@@ -72,7 +73,10 @@ export class StorageQueue {
     };
   }
 
-  /** @param directory of a user's partition, undefined for what keeps its place among everything */
+  /**
+   * @param directory the directory of a user partition, or undefined if the operation must stay in global
+   * order
+   */
   #add(operation: FileOperation, directory: string | undefined): void {
     const last = this.#steps.at(-1);
     if (directory === undefined) {
@@ -95,7 +99,7 @@ export class StorageQueue {
   }
 }
 
-/** Whether an append was added to the one before it. */
+/** Merges an append into the previous append to the same file. Returns true on success. */
 function tryMergeAppend(previous: FileOperation | undefined, operation: FileOperation): boolean {
   if (previous?.kind !== 'append' || operation.kind !== 'append' || previous.path !== operation.path)
     return false;

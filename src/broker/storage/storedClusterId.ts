@@ -1,13 +1,11 @@
-/**
- * Whose files these are: a node must not start from those of another one, nor with other voters than it had.
- */
+/** Verifies that a broker's files belong to it and to a cluster with the same voters. */
 import { metadataDirectory } from './nodeDirectory.ts';
 import { metaPropertiesName, quorumStateName, readMetaProperties, readQuorumState } from './nodeFiles.ts';
 import { RecoveryError, type StoredFiles } from './storage.ts';
 
 /**
- * The cluster that a node's files belong to, undefined when it has none yet, or does not say.
- * @throws RecoveryError when they are another node's, or of a cluster with other voters
+ * Returns the stored cluster ID, or undefined if the directory is new or has no readable ID.
+ * @throws RecoveryError if the files belong to another broker, or to a cluster with other voters
  */
 export function readStoredClusterId(
   nodeId: number,

@@ -1,5 +1,6 @@
 /**
- * One node's files as they were found when it starts, by directory. What makes no sense is decided elsewhere.
+ * A broker's files as they were read at startup, grouped by directory. Other modules validate and repair
+ * them.
  */
 import type { DiskOptions } from '../disk.ts';
 import { decodeOffsetCheckpoint, type OffsetCheckpointEntry } from './checkpointFile.ts';
@@ -21,56 +22,52 @@ import type { Storage, StoredFile, StoredFiles } from './storage.ts';
 export interface NodeRecoveryOptions {
   readonly nodeId: number;
   readonly clusterId: string;
-  /** For a directory that has never been used. */
+  /** The ID to assign if the directory is new. */
   readonly directoryId: string;
-  /** All voters, this node among them. */
+  /** All voters, including this node. */
   readonly voters: readonly number[];
-  /** The node's directory as the system names it; undefined when its disk goes on in memory. */
+  /** The absolute path of the broker's directory. Undefined for an in-memory disk. */
   readonly path: string | undefined;
-  /** Paths from the node's directory on. */
+  /** The paths are relative to the broker's directory. */
   readonly files: StoredFiles;
-  /** Takes the repairs, and then what the node does. */
+  /** Receives the repairs, and later the broker's writes. */
   readonly storage: Storage;
-  /** What every disk of the process is made with. */
+  /** The options that all disks in the process share. */
   readonly options: Omit<DiskOptions, 'files'>;
-  /** Directories that were put aside are taken in again, and their topics made where nobody knows them. */
+  /** Restores stray directories, and recreates their topics if the metadata does not have them. */
   readonly restoresStrays?: boolean;
   /**
-   * Something was repaired: one line.
-   * @param loss what a person has to hear even without asking: messages are gone, or a directory was put
-   * aside
+   * Logs one line about a repair.
+   * @param loss set if the user must be notified, because messages were lost or a directory was moved aside
    */
   report(message: string, loss?: 'gone' | 'aside'): void;
 }
 
-/** What the name of a partition's directory says. */
+/** A partition, parsed from its directory name. */
 export interface StoredPartition {
   readonly directory: string;
   readonly topic: string;
   readonly partition: number;
 }
 
-/** What a node's files say of one log, whether that is there or not. */
+/** The offsets that a broker's files record for a log, even if the log itself is missing. */
 export interface KnownEnd {
-  /** Up to where there were messages. */
+  /** The offset up to which records were written. */
   readonly written: number;
-  /** Up to where they were deleted. */
+  /** The offset up to which records were deleted. */
   readonly deleted: number;
 }
 
 export class StoredNode {
   readonly recovery: NodeRecoveryOptions;
   readonly directories: ReadonlyMap<string, StoredFiles>;
-  /**
-   * By directory, up to where each partition was committed when that was last written down: at the end, after
-   * a clean stop.
-   */
+  /** The high watermark checkpoint, by directory. It is exact after a clean shutdown. */
   readonly highWatermarks: ReadonlyMap<string, OffsetCheckpointEntry>;
-  /** The log start checkpoint, by directory. */
+  /** The log start offset checkpoint, by directory. */
   readonly logStarts: ReadonlyMap<string, OffsetCheckpointEntry>;
-  /** The broker epoch of a start that ended in a clean stop. */
+  /** The broker epoch of the last run, if it shut down cleanly. */
   readonly cleanShutdownEpoch: number | undefined;
-  /** By directory, up to where there were messages, where the last ones were found to be damaged. */
+  /** The former end offsets of logs whose last records are damaged, by directory. */
   readonly lostEnds = new Map<string, number>();
 
   constructor(recovery: NodeRecoveryOptions) {
@@ -84,24 +81,22 @@ export class StoredNode {
     this.cleanShutdownEpoch = readCleanShutdown(files.get(cleanShutdownName)?.bytes);
   }
 
-  /** The files of a directory, by their names in it; none when there is no such directory. */
+  /** Returns the files in a directory by name, or an empty map if it does not exist. */
   directory(name: string): StoredFiles {
     return this.directories.get(name) ?? new Map();
   }
 
-  /** What the directory of a partition says; undefined when it does not say. */
+  /** Returns the topic ID from `partition.metadata`, or undefined if it is unreadable. */
   readTopicId(directory: string): string | undefined {
     return readPartitionMetadata(this.directory(directory).get(partitionMetadataName)?.bytes);
   }
 
-  /**
-   * Up to where a partition was committed when that was last written down; 0 where nothing is known of it.
-   */
+  /** Returns the partition's checkpointed high watermark, or 0 if there is none. */
   checkpointedHighWatermark(directory: string): number {
     const { files } = this.recovery;
     const checkpointMs = files.get(highWatermarkCheckpointName)?.modified ?? 0;
     const createdMs = this.directory(directory).get(partitionMetadataName)?.modified ?? 0;
-    // An older checkpoint speaks of a deleted topic that had the same name.
+    // A checkpoint that is older than the partition refers to a deleted topic with the same name.
     return checkpointMs < createdMs ? 0 : (this.highWatermarks.get(directory)?.offset ?? 0);
   }
 
@@ -112,7 +107,7 @@ export class StoredNode {
     };
   }
 
-  /** The directories of partitions but for the metadata log's. */
+  /** Yields the partition directories, except that of the metadata log. */
   *partitions(): Generator<StoredPartition> {
     for (const directory of this.directories.keys()) {
       const [, topic, index] = /^(.+)-(\d+)$/.exec(directory) ?? [];
@@ -127,8 +122,8 @@ function offsetsByDirectory(file: StoredFile | undefined): ReadonlyMap<string, O
 }
 
 /**
- * Each under the name that it had, unless something else is there now. Of several, the one that was put aside
- * last.
+ * Renames stray directories back to their original names, unless the name is taken. Of several with the same
+ * name, the latest wins.
  */
 function restoreStrays(
   stored: ReadonlyMap<string, StoredFiles>,
@@ -151,7 +146,7 @@ function restoreStrays(
   return directories;
 }
 
-/** Those that lie in the node's directory itself are not among them. */
+/** Groups the files by directory. Top-level files are omitted. */
 function groupByDirectory(files: StoredFiles): ReadonlyMap<string, StoredFiles> {
   const directories = new Map<string, Map<string, StoredFile>>();
   for (const [path, file] of files) {

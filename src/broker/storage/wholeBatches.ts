@@ -1,7 +1,6 @@
 /**
- * Finds the batches of a segment's bytes that are whole, past whatever is damaged between them. The checksum
- * covers a batch's records, not its offset and its leader epoch: these are believed when the neighbours do
- * not say otherwise.
+ * Finds the valid batches in a segment's bytes, skipping damaged ranges. The CRC does not cover a batch's
+ * base offset and leader epoch, so these are trusted unless the neighboring batches contradict them.
  */
 import { crc32c } from '../../protocol/crc32c.ts';
 import {
@@ -22,24 +21,21 @@ import {
 } from '../../protocol/recordBatch.ts';
 
 const magic = 2;
-/** Of the magic byte, from a batch's first. */
+/** The position of the magic byte in a batch. */
 const magicPosition = 16;
 
-/**
- * A moment of a log: what is written from there on has this offset or a later one, and this leader epoch or a
- * later one.
- */
+/** A point in a log. All later batches have at least this offset and this leader epoch. */
 export interface LogPosition {
   readonly nextOffset: number;
   readonly epoch: number;
 }
 
-/** Whether a batch begins at `position` and is as it was written. */
+/** Returns true if an intact batch starts at `position`. */
 export function isValidBatch(bytes: Buffer, position: number): boolean {
   return hasValidContent(bytes, position) && hasPlausibleOffset(bytes, position);
 }
 
-/** As far as the checksum tells: wherever the batch says that it belongs. */
+/** Checks the size, magic and CRC, but not the base offset or epoch. */
 function hasValidContent(bytes: Buffer, position: number): boolean {
   try {
     const size = batchSizeAt(bytes, position);
@@ -55,15 +51,14 @@ function hasValidContent(bytes: Buffer, position: number): boolean {
   }
 }
 
-/** Where a batch ends whose contents are whole, as its length says. */
+/** Returns the end position of the batch, or undefined if its content is damaged. */
 export function findBatchEnd(bytes: Buffer, position: number): number | undefined {
   return hasValidContent(bytes, position) ? position + readBatchSize(bytes, position) : undefined;
 }
 
 /**
- * These bytes as a batch, when its contents are whole: how long it is, and its version, the checksum does not
- * cover.
- * @returns a copy where that was damaged, undefined when the contents are, too
+ * Repairs the length and magic of a batch, which the CRC does not cover.
+ * @returns the batch if it is intact, a repaired copy, or undefined if the content is damaged too
  */
 export function repairBatchFraming(batch: Buffer): Buffer | undefined {
   if (findBatchEnd(batch, 0) === batch.length) return batch;
@@ -75,9 +70,9 @@ export function repairBatchFraming(batch: Buffer): Buffer | undefined {
 }
 
 /**
- * Whether a whole batch stands where the log goes on. Where it leaves a gap, or begins an epoch, the batch
- * behind it is asked: of two that contradict each other, the one that also fits without the other is right.
- * @param later a place in the log that certainly comes after this batch
+ * Returns true if a valid batch continues the log. If it leaves a gap or starts an epoch, it is compared with
+ * the next batch. If the two conflict and the next one fits by itself, this one is wrong.
+ * @param later a position that is known to come after this batch
  */
 export function isInSequence(
   bytes: Buffer,
@@ -96,15 +91,15 @@ export function isInSequence(
   return !isNextPlausible || (isBefore && epoch <= after.epoch);
 }
 
-/** Where the log stands as the header of a batch says; undefined where none begins. */
+/** Returns the base offset and epoch from a batch header, or undefined if no batch starts here. */
 export function readLogPosition(bytes: Buffer, position: number): LogPosition | undefined {
   if (!isPlausibleHeader(bytes, position)) return undefined;
   return { nextOffset: readBaseOffset(bytes, position), epoch: readLeaderEpoch(bytes, position) };
 }
 
 /**
- * Where, behind damage, the next whole batch begins; undefined when none does. Messages may hold batches of
- * their own: what counts is followed by another batch or by the end.
+ * Returns the position of the next valid batch after damage, or undefined. A record's value can itself
+ * contain a batch, so a match must be followed by another header or the end of the file.
  */
 export function findNextValidBatch(bytes: Buffer, from: number, minOffset: number): number | undefined {
   let magicIndex = bytes.indexOf(magic, from + magicPosition);
@@ -119,8 +114,8 @@ export function findNextValidBatch(bytes: Buffer, from: number, minOffset: numbe
 }
 
 /**
- * How many messages were in the batches from `position` on that are damaged, but all there. What was being
- * written when a process died ends too soon, and nobody was promised it.
+ * Counts the records in the complete but damaged batches from `position` on. An incomplete batch is a torn
+ * write, which was never acknowledged and is not counted.
  */
 export function countDamagedRecords(bytes: Buffer, position: number): number {
   let count = 0;
@@ -132,7 +127,7 @@ export function countDamagedRecords(bytes: Buffer, position: number): number {
   return count;
 }
 
-/** All whole batches of a segment's bytes, by position. */
+/** Yields the positions of all valid batches. */
 export function* validBatchPositions(bytes: Buffer): Generator<number, void, undefined> {
   let position: number | undefined = 0;
   while (position !== undefined && position < bytes.length) {
@@ -143,13 +138,13 @@ export function* validBatchPositions(bytes: Buffer): Generator<number, void, und
   }
 }
 
-/** Whether these bytes could begin a batch, by its header alone. */
+/** Returns true if the bytes look like a batch header. Does not verify the CRC. */
 function isPlausibleHeader(bytes: Buffer, position: number): boolean {
   if (position + batchHeaderSize > bytes.length || bytes[position + magicPosition] !== magic) return false;
   return hasPlausibleOffset(bytes, position) && readBatchSize(bytes, position) >= batchHeaderSize;
 }
 
-/** Nobody has written 2^48 messages into one partition. */
+/** Treats a base offset of 2^48 or more as damage. */
 function hasPlausibleOffset(bytes: Buffer, position: number): boolean {
   return bytes.readUInt16BE(position) === 0;
 }
