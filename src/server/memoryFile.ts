@@ -20,7 +20,7 @@ import {
   type ExportedLog,
   segmentParts,
   segmentPath,
-} from '../broker/storage/heldFiles.ts';
+} from '../broker/storage/exportDisk.ts';
 import type { StoredFile, StoredFiles } from '../broker/storage/storage.ts';
 import { crc32c } from '../protocol/crc32c.ts';
 

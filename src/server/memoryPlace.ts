@@ -11,7 +11,7 @@ import type { Disk } from '../broker/disk.ts';
 import { LogMemory } from '../broker/log/logMemory.ts';
 import { randomUuid } from '../broker/randomUuid.ts';
 import { recoverDisks } from '../broker/storage/diskRecovery.ts';
-import { type ExportedDisk, exportDisk } from '../broker/storage/heldFiles.ts';
+import { type ExportedDisk, exportDisk } from '../broker/storage/exportDisk.ts';
 import { RecoveryError, type Storage } from '../broker/storage/storage.ts';
 import { readStoredClusterId } from '../broker/storage/storedClusterId.ts';
 import { codecs } from '../compression/codecs.ts';

@@ -5,15 +5,15 @@
  */
 import type { MetadataImage } from '../controller/metadataImage.ts';
 import { Disk } from '../disk.ts';
-import { syncReplicaLogs } from './logLevelling.ts';
-import { skipLostOffsets } from './lostEnds.ts';
-import { restoreOrphanedTopics } from './lostTopics.ts';
 import { type RecoveredMetadata, recoverSnapshots, syncMetadataLogs } from './metadataRecovery.ts';
 import { formatDirectory, metadataDirectory } from './nodeDirectory.ts';
 import { metaPropertiesName, quorumStateName, readMetaProperties, readQuorumState } from './nodeFiles.ts';
-import { moveStaleTopicDirectories } from './olderTopics.ts';
+import { restoreOrphanedTopics } from './orphanedTopics.ts';
 import { formatMessagesWere, recoverDirectory, restoreLogs } from './partitionRecovery.ts';
+import { skipLostOffsets } from './skipLostOffsets.ts';
+import { moveStaleTopicDirectories } from './staleTopics.ts';
 import { type NodeRecoveryOptions, StoredNode } from './storedNode.ts';
+import { syncReplicaLogs } from './syncReplicaLogs.ts';
 
 /** Recovers the disk of a single broker that starts while the others are running. */
 export function recoverDisk(recovery: NodeRecoveryOptions): Disk {

@@ -9,9 +9,9 @@ import {
   readLastOffset,
   readLeaderEpoch,
 } from '../../protocol/recordBatch.ts';
+import { type LogPosition, validBatchPositions } from './batchScanning.ts';
 import { listBaseOffsets, segmentName } from './segmentFiles.ts';
 import type { StoredFiles } from './storage.ts';
-import { type LogPosition, validBatchPositions } from './wholeBatches.ts';
 
 /** Returns true if the log has this leader epoch at this offset. */
 export type EpochMatcher = (offset: number, epoch: number) => boolean;

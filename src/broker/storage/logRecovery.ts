@@ -10,7 +10,7 @@ import type { Segment } from '../log/segment.ts';
 import { decodeEpochCheckpoint, encodeEpochCheckpoint } from './checkpointFile.ts';
 import { recoverEpochs } from './epochRecovery.ts';
 import { LogCopies } from './logCopies.ts';
-import { LogRepair, type RepairSummary } from './logMender.ts';
+import { LogRepair, type RepairSummary } from './logRepair.ts';
 import { epochCheckpointName } from './partitionDirectory.ts';
 import { buildSegmentIndexes, segmentName } from './segmentFiles.ts';
 import { SegmentRecovery } from './segmentRecovery.ts';

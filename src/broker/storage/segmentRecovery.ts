@@ -5,11 +5,11 @@
 import { readBaseOffset } from '../../protocol/recordBatch.ts';
 import type { LogMemory } from '../log/logMemory.ts';
 import { Segment } from '../log/segment.ts';
-import type { LogRepair } from './logMender.ts';
+import { countDamagedRecords, type LogPosition, readLogPosition } from './batchScanning.ts';
+import type { LogRepair } from './logRepair.ts';
+import { readSegment } from './readSegment.ts';
 import { listBaseOffsets, readIndexedRange, segmentBytes, segmentName } from './segmentFiles.ts';
-import { readSegment } from './segmentReading.ts';
 import type { Storage, StoredFiles } from './storage.ts';
-import { countDamagedRecords, type LogPosition, readLogPosition } from './wholeBatches.ts';
 
 export class SegmentRecovery {
   readonly segments: Segment[] = [];

@@ -4,7 +4,7 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { Disk } from '../../../src/broker/disk.ts';
 import { defaultLogConfig } from '../../../src/broker/log/logConfig.ts';
-import { type ExportedDisk, exportDisk } from '../../../src/broker/storage/heldFiles.ts';
+import { type ExportedDisk, exportDisk } from '../../../src/broker/storage/exportDisk.ts';
 import { encodeBatch } from '../../../src/protocol/records.ts';
 import { type Room, readMemoryFile, writeMemoryFile } from '../../../src/server/memoryFile.ts';
 import { noon } from '../broker/log/batches.ts';

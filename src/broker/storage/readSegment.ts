@@ -9,8 +9,6 @@ import {
   readLeaderEpoch,
 } from '../../protocol/recordBatch.ts';
 import type { Segment } from '../log/segment.ts';
-import { getVerifiedEnd, markVerified } from './checkedBytes.ts';
-import type { LogRepair } from './logMender.ts';
 import {
   findBatchEnd,
   findNextValidBatch,
@@ -19,7 +17,9 @@ import {
   type LogPosition,
   readLogPosition,
   repairBatchFraming,
-} from './wholeBatches.ts';
+} from './batchScanning.ts';
+import type { LogRepair } from './logRepair.ts';
+import { getVerifiedEnd, markVerified } from './verifiedBytes.ts';
 
 /**
  * Appends the file's batches to the segment.

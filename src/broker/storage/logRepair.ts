@@ -9,8 +9,8 @@ import {
 } from '../../protocol/recordBatch.ts';
 import { type EpochEntry, LeaderEpochCache } from '../log/leaderEpochCache.ts';
 import type { Segment } from '../log/segment.ts';
+import type { LogPosition } from './batchScanning.ts';
 import type { LogCopies } from './logCopies.ts';
-import type { LogPosition } from './wholeBatches.ts';
 
 /**
  * Offsets in a segment are stored as 32-bit values relative to its base offset, so no gap in a segment is

@@ -7,10 +7,10 @@ import { encodeBatch } from '../../protocol/records.ts';
 import type { MetadataImage } from '../controller/metadataImage.ts';
 import type { Disk } from '../disk.ts';
 import type { Log } from '../log/log.ts';
-import { findMostUpToDateLog, recoveredLogConfig } from './logLevelling.ts';
-import { maxRelativeOffset } from './logMender.ts';
+import { maxRelativeOffset } from './logRepair.ts';
 import { directoryName } from './nodeDirectory.ts';
 import type { StoredNode } from './storedNode.ts';
+import { findMostUpToDateLog, recoveredLogConfig } from './syncReplicaLogs.ts';
 
 /**
  * Advances each such log to its former end offset.
