@@ -97,7 +97,7 @@ export class ControlChannel {
    * start.
    */
   async stop(save = false): Promise<void> {
-    // If the worker has already ended, `ended` has reported that.
+    // If the worker has already ended, `onExit` has reported that.
     const stopped = this.request({ type: 'stop', save }, 'done').then(
       () => undefined,
       (error: unknown) => (error instanceof ControlError ? error.message : undefined),
