@@ -7,7 +7,7 @@ import { defaultConvention } from '../naming/convention.ts';
 import type { FlushPolicy, ListenerSecurity, StorageLoss, StorageOptions } from '../server/control.ts';
 import { startCluster } from '../server/hosting.ts';
 import { NamingGuard } from '../server/namingGuard.ts';
-import { steer } from '../server/steering.ts';
+import { runControlCommand } from '../server/steering.ts';
 import { StorageError } from '../server/storageError.ts';
 import { UsageError } from '../server/usageError.ts';
 import type { InitialSchema } from './firstSchemas.ts';
@@ -59,7 +59,7 @@ export async function brokerCommand(args: readonly string[]): Promise<void> {
   const naming = new NamingGuard(log);
   if (enforceNaming) naming.enforce({ convention: defaultConvention });
   const server = await startCluster(options, {
-    createTopicPolicy: (name) => naming.refusal(name),
+    createTopicPolicy: (name) => naming.validate(name),
     onFailure: (error) => {
       process.stderr.write(`eddy: the cluster failed: ${formatFailure(error)}\n`);
       process.exit(1);
@@ -90,7 +90,7 @@ export async function brokerCommand(args: readonly string[]): Promise<void> {
       stop();
       return;
     }
-    steer(server, line).then(
+    runControlCommand(server, line).then(
       (response) => process.stdout.write(response),
       (error: unknown) => process.stderr.write(`eddy: ${errorMessage(error)}\n`),
     );

@@ -1,6 +1,6 @@
 /** The text of `--help`: the list of commands, and the options and examples of each command. */
 import { findSimilarName } from '../kafkaFile/typos.ts';
-import { steeringHelp } from '../server/steering.ts';
+import { controlCommandHelp } from '../server/steering.ts';
 
 interface CommandHelp {
   readonly summary: string;
@@ -58,7 +58,7 @@ Tokens, with --sasl oauthbearer. Without keys or a secret, only unsigned tokens 
                           claims that contain the user and the scopes
 
 Commands on standard input:
-${steeringHelp.trimEnd()}`,
+${controlCommandHelp.trimEnd()}`,
     examples: ['--topic orders:3', '--brokers 1 --data-dir .kafka-data --schema-registry 8081'],
   },
   topics: {

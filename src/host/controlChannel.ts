@@ -32,27 +32,27 @@ const resourceLimits = { maxYoungGenerationSizeMb: 48 };
 const stopTimeoutMs = 4_000;
 
 /** @param file the bundle that holds the cluster */
-export function openWorker(file: string): Worker {
+export function createClusterWorker(file: string): Worker {
   return new Worker(file, { name: 'eddy-cluster', resourceLimits });
 }
 
 /** What the worker says without having been asked. */
 export interface ControlListener {
   /** Called once, when the worker fails or ends without having been asked to by `terminate`. */
-  ended(reason: string): void;
+  onExit(reason: string): void;
   /** One line for the output channel. */
-  logged(message: string, loss: StorageLoss | undefined): void;
-  memoryChanged(memory: MemoryStatus): void;
-  happened(events: readonly ClusterEvent[], requests: readonly RequestTrace[]): void;
+  onLog(message: string, loss: StorageLoss | undefined): void;
+  onMemoryChange(memory: MemoryStatus): void;
+  onActivity(events: readonly ClusterEvent[], requests: readonly RequestTrace[]): void;
 }
 
-type Failed = Extract<ControlEvent, { readonly type: 'failed' }>;
+type FailedEvent = Extract<ControlEvent, { readonly type: 'failed' }>;
 
 /** What the worker answered instead of doing it. */
 export class ControlError extends Error {
-  readonly failure: Failed;
+  readonly failure: FailedEvent;
 
-  constructor(failure: Failed) {
+  constructor(failure: FailedEvent) {
     super(failure.reason);
     this.failure = failure;
   }
@@ -60,17 +60,17 @@ export class ControlError extends Error {
 
 export class ControlChannel {
   readonly #worker: WorkerLike;
-  readonly #waiting = new Map<number, { resolve(event: ControlEvent): void; reject(error: Error): void }>();
+  readonly #pending = new Map<number, { resolve(event: ControlEvent): void; reject(error: Error): void }>();
   readonly #listener: ControlListener;
   #nextId = 1;
-  #ended: string | undefined;
+  #exitReason: string | undefined;
 
   constructor(worker: WorkerLike, listener: ControlListener) {
     this.#worker = worker;
     this.#listener = listener;
     worker.on('message', (event) => this.#receive(event));
-    worker.on('error', (error) => this.#end(error.message));
-    worker.on('exit', (code) => this.#end(`the worker ended with code ${code}`));
+    worker.on('error', (error) => this.#handleExit(error.message));
+    worker.on('exit', (code) => this.#handleExit(`the worker ended with code ${code}`));
   }
 
   /** @throws {ControlError} when the worker refuses, an Error when it ends before it answers */
@@ -78,13 +78,15 @@ export class ControlChannel {
     request: ControlRequest,
     expected: Type,
   ): Promise<Extract<ControlEvent, { readonly type: Type }>> {
-    if (this.#ended !== undefined) {
-      return Promise.reject(new Error(this.#ended));
+    if (this.#exitReason !== undefined) {
+      return Promise.reject(new Error(this.#exitReason));
     }
     const id = this.#nextId++;
-    const answer = new Promise<ControlEvent>((resolve, reject) => this.#waiting.set(id, { resolve, reject }));
+    const response = new Promise<ControlEvent>((resolve, reject) =>
+      this.#pending.set(id, { resolve, reject }),
+    );
     this.#worker.postMessage({ ...request, id });
-    return answer.then((event) => {
+    return response.then((event) => {
       if (event.type !== expected) {
         throw new Error(`expected ${expected} from the worker and got ${event.type}`);
       }
@@ -106,50 +108,51 @@ export class ControlChannel {
     const reason = await Promise.race([stopped, timedOut]);
     if (reason !== undefined) {
       const message = `The cluster did not stop cleanly, so recent data may not be saved: ${reason}`;
-      this.#listener.logged(message, undefined);
+      this.#listener.onLog(message, undefined);
     }
     await this.terminate();
   }
 
   /** Ends the thread whatever it is doing; the listener hears nothing more. */
   async terminate(): Promise<void> {
-    this.#finish('the worker was stopped');
+    this.#close('the worker was stopped');
     await this.#worker.terminate();
   }
 
   #receive(event: ControlEvent): void {
-    if (event.type === 'log') this.#listener.logged(event.message, event.loss);
-    if (event.type === 'memory' && this.#ended === undefined) this.#listener.memoryChanged(event.memory);
-    if (event.type === 'news') this.#listener.happened(event.events, event.requests);
-    const waiting = event.id === undefined ? undefined : this.#waiting.get(event.id);
+    if (event.type === 'log') this.#listener.onLog(event.message, event.loss);
+    if (event.type === 'memory' && this.#exitReason === undefined)
+      this.#listener.onMemoryChange(event.memory);
+    if (event.type === 'news') this.#listener.onActivity(event.events, event.requests);
+    const pending = event.id === undefined ? undefined : this.#pending.get(event.id);
     if (event.id !== undefined) {
-      this.#waiting.delete(event.id);
+      this.#pending.delete(event.id);
     }
     if (event.type === 'failed') {
-      if (waiting === undefined) {
-        this.#end(event.reason);
+      if (pending === undefined) {
+        this.#handleExit(event.reason);
       }
-      waiting?.reject(new ControlError(event));
+      pending?.reject(new ControlError(event));
     } else {
-      waiting?.resolve(event);
+      pending?.resolve(event);
     }
   }
 
-  #end(reason: string): void {
-    if (this.#finish(reason)) {
-      this.#listener.ended(reason);
+  #handleExit(reason: string): void {
+    if (this.#close(reason)) {
+      this.#listener.onExit(reason);
     }
   }
 
-  #finish(reason: string): boolean {
-    if (this.#ended !== undefined) {
+  #close(reason: string): boolean {
+    if (this.#exitReason !== undefined) {
       return false;
     }
-    this.#ended = reason;
-    for (const waiting of this.#waiting.values()) {
-      waiting.reject(new Error(reason));
+    this.#exitReason = reason;
+    for (const pending of this.#pending.values()) {
+      pending.reject(new Error(reason));
     }
-    this.#waiting.clear();
+    this.#pending.clear();
     return true;
   }
 }

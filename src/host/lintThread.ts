@@ -46,7 +46,7 @@ interface PendingRequest {
 }
 
 /** The thread was stopped because it exceeded a limit. */
-class LimitExceeded extends Error {}
+class LimitExceededError extends Error {}
 
 export class LintThread {
   readonly #bundle: string;
@@ -55,7 +55,7 @@ export class LintThread {
   /** The files that have stopped a thread. Each is excluded until it is saved again. */
   #excluded: readonly (AnalysedFile & { readonly modifiedMs: number | undefined })[] = [];
   #worker: Worker | undefined;
-  #current: AnalysedFile | undefined;
+  #currentFile: AnalysedFile | undefined;
   #watchdog: NodeJS.Timeout | undefined;
   #lastId = 0;
 
@@ -66,8 +66,8 @@ export class LintThread {
   }
 
   /** Finds the names in a text. `folder` is a path on disk, and `path` is relative to it. */
-  async namesIn(folder: string, path: string, text: string): Promise<TextNames> {
-    if (!this.#excludedIn(folder).includes(path)) {
+  async findNames(folder: string, path: string, text: string): Promise<TextNames> {
+    if (!this.#getExcludedPaths(folder).includes(path)) {
       const response = await this.#request({ kind: 'text', id: this.#nextId(), folder, path, text });
       if (response.kind === 'found') return response.result;
     }
@@ -84,12 +84,12 @@ export class LintThread {
       const cancel = () => this.#worker?.postMessage({ kind: 'cancel', id } satisfies LintRequest);
       signal?.addEventListener('abort', cancel, { once: true });
       try {
-        const excluded = this.#excludedIn(folder);
+        const excluded = this.#getExcludedPaths(folder);
         const response = await this.#request({ kind: 'scan', id, folder, paths, excluded }, progress);
         if (response.kind === 'scanned') return response.result;
         throw new Error(`the linter responded to a scan with "${response.kind}"`);
       } catch (error) {
-        if (!(error instanceof LimitExceeded) || restarts === maxRestarts) throw error;
+        if (!(error instanceof LimitExceededError) || restarts === maxRestarts) throw error;
       } finally {
         signal?.removeEventListener('abort', cancel);
       }
@@ -100,8 +100,8 @@ export class LintThread {
     await this.#worker?.terminate();
   }
 
-  #excludedIn(folder: string): readonly string[] {
-    this.#excluded = this.#excluded.filter((file) => file.modifiedMs === modifiedMsOf(file));
+  #getExcludedPaths(folder: string): readonly string[] {
+    this.#excluded = this.#excluded.filter((file) => file.modifiedMs === readModifiedMs(file));
     return this.#excluded.filter((file) => file.folder === folder).map(({ path }) => path);
   }
 
@@ -131,7 +131,9 @@ export class LintThread {
       const isOutOfMemory = error.code === 'ERR_WORKER_OUT_OF_MEMORY';
       this.#fail(
         worker,
-        isOutOfMemory ? new LimitExceeded(`the linter needed more than ${maxHeapMb} MB of memory`) : error,
+        isOutOfMemory
+          ? new LimitExceededError(`the linter needed more than ${maxHeapMb} MB of memory`)
+          : error,
       );
     });
     worker.on('exit', (code) => this.#fail(worker, new Error(`the linter's thread ended with code ${code}`)));
@@ -145,7 +147,7 @@ export class LintThread {
     const pending = this.#pending.get(response.id);
     if (response.kind === 'progress') {
       const { folder, progress } = response;
-      this.#current = progress.path === undefined ? undefined : { folder, path: progress.path };
+      this.#currentFile = progress.path === undefined ? undefined : { folder, path: progress.path };
       pending?.progress?.(progress);
     } else {
       this.#pending.delete(response.id);
@@ -161,7 +163,7 @@ export class LintThread {
     if (worker === undefined || this.#pending.size === 0) return;
     const { timeoutMs = defaultTimeoutMs } = this.#options;
     this.#watchdog = setTimeout(() => {
-      this.#fail(worker, new LimitExceeded(`the linter made no progress for ${timeoutMs / 1000} s`));
+      this.#fail(worker, new LimitExceededError(`the linter made no progress for ${timeoutMs / 1000} s`));
       void worker.terminate();
     }, timeoutMs);
   }
@@ -169,17 +171,20 @@ export class LintThread {
   #fail(worker: Worker, error: Error): void {
     if (worker !== this.#worker) return;
     clearTimeout(this.#watchdog);
-    if (error instanceof LimitExceeded && this.#current !== undefined)
-      this.#excluded = [...this.#excluded, { ...this.#current, modifiedMs: modifiedMsOf(this.#current) }];
+    if (error instanceof LimitExceededError && this.#currentFile !== undefined)
+      this.#excluded = [
+        ...this.#excluded,
+        { ...this.#currentFile, modifiedMs: readModifiedMs(this.#currentFile) },
+      ];
     this.#worker = undefined;
-    this.#current = undefined;
+    this.#currentFile = undefined;
     const pending = [...this.#pending.values()];
     this.#pending.clear();
     for (const { reject } of pending) reject(error);
   }
 }
 
-function modifiedMsOf({ folder, path }: AnalysedFile): number | undefined {
+function readModifiedMs({ folder, path }: AnalysedFile): number | undefined {
   try {
     return statSync(join(folder, path)).mtimeMs;
   } catch {

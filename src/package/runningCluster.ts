@@ -36,12 +36,12 @@ export class RunningCluster implements Cluster {
   constructor(worker: Worker, log: (line: string) => void) {
     this.#worker = worker;
     this.#channel = new ControlChannel(worker, {
-      ended: (reason) => {
+      onExit: (reason) => {
         if (this.brokers.length > 0) process.emitWarning(`The Kafka cluster has failed: ${reason}`);
       },
-      logged: log,
-      memoryChanged: () => {},
-      happened: () => {},
+      onLog: log,
+      onMemoryChange: () => {},
+      onActivity: () => {},
     });
   }
 

@@ -10,14 +10,14 @@ import type {
   PartitionRegistration,
   TopicImage,
 } from '../broker/controller/metadataImage.ts';
-import type { Absence, ClusterEvent, LeaderReason } from './control.ts';
-import { lineOf } from './eventLines.ts';
+import type { BrokerAbsenceReason, ClusterEvent, LeaderChangeReason } from './control.ts';
+import { formatClusterEvent } from './eventLines.ts';
 
 /** So many names of deleted topics are remembered. */
-const mostDeleted = 1_000;
+const maxDeletedNames = 1_000;
 
 /** Of two that call themselves the controller, one is cut off: the other has the later epoch. */
-export function activeController(cluster: Cluster): Broker | undefined {
+export function findActiveController(cluster: Cluster): Broker | undefined {
   let active: Broker | undefined;
   for (const nodeId of cluster.nodeIds) {
     const broker = cluster.broker(nodeId);
@@ -27,13 +27,13 @@ export function activeController(cluster: Cluster): Broker | undefined {
   return active;
 }
 
-export interface ClusterLogListener {
+export interface ClusterEventListener {
   event(event: ClusterEvent): void;
   line(line: string): void;
 }
 
-export class ClusterLog {
-  readonly #listener: ClusterLogListener;
+export class ClusterEventLog {
+  readonly #listener: ClusterEventListener;
   readonly #now: () => number;
   #controller = -1;
   #offset = -1;
@@ -41,23 +41,23 @@ export class ClusterLog {
   /** By id, as they were; undefined before the first look. */
   #topics: Map<string, TopicImage> | undefined;
   /** Clients by the names of topics that are being created for them. */
-  readonly #clients = new Map<string, string>();
+  readonly #requestingClients = new Map<string, string>();
   /** Names of topics that were deleted, the latest last. */
-  readonly #deleted = new Set<string>();
+  readonly #deletedNames = new Set<string>();
   /** Ids of topics that lack leaders or followers. */
-  readonly #ailing = new Set<string>();
+  readonly #unhealthyTopicIds = new Set<string>();
 
   /** @param now milliseconds since the epoch */
-  constructor(listener: ClusterLogListener, now: () => number) {
+  constructor(listener: ClusterEventListener, now: () => number) {
     this.#listener = listener;
     this.#now = now;
   }
 
   /** @param image of the active controller `nodeId`: what is committed */
-  look(nodeId: number, image: MetadataImage): void {
+  update(nodeId: number, image: MetadataImage): void {
     if (nodeId === this.#controller && image.offset === this.#offset) return;
     if (nodeId !== this.#controller) {
-      this.#say({ type: 'controller', at: this.#now(), nodeId, before: this.#controller });
+      this.#emit({ type: 'controller', at: this.#now(), nodeId, before: this.#controller });
     }
     // A new controller may still have to replay what the last one had committed.
     if (image.offset > this.#offset) this.#compare(image);
@@ -66,26 +66,26 @@ export class ClusterLog {
   }
 
   /** As the cluster's observer is told. */
-  topicAskedFor(name: string, clientId: string | undefined): void {
-    if (clientId === undefined) this.#clients.delete(name);
-    else this.#clients.set(name, clientId);
+  recordAutoCreate(name: string, clientId: string | undefined): void {
+    if (clientId === undefined) this.#requestingClients.delete(name);
+    else this.#requestingClients.set(name, clientId);
   }
 
-  #say(event: ClusterEvent): void {
+  #emit(event: ClusterEvent): void {
     this.#listener.event(event);
-    const line = lineOf(event);
+    const line = formatClusterEvent(event);
     if (line !== undefined) this.#listener.line(line);
   }
 
   #compare(image: MetadataImage): void {
     const at = this.#now();
-    for (const now of image.brokers.values()) {
-      const before = this.#brokers.get(now.id);
-      if (before === undefined || now.fenced === before.fenced) continue;
-      this.#say(
-        now.fenced
-          ? { type: 'fenced', at, nodeId: now.id, why: absence(before, now) }
-          : { type: 'unfenced', at, nodeId: now.id },
+    for (const current of image.brokers.values()) {
+      const before = this.#brokers.get(current.id);
+      if (before === undefined || current.fenced === before.fenced) continue;
+      this.#emit(
+        current.fenced
+          ? { type: 'fenced', at, nodeId: current.id, why: classifyAbsence(before, current) }
+          : { type: 'unfenced', at, nodeId: current.id },
       );
     }
     this.#compareTopics(image, at);
@@ -95,50 +95,50 @@ export class ClusterLog {
   /** Only those that changed since the last look: there may be thousands of others. */
   #compareTopics(image: MetadataImage, at: number): void {
     const isFirst = this.#topics === undefined;
-    const known = this.#topics ?? new Map<string, TopicImage>();
-    this.#topics = known;
+    const previousTopics = this.#topics ?? new Map<string, TopicImage>();
+    this.#topics = previousTopics;
     const recent = isFirst ? undefined : image.topicsChangedSince(this.#offset);
-    const ids = recent ?? new Set([...known.keys(), ...image.topicsById.keys()]);
-    const wasHealthy = this.#ailing.size === 0;
+    const ids = recent ?? new Set([...previousTopics.keys(), ...image.topicsById.keys()]);
+    const wasHealthy = this.#unhealthyTopicIds.size === 0;
     const changes = new PartitionChanges();
     for (const id of ids) {
-      const [before, now] = [known.get(id), image.topicsById.get(id)];
-      if (now === undefined) {
-        known.delete(id);
-        this.#ailing.delete(id);
-        if (before !== undefined) this.#sayDeleted(before.name, at);
+      const [before, current] = [previousTopics.get(id), image.topicsById.get(id)];
+      if (current === undefined) {
+        previousTopics.delete(id);
+        this.#unhealthyTopicIds.delete(id);
+        if (before !== undefined) this.#emitDeleted(before.name, at);
         continue;
       }
-      if (before === undefined && !isFirst) this.#sayCreated(now.name, at);
-      for (const [index, partition] of now.partitions.entries()) {
+      if (before === undefined && !isFirst) this.#emitCreated(current.name, at);
+      for (const [index, partition] of current.partitions.entries()) {
         const registration = before?.partitions[index];
         if (registration === undefined || registration === partition) continue;
-        const events = partitionChanges(registration, partition, at, (broker) =>
-          this.#absence(broker, image),
+        const events = diffPartition(registration, partition, at, (broker) =>
+          this.#getAbsenceReason(broker, image),
         );
-        changes.add(events, `${now.name}-${index}`);
+        changes.add(events, `${current.name}-${index}`);
       }
       // The image changes its own in place.
-      known.set(id, { ...now, partitions: [...now.partitions] });
-      if (now.partitions.some(isAiling)) this.#ailing.add(id);
-      else this.#ailing.delete(id);
+      previousTopics.set(id, { ...current, partitions: [...current.partitions] });
+      if (current.partitions.some(isUnhealthy)) this.#unhealthyTopicIds.add(id);
+      else this.#unhealthyTopicIds.delete(id);
     }
-    for (const event of changes.events()) this.#say(event);
-    if (!wasHealthy && this.#ailing.size === 0) this.#say({ type: 'healthy', at });
+    for (const event of changes.events()) this.#emit(event);
+    if (!wasHealthy && this.#unhealthyTopicIds.size === 0) this.#emit({ type: 'healthy', at });
   }
 
-  #sayDeleted(topic: string, at: number): void {
-    this.#say({ type: 'topic', at, change: 'deleted', topic });
-    this.#deleted.add(topic);
-    const [oldest] = this.#deleted;
-    if (this.#deleted.size > mostDeleted && oldest !== undefined) this.#deleted.delete(oldest);
+  #emitDeleted(topic: string, at: number): void {
+    this.#emit({ type: 'topic', at, change: 'deleted', topic });
+    this.#deletedNames.add(topic);
+    const [oldest] = this.#deletedNames;
+    if (this.#deletedNames.size > maxDeletedNames && oldest !== undefined) this.#deletedNames.delete(oldest);
   }
 
-  #sayCreated(topic: string, at: number): void {
-    const client = this.#clients.get(topic);
-    this.#clients.delete(topic);
-    const again = this.#deleted.delete(topic);
-    this.#say({
+  #emitCreated(topic: string, at: number): void {
+    const client = this.#requestingClients.get(topic);
+    this.#requestingClients.delete(topic);
+    const again = this.#deletedNames.delete(topic);
+    this.#emit({
       type: 'topic',
       at,
       change: 'created',
@@ -149,19 +149,22 @@ export class ClusterLog {
   }
 
   /** Why a broker does not lead any longer. */
-  #absence(id: number, image: MetadataImage): Absence {
-    const now = image.brokers.get(id);
-    if (now === undefined) return 'gone';
-    return image.mayLead(id) ? 'gaveUp' : absence(this.#brokers.get(id), now);
+  #getAbsenceReason(id: number, image: MetadataImage): BrokerAbsenceReason {
+    const current = image.brokers.get(id);
+    if (current === undefined) return 'gone';
+    return image.mayLead(id) ? 'gaveUp' : classifyAbsence(this.#brokers.get(id), current);
   }
 }
 
-function absence(before: BrokerRegistration | undefined, now: BrokerRegistration): Absence {
-  if (now.inControlledShutdown) return 'stops';
-  return before?.epoch === now.epoch ? 'notHeard' : 'startedAnew';
+function classifyAbsence(
+  before: BrokerRegistration | undefined,
+  current: BrokerRegistration,
+): BrokerAbsenceReason {
+  if (current.inControlledShutdown) return 'stops';
+  return before?.epoch === current.epoch ? 'notHeard' : 'startedAnew';
 }
 
-function isAiling({ leader, isr, replicas }: PartitionRegistration): boolean {
+function isUnhealthy({ leader, isr, replicas }: PartitionRegistration): boolean {
   return leader === -1 || isr.length < Math.min(2, replicas.length);
 }
 
@@ -185,45 +188,47 @@ class PartitionChanges {
 
 type PartitionEvent = Extract<ClusterEvent, { readonly type: 'leader' | 'isr' }>;
 
-function partitionChanges(
+function diffPartition(
   before: PartitionRegistration,
-  now: PartitionRegistration,
+  current: PartitionRegistration,
   at: number,
-  why: (id: number) => Absence,
+  getAbsenceReason: (id: number) => BrokerAbsenceReason,
 ): readonly PartitionEvent[] {
-  const gone = before.isr.filter((id) => !now.isr.includes(id)).toSorted();
-  const come = now.isr.filter((id) => !before.isr.includes(id)).toSorted();
+  const removed = before.isr.filter((id) => !current.isr.includes(id)).toSorted();
+  const added = current.isr.filter((id) => !before.isr.includes(id)).toSorted();
   const none: readonly string[] = [];
   const changed = {
     type: 'leader',
     at,
-    leader: now.leader,
+    leader: current.leader,
     before: before.leader,
     partitions: none,
   } as const;
   return [
-    ...(now.leader === before.leader ? [] : [{ ...changed, why: leaderReason(before, now, why) }]),
-    ...(gone.length === 0
+    ...(current.leader === before.leader
       ? []
-      : [{ type: 'isr', at, change: 'shrinks', replicas: gone, partitions: none } as const]),
-    ...(come.length === 0
+      : [{ ...changed, why: getLeaderChangeReason(before, current, getAbsenceReason) }]),
+    ...(removed.length === 0
       ? []
-      : [{ type: 'isr', at, change: 'grows', replicas: come, partitions: none } as const]),
+      : [{ type: 'isr', at, change: 'shrinks', replicas: removed, partitions: none } as const]),
+    ...(added.length === 0
+      ? []
+      : [{ type: 'isr', at, change: 'grows', replicas: added, partitions: none } as const]),
   ];
 }
 
-function leaderReason(
+function getLeaderChangeReason(
   before: PartitionRegistration,
-  now: PartitionRegistration,
-  why: (id: number) => Absence,
-): LeaderReason {
+  current: PartitionRegistration,
+  getAbsenceReason: (id: number) => BrokerAbsenceReason,
+): LeaderChangeReason {
   if (before.leader === -1) return 'gaveUp';
-  const reason = why(before.leader);
-  return reason === 'gaveUp' && now.leader === now.replicas[0] ? 'preferred' : reason;
+  const reason = getAbsenceReason(before.leader);
+  return reason === 'gaveUp' && current.leader === current.replicas[0] ? 'preferred' : reason;
 }
 
 /** @param names of directories that were put aside */
-export function straysInWords(nodeId: number, names: readonly string[]): string {
-  const what = names.length === 1 ? 'a folder' : `${names.length} folders`;
-  return `broker ${nodeId}: the cluster knows nothing of ${what} there, now put aside as ${names.join(', ')}`;
+export function formatStraysMessage(nodeId: number, names: readonly string[]): string {
+  const folders = names.length === 1 ? 'a folder' : `${names.length} folders`;
+  return `broker ${nodeId}: the cluster knows nothing of ${folders} there, now put aside as ${names.join(', ')}`;
 }

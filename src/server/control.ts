@@ -104,10 +104,10 @@ export interface ServerOptions {
   /** What topics may be called; whatever Kafka allows when left out. */
   readonly naming?: NamingPolicy;
   /** Topics to create once the cluster serves. */
-  readonly topics: readonly FirstTopic[];
+  readonly topics: readonly InitialTopic[];
 }
 
-export interface FirstTopic {
+export interface InitialTopic {
   readonly name: string;
   readonly partitions: number;
   /** `defaultReplicationFactor` when left out. */
@@ -115,7 +115,7 @@ export interface FirstTopic {
   readonly configs?: Readonly<Record<string, string>>;
 }
 
-export interface Listening {
+export interface BrokerAddress {
   readonly nodeId: number;
   readonly host: '127.0.0.1';
   readonly port: number;
@@ -153,19 +153,24 @@ export type NodeRequest =
   | { readonly type: 'healAll' };
 
 /** Why a broker is out of touch with the controller, or leads no longer. */
-export type Absence = 'stops' | 'notHeard' | 'startedAnew' | 'gone' | 'gaveUp';
+export type BrokerAbsenceReason = 'stops' | 'notHeard' | 'startedAnew' | 'gone' | 'gaveUp';
 
 /**
  * Why a partition has another leader: the one before is absent, or the first of its replicas gets it back.
  */
-export type LeaderReason = Absence | 'preferred';
+export type LeaderChangeReason = BrokerAbsenceReason | 'preferred';
 
 /** What has happened in the cluster, for a timeline. `at` is in milliseconds since the epoch. */
 export type ClusterEvent =
   | { readonly type: 'drill'; readonly at: number; readonly request: NodeRequest }
   /** `before` -1 = the first one. */
   | { readonly type: 'controller'; readonly at: number; readonly nodeId: number; readonly before: number }
-  | { readonly type: 'fenced'; readonly at: number; readonly nodeId: number; readonly why: Absence }
+  | {
+      readonly type: 'fenced';
+      readonly at: number;
+      readonly nodeId: number;
+      readonly why: BrokerAbsenceReason;
+    }
   | { readonly type: 'unfenced'; readonly at: number; readonly nodeId: number }
   /** -1 = nobody. */
   | {
@@ -173,7 +178,7 @@ export type ClusterEvent =
       readonly at: number;
       readonly leader: number;
       readonly before: number;
-      readonly why: LeaderReason;
+      readonly why: LeaderChangeReason;
       readonly partitions: readonly string[];
     }
   | {
@@ -232,7 +237,7 @@ export type ControlEvent =
   | {
       readonly type: 'listening';
       readonly id: number;
-      readonly brokers: readonly Listening[];
+      readonly brokers: readonly BrokerAddress[];
       readonly schemaRegistry?: RegistryStatus | undefined;
       /** Whether it goes on with what the memory file had. */
       readonly isRestored: boolean;

@@ -12,31 +12,33 @@ import type { StoredFile, StoredFiles } from '../broker/storage/storage.ts';
 import { temporarySuffix } from './fileStorage.ts';
 
 /** A node's directory in the data directory. */
-export function nodeDirectory(nodeId: number): string {
+export function nodeDirectoryName(nodeId: number): string {
   return `node-${nodeId}`;
 }
 
 /** All files of each node, by their paths in its directory. A node without a directory has none. */
-export async function readNodes(
+export async function readNodeFiles(
   directory: string,
   nodeIds: readonly number[],
 ): Promise<ReadonlyMap<number, StoredFiles>> {
   const nodes = new Map<number, Map<string, StoredFile>>();
-  const owners = new Map<string, number[]>();
+  const nodeIdsByPath = new Map<string, number[]>();
   for (const nodeId of nodeIds) {
     nodes.set(nodeId, new Map());
-    for (const path of await filesIn(join(directory, nodeDirectory(nodeId)))) {
-      addTo(owners, path, nodeId);
+    for (const path of await listFiles(join(directory, nodeDirectoryName(nodeId)))) {
+      addTo(nodeIdsByPath, path, nodeId);
     }
   }
-  for (const [path, holders] of owners) {
+  for (const [path, ownerIds] of nodeIdsByPath) {
     // The same segment of every replica, one after the other, so that at no time there are many copies.
     const copies: StoredFile[] = [];
-    for (const nodeId of holders) {
-      const file = await readStored(join(directory, nodeDirectory(nodeId), path));
-      const known = copies.find(({ bytes }) => beginsWith(bytes, file.bytes));
+    for (const nodeId of ownerIds) {
+      const file = await readStoredFile(join(directory, nodeDirectoryName(nodeId), path));
+      const matchingCopy = copies.find(({ bytes }) => startsWithBytes(bytes, file.bytes));
       const shared =
-        known === undefined ? file : { ...file, bytes: known.bytes.subarray(0, file.bytes.length) };
+        matchingCopy === undefined
+          ? file
+          : { ...file, bytes: matchingCopy.bytes.subarray(0, file.bytes.length) };
       copies.push(shared);
       nodes.get(nodeId)?.set(path, shared);
     }
@@ -47,7 +49,7 @@ export async function readNodes(
 /**
  * Paths of files with `/` between their parts; what a crash left half written is not among them, and goes.
  */
-async function filesIn(directory: string): Promise<readonly string[]> {
+async function listFiles(directory: string): Promise<readonly string[]> {
   const entries = await readdir(directory, { withFileTypes: true, recursive: true }).catch(
     (error: unknown) => {
       if (errorCode(error) === 'ENOENT') return [];
@@ -57,16 +59,16 @@ async function filesIn(directory: string): Promise<readonly string[]> {
   const files = entries
     .filter((entry) => entry.isFile())
     .map(({ parentPath, name }) => join(parentPath, name));
-  const isWhole = (path: string): boolean => !path.endsWith(temporarySuffix);
-  for (const path of files) if (!isWhole(path)) await rm(path, { force: true });
-  return files.filter(isWhole).map((path) => path.slice(directory.length + 1).replaceAll('\\', '/'));
+  const isComplete = (path: string): boolean => !path.endsWith(temporarySuffix);
+  for (const path of files) if (!isComplete(path)) await rm(path, { force: true });
+  return files.filter(isComplete).map((path) => path.slice(directory.length + 1).replaceAll('\\', '/'));
 }
 
-async function readStored(path: string): Promise<StoredFile> {
+async function readStoredFile(path: string): Promise<StoredFile> {
   const [bytes, { mtimeMs }] = [await readFile(path), await stat(path)];
   return { bytes, modified: mtimeMs };
 }
 
-function beginsWith(whole: Buffer, part: Buffer): boolean {
-  return whole.length >= part.length && whole.subarray(0, part.length).equals(part);
+function startsWithBytes(bytes: Buffer, prefix: Buffer): boolean {
+  return bytes.length >= prefix.length && bytes.subarray(0, prefix.length).equals(prefix);
 }

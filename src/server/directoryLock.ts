@@ -8,12 +8,18 @@ import { mkdir, readFile, rename, rm, stat } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 import { errorCode } from '../base/errors.ts';
-import { describeProcess, isRunning, type ProcessName, parseProcess, thisProcess } from './processName.ts';
+import {
+  describeProcess,
+  formatCurrentProcess,
+  isRunning,
+  type ProcessIdentity,
+  parseProcess,
+} from './processName.ts';
 import { StorageError } from './storageError.ts';
 
 /** A window that reloads starts the new host before the old one is quite gone. */
-const patienceMs = 5_000;
-const pollMs = 100;
+const defaultTimeoutMs = 5_000;
+const pollIntervalMs = 100;
 
 export class DirectoryLock {
   readonly #path: string;
@@ -23,19 +29,19 @@ export class DirectoryLock {
   }
 
   /** Makes the directory if need be. @throws StorageError when another living process has it */
-  static async take(directory: string, waitMs = patienceMs): Promise<DirectoryLock> {
+  static async acquire(directory: string, timeoutMs = defaultTimeoutMs): Promise<DirectoryLock> {
     await makeDirectory(directory);
     const path = join(directory, '.lock');
-    const deadline = Date.now() + waitMs;
+    const deadline = Date.now() + timeoutMs;
     for (;;) {
-      const holder = await tryTake(path);
+      const holder = await tryAcquire(path);
       if (holder === undefined) return new DirectoryLock(path);
       if (Date.now() >= deadline) {
-        const how = `If that process is not a Kafka cluster, delete ${path}.`;
-        const who = describeProcess(holder);
-        throw new StorageError('EBUSY', `The data directory is in use by ${who}. ${how}`);
+        const hint = `If that process is not a Kafka cluster, delete ${path}.`;
+        const holderName = describeProcess(holder);
+        throw new StorageError('EBUSY', `The data directory is in use by ${holderName}. ${hint}`);
       }
-      await pause(pollMs);
+      await pause(pollIntervalMs);
     }
   }
 
@@ -46,15 +52,15 @@ export class DirectoryLock {
 
 /** With those above it. Node's own way of that never ends where a directory takes no entries, as /proc. */
 async function makeDirectory(path: string): Promise<void> {
-  const above = dirname(path);
-  if (above !== path && !(await exists(above))) await makeDirectory(above);
+  const parent = dirname(path);
+  if (parent !== path && !(await exists(parent))) await makeDirectory(parent);
   try {
     await mkdir(path);
   } catch (error) {
-    const isThere = await stat(path)
-      .then((found) => found.isDirectory())
+    const isDirectory = await stat(path)
+      .then((stats) => stats.isDirectory())
       .catch(() => false);
-    if (!isThere) throw error;
+    if (!isDirectory) throw error;
   }
 }
 
@@ -65,18 +71,18 @@ async function exists(path: string): Promise<boolean> {
 }
 
 /** @returns the process that has it, undefined when it is ours now */
-async function tryTake(path: string): Promise<ProcessName | undefined> {
+async function tryAcquire(path: string): Promise<ProcessIdentity | undefined> {
   for (;;) {
     try {
       // At once, so that hardly anybody ever finds it empty.
-      writeFileSync(path, thisProcess(), { flag: 'wx' });
+      writeFileSync(path, formatCurrentProcess(), { flag: 'wx' });
       return undefined;
     } catch (error) {
-      if (!isCode(error, 'EEXIST')) throw error;
+      if (!hasErrorCode(error, 'EEXIST')) throw error;
     }
     const holder = await readHolder(path);
     if (holder !== undefined && isRunning(holder.process)) return holder.process;
-    await moveAway(path, holder?.text);
+    await removeStaleLock(path, holder?.text);
   }
 }
 
@@ -84,28 +90,28 @@ async function tryTake(path: string): Promise<ProcessName | undefined> {
  * Of two who find a dead process's lock, one moves it away; what the other moves then is not dead, and goes
  * back.
  */
-async function moveAway(path: string, dead: string | undefined): Promise<void> {
-  const aside = `${path}.${process.pid}`;
+async function removeStaleLock(path: string, staleText: string | undefined): Promise<void> {
+  const movedPath = `${path}.${process.pid}`;
   try {
-    await rename(path, aside);
+    await rename(path, movedPath);
   } catch (error) {
     // Gone already; anything else stays as it is however often one tries.
-    if (isCode(error, 'ENOENT')) return;
+    if (hasErrorCode(error, 'ENOENT')) return;
     throw error;
   }
-  const moved = await readHolder(aside);
-  if (moved !== undefined && moved.text !== dead) await rename(aside, path);
-  else await rm(aside, { force: true });
+  const moved = await readHolder(movedPath);
+  if (moved !== undefined && moved.text !== staleText) await rename(movedPath, path);
+  else await rm(movedPath, { force: true });
 }
 
 async function readHolder(
   path: string,
-): Promise<{ readonly text: string; readonly process: ProcessName } | undefined> {
+): Promise<{ readonly text: string; readonly process: ProcessIdentity } | undefined> {
   const text = await readFile(path, 'utf8').catch(() => '');
   const holder = parseProcess(text);
   return holder && { text, process: holder };
 }
 
-function isCode(error: unknown, code: string): boolean {
+function hasErrorCode(error: unknown, code: string): boolean {
   return errorCode(error) === code;
 }

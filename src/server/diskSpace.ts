@@ -4,25 +4,29 @@ import { StorageError } from './storageError.ts';
 
 const mebibyte = 1024 * 1024;
 /** Directories, checkpoints and metadata of a start, without a single message. */
-const leastBytes = 16 * mebibyte;
+const minFreeBytes = 16 * mebibyte;
 
 /**
- * @param waitingBytes what is to be written at once
+ * @param pendingBytes what is to be written at once
  * @throws StorageError with what is free and what is needed
  */
-export async function requireSpace(directory: string, waitingBytes: number, free = freeBytes): Promise<void> {
-  const needed = leastBytes + waitingBytes;
-  const there = await free(directory);
-  if (there >= needed) return;
-  const reason = `The disk has ${inMebibytes(there)} MB free, and the cluster needs ${inMebibytes(needed)} MB to start.`;
-  throw StorageError.of(directory, 'ENOSPC', reason);
+export async function requireDiskSpace(
+  directory: string,
+  pendingBytes: number,
+  getFreeBytes = readFreeBytes,
+): Promise<void> {
+  const requiredBytes = minFreeBytes + pendingBytes;
+  const availableBytes = await getFreeBytes(directory);
+  if (availableBytes >= requiredBytes) return;
+  const reason = `The disk has ${toMebibytes(availableBytes)} MB free, and the cluster needs ${toMebibytes(requiredBytes)} MB to start.`;
+  throw StorageError.withReason(directory, 'ENOSPC', reason);
 }
 
-async function freeBytes(directory: string): Promise<number> {
+async function readFreeBytes(directory: string): Promise<number> {
   const { bavail, bsize } = await statfs(directory);
   return bavail * bsize;
 }
 
-function inMebibytes(bytes: number): number {
+function toMebibytes(bytes: number): number {
   return Math.ceil(bytes / mebibyte);
 }

@@ -5,25 +5,25 @@ import { type Fault, faultableApis, supportsErrorFault } from '../broker/request
 import { errorCodes } from '../protocol/errors.ts';
 
 /** A request between nodes is given up within seconds: longer delays only look like isolation. */
-const longestDelayMs = 60_000;
-const mostTimes = 1_000_000;
+const maxDelayMs = 60_000;
+const maxTimes = 1_000_000;
 
 /** @throws RangeError unless it is a delay in milliseconds that makes sense */
-export function checkDelay(delayMs: number): void {
-  if (!Number.isInteger(delayMs) || delayMs < 1 || delayMs > longestDelayMs) {
-    throw new RangeError(`The delay must be a whole number from 1 to ${longestDelayMs} ms.`);
+export function validateDelay(delayMs: number): void {
+  if (!Number.isInteger(delayMs) || delayMs < 1 || delayMs > maxDelayMs) {
+    throw new RangeError(`The delay must be a whole number from 1 to ${maxDelayMs} ms.`);
   }
 }
 
 /** @throws RangeError for a fault that cannot be injected, with what can be */
-export function checkFault({ api, effect, times }: Fault): void {
+export function validateFault({ api, effect, times }: Fault): void {
   if (!faultableApis.includes(api)) {
     throw new RangeError(`Faults are not supported for ${api}. Use one of: ${faultableApis.join(', ')}.`);
   }
-  if (times !== undefined && (!Number.isInteger(times) || times < 1 || times > mostTimes)) {
-    throw new RangeError(`The number of requests must be from 1 to ${mostTimes}.`);
+  if (times !== undefined && (!Number.isInteger(times) || times < 1 || times > maxTimes)) {
+    throw new RangeError(`The number of requests must be from 1 to ${maxTimes}.`);
   }
-  if (effect.kind === 'delay') checkDelay(effect.delayMs);
+  if (effect.kind === 'delay') validateDelay(effect.delayMs);
   if (effect.kind !== 'error') return;
   if (!supportsErrorFault(api)) {
     throw new RangeError(`${api} responses cannot return an error. Use cut, lost-answer, or delay.`);

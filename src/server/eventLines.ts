@@ -1,10 +1,10 @@
 /** Events of the cluster as lines of the log. Pure. */
-import type { Absence, ClusterEvent } from './control.ts';
+import type { BrokerAbsenceReason, ClusterEvent } from './control.ts';
 
 /** A line names so many partitions, and counts the rest. */
-const mostNames = 4;
+const maxListedNames = 4;
 
-const absences: Readonly<Record<Absence, string>> = {
+const absenceDescriptions: Readonly<Record<BrokerAbsenceReason, string>> = {
   stops: 'stops',
   notHeard: 'sent no heartbeat in time',
   startedAnew: 'restarted',
@@ -13,14 +13,14 @@ const absences: Readonly<Record<Absence, string>> = {
 };
 
 /** undefined for what other lines tell already. */
-export function lineOf(event: ClusterEvent): string | undefined {
+export function formatClusterEvent(event: ClusterEvent): string | undefined {
   switch (event.type) {
     case 'controller': {
       const before = event.before === -1 ? '' : `; previously broker ${event.before}`;
       return `broker ${event.nodeId} is the controller${before}`;
     }
     case 'fenced':
-      return `broker ${event.nodeId} is fenced: it ${absences[event.why]}`;
+      return `broker ${event.nodeId} is fenced: it ${absenceDescriptions[event.why]}`;
     case 'unfenced':
       return `broker ${event.nodeId} is unfenced: it caught up and sends heartbeats to the controller`;
     case 'leader': {
@@ -28,21 +28,23 @@ export function lineOf(event: ClusterEvent): string | undefined {
       const leader = event.leader === -1 ? 'none' : `broker ${event.leader}`;
       const before = event.before === -1 ? 'nobody' : `broker ${event.before}`;
       if (why === 'preferred') {
-        return `${list(event.partitions)}: ${leader}, the preferred leader, leads instead of ${before}`;
+        return `${formatList(event.partitions)}: ${leader}, the preferred leader, leads instead of ${before}`;
       }
-      const lost = event.before === -1 ? before : `${before}, which ${absences[why]}`;
-      return `${list(event.partitions)}: new leader: ${leader}; previous leader: ${lost}`;
+      const previous = event.before === -1 ? before : `${before}, which ${absenceDescriptions[why]}`;
+      return `${formatList(event.partitions)}: new leader: ${leader}; previous leader: ${previous}`;
     }
     case 'isr': {
-      const words = event.change === 'shrinks' ? 'out of sync' : 'in sync again';
-      return `${list(event.partitions)}: ${words}: broker ${event.replicas.join(', ')}`;
+      const change = event.change === 'shrinks' ? 'out of sync' : 'in sync again';
+      return `${formatList(event.partitions)}: ${change}: broker ${event.replicas.join(', ')}`;
     }
     default:
       return undefined;
   }
 }
 
-function list(names: readonly string[]): string {
-  const more = names.length - mostNames;
-  return more > 0 ? `${names.slice(0, mostNames).join(', ')} and ${more} more` : names.join(', ');
+function formatList(names: readonly string[]): string {
+  const remainingCount = names.length - maxListedNames;
+  return remainingCount > 0
+    ? `${names.slice(0, maxListedNames).join(', ')} and ${remainingCount} more`
+    : names.join(', ');
 }

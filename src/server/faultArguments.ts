@@ -2,22 +2,22 @@
 import { errorMessage } from '../base/errors.ts';
 import { type Fault, type FaultableApi, type FaultEffect, faultableApis } from '../broker/requestFaults.ts';
 import { type ErrorName, errorCodes } from '../protocol/errors.ts';
-import { checkFault } from './drillChecks.ts';
+import { validateFault } from './drillChecks.ts';
 import { UsageError } from './usageError.ts';
 
-const expected = 'an error name, cut, lost-answer, or delay=MS';
+const effectHint = 'an error name, cut, lost-answer, or delay=MS';
 
 /** @throws UsageError when the words are not understood: the message says what was expected */
-export function parseFault([apiWord, effectWord, times]: readonly string[]): Fault {
-  const api = faultableApis.find((one) => one.toLowerCase() === apiWord?.toLowerCase());
+export function parseFault([apiArg, effectArg, times]: readonly string[]): Fault {
+  const api = faultableApis.find((name) => name.toLowerCase() === apiArg?.toLowerCase());
   if (api === undefined) throw new UsageError(`missing API. Use one of: ${faultableApis.join(', ')}`);
-  if (effectWord === undefined) throw new UsageError(`missing fault for ${api}. Use ${expected}`);
-  return checked(api, parseEffect(effectWord), times);
+  if (effectArg === undefined) throw new UsageError(`missing fault for ${api}. Use ${effectHint}`);
+  return createFault(api, parseEffect(effectArg), times);
 }
 
 /** The fault as the command line writes it. */
-export function faultInWords({ api, effect, times }: Fault): string {
-  return [api, effectInWords(effect), ...(times === undefined ? [] : [String(times)])].join(' ');
+export function formatFault({ api, effect, times }: Fault): string {
+  return [api, formatEffect(effect), ...(times === undefined ? [] : [String(times)])].join(' ');
 }
 
 function parseEffect(word: string): FaultEffect {
@@ -26,7 +26,7 @@ function parseEffect(word: string): FaultEffect {
   const delay = /^delay=(\d+)$/.exec(word)?.[1];
   if (delay !== undefined) return { kind: 'delay', delayMs: Number(delay) };
   const error = word.toUpperCase();
-  if (!isErrorName(error)) throw new UsageError(`unknown fault ${word}. Use ${expected}`);
+  if (!isErrorName(error)) throw new UsageError(`unknown fault ${word}. Use ${effectHint}`);
   return { kind: 'error', error };
 }
 
@@ -34,7 +34,7 @@ function isErrorName(word: string): word is ErrorName {
   return Object.hasOwn(errorCodes, word);
 }
 
-function effectInWords(effect: FaultEffect): string {
+function formatEffect(effect: FaultEffect): string {
   switch (effect.kind) {
     case 'cut':
       return 'cut';
@@ -47,10 +47,10 @@ function effectInWords(effect: FaultEffect): string {
   }
 }
 
-function checked(api: FaultableApi, effect: FaultEffect, times: string | undefined): Fault {
+function createFault(api: FaultableApi, effect: FaultEffect, times: string | undefined): Fault {
   const fault: Fault = { api, effect, ...(times === undefined ? {} : { times: Number(times) }) };
   try {
-    checkFault(fault);
+    validateFault(fault);
   } catch (error) {
     throw new UsageError(errorMessage(error));
   }

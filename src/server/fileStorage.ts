@@ -16,7 +16,7 @@ const maxOpenFiles = 200;
 /** Files that are written, or forced to disk, at once. */
 const maxConcurrentWrites = 4;
 /** Small appends are copied together up to this size, so that each write is worth its call. */
-const gatherBytes = 256 * 1024;
+const writeBatchBytes = 256 * 1024;
 /** Of the name under which a file is written that is to take another's place. */
 export const temporarySuffix = '.tmp';
 
@@ -25,9 +25,9 @@ export interface FileStorageHost {
    * Everything up to this position of the queue is in the files, and on the disk where the policy asks for
    * it.
    */
-  written(position: number): void;
+  onWritten(position: number): void;
   /** The files cannot be written any more; nothing further is attempted. */
-  failed(error: unknown): void;
+  onError(error: unknown): void;
 }
 
 export class FileStorage {
@@ -54,7 +54,7 @@ export class FileStorage {
     this.#draining = this.#drain()
       .catch((error: unknown) => {
         this.#hasFailed = true;
-        this.#host.failed(error);
+        this.#host.onError(error);
       })
       .finally(() => {
         this.#draining = undefined;
@@ -75,22 +75,22 @@ export class FileStorage {
     while (!this.#queue.isEmpty) {
       const { position } = this.#queue;
       for (const step of this.#queue.take()) {
-        await this.#perform(step);
+        await this.#performStep(step);
         // A power cut must not find a step on the disk and the one before it missing.
         if (this.#flush === 'always') await this.#sync();
       }
-      this.#host.written(position);
+      this.#host.onWritten(position);
     }
   }
 
-  async #perform(step: StorageStep): Promise<void> {
-    await atMost(maxConcurrentWrites, step, async (lane) => {
-      for (const operation of lane) await this.#do(operation);
+  async #performStep(step: StorageStep): Promise<void> {
+    await forEachConcurrently(maxConcurrentWrites, step, async (lane) => {
+      for (const operation of lane) await this.#performOperation(operation);
       if (this.#handles.size > maxOpenFiles) for (const { path } of lane) await this.#close(path);
     });
   }
 
-  async #do(operation: FileOperation): Promise<void> {
+  async #performOperation(operation: FileOperation): Promise<void> {
     const { path } = operation;
     switch (operation.kind) {
       case 'append':
@@ -105,7 +105,7 @@ export class FileStorage {
         break;
       case 'remove':
         await this.#closeWithin(path);
-        this.#unsynced.forget(path);
+        this.#unsynced.remove(path);
         await rm(join(this.#root, path), { recursive: true, force: true });
         this.#unsynced.directoryChanged(dirname(path));
         break;
@@ -126,10 +126,11 @@ export class FileStorage {
     for (let first = 0; first < parts.length; ) {
       let bytes = 0;
       let end = first;
-      while (end < parts.length && (end === first || bytes < gatherBytes)) bytes += parts[end++]?.length ?? 0;
-      const only = parts[first];
+      while (end < parts.length && (end === first || bytes < writeBatchBytes))
+        bytes += parts[end++]?.length ?? 0;
+      const singlePart = parts[first];
       await handle.appendFile(
-        end === first + 1 && only !== undefined ? only : Buffer.concat(parts.slice(first, end)),
+        end === first + 1 && singlePart !== undefined ? singlePart : Buffer.concat(parts.slice(first, end)),
       );
       first = end;
     }
@@ -147,14 +148,14 @@ export class FileStorage {
       await handle.close();
     }
     await rename(join(this.#root, temporary), join(this.#root, path));
-    if (this.#flush === 'always') this.#unsynced.forget(path);
+    if (this.#flush === 'always') this.#unsynced.remove(path);
     else this.#unsynced.fileChanged(path);
     this.#unsynced.directoryChanged(dirname(path));
   }
 
   async #open(path: string): Promise<FileHandle> {
-    const known = this.#handles.get(path);
-    if (known !== undefined) return known;
+    const openHandle = this.#handles.get(path);
+    if (openHandle !== undefined) return openHandle;
     const handle = await this.#create(path, 'a');
     this.#handles.set(path, handle);
     this.#unsynced.directoryChanged(dirname(path));
@@ -186,17 +187,19 @@ export class FileStorage {
 
   /** Forces to disk what has changed. Only then is a power cut like a crash. */
   async #sync(): Promise<void> {
-    await atMost(maxConcurrentWrites, this.#unsynced.files, (path) => this.#syncOne(path, 'r+'));
+    await forEachConcurrently(maxConcurrentWrites, this.#unsynced.files, (path) =>
+      this.#syncPath(path, 'r+'),
+    );
     // Windows knows no such thing as a directory that is forced to disk.
     const directories = process.platform === 'win32' ? [] : this.#unsynced.directories;
-    await atMost(maxConcurrentWrites, directories, (path) => this.#syncOne(path, 'r'));
+    await forEachConcurrently(maxConcurrentWrites, directories, (path) => this.#syncPath(path, 'r'));
     this.#unsynced.clear();
   }
 
-  async #syncOne(path: string, flags: 'r' | 'r+'): Promise<void> {
-    const known = this.#handles.get(path);
-    if (known !== undefined) {
-      await known.datasync();
+  async #syncPath(path: string, flags: 'r' | 'r+'): Promise<void> {
+    const openHandle = this.#handles.get(path);
+    if (openHandle !== undefined) {
+      await openHandle.datasync();
       return;
     }
     const handle = await open(join(this.#root, path), flags);
@@ -209,14 +212,14 @@ export class FileStorage {
 }
 
 /** Does something with each item, several at a time. */
-async function atMost<Item>(
-  count: number,
+async function forEachConcurrently<Item>(
+  concurrency: number,
   items: readonly Item[],
-  act: (item: Item) => Promise<void>,
+  action: (item: Item) => Promise<void>,
 ): Promise<void> {
-  const rest = items.values();
+  const iterator = items.values();
   const work = async (): Promise<void> => {
-    for (const item of rest) await act(item);
+    for (const item of iterator) await action(item);
   };
-  await Promise.all(Array.from({ length: Math.min(count, items.length) }, work));
+  await Promise.all(Array.from({ length: Math.min(concurrency, items.length) }, work));
 }

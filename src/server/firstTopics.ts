@@ -5,17 +5,17 @@ import { createTopicsApi } from '../protocol/messages/createTopics.ts';
 import type { ServerOptions } from './control.ts';
 
 const timeoutMs = 10_000;
-const madeOrThere: ReadonlySet<number> = new Set([errorCodes.NONE, errorCodes.TOPIC_ALREADY_EXISTS]);
+const successCodes: ReadonlySet<number> = new Set([errorCodes.NONE, errorCodes.TOPIC_ALREADY_EXISTS]);
 
 /**
  * Makes those that do not exist yet.
  * @param run does something with the cluster in its own time
  * @throws RangeError with Kafka's reason when one is refused
  */
-export function makeTopics(
+export function createMissingTopics(
   broker: Broker,
   topics: ServerOptions['topics'],
-  run: (ask: () => void) => void,
+  run: (action: () => void) => void,
 ): Promise<void> {
   const body = {
     topics: topics.map(({ name, partitions, replicationFactor = -1, configs = {} }) => ({
@@ -33,9 +33,9 @@ export function makeTopics(
       const { maxVersion } = createTopicsApi;
       const deadline = broker.timers.now + timeoutMs;
       broker.controllerChannel.sendWithRetries(createTopicsApi, maxVersion, body, deadline, (response) => {
-        const refused = response?.topics.find(({ errorCode }) => !madeOrThere.has(errorCode));
+        const rejected = response?.topics.find(({ errorCode }) => !successCodes.has(errorCode));
         if (response === undefined) reject(new RangeError('No controller responded.'));
-        else if (refused !== undefined) reject(new RangeError(`${refused.name}: ${refused.errorMessage}`));
+        else if (rejected !== undefined) reject(new RangeError(`${rejected.name}: ${rejected.errorMessage}`));
         else resolve();
       });
     });

@@ -31,26 +31,26 @@ export const developmentConfigs: Readonly<Record<string, string>> = {
 const mebibyte = 1024 * 1024;
 const standardAuthorizer = 'org.apache.kafka.metadata.authorizer.StandardAuthorizer';
 
-type Host = Omit<ServerHost, 'configs' | 'memoryLimitBytes'>;
+type StartClusterHost = Omit<ServerHost, 'configs' | 'memoryLimitBytes'>;
 
 /**
  * Starts a cluster and makes its first topics; kept on disk, all of it is written when this resolves.
  * @throws PortInUseError, StorageError, RangeError when a topic is refused; nothing runs then
  */
-export async function startCluster(options: ServerOptions, host: Host): Promise<KafkaServer> {
+export async function startCluster(options: ServerOptions, host: StartClusterHost): Promise<KafkaServer> {
   // Until somebody has the cluster, what it fails of is why it did not start.
-  let refuse: ((error: unknown) => void) | undefined;
+  let rejectStart: ((error: unknown) => void) | undefined;
   const failure = new Promise<never>((_, reject) => {
-    refuse = reject;
+    rejectStart = reject;
   });
   const onFailure = (error: unknown): void => {
-    if (refuse === undefined) host.onFailure(error);
-    else refuse(error);
+    if (rejectStart === undefined) host.onFailure(error);
+    else rejectStart(error);
   };
   const registry = await openRegistry(options, host);
   try {
-    const server = await Promise.race([start(options, { ...host, onFailure, registry }), failure]);
-    refuse = undefined;
+    const server = await Promise.race([startServer(options, { ...host, onFailure, registry }), failure]);
+    rejectStart = undefined;
     return server;
   } catch (error) {
     registry?.close();
@@ -58,7 +58,10 @@ export async function startCluster(options: ServerOptions, host: Host): Promise<
   }
 }
 
-async function openRegistry(options: ServerOptions, host: Host): Promise<RegistryServer | undefined> {
+async function openRegistry(
+  options: ServerOptions,
+  host: StartClusterHost,
+): Promise<RegistryServer | undefined> {
   if (options.schemaRegistryPort === undefined) return undefined;
   // A cluster without a registry does not wait for Node's HTTP to load.
   const { RegistryServer } = await import('./registryServer.ts');
@@ -67,8 +70,8 @@ async function openRegistry(options: ServerOptions, host: Host): Promise<Registr
   return registry;
 }
 
-async function start(options: ServerOptions, host: Host): Promise<KafkaServer> {
-  const brokers = options.ports.length;
+async function startServer(options: ServerOptions, host: StartClusterHost): Promise<KafkaServer> {
+  const brokerCount = options.ports.length;
   const registryUrl = host.registry?.status?.url;
   const serverHost: ServerHost = {
     memoryLimitBytes: options.memoryLimitMebibytes * mebibyte,
@@ -80,8 +83,8 @@ async function start(options: ServerOptions, host: Host): Promise<KafkaServer> {
       'log.segment.bytes': String(segmentBytes(options.memoryLimitMebibytes)),
       'auto.create.topics.enable': String(options.autoCreateTopics),
       'num.partitions': String(options.defaultPartitions),
-      'default.replication.factor': String(Math.min(options.defaultReplicationFactor, brokers)),
-      'offsets.topic.replication.factor': String(Math.min(3, brokers)),
+      'default.replication.factor': String(Math.min(options.defaultReplicationFactor, brokerCount)),
+      'offsets.topic.replication.factor': String(Math.min(3, brokerCount)),
       'authorizer.class.name': options.security?.authorizer === undefined ? '' : standardAuthorizer,
       'connections.max.reauth.ms': String(options.security?.sasl?.maxReauthMs ?? 0),
     },

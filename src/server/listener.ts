@@ -5,12 +5,12 @@ import type { ConnectedClient, Connection } from '../broker/connection.ts';
 import type { ListenerSecurity } from './control.ts';
 import { PortInUseError } from './portInUse.ts';
 
-export const host = '127.0.0.1';
+export const loopbackHost = '127.0.0.1';
 
 /** `max.connections` of a node: more than a laptop's applications open, few enough to hold in memory. */
 const maxConnectionsPerNode = 10_000;
 
-export interface Listener {
+export interface NodeListener {
   readonly nodeId: number;
   /** 0 until the system has chosen one. */
   port: number;
@@ -20,13 +20,13 @@ export interface Listener {
 }
 
 /** @throws PortInUseError when the port is taken */
-export function listen(listener: Listener): Promise<void> {
-  const server = serverFor(listener.tls);
+export function listen(listener: NodeListener): Promise<void> {
+  const server = createListenerServer(listener.tls);
   return new Promise((resolve, reject) => {
     server.once('error', (error: NodeJS.ErrnoException) => {
       reject(error.code === 'EADDRINUSE' ? new PortInUseError(listener.port) : error);
     });
-    server.listen(listener.port, host, () => {
+    server.listen(listener.port, loopbackHost, () => {
       const address = server.address();
       if (address !== null && typeof address === 'object') listener.port = address.port;
       listener.server = server;
@@ -35,7 +35,7 @@ export function listen(listener: Listener): Promise<void> {
   });
 }
 
-function serverFor(tls: ListenerSecurity['tls']): Server {
+function createListenerServer(tls: ListenerSecurity['tls']): Server {
   if (tls === undefined) return createServer();
   const { cert, key, clientCa } = tls;
   const client = clientCa === undefined ? {} : { ca: clientCa, requestCert: true, rejectUnauthorized: true };
@@ -44,11 +44,11 @@ function serverFor(tls: ListenerSecurity['tls']): Server {
 
 /**
  * Of clients whose handshake is complete.
- * @param waitMs for how long a client must not be served, having opened too many connections
+ * @param getThrottleMs for how long a client must not be served, having opened too many connections
  */
-export function onClient(
-  { server, tls, sockets }: Listener,
-  waitMs: (socket: Socket) => number,
+export function acceptClients(
+  { server, tls, sockets }: NodeListener,
+  getThrottleMs: (socket: Socket) => number,
   accept: (socket: Socket) => void,
 ): void {
   server?.on(tls === undefined ? 'connection' : 'secureConnection', (socket: Socket) => {
@@ -56,14 +56,14 @@ export function onClient(
       socket.destroy();
       return;
     }
-    const refusedForMs = waitMs(socket);
-    if (refusedForMs > 0) refuseAfter(socket, refusedForMs);
+    const throttleMs = getThrottleMs(socket);
+    if (throttleMs > 0) closeAfter(socket, throttleMs);
     else accept(socket);
   });
 }
 
 /** Closed at once, its client would come again at once: it waits first, as Kafka has it (KIP-612). */
-function refuseAfter(socket: Socket, waitMs: number): void {
+function closeAfter(socket: Socket, waitMs: number): void {
   const timer = setTimeout(() => socket.destroy(), waitMs);
   socket.on('error', () => socket.destroy());
   socket.on('close', () => clearTimeout(timer));
@@ -72,9 +72,9 @@ function refuseAfter(socket: Socket, waitMs: number): void {
 }
 
 /** Where the client is, and whom its certificate names, both as Kafka writes them. */
-export function clientAt(socket: Socket): ConnectedClient {
+export function describeClient(socket: Socket): ConnectedClient {
   return {
-    host: `/${socket.remoteAddress ?? host}`,
+    host: `/${socket.remoteAddress ?? loopbackHost}`,
     port: socket.remotePort,
     certificateName: certificateName(socket),
   };
@@ -90,7 +90,7 @@ function certificateName(socket: Socket): string | undefined {
  * What is answered within one turn of the event loop goes to the kernel in one call. The client may have gone
  * meanwhile.
  */
-export function write(socket: Socket, parts: readonly Buffer[]): void {
+export function writeToSocket(socket: Socket, parts: readonly Buffer[]): void {
   if (socket.destroyed) return;
   if (socket.writableCorked === 0) {
     socket.cork();
@@ -100,7 +100,7 @@ export function write(socket: Socket, parts: readonly Buffer[]): void {
 }
 
 /** Nobody is let in any more, and who is there is cut off. */
-export function close(listener: Listener): void {
+export function closeListener(listener: NodeListener): void {
   listener.server?.close();
   listener.server = undefined;
   for (const socket of listener.sockets.keys()) socket.destroy();
@@ -108,7 +108,7 @@ export function close(listener: Listener): void {
 }
 
 /** What those who are connected call themselves; those without a name are left out. */
-export function clientIdsOf(listeners: Iterable<Listener>): readonly string[] {
+export function listClientIds(listeners: Iterable<NodeListener>): readonly string[] {
   const connections = [...listeners].flatMap(({ sockets }) => [...sockets.values()]);
   return [...new Set(connections.map(({ clientId }) => clientId))].filter((id) => id !== '');
 }

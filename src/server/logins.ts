@@ -16,21 +16,21 @@ import {
 } from '../broker/sasl/scram.ts';
 import { checkToken } from '../broker/sasl/tokenRules.ts';
 import type { ListenerSecurity } from './control.ts';
-import { signatureCheck } from './tokenKeys.ts';
+import { createSignatureCheck } from './tokenKeys.ts';
 
-type Logins = NonNullable<ListenerSecurity['sasl']>;
+type SaslSettings = NonNullable<ListenerSecurity['sasl']>;
 
-const noLogins: Logins = { mechanisms: [], users: [], maxReauthMs: 0 };
+const noSasl: SaslSettings = { mechanisms: [], users: [], maxReauthMs: 0 };
 
 /** Kafka's least, for both of its mechanisms. */
 const iterations = 4_096;
 
 const scramHashes: ScramHashes = {
-  'SCRAM-SHA-256': hashBy('sha256'),
-  'SCRAM-SHA-512': hashBy('sha512'),
+  'SCRAM-SHA-256': createScramHash('sha256'),
+  'SCRAM-SHA-512': createScramHash('sha512'),
 };
 
-function hashBy(algorithm: 'sha256' | 'sha512'): ScramHash {
+function createScramHash(algorithm: 'sha256' | 'sha512'): ScramHash {
   return {
     hash: (data) => createHash(algorithm).update(data).digest(),
     hmac: (key, data) => createHmac(algorithm, key).update(data).digest(),
@@ -38,34 +38,41 @@ function hashBy(algorithm: 'sha256' | 'sha512'): ScramHash {
 }
 
 /** What the cluster needs of them; without any, whoever connects is served. */
-export function logins(sasl?: Logins) {
-  return { saslMechanisms: saslMechanisms(sasl), scramHashes };
+export function createSaslOptions(sasl?: SaslSettings) {
+  return { saslMechanisms: createMechanisms(sasl), scramHashes };
 }
 
-function saslMechanisms({ mechanisms, users, tokens = {} }: Logins = noLogins): readonly SaslMechanism[] {
+function createMechanisms({
+  mechanisms,
+  users,
+  tokens = {},
+}: SaslSettings = noSasl): readonly SaslMechanism[] {
   const passwords = new Map(users.map(({ name, password }) => [name, password]));
   return mechanisms.map((name) => {
     if (name === 'PLAIN') {
-      return plainMechanism((user, password) => same(passwords.get(user) ?? '', password));
+      return plainMechanism((user, password) => passwordMatches(passwords.get(user) ?? '', password));
     }
     if (name === 'OAUTHBEARER') {
-      const check = tokens.keys && signatureCheck(tokens.keys);
+      const check = tokens.keys && createSignatureCheck(tokens.keys);
       return oauthBearerMechanism((token, now) => checkToken(token, tokens, now, check));
     }
-    return scram(name, passwords);
+    return createScramMechanism(name, passwords);
   });
 }
 
-function scram(name: ScramMechanismName, passwords: ReadonlyMap<string, string>): SaslMechanism {
+function createScramMechanism(
+  name: ScramMechanismName,
+  passwords: ReadonlyMap<string, string>,
+): SaslMechanism {
   const algorithm = name === 'SCRAM-SHA-256' ? 'sha256' : 'sha512';
   const hash = scramHashes[name];
-  const credentialOf = (password: string): ScramCredential => {
+  const createCredential = (password: string): ScramCredential => {
     const salt = randomBytes(20);
     const length = algorithm === 'sha256' ? 32 : 64;
     const salted = pbkdf2Sync(password, salt, iterations, length, algorithm);
     return { salt, iterations, ...deriveScramKeys(hash, salted) };
   };
-  const credentials = new Map([...passwords].map(([user, password]) => [user, credentialOf(password)]));
+  const credentials = new Map([...passwords].map(([user, password]) => [user, createCredential(password)]));
   return scramMechanism({
     name,
     hash,
@@ -74,7 +81,14 @@ function scram(name: ScramMechanismName, passwords: ReadonlyMap<string, string>)
   });
 }
 
-function same(known: string, given: string): boolean {
-  const [one, other] = [known, given].map((text) => createHash('sha256').update(text).digest());
-  return one !== undefined && other !== undefined && known !== '' && timingSafeEqual(one, other);
+function passwordMatches(expected: string, actual: string): boolean {
+  const [expectedHash, actualHash] = [expected, actual].map((text) =>
+    createHash('sha256').update(text).digest(),
+  );
+  return (
+    expectedHash !== undefined &&
+    actualHash !== undefined &&
+    expected !== '' &&
+    timingSafeEqual(expectedHash, actualHash)
+  );
 }

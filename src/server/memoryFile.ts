@@ -25,7 +25,7 @@ import type { StoredFile, StoredFiles } from '../broker/storage/storage.ts';
 import { crc32c } from '../protocol/crc32c.ts';
 
 /** What fits is up to whoever writes. */
-export interface Room {
+export interface WriteBudget {
   /** As `performance.now()` has it. */
   readonly deadline: number;
   readonly bytes: number;
@@ -37,12 +37,12 @@ export interface SavedMemory {
   readonly missing: ReadonlyMap<string, number>;
 }
 
-interface Table {
+interface FileTable {
   readonly missing: readonly (readonly [topic: string, messages: number])[];
-  readonly entries: readonly Entry[];
+  readonly entries: readonly FileTableEntry[];
 }
 
-interface Entry {
+interface FileTableEntry {
   /** All nodes that have the same. */
   readonly nodes: readonly number[];
   readonly path: string;
@@ -54,7 +54,7 @@ interface Entry {
 /** A segment of one log, on all nodes that hold the same bytes. */
 interface SharedSegment {
   readonly path: string;
-  readonly held: ExportedLog;
+  readonly exported: ExportedLog;
   readonly segment: Segment;
   readonly parts: readonly Buffer[];
   readonly nodes: number[];
@@ -63,19 +63,23 @@ interface SharedSegment {
 }
 
 /** Behind the table: its length, its checksum, and this. */
-const mark = Buffer.from('eddy-memory-1\n');
-const footerSize = 8 + mark.length;
+const magic = Buffer.from('eddy-memory-1\n');
+const footerSize = 8 + magic.length;
 
 /** What it is called until it is whole. */
-export function temporaryOf(path: string): string {
+export function temporaryPath(path: string): string {
   return `${path}.tmp`;
 }
 
-export function writeMemoryFile(path: string, nodes: ReadonlyMap<number, ExportedDisk>, room: Room): void {
-  const temporary = temporaryOf(path);
+export function writeMemoryFile(
+  path: string,
+  nodes: ReadonlyMap<number, ExportedDisk>,
+  budget: WriteBudget,
+): void {
+  const temporary = temporaryPath(path);
   const file = openSync(temporary, 'w');
   try {
-    writeAll(file, nodes, room);
+    writeAll(file, nodes, budget);
     renameSync(temporary, path);
   } catch (error) {
     rmSync(temporary, { force: true });
@@ -90,15 +94,15 @@ export function readMemoryFile(path: string): SavedMemory | undefined {
   const file = openSync(path, 'r');
   try {
     const { size } = fstatSync(file);
-    const footer = read(file, Math.max(0, size - footerSize), Math.min(size, footerSize));
-    if (footer.length < footerSize || !footer.subarray(8).equals(mark)) return undefined;
+    const footer = readFully(file, Math.max(0, size - footerSize), Math.min(size, footerSize));
+    if (footer.length < footerSize || !footer.subarray(8).equals(magic)) return undefined;
     const tableSize = footer.readUInt32BE(0);
-    const table = read(file, Math.max(0, size - footerSize - tableSize), tableSize);
+    const table = readFully(file, Math.max(0, size - footerSize - tableSize), tableSize);
     if (crc32c(table) !== footer.readUInt32BE(4)) return undefined;
-    const { missing, entries }: Table = JSON.parse(table.toString('utf8'));
+    const { missing, entries }: FileTable = JSON.parse(table.toString('utf8'));
     const nodes = new Map<number, Map<string, StoredFile>>();
     for (const entry of entries) {
-      const stored = { bytes: read(file, entry.position, entry.size), modified: entry.modified };
+      const stored = { bytes: readFully(file, entry.position, entry.size), modified: entry.modified };
       for (const node of entry.nodes) nodes.set(node, (nodes.get(node) ?? new Map()).set(entry.path, stored));
     }
     return { nodes, missing: new Map(missing) };
@@ -107,20 +111,20 @@ export function readMemoryFile(path: string): SavedMemory | undefined {
   }
 }
 
-function writeAll(file: number, nodes: ReadonlyMap<number, ExportedDisk>, room: Room): void {
+function writeAll(file: number, nodes: ReadonlyMap<number, ExportedDisk>, budget: WriteBudget): void {
   const now = Date.now();
-  const entries: Entry[] = [];
+  const entries: FileTableEntry[] = [];
   let position = 0;
   /** @returns whether all of it was written in time; else the next file takes its place */
   const add = (
-    entry: Pick<Entry, 'nodes' | 'path' | 'modified'>,
+    entry: Pick<FileTableEntry, 'nodes' | 'path' | 'modified'>,
     parts: readonly Buffer[],
     deadline?: number,
   ): boolean => {
     let size = 0;
     for (const part of parts) {
       if (deadline !== undefined && performance.now() >= deadline) return false;
-      size += write(file, part, position + size);
+      size += writeFully(file, part, position + size);
     }
     entries.push({ ...entry, position, size });
     position += size;
@@ -128,59 +132,60 @@ function writeAll(file: number, nodes: ReadonlyMap<number, ExportedDisk>, room: 
   };
   for (const [node, { smallFiles }] of nodes)
     for (const [path, bytes] of smallFiles) add({ nodes: [node], path, modified: now }, [bytes]);
-  const left: SharedSegment[] = [];
-  for (const shared of newestFirst(nodes)) {
-    const { held, segment, parts, path } = shared;
+  const skipped: SharedSegment[] = [];
+  for (const shared of listSegmentsNewestFirst(nodes)) {
+    const { exported, segment, parts, path } = shared;
     const entry = { nodes: shared.nodes, path, modified: segment.lastModifiedMs };
-    if (held.isInternal) add(entry, parts);
+    if (exported.isInternal) add(entry, parts);
     // Where one is left out, those before it are, too: a log has no gap.
-    else if (left.length > 0 || position + segment.sizeBytes > room.bytes) left.push(shared);
-    else if (!add(entry, parts, room.deadline)) left.push(shared);
+    else if (skipped.length > 0 || position + segment.sizeBytes > budget.bytes) skipped.push(shared);
+    else if (!add(entry, parts, budget.deadline)) skipped.push(shared);
   }
-  for (const [node, path] of endsWithoutRecords(nodes, entries))
+  for (const [node, path] of emptySegmentPaths(nodes, entries))
     add({ nodes: [node], path, modified: now }, []);
-  const missing = [...messagesOf(left, entries)];
-  const table = Buffer.from(JSON.stringify({ missing, entries } satisfies Table));
+  const missing = [...countMissingMessages(skipped, entries)];
+  const table = Buffer.from(JSON.stringify({ missing, entries } satisfies FileTable));
   const footer = Buffer.alloc(8);
   footer.writeUInt32BE(table.length, 0);
   footer.writeUInt32BE(crc32c(table), 4);
-  for (const part of [table, footer, mark]) position += write(file, part, position);
+  for (const part of [table, footer, magic]) position += writeFully(file, part, position);
   // What was begun when time was over may reach further.
   ftruncateSync(file, position);
 }
 
 /** Logs of which nothing was written: a segment without records says where each of them goes on. */
-function* endsWithoutRecords(
+function* emptySegmentPaths(
   nodes: ReadonlyMap<number, ExportedDisk>,
-  entries: readonly Entry[],
+  entries: readonly FileTableEntry[],
 ): Generator<readonly [node: number, path: string]> {
   const written = new Set(
-    entries.flatMap(({ nodes: holders, path }) => holders.map((node) => `${node}/${path}`)),
+    entries.flatMap(({ nodes: ownerIds, path }) => ownerIds.map((node) => `${node}/${path}`)),
   );
   for (const [node, { logs }] of nodes) {
-    for (const held of logs) {
-      const last = held.log.segments.at(-1);
-      if (last === undefined || !written.has(`${node}/${segmentPath(held, last.baseOffset)}`))
-        yield [node, segmentPath(held, held.log.logEndOffset)];
+    for (const exported of logs) {
+      const last = exported.log.segments.at(-1);
+      if (last === undefined || !written.has(`${node}/${segmentPath(exported, last.baseOffset)}`))
+        yield [node, segmentPath(exported, exported.log.logEndOffset)];
     }
   }
 }
 
 /** Internal topics first, and of each log the newest segment before the others. */
-function newestFirst(nodes: ReadonlyMap<number, ExportedDisk>): readonly SharedSegment[] {
+function listSegmentsNewestFirst(nodes: ReadonlyMap<number, ExportedDisk>): readonly SharedSegment[] {
   const byPath = new Map<string, SharedSegment[]>();
   for (const [node, { logs }] of nodes) {
-    for (const held of logs) {
-      let newestTime = held.isInternal ? Number.POSITIVE_INFINITY : Number.MAX_VALUE;
-      for (const segment of held.log.segments.toReversed()) {
-        const path = segmentPath(held, segment.baseOffset);
+    for (const exported of logs) {
+      let newestTime = exported.isInternal ? Number.POSITIVE_INFINITY : Number.MAX_VALUE;
+      for (const segment of exported.log.segments.toReversed()) {
+        const path = segmentPath(exported, segment.baseOffset);
         const parts = segmentParts(segment);
-        if (!held.isInternal) newestTime = Math.min(newestTime, segment.largestTimestamp);
-        const known = byPath.get(path) ?? [];
-        const same = known.find((one) => areSameMemory(one.parts, parts));
-        if (same === undefined) known.push({ path, held, segment, parts, nodes: [node], newestTime });
-        else same.nodes.push(node);
-        byPath.set(path, known);
+        if (!exported.isInternal) newestTime = Math.min(newestTime, segment.largestTimestamp);
+        const candidates = byPath.get(path) ?? [];
+        const match = candidates.find((candidate) => areSameMemory(candidate.parts, parts));
+        if (match === undefined)
+          candidates.push({ path, exported, segment, parts, nodes: [node], newestTime });
+        else match.nodes.push(node);
+        byPath.set(path, candidates);
       }
     }
   }
@@ -193,40 +198,43 @@ function newestFirst(nodes: ReadonlyMap<number, ExportedDisk>): readonly SharedS
 function areSameMemory(some: readonly Buffer[], others: readonly Buffer[]): boolean {
   return (
     some.length === others.length &&
-    some.every((one, index) => {
+    some.every((part, index) => {
       const other = others[index];
       return (
-        one.buffer === other?.buffer && one.byteOffset === other.byteOffset && one.length === other.length
+        part.buffer === other?.buffer && part.byteOffset === other.byteOffset && part.length === other.length
       );
     })
   );
 }
 
 /** By topic, those that no replica has in the file. */
-function messagesOf(left: readonly SharedSegment[], entries: readonly Entry[]): ReadonlyMap<string, number> {
+function countMissingMessages(
+  skipped: readonly SharedSegment[],
+  entries: readonly FileTableEntry[],
+): ReadonlyMap<string, number> {
   const seen = new Set(entries.map(({ path }) => path));
-  const messages = new Map<string, number>();
-  for (const { path, held, segment } of left) {
+  const counts = new Map<string, number>();
+  for (const { path, exported, segment } of skipped) {
     if (seen.has(path)) continue;
     seen.add(path);
-    const count = segment.nextOffset - Math.max(segment.baseOffset, held.log.logStartOffset);
-    messages.set(held.topic, (messages.get(held.topic) ?? 0) + count);
+    const count = segment.nextOffset - Math.max(segment.baseOffset, exported.log.logStartOffset);
+    counts.set(exported.topic, (counts.get(exported.topic) ?? 0) + count);
   }
-  return messages;
+  return counts;
 }
 
 /** All of it: the system may take a part at a time. */
-function write(file: number, bytes: Buffer, position: number): number {
+function writeFully(file: number, bytes: Buffer, position: number): number {
   for (let done = 0; done < bytes.length; )
     done += writeSync(file, bytes, done, bytes.length - done, position + done);
   return bytes.length;
 }
 
 /** Memory of its own, which is free when a log lets go of it. Less than was asked for where the file ends. */
-function read(file: number, position: number, length: number): Buffer {
+function readFully(file: number, position: number, length: number): Buffer {
   const bytes = Buffer.allocUnsafeSlow(length);
   let done = 0;
-  for (let more = -1; done < length && more !== 0; done += more)
-    more = readSync(file, bytes, done, length - done, position + done);
+  for (let bytesRead = -1; done < length && bytesRead !== 0; done += bytesRead)
+    bytesRead = readSync(file, bytes, done, length - done, position + done);
   return bytes.subarray(0, done);
 }

@@ -18,15 +18,15 @@ import { codecs } from '../compression/codecs.ts';
 import { newClusterId } from './clusterId.ts';
 import type { StorageLoss } from './control.ts';
 import { DirectoryLock } from './directoryLock.ts';
-import { readMemoryFile, temporaryOf, writeMemoryFile } from './memoryFile.ts';
+import { readMemoryFile, temporaryPath, writeMemoryFile } from './memoryFile.ts';
 
 /** VS Code gives extensions 5 s to end, and the file still gets its table after this (ms). */
-const writingTime = 3_000;
+const saveTimeoutMs = 3_000;
 /** What stays free on the disk. */
-const spareBytes = 1024 * 1024 * 1024;
+const reservedDiskBytes = 1024 * 1024 * 1024;
 
 /** What the nodes of a cluster start from. */
-export interface StartingDisks {
+export interface InitialDisks {
   readonly clusterId: string;
   /** Counts what the logs of all disks hold. */
   readonly memory: LogMemory;
@@ -34,36 +34,40 @@ export interface StartingDisks {
 }
 
 /** What a closed cluster leaves behind. */
-export interface Remains {
+export interface ClosedCluster {
   readonly clusterId: string;
   readonly nodeIds: readonly number[];
   disk(nodeId: number): Disk;
 }
 
-type Log = (message: string, loss?: StorageLoss) => void;
+type LogFunction = (message: string, loss?: StorageLoss) => void;
 
-export class MemoryPlace {
+export class MemoryFileStore {
   /** Of the cluster before; undefined when there was none. */
-  readonly disks: StartingDisks | undefined;
+  readonly disks: InitialDisks | undefined;
   readonly #file: string;
   readonly #lock: DirectoryLock;
-  readonly #log: Log;
+  readonly #log: LogFunction;
 
   /**
    * Waits for the host of before, which may still be writing.
    * @returns undefined when the place cannot be used
    */
-  static async open(file: string, nodeIds: readonly number[], log: Log): Promise<MemoryPlace | undefined> {
+  static async open(
+    file: string,
+    nodeIds: readonly number[],
+    log: LogFunction,
+  ): Promise<MemoryFileStore | undefined> {
     try {
-      const lock = await DirectoryLock.take(dirname(file));
-      return new MemoryPlace(file, lock, readDisks(file, nodeIds, log), log);
+      const lock = await DirectoryLock.acquire(dirname(file));
+      return new MemoryFileStore(file, lock, readDisks(file, nodeIds, log), log);
     } catch (error) {
       log(`the cluster will not outlive its window: ${errorMessage(error)}`);
       return undefined;
     }
   }
 
-  private constructor(file: string, lock: DirectoryLock, disks: StartingDisks | undefined, log: Log) {
+  private constructor(file: string, lock: DirectoryLock, disks: InitialDisks | undefined, log: LogFunction) {
     this.#file = file;
     this.#lock = lock;
     this.disks = disks;
@@ -71,14 +75,14 @@ export class MemoryPlace {
   }
 
   /** The cluster runs: from now on what it holds is the truth, and the file is old. */
-  forget(): void {
-    for (const file of [this.#file, temporaryOf(this.#file)]) rmSync(file, { force: true });
+  deleteFile(): void {
+    for (const file of [this.#file, temporaryPath(this.#file)]) rmSync(file, { force: true });
   }
 
-  /** @param remains of the closed cluster, to be saved; undefined when nobody will ask for it again */
-  async close(remains?: Remains, milliseconds = writingTime): Promise<void> {
+  /** @param cluster of the closed cluster, to be saved; undefined when nobody will ask for it again */
+  async close(cluster?: ClosedCluster, timeoutMs = saveTimeoutMs): Promise<void> {
     try {
-      if (remains !== undefined) this.#save(remains, performance.now() + milliseconds);
+      if (cluster !== undefined) this.#save(cluster, performance.now() + timeoutMs);
       await this.#lock.release();
     } catch (error) {
       // The lock stays: without its process it says that a cluster was lost.
@@ -86,24 +90,25 @@ export class MemoryPlace {
     }
   }
 
-  #save(cluster: Remains, deadline: number): void {
+  #save(cluster: ClosedCluster, deadline: number): void {
     const { clusterId, nodeIds } = cluster;
-    const filesOf = (nodeId: number): ExportedDisk =>
+    const exportNode = (nodeId: number): ExportedDisk =>
       exportDisk(cluster.disk(nodeId), { clusterId, nodeId, directoryId: randomUuid(Math.random) }, nodeIds);
-    const nodes = new Map(nodeIds.map((nodeId) => [nodeId, filesOf(nodeId)]));
+    const nodes = new Map(nodeIds.map((nodeId) => [nodeId, exportNode(nodeId)]));
     const { bavail, bsize } = statfsSync(dirname(this.#file));
-    writeMemoryFile(this.#file, nodes, { deadline, bytes: bavail * bsize - spareBytes });
+    writeMemoryFile(this.#file, nodes, { deadline, bytes: bavail * bsize - reservedDiskBytes });
   }
 }
 
 /** @returns undefined when there are none, or none that can be used */
-function readDisks(file: string, nodeIds: readonly number[], log: Log): StartingDisks | undefined {
+function readDisks(file: string, nodeIds: readonly number[], log: LogFunction): InitialDisks | undefined {
   if (!existsSync(file)) return undefined;
   try {
     const saved = readMemoryFile(file);
     if (saved === undefined) throw new RecoveryError('It was not written to its end.');
-    const [had, have] = [saved.nodes.size, nodeIds.length];
-    if (had !== have) throw new RecoveryError(`It had ${had} brokers, and this one has ${have}.`);
+    const [savedCount, currentCount] = [saved.nodes.size, nodeIds.length];
+    if (savedCount !== currentCount)
+      throw new RecoveryError(`It had ${savedCount} brokers, and this one has ${currentCount}.`);
     const memory = new LogMemory();
     const clusterIds = Array.from(saved.nodes, ([nodeId, files]) =>
       readStoredClusterId(nodeId, nodeIds, files),
@@ -116,7 +121,7 @@ function readDisks(file: string, nodeIds: readonly number[], log: Log): Starting
       voters: nodeIds,
       path: undefined,
       files: saved.nodes.get(nodeId) ?? new Map(),
-      storage: nowhere,
+      storage: discardingStorage,
       options: { compression: codecs, memory, random: Math.random },
       report: (message: string, loss?: StorageLoss) => log(`broker ${nodeId}: ${message}`, loss),
     }));
@@ -131,7 +136,7 @@ function readDisks(file: string, nodeIds: readonly number[], log: Log): Starting
 }
 
 /** Repairs are for files that will be read again. */
-const nowhere: Storage = {
+const discardingStorage: Storage = {
   append: () => {},
   truncate: () => {},
   replace: () => {},

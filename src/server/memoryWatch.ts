@@ -8,42 +8,43 @@ const mebibyte = 1024 * 1024;
 /** Figures are told no more often than this, and only when they differ by a mebibyte. */
 const intervalMs = 1_000;
 
-interface MemoryNews {
+interface MemoryReport {
   /** For the output channel. */
   readonly lines: readonly string[];
 }
 
-export class MemoryWatch {
-  #told: MemoryUsage | undefined;
-  #nextAt = Number.NEGATIVE_INFINITY;
+export class MemoryMonitor {
+  #lastReported: MemoryUsage | undefined;
+  #nextReportMs = Number.NEGATIVE_INFINITY;
 
   /** @returns undefined when nothing is new, or when it is too soon to say so */
-  look(use: MemoryUsage, now: number): MemoryNews | undefined {
-    const told = this.#told;
-    if (now < this.#nextAt || (told !== undefined && isAsTold(use, told))) return undefined;
-    this.#nextAt = now + intervalMs;
-    this.#told = use;
+  check(usage: MemoryUsage, now: number): MemoryReport | undefined {
+    const lastReported = this.#lastReported;
+    if (now < this.#nextReportMs || (lastReported !== undefined && isUnchanged(usage, lastReported)))
+      return undefined;
+    this.#nextReportMs = now + intervalMs;
+    this.#lastReported = usage;
     const lines: string[] = [];
-    const figures = `${toMebibytes(use.heldBytes)} of ${toMebibytes(use.limitBytes)} MiB`;
-    if (use.droppedBytes > 0 && (told?.droppedBytes ?? 0) === 0) {
-      lines.push(`memory: ${figures} in use; the oldest messages are now deleted`);
+    const usageText = `${toMebibytes(usage.heldBytes)} of ${toMebibytes(usage.limitBytes)} MiB`;
+    if (usage.droppedBytes > 0 && (lastReported?.droppedBytes ?? 0) === 0) {
+      lines.push(`memory: ${usageText} in use; the oldest messages are now deleted`);
     }
-    if (use.refusing && told?.refusing !== true) {
-      lines.push(`memory: ${figures} in use and nothing more can be deleted; producers get errors`);
+    if (usage.refusing && lastReported?.refusing !== true) {
+      lines.push(`memory: ${usageText} in use and nothing more can be deleted; producers get errors`);
     }
-    if (!use.refusing && told?.refusing === true) {
-      lines.push(`memory: ${figures} in use; producers can publish again`);
+    if (!usage.refusing && lastReported?.refusing === true) {
+      lines.push(`memory: ${usageText} in use; producers can publish again`);
     }
     return { lines };
   }
 }
 
-function isAsTold(use: MemoryUsage, told: MemoryUsage): boolean {
+function isUnchanged(usage: MemoryUsage, lastReported: MemoryUsage): boolean {
   return (
-    use.refusing === told.refusing &&
-    use.droppedBytes > 0 === told.droppedBytes > 0 &&
-    Math.abs(use.heldBytes - told.heldBytes) < mebibyte &&
-    Math.abs(use.droppedBytes - told.droppedBytes) < mebibyte
+    usage.refusing === lastReported.refusing &&
+    usage.droppedBytes > 0 === lastReported.droppedBytes > 0 &&
+    Math.abs(usage.heldBytes - lastReported.heldBytes) < mebibyte &&
+    Math.abs(usage.droppedBytes - lastReported.droppedBytes) < mebibyte
   );
 }
 

@@ -22,14 +22,14 @@ export class NamingGuard {
   }
 
   /** Why no topic of this name may be created; undefined when one may. */
-  refusal(name: string): string | undefined {
+  validate(name: string): string | undefined {
     const reason = this.#policy === undefined ? undefined : findViolation(name, this.#policy)?.message;
-    if (reason !== undefined) this.#tell(`topic ${name} was not created: ${reason}`);
+    if (reason !== undefined) this.#logOnce(`topic ${name} was not created: ${reason}`);
     return reason;
   }
 
   /** A client that is refused asks again and again. */
-  #tell(line: string): void {
+  #logOnce(line: string): void {
     if (line === this.#lastLine) return;
     this.#lastLine = line;
     this.#log(line);

@@ -2,44 +2,44 @@
 import type { ClusterEvent, RequestTrace } from './control.ts';
 
 /** Milliseconds. */
-const pause = 150;
+const batchDelayMs = 150;
 /** Of requests between two messages the newest are kept. */
-const mostRequests = 2_000;
+const maxRequests = 2_000;
 
-export class News {
-  readonly #tell: (events: readonly ClusterEvent[], requests: readonly RequestTrace[]) => void;
+export class EventBatcher {
+  readonly #send: (events: readonly ClusterEvent[], requests: readonly RequestTrace[]) => void;
   #events: ClusterEvent[] = [];
   #requests: RequestTrace[] = [];
-  #isWaiting = false;
+  #isScheduled = false;
 
-  constructor(tell: (events: readonly ClusterEvent[], requests: readonly RequestTrace[]) => void) {
-    this.#tell = tell;
+  constructor(send: (events: readonly ClusterEvent[], requests: readonly RequestTrace[]) => void) {
+    this.#send = send;
   }
 
-  event(event: ClusterEvent): void {
+  addEvent(event: ClusterEvent): void {
     this.#events.push(event);
-    this.#later();
+    this.#scheduleFlush();
   }
 
   /** It did not happen after all. What is told already stays told. */
-  withdraw(event: ClusterEvent): void {
-    this.#events = this.#events.filter((one) => one !== event);
+  removeEvent(event: ClusterEvent): void {
+    this.#events = this.#events.filter((pending) => pending !== event);
   }
 
-  request(trace: RequestTrace): void {
+  addRequest(trace: RequestTrace): void {
     this.#requests.push(trace);
-    if (this.#requests.length >= 2 * mostRequests) this.#requests = this.#requests.slice(-mostRequests);
-    this.#later();
+    if (this.#requests.length >= 2 * maxRequests) this.#requests = this.#requests.slice(-maxRequests);
+    this.#scheduleFlush();
   }
 
-  #later(): void {
-    if (this.#isWaiting) return;
-    this.#isWaiting = true;
+  #scheduleFlush(): void {
+    if (this.#isScheduled) return;
+    this.#isScheduled = true;
     setTimeout(() => {
-      this.#isWaiting = false;
-      this.#tell(this.#events, this.#requests.slice(-mostRequests));
+      this.#isScheduled = false;
+      this.#send(this.#events, this.#requests.slice(-maxRequests));
       this.#events = [];
       this.#requests = [];
-    }, pause).unref();
+    }, batchDelayMs).unref();
   }
 }

@@ -3,7 +3,7 @@ import type { NodeRequest } from './control.ts';
 import type { KafkaServer } from './server.ts';
 
 /** @throws RangeError for a node there is not, PortInUseError when a port is taken now */
-export async function changeNode(server: KafkaServer, request: NodeRequest): Promise<void> {
+export async function applyNodeRequest(server: KafkaServer, request: NodeRequest): Promise<void> {
   switch (request.type) {
     case 'stopNode':
       return await server.stopNode(request.nodeId);

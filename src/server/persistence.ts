@@ -14,21 +14,21 @@ import { readStoredClusterId } from '../broker/storage/storedClusterId.ts';
 import { codecs } from '../compression/codecs.ts';
 import { newClusterId } from './clusterId.ts';
 import type { StorageLoss, StorageOptions } from './control.ts';
-import { nodeDirectory, readNodes } from './dataDirectory.ts';
+import { nodeDirectoryName, readNodeFiles } from './dataDirectory.ts';
 import { DirectoryLock } from './directoryLock.ts';
-import { requireSpace } from './diskSpace.ts';
+import { requireDiskSpace } from './diskSpace.ts';
 import { FileStorage } from './fileStorage.ts';
 import { StorageError } from './storageError.ts';
 
 /** While more than this waits to be written, clients are not read from. */
-const maxWaitingBytes = 64 * 1024 * 1024;
+const maxPendingBytes = 64 * 1024 * 1024;
 
 /** Who is told how the writing goes. */
-export interface PersistenceFollower {
+export interface PersistenceListener {
   /** Clients that had to wait may be read from again. */
-  progress(): void;
+  onDrain(): void;
   /** Nothing more can be written: the cluster must not go on. */
-  failed(error: StorageError): void;
+  onError(error: StorageError): void;
 }
 
 export class Persistence {
@@ -40,11 +40,11 @@ export class Persistence {
   readonly #queue: StorageQueue;
   readonly #files: FileStorage;
   /** Answers in the order they were given, each with the position that must be written first. */
-  #held: { readonly position: number; readonly send: () => void }[] = [];
-  #written = 0;
+  #heldResponses: { readonly position: number; readonly send: () => void }[] = [];
+  #writtenPosition = 0;
   /** Whether somebody was told that they should wait. */
-  #hasPushedBack = false;
-  #follower: PersistenceFollower | undefined;
+  #isBackpressured = false;
+  #listener: PersistenceListener | undefined;
 
   /**
    * Takes the directory and reads what the last process left in it.
@@ -58,12 +58,12 @@ export class Persistence {
   ): Promise<Persistence> {
     let lock: DirectoryLock | undefined;
     try {
-      lock = await DirectoryLock.take(directory);
-      const files = await readNodes(directory, nodeIds);
+      lock = await DirectoryLock.acquire(directory);
+      const files = await readNodeFiles(directory, nodeIds);
       const queue = new StorageQueue();
       const memory = new LogMemory();
-      const known = [...files].map(([nodeId, stored]) => readStoredClusterId(nodeId, nodeIds, stored));
-      const clusterIds = new Set(known.filter((id) => id !== undefined));
+      const storedIds = [...files].map(([nodeId, stored]) => readStoredClusterId(nodeId, nodeIds, stored));
+      const clusterIds = new Set(storedIds.filter((id) => id !== undefined));
       if (clusterIds.size > 1) throw new RecoveryError('The stored brokers belong to different clusters.');
       const [clusterId = newClusterId(Math.random)] = clusterIds;
       const recoveries = Array.from(files, ([nodeId, stored]) => ({
@@ -71,19 +71,19 @@ export class Persistence {
         clusterId,
         directoryId: randomUuid(Math.random),
         voters: nodeIds,
-        path: resolve(directory, nodeDirectory(nodeId)),
+        path: resolve(directory, nodeDirectoryName(nodeId)),
         files: stored,
-        storage: queue.forDirectory(nodeDirectory(nodeId)),
+        storage: queue.forDirectory(nodeDirectoryName(nodeId)),
         options: { compression: codecs, memory, random: Math.random },
         restoresStrays,
         report: (message: string, loss?: StorageLoss) => log(`broker ${nodeId}: ${message}`, loss),
       }));
       const disks = recoverDisks(recoveries);
-      await requireSpace(directory, queue.pendingBytes);
+      await requireDiskSpace(directory, queue.pendingBytes);
       return new Persistence({ directory, flush }, { clusterId, memory, lock, disks, queue });
     } catch (error) {
       await lock?.release();
-      if (error instanceof RecoveryError) throw StorageError.of(directory, 'EINVAL', error.message);
+      if (error instanceof RecoveryError) throw StorageError.withReason(directory, 'EINVAL', error.message);
       throw StorageError.from(directory, error);
     }
   }
@@ -102,13 +102,13 @@ export class Persistence {
     this.#disks = opened.disks;
     this.#queue = opened.queue;
     this.#files = new FileStorage(directory, opened.queue, flush, {
-      written: (position) => this.#release(position),
-      failed: (error) => this.#follower?.failed(StorageError.from(directory, error)),
+      onWritten: (position) => this.#releaseResponses(position),
+      onError: (error) => this.#listener?.onError(StorageError.from(directory, error)),
     });
   }
 
-  follow(follower: PersistenceFollower): void {
-    this.#follower = follower;
+  setListener(listener: PersistenceListener): void {
+    this.#listener = listener;
   }
 
   disk(nodeId: number): Disk {
@@ -118,12 +118,12 @@ export class Persistence {
   }
 
   /**
-   * Whether so much waits to be written that a client has to wait, too, until `progress` says to look again.
+   * Whether so much waits to be written that a client has to wait, too, until `onDrain` says to look again.
    */
-  mustWait(): boolean {
-    const mustWait = this.#queue.pendingBytes > maxWaitingBytes;
-    this.#hasPushedBack ||= mustWait;
-    return mustWait;
+  shouldPause(): boolean {
+    const shouldPause = this.#queue.pendingBytes > maxPendingBytes;
+    this.#isBackpressured ||= shouldPause;
+    return shouldPause;
   }
 
   /**
@@ -132,8 +132,8 @@ export class Persistence {
    */
   whenWritten(send: () => void): void {
     const { position } = this.#queue;
-    if (position === this.#written) send();
-    else this.#held.push({ position, send });
+    if (position === this.#writtenPosition) send();
+    else this.#heldResponses.push({ position, send });
   }
 
   /**
@@ -145,7 +145,7 @@ export class Persistence {
   }
 
   /** To be called when the cluster has done something: writing begins, unless it is under way. */
-  wake(): void {
+  startWriting(): void {
     this.#files.drain();
   }
 
@@ -158,13 +158,16 @@ export class Persistence {
     }
   }
 
-  #release(position: number): void {
-    this.#written = position;
-    const waiting = this.#held.findIndex((answer) => answer.position > position);
-    const ready = this.#held.splice(0, waiting === -1 ? this.#held.length : waiting);
+  #releaseResponses(position: number): void {
+    this.#writtenPosition = position;
+    const firstPending = this.#heldResponses.findIndex((response) => response.position > position);
+    const ready = this.#heldResponses.splice(
+      0,
+      firstPending === -1 ? this.#heldResponses.length : firstPending,
+    );
     for (const { send } of ready) send();
-    if (!this.#hasPushedBack) return;
-    this.#hasPushedBack = false;
-    this.#follower?.progress();
+    if (!this.#isBackpressured) return;
+    this.#isBackpressured = false;
+    this.#listener?.onDrain();
   }
 }

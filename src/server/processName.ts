@@ -9,49 +9,52 @@ import { readFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { errorCode } from '../base/errors.ts';
 
-export interface ProcessName {
+export interface ProcessIdentity {
   readonly pid: number;
   /** The system's own words for when it began; undefined where nobody tells. */
-  readonly began: string | undefined;
+  readonly startTime: string | undefined;
   /** Undefined where the name is none to rely on. */
   readonly host: string | undefined;
 }
 
-const unknown = '-';
+const unknownField = '-';
 
 /** This process, as `parseProcess` reads it again. */
-export function thisProcess(): string {
-  return `${process.pid} ${host() ?? unknown} ${began(process.pid) ?? unknown}`;
+export function formatCurrentProcess(): string {
+  return `${process.pid} ${getHostName() ?? unknownField} ${readStartTime(process.pid) ?? unknownField}`;
 }
 
 /** @returns undefined for what names no process. A number alone does, too */
-export function parseProcess(text: string): ProcessName | undefined {
-  const [, pid, where = unknown, when = unknown] = /^(\d+)(?: (\S+) (.+))?$/.exec(text) ?? [];
+export function parseProcess(text: string): ProcessIdentity | undefined {
+  const [, pid, hostField = unknownField, startField = unknownField] =
+    /^(\d+)(?: (\S+) (.+))?$/.exec(text) ?? [];
   if (pid === undefined) return undefined;
-  const known = (word: string): string | undefined => (word === unknown ? undefined : word);
-  return { pid: Number(pid), host: known(where), began: known(when) };
+  const parseField = (field: string): string | undefined => (field === unknownField ? undefined : field);
+  return { pid: Number(pid), host: parseField(hostField), startTime: parseField(startField) };
 }
 
 /**
  * Whether it may still live; of another machine's nobody here can say that it does not. What names this very
  * process is left over: it asks for nothing that it has.
  */
-export function isRunning({ pid, began: then, host: there }: ProcessName): boolean {
-  if (there !== undefined && there !== host()) return true;
+export function isRunning({ pid, startTime: recordedStart, host: recordedHost }: ProcessIdentity): boolean {
+  if (recordedHost !== undefined && recordedHost !== getHostName()) return true;
   if (pid === process.pid || !exists(pid)) return false;
-  const now = then === undefined ? undefined : began(pid);
-  return now === undefined || now === then;
+  const actualStart = recordedStart === undefined ? undefined : readStartTime(pid);
+  return actualStart === undefined || actualStart === recordedStart;
 }
 
-export function describeProcess({ pid, host: there }: ProcessName): string {
-  return there === undefined || there === host() ? `process ${pid}` : `process ${pid} on ${there}`;
+export function describeProcess({ pid, host: recordedHost }: ProcessIdentity): string {
+  return recordedHost === undefined || recordedHost === getHostName()
+    ? `process ${pid}`
+    : `process ${pid} on ${recordedHost}`;
 }
 
 /**
  * A Mac's name changes with the network it is in; containers, whose numbers mean nothing to each other, are
  * Linux's.
  */
-function host(): string | undefined {
+function getHostName(): string | undefined {
   return process.platform === 'linux' ? hostname() : undefined;
 }
 
@@ -65,7 +68,7 @@ function exists(pid: number): boolean {
 }
 
 /** Never by the clock, which may be set while a process lives. */
-function began(pid: number): string | undefined {
+function readStartTime(pid: number): string | undefined {
   try {
     if (process.platform === 'linux') {
       const boot = readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim();

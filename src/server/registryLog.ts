@@ -16,25 +16,25 @@ import type { Outcome } from '../registry/call.ts';
 import type { RegistryRecord } from '../registry/records.ts';
 import { Refusal } from '../registry/refusal.ts';
 import { Store } from '../registry/store.ts';
-import { activeController } from './clusterLog.ts';
-import { makeTopics } from './firstTopics.ts';
+import { findActiveController } from './clusterLog.ts';
+import { createMissingTopics } from './firstTopics.ts';
 
-const topic = '_schemas';
+const schemasTopic = '_schemas';
 /** Several elections fit in, and clients still wait. */
-const patienceMs = 4_000;
-const lookEveryMs = 5;
-const readBytes = 1024 * 1024;
+const timeoutMs = 4_000;
+const pollIntervalMs = 5;
+const maxReadBytes = 1024 * 1024;
 
 export interface RegistryLogHost {
   readonly cluster: Cluster;
   /** Does something with the cluster in its own time; nothing once it is closed. */
-  run(act: () => void): void;
+  run(action: () => void): void;
   /** Resolves when the files hold all that has happened. */
   written(): Promise<void> | undefined;
   log(message: string): void;
 }
 
-interface Leader {
+interface PartitionLeader {
   readonly broker: Broker;
   readonly partition: Partition;
 }
@@ -61,15 +61,15 @@ export class RegistryLog {
    * @throws {Refusal}
    */
   async respond(decide: (store: Store) => Outcome): Promise<unknown> {
-    const deadline = performance.now() + patienceMs;
-    const { response, records } = decide(await this.#until(deadline, () => this.#store));
+    const deadline = performance.now() + timeoutMs;
+    const { response, records } = decide(await this.#waitFor(deadline, () => this.#store));
     const result =
-      records === undefined ? response : await this.#inTurn(() => this.#change(decide, deadline));
+      records === undefined ? response : await this.#enqueue(() => this.#change(decide, deadline));
     await this.#host.written();
     return result;
   }
 
-  #inTurn(change: () => Promise<unknown>): Promise<unknown> {
+  #enqueue(change: () => Promise<unknown>): Promise<unknown> {
     const result = this.#lastChange.then(change);
     this.#lastChange = result.catch(() => {});
     return result;
@@ -77,11 +77,11 @@ export class RegistryLog {
 
   async #change(decide: (store: Store) => Outcome, deadline: number): Promise<unknown> {
     while (this.#topicId === undefined) await this.#createTopic(deadline);
-    const store = await this.#until(deadline, () => this.#settledLeader() && this.#store);
+    const store = await this.#waitFor(deadline, () => this.#getStableLeader() && this.#store);
     const { response, records } = decide(store);
     let isStored = records === undefined;
     while (!isStored) {
-      const leader = await this.#until(deadline, () => this.#settledLeader());
+      const leader = await this.#waitFor(deadline, () => this.#getStableLeader());
       isStored = await this.#append(leader, records ?? [], deadline);
     }
     return response;
@@ -93,81 +93,93 @@ export class RegistryLog {
    */
   async #createTopic(deadline: number): Promise<void> {
     const { cluster, run } = this.#host;
-    const controller = await this.#until(deadline, () => activeController(cluster));
+    const controller = await this.#waitFor(deadline, () => findActiveController(cluster));
     const active = cluster.nodeIds.filter((nodeId) => controller.image.isActive(nodeId));
     const replicationFactor = Math.min(3, active.length);
-    const wanted = {
-      name: topic,
+    const request = {
+      name: schemasTopic,
       partitions: 1,
       replicationFactor,
       configs: { 'cleanup.policy': 'compact' },
     };
-    let refusal: Refusal | undefined;
+    let creationError: Refusal | undefined;
     // Not awaited: a broker that is killed meanwhile never responds.
-    makeTopics(controller, [wanted], run).catch(({ message }: Error) => {
-      refusal = new Refusal('store', `Cannot create the topic for schemas. ${message}`);
+    createMissingTopics(controller, [request], run).catch(({ message }: Error) => {
+      creationError = new Refusal('store', `Cannot create the topic for schemas. ${message}`);
     });
-    await this.#until(deadline, () => this.#topicId ?? refusal ?? activeController(cluster) !== controller);
-    if (refusal !== undefined) throw refusal;
+    await this.#waitFor(
+      deadline,
+      () => this.#topicId ?? creationError ?? findActiveController(cluster) !== controller,
+    );
+    if (creationError !== undefined) throw creationError;
   }
 
   /** @returns false when the leader was lost before the records were committed */
   async #append(
-    { broker, partition }: Leader,
+    { broker, partition }: PartitionLeader,
     records: readonly RegistryRecord[],
     deadline: number,
   ): Promise<boolean> {
     if (partition.log.configs.cleanupPolicy.includes('delete'))
       throw new Refusal(
         'store',
-        `Retention would delete schemas from topic ${topic}. Set its cleanup.policy to compact.`,
+        `Retention would delete schemas from topic ${schemasTopic}. Set its cleanup.policy to compact.`,
       );
     const { leaderEpoch } = partition;
-    let outcome: number | undefined;
+    let resultCode: number | undefined;
     const done = (errorCode: number): void => {
-      outcome = errorCode;
+      resultCode = errorCode;
     };
     this.#host.run(() => {
       if (partition.role !== 'leader') return done(errorCodes.NOT_LEADER_OR_FOLLOWER);
-      const { error, lastOffset } = partition.append(batchOf(records, broker.timers.now), 'coordinator');
+      const { error, lastOffset } = partition.append(
+        encodeRecords(records, broker.timers.now),
+        'coordinator',
+      );
       if (error === errorCodes.NONE)
-        whenReplicated(broker, partition, { leaderEpoch, lastOffset }, patienceMs, done);
+        whenReplicated(broker, partition, { leaderEpoch, lastOffset }, timeoutMs, done);
       else done(error);
     });
-    await this.#until(deadline, () => outcome !== undefined || this.#leader()?.partition !== partition);
-    if (outcome === undefined || outcome === errorCodes.NOT_LEADER_OR_FOLLOWER) return false;
-    if (outcome === errorCodes.NONE) return true;
-    if (outcome === errorCodes.MESSAGE_TOO_LARGE)
-      throw new Refusal('schemaTooLarge', `The schema is larger than max.message.bytes of topic ${topic}.`);
-    throw new Refusal('store', `Cannot write to topic ${topic}: ${errorByCode(outcome).name}.`);
+    await this.#waitFor(
+      deadline,
+      () => resultCode !== undefined || this.#findLeader()?.partition !== partition,
+    );
+    if (resultCode === undefined || resultCode === errorCodes.NOT_LEADER_OR_FOLLOWER) return false;
+    if (resultCode === errorCodes.NONE) return true;
+    if (resultCode === errorCodes.MESSAGE_TOO_LARGE)
+      throw new Refusal(
+        'schemaTooLarge',
+        `The schema is larger than max.message.bytes of topic ${schemasTopic}.`,
+      );
+    throw new Refusal('store', `Cannot write to topic ${schemasTopic}: ${errorByCode(resultCode).name}.`);
   }
 
   /** Follows the topic until `look` finds something. @throws {Refusal} at the deadline */
-  async #until<Found>(deadline: number, look: () => Found | undefined | false): Promise<Found> {
+  async #waitFor<Value>(deadline: number, check: () => Value | undefined | false): Promise<Value> {
     for (;;) {
       // Delivers what the brokers have just sent each other.
       this.#host.run(() => {});
       this.#catchUp();
-      const found = look();
-      if (found !== undefined && found !== false) return found;
+      const value = check();
+      if (value !== undefined && value !== false) return value;
       if (performance.now() > deadline)
         throw new Refusal(
           'timeout',
-          `Topic ${topic} has no leader, or too few in-sync replicas. Start the brokers, clear their faults, and try again.`,
+          `Topic ${schemasTopic} has no leader, or too few in-sync replicas. Start the brokers, clear their faults, and try again.`,
         );
-      await pause(lookEveryMs, undefined, { ref: false });
+      await pause(pollIntervalMs, undefined, { ref: false });
     }
   }
 
   #catchUp(): void {
-    const image = activeController(this.#host.cluster)?.image;
-    const topicId = image === undefined ? this.#topicId : image.topicsByName.get(topic)?.id;
+    const image = findActiveController(this.#host.cluster)?.image;
+    const topicId = image === undefined ? this.#topicId : image.topicsByName.get(schemasTopic)?.id;
     if (topicId !== this.#topicId) {
       this.#topicId = topicId;
       this.#store = topicId === undefined ? new Store() : undefined;
       this.#position = { leaderEpoch: -1, offset: 0 };
     }
-    const partition = this.#leader()?.partition;
+    const partition = this.#findLeader()?.partition;
     if (partition === undefined || partition.isHighWatermarkStale) return;
     const { leaderEpoch, log, highWatermark } = partition;
     // After an unclean election the log is another one.
@@ -176,7 +188,7 @@ export class RegistryLog {
       this.#position = { leaderEpoch, offset: 0 };
     }
     for (let offset = Math.max(this.#position.offset, log.logStartOffset); offset < highWatermark; ) {
-      const { records, nextOffset } = log.read(offset, readBytes, highWatermark, true);
+      const { records, nextOffset } = log.read(offset, maxReadBytes, highWatermark, true);
       if (records.length === 0) break;
       for (const batches of records) this.#replay(batches, this.#store);
       offset = nextOffset;
@@ -185,20 +197,20 @@ export class RegistryLog {
   }
 
   #replay(batches: Buffer, store: Store): void {
-    for (const at of batchPositions(batches)) {
-      if (isControl(batches, at)) continue;
-      for (const { offset, key, value } of decodeRecords(batchView(batches, at), codecs)) {
+    for (const position of batchPositions(batches)) {
+      if (isControl(batches, position)) continue;
+      for (const { offset, key, value } of decodeRecords(batchView(batches, position), codecs)) {
         const isUsed = store.replay({ key: key?.toString() ?? '', value: value?.toString() ?? null });
         if (!isUsed)
-          this.#host.log(`the schema registry skipped offset ${offset} of ${topic}: unknown format`);
+          this.#host.log(`the schema registry skipped offset ${offset} of ${schemasTopic}: unknown format`);
       }
     }
   }
 
   /** An isolated broker may still act as the leader of an older epoch. */
-  #leader(): Leader | undefined {
+  #findLeader(): PartitionLeader | undefined {
     const { cluster } = this.#host;
-    let leader: Leader | undefined;
+    let leader: PartitionLeader | undefined;
     for (const broker of cluster.nodeIds.flatMap((nodeId) => cluster.broker(nodeId) ?? [])) {
       const partition = broker.replicas.find(this.#topicId ?? '', 0);
       const { leaderEpoch } = leader?.partition ?? this.#position;
@@ -209,16 +221,16 @@ export class RegistryLog {
   }
 
   /** A write that has timed out may still be committed. Until that is decided, the next id is unknown. */
-  #settledLeader(): Leader | undefined {
-    const leader = this.#leader();
+  #getStableLeader(): PartitionLeader | undefined {
+    const leader = this.#findLeader();
     if (leader === undefined || leader.partition.underMinIsr) return undefined;
     return leader.partition.highWatermark === leader.partition.log.logEndOffset ? leader : undefined;
   }
 }
 
-function batchOf(records: readonly RegistryRecord[], timestamp: number): Buffer {
-  const bytesOf = (text: string | null): Buffer | null => (text === null ? null : Buffer.from(text));
+function encodeRecords(records: readonly RegistryRecord[], timestamp: number): Buffer {
+  const toBytes = (text: string | null): Buffer | null => (text === null ? null : Buffer.from(text));
   return encodeBatch({
-    records: records.map(({ key, value }) => ({ key: bytesOf(key), value: bytesOf(value), timestamp })),
+    records: records.map(({ key, value }) => ({ key: toBytes(key), value: toBytes(value), timestamp })),
   });
 }

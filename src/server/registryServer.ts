@@ -12,7 +12,7 @@ import { Refusal } from '../registry/refusal.ts';
 import { handle, needsTools, type RegistryRequest } from '../registry/routes.ts';
 import type { SchemaTools } from '../registry/schemas.ts';
 import type { RegistryStatus } from './control.ts';
-import { host } from './listener.ts';
+import { loopbackHost } from './listener.ts';
 import { RegistryLog, type RegistryLogHost } from './registryLog.ts';
 
 const maxBodyBytes = 4 * 1024 * 1024;
@@ -29,7 +29,9 @@ export class RegistryServer {
   #status: RegistryStatus | undefined;
 
   constructor(advertisedHost: string | undefined, log: (message: string) => void) {
-    this.#hostNames = [...new Set([host, 'localhost', advertisedHost?.toLowerCase() ?? host])];
+    this.#hostNames = [
+      ...new Set([loopbackHost, 'localhost', advertisedHost?.toLowerCase() ?? loopbackHost]),
+    ];
     this.#log = log;
   }
 
@@ -40,8 +42,8 @@ export class RegistryServer {
   /** `status` has the outcome: brokers are useful without a registry. @param port 0 lets the system choose */
   async listen(port: number): Promise<void> {
     try {
-      await once(this.#server.listen(port, host), 'listening');
-      this.#status = { url: `http://${host}:${(this.#server.address() as AddressInfo).port}` };
+      await once(this.#server.listen(port, loopbackHost), 'listening');
+      this.#status = { url: `http://${loopbackHost}:${(this.#server.address() as AddressInfo).port}` };
     } catch (error) {
       this.#log(`the schema registry did not start: ${errorMessage(error)}`);
       this.#status = { takenPort: port };
@@ -60,28 +62,31 @@ export class RegistryServer {
 
   async #respond(message: IncomingMessage, response: ServerResponse): Promise<void> {
     try {
-      this.#refuseWebPages(message);
+      this.#rejectBrowserRequests(message);
       const request = await readRequest(message);
       const tools = needsTools(request) ? await loadTools() : undefined;
       const storage = await this.#storage;
       send(response, 200, await storage.respond((store) => handle(request, store, tools)));
     } catch (error) {
-      const refusal = error instanceof Refusal ? error : new Refusal('internal', String(error));
+      const registryError = error instanceof Refusal ? error : new Refusal('internal', String(error));
       // Clients ask for much that is not there.
-      if (refusal.status !== 404)
-        this.#log(`the schema registry refused ${message.method} ${message.url}: ${refusal.message}`);
-      send(response, refusal.status, { error_code: refusal.code, message: refusal.message });
+      if (registryError.status !== 404)
+        this.#log(`the schema registry refused ${message.method} ${message.url}: ${registryError.message}`);
+      send(response, registryError.status, {
+        error_code: registryError.code,
+        message: registryError.message,
+      });
     }
   }
 
   /** Any page in a browser can reach 127.0.0.1: directly, or by a name of its own that resolves to it. */
-  #refuseWebPages({ headers }: IncomingMessage): void {
+  #rejectBrowserRequests({ headers }: IncomingMessage): void {
     if (headers.origin !== undefined)
       throw new Refusal(
         'forbidden',
         'This registry does not accept requests from web pages (with an Origin header).',
       );
-    const name = (headers.host ?? host).replace(/:\d+$/, '').toLowerCase();
+    const name = (headers.host ?? loopbackHost).replace(/:\d+$/, '').toLowerCase();
     if (!this.#hostNames.includes(name))
       throw new Refusal(
         'forbidden',

@@ -12,18 +12,34 @@ import { codecs } from '../compression/codecs.ts';
 import { Alarm } from './alarm.ts';
 import { Clock } from './clock.ts';
 import { newClusterId } from './clusterId.ts';
-import { activeController, ClusterLog, straysInWords } from './clusterLog.ts';
-import type { Fault, Listening, MemoryStatus, NodeStatus, RegistryStatus, ServerOptions } from './control.ts';
-import { checkDelay, checkFault } from './drillChecks.ts';
+import { ClusterEventLog, findActiveController, formatStraysMessage } from './clusterLog.ts';
+import type {
+  BrokerAddress,
+  Fault,
+  MemoryStatus,
+  NodeStatus,
+  RegistryStatus,
+  ServerOptions,
+} from './control.ts';
+import { validateDelay, validateFault } from './drillChecks.ts';
 import { parseClockAdvance } from './duration.ts';
-import { makeTopics } from './firstTopics.ts';
-import { clientAt, clientIdsOf, close, host, type Listener, listen, onClient, write } from './listener.ts';
-import { logins } from './logins.ts';
-import type { Remains, StartingDisks } from './memoryPlace.ts';
-import { MemoryWatch } from './memoryWatch.ts';
+import { createMissingTopics } from './firstTopics.ts';
+import {
+  acceptClients,
+  closeListener,
+  describeClient,
+  listClientIds,
+  listen,
+  loopbackHost,
+  type NodeListener,
+  writeToSocket,
+} from './listener.ts';
+import { createSaslOptions } from './logins.ts';
+import type { ClosedCluster, InitialDisks } from './memoryPlace.ts';
+import { MemoryMonitor } from './memoryWatch.ts';
 import { Persistence } from './persistence.ts';
 import type { ServerHost } from './serverHost.ts';
-import { memoryOf, nodesOf, readyNodeIds, stateOf } from './status.ts';
+import { getMemoryStatus, getNodeState, getNodeStatuses, readyNodeIds } from './status.ts';
 
 /** A connection with more unread requests than this is not read from until they are answered. */
 const maxBacklogBytes = 1024 * 1024;
@@ -35,16 +51,16 @@ export class KafkaServer {
   readonly #clock = new Clock();
   readonly #network = new FaultInjectingNetwork(this.#clock.now());
   readonly #cluster: Cluster;
-  readonly #log: ClusterLog;
+  readonly #eventLog: ClusterEventLog;
   readonly #persistence: Persistence | undefined;
-  readonly #listeners: ReadonlyMap<number, Listener>;
+  readonly #listeners: ReadonlyMap<number, NodeListener>;
   /** Whoever has asked for a controlled stop of a node that is not down yet. */
-  readonly #waitingForStop = new Map<number, (() => void)[]>();
-  readonly #memoryWatch = new MemoryWatch();
+  readonly #stopCallbacks = new Map<number, (() => void)[]>();
+  readonly #memoryMonitor = new MemoryMonitor();
   readonly #observer: ClusterObserver = {
     groupEvent: (event) => this.#host.event?.({ type: 'group', at: event.at, event }),
-    topicAutoCreated: (name, clientId) => this.#log.topicAskedFor(name, clientId),
-    straysFound: (nodeId, names) => this.#host.log(straysInWords(nodeId, names), 'aside'),
+    topicAutoCreated: (name, clientId) => this.#eventLog.recordAutoCreate(name, clientId),
+    straysFound: (nodeId, names) => this.#host.log(formatStraysMessage(nodeId, names), 'aside'),
   };
   readonly #alarm = new Alarm(this.#clock, () => this.#run(() => {}));
   #onReady: (() => void) | undefined;
@@ -54,20 +70,20 @@ export class KafkaServer {
 
   private constructor(
     serverHost: ServerHost,
-    listeners: readonly Listener[],
+    listeners: readonly NodeListener[],
     persistence: Persistence | undefined,
   ) {
     this.#host = serverHost;
-    this.#log = new ClusterLog(
+    this.#eventLog = new ClusterEventLog(
       { event: (event) => serverHost.event?.(event), line: (line) => serverHost.log(line) },
       () => this.#clock.now(),
     );
     this.#persistence = persistence;
-    const disks: StartingDisks | undefined = persistence ?? serverHost.disks;
+    const disks: InitialDisks | undefined = persistence ?? serverHost.disks;
     this.#listeners = new Map(listeners.map((listener) => [listener.nodeId, listener]));
     this.#cluster = new Cluster({
-      endpoints: listeners.map(({ port }) => ({ host: serverHost.advertisedHost ?? host, port })),
-      ...logins(serverHost.security?.sasl),
+      endpoints: listeners.map(({ port }) => ({ host: serverHost.advertisedHost ?? loopbackHost, port })),
+      ...createSaslOptions(serverHost.security?.sasl),
       authorizer: serverHost.security?.authorizer,
       configs: new BrokerConfigs(serverHost.configs),
       now: this.#clock.now(),
@@ -81,11 +97,11 @@ export class KafkaServer {
       clusterId: disks?.clusterId ?? newClusterId(Math.random),
       ...(disks && { memory: disks.memory, openDisk: (nodeId) => disks.disk(nodeId) }),
     });
-    persistence?.follow({
-      progress: () => this.#resumeAll(),
-      failed: (error) => this.#fail(error),
+    persistence?.setListener({
+      onDrain: () => this.#resumeAll(),
+      onError: (error) => this.#fail(error),
     });
-    this.#cluster.onNodeStopped = (nodeId) => this.#nodeDown(nodeId);
+    this.#cluster.onNodeStopped = (nodeId) => this.#onNodeDown(nodeId);
   }
 
   /**
@@ -99,7 +115,7 @@ export class KafkaServer {
     serverHost: ServerHost,
     topics: ServerOptions['topics'] = [],
   ): Promise<KafkaServer> {
-    const listeners: Listener[] = [];
+    const listeners: NodeListener[] = [];
     const { storage } = serverHost;
     const nodeIds = ports.map((_, index) => index + 1);
     const persistence =
@@ -109,7 +125,13 @@ export class KafkaServer {
     try {
       for (const [index, port] of ports.entries()) {
         const tls = serverHost.security?.tls;
-        const listener: Listener = { nodeId: index + 1, port, server: undefined, sockets: new Map(), tls };
+        const listener: NodeListener = {
+          nodeId: index + 1,
+          port,
+          server: undefined,
+          sockets: new Map(),
+          tls,
+        };
         listeners.push(listener);
         await listen(listener);
       }
@@ -128,7 +150,7 @@ export class KafkaServer {
     });
     serverHost.registry?.serve({
       cluster: server.#cluster,
-      run: (act) => server.#run(act),
+      run: (action) => server.#run(action),
       written: () => persistence?.written(),
     });
     try {
@@ -146,12 +168,12 @@ export class KafkaServer {
     return this.#host.registry?.status;
   }
 
-  get listening(): readonly Listening[] {
-    return [...this.#listeners.values()].map(({ nodeId, port }) => ({ nodeId, host, port }));
+  get listening(): readonly BrokerAddress[] {
+    return [...this.#listeners.values()].map(({ nodeId, port }) => ({ nodeId, host: loopbackHost, port }));
   }
 
   get nodes(): readonly NodeStatus[] {
-    return nodesOf(this.#cluster, this.#network, this.listening);
+    return getNodeStatuses(this.#cluster, this.#network, this.listening);
   }
 
   get isReady(): boolean {
@@ -168,16 +190,16 @@ export class KafkaServer {
   }
 
   get clients(): readonly string[] {
-    return clientIdsOf(this.#listeners.values());
+    return listClientIds(this.#listeners.values());
   }
 
   get memory(): MemoryStatus {
-    return memoryOf(this.#cluster);
+    return getMemoryStatus(this.#cluster);
   }
 
   /** From now on every client's request is told, or none. */
   traceRequests(on: boolean): void {
-    this.#observer.requestCompleted = on ? (trace) => this.#host.requestAnswered?.(trace) : undefined;
+    this.#observer.requestCompleted = on ? (trace) => this.#host.onRequestCompleted?.(trace) : undefined;
   }
 
   /**
@@ -186,7 +208,8 @@ export class KafkaServer {
    */
   async createTopics(topics: ServerOptions['topics']): Promise<void> {
     const broker = this.#cluster.broker(1);
-    if (topics.length > 0 && broker !== undefined) await makeTopics(broker, topics, (ask) => this.#run(ask));
+    if (topics.length > 0 && broker !== undefined)
+      await createMissingTopics(broker, topics, (action) => this.#run(action));
     await this.#persistence?.written();
   }
 
@@ -195,9 +218,9 @@ export class KafkaServer {
    * @throws PortInUseError when the port is taken now
    */
   async startNode(nodeId: number): Promise<void> {
-    const listener = this.#listener(nodeId);
-    if (this.#waitingForStop.has(nodeId)) await this.stopNode(nodeId);
-    if (stateOf(this.#cluster, nodeId) === 'running') return;
+    const listener = this.#getListener(nodeId);
+    if (this.#stopCallbacks.has(nodeId)) await this.stopNode(nodeId);
+    if (getNodeState(this.#cluster, nodeId) === 'running') return;
     if (listener.server === undefined) {
       await listen(listener);
       this.#serve(listener);
@@ -207,9 +230,9 @@ export class KafkaServer {
 
   /** A crash: the node's port closes, its connections are cut. */
   killNode(nodeId: number): void {
-    this.#listener(nodeId);
+    this.#getListener(nodeId);
     this.#run(() => this.#cluster.killNode(nodeId));
-    this.#nodeDown(nodeId);
+    this.#onNodeDown(nodeId);
   }
 
   /**
@@ -217,10 +240,10 @@ export class KafkaServer {
    * meanwhile.
    */
   stopNode(nodeId: number): Promise<void> {
-    this.#listener(nodeId);
-    if (stateOf(this.#cluster, nodeId) !== 'running') return Promise.resolve();
+    this.#getListener(nodeId);
+    if (getNodeState(this.#cluster, nodeId) !== 'running') return Promise.resolve();
     return new Promise((resolve) => {
-      this.#waitingForStop.set(nodeId, [...(this.#waitingForStop.get(nodeId) ?? []), resolve]);
+      this.#stopCallbacks.set(nodeId, [...(this.#stopCallbacks.get(nodeId) ?? []), resolve]);
       this.#run(() => this.#cluster.stopNode(nodeId));
     });
   }
@@ -229,7 +252,7 @@ export class KafkaServer {
    * The node and the others no longer hear each other, as when a switch fails; its clients still reach it.
    */
   isolateNode(nodeId: number): void {
-    this.#listener(nodeId);
+    this.#getListener(nodeId);
     this.#run(() => this.#network.injectFault(nodeId, { kind: 'isolated' }));
   }
 
@@ -238,21 +261,21 @@ export class KafkaServer {
    * @throws RangeError for a delay that makes no sense
    */
   slowNode(nodeId: number, delayMs: number): void {
-    this.#listener(nodeId);
-    checkDelay(delayMs);
+    this.#getListener(nodeId);
+    validateDelay(delayMs);
     this.#run(() => this.#network.injectFault(nodeId, { kind: 'slow', delayMs }));
   }
 
   /** Requests of its clients suffer this from now on. @throws RangeError for a fault there is not */
   injectFault(nodeId: number, fault: Fault): void {
-    this.#listener(nodeId);
-    checkFault(fault);
+    this.#getListener(nodeId);
+    validateFault(fault);
     this.#cluster.faults(nodeId).inject(fault);
   }
 
   /** Ends what the network does to the node, and what its clients suffer. */
   healNode(nodeId: number): void {
-    this.#listener(nodeId);
+    this.#getListener(nodeId);
     this.#cluster.faults(nodeId).clear();
     this.#run(() => this.#network.clearFault(nodeId));
   }
@@ -265,7 +288,7 @@ export class KafkaServer {
   advance(by: string | number): void {
     const ms = parseClockAdvance(by);
     this.#run(() => {
-      this.#clock.leap(ms);
+      this.#clock.jumpForward(ms);
       this.#cluster.leap(ms);
       // It counts on a clock that has moved.
       this.#alarm.stop();
@@ -280,64 +303,65 @@ export class KafkaServer {
    * Closes every port and connection. Kept on disk, all of it is written then.
    * @returns what the nodes have left in memory
    */
-  async close(): Promise<Remains> {
+  async close(): Promise<ClosedCluster> {
     if (!this.#closed) {
-      this.#shut();
+      this.#closePorts();
       this.#cluster.close();
       await this.#persistence?.close();
     }
     return this.#cluster;
   }
 
-  #nodeDown(nodeId: number): void {
-    close(this.#listener(nodeId));
-    for (const tell of this.#waitingForStop.get(nodeId) ?? []) tell();
-    this.#waitingForStop.delete(nodeId);
+  #onNodeDown(nodeId: number): void {
+    closeListener(this.#getListener(nodeId));
+    for (const callback of this.#stopCallbacks.get(nodeId) ?? []) callback();
+    this.#stopCallbacks.delete(nodeId);
   }
 
-  #listener(nodeId: number): Listener {
+  #getListener(nodeId: number): NodeListener {
     const listener = this.#listeners.get(nodeId);
     if (listener === undefined) throw new RangeError(`There is no broker ${nodeId}.`);
     return listener;
   }
 
-  #serve(listener: Listener): void {
+  #serve(listener: NodeListener): void {
     const { nodeId } = listener;
-    const waitMs = (socket: Socket): number => this.#cluster.connectionWaitMs(nodeId, clientAt(socket));
-    onClient(listener, waitMs, (socket) => {
-      if (stateOf(this.#cluster, nodeId) === 'running') this.#accept(listener, socket);
+    const getThrottleMs = (socket: Socket): number =>
+      this.#cluster.connectionWaitMs(nodeId, describeClient(socket));
+    acceptClients(listener, getThrottleMs, (socket) => {
+      if (getNodeState(this.#cluster, nodeId) === 'running') this.#accept(listener, socket);
       else socket.destroy();
     });
   }
 
-  #accept(listener: Listener, socket: Socket): void {
+  #accept(listener: NodeListener, socket: Socket): void {
     const { nodeId } = listener;
     socket.setNoDelay(true);
     const idleMs = new BrokerConfigs(this.#host.configs).number('connections.max.idle.ms');
     socket.setTimeout(idleMs, () => socket.destroy());
-    const inTurn = (send: () => void): void => {
+    const afterWrite = (send: () => void): void => {
       if (this.#persistence === undefined) send();
       else this.#persistence.whenWritten(send);
     };
     const connection = this.#cluster.connect(
       nodeId,
       {
-        write: (parts) => inTurn(() => write(socket, parts)),
+        write: (parts) => afterWrite(() => writeToSocket(socket, parts)),
         close: (reason) => {
           this.#host.log(
             `broker ${nodeId} closed the connection of ${socket.remoteAddress}:${socket.remotePort}: ${reason}`,
           );
           // What was answered before, such as why a login is refused, reaches the client first.
-          inTurn(() => socket.destroySoon());
+          afterWrite(() => socket.destroySoon());
         },
         drained: () => this.#resume(socket, connection),
       },
-      clientAt(socket),
+      describeClient(socket),
     );
     listener.sockets.set(socket, connection);
     socket.on('data', (chunk) => {
       this.#run(() => this.#cluster.receive(connection, chunk));
-      if (!this.#isCalm(socket, connection)) socket.pause();
+      if (!this.#canRead(socket, connection)) socket.pause();
     });
     if (this.#isStarting) socket.pause();
     socket.on('drain', () => this.#resume(socket, connection));
@@ -349,16 +373,16 @@ export class KafkaServer {
   }
 
   /** Tells the cluster the time, does something, and arms the timer for what comes next. */
-  #run(act: () => void): void {
+  #run(action: () => void): void {
     if (this.#closed) return;
     try {
       this.#cluster.advanceTo(this.#clock.now());
-      act();
-      const active = activeController(this.#cluster);
-      if (active !== undefined) this.#log.look(active.nodeId, active.image);
+      action();
+      const active = findActiveController(this.#cluster);
+      if (active !== undefined) this.#eventLog.update(active.nodeId, active.image);
       this.#alarm.set(this.#cluster.nextDeadline());
-      this.#tellMemory();
-      this.#persistence?.wake();
+      this.#reportMemory();
+      this.#persistence?.startWriting();
     } catch (error) {
       this.#fail(error);
       return;
@@ -369,35 +393,35 @@ export class KafkaServer {
     }
   }
 
-  #tellMemory(): void {
-    const news = this.#memoryWatch.look(this.#cluster.memoryLimit.usage, this.#clock.now());
-    if (news === undefined) return;
-    for (const line of news.lines) this.#host.log(line);
+  #reportMemory(): void {
+    const report = this.#memoryMonitor.check(this.#cluster.memoryLimit.usage, this.#clock.now());
+    if (report === undefined) return;
+    for (const line of report.lines) this.#host.log(line);
     this.#host.memoryChanged(this.memory);
   }
 
   /** Nothing is tidied up: what the files hold is the history up to here. */
   #fail(error: unknown): void {
     if (this.#closed) return;
-    this.#shut();
+    this.#closePorts();
     this.#persistence?.close().catch(() => {});
     this.#host.onFailure(error);
   }
 
-  #shut(): void {
+  #closePorts(): void {
     this.#closed = true;
     this.#host.registry?.close();
     this.#alarm.stop();
-    for (const nodeId of this.#listeners.keys()) close(this.#listener(nodeId));
+    for (const nodeId of this.#listeners.keys()) closeListener(this.#getListener(nodeId));
   }
 
-  #isCalm(socket: Socket, connection: Connection): boolean {
-    const mustWait = this.#isStarting || this.#persistence?.mustWait() === true;
-    return !mustWait && connection.backlogBytes <= maxBacklogBytes && socket.writableLength <= maxUnsentBytes;
+  #canRead(socket: Socket, connection: Connection): boolean {
+    const isPaused = this.#isStarting || this.#persistence?.shouldPause() === true;
+    return !isPaused && connection.backlogBytes <= maxBacklogBytes && socket.writableLength <= maxUnsentBytes;
   }
 
   #resume(socket: Socket, connection: Connection): void {
-    if (socket.isPaused() && this.#isCalm(socket, connection)) socket.resume();
+    if (socket.isPaused() && this.#canRead(socket, connection)) socket.resume();
   }
 
   #resumeAll(): void {

@@ -7,7 +7,7 @@ import type {
   StorageLoss,
   StorageOptions,
 } from './control.ts';
-import type { StartingDisks } from './memoryPlace.ts';
+import type { InitialDisks } from './memoryPlace.ts';
 import type { RegistryServer } from './registryServer.ts';
 
 export interface ServerHost {
@@ -19,7 +19,7 @@ export interface ServerHost {
   /** Where the cluster is kept; in memory only when left out. */
   readonly storage?: StorageOptions;
   /** What a cluster in memory begins with. */
-  readonly disks?: StartingDisks | undefined;
+  readonly disks?: InitialDisks | undefined;
   /** It serves once the brokers do, and closes with them. */
   readonly registry?: RegistryServer | undefined;
   /** Why no topic of this name may be created; undefined when one may. */
@@ -31,7 +31,7 @@ export interface ServerHost {
   /** Something has happened that a timeline shows. */
   event?(event: ClusterEvent): void;
   /** A client's request was answered; only while they are traced. */
-  requestAnswered?(trace: RequestTrace): void;
+  onRequestCompleted?(trace: RequestTrace): void;
   /** The use of memory has changed enough to be shown. */
   memoryChanged(memory: MemoryStatus): void;
 }

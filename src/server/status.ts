@@ -1,12 +1,12 @@
 /** How a cluster is, for whoever shows it: its nodes, and what they hold in memory. */
 import type { Cluster } from '../broker/cluster.ts';
 import type { FaultInjectingNetwork } from '../broker/faultInjectingNetwork.ts';
-import type { Listening, MemoryStatus, NodeState, NodeStatus } from './control.ts';
+import type { BrokerAddress, MemoryStatus, NodeState, NodeStatus } from './control.ts';
 
-export function nodesOf(
+export function getNodeStatuses(
   cluster: Cluster,
   network: FaultInjectingNetwork,
-  listening: readonly Listening[],
+  listening: readonly BrokerAddress[],
 ): readonly NodeStatus[] {
   return listening.map(({ nodeId, port }) => {
     const drill = network.getFault(nodeId);
@@ -14,7 +14,7 @@ export function nodesOf(
     return {
       nodeId,
       port,
-      state: stateOf(cluster, nodeId),
+      state: getNodeState(cluster, nodeId),
       ...(drill === undefined ? {} : { drill }),
       ...(faults.length === 0 ? {} : { faults }),
     };
@@ -22,7 +22,7 @@ export function nodesOf(
 }
 
 /** A node that stops serves until it is down. */
-export function stateOf(cluster: Cluster, nodeId: number): NodeState {
+export function getNodeState(cluster: Cluster, nodeId: number): NodeState {
   const state = cluster.nodeState(nodeId);
   return state === 'stopping' ? 'running' : state;
 }
@@ -35,7 +35,7 @@ export function readyNodeIds(cluster: Cluster): readonly number[] {
   });
 }
 
-export function memoryOf(cluster: Cluster): MemoryStatus {
+export function getMemoryStatus(cluster: Cluster): MemoryStatus {
   let logBytes = 0;
   for (const nodeId of cluster.nodeIds) {
     for (const log of cluster.disk(nodeId).logs()) logBytes += log.sizeBytes;

@@ -1,18 +1,18 @@
 /** The lines that steer a running cluster from standard input: what each asks for, and what is answered. */
 import type { NetworkFault } from '../broker/faultInjectingNetwork.ts';
 import type { NodeStatus } from './control.ts';
-import { faultInWords, parseFault } from './faultArguments.ts';
+import { formatFault, parseFault } from './faultArguments.ts';
 import type { KafkaServer } from './server.ts';
 import { UsageError } from './usageError.ts';
 
 /** Of `slow N`: felt in every acknowledgement, and not yet taken for a failure. */
-const usualDelayMs = 200;
+const defaultDelayMs = 200;
 
-export const steeringHelp = `  kill N       stop broker N without a clean shutdown, like a crash
+export const controlCommandHelp = `  kill N       stop broker N without a clean shutdown, like a crash
   stop N       move the partition leaders of broker N, then stop it
   start N      start broker N again with its existing logs
   isolate N    disconnect broker N from the other brokers; clients can still connect
-  slow N [ms]  delay each message between broker N and the others; default: ${usualDelayMs} ms
+  slow N [ms]  delay each message between broker N and the others; default: ${defaultDelayMs} ms
   fault N API WHAT [times]
                make client requests to broker N fail. WHAT is an error name, cut (close the connection),
                lost-answer (process the request, drop the response) or delay=MS. Default: until heal
@@ -22,7 +22,7 @@ export const steeringHelp = `  kill N       stop broker N without a clean shutdo
   quit         stop the cluster, like Ctrl+C
 `;
 
-type Steered = Pick<
+type ControllableServer = Pick<
   KafkaServer,
   | 'nodes'
   | 'memory'
@@ -38,43 +38,52 @@ type Steered = Pick<
 >;
 
 /** Each with how many words it takes after the broker. */
-const ofOneBroker = { kill: 0, stop: 0, start: 0, isolate: 0, slow: 1, fault: 3, heal: 0 } as const;
-type VerbOfOneBroker = keyof typeof ofOneBroker;
+const brokerCommandArgCounts = {
+  kill: 0,
+  stop: 0,
+  start: 0,
+  isolate: 0,
+  slow: 1,
+  fault: 3,
+  heal: 0,
+} as const;
+type BrokerCommand = keyof typeof brokerCommandArgCounts;
 
 /**
  * @returns what to print
  * @throws UsageError when the line is not understood: the message says what was expected
  */
-export async function steer(server: Steered, line: string): Promise<string> {
-  const [verb = '', ...words] = line.trim().split(/\s+/);
-  if (verb === '') return '';
-  if (words.length === 0 && verb === 'status') return status(server);
-  if (words.length === 0 && verb === 'help') return steeringHelp;
-  if (words.length === 0 && verb === 'heal') {
+export async function runControlCommand(server: ControllableServer, line: string): Promise<string> {
+  const [command = '', ...args] = line.trim().split(/\s+/);
+  if (command === '') return '';
+  if (args.length === 0 && command === 'status') return formatStatus(server);
+  if (args.length === 0 && command === 'help') return controlCommandHelp;
+  if (args.length === 0 && command === 'heal') {
     server.healAll();
     return 'healed all\n';
   }
-  if (words.length === 1 && verb === 'advance') {
-    server.advance(words[0] ?? '');
-    return `advanced ${words[0]}\n`;
+  if (args.length === 1 && command === 'advance') {
+    server.advance(args[0] ?? '');
+    return `advanced ${args[0]}\n`;
   }
-  if (!isOfOneBroker(verb))
+  if (!isBrokerCommand(command))
     throw new UsageError(`unknown command: ${line.trim()}. Enter help to list all commands`);
-  return steerBroker(server, verb, words);
+  return runBrokerCommand(server, command, args);
 }
 
-function isOfOneBroker(verb: string): verb is VerbOfOneBroker {
-  return Object.hasOwn(ofOneBroker, verb);
+function isBrokerCommand(command: string): command is BrokerCommand {
+  return Object.hasOwn(brokerCommandArgCounts, command);
 }
 
-async function steerBroker(
-  server: Steered,
-  verb: VerbOfOneBroker,
-  words: readonly string[],
+async function runBrokerCommand(
+  server: ControllableServer,
+  command: BrokerCommand,
+  args: readonly string[],
 ): Promise<string> {
-  const { nodeId, state } = brokerOf(server, verb, words);
-  if ((verb === 'kill' || verb === 'stop') && state !== 'running') return `${nodeId} is already ${state}\n`;
-  switch (verb) {
+  const { nodeId, state } = parseBrokerArg(server, command, args);
+  if ((command === 'kill' || command === 'stop') && state !== 'running')
+    return `${nodeId} is already ${state}\n`;
+  switch (command) {
     case 'kill':
       server.killNode(nodeId);
       return `killed ${nodeId}\n`;
@@ -88,14 +97,14 @@ async function steerBroker(
       server.isolateNode(nodeId);
       return `isolated ${nodeId}\n`;
     case 'slow': {
-      const delayMs = words[1] === undefined ? usualDelayMs : Number(words[1]);
+      const delayMs = args[1] === undefined ? defaultDelayMs : Number(args[1]);
       server.slowNode(nodeId, delayMs);
       return `slowed ${nodeId} by ${delayMs} ms\n`;
     }
     case 'fault': {
-      const fault = parseFault(words.slice(1));
+      const fault = parseFault(args.slice(1));
       server.injectFault(nodeId, fault);
-      return `fault on ${nodeId}: ${faultInWords(fault)}\n`;
+      return `fault on ${nodeId}: ${formatFault(fault)}\n`;
     }
     case 'heal':
       server.healNode(nodeId);
@@ -103,24 +112,28 @@ async function steerBroker(
   }
 }
 
-function brokerOf({ nodes }: Steered, verb: VerbOfOneBroker, words: readonly string[]): NodeStatus {
+function parseBrokerArg(
+  { nodes }: ControllableServer,
+  command: BrokerCommand,
+  args: readonly string[],
+): NodeStatus {
   const ids = nodes.map((node) => node.nodeId).join(', ');
-  const [word, ...more] = words;
-  if (word === undefined) throw new UsageError(`${verb}: missing broker ID. Use one of: ${ids}`);
-  const node = nodes.find(({ nodeId }) => String(nodeId) === word);
-  if (node === undefined) throw new UsageError(`${verb}: unknown broker ${word}. Use one of: ${ids}`);
-  const excess = more.slice(ofOneBroker[verb]).join(' ');
+  const [brokerArg, ...extraArgs] = args;
+  if (brokerArg === undefined) throw new UsageError(`${command}: missing broker ID. Use one of: ${ids}`);
+  const node = nodes.find(({ nodeId }) => String(nodeId) === brokerArg);
+  if (node === undefined) throw new UsageError(`${command}: unknown broker ${brokerArg}. Use one of: ${ids}`);
+  const excess = extraArgs.slice(brokerCommandArgCounts[command]).join(' ');
   if (excess !== '') {
-    throw new UsageError(`${verb} ${word}: unexpected arguments: ${excess}`);
+    throw new UsageError(`${command} ${brokerArg}: unexpected arguments: ${excess}`);
   }
   return node;
 }
 
-function status(server: Steered): string {
+function formatStatus(server: ControllableServer): string {
   const nodes = server.nodes.map(({ nodeId, port, state, drill, faults = [] }) => {
-    const drills = drill === undefined ? [] : [inWords(drill)];
-    const suffered = faults.length === 0 ? [] : [`faults: ${faults.map(faultInWords).join(', ')}`];
-    return [`broker ${nodeId} 127.0.0.1:${port} ${state}`, ...drills, ...suffered].join(' ');
+    const networkFaults = drill === undefined ? [] : [formatNetworkFault(drill)];
+    const requestFaults = faults.length === 0 ? [] : [`faults: ${faults.map(formatFault).join(', ')}`];
+    return [`broker ${nodeId} 127.0.0.1:${port} ${state}`, ...networkFaults, ...requestFaults].join(' ');
   });
   const { logBytes, residentBytes, limitBytes, heldBytes, droppedBytes, refusing } = server.memory;
   const memory = [
@@ -130,6 +143,6 @@ function status(server: Steered): string {
   return `${[...nodes, memory.join(' ')].join('\n')}\n`;
 }
 
-function inWords(drill: NetworkFault): string {
-  return drill.kind === 'isolated' ? 'isolated' : `slow=${drill.delayMs}`;
+function formatNetworkFault(fault: NetworkFault): string {
+  return fault.kind === 'isolated' ? 'isolated' : `slow=${fault.delayMs}`;
 }

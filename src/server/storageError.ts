@@ -13,7 +13,7 @@ export class StorageError extends Error {
   }
 
   /** @param reason a sentence; it goes first, since a row in a tree may cut off a long path */
-  static of(directory: string, code: string, reason: string): StorageError {
+  static withReason(directory: string, code: string, reason: string): StorageError {
     return new StorageError(code, `${reason} (${directory})`);
   }
 
@@ -21,7 +21,7 @@ export class StorageError extends Error {
   static from(directory: string, error: unknown): StorageError {
     if (error instanceof StorageError) return error;
     const { code = 'EIO', message } = error as NodeJS.ErrnoException;
-    return StorageError.of(directory, code, reasons[code] ?? message);
+    return StorageError.withReason(directory, code, reasons[code] ?? message);
   }
 }
 

@@ -19,38 +19,38 @@ interface TrustedKey {
 }
 
 /** @throws {Error} for a key that cannot be read */
-export function signatureCheck(keys: readonly JsonWebKey[]): CheckSignature {
-  const trusted = keys.map(trustedKey);
+export function createSignatureCheck(keys: readonly JsonWebKey[]): CheckSignature {
+  const trusted = keys.map(toTrustedKey);
   return (parts) => {
     const { kid, alg } = parts.header;
     // Whoever names no key is tried with all.
-    const named = trusted.filter(({ id }) => kid === undefined || id === undefined || id === kid);
-    if (named.length === 0) return `no trusted key is called ${String(kid)} (kid)`;
-    const outcomes = named.map((key) => key.check(parts));
-    if (outcomes.includes(true)) return undefined;
-    return outcomes.includes(false)
+    const candidates = trusted.filter(({ id }) => kid === undefined || id === undefined || id === kid);
+    if (candidates.length === 0) return `no trusted key is called ${String(kid)} (kid)`;
+    const results = candidates.map((key) => key.check(parts));
+    if (results.includes(true)) return undefined;
+    return results.includes(false)
       ? 'its signature is wrong'
       : `no trusted key makes signatures of the kind ${String(alg)} (alg)`;
   };
 }
 
-function trustedKey(jwk: JsonWebKey): TrustedKey {
+function toTrustedKey(jwk: JsonWebKey): TrustedKey {
   if (jwk.kty === 'oct') {
     const secret = Buffer.from(jwk.k ?? '', 'base64url');
-    return { id: jwk.kid, check: (parts) => isSealed(secret, parts) };
+    return { id: jwk.kid, check: (parts) => verifyHmac(secret, parts) };
   }
   const key = createPublicKey({ key: jwk, format: 'jwk' });
-  return { id: jwk.kid, check: (parts) => isSigned(key, parts) };
+  return { id: jwk.kid, check: (parts) => verifySignature(key, parts) };
 }
 
-function isSealed(secret: Buffer, { header, signed, signature }: SignedParts): boolean | undefined {
+function verifyHmac(secret: Buffer, { header, signed, signature }: SignedParts): boolean | undefined {
   const [, bits] = /^HS(256|384|512)$/.exec(String(header.alg)) ?? [];
   if (bits === undefined) return undefined;
-  const seal = createHmac(`sha${bits}`, secret).update(signed).digest();
-  return seal.length === signature.length && timingSafeEqual(seal, signature);
+  const expected = createHmac(`sha${bits}`, secret).update(signed).digest();
+  return expected.length === signature.length && timingSafeEqual(expected, signature);
 }
 
-function isSigned(key: KeyObject, { header, signed, signature }: SignedParts): boolean | undefined {
+function verifySignature(key: KeyObject, { header, signed, signature }: SignedParts): boolean | undefined {
   const data = Buffer.from(signed);
   if (header.alg === 'EdDSA') {
     return key.asymmetricKeyType === 'ed25519' ? verify(null, data, key, signature) : undefined;
@@ -58,6 +58,6 @@ function isSigned(key: KeyObject, { header, signed, signature }: SignedParts): b
   const [, kind, bits] = /^(RS|PS|ES)(256|384|512)$/.exec(String(header.alg)) ?? [];
   if (kind === undefined || key.asymmetricKeyType !== (kind === 'ES' ? 'ec' : 'rsa')) return undefined;
   const padding = kind === 'PS' ? constants.RSA_PKCS1_PSS_PADDING : constants.RSA_PKCS1_PADDING;
-  const how = kind === 'ES' ? ({ dsaEncoding: 'ieee-p1363' } as const) : { padding };
-  return verify(`sha${bits}`, data, { key, ...how }, signature);
+  const options = kind === 'ES' ? ({ dsaEncoding: 'ieee-p1363' } as const) : { padding };
+  return verify(`sha${bits}`, data, { key, ...options }, signature);
 }

@@ -29,7 +29,7 @@ export class UnsyncedFiles {
   }
 
   /** A file, or a directory of files, is on the disk now, or not there any more. */
-  forget(path: string): void {
+  remove(path: string): void {
     this.#files.get(dirname(path))?.delete(basename(path));
     this.#files.delete(path);
     this.#directories.delete(path);
@@ -37,11 +37,11 @@ export class UnsyncedFiles {
 
   /** What was not forced to disk under the old name still has to be under the new one. */
   renamed(path: string, to: string): void {
-    const within = this.#files.get(path);
+    const filesInDirectory = this.#files.get(path);
     const isFile = this.#files.get(dirname(path))?.has(basename(path)) === true;
     const hasChanged = this.#directories.has(path);
-    this.forget(path);
-    if (within !== undefined) this.#files.set(to, within);
+    this.remove(path);
+    if (filesInDirectory !== undefined) this.#files.set(to, filesInDirectory);
     if (isFile) this.fileChanged(to);
     if (hasChanged) this.directoryChanged(to);
     this.directoryChanged(dirname(path));

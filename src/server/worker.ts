@@ -7,38 +7,40 @@ import { parentPort } from 'node:worker_threads';
 import { errorStack } from '../base/errors.ts';
 import type { ControlEvent, ControlMessage, ServerOptions, StorageLoss } from './control.ts';
 import { startCluster } from './hosting.ts';
-import { MemoryPlace } from './memoryPlace.ts';
+import { MemoryFileStore } from './memoryPlace.ts';
 import { NamingGuard } from './namingGuard.ts';
-import { News } from './news.ts';
-import { changeNode } from './nodeRequests.ts';
+import { EventBatcher } from './news.ts';
+import { applyNodeRequest } from './nodeRequests.ts';
 import { PortInUseError } from './portInUse.ts';
 import type { KafkaServer } from './server.ts';
 import { StorageError } from './storageError.ts';
 
-const news = new News((events, requests) => tell({ type: 'news', events, requests }));
-const naming = new NamingGuard((message) => tell({ type: 'log', message }));
+const batcher = new EventBatcher((events, requests) => postEvent({ type: 'news', events, requests }));
+const naming = new NamingGuard((message) => postEvent({ type: 'log', message }));
 let server: KafkaServer | undefined;
 /** Of a cluster in memory. */
-let place: MemoryPlace | undefined;
+let memoryStore: MemoryFileStore | undefined;
 /** Messages are carried out one after the other: a stop waits for the start before it. */
-let last: Promise<void> = Promise.resolve();
+let lastRequest: Promise<void> = Promise.resolve();
 
 parentPort?.on('message', (message: ControlMessage) => {
-  last = last.then(async () => tell(await carryOut(message).catch((error) => failure(message.id, error))));
+  lastRequest = lastRequest.then(async () =>
+    postEvent(await handleRequest(message).catch((error) => toFailedEvent(message.id, error))),
+  );
 });
 
-async function carryOut(message: ControlMessage): Promise<ControlEvent> {
+async function handleRequest(message: ControlMessage): Promise<ControlEvent> {
   const { id } = message;
   switch (message.type) {
     case 'start': {
-      if (server !== undefined) return refusal(id, 'The cluster is already running.');
+      if (server !== undefined) return badRequest(id, 'The cluster is already running.');
       server = await start(message.options);
       const { listening: brokers, schemaRegistry } = server;
-      return { type: 'listening', id, brokers, schemaRegistry, isRestored: place?.disks !== undefined };
+      return { type: 'listening', id, brokers, schemaRegistry, isRestored: memoryStore?.disks !== undefined };
     }
     case 'stop': {
-      const remains = await server?.close();
-      await place?.close(message.save ? remains : undefined);
+      const closedCluster = await server?.close();
+      await memoryStore?.close(message.save ? closedCluster : undefined);
       server = undefined;
       return { type: 'done', id };
     }
@@ -46,23 +48,23 @@ async function carryOut(message: ControlMessage): Promise<ControlEvent> {
       naming.enforce(message.policy);
       return { type: 'done', id };
     case 'advance':
-      running().advance(message.by);
+      requireServer().advance(message.by);
       return { type: 'done', id };
     case 'traceRequests':
-      running().traceRequests(message.on);
+      requireServer().traceRequests(message.on);
       return { type: 'done', id };
     case 'status': {
-      const { nodes, isReady, readyNodeIds, memory, requests, clients } = running();
+      const { nodes, isReady, readyNodeIds, memory, requests, clients } = requireServer();
       return { type: 'status', id, nodes, isReady, readyNodeIds, memory, requests, clients };
     }
     default: {
       // First the cause, then what follows from it.
-      const drill = { type: 'drill', at: Date.now(), request: message } as const;
-      news.event(drill);
+      const event = { type: 'drill', at: Date.now(), request: message } as const;
+      batcher.addEvent(event);
       try {
-        await changeNode(running(), message);
+        await applyNodeRequest(requireServer(), message);
       } catch (error) {
-        news.withdraw(drill);
+        batcher.removeEvent(event);
         throw error;
       }
       return { type: 'done', id };
@@ -73,53 +75,55 @@ async function carryOut(message: ControlMessage): Promise<ControlEvent> {
 async function start(options: ServerOptions): Promise<KafkaServer> {
   naming.enforce(options.naming);
   const log = (text: string, loss?: StorageLoss): void =>
-    tell({ type: 'log', message: text, ...(loss && { loss }) });
+    postEvent({ type: 'log', message: text, ...(loss && { loss }) });
   const nodeIds = options.ports.map((_, index) => index + 1);
-  place =
-    options.memoryFile === undefined ? undefined : await MemoryPlace.open(options.memoryFile, nodeIds, log);
+  memoryStore =
+    options.memoryFile === undefined
+      ? undefined
+      : await MemoryFileStore.open(options.memoryFile, nodeIds, log);
   try {
     const started = await startCluster(options, {
-      disks: place?.disks,
-      createTopicPolicy: (name) => naming.refusal(name),
+      disks: memoryStore?.disks,
+      createTopicPolicy: (name) => naming.validate(name),
       onFailure: (error) => {
-        void place?.close();
-        tell(failure(undefined, error));
+        void memoryStore?.close();
+        postEvent(toFailedEvent(undefined, error));
       },
       log,
-      event: (event) => news.event(event),
-      requestAnswered: (trace) => news.request(trace),
-      memoryChanged: (memory) => tell({ type: 'memory', memory }),
+      event: (event) => batcher.addEvent(event),
+      onRequestCompleted: (trace) => batcher.addRequest(trace),
+      memoryChanged: (memory) => postEvent({ type: 'memory', memory }),
     });
-    place?.forget();
+    memoryStore?.deleteFile();
     return started;
   } catch (error) {
-    await place?.close();
+    await memoryStore?.close();
     throw error;
   }
 }
 
-function running(): KafkaServer {
+function requireServer(): KafkaServer {
   if (server === undefined) throw new RangeError('The cluster is not running.');
   return server;
 }
 
-function tell(event: ControlEvent): void {
+function postEvent(event: ControlEvent): void {
   parentPort?.postMessage(event);
 }
 
-function failure(id: number | undefined, error: unknown): ControlEvent {
-  const asked = id === undefined ? {} : { id };
+function toFailedEvent(id: number | undefined, error: unknown): ControlEvent {
+  const idField = id === undefined ? {} : { id };
   if (error instanceof PortInUseError) {
-    return { type: 'failed', ...asked, code: 'EADDRINUSE', port: error.port, reason: error.message };
+    return { type: 'failed', ...idField, code: 'EADDRINUSE', port: error.port, reason: error.message };
   }
   if (error instanceof StorageError) {
-    return { type: 'failed', ...asked, code: 'STORAGE', reason: error.message };
+    return { type: 'failed', ...idField, code: 'STORAGE', reason: error.message };
   }
-  if (error instanceof RangeError && id !== undefined) return refusal(id, error.message);
+  if (error instanceof RangeError && id !== undefined) return badRequest(id, error.message);
   const reason = errorStack(error);
-  return { type: 'failed', ...asked, code: 'INTERNAL', reason };
+  return { type: 'failed', ...idField, code: 'INTERNAL', reason };
 }
 
-function refusal(id: number, reason: string): ControlEvent {
+function badRequest(id: number, reason: string): ControlEvent {
   return { type: 'failed', id, code: 'BAD_REQUEST', reason };
 }

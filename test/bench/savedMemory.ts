@@ -10,7 +10,7 @@ import { metadataApi } from '../../src/protocol/messages/metadata.ts';
 import { produceApi } from '../../src/protocol/messages/produce.ts';
 import { encodeBatch } from '../../src/protocol/records.ts';
 import { startCluster } from '../../src/server/hosting.ts';
-import { MemoryPlace } from '../../src/server/memoryPlace.ts';
+import { MemoryFileStore } from '../../src/server/memoryPlace.ts';
 import { ask } from './ask.ts';
 import { medianAndSpread, say } from './say.ts';
 
@@ -45,7 +45,7 @@ try {
 async function start() {
   const began = performance.now();
   const log = (line: string): void => void process.stderr.write(`${line}\n`);
-  const place = await MemoryPlace.open(join(directory, 'saved'), [1, 2, 3], log);
+  const place = await MemoryFileStore.open(join(directory, 'saved'), [1, 2, 3], log);
   const options = { ports: [0, 0, 0], autoCreateTopics: true, defaultPartitions: partitions, topics: [] };
   const onFailure = (error: unknown): never => {
     throw error;
@@ -54,7 +54,7 @@ async function start() {
     { ...options, defaultReplicationFactor: 3, memoryLimitMebibytes: 1024 },
     { onFailure, log: () => {}, memoryChanged: () => {}, disks: place?.disks },
   );
-  place?.forget();
+  place?.deleteFile();
   return { server, place, tookMs: performance.now() - began };
 }
 

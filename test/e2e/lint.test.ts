@@ -142,7 +142,7 @@ describe('the built linter', function () {
         [['a.ts', 'saved']],
       );
       assert.deepEqual(told, [0, 1]);
-      const typed = await thread.namesIn(folder.root, 'a.ts', producerOf('typed'));
+      const typed = await thread.findNames(folder.root, 'a.ts', producerOf('typed'));
       assert.deepEqual(
         typed.names.map(({ name }) => name),
         ['typed'],
@@ -158,7 +158,7 @@ describe('the built linter', function () {
       const controller = new AbortController();
       let typed: Promise<unknown> | undefined;
       const progress = () => {
-        typed ??= thread.namesIn(folder.root, 'a.ts', producerOf('typed')).then(() => controller.abort());
+        typed ??= thread.findNames(folder.root, 'a.ts', producerOf('typed')).then(() => controller.abort());
       };
       const scan = thread.scan(folder.root, { signal: controller.signal, progress });
       await assert.rejects(scan, /cancelled/);
@@ -183,7 +183,7 @@ describe('the built linter', function () {
         [['b.py', 'failed']],
       );
       await assert.rejects(
-        thread.namesIn(folder.root, 'b.py', readFileSync(join(folder.root, 'b.py'), 'utf8')),
+        thread.findNames(folder.root, 'b.py', readFileSync(join(folder.root, 'b.py'), 'utf8')),
       );
       cpSync(
         join(root, 'dist', 'grammars', 'tree-sitter-python.wasm'),

@@ -42,7 +42,7 @@ type StartOutcome =
 export class EmbeddedCluster {
   readonly #openWorker: () => WorkerLike;
   readonly #onChange: () => void;
-  readonly #onLog: ControlListener['logged'];
+  readonly #onLog: ControlListener['onLog'];
   /** What has happened since the last start. */
   readonly events = new ClusterEvents();
   #channel: ControlChannel | undefined;
@@ -51,7 +51,7 @@ export class EmbeddedCluster {
   #state: EmbeddedState = { kind: 'stopped' };
 
   /** @param onLog gets what the cluster tells about itself, line by line */
-  constructor(openWorker: () => WorkerLike, onChange: () => void, onLog: ControlListener['logged']) {
+  constructor(openWorker: () => WorkerLike, onChange: () => void, onLog: ControlListener['onLog']) {
     this.#openWorker = openWorker;
     this.#onChange = onChange;
     this.#onLog = onLog;
@@ -80,10 +80,10 @@ export class EmbeddedCluster {
     this.#memory = undefined;
     this.events.clear();
     const channel = new ControlChannel(this.#openWorker(), {
-      ended: (reason) => this.#fail(channel, reason),
-      logged: this.#onLog,
-      memoryChanged: (memory) => this.#memoryChanged(memory),
-      happened: (events, requests) => this.events.add(events, requests),
+      onExit: (reason) => this.#fail(channel, reason),
+      onLog: this.#onLog,
+      onMemoryChange: (memory) => this.#memoryChanged(memory),
+      onActivity: (events, requests) => this.events.add(events, requests),
     });
     this.#channel = channel;
     try {

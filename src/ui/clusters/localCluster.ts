@@ -16,7 +16,7 @@ import type { OwnCluster } from '../../clusters/embedded/ownCluster.ts';
 import { findRegistry } from '../../clusters/embedded/probe.ts';
 import { type EmbeddedSecurity, noSecurity } from '../../clusters/embedded/securityOf.ts';
 import { onOtherPorts } from '../../clusters/embedded/serverOptions.ts';
-import { openWorker } from '../../host/controlChannel.ts';
+import { createClusterWorker } from '../../host/controlChannel.ts';
 import type { NamingPolicy } from '../../naming/policy.ts';
 import type { NodeRequest, ServerOptions } from '../../server/control.ts';
 import type { ClusterConnection } from './clusterAccess.ts';
@@ -67,7 +67,7 @@ export class LocalCluster implements vscode.Disposable {
     this.#inMemory = new MemoryCluster(storagePaths.memoryFile, workspaceState);
     this.#storageWarnings = new StorageWarnings(log, () => this.#restoreStrayLogs());
     this.#embedded = new EmbeddedCluster(
-      () => openWorker(workerFile),
+      () => createClusterWorker(workerFile),
       () => this.#update(),
       (line, loss) => this.#storageWarnings.log(line, loss),
     );

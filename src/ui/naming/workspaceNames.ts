@@ -267,7 +267,7 @@ export class WorkspaceNames implements vscode.Disposable {
 
   async #namesIn(document: vscode.TextDocument, folder: vscode.WorkspaceFolder): Promise<TextNames> {
     try {
-      return await this.#thread.namesIn(
+      return await this.#thread.findNames(
         folder.uri.fsPath,
         relativePath(folder, document.uri),
         document.getText(),

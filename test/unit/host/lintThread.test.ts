@@ -39,7 +39,7 @@ describe('the thread of the linter', () => {
   it('repeats a scan without the file on which it hangs, and skips that file until it is saved', async () => {
     const { skipped } = await thread.scan(folder.root, { paths: ['a.ts', 'hang.ts', 'b.ts'], progress });
     assert.deepEqual(skipped, ['hang.ts']);
-    assert.equal((await thread.namesIn(folder.root, 'hang.ts', '')).skipReason, 'incomplete');
+    assert.equal((await thread.findNames(folder.root, 'hang.ts', '')).skipReason, 'incomplete');
     folder.write({ 'hang.ts': 'saved' });
     assert.deepEqual((await thread.scan(folder.root, { paths: ['a.ts'] })).skipped, []);
   });

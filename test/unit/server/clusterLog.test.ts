@@ -4,24 +4,24 @@ import type { ClusterObserver } from '../../../src/broker/clusterObserver.ts';
 import { zeroUuid } from '../../../src/protocol/bytes.ts';
 import { deleteTopicsApi } from '../../../src/protocol/messages/deleteTopics.ts';
 import { metadataApi } from '../../../src/protocol/messages/metadata.ts';
-import { ClusterLog } from '../../../src/server/clusterLog.ts';
+import { ClusterEventLog } from '../../../src/server/clusterLog.ts';
 import type { ClusterEvent } from '../../../src/server/control.ts';
 import { TestCluster } from '../broker/testCluster.ts';
 
 function watched(configs: Readonly<Record<string, string>> = {}) {
   const observer: ClusterObserver = {
-    topicAutoCreated: (name, clientId) => log.topicAskedFor(name, clientId),
+    topicAutoCreated: (name, clientId) => log.recordAutoCreate(name, clientId),
   };
   const test = TestCluster.started({ configs, observer });
   const lines: string[] = [];
   const events: ClusterEvent[] = [];
-  const log = new ClusterLog(
+  const log = new ClusterEventLog(
     { event: (event) => events.push(event), line: (line) => lines.push(line) },
     () => test.now,
   );
   const look = (): readonly string[] => {
     const active = test.running.find(({ controller }) => controller !== undefined);
-    if (active !== undefined) log.look(active.nodeId, active.image);
+    if (active !== undefined) log.update(active.nodeId, active.image);
     return lines.splice(0);
   };
   const controller = test.controllerId;

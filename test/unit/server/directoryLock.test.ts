@@ -15,7 +15,7 @@ describe('DirectoryLock', () => {
     const other = spawn('sleep', ['60']);
     try {
       await writeFile(join(directory(), '.lock'), String(other.pid));
-      await assert.rejects(DirectoryLock.take(directory(), 150), (error) => {
+      await assert.rejects(DirectoryLock.acquire(directory(), 150), (error) => {
         assert.ok(error instanceof StorageError);
         assert.equal(error.code, 'EBUSY');
         assert.ok(error.message.includes(`in use by process ${other.pid}`));
@@ -30,7 +30,7 @@ describe('DirectoryLock', () => {
     const other = spawn('true');
     await once(other, 'exit');
     await writeFile(join(directory(), '.lock'), String(other.pid));
-    const lock = await DirectoryLock.take(directory(), 0);
+    const lock = await DirectoryLock.acquire(directory(), 0);
     assert.deepEqual(await readdir(directory()), ['.lock']);
     await lock.release();
     assert.deepEqual(await readdir(directory()), []);
@@ -39,7 +39,7 @@ describe('DirectoryLock', () => {
   it('waits a moment for the one before to end', async () => {
     const other = spawn('sleep', ['0.3']);
     await writeFile(join(directory(), '.lock'), String(other.pid));
-    await (await DirectoryLock.take(directory(), 10_000)).release();
+    await (await DirectoryLock.acquire(directory(), 10_000)).release();
   });
 
   it('is taken over from a process whose number another program has now', async () => {
@@ -48,7 +48,7 @@ describe('DirectoryLock', () => {
       // Locks say more than the number where the system does.
       if (process.platform !== 'linux') return;
       await writeFile(join(directory(), '.lock'), `${other.pid} ${hostname()} another-boot/1`);
-      await (await DirectoryLock.take(directory(), 0)).release();
+      await (await DirectoryLock.acquire(directory(), 0)).release();
     } finally {
       other.kill();
     }
@@ -58,7 +58,7 @@ describe('DirectoryLock', () => {
     await writeFile(join(directory(), '.lock'), `${process.pid} build-7 a-boot/1`);
     const refusal =
       /The data directory is in use by process \d+ on build-7\. If that process is not a Kafka cluster, delete /;
-    if (process.platform === 'linux') await assert.rejects(DirectoryLock.take(directory(), 0), refusal);
+    if (process.platform === 'linux') await assert.rejects(DirectoryLock.acquire(directory(), 0), refusal);
   });
 
   it('is refused at once where what a dead process left cannot be moved away', async () => {
@@ -66,11 +66,11 @@ describe('DirectoryLock', () => {
     await once(other, 'exit');
     await writeFile(join(directory(), '.lock'), String(other.pid));
     await mkdir(join(directory(), `.lock.${process.pid}`, 'in the way'), { recursive: true });
-    await assert.rejects(DirectoryLock.take(directory()), { code: 'EISDIR' });
+    await assert.rejects(DirectoryLock.acquire(directory()), { code: 'EISDIR' });
   });
 
   it('makes the directory', async () => {
-    const lock = await DirectoryLock.take(join(directory(), 'a', 'b'), 0);
+    const lock = await DirectoryLock.acquire(join(directory(), 'a', 'b'), 0);
     await lock.release();
     assert.deepEqual(await readdir(directory()), ['a']);
   });

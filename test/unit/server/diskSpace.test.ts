@@ -1,13 +1,13 @@
 import assert from 'node:assert/strict';
 import { tmpdir } from 'node:os';
-import { requireSpace } from '../../../src/server/diskSpace.ts';
+import { requireDiskSpace } from '../../../src/server/diskSpace.ts';
 
 const mebibyte = 1024 * 1024;
 
 describe('A start on a full disk', () => {
   it('is refused with what is free and what is needed', async () => {
     const free = async (): Promise<number> => 3 * mebibyte;
-    await assert.rejects(requireSpace('/data', 4 * mebibyte, free), {
+    await assert.rejects(requireDiskSpace('/data', 4 * mebibyte, free), {
       name: 'StorageError',
       code: 'ENOSPC',
       message: 'The disk has 3 MB free, and the cluster needs 20 MB to start. (/data)',
@@ -15,7 +15,7 @@ describe('A start on a full disk', () => {
   });
 
   it('goes on where there is room', async () => {
-    await requireSpace(tmpdir(), 0);
-    await requireSpace('/data', 0, async () => 16 * mebibyte);
+    await requireDiskSpace(tmpdir(), 0);
+    await requireDiskSpace('/data', 0, async () => 16 * mebibyte);
   });
 });

@@ -19,8 +19,8 @@ for (const flush of ['os', 'always'] as const) {
       written = [];
       failure = undefined;
       files = new FileStorage(directory(), queue, flush, {
-        written: (position) => written.push(position),
-        failed: (error) => {
+        onWritten: (position) => written.push(position),
+        onError: (error) => {
           failure = error;
         },
       });

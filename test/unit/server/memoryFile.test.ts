@@ -6,13 +6,13 @@ import { Disk } from '../../../src/broker/disk.ts';
 import { defaultLogConfig } from '../../../src/broker/log/logConfig.ts';
 import { type ExportedDisk, exportDisk } from '../../../src/broker/storage/exportDisk.ts';
 import { encodeBatch } from '../../../src/protocol/records.ts';
-import { type Room, readMemoryFile, writeMemoryFile } from '../../../src/server/memoryFile.ts';
+import { readMemoryFile, type WriteBudget, writeMemoryFile } from '../../../src/server/memoryFile.ts';
 import { noon } from '../broker/log/batches.ts';
 import { temporaryDirectory } from './temporaryDirectory.ts';
 
 const orders = { id: 'KhO9arq8kuLj1Hsp48vkng', name: 'orders' };
 const payments = { id: 'KhO9arq8kuLj1Hsp48vknQ', name: 'payments' };
-const boundless: Room = { deadline: Number.POSITIVE_INFINITY, bytes: Number.POSITIVE_INFINITY };
+const boundless: WriteBudget = { deadline: Number.POSITIVE_INFINITY, bytes: Number.POSITIVE_INFINITY };
 const segmentBytes = 1_000;
 
 describe('the file of a cluster in memory', () => {
@@ -35,7 +35,7 @@ describe('the file of a cluster in memory', () => {
     follower?.log.appendAsFollower(leader?.log.read(offset, segmentBytes, offset + 1, true).records ?? []);
   }
 
-  function write(room: Room): void {
+  function write(room: WriteBudget): void {
     const filesOf = (disk: Disk, index: number): ExportedDisk =>
       exportDisk(disk, { clusterId: 'c', nodeId: index + 1, directoryId: 'd' }, [1, 2]);
     writeMemoryFile(file(), new Map(disks.map((disk, index) => [index + 1, filesOf(disk, index)])), room);

@@ -4,7 +4,7 @@ import { existsSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ServerOptions } from '../../../src/server/control.ts';
 import { startCluster } from '../../../src/server/hosting.ts';
-import { MemoryPlace } from '../../../src/server/memoryPlace.ts';
+import { MemoryFileStore } from '../../../src/server/memoryPlace.ts';
 import type { KafkaServer } from '../../../src/server/server.ts';
 import { Wire } from '../../storedData/wire.ts';
 import { temporaryDirectory } from './temporaryDirectory.ts';
@@ -15,13 +15,13 @@ describe('MemoryPlace', () => {
   const directory = temporaryDirectory();
   const file = (): string => join(directory(), 'memory', 'saved');
   let lines: string[] = [];
-  let place: MemoryPlace | undefined;
+  let place: MemoryFileStore | undefined;
   let server: KafkaServer;
 
   /** As the worker does it. */
   async function start(options: Partial<ServerOptions> = {}): Promise<Wire> {
     lines = [];
-    place = await MemoryPlace.open(file(), nodeIds, (line) => lines.push(line));
+    place = await MemoryFileStore.open(file(), nodeIds, (line) => lines.push(line));
     const brokers = { ports: [0, 0, 0], autoCreateTopics: true, defaultPartitions: 1, topics: [] };
     const usual = { ...brokers, defaultReplicationFactor: 3, memoryLimitMebibytes: 256 };
     const onFailure = (error: unknown): never => {
@@ -29,7 +29,7 @@ describe('MemoryPlace', () => {
     };
     const host = { onFailure, log: () => {}, memoryChanged: () => {}, disks: place?.disks };
     server = await startCluster({ ...usual, ...options }, host);
-    place?.forget();
+    place?.deleteFile();
     return new Wire(server.nodes[0]?.port ?? 0);
   }
 

@@ -3,7 +3,7 @@
  */
 import assert from 'node:assert/strict';
 import type { MemoryUsage } from '../../../src/broker/memoryLimit.ts';
-import { MemoryWatch } from '../../../src/server/memoryWatch.ts';
+import { MemoryMonitor } from '../../../src/server/memoryWatch.ts';
 
 const mebibyte = 1024 * 1024;
 const calm: MemoryUsage = {
@@ -15,30 +15,30 @@ const calm: MemoryUsage = {
 
 describe('memory watch', () => {
   it('tells figures first, and again when they differ by a mebibyte, at most once a second', () => {
-    const watch = new MemoryWatch();
-    assert.deepEqual(watch.look(calm, 0), { lines: [] });
+    const watch = new MemoryMonitor();
+    assert.deepEqual(watch.check(calm, 0), { lines: [] });
     const more = { ...calm, heldBytes: 12 * mebibyte };
-    assert.equal(watch.look({ ...calm, heldBytes: calm.heldBytes + 1 }, 5_000), undefined);
-    assert.equal(watch.look(more, 999), undefined);
-    assert.deepEqual(watch.look(more, 1_000), { lines: [] });
+    assert.equal(watch.check({ ...calm, heldBytes: calm.heldBytes + 1 }, 5_000), undefined);
+    assert.equal(watch.check(more, 999), undefined);
+    assert.deepEqual(watch.check(more, 1_000), { lines: [] });
   });
 
   it('has a line for the first record that goes, and none for the next', () => {
-    const watch = new MemoryWatch();
-    watch.look(calm, 0);
+    const watch = new MemoryMonitor();
+    watch.check(calm, 0);
     const dropping = { ...calm, heldBytes: 60 * mebibyte, droppedBytes: 1 };
-    assert.deepEqual(watch.look(dropping, 1_000)?.lines, [
+    assert.deepEqual(watch.check(dropping, 1_000)?.lines, [
       'memory: 60 of 64 MiB in use; the oldest messages are now deleted',
     ]);
-    assert.deepEqual(watch.look({ ...dropping, droppedBytes: 9 * mebibyte }, 2_000)?.lines, []);
+    assert.deepEqual(watch.check({ ...dropping, droppedBytes: 9 * mebibyte }, 2_000)?.lines, []);
   });
 
   it('has a line when producers are refused, and one when they are served again', () => {
-    const watch = new MemoryWatch();
-    watch.look(calm, 0);
+    const watch = new MemoryMonitor();
+    watch.check(calm, 0);
     const full = { ...calm, heldBytes: 64 * mebibyte, refusing: true };
-    assert.match(watch.look(full, 1_000)?.lines[0] ?? '', /producers get errors/);
-    assert.equal(watch.look(full, 2_000), undefined);
-    assert.match(watch.look(calm, 3_000)?.lines[0] ?? '', /in use; producers can publish again/);
+    assert.match(watch.check(full, 1_000)?.lines[0] ?? '', /producers get errors/);
+    assert.equal(watch.check(full, 2_000), undefined);
+    assert.match(watch.check(calm, 3_000)?.lines[0] ?? '', /in use; producers can publish again/);
   });
 });

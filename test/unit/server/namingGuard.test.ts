@@ -35,10 +35,10 @@ describe('the naming guard', () => {
     const names = ['orders', 'Shop.Order', 'shop.order.event.created.prod.v1', 'shop.order.event.placed.v1'];
     for (const name of [...names, 'orders-dlt', '__consumer_offsets', 'shop.order.event.create.v1']) {
       const said = nameChoices(name, rules, english).find(({ action }) => action === 'refuse')?.detail;
-      assert.equal(guard.refusal(name), said, name);
+      assert.equal(guard.validate(name), said, name);
     }
     assert.equal(
-      guard.refusal('orders'),
+      guard.validate('orders'),
       '"orders" is missing service, type, description, version. Expected format: {service}.{domain}.{type}.{description}.{version}.',
     );
   });
@@ -53,43 +53,43 @@ describe('the naming guard', () => {
       'app-store-changelog',
     ];
     for (const name of [...ignored, 'legacy-orders', 'inventory.public.customers', 'a.b.event.created.v1'])
-      assert.equal(guard.refusal(name), undefined, name);
+      assert.equal(guard.validate(name), undefined, name);
     assert.deepEqual(lines, []);
   });
 
   it('knows the own service: a name that begins with it is not one of Debezium', () => {
-    assert.equal(guarded().guard.refusal('shop.public.customers'), undefined);
-    assert.notEqual(guarded({}, 'shop').guard.refusal('shop.public.customers'), undefined);
+    assert.equal(guarded().guard.validate('shop.public.customers'), undefined);
+    assert.notEqual(guarded({}, 'shop').guard.validate('shop.public.customers'), undefined);
   });
 
   it('lets names pass that were there when the convention was adopted, and no others', () => {
     const { guard } = guarded();
     guard.enforce({ convention: defaultConvention, baseline: new Set(['orders']) });
-    assert.equal(guard.refusal('orders'), undefined);
-    assert.notEqual(guard.refusal('payments'), undefined);
+    assert.equal(guard.validate('orders'), undefined);
+    assert.notEqual(guard.validate('payments'), undefined);
   });
 
   it('leaves illegal names and collisions to Kafka', () => {
-    assert.equal(guarded().guard.refusal('not legal'), undefined);
+    assert.equal(guarded().guard.validate('not legal'), undefined);
   });
 
   it('refuses nothing where a departure is no more than a remark', () => {
     for (const severity of ['information', 'hint', 'off'] as const)
-      assert.equal(guarded({ severity }).guard.refusal('orders'), undefined);
+      assert.equal(guarded({ severity }).guard.validate('orders'), undefined);
   });
 
   it('changes while it runs', () => {
     const { guard } = guarded();
-    assert.notEqual(guard.refusal('shop-order'), undefined);
+    assert.notEqual(guard.validate('shop-order'), undefined);
     guard.enforce({ convention: { ...defaultConvention, template: '{service}-{domain}' } });
-    assert.equal(guard.refusal('shop-order'), undefined);
+    assert.equal(guard.validate('shop-order'), undefined);
     guard.enforce(undefined);
-    assert.equal(guard.refusal('orders'), undefined);
+    assert.equal(guard.validate('orders'), undefined);
   });
 
   it('tells of a refusal once, however often a client asks again', () => {
     const { guard, lines } = guarded();
-    for (const name of ['orders', 'orders', 'payments', 'orders']) guard.refusal(name);
+    for (const name of ['orders', 'orders', 'payments', 'orders']) guard.validate(name);
     assert.deepEqual(
       lines.map((line) => line.replace(/:.*/, '')),
       ['topic orders was not created', 'topic payments was not created', 'topic orders was not created'],

@@ -22,7 +22,7 @@ describe('Persistence', () => {
   it('holds back what is told until what was done before is written, in order', async () => {
     const persistence = await open();
     await new Promise<void>((resolve) => {
-      persistence.wake();
+      persistence.startWriting();
       persistence.whenWritten(resolve);
     });
     const said: string[] = [];
@@ -30,7 +30,7 @@ describe('Persistence', () => {
     persistence.whenWritten(() => said.push('first'));
     persistence.whenWritten(() => said.push('second'));
     assert.equal(said.length, 0);
-    persistence.wake();
+    persistence.startWriting();
     await persistence.close();
     assert.deepEqual(said, ['first', 'second']);
     persistence.whenWritten(() => said.push('at once'));
@@ -136,9 +136,9 @@ describe('Persistence', () => {
   it('reports what stops the writing', async () => {
     const persistence = await open();
     const failures: StorageError[] = [];
-    persistence.follow({ progress: () => {}, failed: (error) => failures.push(error) });
+    persistence.setListener({ onDrain: () => {}, onError: (error) => failures.push(error) });
     await writeFile(join(directory(), 'node-1'), 'in the way');
-    persistence.wake();
+    persistence.startWriting();
     let told = false;
     persistence.whenWritten(() => {
       told = true;

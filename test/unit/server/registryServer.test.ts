@@ -11,7 +11,7 @@ import { findViolation } from '../../../src/naming/policy.ts';
 import type { Fields } from '../../../src/registry/model.ts';
 import type { ServerOptions } from '../../../src/server/control.ts';
 import { startCluster } from '../../../src/server/hosting.ts';
-import { MemoryPlace } from '../../../src/server/memoryPlace.ts';
+import { MemoryFileStore } from '../../../src/server/memoryPlace.ts';
 import type { KafkaServer } from '../../../src/server/server.ts';
 import { temporaryDirectory } from './temporaryDirectory.ts';
 
@@ -25,7 +25,7 @@ describe('the embedded schema registry', () => {
   let lines: string[];
   let controller: number;
 
-  async function start(options: Partial<ServerOptions> = {}, place?: MemoryPlace): Promise<void> {
+  async function start(options: Partial<ServerOptions> = {}, place?: MemoryFileStore): Promise<void> {
     const brokers = { ports: [0, 0, 0], autoCreateTopics: false, defaultPartitions: 3, topics: [] };
     const usual = {
       ...brokers,
@@ -127,7 +127,7 @@ describe('the embedded schema registry', () => {
   });
 
   it('keeps schemas in memory for the next window', async () => {
-    const open = () => MemoryPlace.open(join(directory(), 'memory', 'saved'), [1, 2, 3], assert.fail);
+    const open = () => MemoryFileStore.open(join(directory(), 'memory', 'saved'), [1, 2, 3], assert.fail);
     const before = await open();
     await start({}, before);
     const registered = await register('a');

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
-import { steer } from '../../../src/server/steering.ts';
+import { runControlCommand } from '../../../src/server/steering.ts';
 
-type Server = Parameters<typeof steer>[0];
+type Server = Parameters<typeof runControlCommand>[0];
 
 describe('steering', () => {
   let done: string[];
@@ -73,20 +73,20 @@ describe('steering', () => {
     ['advance 7d', 'advance 7d', 'advanced 7d\n'],
   ] as const) {
     it(`does "${line.trim()}"`, async () => {
-      assert.equal(await steer(server, line), answer);
+      assert.equal(await runControlCommand(server, line), answer);
       assert.deepEqual(done, [what]);
     });
   }
 
   it('says of a broker that is down already what it is, and leaves it alone', async () => {
-    assert.equal(await steer(server, 'kill 3'), '3 is already killed\n');
-    assert.equal(await steer(server, 'stop 3'), '3 is already killed\n');
+    assert.equal(await runControlCommand(server, 'kill 3'), '3 is already killed\n');
+    assert.equal(await runControlCommand(server, 'stop 3'), '3 is already killed\n');
     assert.deepEqual(done, []);
   });
 
   it('tells the state of brokers and memory, a line each', async () => {
     assert.equal(
-      await steer(server, 'status'),
+      await runControlCommand(server, 'status'),
       [
         'broker 1 127.0.0.1:9092 running',
         'broker 2 127.0.0.1:9093 running slow=150 faults: Fetch delay=9 2',
@@ -116,7 +116,7 @@ describe('steering', () => {
       ['destroy 2', /^unknown command: destroy 2\. Enter help to list all commands$/],
       ['status 2', /^unknown command: status 2\./],
     ] as const) {
-      await assert.rejects(steer(server, line), {
+      await assert.rejects(runControlCommand(server, line), {
         name: 'UsageError',
         message: expected,
       });
@@ -125,8 +125,8 @@ describe('steering', () => {
   });
 
   it('does nothing for an empty line, and lists every command for help', async () => {
-    assert.equal(await steer(server, '  '), '');
-    const help = await steer(server, 'help');
+    assert.equal(await runControlCommand(server, '  '), '');
+    const help = await runControlCommand(server, 'help');
     for (const verb of [
       'kill',
       'stop',

@@ -4,7 +4,7 @@ import { createSecretKey, generateKeyPairSync, type KeyObject } from 'node:crypt
 import { checkToken, type TokenRules } from '../../../src/broker/sasl/tokenRules.ts';
 import { signToken } from '../../../src/client/auth/signToken.ts';
 import { parseTokenKeys } from '../../../src/client/auth/tokenKeys.ts';
-import { signatureCheck } from '../../../src/server/tokenKeys.ts';
+import { createSignatureCheck } from '../../../src/server/tokenKeys.ts';
 
 const now = Date.parse('2026-05-04T10:00:00Z');
 const hour = 3_600_000;
@@ -79,7 +79,7 @@ describe('signed tokens', () => {
     ...publicKey.export({ format: 'jwk' }),
     kid,
   }));
-  const check = signatureCheck([
+  const check = createSignatureCheck([
     ...parseTokenKeys(JSON.stringify({ keys: [...jwks, { kty: 'RSA', use: 'enc' }] })),
     { kty: 'oct', k: Buffer.from('a secret').toString('base64url') },
   ]);
@@ -109,7 +109,7 @@ describe('signed tokens', () => {
 
   it('are never checked with a public key as if it were a secret', () => {
     const pem = pairs.RS256.publicKey.export({ type: 'spki', format: 'pem' });
-    const onlyPublic = signatureCheck(parseTokenKeys(String(pem)));
+    const onlyPublic = createSignatureCheck(parseTokenKeys(String(pem)));
     const forged = tokenOf({ sub: 'root' }, createSecretKey(Buffer.from(pem)));
     const outcome = checkToken(forged, {}, now, onlyPublic);
     assert.match('reason' in outcome ? outcome.reason : '', /kind HS256/);

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { EmbeddedCluster } from '../../../src/clusters/embedded/embeddedCluster.ts';
-import { openWorker } from '../../../src/host/controlChannel.ts';
+import { createClusterWorker } from '../../../src/host/controlChannel.ts';
 import { Wire } from '../../storedData/wire.ts';
 import { temporaryDirectory } from './temporaryDirectory.ts';
 
@@ -11,7 +11,7 @@ const worker = join(import.meta.dirname, '..', '..', '..', 'src', 'server', 'wor
 describe('the thread of a cluster in memory', () => {
   const directory = temporaryDirectory();
   const cluster = new EmbeddedCluster(
-    () => openWorker(worker),
+    () => createClusterWorker(worker),
     () => {},
     () => {},
   );

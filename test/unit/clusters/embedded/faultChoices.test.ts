@@ -7,7 +7,7 @@ import {
   effectChoices,
   faultWords,
 } from '../../../../src/clusters/embedded/faultChoices.ts';
-import { checkFault } from '../../../../src/server/drillChecks.ts';
+import { validateFault } from '../../../../src/server/drillChecks.ts';
 import { words } from '../../sidebar/support.ts';
 
 describe('the faults that are offered', () => {
@@ -25,7 +25,7 @@ describe('the faults that are offered', () => {
       for (const { effect, means } of effectChoices(api, words)) {
         assert.notEqual(means, '');
         const whole = effect === anyDelay ? { kind: 'delay' as const, delayMs: 200 } : effect;
-        assert.doesNotThrow(() => checkFault({ api, effect: whole }));
+        assert.doesNotThrow(() => validateFault({ api, effect: whole }));
       }
     }
   });
