@@ -1,6 +1,6 @@
 /**
- * The host's end of the control channel: requests to the worker that holds the cluster, each answered once.
- * It knows no VS Code, and of the server only the types of `control.ts`.
+ * The host's end of the control channel. It sends requests to the cluster's worker thread and matches the
+ * responses. It does not depend on VS Code, and imports only types from the server's `control.ts`.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
@@ -13,7 +13,7 @@ import type {
   StorageLoss,
 } from '../server/control.ts';
 
-/** The part of a `worker_threads` Worker that is used. */
+/** The subset of a `worker_threads` Worker that the channel uses. */
 export interface WorkerLike {
   postMessage(message: unknown): void;
   on(event: 'message', listener: (event: ControlEvent) => void): unknown;
@@ -23,24 +23,27 @@ export interface WorkerLike {
 }
 
 /**
- * V8 would let the part of the heap for new objects grow to 128 MiB once thousands of topics have been made,
- * and keep it. Requests leave so little behind that they are not slower for it.
+ * After thousands of topics are created, V8 would grow the young generation to 128 MiB and never shrink it.
+ * Requests create little garbage, so the limit does not slow them down.
  */
 const resourceLimits = { maxYoungGenerationSizeMb: 48 };
 
-/** A worker that has not said goodbye by then is ended; one that keeps files has written them long before. */
+/**
+ * A worker that has not stopped by then is terminated. A persistent cluster has written its files long
+ * before.
+ */
 const stopTimeoutMs = 4_000;
 
-/** @param file the bundle that holds the cluster */
+/** @param file the path of the cluster's bundle */
 export function createClusterWorker(file: string): Worker {
   return new Worker(file, { name: 'eddy-cluster', resourceLimits });
 }
 
-/** What the worker says without having been asked. */
+/** Receives the worker's notifications. */
 export interface ControlListener {
-  /** Called once, when the worker fails or ends without having been asked to by `terminate`. */
+  /** Called once if the worker fails or exits, except after `terminate`. */
   onExit(reason: string): void;
-  /** One line for the output channel. */
+  /** Receives one line for the output channel. */
   onLog(message: string, loss: StorageLoss | undefined): void;
   onMemoryChange(memory: MemoryStatus): void;
   onActivity(events: readonly ClusterEvent[], requests: readonly RequestTrace[]): void;
@@ -48,7 +51,7 @@ export interface ControlListener {
 
 type FailedEvent = Extract<ControlEvent, { readonly type: 'failed' }>;
 
-/** What the worker answered instead of doing it. */
+/** The worker rejected or failed a request. */
 export class ControlError extends Error {
   readonly failure: FailedEvent;
 
@@ -73,7 +76,10 @@ export class ControlChannel {
     worker.on('exit', (code) => this.#handleExit(`the worker ended with code ${code}`));
   }
 
-  /** @throws {ControlError} when the worker refuses, an Error when it ends before it answers */
+  /**
+   * Sends a request and returns its response.
+   * @throws {ControlError} if the worker rejects it; a plain Error if the worker exits first
+   */
   request<Type extends ControlEvent['type']>(
     request: ControlRequest,
     expected: Type,
@@ -95,11 +101,11 @@ export class ControlChannel {
   }
 
   /**
-   * Lets the cluster stop in order, and ends the thread. With `save` a cluster in memory is kept for the next
-   * start.
+   * Stops the cluster gracefully and terminates the thread. With `save`, an in-memory cluster is saved for
+   * the next start.
    */
   async stop(save = false): Promise<void> {
-    // If the worker has already ended, `onExit` has reported that.
+    // If the worker has already exited, `onExit` has reported that.
     const stopped = this.request({ type: 'stop', save }, 'done').then(
       () => undefined,
       (error: unknown) => (error instanceof ControlError ? error.message : undefined),
@@ -113,7 +119,7 @@ export class ControlChannel {
     await this.terminate();
   }
 
-  /** Ends the thread whatever it is doing; the listener hears nothing more. */
+  /** Terminates the thread immediately, without calling `onExit`. */
   async terminate(): Promise<void> {
     this.#close('the worker was stopped');
     await this.#worker.terminate();

@@ -1,7 +1,7 @@
-/** The one timer of a cluster: rings when its next deadline is due. */
+/** The single Node.js timer of a cluster. It fires when the cluster's next deadline is due. */
 import type { Clock } from './clock.ts';
 
-/** The longest that one timer of Node can wait; a later deadline is set again. */
+/** The maximum delay of a Node.js timer. For a later deadline, the alarm is set again after it fires. */
 const maxTimerMs = 2 ** 31 - 1;
 
 export class Alarm {
@@ -15,9 +15,13 @@ export class Alarm {
     this.#onDue = onDue;
   }
 
-  /** @param deadline in milliseconds since the epoch; undefined = none */
+  /**
+   * Sets the alarm, unless it is already set for an earlier time.
+   * @param deadline in milliseconds since the epoch, or undefined for none
+   */
   set(deadline: number = Number.POSITIVE_INFINITY): void {
-    // One that rings too early finds nothing due and is set again: cheaper than a timer per request.
+    // An early alarm finds nothing due and is set again. That is cheaper than resetting the timer for every
+    // request.
     if (deadline >= this.#deadlineMs) return;
     clearTimeout(this.#timer);
     this.#deadlineMs = deadline;
@@ -28,7 +32,7 @@ export class Alarm {
     }, delayMs);
   }
 
-  /** It does not ring until it is set again. */
+  /** Cancels the alarm until the next `set`. */
   stop(): void {
     clearTimeout(this.#timer);
     this.#deadlineMs = Number.POSITIVE_INFINITY;

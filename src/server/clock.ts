@@ -1,12 +1,12 @@
 /**
- * The time that a cluster is told: the system's, as long as that goes forward. A cluster's deadlines are
- * times of day, and would stand still for an hour when somebody sets the clock back by one.
+ * A wall clock that never goes backwards. The cluster's deadlines are wall clock times, so setting the system
+ * clock back by an hour would otherwise delay them all by an hour.
  */
 
 export interface TimeSource {
-  /** Milliseconds since the epoch; may be set, forward or back. */
+  /** Returns milliseconds since the epoch. It can jump in either direction. */
   wall(): number;
-  /** Milliseconds since some moment; never goes back, and may stand still while the machine sleeps. */
+  /** Returns monotonic milliseconds. It may pause while the machine sleeps. */
   elapsed(): number;
 }
 
@@ -25,12 +25,12 @@ export class Clock {
     this.#now = this.#wall;
   }
 
-  /** From now on it is so much later than the system says. */
+  /** Moves this clock ahead of the system clock permanently. */
   jumpForward(ms: number): void {
     this.#now += ms;
   }
 
-  /** Whole milliseconds since the epoch, ahead of the system's clock by what that was ever set back. */
+  /** Returns whole milliseconds since the epoch. Backward jumps of the system clock are ignored. */
   now(): number {
     const wall = this.#source.wall();
     const elapsed = this.#source.elapsed();

@@ -1,10 +1,10 @@
-/** The ids of Eddy's clusters: whoever asks a port in Kafka's words can tell whose cluster answers there. */
+/** Creates cluster IDs by which any Kafka client can recognize an Eddy cluster. */
 import { randomUuid } from '../broker/randomUuid.ts';
 
-/** How each of them begins. `probe.ts` of the editor's side looks for it. */
+/** The editor's port probe checks for this prefix. */
 const clusterIdPrefix = 'Eddy';
 
-/** @returns a UUID in Kafka's printed form like any other, whose first three bytes read as the mark */
+/** Returns a UUID in Kafka's base64 format that starts with the prefix. */
 export function newClusterId(random: () => number): string {
   return clusterIdPrefix + randomUuid(random).slice(clusterIdPrefix.length);
 }

@@ -1,6 +1,6 @@
 /**
- * What the cluster did by itself, for a person: controllers, fenced brokers, leaders, ISRs, topics, and why.
- * It compares the active controller's metadata with what it saw before; it must not change anything.
+ * Derives user-facing events from changes to the active controller's metadata: controllers, fenced brokers,
+ * leaders, ISRs and topics, each with its reason. It must not modify the cluster.
  */
 import type { Broker } from '../broker/broker.ts';
 import type { Cluster } from '../broker/cluster.ts';
@@ -13,10 +13,12 @@ import type {
 import type { BrokerAbsenceReason, ClusterEvent, LeaderChangeReason } from './control.ts';
 import { formatClusterEvent } from './eventLines.ts';
 
-/** So many names of deleted topics are remembered. */
+/** The number of deleted topic names that are remembered, to detect recreation. */
 const maxDeletedNames = 1_000;
 
-/** Of two that call themselves the controller, one is cut off: the other has the later epoch. */
+/**
+ * Returns the controller with the highest epoch. An isolated broker may still consider itself the controller.
+ */
 export function findActiveController(cluster: Cluster): Broker | undefined {
   let active: Broker | undefined;
   for (const nodeId of cluster.nodeIds) {
@@ -38,34 +40,37 @@ export class ClusterEventLog {
   #controller = -1;
   #offset = -1;
   #brokers = new Map<number, BrokerRegistration>();
-  /** By id, as they were; undefined before the first look. */
+  /** The topics at the previous update, by ID. Undefined before the first update. */
   #topics: Map<string, TopicImage> | undefined;
-  /** Clients by the names of topics that are being created for them. */
+  /** Maps each topic that is being auto-created to the ID of the client that requested it. */
   readonly #requestingClients = new Map<string, string>();
-  /** Names of topics that were deleted, the latest last. */
+  /** The names of deleted topics, oldest first. */
   readonly #deletedNames = new Set<string>();
-  /** Ids of topics that lack leaders or followers. */
+  /** The topics that have a partition without a leader or without an in-sync follower. */
   readonly #unhealthyTopicIds = new Set<string>();
 
-  /** @param now milliseconds since the epoch */
+  /** @param now returns milliseconds since the epoch */
   constructor(listener: ClusterEventListener, now: () => number) {
     this.#listener = listener;
     this.#now = now;
   }
 
-  /** @param image of the active controller `nodeId`: what is committed */
+  /**
+   * Emits the events since the previous call.
+   * @param image the committed metadata of the active controller `nodeId`
+   */
   update(nodeId: number, image: MetadataImage): void {
     if (nodeId === this.#controller && image.offset === this.#offset) return;
     if (nodeId !== this.#controller) {
       this.#emit({ type: 'controller', at: this.#now(), nodeId, before: this.#controller });
     }
-    // A new controller may still have to replay what the last one had committed.
+    // A new controller may not have replayed all committed records yet.
     if (image.offset > this.#offset) this.#compare(image);
     this.#controller = nodeId;
     this.#offset = Math.max(image.offset, this.#offset);
   }
 
-  /** As the cluster's observer is told. */
+  /** Records which client triggered the auto-creation of a topic. */
   recordAutoCreate(name: string, clientId: string | undefined): void {
     if (clientId === undefined) this.#requestingClients.delete(name);
     else this.#requestingClients.set(name, clientId);
@@ -92,7 +97,7 @@ export class ClusterEventLog {
     this.#brokers = new Map(image.brokers);
   }
 
-  /** Only those that changed since the last look: there may be thousands of others. */
+  /** Compares only the topics that changed since the last update, because there may be thousands. */
   #compareTopics(image: MetadataImage, at: number): void {
     const isFirst = this.#topics === undefined;
     const previousTopics = this.#topics ?? new Map<string, TopicImage>();
@@ -118,7 +123,7 @@ export class ClusterEventLog {
         );
         changes.add(events, `${current.name}-${index}`);
       }
-      // The image changes its own in place.
+      // Copy the topic, because the image modifies it in place.
       previousTopics.set(id, { ...current, partitions: [...current.partitions] });
       if (current.partitions.some(isUnhealthy)) this.#unhealthyTopicIds.add(id);
       else this.#unhealthyTopicIds.delete(id);
@@ -148,7 +153,7 @@ export class ClusterEventLog {
     });
   }
 
-  /** Why a broker does not lead any longer. */
+  /** Returns the reason why a broker is no longer the leader. */
   #getAbsenceReason(id: number, image: MetadataImage): BrokerAbsenceReason {
     const current = image.brokers.get(id);
     if (current === undefined) return 'gone';
@@ -168,7 +173,7 @@ function isUnhealthy({ leader, isr, replicas }: PartitionRegistration): boolean 
   return leader === -1 || isr.length < Math.min(2, replicas.length);
 }
 
-/** What happened to many partitions alike is told once. */
+/** Merges equal changes to several partitions into one event. */
 class PartitionChanges {
   readonly #changes = new Map<string, { readonly event: PartitionEvent; readonly names: string[] }>();
 
@@ -227,7 +232,7 @@ function getLeaderChangeReason(
   return reason === 'gaveUp' && current.leader === current.replicas[0] ? 'preferred' : reason;
 }
 
-/** @param names of directories that were put aside */
+/** @param names the names of the stray directories */
 export function formatStraysMessage(nodeId: number, names: readonly string[]): string {
   const folders = names.length === 1 ? 'a folder' : `${names.length} folders`;
   return `broker ${nodeId}: the cluster knows nothing of ${folders} there, now put aside as ${names.join(', ')}`;

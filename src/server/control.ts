@@ -1,7 +1,7 @@
 /**
- * The control channel between a host (the extension, the command line) and the worker that holds the
- * cluster. Small and typed; no user data crosses it: records travel only over Kafka's port.
- * `ui/` may import these types, and nothing else of `server/`.
+ * The messages between a host (the extension or the command line) and the cluster's worker thread. Records
+ * never pass through this channel, only through the Kafka ports. These types are the only part of `server/`
+ * that `ui/` may import.
  */
 import type { JsonWebKey } from 'node:crypto';
 import type { RequestTrace } from '../broker/clusterObserver.ts';
@@ -17,34 +17,33 @@ export type { Fault, FaultableApi as FaultyApi, FaultEffect } from '../broker/re
 export type { ErrorName } from '../protocol/errors.ts';
 
 /**
- * When written files are forced to disk. `os`: when the operating system does it, as Kafka has it; the
- * process may die at any moment, the machine may not. `always`: before anybody hears of what they hold.
+ * When files are flushed to disk. `os` leaves it to the operating system, as Kafka does; data survives a
+ * process crash but not a power failure. `always` flushes before any response that depends on the data.
  */
 export type FlushPolicy = 'os' | 'always';
 
-/** What became of stored data that could not be used: it is gone, or its folder was put aside. */
+/**
+ * What happened to unusable stored data: it was lost (`gone`), or its directory was moved aside (`aside`).
+ */
 export type StorageLoss = 'gone' | 'aside';
 
 export interface StorageOptions {
-  /** Where the brokers' directories are, or will be. */
+  /** The parent of the brokers' directories. It is created if needed. */
   readonly directory: string;
   readonly flush: FlushPolicy;
-  /** Folders that earlier starts have put aside are taken in again. */
+  /** Restores the stray directories that earlier starts moved aside. */
   readonly restoresStrays?: boolean;
 }
 
 export type SaslMechanismName = 'PLAIN' | 'SCRAM-SHA-256' | 'SCRAM-SHA-512' | 'OAUTHBEARER';
 
-/** Which tokens let a user in by OAUTHBEARER. */
+/** The rules for accepting OAUTHBEARER tokens. */
 export interface TokenSettings extends TokenRules {
-  /**
-   * Keys of those who sign tokens, secrets among them. Without any, tokens without a signature are taken, and
-   * no others.
-   */
+  /** The trusted public keys and shared secrets. If omitted, only unsigned tokens are accepted. */
   readonly keys?: readonly JsonWebKey[];
 }
 
-/** Whose rights the brokers look at, as Kafka's StandardAuthorizer does. */
+/** Enables ACL checks, as with Kafka's StandardAuthorizer. */
 export interface AuthorizerSettings {
   /** Kafka's `super.users`: principals such as `User:admin`. */
   readonly superUsers: readonly string[];
@@ -53,29 +52,29 @@ export interface AuthorizerSettings {
 }
 
 /**
- * How clients reach the brokers, and what they may do there: Kafka's listeners are PLAINTEXT, SSL,
- * SASL_PLAINTEXT or SASL_SSL by what is there.
+ * The encryption, authentication and authorization of client connections. `tls` and `sasl` select Kafka's
+ * security protocol: PLAINTEXT, SSL, SASL_PLAINTEXT or SASL_SSL.
  */
 export interface ListenerSecurity {
-  /** PEM texts. With `clientCa` clients need a certificate that it has signed. */
+  /** In PEM format. If `clientCa` is set, clients need a certificate signed by it. */
   readonly tls?: { readonly cert: string; readonly key: string; readonly clientCa?: string };
   readonly sasl?: {
     readonly mechanisms: readonly SaslMechanismName[];
     readonly users: readonly { readonly name: string; readonly password: string }[];
-    /** Kafka's `connections.max.reauth.ms`; 0 = a login holds for as long as its connection. */
+    /** Kafka's `connections.max.reauth.ms`. 0 disables re-authentication. */
     readonly maxReauthMs: number;
-    /** With OAUTHBEARER. */
+    /** Used only with OAUTHBEARER. */
     readonly tokens?: TokenSettings;
   };
-  /** Everybody who is let in may do everything when left out. */
+  /** If omitted, every authenticated client has all permissions. */
   readonly authorizer?: AuthorizerSettings;
 }
 
-/** What a cluster is started with. */
+/** The options for starting a cluster. */
 export interface ServerOptions {
-  /** Ports of the brokers, one each, in order of node id (node ids start at 1); 0 lets the system choose. */
+  /** One port per broker, in order of node ID, starting at 1. 0 selects a free port. */
   readonly ports: readonly number[];
-  /** Port of the schema registry; 0 lets the system choose. There is none when left out. */
+  /** The port of the schema registry. 0 selects a free port. If omitted, no registry is started. */
   readonly schemaRegistryPort?: number | undefined;
   /** Kafka's `auto.create.topics.enable`. */
   readonly autoCreateTopics: boolean;
@@ -83,34 +82,31 @@ export interface ServerOptions {
   readonly defaultPartitions: number;
   readonly defaultReplicationFactor: number;
   /**
-   * What the logs of all brokers together may hold in memory; at the cap old records go, then producers are
-   * refused.
+   * The memory limit for the logs of all brokers. At the limit, old records are deleted first, and then
+   * writes are rejected.
    */
   readonly memoryLimitMebibytes: number;
-  /** Everybody on this machine is served, in plain text, when left out. */
+  /** If omitted, every local client can connect in plain text. */
   readonly security?: ListenerSecurity;
-  /**
-   * The host that brokers tell their clients to connect to: Kafka's advertised.listeners. 127.0.0.1 when left
-   * out.
-   */
+  /** The host name in Kafka's advertised.listeners. Defaults to 127.0.0.1. */
   readonly advertisedHost?: string;
-  /** Where the cluster is kept; in memory only when left out. */
+  /** If omitted, the cluster exists only in memory. */
   readonly storage?: StorageOptions;
   /**
-   * Where a cluster in memory is written when its window closes, and begins again when the next one starts
-   * it; it ends with its process when left out.
+   * The file to which an in-memory cluster is saved when its window closes, and from which it is restored at
+   * the next start. If omitted, the data ends with the process.
    */
   readonly memoryFile?: string;
-  /** What topics may be called; whatever Kafka allows when left out. */
+  /** The naming policy for new topics. If omitted, any valid Kafka name is allowed. */
   readonly naming?: NamingPolicy;
-  /** Topics to create once the cluster serves. */
+  /** The topics to create at startup. */
   readonly topics: readonly InitialTopic[];
 }
 
 export interface InitialTopic {
   readonly name: string;
   readonly partitions: number;
-  /** `defaultReplicationFactor` when left out. */
+  /** Defaults to `defaultReplicationFactor`. */
   readonly replicationFactor?: number;
   readonly configs?: Readonly<Record<string, string>>;
 }
@@ -121,7 +117,7 @@ export interface BrokerAddress {
   readonly port: number;
 }
 
-/** Where the schema registry listens, or the port that it could not have. */
+/** The URL of the schema registry, or its port if that was unavailable. */
 export type RegistryStatus =
   | { readonly url: string; readonly takenPort?: undefined }
   | { readonly takenPort: number; readonly url?: undefined };
@@ -133,16 +129,13 @@ export interface NodeStatus {
   readonly nodeId: number;
   readonly port: number;
   readonly state: NodeState;
-  /** What the network does to the node at the moment; it outlasts the node's crashes and starts. */
+  /** The node's active network fault. It persists across restarts of the node. */
   readonly drill?: NetworkFault;
-  /** What its clients suffer at the moment; they outlast crashes and starts as well. */
+  /** The node's active request faults. They also persist across restarts. */
   readonly faults?: readonly Fault[];
 }
 
-/**
- * What can be done to a node. `isolateNode`, `slowNode` and `injectFault` last until `healNode`, or `healAll`
- * for every node.
- */
+/** An action on a node. `isolateNode`, `slowNode` and `injectFault` last until `healNode` or `healAll`. */
 export type NodeRequest =
   | {
       readonly type: 'stopNode' | 'killNode' | 'startNode' | 'isolateNode' | 'healNode';
@@ -152,18 +145,16 @@ export type NodeRequest =
   | { readonly type: 'injectFault'; readonly nodeId: number; readonly fault: Fault }
   | { readonly type: 'healAll' };
 
-/** Why a broker is out of touch with the controller, or leads no longer. */
+/** The reason why a broker was fenced or lost a leadership. */
 export type BrokerAbsenceReason = 'stops' | 'notHeard' | 'startedAnew' | 'gone' | 'gaveUp';
 
-/**
- * Why a partition has another leader: the one before is absent, or the first of its replicas gets it back.
- */
+/** The reason for a leader change: the previous leader is unavailable, or the preferred replica took over. */
 export type LeaderChangeReason = BrokerAbsenceReason | 'preferred';
 
-/** What has happened in the cluster, for a timeline. `at` is in milliseconds since the epoch. */
+/** An event in the cluster's timeline. `at` is in milliseconds since the epoch. */
 export type ClusterEvent =
   | { readonly type: 'drill'; readonly at: number; readonly request: NodeRequest }
-  /** `before` -1 = the first one. */
+  /** `before` is -1 for the first controller. */
   | { readonly type: 'controller'; readonly at: number; readonly nodeId: number; readonly before: number }
   | {
       readonly type: 'fenced';
@@ -172,7 +163,7 @@ export type ClusterEvent =
       readonly why: BrokerAbsenceReason;
     }
   | { readonly type: 'unfenced'; readonly at: number; readonly nodeId: number }
-  /** -1 = nobody. */
+  /** `leader` and `before` are -1 if there is no leader. */
   | {
       readonly type: 'leader';
       readonly at: number;
@@ -193,45 +184,45 @@ export type ClusterEvent =
       readonly at: number;
       readonly change: 'created' | 'deleted';
       readonly topic: string;
-      /** Only of one that was created: it had been deleted before. */
+      /** Set on creation if a topic with this name was deleted earlier. */
       readonly again?: true;
-      /** The client that has asked for the topic, where it was created for that. */
+      /** The client whose request caused the auto-creation. */
       readonly client?: string;
     }
-  /** Every partition has a leader and enough replicas in sync again. */
+  /** Every partition has a leader and enough in-sync replicas again. */
   | { readonly type: 'healthy'; readonly at: number }
   | { readonly type: 'group'; readonly at: number; readonly event: GroupEvent };
 
 export interface MemoryStatus {
-  /** Sizes of all replicas' logs, summed. */
+  /** The total size of all replicas' logs. */
   readonly logBytes: number;
-  /** Of the whole process. */
+  /** The resident set size of the whole process. */
   readonly residentBytes: number;
   readonly limitBytes: number;
-  /** What all logs keep alive, each shared piece counted once: what the limit is about. */
+  /** The memory that the logs retain, counting shared buffers once. The limit applies to this value. */
   readonly heldBytes: number;
-  /** Bytes of records that were removed because of the limit, since the start. */
+  /** The bytes of records deleted because of the limit since startup. */
   readonly droppedBytes: number;
-  /** Whether producers are refused because nothing more can be removed. */
+  /** True if writes are rejected because no more records can be deleted. */
   readonly refusing: boolean;
 }
 
 export type ControlRequest =
   | { readonly type: 'start'; readonly options: ServerOptions }
-  /** With `save` a cluster in memory is written to its `memoryFile`. */
+  /** With `save`, an in-memory cluster is written to its `memoryFile`. */
   | { readonly type: 'stop'; readonly save: boolean }
   | NodeRequest
-  /** From now on, in place of what was enforced before; undefined = nothing is. */
+  /** Replaces the naming policy. Undefined disables it. */
   | { readonly type: 'enforceNaming'; readonly policy: NamingPolicy | undefined }
-  /** Lets time pass at once: `7d`, or a number of milliseconds. */
+  /** Moves the cluster's clock forward by a duration such as `7d`, or by milliseconds. */
   | { readonly type: 'advance'; readonly by: string | number }
-  /** From now on every client's request is told, or none. */
+  /** Turns the tracing of client requests on or off. */
   | { readonly type: 'traceRequests'; readonly on: boolean }
   | { readonly type: 'status' };
 
 /**
- * Every request is answered by one event of the same `id`; `failed` events without `id` end the cluster, the
- * others are news.
+ * A message from the worker. Each request gets one response with the same `id`. Messages without an `id` are
+ * notifications, and `failed` without an `id` means that the cluster has stopped.
  */
 export type ControlEvent =
   | {
@@ -239,46 +230,44 @@ export type ControlEvent =
       readonly id: number;
       readonly brokers: readonly BrokerAddress[];
       readonly schemaRegistry?: RegistryStatus | undefined;
-      /** Whether it goes on with what the memory file had. */
+      /** True if the cluster was restored from the memory file. */
       readonly isRestored: boolean;
     }
   | { readonly type: 'done'; readonly id: number }
-  /** One line for the output channel; of a loss a person is to hear without looking there. */
+  /** One line for the output channel. If `loss` is set, the user should also be notified. */
   | {
       readonly type: 'log';
       readonly id?: undefined;
       readonly message: string;
       readonly loss?: StorageLoss;
     }
-  /** What has happened since the last of these; a few times a second at most. */
+  /** The events and requests since the previous batch. Sent at most a few times per second. */
   | {
       readonly type: 'news';
       readonly id?: undefined;
       readonly events: readonly ClusterEvent[];
       readonly requests: readonly RequestTrace[];
     }
-  /** The use of memory has changed; at most once a second. */
+  /** Memory usage has changed. Sent at most once per second. */
   | { readonly type: 'memory'; readonly id?: undefined; readonly memory: MemoryStatus }
   | {
       readonly type: 'status';
       readonly id: number;
       readonly nodes: readonly NodeStatus[];
-      /** Whether every node that runs serves, and the others know it. */
+      /** True if every running node is ready and known to the others. */
       readonly isReady: boolean;
       /** The nodes that are registered and unfenced according to their own metadata. */
       readonly readyNodeIds: readonly number[];
       readonly memory: MemoryStatus;
-      /**
-       * How many requests of clients each node has taken since the cluster started, in order of the nodes.
-       */
+      /** The number of client requests that each node has received since startup, in node order. */
       readonly requests: readonly number[];
-      /** The client ids of all who are connected. */
+      /** The IDs of all connected clients. */
       readonly clients: readonly string[];
     }
   | {
       readonly type: 'failed';
       readonly id?: number;
-      /** `EADDRINUSE` with the port, files that cannot be read or written, or a broken invariant. */
+      /** `EADDRINUSE` comes with `port`. `STORAGE` is a file error, and `INTERNAL` is a broken invariant. */
       readonly code: 'EADDRINUSE' | 'BAD_REQUEST' | 'STORAGE' | 'INTERNAL';
       readonly port?: number;
       readonly reason: string;

@@ -1,7 +1,6 @@
 /**
- * A data directory as it is found when a process starts: `node-1`, `node-2`, … with Kafka's files in each. It
- * reads, and removes only what a crash left half written; what replicas have in common is kept in memory
- * once.
+ * Reads a data directory at startup. It has one subdirectory per broker (`node-1`, `node-2`, …) with Kafka's
+ * files. Bytes that replicas have in common are held in memory once.
  */
 
 import { readdir, readFile, rm, stat } from 'node:fs/promises';
@@ -11,12 +10,12 @@ import { addTo } from '../base/multimap.ts';
 import type { StoredFile, StoredFiles } from '../broker/storage/storage.ts';
 import { temporarySuffix } from './fileStorage.ts';
 
-/** A node's directory in the data directory. */
+/** Returns the name of a broker's subdirectory. */
 export function nodeDirectoryName(nodeId: number): string {
   return `node-${nodeId}`;
 }
 
-/** All files of each node, by their paths in its directory. A node without a directory has none. */
+/** Returns each broker's files by relative path. The map is empty for a broker without a directory. */
 export async function readNodeFiles(
   directory: string,
   nodeIds: readonly number[],
@@ -30,7 +29,7 @@ export async function readNodeFiles(
     }
   }
   for (const [path, ownerIds] of nodeIdsByPath) {
-    // The same segment of every replica, one after the other, so that at no time there are many copies.
+    // Read all copies of one file in sequence, so that duplicates are released early.
     const copies: StoredFile[] = [];
     for (const nodeId of ownerIds) {
       const file = await readStoredFile(join(directory, nodeDirectoryName(nodeId), path));
@@ -47,7 +46,7 @@ export async function readNodeFiles(
 }
 
 /**
- * Paths of files with `/` between their parts; what a crash left half written is not among them, and goes.
+ * Returns relative file paths with `/` as the separator. Deletes temporary files that a crash left behind.
  */
 async function listFiles(directory: string): Promise<readonly string[]> {
   const entries = await readdir(directory, { withFileTypes: true, recursive: true }).catch(

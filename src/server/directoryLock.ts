@@ -1,6 +1,6 @@
 /**
- * Keeps two processes from writing to one data directory: a `.lock` file, as Kafka has one, that names its
- * holder.
+ * Prevents two processes from writing to one data directory. As in Kafka it uses a `.lock` file, which
+ * identifies the holder.
  */
 
 import { writeFileSync } from 'node:fs';
@@ -17,7 +17,7 @@ import {
 } from './processName.ts';
 import { StorageError } from './storageError.ts';
 
-/** A window that reloads starts the new host before the old one is quite gone. */
+/** When a window reloads, the new extension host starts before the old one has exited. */
 const defaultTimeoutMs = 5_000;
 const pollIntervalMs = 100;
 
@@ -28,7 +28,10 @@ export class DirectoryLock {
     this.#path = path;
   }
 
-  /** Makes the directory if need be. @throws StorageError when another living process has it */
+  /**
+   * Acquires the lock, creating the directory if needed.
+   * @throws StorageError if a running process still holds it after the timeout
+   */
   static async acquire(directory: string, timeoutMs = defaultTimeoutMs): Promise<DirectoryLock> {
     await makeDirectory(directory);
     const path = join(directory, '.lock');
@@ -50,7 +53,9 @@ export class DirectoryLock {
   }
 }
 
-/** With those above it. Node's own way of that never ends where a directory takes no entries, as /proc. */
+/**
+ * Creates a directory and its parents. Node's recursive `mkdir` loops forever on file systems such as /proc.
+ */
 async function makeDirectory(path: string): Promise<void> {
   const parent = dirname(path);
   if (parent !== path && !(await exists(parent))) await makeDirectory(parent);
@@ -70,11 +75,11 @@ async function exists(path: string): Promise<boolean> {
     .catch(() => false);
 }
 
-/** @returns the process that has it, undefined when it is ours now */
+/** Returns undefined if the lock was acquired, or else the process that holds it. */
 async function tryAcquire(path: string): Promise<ProcessIdentity | undefined> {
   for (;;) {
     try {
-      // At once, so that hardly anybody ever finds it empty.
+      // Write synchronously, to minimize the time in which the file is empty.
       writeFileSync(path, formatCurrentProcess(), { flag: 'wx' });
       return undefined;
     } catch (error) {
@@ -87,15 +92,15 @@ async function tryAcquire(path: string): Promise<ProcessIdentity | undefined> {
 }
 
 /**
- * Of two who find a dead process's lock, one moves it away; what the other moves then is not dead, and goes
- * back.
+ * Removes a dead process's lock. If two processes race, the second may move the first one's new lock, and
+ * then puts it back.
  */
 async function removeStaleLock(path: string, staleText: string | undefined): Promise<void> {
   const movedPath = `${path}.${process.pid}`;
   try {
     await rename(path, movedPath);
   } catch (error) {
-    // Gone already; anything else stays as it is however often one tries.
+    // The lock was already removed. Retrying would not fix any other error.
     if (hasErrorCode(error, 'ENOENT')) return;
     throw error;
   }

@@ -1,14 +1,14 @@
-/** Whether a disk has room for a cluster to start: one that runs out of it a moment later helps nobody. */
+/** Checks for free disk space at startup, so that a cluster does not start only to fail immediately. */
 import { statfs } from 'node:fs/promises';
 import { StorageError } from './storageError.ts';
 
 const mebibyte = 1024 * 1024;
-/** Directories, checkpoints and metadata of a start, without a single message. */
+/** The space for directories, checkpoints and metadata, without any messages. */
 const minFreeBytes = 16 * mebibyte;
 
 /**
- * @param pendingBytes what is to be written at once
- * @throws StorageError with what is free and what is needed
+ * @param pendingBytes the size of the writes that are already queued
+ * @throws StorageError with the free and the required space
  */
 export async function requireDiskSpace(
   directory: string,

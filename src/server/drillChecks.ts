@@ -1,21 +1,19 @@
-/**
- * What a drill may be: it may come from a webview or a command line, so nothing of it is taken for granted.
- */
+/** Validates faults, which are untrusted input from a webview or the command line. */
 import { type Fault, faultableApis, supportsErrorFault } from '../broker/requestFaults.ts';
 import { errorCodes } from '../protocol/errors.ts';
 
-/** A request between nodes is given up within seconds: longer delays only look like isolation. */
+/** Requests between brokers time out within seconds, so a longer delay is equivalent to isolation. */
 const maxDelayMs = 60_000;
 const maxTimes = 1_000_000;
 
-/** @throws RangeError unless it is a delay in milliseconds that makes sense */
+/** @throws RangeError if the delay is not a whole number in the allowed range */
 export function validateDelay(delayMs: number): void {
   if (!Number.isInteger(delayMs) || delayMs < 1 || delayMs > maxDelayMs) {
     throw new RangeError(`The delay must be a whole number from 1 to ${maxDelayMs} ms.`);
   }
 }
 
-/** @throws RangeError for a fault that cannot be injected, with what can be */
+/** @throws RangeError if the fault is not supported; the message lists the alternatives */
 export function validateFault({ api, effect, times }: Fault): void {
   if (!faultableApis.includes(api)) {
     throw new RangeError(`Faults are not supported for ${api}. Use one of: ${faultableApis.join(', ')}.`);

@@ -1,7 +1,7 @@
-/** Events of the cluster as lines of the log. Pure. */
+/** Formats cluster events as log lines. Pure. */
 import type { BrokerAbsenceReason, ClusterEvent } from './control.ts';
 
-/** A line names so many partitions, and counts the rest. */
+/** The number of partitions that a line lists by name. The rest are counted. */
 const maxListedNames = 4;
 
 const absenceDescriptions: Readonly<Record<BrokerAbsenceReason, string>> = {
@@ -12,7 +12,7 @@ const absenceDescriptions: Readonly<Record<BrokerAbsenceReason, string>> = {
   gaveUp: 'gave up leadership',
 };
 
-/** undefined for what other lines tell already. */
+/** Returns undefined for events that are not logged here. */
 export function formatClusterEvent(event: ClusterEvent): string | undefined {
   switch (event.type) {
     case 'controller': {

@@ -1,4 +1,7 @@
-/** A fault in the words of the command line: `Produce NOT_ENOUGH_REPLICAS 3`, `Fetch delay=500`. */
+/**
+ * Parses and formats faults in command-line syntax, such as `Produce NOT_ENOUGH_REPLICAS 3` or
+ * `Fetch delay=500`.
+ */
 import { errorMessage } from '../base/errors.ts';
 import { type Fault, type FaultableApi, type FaultEffect, faultableApis } from '../broker/requestFaults.ts';
 import { type ErrorName, errorCodes } from '../protocol/errors.ts';
@@ -7,7 +10,7 @@ import { UsageError } from './usageError.ts';
 
 const effectHint = 'an error name, cut, lost-answer, or delay=MS';
 
-/** @throws UsageError when the words are not understood: the message says what was expected */
+/** @throws UsageError if the arguments are invalid; the message lists the valid ones */
 export function parseFault([apiArg, effectArg, times]: readonly string[]): Fault {
   const api = faultableApis.find((name) => name.toLowerCase() === apiArg?.toLowerCase());
   if (api === undefined) throw new UsageError(`missing API. Use one of: ${faultableApis.join(', ')}`);
@@ -15,7 +18,7 @@ export function parseFault([apiArg, effectArg, times]: readonly string[]): Fault
   return createFault(api, parseEffect(effectArg), times);
 }
 
-/** The fault as the command line writes it. */
+/** Formats a fault in the syntax of `parseFault`. */
 export function formatFault({ api, effect, times }: Fault): string {
   return [api, formatEffect(effect), ...(times === undefined ? [] : [String(times)])].join(' ');
 }

@@ -1,7 +1,6 @@
 /**
- * Does to files what the cluster's nodes ask for, in the background and in their order: one step after the
- * other, so that whenever the process dies, the files are as they were at one moment of the cluster's
- * history. Must not decide what is written.
+ * Performs the queued file operations in the background, one step at a time. If the process dies, the files
+ * therefore reflect a single point in the cluster's history. This class does not decide what is written.
  */
 
 import { type FileHandle, mkdir, open, rename, rm, truncate } from 'node:fs/promises';
@@ -11,22 +10,19 @@ import type { FileOperation, StorageQueue, StorageStep } from '../broker/storage
 import type { FlushPolicy } from './control.ts';
 import { UnsyncedFiles } from './unsyncedFiles.ts';
 
-/** Files that stay open between appends. */
+/** The number of files that stay open between appends. */
 const maxOpenFiles = 200;
-/** Files that are written, or forced to disk, at once. */
+/** The number of files that are written or flushed concurrently. */
 const maxConcurrentWrites = 4;
-/** Small appends are copied together up to this size, so that each write is worth its call. */
+/** Small appends are merged up to this size, to save system calls. */
 const writeBatchBytes = 256 * 1024;
-/** Of the name under which a file is written that is to take another's place. */
+/** The suffix of the temporary file that atomically replaces another. */
 export const temporarySuffix = '.tmp';
 
 export interface FileStorageHost {
-  /**
-   * Everything up to this position of the queue is in the files, and on the disk where the policy asks for
-   * it.
-   */
+  /** All operations up to this queue position are written, and flushed if the policy requires it. */
   onWritten(position: number): void;
-  /** The files cannot be written any more; nothing further is attempted. */
+  /** A write failed. No further writes are attempted. */
   onError(error: unknown): void;
 }
 
@@ -35,7 +31,7 @@ export class FileStorage {
   readonly #queue: StorageQueue;
   readonly #flush: FlushPolicy;
   readonly #host: FileStorageHost;
-  /** Files that are open for the next append. */
+  /** The files that are open for appending. */
   readonly #handles = new Map<string, FileHandle>();
   readonly #unsynced = new UnsyncedFiles();
   #draining: Promise<void> | undefined;
@@ -48,7 +44,7 @@ export class FileStorage {
     this.#host = host;
   }
 
-  /** Begins with what has been added to the queue, unless it is being worked on already. */
+  /** Starts processing the queue, unless that is already in progress. */
   drain(): void {
     if (this.#draining !== undefined || this.#hasFailed || this.#queue.isEmpty) return;
     this.#draining = this.#drain()
@@ -62,7 +58,7 @@ export class FileStorage {
       });
   }
 
-  /** Writes what is left, and closes the files. */
+  /** Writes the remaining operations and closes the files. */
   async close(): Promise<void> {
     await this.#draining;
     this.drain();
@@ -76,7 +72,7 @@ export class FileStorage {
       const { position } = this.#queue;
       for (const step of this.#queue.take()) {
         await this.#performStep(step);
-        // A power cut must not find a step on the disk and the one before it missing.
+        // Flush after each step, so that a power failure cannot persist a step without the previous one.
         if (this.#flush === 'always') await this.#sync();
       }
       this.#host.onWritten(position);
@@ -136,7 +132,7 @@ export class FileStorage {
     }
   }
 
-  /** Under another name first, as Kafka writes its checkpoints. */
+  /** Writes a temporary file and renames it, as Kafka does for checkpoints. */
   async #replace(path: string, bytes: Buffer): Promise<void> {
     await this.#close(path);
     const temporary = `${path}${temporarySuffix}`;
@@ -174,7 +170,7 @@ export class FileStorage {
     }
   }
 
-  /** A file or directory will not be there any more, or be another one. */
+  /** Closes the file, or all files in the directory, before it is removed or renamed. */
   async #closeWithin(path: string): Promise<void> {
     const isWithin = (name: string): boolean => name === path || name.startsWith(`${path}/`);
     for (const name of [...this.#handles.keys()].filter(isWithin)) await this.#close(name);
@@ -185,12 +181,12 @@ export class FileStorage {
     this.#handles.delete(path);
   }
 
-  /** Forces to disk what has changed. Only then is a power cut like a crash. */
+  /** Flushes all changes to disk, so that they survive a power failure. */
   async #sync(): Promise<void> {
     await forEachConcurrently(maxConcurrentWrites, this.#unsynced.files, (path) =>
       this.#syncPath(path, 'r+'),
     );
-    // Windows knows no such thing as a directory that is forced to disk.
+    // Windows cannot flush a directory.
     const directories = process.platform === 'win32' ? [] : this.#unsynced.directories;
     await forEachConcurrently(maxConcurrentWrites, directories, (path) => this.#syncPath(path, 'r'));
     this.#unsynced.clear();
@@ -211,7 +207,7 @@ export class FileStorage {
   }
 }
 
-/** Does something with each item, several at a time. */
+/** Runs `action` for each item, with at most `concurrency` calls in progress. */
 async function forEachConcurrently<Item>(
   concurrency: number,
   items: readonly Item[],

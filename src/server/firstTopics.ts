@@ -1,4 +1,4 @@
-/** The topics that a host wants to have from the start. What is kept on disk may hold them already. */
+/** Creates the topics that a host requests at startup. A restored cluster may already have them. */
 import type { Broker } from '../broker/broker.ts';
 import { errorCodes } from '../protocol/errors.ts';
 import { createTopicsApi } from '../protocol/messages/createTopics.ts';
@@ -8,9 +8,9 @@ const timeoutMs = 10_000;
 const successCodes: ReadonlySet<number> = new Set([errorCodes.NONE, errorCodes.TOPIC_ALREADY_EXISTS]);
 
 /**
- * Makes those that do not exist yet.
- * @param run does something with the cluster in its own time
- * @throws RangeError with Kafka's reason when one is refused
+ * Creates the topics that do not exist yet.
+ * @param run runs an action on the cluster after advancing its clock
+ * @throws RangeError with Kafka's error message if a topic is rejected
  */
 export function createMissingTopics(
   broker: Broker,

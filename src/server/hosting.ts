@@ -1,6 +1,6 @@
 /**
- * From what a host asks for to a cluster that serves it: configs, start, first topics. Shared by worker and
- * command line.
+ * Starts a cluster from `ServerOptions`: builds the broker configs, starts the server and creates the initial
+ * topics. Used by the worker and the command line.
  */
 import { hostname, platform } from 'node:os';
 import type { ServerOptions } from './control.ts';
@@ -9,8 +9,8 @@ import { KafkaServer } from './server.ts';
 import type { ServerHost } from './serverHost.ts';
 
 /**
- * What differs from Kafka's defaults, as a server.properties for development would have it: all nodes share
- * one process, so that failures are noticed sooner, and memory is the disk.
+ * Overrides of Kafka's defaults for development. All brokers share one process, so failures can be detected
+ * sooner, and logs are held in memory.
  */
 export const developmentConfigs: Readonly<Record<string, string>> = {
   'broker.heartbeat.interval.ms': '100',
@@ -34,11 +34,12 @@ const standardAuthorizer = 'org.apache.kafka.metadata.authorizer.StandardAuthori
 type StartClusterHost = Omit<ServerHost, 'configs' | 'memoryLimitBytes'>;
 
 /**
- * Starts a cluster and makes its first topics; kept on disk, all of it is written when this resolves.
- * @throws PortInUseError, StorageError, RangeError when a topic is refused; nothing runs then
+ * Starts a cluster and creates its initial topics. A persistent cluster has written them to disk when this
+ * resolves.
+ * @throws PortInUseError, StorageError, or RangeError if a topic is rejected; nothing is left running
  */
 export async function startCluster(options: ServerOptions, host: StartClusterHost): Promise<KafkaServer> {
-  // Until somebody has the cluster, what it fails of is why it did not start.
+  // A failure during startup rejects this call instead of being reported to the host.
   let rejectStart: ((error: unknown) => void) | undefined;
   const failure = new Promise<never>((_, reject) => {
     rejectStart = reject;
@@ -63,7 +64,7 @@ async function openRegistry(
   host: StartClusterHost,
 ): Promise<RegistryServer | undefined> {
   if (options.schemaRegistryPort === undefined) return undefined;
-  // A cluster without a registry does not wait for Node's HTTP to load.
+  // Imported lazily, so that a cluster without a registry does not load Node's HTTP module.
   const { RegistryServer } = await import('./registryServer.ts');
   const registry = new RegistryServer(options.advertisedHost, (message) => host.log(message));
   await registry.listen(options.schemaRegistryPort);
@@ -77,7 +78,8 @@ async function startServer(options: ServerOptions, host: StartClusterHost): Prom
     memoryLimitBytes: options.memoryLimitMebibytes * mebibyte,
     configs: {
       ...developmentConfigs,
-      // `probe.ts` of the editor's side compares it with its own. Windows and its Linux have the same name.
+      // The editor's port probe compares this with its own machine. Windows and WSL share a host name, so the
+      // platform is included.
       'eddy.machine': `${hostname()} (${platform()})`,
       ...(registryUrl !== undefined && { 'eddy.schema.registry.url': registryUrl }),
       'log.segment.bytes': String(segmentBytes(options.memoryLimitMebibytes)),
@@ -97,7 +99,8 @@ async function startServer(options: ServerOptions, host: StartClusterHost): Prom
 }
 
 /**
- * Memory is the disk and is freed by segments: 16 MiB, and less where a few of them would be all there is.
+ * Returns the segment size. Memory is freed one segment at a time, so a low memory limit needs segments
+ * smaller than the usual 16 MiB.
  */
 function segmentBytes(memoryLimitMebibytes: number): number {
   return Math.min(16, Math.max(1, Math.floor(memoryLimitMebibytes / 64))) * mebibyte;

@@ -1,4 +1,4 @@
-/** One node's port and the sockets of its clients. Knows nothing of what is said on them. */
+/** Manages one broker's port and client sockets. It does not interpret the bytes. */
 import { createServer, type Server, type Socket } from 'node:net';
 import { createServer as createTlsServer, TLSSocket } from 'node:tls';
 import type { ConnectedClient, Connection } from '../broker/connection.ts';
@@ -7,19 +7,19 @@ import { PortInUseError } from './portInUse.ts';
 
 export const loopbackHost = '127.0.0.1';
 
-/** `max.connections` of a node: more than a laptop's applications open, few enough to hold in memory. */
+/** A broker's `max.connections`. It is more than local applications open, but low enough to bound memory. */
 const maxConnectionsPerNode = 10_000;
 
 export interface NodeListener {
   readonly nodeId: number;
-  /** 0 until the system has chosen one. */
+  /** 0 until the system has assigned a port. */
   port: number;
   server: Server | undefined;
   readonly sockets: Map<Socket, Connection>;
   readonly tls: ListenerSecurity['tls'];
 }
 
-/** @throws PortInUseError when the port is taken */
+/** @throws PortInUseError if the port is in use */
 export function listen(listener: NodeListener): Promise<void> {
   const server = createListenerServer(listener.tls);
   return new Promise((resolve, reject) => {
@@ -43,8 +43,8 @@ function createListenerServer(tls: ListenerSecurity['tls']): Server {
 }
 
 /**
- * Of clients whose handshake is complete.
- * @param getThrottleMs for how long a client must not be served, having opened too many connections
+ * Passes each new connection to `accept`, after the TLS handshake if there is one.
+ * @param getThrottleMs returns the throttle time of a client that exceeds its connection rate, or 0
  */
 export function acceptClients(
   { server, tls, sockets }: NodeListener,
@@ -62,7 +62,10 @@ export function acceptClients(
   });
 }
 
-/** Closed at once, its client would come again at once: it waits first, as Kafka has it (KIP-612). */
+/**
+ * Closes a throttled connection after a delay, as Kafka does (KIP-612). Otherwise the client would reconnect
+ * immediately.
+ */
 function closeAfter(socket: Socket, waitMs: number): void {
   const timer = setTimeout(() => socket.destroy(), waitMs);
   socket.on('error', () => socket.destroy());
@@ -71,7 +74,7 @@ function closeAfter(socket: Socket, waitMs: number): void {
   socket.unref();
 }
 
-/** Where the client is, and whom its certificate names, both as Kafka writes them. */
+/** Returns the client's address and certificate name, in Kafka's format. */
 export function describeClient(socket: Socket): ConnectedClient {
   return {
     host: `/${socket.remoteAddress ?? loopbackHost}`,
@@ -80,15 +83,14 @@ export function describeClient(socket: Socket): ConnectedClient {
   };
 }
 
-/** The most particular first: `CN=anna,O=Acme`. */
+/** Returns the certificate's subject with the most specific part first, such as `CN=anna,O=Acme`. */
 function certificateName(socket: Socket): string | undefined {
   if (!(socket instanceof TLSSocket) || !socket.authorized) return undefined;
   return socket.getPeerX509Certificate()?.subject.split('\n').reverse().join(',');
 }
 
 /**
- * What is answered within one turn of the event loop goes to the kernel in one call. The client may have gone
- * meanwhile.
+ * Writes a response, unless the socket is closed. All writes in one tick are combined into one system call.
  */
 export function writeToSocket(socket: Socket, parts: readonly Buffer[]): void {
   if (socket.destroyed) return;
@@ -99,7 +101,7 @@ export function writeToSocket(socket: Socket, parts: readonly Buffer[]): void {
   for (const part of parts) socket.write(part);
 }
 
-/** Nobody is let in any more, and who is there is cut off. */
+/** Closes the port and all its connections. */
 export function closeListener(listener: NodeListener): void {
   listener.server?.close();
   listener.server = undefined;
@@ -107,7 +109,7 @@ export function closeListener(listener: NodeListener): void {
   listener.sockets.clear();
 }
 
-/** What those who are connected call themselves; those without a name are left out. */
+/** Returns the distinct, non-empty IDs of the connected clients. */
 export function listClientIds(listeners: Iterable<NodeListener>): readonly string[] {
   const connections = [...listeners].flatMap(({ sockets }) => [...sockets.values()]);
   return [...new Set(connections.map(({ clientId }) => clientId))].filter((id) => id !== '');

@@ -1,6 +1,6 @@
 /**
- * The users that may log in, as the broker's mechanisms want them. Passwords of SCRAM are salted and hashed
- * at once.
+ * Creates the broker's SASL mechanisms from the configured users. SCRAM passwords are salted and hashed up
+ * front.
  */
 import { createHash, createHmac, pbkdf2Sync, randomBytes, timingSafeEqual } from 'node:crypto';
 import type { SaslMechanism } from '../broker/sasl/mechanism.ts';
@@ -22,7 +22,7 @@ type SaslSettings = NonNullable<ListenerSecurity['sasl']>;
 
 const noSasl: SaslSettings = { mechanisms: [], users: [], maxReauthMs: 0 };
 
-/** Kafka's least, for both of its mechanisms. */
+/** Kafka's minimum for both SCRAM mechanisms. */
 const iterations = 4_096;
 
 const scramHashes: ScramHashes = {
@@ -37,7 +37,7 @@ function createScramHash(algorithm: 'sha256' | 'sha512'): ScramHash {
   };
 }
 
-/** What the cluster needs of them; without any, whoever connects is served. */
+/** Returns the cluster's SASL options. Without `sasl`, clients need no authentication. */
 export function createSaslOptions(sasl?: SaslSettings) {
   return { saslMechanisms: createMechanisms(sasl), scramHashes };
 }

@@ -1,8 +1,9 @@
 /**
- * One file that holds the disks of a cluster in memory: segments one after the other, and at the end a table
- * of what is where, as in a ZIP. Whoever stops in the middle leaves no table, and so nothing that could be
- * taken for the whole. It is written while an editor waits: the newest messages first, and what a deadline or
- * a full disk leaves no room for is counted.
+ * Reads and writes the single file that stores an in-memory cluster's disks. The file has the segments first
+ * and a table of contents at the end, like a ZIP archive, so an incomplete file is always detected.
+ *
+ * It is written while the editor waits to exit. The newest messages come first, and messages that exceed the
+ * deadline or the disk space are only counted.
  */
 import {
   closeSync,
@@ -24,16 +25,16 @@ import {
 import type { StoredFile, StoredFiles } from '../broker/storage/storage.ts';
 import { crc32c } from '../protocol/crc32c.ts';
 
-/** What fits is up to whoever writes. */
+/** The time and space available for writing. */
 export interface WriteBudget {
-  /** As `performance.now()` has it. */
+  /** A `performance.now()` value. */
   readonly deadline: number;
   readonly bytes: number;
 }
 
 export interface SavedMemory {
   readonly nodes: ReadonlyMap<number, StoredFiles>;
-  /** How many messages of each topic were left out, the oldest of their partitions. */
+  /** The number of omitted messages by topic. They are the oldest of their partitions. */
   readonly missing: ReadonlyMap<string, number>;
 }
 
@@ -43,7 +44,7 @@ interface FileTable {
 }
 
 interface FileTableEntry {
-  /** All nodes that have the same. */
+  /** The nodes that have this file with identical contents. */
   readonly nodes: readonly number[];
   readonly path: string;
   readonly position: number;
@@ -51,22 +52,22 @@ interface FileTableEntry {
   readonly modified: number;
 }
 
-/** A segment of one log, on all nodes that hold the same bytes. */
+/** A segment, and the nodes that share its bytes. */
 interface SharedSegment {
   readonly path: string;
   readonly exported: ExportedLog;
   readonly segment: Segment;
   readonly parts: readonly Buffer[];
   readonly nodes: number[];
-  /** The smaller, the later it is written. */
+  /** The sort key. Segments with a higher value are written first. */
   readonly newestTime: number;
 }
 
-/** Behind the table: its length, its checksum, and this. */
+/** The last bytes of the footer, which starts with the table's length and checksum. */
 const magic = Buffer.from('eddy-memory-1\n');
 const footerSize = 8 + magic.length;
 
-/** What it is called until it is whole. */
+/** Returns the path that the file has until it is complete. */
 export function temporaryPath(path: string): string {
   return `${path}.tmp`;
 }
@@ -89,7 +90,7 @@ export function writeMemoryFile(
   }
 }
 
-/** @returns undefined when it was not written to its end */
+/** Returns undefined if the file is incomplete. */
 export function readMemoryFile(path: string): SavedMemory | undefined {
   const file = openSync(path, 'r');
   try {
@@ -115,7 +116,10 @@ function writeAll(file: number, nodes: ReadonlyMap<number, ExportedDisk>, budget
   const now = Date.now();
   const entries: FileTableEntry[] = [];
   let position = 0;
-  /** @returns whether all of it was written in time; else the next file takes its place */
+  /**
+   * Writes one entry. Returns false if the deadline passes, and the next entry then overwrites the partial
+   * data.
+   */
   const add = (
     entry: Pick<FileTableEntry, 'nodes' | 'path' | 'modified'>,
     parts: readonly Buffer[],
@@ -137,7 +141,7 @@ function writeAll(file: number, nodes: ReadonlyMap<number, ExportedDisk>, budget
     const { exported, segment, parts, path } = shared;
     const entry = { nodes: shared.nodes, path, modified: segment.lastModifiedMs };
     if (exported.isInternal) add(entry, parts);
-    // Where one is left out, those before it are, too: a log has no gap.
+    // After one segment is skipped, skip all older ones, so that no log has a gap.
     else if (skipped.length > 0 || position + segment.sizeBytes > budget.bytes) skipped.push(shared);
     else if (!add(entry, parts, budget.deadline)) skipped.push(shared);
   }
@@ -149,11 +153,11 @@ function writeAll(file: number, nodes: ReadonlyMap<number, ExportedDisk>, budget
   footer.writeUInt32BE(table.length, 0);
   footer.writeUInt32BE(crc32c(table), 4);
   for (const part of [table, footer, magic]) position += writeFully(file, part, position);
-  // What was begun when time was over may reach further.
+  // An entry that the deadline interrupted may extend past the footer.
   ftruncateSync(file, position);
 }
 
-/** Logs of which nothing was written: a segment without records says where each of them goes on. */
+/** Yields an empty segment for each log with no saved segment, to preserve its end offset. */
 function* emptySegmentPaths(
   nodes: ReadonlyMap<number, ExportedDisk>,
   entries: readonly FileTableEntry[],
@@ -170,7 +174,7 @@ function* emptySegmentPaths(
   }
 }
 
-/** Internal topics first, and of each log the newest segment before the others. */
+/** Returns the distinct segments, internal topics first and then from newest to oldest. */
 function listSegmentsNewestFirst(nodes: ReadonlyMap<number, ExportedDisk>): readonly SharedSegment[] {
   const byPath = new Map<string, SharedSegment[]>();
   for (const [node, { logs }] of nodes) {
@@ -194,7 +198,7 @@ function listSegmentsNewestFirst(nodes: ReadonlyMap<number, ExportedDisk>): read
     .sort((a, b) => (a.newestTime < b.newestTime ? 1 : a.newestTime > b.newestTime ? -1 : 0));
 }
 
-/** Replicas view what their leader has written. */
+/** Followers hold views of their leader's buffers, so comparing references is enough. */
 function areSameMemory(some: readonly Buffer[], others: readonly Buffer[]): boolean {
   return (
     some.length === others.length &&
@@ -207,7 +211,7 @@ function areSameMemory(some: readonly Buffer[], others: readonly Buffer[]): bool
   );
 }
 
-/** By topic, those that no replica has in the file. */
+/** Counts, by topic, the messages that were saved for no replica. */
 function countMissingMessages(
   skipped: readonly SharedSegment[],
   entries: readonly FileTableEntry[],
@@ -223,14 +227,17 @@ function countMissingMessages(
   return counts;
 }
 
-/** All of it: the system may take a part at a time. */
+/** Writes all bytes. A single system call may write only some. */
 function writeFully(file: number, bytes: Buffer, position: number): number {
   for (let done = 0; done < bytes.length; )
     done += writeSync(file, bytes, done, bytes.length - done, position + done);
   return bytes.length;
 }
 
-/** Memory of its own, which is free when a log lets go of it. Less than was asked for where the file ends. */
+/**
+ * Reads into an unpooled buffer, so that the memory is freed when a log releases it. The result is shorter at
+ * the end of the file.
+ */
 function readFully(file: number, position: number, length: number): Buffer {
   const bytes = Buffer.allocUnsafeSlow(length);
   let done = 0;

@@ -1,7 +1,6 @@
 /**
- * Where a cluster in memory outlives its process: a file that is written when its window closes, and that the
- * next window's cluster begins with. It is never a reason not to start: what cannot be read or written is
- * told, and the cluster goes without.
+ * Saves an in-memory cluster to a file when its window closes, and restores it at the next start. Errors are
+ * logged and never prevent the cluster from starting.
  */
 
 import { existsSync, rmSync, statfsSync } from 'node:fs';
@@ -20,20 +19,20 @@ import type { StorageLoss } from './control.ts';
 import { DirectoryLock } from './directoryLock.ts';
 import { readMemoryFile, temporaryPath, writeMemoryFile } from './memoryFile.ts';
 
-/** VS Code gives extensions 5 s to end, and the file still gets its table after this (ms). */
+/** VS Code gives extensions 5 seconds to deactivate, and the file's table is written after this timeout. */
 const saveTimeoutMs = 3_000;
-/** What stays free on the disk. */
+/** The disk space that saving leaves free. */
 const reservedDiskBytes = 1024 * 1024 * 1024;
 
-/** What the nodes of a cluster start from. */
+/** The recovered disks from which a cluster starts. */
 export interface InitialDisks {
   readonly clusterId: string;
-  /** Counts what the logs of all disks hold. */
+  /** Tracks the memory of the logs on all disks. */
   readonly memory: LogMemory;
   disk(nodeId: number): Disk | undefined;
 }
 
-/** What a closed cluster leaves behind. */
+/** The data of a cluster that has been closed. */
 export interface ClosedCluster {
   readonly clusterId: string;
   readonly nodeIds: readonly number[];
@@ -43,15 +42,15 @@ export interface ClosedCluster {
 type LogFunction = (message: string, loss?: StorageLoss) => void;
 
 export class MemoryFileStore {
-  /** Of the cluster before; undefined when there was none. */
+  /** The disks of the previous cluster, or undefined if there was none. */
   readonly disks: InitialDisks | undefined;
   readonly #file: string;
   readonly #lock: DirectoryLock;
   readonly #log: LogFunction;
 
   /**
-   * Waits for the host of before, which may still be writing.
-   * @returns undefined when the place cannot be used
+   * Waits for the previous host, which may still be writing, and reads the file. Returns undefined if its
+   * directory cannot be used.
    */
   static async open(
     file: string,
@@ -74,18 +73,21 @@ export class MemoryFileStore {
     this.#log = log;
   }
 
-  /** The cluster runs: from now on what it holds is the truth, and the file is old. */
+  /** Deletes the file once the cluster is running, because its contents are now stale. */
   deleteFile(): void {
     for (const file of [this.#file, temporaryPath(this.#file)]) rmSync(file, { force: true });
   }
 
-  /** @param cluster of the closed cluster, to be saved; undefined when nobody will ask for it again */
+  /**
+   * Saves the cluster and releases the lock.
+   * @param cluster undefined discards the data
+   */
   async close(cluster?: ClosedCluster, timeoutMs = saveTimeoutMs): Promise<void> {
     try {
       if (cluster !== undefined) this.#save(cluster, performance.now() + timeoutMs);
       await this.#lock.release();
     } catch (error) {
-      // The lock stays: without its process it says that a cluster was lost.
+      // Keep the lock. A stale lock shows the next start that a cluster was lost.
       this.#log(`the cluster was not saved: ${errorMessage(error)}`);
     }
   }
@@ -100,7 +102,7 @@ export class MemoryFileStore {
   }
 }
 
-/** @returns undefined when there are none, or none that can be used */
+/** Returns undefined if the file is missing or unusable. */
 function readDisks(file: string, nodeIds: readonly number[], log: LogFunction): InitialDisks | undefined {
   if (!existsSync(file)) return undefined;
   try {
@@ -135,7 +137,7 @@ function readDisks(file: string, nodeIds: readonly number[], log: LogFunction): 
   }
 }
 
-/** Repairs are for files that will be read again. */
+/** Discards repairs, because the file is never read again. */
 const discardingStorage: Storage = {
   append: () => {},
   truncate: () => {},

@@ -1,15 +1,15 @@
 /**
- * What there is to tell of the cluster's memory: now and then the figures, and one line when something begins
- * or ends that a user wants to know of. Reads no clock and tells nobody itself.
+ * Decides when to report the cluster's memory usage. It adds a log line when records start being deleted, and
+ * when writes start or stop being rejected. It does no I/O and reads no clock.
  */
 import type { MemoryUsage } from '../broker/memoryLimit.ts';
 
 const mebibyte = 1024 * 1024;
-/** Figures are told no more often than this, and only when they differ by a mebibyte. */
+/** The minimum time between two reports. Changes of less than 1 MiB are not reported. */
 const intervalMs = 1_000;
 
 interface MemoryReport {
-  /** For the output channel. */
+  /** The lines for the output channel. */
   readonly lines: readonly string[];
 }
 
@@ -17,7 +17,7 @@ export class MemoryMonitor {
   #lastReported: MemoryUsage | undefined;
   #nextReportMs = Number.NEGATIVE_INFINITY;
 
-  /** @returns undefined when nothing is new, or when it is too soon to say so */
+  /** Returns undefined if nothing has changed or the last report is too recent. */
   check(usage: MemoryUsage, now: number): MemoryReport | undefined {
     const lastReported = this.#lastReported;
     if (now < this.#nextReportMs || (lastReported !== undefined && isUnchanged(usage, lastReported)))

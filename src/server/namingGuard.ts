@@ -9,26 +9,27 @@ export class NamingGuard {
   #lastLine: string | undefined;
 
   /**
-   * @param log gets a line for every refusal: a client that counts on automatic creation never hears of it
+   * @param log receives a line for each rejection, because a client that relies on auto-creation never sees
+   * the reason
    */
   constructor(log: (message: string) => void) {
     this.#log = log;
   }
 
-  /** From now on; undefined = every name may be created. */
+  /** Replaces the policy. Undefined allows every name. */
   enforce(policy: NamingPolicy | undefined): void {
     this.#policy = policy;
     this.#lastLine = undefined;
   }
 
-  /** Why no topic of this name may be created; undefined when one may. */
+  /** Returns the reason why the topic must not be created, or undefined if the name is allowed. */
   validate(name: string): string | undefined {
     const reason = this.#policy === undefined ? undefined : findViolation(name, this.#policy)?.message;
     if (reason !== undefined) this.#logOnce(`topic ${name} was not created: ${reason}`);
     return reason;
   }
 
-  /** A client that is refused asks again and again. */
+  /** Skips repeated lines, because a rejected client keeps retrying. */
   #logOnce(line: string): void {
     if (line === this.#lastLine) return;
     this.#lastLine = line;

@@ -1,9 +1,8 @@
-/** Gathers what happens, so that a busy cluster does not send a message for each of it. */
+/** Batches events and request traces, so that a busy cluster does not post one message for each. */
 import type { ClusterEvent, RequestTrace } from './control.ts';
 
-/** Milliseconds. */
 const batchDelayMs = 150;
-/** Of requests between two messages the newest are kept. */
+/** A batch contains only this many of the newest requests. */
 const maxRequests = 2_000;
 
 export class EventBatcher {
@@ -21,7 +20,7 @@ export class EventBatcher {
     this.#scheduleFlush();
   }
 
-  /** It did not happen after all. What is told already stays told. */
+  /** Removes the event of an action that failed, unless it has already been sent. */
   removeEvent(event: ClusterEvent): void {
     this.#events = this.#events.filter((pending) => pending !== event);
   }

@@ -1,8 +1,8 @@
-/** What a host asks to be done to a node, carried out. */
+/** Dispatches a `NodeRequest` to the server. */
 import type { NodeRequest } from './control.ts';
 import type { KafkaServer } from './server.ts';
 
-/** @throws RangeError for a node there is not, PortInUseError when a port is taken now */
+/** @throws RangeError if the node does not exist, or PortInUseError if its port is now in use */
 export async function applyNodeRequest(server: KafkaServer, request: NodeRequest): Promise<void> {
   switch (request.type) {
     case 'stopNode':

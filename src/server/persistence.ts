@@ -1,7 +1,7 @@
 /**
- * The cluster's life on disk: takes a data directory, gives each node the disk it had, writes in the
- * background what the nodes do, and holds every answer to a client back until everything it may tell of is
- * written (output commit).
+ * Persists a cluster in a data directory. It locks the directory, recovers each broker's disk and writes
+ * changes in the background. Every response to a client is held back until all earlier changes are written
+ * (output commit).
  */
 import { resolve } from 'node:path';
 import type { Disk } from '../broker/disk.ts';
@@ -20,36 +20,36 @@ import { requireDiskSpace } from './diskSpace.ts';
 import { FileStorage } from './fileStorage.ts';
 import { StorageError } from './storageError.ts';
 
-/** While more than this waits to be written, clients are not read from. */
+/** Clients are paused while more than this is waiting to be written. */
 const maxPendingBytes = 64 * 1024 * 1024;
 
-/** Who is told how the writing goes. */
+/** Receives the progress and errors of the background writes. */
 export interface PersistenceListener {
-  /** Clients that had to wait may be read from again. */
+  /** Paused clients can be resumed. */
   onDrain(): void;
-  /** Nothing more can be written: the cluster must not go on. */
+  /** A write failed, so the cluster must stop. */
   onError(error: StorageError): void;
 }
 
 export class Persistence {
   readonly clusterId: string;
-  /** Counts what the logs of all disks hold. */
+  /** Tracks the memory of the logs on all disks. */
   readonly memory: LogMemory;
   readonly #lock: DirectoryLock;
   readonly #disks: ReadonlyMap<number, Disk>;
   readonly #queue: StorageQueue;
   readonly #files: FileStorage;
-  /** Answers in the order they were given, each with the position that must be written first. */
+  /** The held responses in order, each with the queue position that must be written first. */
   #heldResponses: { readonly position: number; readonly send: () => void }[] = [];
   #writtenPosition = 0;
-  /** Whether somebody was told that they should wait. */
+  /** True if a client was paused since the last `onDrain`. */
   #isBackpressured = false;
   #listener: PersistenceListener | undefined;
 
   /**
-   * Takes the directory and reads what the last process left in it.
-   * @param log takes lines for a person
-   * @throws StorageError when it cannot be used, by the message a person knows why
+   * Locks the directory and recovers its data.
+   * @param log receives messages for the user
+   * @throws StorageError with a user-facing message if the directory cannot be used
    */
   static async open(
     { directory, flush, restoresStrays = false }: StorageOptions,
@@ -117,19 +117,14 @@ export class Persistence {
     return disk;
   }
 
-  /**
-   * Whether so much waits to be written that a client has to wait, too, until `onDrain` says to look again.
-   */
+  /** Returns true if too much data is waiting to be written. The caller pauses the client until `onDrain`. */
   shouldPause(): boolean {
     const shouldPause = this.#queue.pendingBytes > maxPendingBytes;
     this.#isBackpressured ||= shouldPause;
     return shouldPause;
   }
 
-  /**
-   * Calls back, at once or later and in the order of the calls, when everything that has been done so far is
-   * written.
-   */
+  /** Calls `send` once all changes so far are written, which may be immediately. Callbacks run in order. */
   whenWritten(send: () => void): void {
     const { position } = this.#queue;
     if (position === this.#writtenPosition) send();
@@ -137,19 +132,19 @@ export class Persistence {
   }
 
   /**
-   * Resolves when everything that has been done so far is written; never when it cannot be: the follower
-   * hears of that.
+   * Resolves once all changes so far are written. After a write error it never settles, and the listener is
+   * notified instead.
    */
   written(): Promise<void> {
     return new Promise((resolve) => this.whenWritten(resolve));
   }
 
-  /** To be called when the cluster has done something: writing begins, unless it is under way. */
+  /** Starts writing queued changes, unless that is in progress. Call it after every action on the cluster. */
   startWriting(): void {
     this.#files.drain();
   }
 
-  /** Writes everything, lets go of the directory. After a failure it only lets go. */
+  /** Writes the remaining changes, unless a write has failed, and releases the lock. */
   async close(): Promise<void> {
     try {
       await this.#files.close();

@@ -1,4 +1,4 @@
-/** A port that the cluster should listen on belongs to somebody else. */
+/** Thrown if another process is using a port that the cluster needs. */
 export class PortInUseError extends Error {
   override readonly name = 'PortInUseError';
   readonly port: number;

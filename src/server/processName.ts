@@ -1,7 +1,6 @@
 /**
- * Names a process so that no other is taken for it: by its number, which is given again after its end, by
- * when it began, and by the machine or container whose numbers these are. A lock on a disk outlives all
- * three.
+ * Identifies a process by its PID, start time and host. A PID alone is not enough, because a lock file can
+ * outlive the process, the PID can be reused, and containers have separate PID spaces.
  */
 
 import { execFileSync } from 'node:child_process';
@@ -11,20 +10,20 @@ import { errorCode } from '../base/errors.ts';
 
 export interface ProcessIdentity {
   readonly pid: number;
-  /** The system's own words for when it began; undefined where nobody tells. */
+  /** The start time in a platform-specific format, or undefined if it is unavailable. */
   readonly startTime: string | undefined;
-  /** Undefined where the name is none to rely on. */
+  /** Undefined on platforms where the host name is not stable. */
   readonly host: string | undefined;
 }
 
 const unknownField = '-';
 
-/** This process, as `parseProcess` reads it again. */
+/** Returns the identity of this process in the format of `parseProcess`. */
 export function formatCurrentProcess(): string {
   return `${process.pid} ${getHostName() ?? unknownField} ${readStartTime(process.pid) ?? unknownField}`;
 }
 
-/** @returns undefined for what names no process. A number alone does, too */
+/** Returns undefined if the text is malformed. A bare PID is accepted. */
 export function parseProcess(text: string): ProcessIdentity | undefined {
   const [, pid, hostField = unknownField, startField = unknownField] =
     /^(\d+)(?: (\S+) (.+))?$/.exec(text) ?? [];
@@ -34,8 +33,8 @@ export function parseProcess(text: string): ProcessIdentity | undefined {
 }
 
 /**
- * Whether it may still live; of another machine's nobody here can say that it does not. What names this very
- * process is left over: it asks for nothing that it has.
+ * Returns true if the process may still be running, which is always assumed for another host. A lock with
+ * this process's own PID is stale, because a process never acquires a lock twice.
  */
 export function isRunning({ pid, startTime: recordedStart, host: recordedHost }: ProcessIdentity): boolean {
   if (recordedHost !== undefined && recordedHost !== getHostName()) return true;
@@ -51,8 +50,8 @@ export function describeProcess({ pid, host: recordedHost }: ProcessIdentity): s
 }
 
 /**
- * A Mac's name changes with the network it is in; containers, whose numbers mean nothing to each other, are
- * Linux's.
+ * Returns the host name on Linux only, where it distinguishes containers. On macOS it changes with the
+ * network.
  */
 function getHostName(): string | undefined {
   return process.platform === 'linux' ? hostname() : undefined;
@@ -67,13 +66,13 @@ function exists(pid: number): boolean {
   }
 }
 
-/** Never by the clock, which may be set while a process lives. */
+/** Returns a start time that does not change when the system clock is set. */
 function readStartTime(pid: number): string | undefined {
   try {
     if (process.platform === 'linux') {
       const boot = readFileSync('/proc/sys/kernel/random/boot_id', 'utf8').trim();
       const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
-      // The 22nd field; the second is the program's name, which may hold anything.
+      // Field 22 is the start time. Skip past field 2, the program name, which can contain any character.
       const ticks = stat.slice(stat.lastIndexOf(')') + 2).split(' ')[19];
       return `${boot}/${ticks}`;
     }
@@ -82,7 +81,7 @@ function readStartTime(pid: number): string | undefined {
         execFileSync('ps', ['-o', 'lstart=', '-p', String(pid)], { encoding: 'utf8' }).trim() || undefined
       );
   } catch {
-    // Without it the number has to do.
+    // Fall back to the PID alone.
   }
   return undefined;
 }

@@ -1,7 +1,6 @@
 /**
- * The topic `_schemas` as the registry's storage. Like a group coordinator it reads and appends at the
- * partition's leader, inside the process, so it needs no login; like any client it sees only what is
- * committed.
+ * Stores the schema registry's data in the topic `_schemas`. Like a group coordinator, it accesses the
+ * partition leader in-process, so it needs no authentication. Like a client, it reads only committed records.
  */
 import { setTimeout as pause } from 'node:timers/promises';
 import type { Broker } from '../broker/broker.ts';
@@ -20,16 +19,16 @@ import { findActiveController } from './clusterLog.ts';
 import { createMissingTopics } from './firstTopics.ts';
 
 const schemasTopic = '_schemas';
-/** Several elections fit in, and clients still wait. */
+/** Long enough for several elections, and shorter than the timeouts of clients. */
 const timeoutMs = 4_000;
 const pollIntervalMs = 5;
 const maxReadBytes = 1024 * 1024;
 
 export interface RegistryLogHost {
   readonly cluster: Cluster;
-  /** Does something with the cluster in its own time; nothing once it is closed. */
+  /** Runs an action on the cluster after advancing its clock. Does nothing after the cluster is closed. */
   run(action: () => void): void;
-  /** Resolves when the files hold all that has happened. */
+  /** Resolves once all changes so far are written to disk. */
   written(): Promise<void> | undefined;
   log(message: string): void;
 }
@@ -42,11 +41,11 @@ interface PartitionLeader {
 export class RegistryLog {
   readonly #host: RegistryLogHost;
   #topicId: string | undefined;
-  /** Undefined while the topic exists and has never had a leader to read from. */
+  /** Undefined if the topic exists but has not had a leader to read from yet. */
   #store: Store | undefined = new Store();
-  /** In which leader epoch the store was read, and how far. */
+  /** The leader epoch in which the store was loaded, and the next offset to read. */
   #position = { leaderEpoch: -1, offset: 0 };
-  /** Changes are made one after the other: each is decided with the records of the one before. */
+  /** Serializes changes, so that each one sees the records of the previous one. */
   #lastChange: Promise<unknown> = Promise.resolve();
 
   constructor(host: RegistryLogHost) {
@@ -55,10 +54,10 @@ export class RegistryLog {
   }
 
   /**
-   * What `decide` responds, once its records are on all in-sync replicas. Without records it works without
-   * brokers, too.
-   * @param decide has no effects, and may be called twice
-   * @throws {Refusal}
+   * Returns the response of `decide` once its records are on all in-sync replicas. A read-only request also
+   * works while the brokers are down.
+   * @param decide must have no side effects, because it may be called twice
+   * @throws a registry error if the request is invalid or cannot be stored
    */
   async respond(decide: (store: Store) => Outcome): Promise<unknown> {
     const deadline = performance.now() + timeoutMs;
@@ -88,8 +87,8 @@ export class RegistryLog {
   }
 
   /**
-   * With as many replicas as brokers run, up to three. It also returns when another broker becomes the
-   * controller.
+   * Creates the topic with one replica per active broker, up to three. Returns early if the controller
+   * changes.
    */
   async #createTopic(deadline: number): Promise<void> {
     const { cluster, run } = this.#host;
@@ -103,7 +102,7 @@ export class RegistryLog {
       configs: { 'cleanup.policy': 'compact' },
     };
     let creationError: Refusal | undefined;
-    // Not awaited: a broker that is killed meanwhile never responds.
+    // Not awaited, because a broker that is killed in the meantime never responds.
     createMissingTopics(controller, [request], run).catch(({ message }: Error) => {
       creationError = new Refusal('store', `Cannot create the topic for schemas. ${message}`);
     });
@@ -114,7 +113,7 @@ export class RegistryLog {
     if (creationError !== undefined) throw creationError;
   }
 
-  /** @returns false when the leader was lost before the records were committed */
+  /** Returns false if the leader changed before the records were committed. */
   async #append(
     { broker, partition }: PartitionLeader,
     records: readonly RegistryRecord[],
@@ -154,10 +153,10 @@ export class RegistryLog {
     throw new Refusal('store', `Cannot write to topic ${schemasTopic}: ${errorByCode(resultCode).name}.`);
   }
 
-  /** Follows the topic until `look` finds something. @throws {Refusal} at the deadline */
+  /** Keeps reading the topic until `check` returns a value. Throws a timeout error at the deadline. */
   async #waitFor<Value>(deadline: number, check: () => Value | undefined | false): Promise<Value> {
     for (;;) {
-      // Delivers what the brokers have just sent each other.
+      // Deliver the pending messages between the brokers.
       this.#host.run(() => {});
       this.#catchUp();
       const value = check();
@@ -182,7 +181,7 @@ export class RegistryLog {
     const partition = this.#findLeader()?.partition;
     if (partition === undefined || partition.isHighWatermarkStale) return;
     const { leaderEpoch, log, highWatermark } = partition;
-    // After an unclean election the log is another one.
+    // Reload in each leader epoch, because an unclean election can change the log.
     if (this.#store === undefined || leaderEpoch !== this.#position.leaderEpoch) {
       this.#store = new Store();
       this.#position = { leaderEpoch, offset: 0 };
@@ -207,7 +206,10 @@ export class RegistryLog {
     }
   }
 
-  /** An isolated broker may still act as the leader of an older epoch. */
+  /**
+   * Returns the leader with the highest epoch. An isolated broker may still act as the leader of an older
+   * one.
+   */
   #findLeader(): PartitionLeader | undefined {
     const { cluster } = this.#host;
     let leader: PartitionLeader | undefined;
@@ -220,7 +222,10 @@ export class RegistryLog {
     return leader;
   }
 
-  /** A write that has timed out may still be committed. Until that is decided, the next id is unknown. */
+  /**
+   * Returns the leader once all its records are committed. A write that timed out may still commit, which
+   * would change the next schema ID.
+   */
   #getStableLeader(): PartitionLeader | undefined {
     const leader = this.#findLeader();
     if (leader === undefined || leader.partition.underMinIsr) return undefined;

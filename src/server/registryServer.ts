@@ -1,6 +1,6 @@
 /**
- * The schema registry's port: HTTP on 127.0.0.1, for programs and not for web pages. It decides nothing about
- * schemas.
+ * The HTTP server of the schema registry, on 127.0.0.1. It rejects requests from web pages. The schema logic
+ * is in `registry/`.
  */
 
 import { createHash } from 'node:crypto';
@@ -22,7 +22,10 @@ export class RegistryServer {
   readonly #hostNames: readonly string[];
   readonly #log: (message: string) => void;
   #onReady: ((storage: RegistryLog) => void) | undefined;
-  /** The port opens first, so that the brokers can name it. Requests wait for the brokers. */
+  /**
+   * The port opens before the brokers start, so that their configs can include its URL. Requests wait for
+   * this promise.
+   */
   readonly #storage = new Promise<RegistryLog>((resolve) => {
     this.#onReady = resolve;
   });
@@ -39,7 +42,10 @@ export class RegistryServer {
     return this.#status;
   }
 
-  /** `status` has the outcome: brokers are useful without a registry. @param port 0 lets the system choose */
+  /**
+   * Opens the port and sets `status`. It does not throw, because the brokers work without a registry.
+   * @param port 0 selects a free port
+   */
   async listen(port: number): Promise<void> {
     try {
       await once(this.#server.listen(port, loopbackHost), 'listening');
@@ -50,7 +56,7 @@ export class RegistryServer {
     }
   }
 
-  /** The brokers are ready. */
+  /** Starts serving requests. Call it once the brokers are ready. */
   serve(brokers: Omit<RegistryLogHost, 'log'>): void {
     this.#onReady?.(new RegistryLog({ ...brokers, log: this.#log }));
   }
@@ -69,7 +75,7 @@ export class RegistryServer {
       send(response, 200, await storage.respond((store) => handle(request, store, tools)));
     } catch (error) {
       const registryError = error instanceof Refusal ? error : new Refusal('internal', String(error));
-      // Clients ask for much that is not there.
+      // A 404 is routine for clients, so it is not logged.
       if (registryError.status !== 404)
         this.#log(`the schema registry refused ${message.method} ${message.url}: ${registryError.message}`);
       send(response, registryError.status, {
@@ -79,7 +85,7 @@ export class RegistryServer {
     }
   }
 
-  /** Any page in a browser can reach 127.0.0.1: directly, or by a name of its own that resolves to it. */
+  /** Any web page can reach 127.0.0.1, either directly or through DNS rebinding. */
   #rejectBrowserRequests({ headers }: IncomingMessage): void {
     if (headers.origin !== undefined)
       throw new Refusal(
@@ -98,7 +104,7 @@ export class RegistryServer {
 async function readRequest(message: IncomingMessage): Promise<RegistryRequest> {
   const chunks: Buffer[] = [];
   let bytes = 0;
-  // To its end: a client that is cut off while it sends does not read why.
+  // Read the whole body. A client that is disconnected while sending would not see the error.
   for await (const chunk of message as AsyncIterable<Buffer>) {
     bytes += chunk.length;
     if (bytes <= maxBodyBytes) chunks.push(chunk);

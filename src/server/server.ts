@@ -1,6 +1,6 @@
 /**
- * The only I/O of the broker: sockets on 127.0.0.1, the clock, randomness, and one timer armed for the
- * cluster's next deadline. It decides nothing about Kafka.
+ * Connects the pure cluster to the outside world: sockets on 127.0.0.1, the clock, randomness, and one timer
+ * for the next deadline. It contains no Kafka logic.
  */
 import type { Socket } from 'node:net';
 import { Cluster } from '../broker/cluster.ts';
@@ -41,9 +41,9 @@ import { Persistence } from './persistence.ts';
 import type { ServerHost } from './serverHost.ts';
 import { getMemoryStatus, getNodeState, getNodeStatuses, readyNodeIds } from './status.ts';
 
-/** A connection with more unread requests than this is not read from until they are answered. */
+/** A connection is paused while its unprocessed requests exceed this size. */
 const maxBacklogBytes = 1024 * 1024;
-/** A connection with more unsent bytes than this is not read from until its client takes them. */
+/** A connection is paused while its unsent responses exceed this size. */
 const maxUnsentBytes = 4 * 1024 * 1024;
 
 export class KafkaServer {
@@ -54,7 +54,7 @@ export class KafkaServer {
   readonly #eventLog: ClusterEventLog;
   readonly #persistence: Persistence | undefined;
   readonly #listeners: ReadonlyMap<number, NodeListener>;
-  /** Whoever has asked for a controlled stop of a node that is not down yet. */
+  /** The callbacks of controlled shutdowns in progress, by node ID. */
   readonly #stopCallbacks = new Map<number, (() => void)[]>();
   readonly #memoryMonitor = new MemoryMonitor();
   readonly #observer: ClusterObserver = {
@@ -64,7 +64,7 @@ export class KafkaServer {
   };
   readonly #alarm = new Alarm(this.#clock, () => this.#run(() => {}));
   #onReady: (() => void) | undefined;
-  /** Requests wait meanwhile: a client that connects early must find the first topics. */
+  /** Connections are paused during startup, so that an early client finds the initial topics. */
   #isStarting = true;
   #closed = false;
 
@@ -105,10 +105,10 @@ export class KafkaServer {
   }
 
   /**
-   * Opens a port for each node and starts them all; resolves when every broker is registered and serves.
-   * @param ports 0 lets the system choose
-   * @throws PortInUseError when a port is taken, StorageError when the directory cannot be used, RangeError
-   * when a topic is refused; nothing stays open then
+   * Opens one port per node and starts the nodes. Resolves when every broker is ready. On failure, nothing
+   * stays open.
+   * @param ports 0 selects a free port
+   * @throws PortInUseError, StorageError if the directory is unusable, or RangeError if a topic is rejected
    */
   static async start(
     ports: readonly number[],
@@ -184,7 +184,7 @@ export class KafkaServer {
     return readyNodeIds(this.#cluster);
   }
 
-  /** How many requests of clients each node has taken, ever. */
+  /** The total number of client requests that each node has received. */
   get requests(): readonly number[] {
     return this.#cluster.nodeIds.map((nodeId) => this.#cluster.requestCount(nodeId));
   }
@@ -197,14 +197,14 @@ export class KafkaServer {
     return getMemoryStatus(this.#cluster);
   }
 
-  /** From now on every client's request is told, or none. */
+  /** Turns the tracing of client requests on or off. */
   traceRequests(on: boolean): void {
     this.#observer.requestCompleted = on ? (trace) => this.#host.onRequestCompleted?.(trace) : undefined;
   }
 
   /**
-   * Makes topics that do not exist yet, and keeps them.
-   * @throws RangeError with Kafka's reason when one is refused
+   * Creates the topics that do not exist yet, and waits until they are persisted.
+   * @throws RangeError with Kafka's error message if a topic is rejected
    */
   async createTopics(topics: ServerOptions['topics']): Promise<void> {
     const broker = this.#cluster.broker(1);
@@ -214,8 +214,8 @@ export class KafkaServer {
   }
 
   /**
-   * Starts a node that was stopped or killed, on the port it had; one that is about to stop, after that.
-   * @throws PortInUseError when the port is taken now
+   * Restarts a node on its previous port. If the node is still stopping, waits for that first.
+   * @throws PortInUseError if the port is now in use
    */
   async startNode(nodeId: number): Promise<void> {
     const listener = this.#getListener(nodeId);
@@ -228,7 +228,7 @@ export class KafkaServer {
     this.#run(() => this.#cluster.startNode(nodeId));
   }
 
-  /** A crash: the node's port closes, its connections are cut. */
+  /** Simulates a crash. The node's port and connections close immediately. */
   killNode(nodeId: number): void {
     this.#getListener(nodeId);
     this.#run(() => this.#cluster.killNode(nodeId));
@@ -236,8 +236,8 @@ export class KafkaServer {
   }
 
   /**
-   * A controlled stop: the node's leaders move first. Resolves when it is down, be it that it was killed
-   * meanwhile.
+   * Performs a controlled shutdown, which moves the node's leaderships first. Resolves when the node is down,
+   * even if it was killed in the meantime.
    */
   stopNode(nodeId: number): Promise<void> {
     this.#getListener(nodeId);
@@ -248,17 +248,15 @@ export class KafkaServer {
     });
   }
 
-  /**
-   * The node and the others no longer hear each other, as when a switch fails; its clients still reach it.
-   */
+  /** Disconnects the node from the other nodes. Clients can still reach it. */
   isolateNode(nodeId: number): void {
     this.#getListener(nodeId);
     this.#run(() => this.#network.injectFault(nodeId, { kind: 'isolated' }));
   }
 
   /**
-   * Everything between the node and the others takes `delayMs`.
-   * @throws RangeError for a delay that makes no sense
+   * Delays all messages between this node and the others.
+   * @throws RangeError if the delay is invalid
    */
   slowNode(nodeId: number, delayMs: number): void {
     this.#getListener(nodeId);
@@ -266,14 +264,17 @@ export class KafkaServer {
     this.#run(() => this.#network.injectFault(nodeId, { kind: 'slow', delayMs }));
   }
 
-  /** Requests of its clients suffer this from now on. @throws RangeError for a fault there is not */
+  /**
+   * Applies a fault to the node's client requests.
+   * @throws RangeError if the fault is invalid
+   */
   injectFault(nodeId: number, fault: Fault): void {
     this.#getListener(nodeId);
     validateFault(fault);
     this.#cluster.faults(nodeId).inject(fault);
   }
 
-  /** Ends what the network does to the node, and what its clients suffer. */
+  /** Clears the node's network fault and request faults. */
   healNode(nodeId: number): void {
     this.#getListener(nodeId);
     this.#cluster.faults(nodeId).clear();
@@ -281,16 +282,16 @@ export class KafkaServer {
   }
 
   /**
-   * It is so much later at once for what clients and stored data have a certain time for: sessions,
-   * transactions, retention. The brokers do not miss each other meanwhile.
-   * @throws RangeError for what is no duration
+   * Moves the clock forward for sessions, transactions and retention. Timeouts between brokers are not
+   * affected.
+   * @throws RangeError if the duration is invalid
    */
   advance(by: string | number): void {
     const ms = parseClockAdvance(by);
     this.#run(() => {
       this.#clock.jumpForward(ms);
       this.#cluster.leap(ms);
-      // It counts on a clock that has moved.
+      // The alarm was set before the clock moved.
       this.#alarm.stop();
     });
   }
@@ -299,10 +300,7 @@ export class KafkaServer {
     for (const nodeId of this.#listeners.keys()) this.healNode(nodeId);
   }
 
-  /**
-   * Closes every port and connection. Kept on disk, all of it is written then.
-   * @returns what the nodes have left in memory
-   */
+  /** Closes all ports and connections, and finishes pending writes. Returns the nodes' in-memory data. */
   async close(): Promise<ClosedCluster> {
     if (!this.#closed) {
       this.#closePorts();
@@ -351,7 +349,7 @@ export class KafkaServer {
           this.#host.log(
             `broker ${nodeId} closed the connection of ${socket.remoteAddress}:${socket.remotePort}: ${reason}`,
           );
-          // What was answered before, such as why a login is refused, reaches the client first.
+          // Send earlier responses first, such as an authentication error.
           afterWrite(() => socket.destroySoon());
         },
         drained: () => this.#resume(socket, connection),
@@ -372,7 +370,7 @@ export class KafkaServer {
     });
   }
 
-  /** Tells the cluster the time, does something, and arms the timer for what comes next. */
+  /** Advances the cluster's clock, runs the action, and sets the alarm for the next deadline. */
   #run(action: () => void): void {
     if (this.#closed) return;
     try {
@@ -400,7 +398,7 @@ export class KafkaServer {
     this.#host.memoryChanged(this.memory);
   }
 
-  /** Nothing is tidied up: what the files hold is the history up to here. */
+  /** Stops without a clean shutdown. The files keep the state before the failure. */
   #fail(error: unknown): void {
     if (this.#closed) return;
     this.#closePorts();

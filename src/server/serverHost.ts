@@ -1,4 +1,4 @@
-/** What a `KafkaServer` is given, and what it reports to whoever has started it. */
+/** The configuration and callbacks that a `KafkaServer` receives from its host. */
 import type {
   ClusterEvent,
   ListenerSecurity,
@@ -14,24 +14,24 @@ export interface ServerHost {
   readonly configs: Readonly<Record<string, string>>;
   readonly memoryLimitBytes: number;
   readonly security?: ListenerSecurity;
-  /** What Metadata tells clients to connect to; 127.0.0.1 when left out. */
+  /** The host name in Metadata responses. Defaults to 127.0.0.1. */
   readonly advertisedHost?: string;
-  /** Where the cluster is kept; in memory only when left out. */
+  /** If omitted, the cluster exists only in memory. */
   readonly storage?: StorageOptions;
-  /** What a cluster in memory begins with. */
+  /** The initial data of an in-memory cluster. */
   readonly disks?: InitialDisks | undefined;
-  /** It serves once the brokers do, and closes with them. */
+  /** The registry starts serving when the brokers are ready, and closes with them. */
   readonly registry?: RegistryServer | undefined;
-  /** Why no topic of this name may be created; undefined when one may. */
+  /** Returns the reason why the topic must not be created, or undefined if the name is allowed. */
   createTopicPolicy?(name: string): string | undefined;
-  /** A broken invariant: the cluster has stopped and says why. */
+  /** Called after a broken invariant or a write error has stopped the cluster. */
   onFailure(error: unknown): void;
-  /** Something that a person who looks for a fault wants to read: one line. */
+  /** Logs one line for troubleshooting. */
   log(message: string, loss?: StorageLoss): void;
-  /** Something has happened that a timeline shows. */
+  /** Reports an event for the timeline. */
   event?(event: ClusterEvent): void;
-  /** A client's request was answered; only while they are traced. */
+  /** Reports a completed client request, while tracing is on. */
   onRequestCompleted?(trace: RequestTrace): void;
-  /** The use of memory has changed enough to be shown. */
+  /** Reports a significant change in memory usage. */
   memoryChanged(memory: MemoryStatus): void;
 }

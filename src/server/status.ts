@@ -1,4 +1,4 @@
-/** How a cluster is, for whoever shows it: its nodes, and what they hold in memory. */
+/** Collects the status of a cluster's nodes and its memory usage. */
 import type { Cluster } from '../broker/cluster.ts';
 import type { FaultInjectingNetwork } from '../broker/faultInjectingNetwork.ts';
 import type { BrokerAddress, MemoryStatus, NodeState, NodeStatus } from './control.ts';
@@ -21,7 +21,7 @@ export function getNodeStatuses(
   });
 }
 
-/** A node that stops serves until it is down. */
+/** Reports a stopping node as running, because it serves requests until it is down. */
 export function getNodeState(cluster: Cluster, nodeId: number): NodeState {
   const state = cluster.nodeState(nodeId);
   return state === 'stopping' ? 'running' : state;

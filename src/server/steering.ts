@@ -1,11 +1,11 @@
-/** The lines that steer a running cluster from standard input: what each asks for, and what is answered. */
+/** Parses and runs the commands that control a running cluster from standard input. */
 import type { NetworkFault } from '../broker/faultInjectingNetwork.ts';
 import type { NodeStatus } from './control.ts';
 import { formatFault, parseFault } from './faultArguments.ts';
 import type { KafkaServer } from './server.ts';
 import { UsageError } from './usageError.ts';
 
-/** Of `slow N`: felt in every acknowledgement, and not yet taken for a failure. */
+/** The default for `slow N`. It is noticeable in every acknowledgement, but below the failure timeouts. */
 const defaultDelayMs = 200;
 
 export const controlCommandHelp = `  kill N       stop broker N without a clean shutdown, like a crash
@@ -37,7 +37,7 @@ type ControllableServer = Pick<
   | 'advance'
 >;
 
-/** Each with how many words it takes after the broker. */
+/** The commands for one broker, with the maximum number of arguments after the broker ID. */
 const brokerCommandArgCounts = {
   kill: 0,
   stop: 0,
@@ -50,8 +50,8 @@ const brokerCommandArgCounts = {
 type BrokerCommand = keyof typeof brokerCommandArgCounts;
 
 /**
- * @returns what to print
- * @throws UsageError when the line is not understood: the message says what was expected
+ * Runs one command line and returns the text to print.
+ * @throws UsageError if the line is invalid; the message describes the expected input
  */
 export async function runControlCommand(server: ControllableServer, line: string): Promise<string> {
   const [command = '', ...args] = line.trim().split(/\s+/);

@@ -1,10 +1,10 @@
 /**
- * The data directory cannot be used, or not any more. The message is for a person: why, and then which
- * directory.
+ * Thrown if the data directory is or becomes unusable. The message is for the user, with the reason first and
+ * then the directory.
  */
 export class StorageError extends Error {
   override readonly name = 'StorageError';
-  /** The system's code, such as ENOSPC, or EBUSY when somebody else has the directory. */
+  /** A system error code such as ENOSPC, or EBUSY if another process has locked the directory. */
   readonly code: string;
 
   constructor(code: string, message: string) {
@@ -12,12 +12,12 @@ export class StorageError extends Error {
     this.code = code;
   }
 
-  /** @param reason a sentence; it goes first, since a row in a tree may cut off a long path */
+  /** @param reason a sentence; it comes first because a tree view may truncate the long path */
   static withReason(directory: string, code: string, reason: string): StorageError {
     return new StorageError(code, `${reason} (${directory})`);
   }
 
-  /** @param directory where it happened */
+  /** Converts a file system error in `directory` to a `StorageError`. */
   static from(directory: string, error: unknown): StorageError {
     if (error instanceof StorageError) return error;
     const { code = 'EIO', message } = error as NodeJS.ErrnoException;

@@ -1,6 +1,4 @@
-/**
- * Who has signed a token: the signatures of JSON Web Tokens (RFC 7515, 7518), by the keys that a host trusts.
- */
+/** Verifies the signatures of JSON Web Tokens (RFC 7515, 7518) against the host's trusted keys. */
 import {
   constants,
   createHmac,
@@ -14,16 +12,16 @@ import type { CheckSignature, SignedParts } from '../broker/sasl/tokenRules.ts';
 
 interface TrustedKey {
   readonly id: unknown;
-  /** Whether the key has signed it; undefined when a signature of that kind is not the key's. */
+  /** Returns whether the signature is valid, or undefined if the key does not support the algorithm. */
   check(parts: SignedParts): boolean | undefined;
 }
 
-/** @throws {Error} for a key that cannot be read */
+/** @throws {Error} if a key cannot be parsed */
 export function createSignatureCheck(keys: readonly JsonWebKey[]): CheckSignature {
   const trusted = keys.map(toTrustedKey);
   return (parts) => {
     const { kid, alg } = parts.header;
-    // Whoever names no key is tried with all.
+    // A token without a key ID is checked against all keys.
     const candidates = trusted.filter(({ id }) => kid === undefined || id === undefined || id === kid);
     if (candidates.length === 0) return `no trusted key is called ${String(kid)} (kid)`;
     const results = candidates.map((key) => key.check(parts));

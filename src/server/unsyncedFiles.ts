@@ -1,11 +1,11 @@
 /**
- * Names of what was written, and is not known to be on the disk itself: files, and directories that have got
- * or lost names. By directory, since logs come and go with theirs, and there may be tens of thousands.
+ * Tracks the files and directories that have changed since the last flush. Files are grouped by directory,
+ * because there can be tens of thousands and logs are removed by directory.
  */
 import { basename, dirname, join } from 'node:path/posix';
 
 export class UnsyncedFiles {
-  /** Names of files by their directory. */
+  /** File names by directory. */
   readonly #files = new Map<string, Set<string>>();
   readonly #directories = new Set<string>();
 
@@ -28,14 +28,14 @@ export class UnsyncedFiles {
     this.#directories.add(path);
   }
 
-  /** A file, or a directory of files, is on the disk now, or not there any more. */
+  /** Stops tracking a file or directory that was flushed or deleted. */
   remove(path: string): void {
     this.#files.get(dirname(path))?.delete(basename(path));
     this.#files.delete(path);
     this.#directories.delete(path);
   }
 
-  /** What was not forced to disk under the old name still has to be under the new one. */
+  /** Moves the pending flushes from the old path to the new one. */
   renamed(path: string, to: string): void {
     const filesInDirectory = this.#files.get(path);
     const isFile = this.#files.get(dirname(path))?.has(basename(path)) === true;

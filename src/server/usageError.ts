@@ -1,4 +1,4 @@
-/** The command line was not understood: the message says what, the exit code is 2. */
+/** Thrown for invalid command-line input. The process exits with code 2. */
 export class UsageError extends Error {
   override readonly name = 'UsageError';
 }

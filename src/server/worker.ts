@@ -1,6 +1,6 @@
 /**
- * The thread that holds the cluster: takes control messages from the host and answers each once. Records
- * never pass here.
+ * The entry point of the cluster's worker thread. It handles control messages from the host and responds to
+ * each once. Records never pass through here.
  */
 
 import { parentPort } from 'node:worker_threads';
@@ -18,9 +18,9 @@ import { StorageError } from './storageError.ts';
 const batcher = new EventBatcher((events, requests) => postEvent({ type: 'news', events, requests }));
 const naming = new NamingGuard((message) => postEvent({ type: 'log', message }));
 let server: KafkaServer | undefined;
-/** Of a cluster in memory. */
+/** Set for an in-memory cluster that has a memory file. */
 let memoryStore: MemoryFileStore | undefined;
-/** Messages are carried out one after the other: a stop waits for the start before it. */
+/** Serializes requests, so that a stop waits for the preceding start. */
 let lastRequest: Promise<void> = Promise.resolve();
 
 parentPort?.on('message', (message: ControlMessage) => {
@@ -58,7 +58,7 @@ async function handleRequest(message: ControlMessage): Promise<ControlEvent> {
       return { type: 'status', id, nodes, isReady, readyNodeIds, memory, requests, clients };
     }
     default: {
-      // First the cause, then what follows from it.
+      // Add the event first, so that the timeline shows the cause before its effects.
       const event = { type: 'drill', at: Date.now(), request: message } as const;
       batcher.addEvent(event);
       try {
