@@ -1,6 +1,6 @@
 /** The text of `--help`: the list of commands, and the options and examples of each command. */
 import { findSimilarName } from '../kafkaFile/typos.ts';
-import { controlCommandHelp } from '../server/steering.ts';
+import { controlCommandHelp } from '../server/controlCommands.ts';
 
 interface CommandHelp {
   readonly summary: string;

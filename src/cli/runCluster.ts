@@ -4,8 +4,8 @@
  */
 import { errorStack } from '../base/errors.ts';
 import type { BrokerControl, FaultRequest } from '../run/faults.ts';
-import { startCluster } from '../server/hosting.ts';
 import type { KafkaServer } from '../server/server.ts';
+import { startCluster } from '../server/startCluster.ts';
 import { printError } from './output.ts';
 import {
   maxPort,

@@ -14,7 +14,7 @@ import {
   isRunning,
   type ProcessIdentity,
   parseProcess,
-} from './processName.ts';
+} from './processIdentity.ts';
 import { StorageError } from './storageError.ts';
 
 /** When a window reloads, the new extension host starts before the old one has exited. */

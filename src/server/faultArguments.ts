@@ -5,7 +5,7 @@
 import { errorMessage } from '../base/errors.ts';
 import { type Fault, type FaultableApi, type FaultEffect, faultableApis } from '../broker/requestFaults.ts';
 import { type ErrorName, errorCodes } from '../protocol/errors.ts';
-import { validateFault } from './drillChecks.ts';
+import { validateFault } from './faultValidation.ts';
 import { UsageError } from './usageError.ts';
 
 const effectHint = 'an error name, cut, lost-answer, or delay=MS';

@@ -15,8 +15,8 @@ import type { Outcome } from '../registry/call.ts';
 import type { RegistryRecord } from '../registry/records.ts';
 import { Refusal } from '../registry/refusal.ts';
 import { Store } from '../registry/store.ts';
-import { findActiveController } from './clusterLog.ts';
-import { createMissingTopics } from './firstTopics.ts';
+import { findActiveController } from './clusterEventLog.ts';
+import { createMissingTopics } from './createMissingTopics.ts';
 
 const schemasTopic = '_schemas';
 /** Long enough for several elections, and shorter than the timeouts of clients. */

@@ -11,8 +11,8 @@ import { FaultInjectingNetwork } from '../broker/faultInjectingNetwork.ts';
 import { codecs } from '../compression/codecs.ts';
 import { Alarm } from './alarm.ts';
 import { Clock } from './clock.ts';
+import { ClusterEventLog, findActiveController, formatStraysMessage } from './clusterEventLog.ts';
 import { newClusterId } from './clusterId.ts';
-import { ClusterEventLog, findActiveController, formatStraysMessage } from './clusterLog.ts';
 import type {
   BrokerAddress,
   Fault,
@@ -21,9 +21,9 @@ import type {
   RegistryStatus,
   ServerOptions,
 } from './control.ts';
-import { validateDelay, validateFault } from './drillChecks.ts';
+import { createMissingTopics } from './createMissingTopics.ts';
 import { parseClockAdvance } from './duration.ts';
-import { createMissingTopics } from './firstTopics.ts';
+import { validateDelay, validateFault } from './faultValidation.ts';
 import {
   acceptClients,
   closeListener,
@@ -34,10 +34,10 @@ import {
   type NodeListener,
   writeToSocket,
 } from './listener.ts';
-import { createSaslOptions } from './logins.ts';
-import type { ClosedCluster, InitialDisks } from './memoryPlace.ts';
-import { MemoryMonitor } from './memoryWatch.ts';
+import type { ClosedCluster, InitialDisks } from './memoryFileStore.ts';
+import { MemoryMonitor } from './memoryMonitor.ts';
 import { Persistence } from './persistence.ts';
+import { createSaslOptions } from './saslOptions.ts';
 import type { ServerHost } from './serverHost.ts';
 import { getMemoryStatus, getNodeState, getNodeStatuses, readyNodeIds } from './status.ts';
 

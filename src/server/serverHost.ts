@@ -7,7 +7,7 @@ import type {
   StorageLoss,
   StorageOptions,
 } from './control.ts';
-import type { InitialDisks } from './memoryPlace.ts';
+import type { InitialDisks } from './memoryFileStore.ts';
 import type { RegistryServer } from './registryServer.ts';
 
 export interface ServerHost {

@@ -6,13 +6,13 @@
 import { parentPort } from 'node:worker_threads';
 import { errorStack } from '../base/errors.ts';
 import type { ControlEvent, ControlMessage, ServerOptions, StorageLoss } from './control.ts';
-import { startCluster } from './hosting.ts';
-import { MemoryFileStore } from './memoryPlace.ts';
+import { EventBatcher } from './eventBatcher.ts';
+import { MemoryFileStore } from './memoryFileStore.ts';
 import { NamingGuard } from './namingGuard.ts';
-import { EventBatcher } from './news.ts';
 import { applyNodeRequest } from './nodeRequests.ts';
 import { PortInUseError } from './portInUse.ts';
 import type { KafkaServer } from './server.ts';
+import { startCluster } from './startCluster.ts';
 import { StorageError } from './storageError.ts';
 
 const batcher = new EventBatcher((events, requests) => postEvent({ type: 'news', events, requests }));

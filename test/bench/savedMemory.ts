@@ -9,8 +9,8 @@ import { zeroUuid } from '../../src/protocol/bytes.ts';
 import { metadataApi } from '../../src/protocol/messages/metadata.ts';
 import { produceApi } from '../../src/protocol/messages/produce.ts';
 import { encodeBatch } from '../../src/protocol/records.ts';
-import { startCluster } from '../../src/server/hosting.ts';
-import { MemoryFileStore } from '../../src/server/memoryPlace.ts';
+import { MemoryFileStore } from '../../src/server/memoryFileStore.ts';
+import { startCluster } from '../../src/server/startCluster.ts';
 import { ask } from './ask.ts';
 import { medianAndSpread, say } from './say.ts';
 

@@ -1,6 +1,7 @@
 /** Our cluster in this process, on free ports: three brokers, as the product starts them. */
-import { startCluster } from '../../src/server/hosting.ts';
+
 import type { KafkaServer } from '../../src/server/server.ts';
+import { startCluster } from '../../src/server/startCluster.ts';
 
 /** @param topics made before it resolves */
 export function startForBench(

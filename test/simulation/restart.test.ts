@@ -3,7 +3,7 @@
  * embedded cluster's configs.
  */
 import assert from 'node:assert/strict';
-import { developmentConfigs } from '../../src/server/hosting.ts';
+import { developmentConfigs } from '../../src/server/startCluster.ts';
 import { TestCluster } from '../unit/broker/testCluster.ts';
 
 const noticedMs = 10_000;

@@ -1,6 +1,6 @@
 /** A cluster in this process over a data directory, as the product starts it, on free ports. */
 import type { ServerOptions } from '../../src/server/control.ts';
-import { startCluster } from '../../src/server/hosting.ts';
+import { startCluster } from '../../src/server/startCluster.ts';
 import { Wire } from './wire.ts';
 
 export interface StoredCluster {

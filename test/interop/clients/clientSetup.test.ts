@@ -11,7 +11,7 @@ import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import { accessOf, safeSettings, securityOf } from '../../../src/clusters/embedded/securityOf.ts';
 import { serverOptions } from '../../../src/clusters/embedded/serverOptions.ts';
 import { generateClientSetup, type SetupFormat, setupFormats } from '../../../src/connection/clientSetup.ts';
-import { startCluster } from '../../../src/server/hosting.ts';
+import { startCluster } from '../../../src/server/startCluster.ts';
 import { KeyStore } from '../../../src/ui/security/keyStore.ts';
 import { cleanUp } from '../../conformance/support.ts';
 import { compileJava, runJava } from '../javaPrograms.ts';

@@ -11,8 +11,8 @@ import type { SendError } from '../../../src/client/produce/sendError.ts';
 import { areMajority } from '../../../src/clusters/embedded/majority.ts';
 import { initProducerIdApi } from '../../../src/protocol/messages/initProducerId.ts';
 import { produceApi } from '../../../src/protocol/messages/produce.ts';
-import { startCluster } from '../../../src/server/hosting.ts';
 import type { KafkaServer } from '../../../src/server/server.ts';
+import { startCluster } from '../../../src/server/startCluster.ts';
 import { useFakeClock } from '../fakeClock.ts';
 import { answers, FakeBroker } from './fakeBroker.ts';
 

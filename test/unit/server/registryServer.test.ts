@@ -10,9 +10,9 @@ import { defaultConvention } from '../../../src/naming/convention.ts';
 import { findViolation } from '../../../src/naming/policy.ts';
 import type { Fields } from '../../../src/registry/model.ts';
 import type { ServerOptions } from '../../../src/server/control.ts';
-import { startCluster } from '../../../src/server/hosting.ts';
-import { MemoryFileStore } from '../../../src/server/memoryPlace.ts';
+import { MemoryFileStore } from '../../../src/server/memoryFileStore.ts';
 import type { KafkaServer } from '../../../src/server/server.ts';
+import { startCluster } from '../../../src/server/startCluster.ts';
 import { temporaryDirectory } from './temporaryDirectory.ts';
 
 describe('the embedded schema registry', () => {

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { access } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { ServerOptions } from '../../../src/server/control.ts';
-import { startCluster } from '../../../src/server/hosting.ts';
 import type { KafkaServer } from '../../../src/server/server.ts';
+import { startCluster } from '../../../src/server/startCluster.ts';
 import { temporaryDirectory } from './temporaryDirectory.ts';
 
 const host = {

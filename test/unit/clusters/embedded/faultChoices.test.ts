@@ -7,7 +7,7 @@ import {
   effectChoices,
   faultWords,
 } from '../../../../src/clusters/embedded/faultChoices.ts';
-import { validateFault } from '../../../../src/server/drillChecks.ts';
+import { validateFault } from '../../../../src/server/faultValidation.ts';
 import { words } from '../../sidebar/support.ts';
 
 describe('the faults that are offered', () => {

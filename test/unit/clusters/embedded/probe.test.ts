@@ -5,8 +5,8 @@ import { type AddressInfo, createServer } from 'node:net';
 import { isEddyCluster } from '../../../../src/client/connection/metadata.ts';
 import { isThisMachine, probeCluster } from '../../../../src/clusters/embedded/probe.ts';
 import { safeSettings, securityOf } from '../../../../src/clusters/embedded/securityOf.ts';
-import { startCluster } from '../../../../src/server/hosting.ts';
 import type { KafkaServer } from '../../../../src/server/server.ts';
+import { startCluster } from '../../../../src/server/startCluster.ts';
 import { KeyStore } from '../../../../src/ui/security/keyStore.ts';
 import { temporaryDirectory } from '../../server/temporaryDirectory.ts';
 

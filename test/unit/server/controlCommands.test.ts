@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { runControlCommand } from '../../../src/server/steering.ts';
+import { runControlCommand } from '../../../src/server/controlCommands.ts';
 
 type Server = Parameters<typeof runControlCommand>[0];
 

@@ -3,7 +3,7 @@
  */
 import assert from 'node:assert/strict';
 import type { MemoryUsage } from '../../../src/broker/memoryLimit.ts';
-import { MemoryMonitor } from '../../../src/server/memoryWatch.ts';
+import { MemoryMonitor } from '../../../src/server/memoryMonitor.ts';
 
 const mebibyte = 1024 * 1024;
 const calm: MemoryUsage = {

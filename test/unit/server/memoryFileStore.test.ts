@@ -3,9 +3,9 @@ import assert from 'node:assert/strict';
 import { existsSync, statSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ServerOptions } from '../../../src/server/control.ts';
-import { startCluster } from '../../../src/server/hosting.ts';
-import { MemoryFileStore } from '../../../src/server/memoryPlace.ts';
+import { MemoryFileStore } from '../../../src/server/memoryFileStore.ts';
 import type { KafkaServer } from '../../../src/server/server.ts';
+import { startCluster } from '../../../src/server/startCluster.ts';
 import { Wire } from '../../storedData/wire.ts';
 import { temporaryDirectory } from './temporaryDirectory.ts';
 

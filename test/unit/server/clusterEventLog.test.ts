@@ -4,7 +4,7 @@ import type { ClusterObserver } from '../../../src/broker/clusterObserver.ts';
 import { zeroUuid } from '../../../src/protocol/bytes.ts';
 import { deleteTopicsApi } from '../../../src/protocol/messages/deleteTopics.ts';
 import { metadataApi } from '../../../src/protocol/messages/metadata.ts';
-import { ClusterEventLog } from '../../../src/server/clusterLog.ts';
+import { ClusterEventLog } from '../../../src/server/clusterEventLog.ts';
 import type { ClusterEvent } from '../../../src/server/control.ts';
 import { TestCluster } from '../broker/testCluster.ts';
 

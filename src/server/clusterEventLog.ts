@@ -11,7 +11,7 @@ import type {
   TopicImage,
 } from '../broker/controller/metadataImage.ts';
 import type { BrokerAbsenceReason, ClusterEvent, LeaderChangeReason } from './control.ts';
-import { formatClusterEvent } from './eventLines.ts';
+import { formatClusterEvent } from './formatClusterEvent.ts';
 
 /** The number of deleted topic names that are remembered, to detect recreation. */
 const maxDeletedNames = 1_000;
