@@ -8,7 +8,7 @@ import { commaList, joinLabels } from './labels.ts';
 import { noticeNode } from './notices.ts';
 import type { TreeNode } from './tree.ts';
 
-/** The ACLs of a cluster, or the error from reading them. Undefined if they are not loaded, or if there is no authorizer. */
+/** The ACLs of a cluster, or the read error. Undefined if they are not loaded or there is no authorizer. */
 export type AclsState = readonly AclResource[] | KafkaError | undefined;
 
 export function aclsNodes(acls: AclsState, l10n: FormattingLocalizer): readonly TreeNode[] {
