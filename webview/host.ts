@@ -81,7 +81,8 @@ const payloads: Readonly<Record<DashboardUpdate['type'], readonly [field: string
   practice: ['practice', 'object'],
   example: ['example', 'object'],
   newProtocol: ['support', 'string'],
-  group: ['group', 'object'],
+  // A message without `group` resets the view, so only the type is required.
+  group: ['type', 'string'],
   error: ['error', 'object'],
 };
 

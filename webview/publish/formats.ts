@@ -38,7 +38,9 @@ export function countEncodedBytes(text: string, format: string): number | undefi
 /** Converts text between Base64 and hex, preserving the bytes. Other text is returned unchanged. */
 export function convertFormat(text: string, from: string, to: string): string {
   const compact = text.replace(/\s/g, '');
-  if (from === 'string(base64)' && to === 'string(hex)' && /^[\w+/-]*={0,2}$/.test(compact)) {
+  // A single character after the last group of four encodes no byte, and `atob` throws on it.
+  const isBase64 = /^[\w+/-]*={0,2}$/.test(compact) && compact.replaceAll('=', '').length % 4 !== 1;
+  if (from === 'string(base64)' && to === 'string(hex)' && isBase64) {
     const bytes = atob(compact.replaceAll('-', '+').replaceAll('_', '/').replaceAll('=', ''));
     return Array.from(bytes, (character) => character.charCodeAt(0).toString(16).padStart(2, '0')).join('');
   }

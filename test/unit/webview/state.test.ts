@@ -23,6 +23,7 @@ describe('messages of the host', () => {
       assert.equal(parseHostMessage(message), message);
     }
     assert.deepEqual(parseHostMessage({ type: 'group', group: null }), { type: 'group', group: null });
+    assert.deepEqual(parseHostMessage({ type: 'group' }), { type: 'group' });
   });
 
   it('are dropped when they are not ours', () => {

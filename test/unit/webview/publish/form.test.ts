@@ -85,6 +85,7 @@ describe('text that is sent as it is', () => {
     assert.equal(convertFormat('AP+AQQ==', 'string(base64)', 'string(hex)'), '00ff8041');
     assert.equal(convertFormat('00 ff 80 41', 'string(hex)', 'string(base64)'), 'AP+AQQ==');
     assert.equal(convertFormat('{{string.uuid}}', 'string(base64)', 'string(hex)'), '{{string.uuid}}');
+    assert.equal(convertFormat('hello', 'string(base64)', 'string(hex)'), 'hello');
     assert.equal(convertFormat('abcd', '', 'string(hex)'), 'abcd');
   });
 
