@@ -65,7 +65,7 @@ describe('the manual', () => {
     const named = options(ours.replaceAll(/`?kafka-[\w-]+\.sh[^`\n]*/g, ''));
     assert.deepEqual(
       [...named].sort(),
-      [...options(commandNames.map((name) => helpText(name)).join('\n'))].sort(),
+      [...options(['', ...commandNames].map((name) => helpText(name)).join('\n'))].sort(),
     );
   });
 
