@@ -87,7 +87,7 @@ const builds = {
     ...node,
     entryPoints: { encodings: 'node_modules/iconv-lite/lib/index.js' },
     charset: 'utf8',
-    plugins: [withoutTables()],
+    plugins: [withoutUnusedEncodings()],
   },
   yaml: { ...node, entryPoints: { yaml: 'node_modules/yaml/dist/index.js' } },
   faker: { ...node, entryPoints: { faker: 'node_modules/@faker-js/faker/dist/locale/en.js' } },
@@ -109,7 +109,7 @@ const builds = {
     },
     // With the encodings inside: a cluster can be started from this one file.
     charset: 'utf8',
-    plugins: [lazyBundles(), withoutTables()],
+    plugins: [lazyBundles(), withoutUnusedEncodings()],
   },
   package: {
     ...node,
@@ -126,8 +126,8 @@ const builds = {
   },
 };
 
-const wanted = only === undefined ? Object.keys(builds) : only.split(',');
-for (const name of wanted) {
+const selected = only === undefined ? Object.keys(builds) : only.split(',');
+for (const name of selected) {
   const build = builds[name];
   if (build === undefined) {
     fail(`no bundle is called ${name}; there are: ${Object.keys(builds).join(', ')}`);
@@ -142,37 +142,37 @@ for (const name of wanted) {
 if (only === undefined && !watch) {
   await rm('dist', { recursive: true, force: true });
 }
-if (wanted.includes('lint')) {
+if (selected.includes('lint')) {
   // As it is: bundled, the parser does not find Node's require any more.
   await mkdir('dist', { recursive: true });
   await copyFile(`${parsers}/tree-sitter.js`, 'dist/treeSitter.cjs');
   await mkdir('dist/grammars', { recursive: true });
   await Promise.all(grammars.map((file) => copyFile(file, `dist/grammars/${basename(file)}`)));
 }
-if (wanted.includes('package')) {
+if (selected.includes('package')) {
   await mkdir('dist/package', { recursive: true });
   await copyFile('src/package/index.d.cts', 'dist/package/index.d.cts');
 }
-const contexts = await Promise.all(wanted.map((name) => context(builds[name])));
+const contexts = await Promise.all(selected.map((name) => context(builds[name])));
 if (watch) {
-  await Promise.all(contexts.map((one) => one.watch()));
-  console.log(`watching: ${wanted.join(', ')}`);
+  await Promise.all(contexts.map((buildContext) => buildContext.watch()));
+  console.log(`watching: ${selected.join(', ')}`);
 } else {
   await Promise.all(contexts.map(buildOnce));
   // npm makes a command executable when it links it, and not again after a build.
-  if (wanted.includes('cli')) await chmod('dist/cli.cjs', 0o755);
+  if (selected.includes('cli')) await chmod('dist/cli.cjs', 0o755);
 }
 
-async function buildOnce(one) {
+async function buildOnce(buildContext) {
   try {
-    const { metafile } = await one.rebuild();
+    const { metafile } = await buildContext.rebuild();
     for (const file of Object.keys(metafile.outputs).filter((name) => !name.endsWith('.map'))) {
       console.log(`${file}  ${Math.round((await stat(file)).size / 1024)} KB`);
     }
   } catch (error) {
     fail(error.errors === undefined ? String(error) : `${error.errors.length} errors`);
   } finally {
-    await one.dispose();
+    await buildContext.dispose();
   }
 }
 
@@ -207,9 +207,9 @@ function sharedLibraries() {
 }
 
 /** Two thirds of the library are the tables of encodings that are never asked for (see `decodeText.ts`). */
-function withoutTables() {
+function withoutUnusedEncodings() {
   return {
-    name: 'without-tables',
+    name: 'without-unused-encodings',
     setup(build) {
       const filter = /iconv-lite.encodings.tables.(big5|cp936|cp950|eucjp|gb|shiftjis)/;
       build.onLoad({ filter }, () => ({ contents: '[]', loader: 'json' }));

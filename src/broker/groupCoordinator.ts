@@ -34,7 +34,7 @@ export class GroupCoordinator extends CoordinatorRuntime<GroupCoordinatorShard> 
           shareStates,
           newMemberId: (prefix) => `${prefix}-${newUuid()}`,
           createTopics: (topics, clientId, retryAfterMs) =>
-            host.autoTopics.createShaped(topics, clientId, retryAfterMs),
+            host.autoTopics.createWithSettings(topics, clientId, retryAfterMs),
           onEvent: (event) => host.observer.groupEvent?.(event),
         }),
     });

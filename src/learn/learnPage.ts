@@ -67,7 +67,7 @@ function stepOf(run: LessonRun, { task, act }: { task: string; act: Act | undefi
     task,
     button: act === undefined ? null : pressing('step', act),
     hint:
-      check.kind === 'astray'
+      check.kind === 'offTrack'
         ? { text: check.text, button: pressing('undo', check.undo) }
         : missing === undefined
           ? null

@@ -191,7 +191,7 @@ export class Learning {
       case 'step':
         return run?.open?.act;
       case 'undo':
-        return run?.check.kind === 'astray' ? run.check.undo : undefined;
+        return run?.check.kind === 'offTrack' ? run.check.undo : undefined;
       case 'why':
         return run?.lesson.why.act;
       case 'notice':

@@ -57,13 +57,13 @@ export type Check =
       readonly meter?: { readonly text: string; readonly passed: number; readonly of: number };
     }
   | {
-      readonly kind: 'seen';
+      readonly kind: 'completed';
       readonly text: string;
       /** A topic that was created for the lesson: it goes when the lessons are removed. */
       readonly created?: string;
     }
   /** Something else was done. */
-  | { readonly kind: 'astray'; readonly text: string; readonly undo: Act };
+  | { readonly kind: 'offTrack'; readonly text: string; readonly undo: Act };
 
 /** What a button does. */
 export interface Act {

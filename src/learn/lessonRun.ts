@@ -62,14 +62,14 @@ export class LessonRun {
    * @param told all that the cluster has told, oldest first
    * @returns what has been seen now, if anything
    */
-  look(facts: Facts, told: readonly ClusterEvent[]): Extract<Check, { kind: 'seen' }> | undefined {
+  look(facts: Facts, told: readonly ClusterEvent[]): Extract<Check, { kind: 'completed' }> | undefined {
     const step = this.lesson.steps[this.#done.length];
     if (step === undefined) return undefined;
     const [before = facts] = this.#looks;
     this.#looks = [before, ...this.#looks.slice(1).slice(1 - mostLooks), facts];
     this.#events = told.filter(({ at }) => at >= before.at);
     this.#check = step.check(this.#run);
-    if (this.#check.kind !== 'seen') return undefined;
+    if (this.#check.kind !== 'completed') return undefined;
     const seen = this.#check;
     this.#done = [...this.#done, { task: step.task(this.#run), result: seen.text }];
     this.#looks = [facts];

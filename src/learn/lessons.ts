@@ -6,7 +6,7 @@ import { controller } from './lessons/controller.ts';
 import { coordinator } from './lessons/coordinator.ts';
 import { keys } from './lessons/keys.ts';
 import { lag } from './lessons/lag.ts';
-import { leader } from './lessons/leader.ts';
+import { leaderLesson } from './lessons/leader.ts';
 import { names } from './lessons/names.ts';
 import { partitions } from './lessons/partitions.ts';
 import { resuming } from './lessons/resuming.ts';
@@ -20,7 +20,7 @@ export function allLessons(l10n: Localizer, rules: TopicNameRules): readonly Les
     lag(l10n),
     sharing(l10n),
     resuming(l10n),
-    leader(l10n),
+    leaderLesson(l10n),
     coordinator(l10n),
     controller(l10n),
     zookeeper(l10n),

@@ -49,11 +49,11 @@ function validateBrokerLimits(
 ): string | undefined {
   const limits = groupConfigLimits(brokerConfigs, definition);
   if (limits === undefined) return undefined;
-  const { least, most } = limits;
-  if (Number(value) >= least && Number(value) <= most) return undefined;
-  return Number.isFinite(least)
-    ? `${definition.name} must be in the range ${least} to ${most} inclusive.`
-    : `${definition.name} must be less than or equal to ${most}`;
+  const { min, max } = limits;
+  if (Number(value) >= min && Number(value) <= max) return undefined;
+  return Number.isFinite(min)
+    ? `${definition.name} must be in the range ${min} to ${max} inclusive.`
+    : `${definition.name} must be less than or equal to ${max}`;
 }
 
 /**

@@ -102,7 +102,7 @@ function appendAll(
   rejections: PartitionErrors,
 ): void {
   const { acks } = request;
-  const options = { acks, apiVersion: context.apiVersion, refusals: rejections };
+  const options = { acks, apiVersion: context.apiVersion, rejections };
   const statuses = request.topicData.map((topicData) => {
     const topic = findTopic(broker, topicData.name, topicData.topicId);
     return topicData.partitionData.map(({ index, records }) =>

@@ -34,7 +34,7 @@ export function notKilled({ now }: Run, wanted: number, l10n: Localizer): Check 
     down === wanted
       ? l10n.t('Broker {0} was stopped, not killed: it handed over its work first.', down)
       : l10n.t('Broker {0} is down, not broker {1}.', down, wanted);
-  return { kind: 'astray', text, undo: startBroker(l10n, down) };
+  return { kind: 'offTrack', text, undo: startBroker(l10n, down) };
 }
 
 /** The end of a lesson that has taken brokers down. */

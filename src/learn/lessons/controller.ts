@@ -33,7 +33,7 @@ export function killController(l10n: Localizer): Step {
         const next = toldAfter(run, 'controller', killed.at)[0];
         if (next === undefined) return { kind: 'waiting', missing: l10n.t('No controller is elected yet.') };
         const text = l10n.t('Broker {0} was elected after {1} ms.', next.nodeId, next.at - killed.at);
-        return { kind: 'seen', text };
+        return { kind: 'completed', text };
       }
       return notKilled(run, old, l10n);
     },
@@ -60,7 +60,7 @@ function loseMajority(l10n: Localizer): Step {
         return { kind: 'waiting' };
       }
       const text = l10n.t('No controller can be elected: {0} of {1} is no majority.', running, nodes.length);
-      return { kind: 'seen', text };
+      return { kind: 'completed', text };
     },
   };
 }
@@ -76,7 +76,7 @@ function startAgain(l10n: Localizer): Step {
       }
       return controllerId < 0 || now.reading.withoutMajority
         ? { kind: 'waiting', missing: l10n.t('No controller is elected yet.') }
-        : { kind: 'seen', text: l10n.t('Broker {0} is the controller.', controllerId) };
+        : { kind: 'completed', text: l10n.t('Broker {0} is the controller.', controllerId) };
     },
   };
 }

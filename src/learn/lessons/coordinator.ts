@@ -46,7 +46,7 @@ function leaveGroup(l10n: Localizer): Step {
         'Broker {0}, the group coordinator, started a rebalance: the others have its partition now.',
         coordinatorIn(run.now),
       );
-      return { kind: 'seen', text };
+      return { kind: 'completed', text };
     },
   };
 }
@@ -59,7 +59,7 @@ function killCoordinator(l10n: Localizer): Step {
       const [old, next] = [coordinatorIn(run.before), coordinatorIn(run.now)];
       if (doneTo(run, 'killNode').some(({ nodeId }) => nodeId === old)) {
         return next >= 0 && next !== old && stableMembers(run.now) !== undefined && hasAllOffsets(run)
-          ? { kind: 'seen', text: l10n.t('Broker {0} took over the group, with all its offsets.', next) }
+          ? { kind: 'completed', text: l10n.t('Broker {0} took over the group, with all its offsets.', next) }
           : { kind: 'waiting', missing: l10n.t('The group has no new coordinator yet.') };
       }
       return notKilled(run, old, l10n);
@@ -73,7 +73,7 @@ function startAgain(l10n: Localizer): Step {
     check: ({ now }): Check =>
       downBrokers(now).length === 0
         ? {
-            kind: 'seen',
+            kind: 'completed',
             text: l10n.t('All brokers run. The group stays with broker {0}.', coordinatorIn(now)),
           }
         : { kind: 'waiting', missing: l10n.t('Brokers that are down: {0}.', downBrokers(now).join(', ')) },

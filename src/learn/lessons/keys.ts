@@ -61,7 +61,7 @@ function sameKey(l10n: Localizer): Step {
         first.partition,
         offsets,
       );
-      return { kind: 'seen', text };
+      return { kind: 'completed', text };
     },
   };
 }
@@ -82,7 +82,7 @@ function otherKey(l10n: Localizer): Step {
           'It is in partition {0}. Kafka keeps no order between partitions.',
           found.partition,
         );
-        return { kind: 'seen', text };
+        return { kind: 'completed', text };
       }
       const last = written.at(-1);
       if (last === undefined) return { kind: 'waiting', missing: l10n.t('No message arrived.') };
@@ -110,7 +110,7 @@ function ownKey(l10n: Localizer): Step {
           String(key),
           partition,
         );
-        return { kind: 'seen', text };
+        return { kind: 'completed', text };
       }
       const missing = written.some(({ key }) => key === null || key === '')
         ? l10n.t('The message has no key. Enter one.')

@@ -40,7 +40,7 @@ function traffic(l10n: Localizer): Step {
             kind: 'waiting',
             missing: l10n.t('Messages that arrive each second: {0}.', Math.round(perSecond)),
           }
-        : { kind: 'seen', text: l10n.t('{0} messages arrive each second.', Math.round(perSecond)) };
+        : { kind: 'completed', text: l10n.t('{0} messages arrive each second.', Math.round(perSecond)) };
     },
   };
 }
@@ -63,7 +63,10 @@ function slowConsumer(l10n: Localizer): Step {
       if (earlier === undefined || from === undefined || to === undefined) return { kind: 'waiting' };
       const perSecond = ((to - from) * 1_000) / (run.now.at - earlier.at);
       return perSecond >= 1 && to > highLag
-        ? { kind: 'seen', text: l10n.t('The lag grows by {0} messages each second.', Math.round(perSecond)) }
+        ? {
+            kind: 'completed',
+            text: l10n.t('The lag grows by {0} messages each second.', Math.round(perSecond)),
+          }
         : { kind: 'waiting', missing: l10n.t('The lag is {0}, and hardly grows.', to) };
     },
   };
@@ -82,7 +85,7 @@ function fastConsumer(l10n: Localizer): Step {
         return { kind: 'waiting', missing };
       }
       const seconds = Math.round((now.at - highest.at) / 1_000);
-      return { kind: 'seen', text: l10n.t('The consumer caught up in {0} s.', seconds) };
+      return { kind: 'completed', text: l10n.t('The consumer caught up in {0} s.', seconds) };
     },
   };
 }

@@ -7,7 +7,7 @@ import { killBroker, notKilled, openCluster, startDownBrokers } from './brokers.
 
 const watched = `${learnTopic}-0`;
 
-export function leader(l10n: Localizer): Lesson {
+export function leaderLesson(l10n: Localizer): Lesson {
   return {
     id: 'leader',
     title: l10n.t('A leader fails'),
@@ -38,7 +38,7 @@ function killLeader(l10n: Localizer): Step {
           return { kind: 'waiting', missing: l10n.t('Partition 0 has no new leader yet.') };
         }
         const text = l10n.t('Broker {0} is the new leader after {1} ms.', next.leader, next.at - killed.at);
-        return { kind: 'seen', text };
+        return { kind: 'completed', text };
       }
       return notKilled(run, old, l10n);
     },
@@ -57,7 +57,7 @@ function publishOne(l10n: Localizer): Step {
       const found = partitionsOf(run.now).find(({ partition }) => partition === arrived?.partition);
       if (found === undefined) return { kind: 'waiting', missing: l10n.t('No message arrived.') };
       const text = l10n.t('Yes. Replicas that have it: {0} of {1}.', found.isr.length, found.replicas.length);
-      return { kind: 'seen', text };
+      return { kind: 'completed', text };
     },
   };
 }
@@ -79,7 +79,7 @@ function startAgain(l10n: Localizer): Step {
         seconds.toFixed(1),
         first.leader,
       );
-      return { kind: 'seen', text };
+      return { kind: 'completed', text };
     },
   };
 }

@@ -32,7 +32,7 @@ function poorName(l10n: Localizer, rules: TopicNameRules): Step {
         return { kind: 'waiting', missing: l10n.t('The topic does not exist yet.') };
       }
       const found = refusal ?? rules.check(name, existing)?.messages[0];
-      return { kind: 'seen', text: found ?? l10n.t('Your naming convention accepts this name.') };
+      return { kind: 'completed', text: found ?? l10n.t('Your naming convention accepts this name.') };
     },
   };
 }
@@ -47,7 +47,7 @@ function goodName(l10n: Localizer, rules: TopicNameRules): Step {
       const good = created.find((name) => rules.check(name, []) === null);
       if (good !== undefined) {
         const text = l10n.t('The name {0} shows who owns the topic and what it contains.', good);
-        return { kind: 'seen', text, created: good };
+        return { kind: 'completed', text, created: good };
       }
       const [poor] = created;
       const missing =
@@ -69,7 +69,7 @@ function deletePoor(l10n: Localizer): Step {
     check: (run): Check => {
       const name = createdPoorly(run);
       return name === undefined || !topicsIn(run.now).includes(name)
-        ? { kind: 'seen', text: l10n.t('Kafka cannot rename a topic, so start with a good name.') }
+        ? { kind: 'completed', text: l10n.t('Kafka cannot rename a topic, so start with a good name.') }
         : { kind: 'waiting', missing: l10n.t('The topic {0} still exists.', name) };
     },
   };

@@ -31,13 +31,13 @@ function createTopic(l10n: Localizer): Step {
       if (found.length === 0) return { kind: 'waiting', missing: l10n.t('The topic does not exist yet.') };
       if (found.length < wanted) {
         const text = l10n.t('The topic has too few partitions: {0}.', found.length);
-        return { kind: 'astray', text, undo: { ...act, label: l10n.t('Delete and create again') } };
+        return { kind: 'offTrack', text, undo: { ...act, label: l10n.t('Delete and create again') } };
       }
       const leaders = new Set(found.map(({ leader }) => leader));
       if (leaders.has(-1)) {
         return { kind: 'waiting', missing: l10n.t('Not every partition has a leader yet.') };
       }
-      return { kind: 'seen', text: l10n.t('Brokers that lead its partitions: {0}.', leaders.size) };
+      return { kind: 'completed', text: l10n.t('Brokers that lead its partitions: {0}.', leaders.size) };
     },
   };
 }
@@ -60,7 +60,7 @@ function publishOrders(l10n: Localizer): Step {
         return { kind: 'waiting', missing: l10n.t('All messages are in one partition. Use different keys.') };
       }
       const parts = arrived.map((one) => l10n.t('{0} in partition {1}', one.count, one.partition));
-      return { kind: 'seen', text: l10n.t('New messages: {0}.', parts.join(', ')) };
+      return { kind: 'completed', text: l10n.t('New messages: {0}.', parts.join(', ')) };
     },
   };
 }
@@ -71,7 +71,7 @@ function showMessages(l10n: Localizer): Step {
     act: () => showTopic(l10n),
     check: ({ now }: Run) =>
       now.shown.view === 'messages' && now.shown.topic === learnTopic
-        ? { kind: 'seen', text: l10n.t('Each partition has its own offsets, starting at 0.') }
+        ? { kind: 'completed', text: l10n.t('Each partition has its own offsets, starting at 0.') }
         : { kind: 'waiting', missing: l10n.t('The Messages view does not show this topic.') },
   };
 }

@@ -46,7 +46,7 @@ function stopAll(l10n: Localizer): Step {
       }
       const [partition, offset] = committed;
       const text = l10n.t('The committed offset of partition {0} is {1}.', partition, String(offset));
-      return { kind: 'seen', text };
+      return { kind: 'completed', text };
     },
   };
 }
@@ -64,7 +64,7 @@ function runAgain(l10n: Localizer): Step {
       }
       const { partition, first } = found;
       const text = l10n.t('It continued at offset {0} of partition {1}.', String(first), partition);
-      return { kind: 'seen', text };
+      return { kind: 'completed', text };
     },
   };
 }
@@ -99,7 +99,7 @@ function killAndRun(l10n: Localizer): Step {
       }
       const twice = sum(both);
       return {
-        kind: 'seen',
+        kind: 'completed',
         text:
           twice === 0
             ? l10n.t('This time no message was read twice: all offsets were committed.')

@@ -48,7 +48,7 @@ function runConsumers(l10n: Localizer, count: number, seen: (members: readonly M
       }
       const assigned = members.flatMap(({ partitions }) => partitions).length;
       return members.length === count && assigned === partitionsOf(now).length
-        ? { kind: 'seen', text: seen(members) }
+        ? { kind: 'completed', text: seen(members) }
         : { kind: 'waiting', missing: l10n.t('Members of the group: {0} of {1}.', members.length, count) };
     },
   };
@@ -84,7 +84,7 @@ function checkHandOver(run: Run, l10n: Localizer): Check {
     const left = (groupOf(now)?.members.length ?? 0) < (groupOf(before)?.members.length ?? 0);
     if (!left) return rejoined(run, l10n);
     const text = l10n.t('A consumer was stopped, not killed: it left the group, so nobody had to wait.');
-    return { kind: 'astray', text, undo: runFive(l10n) };
+    return { kind: 'offTrack', text, undo: runFive(l10n) };
   }
   const [partition] = assignedTo(killed.name, before);
   if (partition === undefined) {
@@ -92,7 +92,7 @@ function checkHandOver(run: Run, l10n: Localizer): Check {
       '{0} was idle, so nothing changes. Kill a consumer that has a partition.',
       killed.name,
     );
-    return { kind: 'astray', text, undo: runFive(l10n) };
+    return { kind: 'offTrack', text, undo: runFive(l10n) };
   }
   const seconds = Math.round((now.at - killed.at) / 1_000);
   const heir = stableMembers(now)?.find(
@@ -105,7 +105,7 @@ function checkHandOver(run: Run, l10n: Localizer): Check {
       partition,
       seconds,
     );
-    return { kind: 'seen', text };
+    return { kind: 'completed', text };
   }
   const text = l10n.t('{0} sends no heartbeats.', killed.name);
   const of = defaultSessionTimeoutMs / 1_000;

@@ -35,7 +35,10 @@ function openComparison(l10n: Localizer): Step {
             kind: 'waiting',
             missing: l10n.t('The Cluster view does not show ZooKeeper. Select it below the brokers.'),
           }
-        : { kind: 'seen', text: l10n.t('It compares this cluster with a model of Kafka 3.9 and ZooKeeper.') },
+        : {
+            kind: 'completed',
+            text: l10n.t('It compares this cluster with a model of Kafka 3.9 and ZooKeeper.'),
+          },
   };
 }
 
@@ -46,14 +49,14 @@ function killAndCompare(l10n: Localizer): Step {
     act,
     check: (run) => {
       const killed = check(run);
-      const played = killed.kind === 'seen' ? playedIn(run) : undefined;
+      const played = killed.kind === 'completed' ? playedIn(run) : undefined;
       if (played === undefined) return killed;
       const { initialReads } = played.zookeeper;
       const text = l10n.t(
         'The new controller read nothing first. With ZooKeeper, it would read {0} entries.',
         initialReads,
       );
-      return { kind: 'seen', text };
+      return { kind: 'completed', text };
     },
   };
 }
@@ -67,7 +70,7 @@ function choosePartitions(l10n: Localizer): Step {
       (now.shown.comparedPartitions ?? 0) < manyPartitions
         ? { kind: 'waiting', missing: l10n.t('Fewer partitions are selected.') }
         : {
-            kind: 'seen',
+            kind: 'completed',
             text: l10n.t(
               'With ZooKeeper, a new controller would read for many seconds. With KRaft, it reads nothing.',
             ),
@@ -80,7 +83,7 @@ function startAgain(l10n: Localizer): Step {
     ...startDownBrokers(l10n),
     check: ({ now }): Check =>
       downBrokers(now).length === 0
-        ? { kind: 'seen', text: l10n.t('All brokers run, and they keep the metadata themselves.') }
+        ? { kind: 'completed', text: l10n.t('All brokers run, and they keep the metadata themselves.') }
         : { kind: 'waiting', missing: l10n.t('Brokers that are down: {0}.', downBrokers(now).join(', ')) },
   };
 }
