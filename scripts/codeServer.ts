@@ -36,20 +36,20 @@ export interface CodeServerOptions {
 }
 
 /** @returns the folder of a ready code-server, installing it if need be (once, about half a minute) */
-export function installCodeServer(say: (line: string) => void = () => {}): string {
+export function installCodeServer(log: (line: string) => void = () => {}): string {
   const home = join(cache, `code-server-${version}`);
   const ready = join(home, 'ready');
   const folder = join(home, 'node_modules', 'code-server');
   if (existsSync(ready)) return folder;
-  say(`Installing the VS Code workbench (code-server ${version}) into ${home}; this happens once.`);
+  log(`Installing the VS Code workbench (code-server ${version}) into ${home}; this happens once.`);
   const partial = `${home}.${process.pid}`;
   if (existsSync(home)) rmSync(home, { recursive: true, force: true });
   mkdirSync(partial, { recursive: true });
   writeFileSync(join(partial, 'package.json'), '{ "private": true }\n');
   // No install scripts: nothing is compiled, and what needs compiling (a keychain, a log writer) is not used
   // here.
-  const install = (cwd: string, ...what: string[]): void => {
-    const args = ['install', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error', ...what];
+  const install = (cwd: string, ...extraArgs: string[]): void => {
+    const args = ['install', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error', ...extraArgs];
     execFileSync('npm', args, { cwd, stdio: ['ignore', 'ignore', 'inherit'], env: npmEnvironment() });
   };
   install(partial, '--save-exact', `code-server@${version}`);
@@ -98,12 +98,12 @@ export async function startCodeServer(options: CodeServerOptions): Promise<CodeS
   const userData = join(root, 'user-data');
   mkdirSync(join(userData, 'User'), { recursive: true });
   let settings: Readonly<Record<string, unknown>> = {};
-  const changeSettings = (more: Readonly<Record<string, unknown>>): void => {
-    settings = { ...settings, ...more };
+  const changeSettings = (changes: Readonly<Record<string, unknown>>): void => {
+    settings = { ...settings, ...changes };
     writeFileSync(join(userData, 'User', 'settings.json'), JSON.stringify(settings));
   };
-  changeSettings({ ...quiet, ...options.settings });
-  const port = options.port === undefined || options.port === 0 ? await freePort() : options.port;
+  changeSettings({ ...defaultSettings, ...options.settings });
+  const port = options.port === undefined || options.port === 0 ? await findFreePort() : options.port;
   const logFile = join(root, 'workbench.log');
   const output = openSync(logFile, 'w');
   const flags = ['--auth', 'none', '--bind-addr', `127.0.0.1:${port}`, '--disable-telemetry'];
@@ -124,22 +124,22 @@ export async function startCodeServer(options: CodeServerOptions): Promise<CodeS
   });
   const log = (): string => readFileSync(logFile, 'utf8');
   const url = `http://127.0.0.1:${port}`;
-  await untilHealthy(url, child, log);
+  await waitUntilHealthy(url, child, log);
   return { url, log, changeSettings, stop: () => stop(child) };
 }
 
 /** Resolves when nobody listens on a port any more. */
-export async function portFree(port: number): Promise<void> {
+export async function waitForFreePort(port: number): Promise<void> {
   while (!(await isFree(port))) await new Promise((resolve) => setTimeout(resolve, 100));
 }
 
 /** The first of `count` neighbouring ports that nobody listens on at the moment. */
-export async function freePortRange(count: number): Promise<number> {
+export async function findFreePortRange(count: number): Promise<number> {
   for (let attempt = 0; attempt < 50; attempt += 1) {
     // Moved below the range of outgoing connections: one of them could take a port before the cluster starts.
-    const first = 10_000 + ((await freePort()) % 20_000);
-    const all = await Promise.all(Array.from({ length: count }, (_, index) => isFree(first + index)));
-    if (all.every(Boolean)) return first;
+    const first = 10_000 + ((await findFreePort()) % 20_000);
+    const areFree = await Promise.all(Array.from({ length: count }, (_, index) => isFree(first + index)));
+    if (areFree.every(Boolean)) return first;
   }
   throw new Error(`no ${count} free ports in a row`);
 }
@@ -148,7 +148,7 @@ async function isFree(port: number): Promise<boolean> {
   return (await listenOnce(port).catch(() => undefined)) === port;
 }
 
-const freePort = (): Promise<number> => listenOnce(0);
+const findFreePort = (): Promise<number> => listenOnce(0);
 
 function listenOnce(port: number): Promise<number> {
   return new Promise((resolve, reject) => {
@@ -160,7 +160,7 @@ function listenOnce(port: number): Promise<number> {
   });
 }
 
-const quiet = {
+const defaultSettings = {
   'workbench.startupEditor': 'none',
   'telemetry.telemetryLevel': 'off',
   'extensions.autoUpdate': 'off',
@@ -174,7 +174,7 @@ const quiet = {
   'git.enabled': false,
 };
 
-async function untilHealthy(url: string, child: ChildProcess, log: () => string): Promise<void> {
+async function waitUntilHealthy(url: string, child: ChildProcess, log: () => string): Promise<void> {
   const deadline = Date.now() + 60_000;
   while (Date.now() < deadline && child.exitCode === null) {
     const healthy = await fetch(`${url}/healthz`).then(
@@ -205,6 +205,8 @@ function signalGroup(child: ChildProcess, signal: NodeJS.Signals): void {
 
 /** npm must not take the settings of the `npm run` that started us for its own. */
 function npmEnvironment(): NodeJS.ProcessEnv {
-  const own = Object.entries(process.env).filter(([name]) => !/^npm_(package|lifecycle|command)/.test(name));
-  return Object.fromEntries(own);
+  const entries = Object.entries(process.env).filter(
+    ([name]) => !/^npm_(package|lifecycle|command)/.test(name),
+  );
+  return Object.fromEntries(entries);
 }

@@ -6,16 +6,16 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 
-const index = 'README.md';
+const indexFile = 'README.md';
 
-export function extensionPage(root: string): string {
+export function buildExtensionPage(root: string): string {
   const readme = readFileSync(join(root, 'README.md'), 'utf8');
-  const order = readFileSync(join(root, 'docs', index), 'utf8');
+  const indexText = readFileSync(join(root, 'docs', indexFile), 'utf8');
   const docs = readdirSync(join(root, 'docs'))
     .filter((name) => name.endsWith('.md'))
     .map((name) => ({ name, text: readFileSync(join(root, 'docs', name), 'utf8') }))
-    .sort((one, other) => placeIn(order, one.name) - placeIn(order, other.name));
-  const anchors = new Map(docs.map(({ name, text }) => [name, anchorOf(text.split('\n', 1)[0] ?? '')]));
+    .sort((a, b) => positionInIndex(indexText, a.name) - positionInIndex(indexText, b.name));
+  const anchors = new Map(docs.map(({ name, text }) => [name, headingAnchor(text.split('\n', 1)[0] ?? '')]));
   return [readme, ...docs.map(({ text }) => text.replaceAll(/^#+ /gm, '#$&'))]
     .join('\n')
     .replaceAll(/^!\[[^\]]*\]\([^)]*\)\n\n?/gm, '')
@@ -29,12 +29,12 @@ export function extensionPage(root: string): string {
 }
 
 /** The index itself comes first. */
-function placeIn(order: string, name: string): number {
-  return name === index ? -1 : order.indexOf(`(${name})`);
+function positionInIndex(indexText: string, name: string): number {
+  return name === indexFile ? -1 : indexText.indexOf(`(${name})`);
 }
 
 /** As GitHub and VS Code make it from a heading. */
-export function anchorOf(heading: string): string {
+export function headingAnchor(heading: string): string {
   return heading
     .replace(/^#+ /, '')
     .toLowerCase()

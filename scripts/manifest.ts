@@ -22,7 +22,7 @@ export function generateManifest(): ReadonlyMap<string, object> {
   return new Map([
     [
       manifestPath,
-      { ...manifest, contributes: { ...manifest.contributes, commands: commands(), menus: menus() } },
+      { ...manifest, contributes: { ...manifest.contributes, commands: buildCommands(), menus: menus() } },
     ],
     [
       stringsPath,
@@ -31,7 +31,7 @@ export function generateManifest(): ReadonlyMap<string, object> {
   ]);
 }
 
-function commands(): readonly object[] {
+function buildCommands(): readonly object[] {
   return contributed.map(([command, { icon, enablement }]) => ({
     command,
     title: `%${titlePrefix}${command}%`,

@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFi
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { createVSIX } from '@vscode/vsce';
-import { extensionPage } from './extensionPage.ts';
+import { buildExtensionPage } from './extensionPage.ts';
 
 const root = join(import.meta.dirname, '..');
 
@@ -19,7 +19,7 @@ export const packagedVsix = join(root, 'dist', 'vsix', `${name}-${version}.vsix`
 export async function packageExtension(directory = dirname(packagedVsix)): Promise<string> {
   const packagePath = join(directory, basename(packagedVsix));
   mkdirSync(directory, { recursive: true });
-  const staging = stage();
+  const staging = stageFiles();
   // Everything is bundled: there are no dependencies to look for.
   await createVSIX({ cwd: staging, packagePath, dependencies: false, allowMissingRepository: true });
   rmSync(staging, { recursive: true, force: true });
@@ -27,7 +27,7 @@ export async function packageExtension(directory = dirname(packagedVsix)): Promi
 }
 
 /** What goes into the package, in a folder of its own. */
-function stage(): string {
+function stageFiles(): string {
   const staging = mkdtempSync(join(tmpdir(), 'eddy-package-'));
   const files = ['package.json', 'package.nls.json', 'package.nls.ko.json', 'l10n', '.vscodeignore'];
   for (const name of [...files, 'LICENSE', 'CHANGELOG.md', 'docs/naming-rules.md']) {
@@ -41,7 +41,7 @@ function stage(): string {
     recursive: true,
     filter: (path) => path !== join(root, 'media', 'readme'),
   });
-  writeFileSync(join(staging, 'README.md'), extensionPage(root));
+  writeFileSync(join(staging, 'README.md'), buildExtensionPage(root));
   return staging;
 }
 

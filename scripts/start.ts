@@ -9,18 +9,18 @@ import { join } from 'node:path';
 import { type CodeServer, installCodeServer, installExtension, startCodeServer } from './codeServer.ts';
 import { packageExtension } from './package.ts';
 
-const say = (line: string): void => void process.stdout.write(`${line}\n`);
+const log = (line: string): void => void process.stdout.write(`${line}\n`);
 
 const vsix = await packageExtension();
 const root = mkdtempSync(join(tmpdir(), 'eddy-'));
 const workspace = join(root, 'shop');
 cpSync(join(import.meta.dirname, 'sample'), workspace, { recursive: true });
-say(`Packaged ${vsix}`);
+log(`Packaged ${vsix}`);
 
-if (desktopCode() && !process.argv.includes('--browser')) openDesktop();
+if (hasDesktopCode() && !process.argv.includes('--browser')) openDesktop();
 else await openInBrowser();
 
-function desktopCode(): boolean {
+function hasDesktopCode(): boolean {
   return (
     spawnSync('code', ['--version'], { stdio: 'ignore', shell: process.platform === 'win32' }).status === 0
   );
@@ -28,32 +28,40 @@ function desktopCode(): boolean {
 
 /** Profile and extensions of its own, so that nothing of the user's VS Code changes. */
 function openDesktop(): void {
-  const own = ['--user-data-dir', join(root, 'user-data'), '--extensions-dir', join(root, 'extensions')];
+  const profileArgs = [
+    '--user-data-dir',
+    join(root, 'user-data'),
+    '--extensions-dir',
+    join(root, 'extensions'),
+  ];
   const code = (...args: string[]): void => {
-    execFileSync('code', [...own, ...args], { stdio: 'inherit', shell: process.platform === 'win32' });
+    execFileSync('code', [...profileArgs, ...args], {
+      stdio: 'inherit',
+      shell: process.platform === 'win32',
+    });
   };
   code('--install-extension', vsix, '--force');
   code('--disable-workspace-trust', '--new-window', workspace, join(workspace, 'checkout.kafka'));
-  say(
+  log(
     'VS Code is open on a sample workspace; the cluster starts with it. Look for the eddy in the activity bar.',
   );
 }
 
 async function openInBrowser(): Promise<void> {
-  installCodeServer(say);
+  installCodeServer(log);
   installExtension(root, vsix);
   const settings = { 'eddy.cluster.startOnOpen': true };
   const host = await startCodeServer({ root, settings, trustWorkspace: true, port: requestedPort() });
   const file = `vscode-remote://${new URL(host.url).host}${join(workspace, 'checkout.kafka')}`;
   const payload = encodeURIComponent(JSON.stringify([['openFile', file]]));
   const page = `${host.url}/?folder=${workspace}&payload=${payload}`;
-  say(`\nVS Code runs in your browser. Open this page:\n\n  ${page}\n`);
-  say('The cluster starts with it, answers on 127.0.0.1:9092, 9093 and 9094, and stops when you close it.');
-  say('Press Ctrl+C to end.');
-  for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => void end(host, root));
+  log(`\nVS Code runs in your browser. Open this page:\n\n  ${page}\n`);
+  log('The cluster starts with it, answers on 127.0.0.1:9092, 9093 and 9094, and stops when you close it.');
+  log('Press Ctrl+C to end.');
+  for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => void shutDown(host, root));
 }
 
-async function end(host: CodeServer, folder: string): Promise<void> {
+async function shutDown(host: CodeServer, folder: string): Promise<void> {
   await host.stop();
   rmSync(folder, { recursive: true, force: true });
   process.exit(0);

@@ -2,34 +2,36 @@
 import type { GroupDetail, GroupMember, PartitionInfo } from '../client/model.ts';
 import type { ConsumerProgress } from '../dashboard/groups/practicePool.ts';
 import type { ClusterEvent, NodeRequest } from '../server/control.ts';
-import { type Facts, learnGroup, learnTopic, type Run } from './lesson.ts';
+import { type LessonSnapshot, learnGroup, learnTopic, type StepHistory } from './lesson.ts';
 
 /** Empty while there is no topic. */
-export function partitionsOf({ reading }: Facts): readonly PartitionInfo[] {
+export function topicPartitions({ reading }: LessonSnapshot): readonly PartitionInfo[] {
   return reading.cluster.topics.find(({ name }) => name === learnTopic)?.partitions ?? [];
 }
 
 /** End offsets by partition, of those whose leader could say. */
-function endsOf({ reading }: Facts): ReadonlyMap<number, number> {
-  const own = reading.offsets.filter(({ topic }) => topic === learnTopic);
-  return new Map(own.map(({ partition, high }) => [partition, high]));
+function endOffsets({ reading }: LessonSnapshot): ReadonlyMap<number, number> {
+  const topicOffsets = reading.offsets.filter(({ topic }) => topic === learnTopic);
+  return new Map(topicOffsets.map(({ partition, high }) => [partition, high]));
 }
 
 /** How many messages each partition got since the step was opened; those that got none are left out. */
-export function arrivedIn(run: Run): readonly { partition: number; count: number }[] {
-  return [...endsOf(run.now)]
-    .map(([partition, end]) => ({ partition, count: end - endAtOpening(run, partition) }))
+export function newMessageCounts(run: StepHistory): readonly { partition: number; count: number }[] {
+  return [...endOffsets(run.now)]
+    .map(([partition, end]) => ({ partition, count: end - endOffsetAtStepStart(run, partition) }))
     .filter(({ count }) => count > 0)
-    .toSorted((one, other) => one.partition - other.partition);
+    .toSorted((a, b) => a.partition - b.partition);
 }
 
 /**
  * A partition without a leader has no known end offset: another look has to tell it. One that the lesson has
  * made began empty.
  */
-function endAtOpening({ start, before, looks }: Run, partition: number): number {
-  const isNew = partition >= partitionsOf(start).length;
-  const ends = (isNew ? [before] : [before, start, ...looks]).map((look) => endsOf(look).get(partition));
+function endOffsetAtStepStart({ start, before, snapshots }: StepHistory, partition: number): number {
+  const isNew = partition >= topicPartitions(start).length;
+  const ends = (isNew ? [before] : [before, start, ...snapshots]).map((snapshot) =>
+    endOffsets(snapshot).get(partition),
+  );
   return ends.find((end) => end !== undefined) ?? 0;
 }
 
@@ -37,20 +39,20 @@ export function sum(numbers: Iterable<number>): number {
   return [...numbers].reduce((total, number) => total + number, 0);
 }
 
-export function groupOf({ reading }: Facts): GroupDetail | undefined {
+export function findLessonGroup({ reading }: LessonSnapshot): GroupDetail | undefined {
   return reading.groups.find(({ groupId }) => groupId === learnGroup);
 }
 
 /** undefined while it cannot be told. */
-export function lagOf(facts: Facts): number | undefined {
-  const partitions = groupOf(facts)?.partitions.filter(({ topic }) => topic === learnTopic) ?? [];
+export function totalLag(facts: LessonSnapshot): number | undefined {
+  const partitions = findLessonGroup(facts)?.partitions.filter(({ topic }) => topic === learnTopic) ?? [];
   const lags = partitions.flatMap(({ lag }) => lag ?? []);
   return lags.length === 0 || lags.length < partitions.length ? undefined : sum(lags);
 }
 
 /** By partition. */
-export function committedOf(facts: Facts): ReadonlyMap<number, number> {
-  const partitions = groupOf(facts)?.partitions.filter(({ topic }) => topic === learnTopic) ?? [];
+export function committedOffsets(facts: LessonSnapshot): ReadonlyMap<number, number> {
+  const partitions = findLessonGroup(facts)?.partitions.filter(({ topic }) => topic === learnTopic) ?? [];
   return new Map(
     partitions.flatMap(({ partition, committed }) =>
       committed === undefined ? [] : [[partition, committed] as const],
@@ -58,47 +60,50 @@ export function committedOf(facts: Facts): ReadonlyMap<number, number> {
   );
 }
 
-export interface Member {
+export interface LessonMember {
   readonly name: string;
   readonly partitions: readonly number[];
 }
 
 /** The members of the group with their partitions of the topic, once it is stable. */
-export function stableMembers(facts: Facts): readonly Member[] | undefined {
-  const group = groupOf(facts);
-  return group?.state === 'Stable' ? group.members.map(memberOf) : undefined;
+export function stableMembers(facts: LessonSnapshot): readonly LessonMember[] | undefined {
+  const group = findLessonGroup(facts);
+  return group?.state === 'Stable' ? group.members.map(toLessonMember) : undefined;
 }
 
-export function memberOf({ clientId, assignment }: GroupMember): Member {
-  const own = assignment.find(({ topic }) => topic === learnTopic);
-  return { name: clientId, partitions: own?.partitions ?? [] };
+export function toLessonMember({ clientId, assignment }: GroupMember): LessonMember {
+  const topicOffsets = assignment.find(({ topic }) => topic === learnTopic);
+  return { name: clientId, partitions: topicOffsets?.partitions ?? [] };
 }
 
 /** The last look that is at least so old (ms); undefined while the step is younger. */
-export function lookBefore({ looks, now }: Run, milliseconds: number): Facts | undefined {
-  return looks.findLast(({ at }) => now.at - at >= milliseconds);
+export function findSnapshotOlderThan(
+  { snapshots, now }: StepHistory,
+  ageMs: number,
+): LessonSnapshot | undefined {
+  return snapshots.findLast(({ at }) => now.at - at >= ageMs);
 }
 
-export function isRunning({ nodes }: Facts, nodeId: number): boolean {
+export function isRunning({ nodes }: LessonSnapshot, nodeId: number): boolean {
   return nodes.some((node) => node.nodeId === nodeId && node.state === 'running');
 }
 
 /** The practice consumer that was killed first since the step was opened, as it was then, and when. */
-export function killedSince({
+export function findKilledConsumer({
   before,
-  looks,
-}: Run): (ConsumerProgress & { readonly at: number }) | undefined {
-  const earlier = new Set(before.consumers.filter(({ isKilled }) => isKilled).map(({ name }) => name));
-  for (const { at, consumers } of looks) {
-    const killed = consumers.find(({ name, isKilled }) => isKilled && !earlier.has(name));
+  snapshots,
+}: StepHistory): (ConsumerProgress & { readonly at: number }) | undefined {
+  const alreadyKilled = new Set(before.consumers.filter(({ isKilled }) => isKilled).map(({ name }) => name));
+  for (const { at, consumers } of snapshots) {
+    const killed = consumers.find(({ name, isKilled }) => isKilled && !alreadyKilled.has(name));
     if (killed !== undefined) return { ...killed, at };
   }
   return undefined;
 }
 
 /** What was done to brokers since the step was opened. */
-export function doneTo(
-  { events }: Run,
+export function nodeActions(
+  { events }: StepHistory,
   type: NodeRequest['type'],
 ): readonly { readonly nodeId: number; readonly at: number }[] {
   return events.flatMap((event) =>
@@ -109,12 +114,13 @@ export function doneTo(
 }
 
 /** The events of one type since a moment. */
-export function toldAfter<Type extends ClusterEvent['type']>(
-  { events }: Run,
+export function eventsSince<Type extends ClusterEvent['type']>(
+  { events }: StepHistory,
   type: Type,
-  at: number,
+  sinceMs: number,
 ): readonly Extract<ClusterEvent, { readonly type: Type }>[] {
   return events.filter(
-    (event): event is Extract<ClusterEvent, { readonly type: Type }> => event.type === type && event.at >= at,
+    (event): event is Extract<ClusterEvent, { readonly type: Type }> =>
+      event.type === type && event.at >= sinceMs,
   );
 }

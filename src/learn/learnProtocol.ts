@@ -8,7 +8,7 @@ import { type Infer, request } from '../dashboard/requestSchema.ts';
 export type LearnPage = LessonList | OpenLesson;
 
 /** To the page. */
-export interface LearnNews {
+export interface LearnHostMessage {
   readonly type: 'page';
   readonly page: LearnPage;
 }
@@ -23,22 +23,22 @@ export const learnRequest = z.discriminatedUnion('type', [
   request('remove', {}),
 ]);
 
-export interface Button {
+export interface LearnButton {
   readonly label: string;
   readonly request: LearnRequest;
 }
 
 /** A sentence with what helps. */
-export interface Notice {
+export interface LearnNotice {
   readonly text: string;
-  readonly button: Button | null;
+  readonly button: LearnButton | null;
 }
 
 export interface LessonList {
   readonly kind: 'list';
   /** For screen readers. */
   readonly title: string;
-  readonly notice: Notice | null;
+  readonly notice: LearnNotice | null;
   readonly lessons: readonly {
     readonly id: string;
     readonly title: string;
@@ -46,30 +46,30 @@ export interface LessonList {
     /** That it is done, or how long it takes. */
     readonly note: string;
   }[];
-  readonly next: Button | null;
+  readonly next: LearnButton | null;
   /** What lessons have left on the cluster. */
-  readonly rest: Notice | null;
+  readonly leftovers: LearnNotice | null;
 }
 
 export interface OpenLesson {
   readonly kind: 'lesson';
   readonly title: string;
   readonly progress: string;
-  readonly notice: Notice | null;
+  readonly notice: LearnNotice | null;
   /** Whom the lesson will disturb. */
   readonly warning: string | null;
   readonly done: readonly { readonly task: string; readonly result: string }[];
   /** null when all steps are done. */
   readonly step: OpenStep | null;
-  readonly why: Notice & { readonly question: string };
-  readonly next: Button | null;
+  readonly why: LearnNotice & { readonly question: string };
+  readonly next: LearnButton | null;
 }
 
 interface OpenStep {
   readonly task: string;
   /** null while there is nothing to do but wait. */
-  readonly button: Button | null;
+  readonly button: LearnButton | null;
   /** What was done instead, with the way back; or what is still missing. */
-  readonly hint: Notice | null;
-  readonly meter: { readonly text: string; readonly passed: number; readonly of: number } | null;
+  readonly hint: LearnNotice | null;
+  readonly meter: { readonly text: string; readonly elapsedSeconds: number; readonly of: number } | null;
 }

@@ -12,56 +12,56 @@ import type { LiveCluster } from '../clusters/live/liveCluster.ts';
 import type { DashboardViewState } from '../dashboard/dashboardViewState.ts';
 import type { WorkspaceState } from '../dashboard/messages/savedFilters.ts';
 import type { LearnRequest } from './learnProtocol.ts';
-import { type Act, type Facts, type Lesson, learnGroup, learnTopic } from './lesson.ts';
+import { type Lesson, type LessonAction, type LessonSnapshot, learnGroup, learnTopic } from './lesson.ts';
 import { LessonRun } from './lessonRun.ts';
-import { LessonTools, type ToolDependencies } from './lessonTools.ts';
-import { type Obstacle, obstacleIn } from './obstacles.ts';
+import { type LessonToolDependencies, LessonTools } from './lessonTools.ts';
+import { findObstacle, type LessonObstacle } from './obstacles.ts';
 import { WrittenMessages } from './writtenMessages.ts';
 
-export interface LearningDependencies extends ToolDependencies {
+export interface LessonControllerDependencies extends LessonToolDependencies {
   readonly live: Pick<LiveCluster, 'cluster' | 'reading' | 'now' | 'watch' | 'onDidChange'>;
   readonly lessons: readonly Lesson[];
   /** Of the person: which lessons are done. */
-  readonly memory: WorkspaceState;
+  readonly globalState: WorkspaceState;
   /** Of the workspace: the topics that lessons have made on its cluster. */
-  readonly workspace: WorkspaceState;
+  readonly workspaceState: WorkspaceState;
   readonly l10n: Localizer;
   readonly shown: Readonly<DashboardViewState>;
   now(): number;
 }
 
-type Pressed = Extract<LearnRequest, { readonly type: 'press' }>['button'];
+type PressedButton = Extract<LearnRequest, { readonly type: 'press' }>['button'];
 
 const doneKey = 'eddy.learn.done';
 const topicsKey = 'eddy.learn.topics';
 /** Milliseconds. */
-const lookEvery = 1_000;
-const trafficUnseen = 60_000;
+const pollIntervalMs = 1_000;
+const pauseTrafficAfterMs = 60_000;
 
-export class Learning {
+export class LessonController {
   readonly lessons: readonly Lesson[];
-  readonly #to: LearningDependencies;
+  readonly #deps: LessonControllerDependencies;
   readonly #tools: LessonTools;
   readonly #written = new WrittenMessages();
   readonly #changed = new Emitter();
   readonly onDidChange = this.#changed.event;
-  readonly #listening: Disposable;
+  readonly #liveSubscription: Disposable;
   /** The last that begins or ends a lesson: the next waits for it. */
-  #turn: Promise<void> = Promise.resolve();
+  #queue: Promise<void> = Promise.resolve();
   #run: LessonRun | undefined;
   #failure: string | undefined;
   #isVisible = false;
-  #seenAt = 0;
+  #lastVisibleMs = 0;
   /** Nobody has seen the lesson for a while. */
   #isTrafficPaused = false;
-  #watching: Disposable | undefined;
-  #endLooks: (() => void) | undefined;
+  #topicWatch: Disposable | undefined;
+  #stopPolling: (() => void) | undefined;
 
-  constructor(dependencies: LearningDependencies) {
-    this.#to = dependencies;
+  constructor(dependencies: LessonControllerDependencies) {
+    this.#deps = dependencies;
     this.lessons = dependencies.lessons;
     this.#tools = new LessonTools(dependencies);
-    this.#listening = dependencies.live.onDidChange(() => this.#tell());
+    this.#liveSubscription = dependencies.live.onDidChange(() => this.#fireChange());
   }
 
   /** The open lesson. */
@@ -75,24 +75,24 @@ export class Learning {
   }
 
   /** The cluster as it is now; undefined while the embedded one does not run, or was not read yet. */
-  get facts(): Facts | undefined {
-    const own = this.#to.own();
-    const { reading } = this.#to.live;
-    if (own === undefined || reading === undefined) return undefined;
+  get snapshot(): LessonSnapshot | undefined {
+    const embedded = this.#deps.embeddedCluster();
+    const { reading } = this.#deps.live;
+    if (embedded === undefined || reading === undefined) return undefined;
     return {
-      at: this.#to.now(),
+      at: this.#deps.now(),
       reading,
-      nodes: own.nodes,
-      consumers: this.#to.practice.listConsumers(learnGroup),
-      clients: own.clients.filter((id) => !isOwnClient(id)),
+      nodes: embedded.nodes,
+      consumers: this.#deps.practice.listConsumers(learnGroup),
+      clients: embedded.clients.filter((id) => !isOwnClient(id)),
       written: this.#written.all,
-      shown: { ...this.#to.shown },
+      shown: { ...this.#deps.shown },
     };
   }
 
   /** What keeps the open lesson, or any, from going on. */
-  get obstacle(): Obstacle | undefined {
-    return obstacleIn(this.facts, this.#run?.lesson, this.#to.l10n);
+  get obstacle(): LessonObstacle | undefined {
+    return findObstacle(this.snapshot, this.#run?.lesson, this.#deps.l10n);
   }
 
   isDone({ id }: Lesson): boolean {
@@ -101,97 +101,97 @@ export class Learning {
 
   /** Topics that lessons have made and that are still there. */
   get topics(): readonly string[] {
-    const there = this.#to.live.cluster?.topics.map(({ name }) => name) ?? [];
-    return [...new Set([learnTopic, ...listIn(this.#to.workspace, topicsKey)])].filter((name) =>
-      there.includes(name),
+    const existing = this.#deps.live.cluster?.topics.map(({ name }) => name) ?? [];
+    return [...new Set([learnTopic, ...readStoredList(this.#deps.workspaceState, topicsKey)])].filter(
+      (name) => existing.includes(name),
     );
   }
 
   setVisible(visible: boolean): void {
     this.#isVisible = visible;
-    this.#attend();
+    this.#updatePolling();
   }
 
   /** Begins a lesson, from its first step, and the cluster before where it does not run. */
   async open(lesson: Lesson): Promise<void> {
-    await this.#inTurn(() => this.#open(lesson));
+    await this.#enqueue(() => this.#open(lesson));
   }
 
   /** Back to the list. What was done to brokers stays, and the list says so. */
   async close(): Promise<void> {
-    await this.#inTurn(() => this.#close());
+    await this.#enqueue(() => this.#close());
   }
 
   /** Carries out what a button says. */
-  async press(button: Pressed): Promise<void> {
-    const act = this.#actOf(button);
-    if (act === undefined) return;
-    if (button === 'step') this.#run?.pressed(this.#to.now());
-    await this.#carryOut(() => act.run(this.#tools));
-    this.#look();
+  async press(button: PressedButton): Promise<void> {
+    const action = this.#findAction(button);
+    if (action === undefined) return;
+    if (button === 'step') this.#run?.recordPress(this.#deps.now());
+    await this.#runAndReport(() => action.run(this.#tools));
+    this.#checkStep();
   }
 
   /** All that lessons have made on the cluster. */
-  async remove(): Promise<void> {
-    await this.#inTurn(async () => {
+  async removeLessonData(): Promise<void> {
+    await this.#enqueue(async () => {
       await this.#close();
-      await this.#carryOut(async () => {
+      await this.#runAndReport(async () => {
         await this.#tools.remove(this.topics);
-        await this.#to.workspace.update(topicsKey, undefined);
+        await this.#deps.workspaceState.update(topicsKey, undefined);
       });
     });
   }
 
   dispose(): void {
-    this.#listening.dispose();
+    this.#liveSubscription.dispose();
     this.#changed.dispose();
     void this.close();
   }
 
-  #inTurn(task: () => Promise<void>): Promise<void> {
-    const done = this.#turn.then(task);
-    this.#turn = done.catch(() => undefined); // The caller hears of it.
+  #enqueue(task: () => Promise<void>): Promise<void> {
+    const done = this.#queue.then(task);
+    this.#queue = done.catch(() => undefined); // The caller hears of it.
     return done;
   }
 
   async #open(lesson: Lesson): Promise<void> {
     await this.#close();
-    await this.#carryOut(async () => {
-      if (this.#to.own() === undefined) await this.#tools.startCluster();
-      await this.#to.live.now();
+    await this.#runAndReport(async () => {
+      if (this.#deps.embeddedCluster() === undefined) await this.#tools.startCluster();
+      await this.#deps.live.now();
       if (lesson.usesTopic && !this.topics.includes(learnTopic)) await this.#tools.createTopic();
-      if (lesson.hasTraffic) this.#tools.letArrive();
-      await lesson.begin?.(this.#tools);
-      const connection = this.#to.connection();
+      if (lesson.hasTraffic) this.#tools.startTraffic();
+      await lesson.setUp?.(this.#tools);
+      const connection = this.#deps.connection();
       if (lesson.readsMessages && connection) await this.#written.start(connection.service);
-      await this.#to.live.now();
-      const { facts } = this;
-      if (facts !== undefined) this.#run = new LessonRun(lesson, facts);
+      await this.#deps.live.now();
+      const { snapshot } = this;
+      if (snapshot !== undefined) this.#run = new LessonRun(lesson, snapshot);
     });
-    if (this.#run === undefined) await this.#endMessages();
-    this.#attend();
+    if (this.#run === undefined) await this.#stopMessages();
+    this.#updatePolling();
   }
 
   async #close(): Promise<void> {
     this.#run = undefined;
     this.#isTrafficPaused = false;
     this.#failure = undefined;
-    this.#attend();
-    await this.#endMessages();
-    this.#tell();
+    this.#updatePolling();
+    await this.#stopMessages();
+    this.#fireChange();
   }
 
-  async #endMessages(): Promise<void> {
+  async #stopMessages(): Promise<void> {
     await Promise.all([this.#tools.stopTraffic(), this.#written.stop()]);
   }
 
-  #actOf(button: Pressed): Act | undefined {
+  #findAction(button: PressedButton): LessonAction | undefined {
     const run = this.#run;
     switch (button) {
       case 'step':
-        return run?.open?.act;
+        return run?.currentStep?.act;
       case 'undo':
-        return run?.check.kind === 'offTrack' ? run.check.undo : undefined;
+        return run?.status.kind === 'offTrack' ? run.status.undo : undefined;
       case 'why':
         return run?.lesson.why.act;
       case 'notice':
@@ -200,10 +200,10 @@ export class Learning {
   }
 
   get #doneIds(): readonly string[] {
-    return listIn(this.#to.memory, doneKey);
+    return readStoredList(this.#deps.globalState, doneKey);
   }
 
-  async #carryOut(task: () => unknown): Promise<void> {
+  async #runAndReport(task: () => unknown): Promise<void> {
     this.#failure = undefined;
     try {
       await task();
@@ -211,48 +211,52 @@ export class Learning {
       const { name, message } = toKafkaError(error);
       this.#failure = `${name}: ${message}`;
     }
-    this.#tell();
+    this.#fireChange();
   }
 
   /** The cluster is asked only while somebody sees the answer. */
-  #attend(): void {
+  #updatePolling(): void {
     const isOpen = this.#run !== undefined;
-    if (isOpen) this.#endLooks ??= this.#to.every(lookEvery, () => this.#tick());
-    else this.#endLooks = void this.#endLooks?.();
+    if (isOpen) this.#stopPolling ??= this.#deps.every(pollIntervalMs, () => this.#tick());
+    else this.#stopPolling = void this.#stopPolling?.();
     if (this.#isVisible) {
-      this.#watching ??= this.#to.live.watch((topics) => topics.filter(({ name }) => name === learnTopic));
-    } else this.#watching = void this.#watching?.dispose();
+      this.#topicWatch ??= this.#deps.live.watch((topics) =>
+        topics.filter(({ name }) => name === learnTopic),
+      );
+    } else this.#topicWatch = void this.#topicWatch?.dispose();
   }
 
   #tick(): void {
-    const now = this.#to.now();
-    if (this.#isVisible || this.#to.shown.view !== undefined) {
-      this.#seenAt = now;
-      if (this.#isTrafficPaused) this.#tools.letArrive();
+    const now = this.#deps.now();
+    if (this.#isVisible || this.#deps.shown.view !== undefined) {
+      this.#lastVisibleMs = now;
+      if (this.#isTrafficPaused) this.#tools.startTraffic();
       this.#isTrafficPaused = false;
-    } else if (this.#tools.hasTraffic && now - this.#seenAt > trafficUnseen) {
+    } else if (this.#tools.hasTraffic && now - this.#lastVisibleMs > pauseTrafficAfterMs) {
       this.#isTrafficPaused = true;
       void this.#tools.stopTraffic();
     }
     if (!this.#isVisible) return;
-    if (this.#run?.lesson.killsBrokers) void this.#to.own()?.refreshNodes();
-    this.#look();
+    if (this.#run?.lesson.killsBrokers) void this.#deps.embeddedCluster()?.refreshNodes();
+    this.#checkStep();
   }
 
-  #look(): void {
-    const { facts } = this;
+  #checkStep(): void {
+    const { snapshot } = this;
     const run = this.#run;
-    const seen = facts && run?.look(facts, this.#to.own()?.events.events ?? []);
-    if (seen?.created !== undefined) this.#remember(this.#to.workspace, topicsKey, seen.created);
-    if (seen && run && run.open === undefined) this.#remember(this.#to.memory, doneKey, run.lesson.id);
-    this.#tell();
+    const completed = snapshot && run?.update(snapshot, this.#deps.embeddedCluster()?.events.events ?? []);
+    if (completed?.createdTopic !== undefined)
+      this.#addToStoredList(this.#deps.workspaceState, topicsKey, completed.createdTopic);
+    if (completed && run && run.currentStep === undefined)
+      this.#addToStoredList(this.#deps.globalState, doneKey, run.lesson.id);
+    this.#fireChange();
   }
 
-  #remember(memory: WorkspaceState, key: string, item: string): void {
-    void memory.update(key, [...new Set([...listIn(memory, key), item])]);
+  #addToStoredList(storage: WorkspaceState, key: string, item: string): void {
+    void storage.update(key, [...new Set([...readStoredList(storage, key), item])]);
   }
 
-  #tell(): void {
+  #fireChange(): void {
     this.#changed.fire();
   }
 }
@@ -262,7 +266,7 @@ function isOwnClient(id: string): boolean {
   return id === 'eddy' || id.startsWith('eddy-') || isPracticeClientId(id);
 }
 
-function listIn(memory: WorkspaceState, key: string): readonly string[] {
-  const stored = memory.get(key);
-  return Array.isArray(stored) ? stored.filter((one) => typeof one === 'string') : [];
+function readStoredList(storage: WorkspaceState, key: string): readonly string[] {
+  const stored = storage.get(key);
+  return Array.isArray(stored) ? stored.filter((item) => typeof item === 'string') : [];
 }

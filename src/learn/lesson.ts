@@ -15,7 +15,7 @@ export const learnTopic = 'learn.order.event.created.v1';
 export const learnGroup = 'learn';
 
 /** The cluster at one moment. */
-export interface Facts {
+export interface LessonSnapshot {
   /** Milliseconds since the epoch. */
   readonly at: number;
   readonly reading: ClusterReading;
@@ -37,45 +37,45 @@ export interface WrittenMessage {
 }
 
 /** A step from its opening until now. */
-export interface Run {
+export interface StepHistory {
   /** As it was when the lesson began. */
-  readonly start: Facts;
-  readonly before: Facts;
-  readonly now: Facts;
+  readonly start: LessonSnapshot;
+  readonly before: LessonSnapshot;
+  readonly now: LessonSnapshot;
   /** All looks since it was opened, oldest first. */
-  readonly looks: readonly Facts[];
+  readonly snapshots: readonly LessonSnapshot[];
   /** What the cluster has told since then, oldest first. */
   readonly events: readonly ClusterEvent[];
 }
 
-export type Check =
+export type StepStatus =
   | {
       readonly kind: 'waiting';
       /** What is still missing, for whoever wonders why nothing happens. */
       readonly missing?: string;
       /** Seconds that the cluster waits, and how many of them have passed. */
-      readonly meter?: { readonly text: string; readonly passed: number; readonly of: number };
+      readonly meter?: { readonly text: string; readonly elapsedSeconds: number; readonly of: number };
     }
   | {
       readonly kind: 'completed';
       readonly text: string;
       /** A topic that was created for the lesson: it goes when the lessons are removed. */
-      readonly created?: string;
+      readonly createdTopic?: string;
     }
   /** Something else was done. */
-  | { readonly kind: 'offTrack'; readonly text: string; readonly undo: Act };
+  | { readonly kind: 'offTrack'; readonly text: string; readonly undo: LessonAction };
 
 /** What a button does. */
-export interface Act {
+export interface LessonAction {
   readonly label: string;
-  run(tools: Tools): Promise<unknown> | unknown;
+  run(tools: LessonActions): Promise<unknown> | unknown;
 }
 
-export interface Step {
-  task(run: Run): string;
+export interface LessonStep {
+  task(history: StepHistory): string;
   /** What its button does; undefined while there is nothing to do but wait. */
-  act(run: Run): Act | undefined;
-  check(run: Run): Check;
+  act(history: StepHistory): LessonAction | undefined;
+  check(history: StepHistory): StepStatus;
 }
 
 export interface Lesson {
@@ -92,32 +92,32 @@ export interface Lesson {
   /** It needs three brokers that all run, and takes some down. */
   readonly killsBrokers?: true;
   /** Runs once when the lesson begins, after the topic is there. */
-  begin?(tools: Tools): Promise<unknown>;
-  readonly steps: readonly Step[];
-  readonly why: { readonly question: string; readonly answer: string; readonly act: Act };
+  setUp?(tools: LessonActions): Promise<unknown>;
+  readonly steps: readonly LessonStep[];
+  readonly why: { readonly question: string; readonly answer: string; readonly act: LessonAction };
 }
 
 /** What steps do to the cluster and in the editor. */
-export interface Tools {
+export interface LessonActions {
   startCluster(): Promise<unknown>;
   createTopic(): Promise<void>;
   /** One message to the topic for each key. */
-  publish(orders: readonly Order[]): Promise<void>;
-  letArrive(): void;
+  publish(orders: readonly OrderEvent[]): Promise<void>;
+  startTraffic(): void;
   /** So many practice consumers; the rate is of each of them. */
-  practise(count: number, messagesPerSecond?: number): Promise<void>;
+  setPracticeConsumers(count: number, messagesPerSecond?: number): Promise<void>;
   killConsumer(name: string): Promise<void>;
   changeNode(type: 'killNode' | 'startNode', nodeId: number): Promise<void>;
-  show(target: Target): Promise<unknown>;
+  show(target: DashboardTarget): Promise<unknown>;
   runCommand(command: CommandId | 'workbench.action.openSettings', argument?: unknown): Promise<unknown>;
 }
 
-export interface Order {
+export interface OrderEvent {
   readonly key: string;
   readonly event: string;
 }
 
-export interface Target {
+export interface DashboardTarget {
   readonly view: DashboardViewId;
   readonly topic?: string;
   readonly group?: string;

@@ -3,89 +3,92 @@
  * open one waits for. It looks at facts that somebody hands it, and does nothing itself.
  */
 import type { ClusterEvent } from '../server/control.ts';
-import type { Act, Check, Facts, Lesson, Run } from './lesson.ts';
+import type { Lesson, LessonAction, LessonSnapshot, StepHistory, StepStatus } from './lesson.ts';
 
 /** Milliseconds after the button was pressed, until it is said what is missing. */
-const patience = 20_000;
+const hintDelayMs = 20_000;
 /** Looks that are kept: one a second, for as long as anybody waits in a step. */
-const mostLooks = 600;
+const maxSnapshots = 600;
 
 /** A step that is done: what was to do, and what the cluster did. */
-export interface DoneStep {
+export interface CompletedStep {
   readonly task: string;
   readonly result: string;
 }
 
 export class LessonRun {
   readonly lesson: Lesson;
-  readonly #start: Facts;
-  #done: readonly DoneStep[] = [];
-  #looks: readonly Facts[];
+  readonly #start: LessonSnapshot;
+  #done: readonly CompletedStep[] = [];
+  #snapshots: readonly LessonSnapshot[];
   #events: readonly ClusterEvent[] = [];
-  #check: Check = { kind: 'waiting' };
+  #status: StepStatus = { kind: 'waiting' };
   #pressedAt: number | undefined;
 
-  constructor(lesson: Lesson, facts: Facts) {
+  constructor(lesson: Lesson, snapshot: LessonSnapshot) {
     this.lesson = lesson;
-    this.#start = facts;
-    this.#looks = [facts];
+    this.#start = snapshot;
+    this.#snapshots = [snapshot];
   }
 
-  get done(): readonly DoneStep[] {
+  get done(): readonly CompletedStep[] {
     return this.#done;
   }
 
   /** The open step: what is to do, and what its button does now; undefined when all are done. */
-  get open(): { readonly task: string; readonly act: Act | undefined } | undefined {
+  get currentStep(): { readonly task: string; readonly act: LessonAction | undefined } | undefined {
     const step = this.lesson.steps[this.#done.length];
-    return step && { task: step.task(this.#run), act: step.act(this.#run) };
+    return step && { task: step.task(this.#history), act: step.act(this.#history) };
   }
 
   /** How the open step stands. */
-  get check(): Check {
-    return this.#check;
+  get status(): StepStatus {
+    return this.#status;
   }
 
   /** What is still missing, once somebody has waited for it long enough. */
   get missing(): string | undefined {
-    const check = this.#check;
-    const waited = this.#pressedAt === undefined ? 0 : this.#run.now.at - this.#pressedAt;
-    return check.kind === 'waiting' && waited >= patience ? check.missing : undefined;
+    const status = this.#status;
+    const waitedMs = this.#pressedAt === undefined ? 0 : this.#history.now.at - this.#pressedAt;
+    return status.kind === 'waiting' && waitedMs >= hintDelayMs ? status.missing : undefined;
   }
 
   /** The button of the open step was pressed. */
-  pressed(at: number): void {
+  recordPress(at: number): void {
     this.#pressedAt ??= at;
   }
 
   /**
-   * @param told all that the cluster has told, oldest first
+   * @param events all that the cluster has told, oldest first
    * @returns what has been seen now, if anything
    */
-  look(facts: Facts, told: readonly ClusterEvent[]): Extract<Check, { kind: 'completed' }> | undefined {
+  update(
+    snapshot: LessonSnapshot,
+    events: readonly ClusterEvent[],
+  ): Extract<StepStatus, { kind: 'completed' }> | undefined {
     const step = this.lesson.steps[this.#done.length];
     if (step === undefined) return undefined;
-    const [before = facts] = this.#looks;
-    this.#looks = [before, ...this.#looks.slice(1).slice(1 - mostLooks), facts];
-    this.#events = told.filter(({ at }) => at >= before.at);
-    this.#check = step.check(this.#run);
-    if (this.#check.kind !== 'completed') return undefined;
-    const seen = this.#check;
-    this.#done = [...this.#done, { task: step.task(this.#run), result: seen.text }];
-    this.#looks = [facts];
+    const [before = snapshot] = this.#snapshots;
+    this.#snapshots = [before, ...this.#snapshots.slice(1).slice(1 - maxSnapshots), snapshot];
+    this.#events = events.filter(({ at }) => at >= before.at);
+    this.#status = step.check(this.#history);
+    if (this.#status.kind !== 'completed') return undefined;
+    const completed = this.#status;
+    this.#done = [...this.#done, { task: step.task(this.#history), result: completed.text }];
+    this.#snapshots = [snapshot];
     this.#events = [];
-    this.#check = { kind: 'waiting' };
+    this.#status = { kind: 'waiting' };
     this.#pressedAt = undefined;
-    return seen;
+    return completed;
   }
 
-  get #run(): Run {
-    const [before = this.#start] = this.#looks;
+  get #history(): StepHistory {
+    const [before = this.#start] = this.#snapshots;
     return {
       start: this.#start,
       before,
-      now: this.#looks.at(-1) ?? before,
-      looks: this.#looks,
+      now: this.#snapshots.at(-1) ?? before,
+      snapshots: this.#snapshots,
       events: this.#events,
     };
   }

@@ -10,18 +10,24 @@ import type { CommandId } from '../commands/table.ts';
 import { removeGroup } from '../dashboard/example/example.ts';
 import type { PracticePool } from '../dashboard/groups/practicePool.ts';
 import type { SessionConnection } from '../dashboard/viewSession.ts';
-import { learnGroup, learnTopic, type Order, type Target, type Tools } from './lesson.ts';
-import { messageOf, ordersWithKeys } from './orders.ts';
+import {
+  type DashboardTarget,
+  type LessonActions,
+  learnGroup,
+  learnTopic,
+  type OrderEvent,
+} from './lesson.ts';
+import { ordersWithKeys, toMessage } from './orders.ts';
 
-export interface ToolDependencies {
+export interface LessonToolDependencies {
   /** Of the embedded cluster; undefined while it does not run, or while another one is worked with. */
   connection(): LessonConnection | undefined;
-  own(): OwnCluster | undefined;
+  embeddedCluster(): OwnCluster | undefined;
   startCluster(): Promise<unknown>;
   readonly practice: PracticePool;
   readonly activities: Activities;
-  every(milliseconds: number, tick: () => void): () => void;
-  show(target: Target): Promise<unknown>;
+  every(intervalMs: number, tick: () => void): () => void;
+  show(target: DashboardTarget): Promise<unknown>;
   runCommand(command: CommandId | 'workbench.action.openSettings', argument?: unknown): Promise<unknown>;
   topicsChanged(): Promise<unknown>;
 }
@@ -33,29 +39,29 @@ export interface LessonConnection extends Pick<SessionConnection, 'startPractice
   > & { readonly admin: Pick<ClusterService['admin'], 'removeMembers' | 'deleteGroups'> };
 }
 
-const shape = { partitions: 3, replicationFactor: 3 };
+const topicSettings = { partitions: 3, replicationFactor: 3 };
 const activityId = 'learn';
-const usualRate = 50;
+const defaultConsumerRate = 50;
 /** Messages a second, and milliseconds between two sends. */
 const trafficRate = 30;
-const sendEvery = 200;
+const sendIntervalMs = 200;
 
-export class LessonTools implements Tools {
-  readonly #to: ToolDependencies;
-  #endTraffic: (() => void) | undefined;
+export class LessonTools implements LessonActions {
+  readonly #deps: LessonToolDependencies;
+  #stopTrafficTimer: (() => void) | undefined;
   #sending: Promise<unknown> | undefined;
 
-  constructor(dependencies: ToolDependencies) {
-    this.#to = dependencies;
+  constructor(dependencies: LessonToolDependencies) {
+    this.#deps = dependencies;
   }
 
   get hasTraffic(): boolean {
-    return this.#endTraffic !== undefined;
+    return this.#stopTrafficTimer !== undefined;
   }
 
   /** The embedded one, and works with it. */
   async startCluster(): Promise<unknown> {
-    return await this.#to.startCluster();
+    return await this.#deps.startCluster();
   }
 
   /** Anew where it is there with too few partitions. */
@@ -63,68 +69,68 @@ export class LessonTools implements Tools {
     const { service } = this.#connection;
     const { topics, brokers } = await service.metadata();
     if (topics.some(({ name }) => name === learnTopic)) await service.deleteTopics([learnTopic]);
-    const replicationFactor = Math.min(shape.replicationFactor, brokers.length);
-    await service.createTopic({ ...shape, name: learnTopic, replicationFactor });
-    await this.#to.topicsChanged();
+    const replicationFactor = Math.min(topicSettings.replicationFactor, brokers.length);
+    await service.createTopic({ ...topicSettings, name: learnTopic, replicationFactor });
+    await this.#deps.topicsChanged();
   }
 
-  async publish(orders: readonly Order[]): Promise<void> {
-    await this.#connection.service.produce(orders.map((order) => messageOf(order, Date.now())));
-    await this.#to.topicsChanged();
+  async publish(orders: readonly OrderEvent[]): Promise<void> {
+    await this.#connection.service.produce(orders.map((order) => toMessage(order, Date.now())));
+    await this.#deps.topicsChanged();
   }
 
-  letArrive(): void {
-    if (this.#endTraffic !== undefined) return;
-    this.#endTraffic = this.#to.every(sendEvery, () => void this.#send());
+  startTraffic(): void {
+    if (this.#stopTrafficTimer !== undefined) return;
+    this.#stopTrafficTimer = this.#deps.every(sendIntervalMs, () => void this.#send());
     const activity = { kind: 'example', messagesPerSecond: trafficRate } as const;
-    this.#to.activities.begin(activityId, activity, () => void this.stopTraffic());
+    this.#deps.activities.begin(activityId, activity, () => void this.stopTraffic());
   }
 
   /** What is under way still arrives. */
   async stopTraffic(): Promise<void> {
-    this.#endTraffic?.();
-    this.#endTraffic = undefined;
-    this.#to.activities.end(activityId);
+    this.#stopTrafficTimer?.();
+    this.#stopTrafficTimer = undefined;
+    this.#deps.activities.end(activityId);
     await this.#sending;
   }
 
-  async practise(count: number, messagesPerSecond = usualRate): Promise<void> {
+  async setPracticeConsumers(count: number, messagesPerSecond = defaultConsumerRate): Promise<void> {
     const { service, startPracticeConsumer } = this.#connection;
     const starter = { profile: service.profile, start: startPracticeConsumer };
-    await this.#to.practice.set(starter, { group: learnGroup, topic: learnTopic }, count);
-    this.#to.practice.setRate(null, messagesPerSecond);
+    await this.#deps.practice.set(starter, { group: learnGroup, topic: learnTopic }, count);
+    this.#deps.practice.setRate(null, messagesPerSecond);
   }
 
   async killConsumer(name: string): Promise<void> {
-    await this.#to.practice.kill(name);
+    await this.#deps.practice.kill(name);
   }
 
   async changeNode(type: 'killNode' | 'startNode', nodeId: number): Promise<void> {
-    await this.#to.own()?.changeNode({ type, nodeId });
+    await this.#deps.embeddedCluster()?.changeNode({ type, nodeId });
   }
 
-  show(target: Target): Promise<unknown> {
-    return this.#to.show(target);
+  show(target: DashboardTarget): Promise<unknown> {
+    return this.#deps.show(target);
   }
 
   runCommand(command: CommandId | 'workbench.action.openSettings', argument?: unknown): Promise<unknown> {
-    return this.#to.runCommand(command, argument);
+    return this.#deps.runCommand(command, argument);
   }
 
   /** The topics that lessons have made, and the group. @throws {KafkaError} */
   async remove(topics: readonly string[]): Promise<void> {
     await this.stopTraffic();
-    if (this.#to.practice.view.group === learnGroup) await this.#to.practice.closeAll();
+    if (this.#deps.practice.view.group === learnGroup) await this.#deps.practice.closeAll();
     const { service } = this.#connection;
     await removeGroup(service, learnGroup);
-    const there = (await service.metadata()).topics.map(({ name }) => name);
-    const own = topics.filter((name) => there.includes(name));
-    if (own.length > 0) await service.deleteTopics(own);
-    await this.#to.topicsChanged();
+    const existing = (await service.metadata()).topics.map(({ name }) => name);
+    const toDelete = topics.filter((name) => existing.includes(name));
+    if (toDelete.length > 0) await service.deleteTopics(toDelete);
+    await this.#deps.topicsChanged();
   }
 
   get #connection(): LessonConnection {
-    const connection = this.#to.connection();
+    const connection = this.#deps.connection();
     if (connection === undefined) throw new Error('The embedded cluster does not run.');
     return connection;
   }
@@ -135,14 +141,14 @@ export class LessonTools implements Tools {
    */
   async #send(): Promise<void> {
     if (this.#sending !== undefined) return;
-    const service = this.#to.connection()?.service;
+    const service = this.#deps.connection()?.service;
     if (service === undefined) return void this.stopTraffic();
     const keys = Array.from(
-      { length: (trafficRate * sendEvery) / 1_000 },
+      { length: (trafficRate * sendIntervalMs) / 1_000 },
       () => `order-${Math.floor(Math.random() * 10_000)}`,
     );
     this.#sending = service
-      .produce(ordersWithKeys(keys).map((order) => messageOf(order, Date.now())))
+      .produce(ordersWithKeys(keys).map((order) => toMessage(order, Date.now())))
       .catch(() => undefined)
       .finally(() => {
         this.#sending = undefined;

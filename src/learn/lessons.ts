@@ -2,28 +2,28 @@
 import type { Localizer } from '../base/localizer.ts';
 import type { TopicNameRules } from '../dashboard/publish/inspectDraft.ts';
 import type { Lesson } from './lesson.ts';
-import { controller } from './lessons/controller.ts';
-import { coordinator } from './lessons/coordinator.ts';
-import { keys } from './lessons/keys.ts';
-import { lag } from './lessons/lag.ts';
+import { controllerLesson } from './lessons/controller.ts';
+import { coordinatorLesson } from './lessons/coordinator.ts';
+import { keysLesson } from './lessons/keys.ts';
+import { lagLesson } from './lessons/lag.ts';
 import { leaderLesson } from './lessons/leader.ts';
-import { names } from './lessons/names.ts';
-import { partitions } from './lessons/partitions.ts';
-import { resuming } from './lessons/resuming.ts';
-import { sharing } from './lessons/sharing.ts';
-import { zookeeper } from './lessons/zookeeper.ts';
+import { namesLesson } from './lessons/names.ts';
+import { partitionsLesson } from './lessons/partitions.ts';
+import { resumingLesson } from './lessons/resuming.ts';
+import { sharingLesson } from './lessons/sharing.ts';
+import { zookeeperLesson } from './lessons/zookeeper.ts';
 
 export function allLessons(l10n: Localizer, rules: TopicNameRules): readonly Lesson[] {
   return [
-    partitions(l10n),
-    keys(l10n),
-    lag(l10n),
-    sharing(l10n),
-    resuming(l10n),
+    partitionsLesson(l10n),
+    keysLesson(l10n),
+    lagLesson(l10n),
+    sharingLesson(l10n),
+    resumingLesson(l10n),
     leaderLesson(l10n),
-    coordinator(l10n),
-    controller(l10n),
-    zookeeper(l10n),
-    names(l10n, rules),
+    coordinatorLesson(l10n),
+    controllerLesson(l10n),
+    zookeeperLesson(l10n),
+    namesLesson(l10n, rules),
   ];
 }

@@ -5,7 +5,7 @@ import type { ClusterService, Reading } from '../client/clusterService.ts';
 import { learnTopic, type WrittenMessage } from './lesson.ts';
 
 /** More than any lesson asks for. */
-const most = 1_000;
+const maxMessages = 1_000;
 
 export class WrittenMessages {
   #all: readonly WrittenMessage[] = [];
@@ -29,7 +29,7 @@ export class WrittenMessages {
             offset,
             key: key === null ? null : Buffer.from(key).toString('utf8'),
           }));
-          this.#all = [...this.#all, ...written].slice(0, most);
+          this.#all = [...this.#all, ...written].slice(0, maxMessages);
         },
         // The reading goes on by itself, or the cluster is gone, which the lesson says.
         onError: () => undefined,
@@ -42,6 +42,6 @@ export class WrittenMessages {
     const reading = this.#reading;
     this.#reading = undefined;
     this.#all = [];
-    await reading?.then((one) => one.close()).catch(() => undefined);
+    await reading?.then((reader) => reader.close()).catch(() => undefined);
   }
 }

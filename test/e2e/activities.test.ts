@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import type { Locator, Page } from 'playwright-core';
-import { freePortRange } from '../../scripts/codeServer.ts';
+import { findFreePortRange } from '../../scripts/codeServer.ts';
 import { eventually } from '../conformance/support.ts';
 import {
   command,
@@ -29,7 +29,7 @@ describe('a panel that is closed', function () {
 
   before('install the VSIX, and start with the example', async function () {
     this.timeout(600_000);
-    port = await freePortRange(3);
+    port = await findFreePortRange(3);
     bench = await openWorkbench({ 'eddy.cluster.port': port }, 'orders.kafka');
     page = bench.page;
     await openEddy(page);

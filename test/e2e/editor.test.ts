@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { freePortRange } from '../../scripts/codeServer.ts';
+import { findFreePortRange } from '../../scripts/codeServer.ts';
 import { eventually } from '../conformance/support.ts';
 import { command, openWorkbench, panelOf, recordEnd, repeatUntil, type Workbench } from './workbench.ts';
 
@@ -17,7 +17,7 @@ describe('the editor around Eddy', function () {
 
   before('open a workspace of two folders', async function () {
     this.timeout(600_000);
-    const port = await freePortRange(3);
+    const port = await findFreePortRange(3);
     bench = await openWorkbench({ 'eddy.cluster.port': port }, 'orders.kafka');
     ({ page } = bench);
   });

@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
-import { freePortRange, portFree } from '../../scripts/codeServer.ts';
+import { findFreePortRange, waitForFreePort } from '../../scripts/codeServer.ts';
 import { eventually } from '../conformance/support.ts';
 import { assertAccessible } from './accessibility.ts';
 import {
@@ -30,7 +30,7 @@ describe('the first minute with the extension', function () {
 
   before('install the VSIX and open a workspace', async function () {
     this.timeout(600_000);
-    port = await freePortRange(3);
+    port = await findFreePortRange(3);
     bench = await openWorkbench({ 'eddy.cluster.port': port }, 'orders.kafka');
     page = bench.page;
   });
@@ -91,7 +91,7 @@ describe('the first minute with the extension', function () {
     });
     // Its first address opens a file, too.
     await page.goto(`${bench?.host.url}/?folder=${bench?.workspace}`);
-    await portFree(port);
+    await waitForFreePort(port);
     const notStarted = page.getByRole('button', { name: 'The Kafka cluster is not running' });
     await notStarted.waitFor();
     // No event shows that the cluster does not start, so watch it for a while.

@@ -4,7 +4,7 @@
  */
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { freePortRange } from '../../scripts/codeServer.ts';
+import { findFreePortRange } from '../../scripts/codeServer.ts';
 import { ClusterClient } from '../../src/client/clusterClient.ts';
 import { assertAccessible } from './accessibility.ts';
 import {
@@ -31,7 +31,7 @@ describe('leaders and topics that return, in the workbench', function () {
 
   before('start the cluster with a topic', async function () {
     this.timeout(600_000);
-    const port = await freePortRange(3);
+    const port = await findFreePortRange(3);
     bench = await openWorkbench({ 'eddy.cluster.port': port }, 'orders.kafka');
     page = bench.page;
     const bootstrapServers = [0, 1, 2].map((index) => `127.0.0.1:${port + index}`);

@@ -3,7 +3,7 @@
  * that goes astray.
  */
 import type { FrameLocator, Locator, Page } from 'playwright-core';
-import { freePortRange } from '../../scripts/codeServer.ts';
+import { findFreePortRange } from '../../scripts/codeServer.ts';
 import { assertAccessible } from './accessibility.ts';
 import {
   command,
@@ -25,7 +25,7 @@ describe('the lessons', function () {
 
   before('install the VSIX and open the lessons', async function () {
     this.timeout(600_000);
-    bench = await openWorkbench({ 'eddy.cluster.port': await freePortRange(3) }, 'orders.kafka');
+    bench = await openWorkbench({ 'eddy.cluster.port': await findFreePortRange(3) }, 'orders.kafka');
     page = bench.page;
     learn = lessonsOf(page);
     await openEddy(page);

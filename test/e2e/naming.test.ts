@@ -8,7 +8,7 @@ import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Kafka, logLevel } from 'kafkajs';
 import type { Page } from 'playwright-core';
-import { freePortRange } from '../../scripts/codeServer.ts';
+import { findFreePortRange } from '../../scripts/codeServer.ts';
 import { errorNames, eventually } from '../conformance/support.ts';
 import { producerOf } from '../unit/lint/files.ts';
 import { choose, command, openWorkbench, panelOf, pictures, recordEnd, type Workbench } from './workbench.ts';
@@ -27,7 +27,7 @@ describe('the linter in the workbench', function () {
 
   before('install the VSIX and open a workspace', async function () {
     this.timeout(600_000);
-    port = await freePortRange(3);
+    port = await findFreePortRange(3);
     bench = await openWorkbench({ 'eddy.cluster.port': port }, java);
     ({ page } = bench);
   });

@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import type { FrameLocator, Locator, Page } from 'playwright-core';
-import { freePortRange } from '../../scripts/codeServer.ts';
+import { findFreePortRange } from '../../scripts/codeServer.ts';
 import {
   command,
   createTopic,
@@ -30,7 +30,7 @@ describe("the panel's views", function () {
 
   before('start with the example', async function () {
     this.timeout(600_000);
-    bench = await openWorkbench({ 'eddy.cluster.port': await freePortRange(3) }, 'orders.kafka');
+    bench = await openWorkbench({ 'eddy.cluster.port': await findFreePortRange(3) }, 'orders.kafka');
     page = bench.page;
     panel = panelOf(page);
     await openEddy(page);

@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { type ChildProcess, spawn } from 'node:child_process';
 import { join } from 'node:path';
 import type { FrameLocator, Locator, Page } from 'playwright-core';
-import { type CodeServer, freePortRange, portFree } from '../../scripts/codeServer.ts';
+import { type CodeServer, findFreePortRange, waitForFreePort } from '../../scripts/codeServer.ts';
 import { eventually } from '../conformance/support.ts';
 import { assertAccessible } from './accessibility.ts';
 import {
@@ -45,7 +45,7 @@ describe('the packaged extension in the workbench', function () {
 
   before('install the VSIX and open a workspace', async function () {
     this.timeout(600_000);
-    port = await freePortRange(3);
+    port = await findFreePortRange(3);
     bench = await openWorkbench({ 'eddy.cluster.port': port }, 'orders.kafka');
     ({ host, page } = bench);
   });
@@ -395,7 +395,7 @@ describe('the packaged extension in the workbench', function () {
   async function reloadAndStart(): Promise<void> {
     await page.reload();
     await page.waitForSelector('.monaco-workbench', { timeout: 120_000 });
-    await portFree(port);
+    await waitForFreePort(port);
     await emptyStart(page).click({ timeout: 60_000 });
   }
 

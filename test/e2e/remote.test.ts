@@ -10,7 +10,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import type { Page } from 'playwright-core';
-import { freePortRange } from '../../scripts/codeServer.ts';
+import { findFreePortRange } from '../../scripts/codeServer.ts';
 import { eventually } from '../conformance/support.ts';
 import {
   choose,
@@ -49,7 +49,7 @@ describe('a cluster of somebody else, in the workbench', function () {
     const tls = ['--tls', `${join(certificates, 'broker.pem')},${join(certificates, 'broker.key')}`];
     const sasl = ['--sasl', 'scram-sha-256', '--user', `me:${password}`];
     server = await startBroker('0', ...tls, ...sasl);
-    port = await freePortRange(3);
+    port = await findFreePortRange(3);
     bench = await openWorkbench({ 'eddy.cluster.port': port, 'eddy.cluster.brokers': 1 }, 'orders.kafka');
     page = bench.page;
     await openEddy(page);

@@ -6,7 +6,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
-import { freePortRange } from '../../scripts/codeServer.ts';
+import { findFreePortRange } from '../../scripts/codeServer.ts';
 import { command, openEddy, openWorkbench, recordEnd, type Workbench } from './workbench.ts';
 
 const cli = join(import.meta.dirname, '..', '..', 'dist', 'cli.cjs');
@@ -21,7 +21,7 @@ describe('a run of a .kafka file', function () {
 
   before('open the sample, with one expectation changed to fail', async function () {
     this.timeout(600_000);
-    const settings = { 'eddy.cluster.port': await freePortRange(3), 'eddy.cluster.startOnOpen': true };
+    const settings = { 'eddy.cluster.port': await findFreePortRange(3), 'eddy.cluster.startOnOpen': true };
     bench = await openWorkbench(settings, 'checkout.kafka');
     ({ page, workspace } = bench);
     await page.locator('.testing-run-glyph').first().waitFor();

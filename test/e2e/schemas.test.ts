@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { FrameLocator, Locator, Page } from 'playwright-core';
-import { freePortRange } from '../../scripts/codeServer.ts';
+import { findFreePortRange } from '../../scripts/codeServer.ts';
 import { assertAccessible } from './accessibility.ts';
 import {
   command,
@@ -42,7 +42,7 @@ describe('schemas in the workbench', function () {
 
   before('start a cluster with a registry and a topic', async function () {
     this.timeout(600_000);
-    const port = await freePortRange(4);
+    const port = await findFreePortRange(4);
     const registryPort = port + 3;
     registry = `http://127.0.0.1:${registryPort}`;
     bench = await openWorkbench(

@@ -8,7 +8,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import type { Page } from 'playwright-core';
-import { freePortRange } from '../../scripts/codeServer.ts';
+import { findFreePortRange } from '../../scripts/codeServer.ts';
 import {
   choose,
   command,
@@ -39,7 +39,7 @@ describe('security of the embedded cluster, in the workbench', function () {
   });
 
   it('is switched on with all messages kept, and shows how an application connects', async () => {
-    const port = await freePortRange(1);
+    const port = await findFreePortRange(1);
     bench = await openWorkbench(
       { 'eddy.cluster.port': port, 'eddy.cluster.brokers': 1, 'workbench.editor.useModal': 'off' },
       'orders.kafka',

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { freePortRange, portFree } from '../../scripts/codeServer.ts';
+import { findFreePortRange, waitForFreePort } from '../../scripts/codeServer.ts';
 import { Wire } from '../storedData/wire.ts';
 import {
   command,
@@ -35,7 +35,7 @@ describe('a window', function () {
     ['cluster in memory', 'memory'],
   ] as const) {
     it(`finds its ${what} after a lost connection, and takes it over from the host of before`, async () => {
-      const port = await freePortRange(1);
+      const port = await findFreePortRange(1);
       const cluster = { 'eddy.cluster.port': port, 'eddy.cluster.brokers': 1 };
       const settings = { ...cluster, 'eddy.cluster.persistence': persistence };
       bench = await openWorkbench(settings, 'orders.kafka', { graceSeconds: 600 });
@@ -67,7 +67,7 @@ describe('a window', function () {
   }
 
   it('goes on with its cluster in memory when it is reloaded', async () => {
-    const port = await freePortRange(3);
+    const port = await findFreePortRange(3);
     bench = await openWorkbench({ 'eddy.cluster.port': port }, 'orders.kafka');
     const { page } = bench;
     await openEddy(page);
@@ -88,7 +88,7 @@ describe('a window', function () {
   });
 
   it('starts nothing for a folder that nobody trusts, and by a press only what the user has set', async () => {
-    const port = await freePortRange(2);
+    const port = await findFreePortRange(2);
     const settings = {
       'eddy.cluster.port': port,
       'eddy.cluster.brokers': 1,
@@ -105,10 +105,10 @@ describe('a window', function () {
     await openEddy(page);
     const start = emptyStart(page);
     await start.waitFor();
-    await portFree(port);
+    await waitForFreePort(port);
     await start.click();
     await page.getByRole('treeitem', { name: /^Embedded cluster/ }).waitFor();
     await page.getByRole('treeitem', { name: /^Broker 1.*/ }).waitFor();
-    await portFree(port + 1);
+    await waitForFreePort(port + 1);
   });
 });

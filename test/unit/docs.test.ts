@@ -5,12 +5,12 @@
 import assert from 'node:assert/strict';
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { anchorOf, extensionPage } from '../../scripts/extensionPage.ts';
+import { buildExtensionPage, headingAnchor } from '../../scripts/extensionPage.ts';
 
 const root = join(import.meta.dirname, '..', '..');
 
 function anchorsIn(text: string): readonly string[] {
-  return (text.replaceAll(/^```[\s\S]*?^```/gm, '').match(/^#+ .*$/gm) ?? []).map(anchorOf);
+  return (text.replaceAll(/^```[\s\S]*?^```/gm, '').match(/^#+ .*$/gm) ?? []).map(headingAnchor);
 }
 
 function linksIn(text: string): readonly string[] {
@@ -62,7 +62,7 @@ describe('docs', () => {
   });
 
   it("the extension's page holds all that it links to, each heading once", () => {
-    const page = extensionPage(root);
+    const page = buildExtensionPage(root);
     const anchors = anchorsIn(page);
     assert.deepEqual(
       linksIn(page).filter((link) => !anchors.includes(link.replace('#', ''))),

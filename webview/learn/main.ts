@@ -6,12 +6,12 @@ import '../language.ts';
 import './learn.css';
 import { html, nothing, render, type TemplateResult } from 'lit-html';
 import type {
-  Button,
-  LearnNews,
+  LearnButton,
+  LearnHostMessage,
+  LearnNotice,
   LearnPage,
   LearnRequest,
   LessonList,
-  Notice,
   OpenLesson,
 } from '../../src/learn/learnProtocol.ts';
 import { icon } from '../icons.ts';
@@ -27,7 +27,7 @@ function renderPage(page: LearnPage): TemplateResult {
   return page.kind === 'list' ? renderLessonList(page) : renderLesson(page);
 }
 
-function renderLessonList({ title: heading, notice, lessons, next, rest }: LessonList): TemplateResult {
+function renderLessonList({ title: heading, notice, lessons, next, leftovers }: LessonList): TemplateResult {
   return html`
     <h1 class="heard">${heading}</h1>
     ${notice === null ? nothing : renderNotice(notice)}
@@ -43,7 +43,7 @@ function renderLessonList({ title: heading, notice, lessons, next, rest }: Lesso
       )}
     </ol>
     ${next === null ? nothing : html`<div class="foot">${renderButton(next, 'primary')}</div>`}
-    ${rest === null ? nothing : html`<p class="rest">${rest.text} ${renderLink(rest.button)}</p>`}
+    ${leftovers === null ? nothing : html`<p class="rest">${leftovers.text} ${renderLink(leftovers.button)}</p>`}
   `;
 }
 
@@ -90,7 +90,7 @@ function renderOpenStep({
         meter === null
           ? nothing
           : html`<p class="watch">${meter.text}</p>
-              <progress aria-label=${meter.text} value=${meter.passed} max=${meter.of}></progress>`
+              <progress aria-label=${meter.text} value=${meter.elapsedSeconds} max=${meter.of}></progress>`
       }
       ${hint === null ? nothing : html`<p class="hint">${icon('warning', 'warn')}<span>${hint.text}</span></p>`}
       <div class="acts">${action ? renderButton(action, 'primary') : nothing}${hint?.button ? renderButton(hint.button, 'secondary') : nothing}</div>
@@ -98,14 +98,14 @@ function renderOpenStep({
   </li>`;
 }
 
-function renderNotice({ text, button: action }: Notice): TemplateResult {
+function renderNotice({ text, button: action }: LearnNotice): TemplateResult {
   return html`<div class="notice" role="alert">
     ${icon('warning', 'warn')}
     <div><p>${text}</p>${action === null ? nothing : renderButton(action, 'secondary')}</div>
   </div>`;
 }
 
-function renderButton({ label, request }: Button, appearance: 'primary' | 'secondary'): TemplateResult {
+function renderButton({ label, request }: LearnButton, appearance: 'primary' | 'secondary'): TemplateResult {
   // Ignore the second click of a double click, because the next step's button appears in the same position.
   const onClick = (): void => {
     if (performance.now() - taskChangedAt > doubleClickMs) api.postMessage(request);
@@ -114,7 +114,7 @@ function renderButton({ label, request }: Button, appearance: 'primary' | 'secon
 }
 
 /** Renders a link as a button, because VS Code scrolls to the top when a link without a URL is clicked. */
-function renderLink(target: Button | null): TemplateResult | typeof nothing {
+function renderLink(target: LearnButton | null): TemplateResult | typeof nothing {
   if (target === null) return nothing;
   const onClick = (): void => api.postMessage(target.request);
   return html`<button type="button" class="link" @click=${onClick}>${target.label}</button>`;
@@ -140,7 +140,7 @@ function readText(selector: string): string | undefined {
 }
 
 const root = document.getElementById('panel');
-window.addEventListener('message', ({ data }: MessageEvent<LearnNews>) => {
+window.addEventListener('message', ({ data }: MessageEvent<LearnHostMessage>) => {
   if (data?.type !== 'page' || root === null) return;
   const before = { task: readText(taskSelector), notice: readText(noticeSelector) };
   render(html`<main>${renderPage(data.page)}</main>`, root);

@@ -30,10 +30,11 @@ export function alterPartition(state: ControllerState, request: Request): Contro
   const records: MetadataRecord[] = [];
   const topics = request.topics.map(({ topicId, partitions }) => ({
     topicId,
-    partitions: partitions.map((asked): PartitionResult => {
+    partitions: partitions.map((partitionRequest): PartitionResult => {
       const topic = state.image.topicsById.get(topicId);
-      if (topic === undefined) return emptyResult(asked.partitionIndex, errorCodes.UNKNOWN_TOPIC_ID);
-      return alterSinglePartition(state, request.brokerId, topic, asked, records);
+      if (topic === undefined)
+        return emptyResult(partitionRequest.partitionIndex, errorCodes.UNKNOWN_TOPIC_ID);
+      return alterSinglePartition(state, request.brokerId, topic, partitionRequest, records);
     }),
   }));
   // A leader treats a rejection as final, so it must not come from a controller that was replaced without

@@ -1,12 +1,12 @@
 /** What several lessons do with brokers. */
 import type { Localizer } from '../../base/localizer.ts';
-import type { Act, Check, Facts, Run, Step } from '../lesson.ts';
+import type { LessonAction, LessonSnapshot, LessonStep, StepHistory, StepStatus } from '../lesson.ts';
 
-export function openCluster(l10n: Localizer): Act {
+export function openCluster(l10n: Localizer): LessonAction {
   return { label: l10n.t('Open Cluster'), run: (tools) => tools.show({ view: 'cluster' }) };
 }
 
-export function startBroker(l10n: Localizer, nodeId: number): Act {
+export function startBroker(l10n: Localizer, nodeId: number): LessonAction {
   return {
     label: l10n.t('Start broker {0}', nodeId),
     run: (tools) => tools.changeNode('startNode', nodeId),
@@ -14,7 +14,11 @@ export function startBroker(l10n: Localizer, nodeId: number): Act {
 }
 
 /** undefined once it is down. */
-export function killBroker(l10n: Localizer, { nodes }: Facts, nodeId: number): Act | undefined {
+export function killBroker(
+  l10n: Localizer,
+  { nodes }: LessonSnapshot,
+  nodeId: number,
+): LessonAction | undefined {
   if (nodes.find((node) => node.nodeId === nodeId)?.state !== 'running') return undefined;
   return {
     label: l10n.t('Kill broker {0}', nodeId),
@@ -22,23 +26,23 @@ export function killBroker(l10n: Localizer, { nodes }: Facts, nodeId: number): A
   };
 }
 
-export function downBrokers({ nodes }: Facts): readonly number[] {
+export function downBrokers({ nodes }: LessonSnapshot): readonly number[] {
   return nodes.filter(({ state }) => state !== 'running').map(({ nodeId }) => nodeId);
 }
 
 /** Nothing yet, or something else than the crash that the step is about. */
-export function notKilled({ now }: Run, wanted: number, l10n: Localizer): Check {
+export function statusBeforeKill({ now }: StepHistory, targetId: number, l10n: Localizer): StepStatus {
   const [down] = downBrokers(now);
   if (down === undefined) return { kind: 'waiting' };
   const text =
-    down === wanted
+    down === targetId
       ? l10n.t('Broker {0} was stopped, not killed: it handed over its work first.', down)
-      : l10n.t('Broker {0} is down, not broker {1}.', down, wanted);
+      : l10n.t('Broker {0} is down, not broker {1}.', down, targetId);
   return { kind: 'offTrack', text, undo: startBroker(l10n, down) };
 }
 
 /** The end of a lesson that has taken brokers down. */
-export function startDownBrokers(l10n: Localizer): Pick<Step, 'task' | 'act'> {
+export function startDownBrokers(l10n: Localizer): Pick<LessonStep, 'task' | 'act'> {
   return {
     task: ({ before }) => {
       const down = downBrokers(before);

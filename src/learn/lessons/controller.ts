@@ -1,13 +1,13 @@
 /** Lesson 8: the controller is elected by a majority. */
 import type { Localizer } from '../../base/localizer.ts';
-import { doneTo, toldAfter } from '../facts.ts';
-import type { Check, Facts, Lesson, Step } from '../lesson.ts';
-import { downBrokers, killBroker, notKilled, openCluster, startDownBrokers } from './brokers.ts';
+import { eventsSince, nodeActions } from '../facts.ts';
+import type { Lesson, LessonSnapshot, LessonStep, StepStatus } from '../lesson.ts';
+import { downBrokers, killBroker, openCluster, startDownBrokers, statusBeforeKill } from './brokers.ts';
 
 /** Milliseconds without an election, when one takes less than a second. */
-const quietTime = 3_000;
+const noElectionMs = 3_000;
 
-export function controller(l10n: Localizer): Lesson {
+export function controllerLesson(l10n: Localizer): Lesson {
   return {
     id: 'controller',
     title: l10n.t('The controller'),
@@ -22,41 +22,41 @@ export function controller(l10n: Localizer): Lesson {
   };
 }
 
-export function killController(l10n: Localizer): Step {
+export function killController(l10n: Localizer): LessonStep {
   return {
-    task: ({ before }) => l10n.t('Kill broker {0}, the controller.', controllerIn(before)),
-    act: ({ before, now }) => killBroker(l10n, now, controllerIn(before)),
-    check: (run): Check => {
-      const old = controllerIn(run.before);
-      const killed = doneTo(run, 'killNode').find(({ nodeId }) => nodeId === old);
+    task: ({ before }) => l10n.t('Kill broker {0}, the controller.', activeControllerId(before)),
+    act: ({ before, now }) => killBroker(l10n, now, activeControllerId(before)),
+    check: (history): StepStatus => {
+      const previous = activeControllerId(history.before);
+      const killed = nodeActions(history, 'killNode').find(({ nodeId }) => nodeId === previous);
       if (killed !== undefined) {
-        const next = toldAfter(run, 'controller', killed.at)[0];
+        const next = eventsSince(history, 'controller', killed.at)[0];
         if (next === undefined) return { kind: 'waiting', missing: l10n.t('No controller is elected yet.') };
         const text = l10n.t('Broker {0} was elected after {1} ms.', next.nodeId, next.at - killed.at);
         return { kind: 'completed', text };
       }
-      return notKilled(run, old, l10n);
+      return statusBeforeKill(history, previous, l10n);
     },
   };
 }
 
-function loseMajority(l10n: Localizer): Step {
+function loseMajority(l10n: Localizer): LessonStep {
   return {
     task: () => l10n.t('Kill one more broker.'),
     act: ({ now }) => {
       const next = now.nodes.find(({ state }) => state === 'running')?.nodeId;
       return next === undefined || !hasMajority(now) ? undefined : killBroker(l10n, now, next);
     },
-    check: (run): Check => {
-      const { nodes } = run.now;
-      const running = nodes.length - downBrokers(run.now).length;
-      if (hasMajority(run.now)) {
+    check: (history): StepStatus => {
+      const { nodes } = history.now;
+      const running = nodes.length - downBrokers(history.now).length;
+      if (hasMajority(history.now)) {
         const missing = l10n.t('Brokers that run: {0} of {1}, still a majority.', running, nodes.length);
         return { kind: 'waiting', missing };
       }
-      const lost = run.looks.find((look) => !hasMajority(look));
-      const since = lost?.at ?? run.now.at;
-      if (run.now.at - since < quietTime || toldAfter(run, 'controller', since).length > 0) {
+      const lost = history.snapshots.find((snapshot) => !hasMajority(snapshot));
+      const since = lost?.at ?? history.now.at;
+      if (history.now.at - since < noElectionMs || eventsSince(history, 'controller', since).length > 0) {
         return { kind: 'waiting' };
       }
       const text = l10n.t('No controller can be elected: {0} of {1} is no majority.', running, nodes.length);
@@ -65,10 +65,10 @@ function loseMajority(l10n: Localizer): Step {
   };
 }
 
-function startAgain(l10n: Localizer): Step {
+function startAgain(l10n: Localizer): LessonStep {
   return {
     ...startDownBrokers(l10n),
-    check: ({ now }): Check => {
+    check: ({ now }): StepStatus => {
       const down = downBrokers(now);
       const { controllerId } = now.reading.cluster;
       if (down.length > 0) {
@@ -81,10 +81,10 @@ function startAgain(l10n: Localizer): Step {
   };
 }
 
-function hasMajority(facts: Facts): boolean {
-  return downBrokers(facts).length * 2 < facts.nodes.length;
+function hasMajority(snapshot: LessonSnapshot): boolean {
+  return downBrokers(snapshot).length * 2 < snapshot.nodes.length;
 }
 
-function controllerIn({ reading }: Facts): number {
+function activeControllerId({ reading }: LessonSnapshot): number {
   return reading.cluster.controllerId;
 }

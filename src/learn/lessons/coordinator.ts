@@ -1,10 +1,17 @@
 /** Lesson 7: a broker assigns the partitions of a group, and another can take its place. */
 import type { Localizer } from '../../base/localizer.ts';
-import { committedOf, doneTo, groupOf, stableMembers, toldAfter } from '../facts.ts';
-import { type Check, type Facts, type Lesson, learnGroup, type Run, type Step } from '../lesson.ts';
-import { downBrokers, killBroker, notKilled, openCluster, startDownBrokers } from './brokers.ts';
+import { committedOffsets, eventsSince, findLessonGroup, nodeActions, stableMembers } from '../facts.ts';
+import {
+  type Lesson,
+  type LessonSnapshot,
+  type LessonStep,
+  learnGroup,
+  type StepHistory,
+  type StepStatus,
+} from '../lesson.ts';
+import { downBrokers, killBroker, openCluster, startDownBrokers, statusBeforeKill } from './brokers.ts';
 
-export function coordinator(l10n: Localizer): Lesson {
+export function coordinatorLesson(l10n: Localizer): Lesson {
   return {
     id: 'coordinator',
     title: l10n.t('The group coordinator'),
@@ -23,68 +30,73 @@ export function coordinator(l10n: Localizer): Lesson {
   };
 }
 
-function leaveGroup(l10n: Localizer): Step {
+function leaveGroup(l10n: Localizer): LessonStep {
   return {
     task: () => l10n.t('Run 3 consumers, then stop one of them.'),
     act: ({ now }) => {
       const isFull = (stableMembers(now)?.length ?? 0) >= 3;
       return isFull
-        ? { label: l10n.t('Stop 1 consumer'), run: (tools) => tools.practise(2) }
-        : { label: l10n.t('Run 3 consumers'), run: (tools) => tools.practise(3) };
+        ? { label: l10n.t('Stop 1 consumer'), run: (tools) => tools.setPracticeConsumers(2) }
+        : { label: l10n.t('Run 3 consumers'), run: (tools) => tools.setPracticeConsumers(3) };
     },
-    check: (run): Check => {
-      const members = stableMembers(run.now);
-      const left = toldAfter(run, 'group', run.before.at).findLast(
+    check: (history): StepStatus => {
+      const members = stableMembers(history.now);
+      const leaveEvent = eventsSince(history, 'group', history.before.at).findLast(
         ({ event }) =>
           event.type === 'rebalance' && event.groupId === learnGroup && event.reason.type === 'memberLeft',
       );
-      if (left === undefined || members === undefined || members.length === 0) {
+      if (leaveEvent === undefined || members === undefined || members.length === 0) {
         const missing = l10n.t('Members of the group: {0}. None has left it.', members?.length ?? 0);
-        return { kind: 'waiting', ...(left === undefined && { missing }) };
+        return { kind: 'waiting', ...(leaveEvent === undefined && { missing }) };
       }
       const text = l10n.t(
         'Broker {0}, the group coordinator, started a rebalance: the others have its partition now.',
-        coordinatorIn(run.now),
+        coordinatorId(history.now),
       );
       return { kind: 'completed', text };
     },
   };
 }
 
-function killCoordinator(l10n: Localizer): Step {
+function killCoordinator(l10n: Localizer): LessonStep {
   return {
-    task: ({ before }) => l10n.t('Kill broker {0}, the group coordinator.', coordinatorIn(before)),
-    act: ({ before, now }) => killBroker(l10n, now, coordinatorIn(before)),
-    check: (run): Check => {
-      const [old, next] = [coordinatorIn(run.before), coordinatorIn(run.now)];
-      if (doneTo(run, 'killNode').some(({ nodeId }) => nodeId === old)) {
-        return next >= 0 && next !== old && stableMembers(run.now) !== undefined && hasAllOffsets(run)
+    task: ({ before }) => l10n.t('Kill broker {0}, the group coordinator.', coordinatorId(before)),
+    act: ({ before, now }) => killBroker(l10n, now, coordinatorId(before)),
+    check: (history): StepStatus => {
+      const [previous, next] = [coordinatorId(history.before), coordinatorId(history.now)];
+      if (nodeActions(history, 'killNode').some(({ nodeId }) => nodeId === previous)) {
+        return next >= 0 &&
+          next !== previous &&
+          stableMembers(history.now) !== undefined &&
+          hasAllOffsets(history)
           ? { kind: 'completed', text: l10n.t('Broker {0} took over the group, with all its offsets.', next) }
           : { kind: 'waiting', missing: l10n.t('The group has no new coordinator yet.') };
       }
-      return notKilled(run, old, l10n);
+      return statusBeforeKill(history, previous, l10n);
     },
   };
 }
 
-function startAgain(l10n: Localizer): Step {
+function startAgain(l10n: Localizer): LessonStep {
   return {
     ...startDownBrokers(l10n),
-    check: ({ now }): Check =>
+    check: ({ now }): StepStatus =>
       downBrokers(now).length === 0
         ? {
             kind: 'completed',
-            text: l10n.t('All brokers run. The group stays with broker {0}.', coordinatorIn(now)),
+            text: l10n.t('All brokers run. The group stays with broker {0}.', coordinatorId(now)),
           }
         : { kind: 'waiting', missing: l10n.t('Brokers that are down: {0}.', downBrokers(now).join(', ')) },
   };
 }
 
-function hasAllOffsets({ before, now }: Run): boolean {
-  const committed = committedOf(now);
-  return [...committedOf(before)].every(([partition, offset]) => (committed.get(partition) ?? -1) >= offset);
+function hasAllOffsets({ before, now }: StepHistory): boolean {
+  const committed = committedOffsets(now);
+  return [...committedOffsets(before)].every(
+    ([partition, offset]) => (committed.get(partition) ?? -1) >= offset,
+  );
 }
 
-function coordinatorIn(facts: Facts): number {
-  return groupOf(facts)?.coordinator ?? -1;
+function coordinatorId(snapshot: LessonSnapshot): number {
+  return findLessonGroup(snapshot)?.coordinator ?? -1;
 }

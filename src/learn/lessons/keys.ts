@@ -2,21 +2,21 @@
 
 import type { Localizer } from '../../base/localizer.ts';
 import { partitionForKey } from '../../client/produce/partitioner.ts';
-import { partitionsOf } from '../facts.ts';
+import { topicPartitions } from '../facts.ts';
 import {
-  type Check,
-  type Facts,
   type Lesson,
+  type LessonSnapshot,
+  type LessonStep,
   learnTopic,
-  type Step,
+  type StepStatus,
   type WrittenMessage,
 } from '../lesson.ts';
-import { eventsOf, ordersWithKeys } from '../orders.ts';
+import { orderEvents, ordersWithKeys } from '../orders.ts';
 
 const firstKey = 'order-17';
-const count = 3;
+const messageCount = 3;
 
-export function keys(l10n: Localizer): Lesson {
+export function keysLesson(l10n: Localizer): Lesson {
   return {
     id: 'keys',
     title: l10n.t('Same key, same order'),
@@ -35,18 +35,18 @@ export function keys(l10n: Localizer): Lesson {
   };
 }
 
-function sameKey(l10n: Localizer): Step {
+function sameKey(l10n: Localizer): LessonStep {
   return {
     task: () => l10n.t('Publish 3 messages with the key {0}.', firstKey),
     act: () => ({
       label: l10n.t('Publish 3 messages'),
-      run: (tools) => tools.publish(eventsOf(firstKey, count)),
+      run: (tools) => tools.publish(orderEvents(firstKey, messageCount)),
     }),
-    check: (run): Check => {
-      const written = writtenSince(run.before, run.now).filter(({ key }) => key === firstKey);
+    check: (history): StepStatus => {
+      const written = writtenSince(history.before, history.now).filter(({ key }) => key === firstKey);
       const [first] = written;
-      if (first === undefined || written.length < count) {
-        const missing = l10n.t('Messages with this key: {0} of {1}.', written.length, count);
+      if (first === undefined || written.length < messageCount) {
+        const missing = l10n.t('Messages with this key: {0} of {1}.', written.length, messageCount);
         return { kind: 'waiting', missing };
       }
       if (written.some(({ partition }) => partition !== first.partition)) {
@@ -66,47 +66,50 @@ function sameKey(l10n: Localizer): Step {
   };
 }
 
-function otherKey(l10n: Localizer): Step {
+function otherKey(l10n: Localizer): LessonStep {
   return {
-    task: ({ before }) => l10n.t('Publish a message with the key {0}.', keyElsewhere(before)),
+    task: ({ before }) => l10n.t('Publish a message with the key {0}.', keyForOtherPartition(before)),
     act: ({ before }) => ({
       label: l10n.t('Publish 1 message'),
-      run: (tools) => tools.publish(ordersWithKeys([keyElsewhere(before)])),
+      run: (tools) => tools.publish(ordersWithKeys([keyForOtherPartition(before)])),
     }),
-    check: ({ before, now }): Check => {
-      const home = partitionForKey(Buffer.from(firstKey), partitionsOf(now).length);
+    check: ({ before, now }): StepStatus => {
+      const firstKeyPartition = partitionForKey(Buffer.from(firstKey), topicPartitions(now).length);
       const written = writtenSince(before, now);
-      const found = written.find(({ partition }) => partition !== home);
-      if (found !== undefined) {
+      const message = written.find(({ partition }) => partition !== firstKeyPartition);
+      if (message !== undefined) {
         const text = l10n.t(
           'It is in partition {0}. Kafka keeps no order between partitions.',
-          found.partition,
+          message.partition,
         );
         return { kind: 'completed', text };
       }
       const last = written.at(-1);
       if (last === undefined) return { kind: 'waiting', missing: l10n.t('No message arrived.') };
-      return { kind: 'waiting', missing: l10n.t('It is in partition {0}, too. Use another key.', home) };
+      return {
+        kind: 'waiting',
+        missing: l10n.t('It is in partition {0}, too. Use another key.', firstKeyPartition),
+      };
     },
   };
 }
 
-function ownKey(l10n: Localizer): Step {
+function ownKey(l10n: Localizer): LessonStep {
   return {
     task: () => l10n.t('Now use a key of your own: your name, for example.'),
     act: () => ({
       label: l10n.t('Open Publish'),
       run: (tools) => tools.show({ view: 'publish', topic: learnTopic }),
     }),
-    check: ({ before, now }): Check => {
+    check: ({ before, now }): StepStatus => {
       const written = writtenSince(before, now);
-      const found = written.find(({ key }) => key !== null && key !== '' && !/^order-\d+$/.test(key));
-      if (found !== undefined) {
-        const { key, partition } = found;
-        const all = partitionsOf(now).length;
+      const message = written.find(({ key }) => key !== null && key !== '' && !/^order-\d+$/.test(key));
+      if (message !== undefined) {
+        const { key, partition } = message;
+        const partitionCount = topicPartitions(now).length;
         const text = l10n.t(
           'With {0} partitions, the key {1} always belongs to partition {2}.',
-          all,
+          partitionCount,
           String(key),
           partition,
         );
@@ -120,17 +123,17 @@ function ownKey(l10n: Localizer): Step {
   };
 }
 
-function writtenSince(before: Facts, now: Facts): readonly WrittenMessage[] {
+function writtenSince(before: LessonSnapshot, now: LessonSnapshot): readonly WrittenMessage[] {
   return now.written.slice(before.written.length);
 }
 
 /** The first order that belongs to another partition than `firstKey`. */
-function keyElsewhere(facts: Facts): string {
-  const all = partitionsOf(facts).length;
-  const partitionOf = (key: string): number => partitionForKey(Buffer.from(key), all);
+function keyForOtherPartition(snapshot: LessonSnapshot): string {
+  const partitionCount = topicPartitions(snapshot).length;
+  const partitionOf = (key: string): number => partitionForKey(Buffer.from(key), partitionCount);
   for (let number = 18; number < 100; number++) {
     const key = `order-${number}`;
-    if (all < 2 || partitionOf(key) !== partitionOf(firstKey)) return key;
+    if (partitionCount < 2 || partitionOf(key) !== partitionOf(firstKey)) return key;
   }
   return firstKey;
 }

@@ -1,16 +1,23 @@
 /** Lesson 3: lag grows while messages arrive faster than they are read. */
 import type { Localizer } from '../../base/localizer.ts';
-import { arrivedIn, groupOf, lagOf, lookBefore, sum } from '../facts.ts';
-import { type Act, type Check, type Lesson, learnGroup, learnTopic, type Step } from '../lesson.ts';
+import { findLessonGroup, findSnapshotOlderThan, newMessageCounts, sum, totalLag } from '../facts.ts';
+import {
+  type Lesson,
+  type LessonAction,
+  type LessonStep,
+  learnGroup,
+  learnTopic,
+  type StepStatus,
+} from '../lesson.ts';
 
 const slowRate = 10;
 /** Milliseconds over which a speed is measured. */
-const span = 3_000;
-const leastPerSecond = 20;
+const rateWindowMs = 3_000;
+const minMessagesPerSecond = 20;
 const highLag = 50;
 const lowLag = 30;
 
-export function lag(l10n: Localizer): Lesson {
+export function lagLesson(l10n: Localizer): Lesson {
   return {
     id: 'lag',
     title: l10n.t('Lag'),
@@ -27,15 +34,17 @@ export function lag(l10n: Localizer): Lesson {
   };
 }
 
-function traffic(l10n: Localizer): Step {
+function traffic(l10n: Localizer): LessonStep {
   return {
     task: () => l10n.t('Let 30 messages arrive each second.'),
-    act: () => ({ label: l10n.t('Start traffic'), run: (tools) => tools.letArrive() }),
-    check: (run): Check => {
-      const earlier = lookBefore(run, span);
-      const grown = sum(arrivedIn({ ...run, before: earlier ?? run.now }).map(({ count }) => count));
-      const perSecond = earlier === undefined ? 0 : (grown * 1_000) / (run.now.at - earlier.at);
-      return perSecond < leastPerSecond
+    act: () => ({ label: l10n.t('Start traffic'), run: (tools) => tools.startTraffic() }),
+    check: (history): StepStatus => {
+      const earlier = findSnapshotOlderThan(history, rateWindowMs);
+      const arrived = sum(
+        newMessageCounts({ ...history, before: earlier ?? history.now }).map(({ count }) => count),
+      );
+      const perSecond = earlier === undefined ? 0 : (arrived * 1_000) / (history.now.at - earlier.at);
+      return perSecond < minMessagesPerSecond
         ? {
             kind: 'waiting',
             missing: l10n.t('Messages that arrive each second: {0}.', Math.round(perSecond)),
@@ -45,23 +54,23 @@ function traffic(l10n: Localizer): Step {
   };
 }
 
-function slowConsumer(l10n: Localizer): Step {
+function slowConsumer(l10n: Localizer): LessonStep {
   return {
     task: () => l10n.t('Read them with one slow consumer.'),
     act: () => ({
       label: l10n.t('Start a slow consumer'),
-      run: (tools) => tools.practise(1, slowRate),
+      run: (tools) => tools.setPracticeConsumers(1, slowRate),
     }),
-    check: (run): Check => {
-      const members = groupOf(run.now)?.members.length ?? 0;
+    check: (history): StepStatus => {
+      const members = findLessonGroup(history.now)?.members.length ?? 0;
       if (members !== 1) {
         const missing = l10n.t('Members of the group {0}: {1}. One is needed.', learnGroup, members);
         return { kind: 'waiting', missing };
       }
-      const earlier = lookBefore(run, span);
-      const [from, to] = [earlier && lagOf(earlier), lagOf(run.now)];
+      const earlier = findSnapshotOlderThan(history, rateWindowMs);
+      const [from, to] = [earlier && totalLag(earlier), totalLag(history.now)];
       if (earlier === undefined || from === undefined || to === undefined) return { kind: 'waiting' };
-      const perSecond = ((to - from) * 1_000) / (run.now.at - earlier.at);
+      const perSecond = ((to - from) * 1_000) / (history.now.at - earlier.at);
       return perSecond >= 1 && to > highLag
         ? {
             kind: 'completed',
@@ -72,14 +81,14 @@ function slowConsumer(l10n: Localizer): Step {
   };
 }
 
-function fastConsumer(l10n: Localizer): Step {
+function fastConsumer(l10n: Localizer): LessonStep {
   return {
     task: () => l10n.t('Let the consumer read 50 messages each second.'),
     act: () => openGroups(l10n),
-    check: ({ looks, now }): Check => {
-      const lags = looks.map((look) => ({ at: look.at, lag: lagOf(look) ?? 0 }));
-      const highest = lags.reduce((one, other) => (other.lag >= one.lag ? other : one));
-      const current = lagOf(now);
+    check: ({ snapshots, now }): StepStatus => {
+      const lags = snapshots.map((snapshot) => ({ at: snapshot.at, lag: totalLag(snapshot) ?? 0 }));
+      const highest = lags.reduce((max, sample) => (sample.lag >= max.lag ? sample : max));
+      const current = totalLag(now);
       if (current === undefined || current >= lowLag || highest.lag <= highLag) {
         const missing = l10n.t('The lag is {0}. Raise the speed of the practice consumer.', current ?? '?');
         return { kind: 'waiting', missing };
@@ -90,7 +99,7 @@ function fastConsumer(l10n: Localizer): Step {
   };
 }
 
-function openGroups(l10n: Localizer): Act {
+function openGroups(l10n: Localizer): LessonAction {
   return {
     label: l10n.t('Open Groups'),
     run: (tools) => tools.show({ view: 'groups', topic: learnTopic, group: learnGroup }),

@@ -1,11 +1,18 @@
 /** Lesson 6: when the leader of a partition dies, a replica in sync takes over. */
 import type { Localizer } from '../../base/localizer.ts';
-import { arrivedIn, doneTo, isRunning, partitionsOf, toldAfter } from '../facts.ts';
-import { type Check, type Facts, type Lesson, learnTopic, type Run, type Step } from '../lesson.ts';
+import { eventsSince, isRunning, newMessageCounts, nodeActions, topicPartitions } from '../facts.ts';
+import {
+  type Lesson,
+  type LessonSnapshot,
+  type LessonStep,
+  learnTopic,
+  type StepHistory,
+  type StepStatus,
+} from '../lesson.ts';
 import { ordersWithKeys } from '../orders.ts';
-import { killBroker, notKilled, openCluster, startDownBrokers } from './brokers.ts';
+import { killBroker, openCluster, startDownBrokers, statusBeforeKill } from './brokers.ts';
 
-const watched = `${learnTopic}-0`;
+const watchedPartition = `${learnTopic}-0`;
 
 export function leaderLesson(l10n: Localizer): Lesson {
   return {
@@ -23,16 +30,17 @@ export function leaderLesson(l10n: Localizer): Lesson {
   };
 }
 
-function killLeader(l10n: Localizer): Step {
+function killLeader(l10n: Localizer): LessonStep {
   return {
-    task: ({ before }) => l10n.t('Kill broker {0}, the leader of partition 0.', leaderIn(before)),
-    act: ({ before, now }) => killBroker(l10n, now, leaderIn(before)),
-    check: (run): Check => {
-      const old = leaderIn(run.before);
-      const killed = doneTo(run, 'killNode').find(({ nodeId }) => nodeId === old);
+    task: ({ before }) => l10n.t('Kill broker {0}, the leader of partition 0.', firstPartitionLeader(before)),
+    act: ({ before, now }) => killBroker(l10n, now, firstPartitionLeader(before)),
+    check: (history): StepStatus => {
+      const previous = firstPartitionLeader(history.before);
+      const killed = nodeActions(history, 'killNode').find(({ nodeId }) => nodeId === previous);
       if (killed !== undefined) {
-        const next = toldAfter(run, 'leader', killed.at).find(
-          ({ partitions, leader }) => leader >= 0 && leader !== old && partitions.includes(watched),
+        const next = eventsSince(history, 'leader', killed.at).find(
+          ({ partitions, leader }) =>
+            leader >= 0 && leader !== previous && partitions.includes(watchedPartition),
         );
         if (next === undefined) {
           return { kind: 'waiting', missing: l10n.t('Partition 0 has no new leader yet.') };
@@ -40,40 +48,45 @@ function killLeader(l10n: Localizer): Step {
         const text = l10n.t('Broker {0} is the new leader after {1} ms.', next.leader, next.at - killed.at);
         return { kind: 'completed', text };
       }
-      return notKilled(run, old, l10n);
+      return statusBeforeKill(history, previous, l10n);
     },
   };
 }
 
-function publishOne(l10n: Localizer): Step {
+function publishOne(l10n: Localizer): LessonStep {
   return {
     task: () => l10n.t('Publish a message. Does it still work?'),
     act: () => ({
       label: l10n.t('Publish 1 message'),
       run: (tools) => tools.publish(ordersWithKeys([`order-${Date.now() % 1_000}`])),
     }),
-    check: (run): Check => {
-      const [arrived] = arrivedIn(run);
-      const found = partitionsOf(run.now).find(({ partition }) => partition === arrived?.partition);
-      if (found === undefined) return { kind: 'waiting', missing: l10n.t('No message arrived.') };
-      const text = l10n.t('Yes. Replicas that have it: {0} of {1}.', found.isr.length, found.replicas.length);
+    check: (history): StepStatus => {
+      const [arrived] = newMessageCounts(history);
+      const target = topicPartitions(history.now).find(({ partition }) => partition === arrived?.partition);
+      if (target === undefined) return { kind: 'waiting', missing: l10n.t('No message arrived.') };
+      const text = l10n.t(
+        'Yes. Replicas that have it: {0} of {1}.',
+        target.isr.length,
+        target.replicas.length,
+      );
       return { kind: 'completed', text };
     },
   };
 }
 
-function startAgain(l10n: Localizer): Step {
+function startAgain(l10n: Localizer): LessonStep {
   return {
     ...startDownBrokers(l10n),
-    check: (run): Check => {
-      const first = partitionsOf(run.now).find(({ partition }) => partition === 0);
-      const started = doneTo(run, 'startNode').at(-1);
-      const isWhole = first !== undefined && first.isr.length === first.replicas.length;
-      if (!isWhole || !run.now.nodes.every(({ nodeId }) => isRunning(run.now, nodeId))) {
+    check: (history): StepStatus => {
+      const first = topicPartitions(history.now).find(({ partition }) => partition === 0);
+      const started = nodeActions(history, 'startNode').at(-1);
+      const isFullyInSync = first !== undefined && first.isr.length === first.replicas.length;
+      if (!isFullyInSync || !history.now.nodes.every(({ nodeId }) => isRunning(history.now, nodeId))) {
         return { kind: 'waiting', missing: l10n.t('Partition 0 is not in sync on all its replicas yet.') };
       }
       const seconds =
-        (((started && syncedAt(run, started.at)) ?? run.now.at) - (started?.at ?? run.now.at)) / 1_000;
+        (((started && syncedAt(history, started.at)) ?? history.now.at) - (started?.at ?? history.now.at)) /
+        1_000;
       const text = l10n.t(
         'In sync again after {0} s. The leader is broker {1}.',
         seconds.toFixed(1),
@@ -85,12 +98,12 @@ function startAgain(l10n: Localizer): Step {
 }
 
 /** When the last of the partition's replicas was in sync again. */
-function syncedAt(run: Run, from: number): number | undefined {
-  return toldAfter(run, 'isr', from).findLast(
-    ({ change, partitions }) => change === 'grows' && partitions.includes(watched),
+function syncedAt(history: StepHistory, sinceMs: number): number | undefined {
+  return eventsSince(history, 'isr', sinceMs).findLast(
+    ({ change, partitions }) => change === 'grows' && partitions.includes(watchedPartition),
   )?.at;
 }
 
-function leaderIn(facts: Facts): number {
-  return partitionsOf(facts).find(({ partition }) => partition === 0)?.leader ?? -1;
+function firstPartitionLeader(snapshot: LessonSnapshot): number {
+  return topicPartitions(snapshot).find(({ partition }) => partition === 0)?.leader ?? -1;
 }

@@ -1,13 +1,20 @@
 /** Lesson 1: a topic is several logs, and each counts its own offsets. */
 import type { Localizer } from '../../base/localizer.ts';
-import { arrivedIn, partitionsOf, sum } from '../facts.ts';
-import { type Act, type Check, type Lesson, learnTopic, type Run, type Step } from '../lesson.ts';
+import { newMessageCounts, sum, topicPartitions } from '../facts.ts';
+import {
+  type Lesson,
+  type LessonAction,
+  type LessonStep,
+  learnTopic,
+  type StepHistory,
+  type StepStatus,
+} from '../lesson.ts';
 import { ordersWithKeys } from '../orders.ts';
 
-const wanted = 3;
-const count = 12;
+const requiredPartitions = 3;
+const messageCount = 12;
 
-export function partitions(l10n: Localizer): Lesson {
+export function partitionsLesson(l10n: Localizer): Lesson {
   return {
     id: 'partitions',
     title: l10n.t('Partitions and offsets'),
@@ -21,19 +28,19 @@ export function partitions(l10n: Localizer): Lesson {
   };
 }
 
-function createTopic(l10n: Localizer): Step {
-  const act: Act = { label: l10n.t('Create topic'), run: (tools) => tools.createTopic() };
+function createTopic(l10n: Localizer): LessonStep {
+  const act: LessonAction = { label: l10n.t('Create topic'), run: (tools) => tools.createTopic() };
   return {
     task: () => l10n.t('Create the topic {0} with 3 partitions.', learnTopic),
     act: () => act,
     check: ({ now }) => {
-      const found = partitionsOf(now);
-      if (found.length === 0) return { kind: 'waiting', missing: l10n.t('The topic does not exist yet.') };
-      if (found.length < wanted) {
-        const text = l10n.t('The topic has too few partitions: {0}.', found.length);
+      const existing = topicPartitions(now);
+      if (existing.length === 0) return { kind: 'waiting', missing: l10n.t('The topic does not exist yet.') };
+      if (existing.length < requiredPartitions) {
+        const text = l10n.t('The topic has too few partitions: {0}.', existing.length);
         return { kind: 'offTrack', text, undo: { ...act, label: l10n.t('Delete and create again') } };
       }
-      const leaders = new Set(found.map(({ leader }) => leader));
+      const leaders = new Set(existing.map(({ leader }) => leader));
       if (leaders.has(-1)) {
         return { kind: 'waiting', missing: l10n.t('Not every partition has a leader yet.') };
       }
@@ -42,41 +49,46 @@ function createTopic(l10n: Localizer): Step {
   };
 }
 
-function publishOrders(l10n: Localizer): Step {
-  const keys = Array.from({ length: count }, (_, index) => `order-${index + 1}`);
+function publishOrders(l10n: Localizer): LessonStep {
+  const keys = Array.from({ length: messageCount }, (_, index) => `order-${index + 1}`);
   return {
     task: () => l10n.t('Publish 12 messages, each with its own key.'),
     act: () => ({
       label: l10n.t('Publish 12 messages'),
       run: (tools) => tools.publish(ordersWithKeys(keys)),
     }),
-    check: (run): Check => {
-      const arrived = arrivedIn(run);
-      const total = sum(arrived.map((one) => one.count));
-      if (total < count) {
-        return { kind: 'waiting', missing: l10n.t('Messages that arrived: {0} of {1}.', total, count) };
+    check: (history): StepStatus => {
+      const arrived = newMessageCounts(history);
+      const total = sum(arrived.map((arrival) => arrival.count));
+      if (total < messageCount) {
+        return {
+          kind: 'waiting',
+          missing: l10n.t('Messages that arrived: {0} of {1}.', total, messageCount),
+        };
       }
       if (arrived.length === 1) {
         return { kind: 'waiting', missing: l10n.t('All messages are in one partition. Use different keys.') };
       }
-      const parts = arrived.map((one) => l10n.t('{0} in partition {1}', one.count, one.partition));
+      const parts = arrived.map((arrival) =>
+        l10n.t('{0} in partition {1}', arrival.count, arrival.partition),
+      );
       return { kind: 'completed', text: l10n.t('New messages: {0}.', parts.join(', ')) };
     },
   };
 }
 
-function showMessages(l10n: Localizer): Step {
+function showMessages(l10n: Localizer): LessonStep {
   return {
     task: () => l10n.t('Open the messages of the topic.'),
     act: () => showTopic(l10n),
-    check: ({ now }: Run) =>
+    check: ({ now }: StepHistory) =>
       now.shown.view === 'messages' && now.shown.topic === learnTopic
         ? { kind: 'completed', text: l10n.t('Each partition has its own offsets, starting at 0.') }
         : { kind: 'waiting', missing: l10n.t('The Messages view does not show this topic.') },
   };
 }
 
-function showTopic(l10n: Localizer): Act {
+function showTopic(l10n: Localizer): LessonAction {
   return {
     label: l10n.t('Show messages'),
     run: (tools) => tools.show({ view: 'messages', topic: learnTopic }),

@@ -2,17 +2,24 @@
  * Lesson 5: a group continues at its committed offsets, and what was read after the last commit comes again.
  */
 import type { Localizer } from '../../base/localizer.ts';
-import { committedOf, groupOf, killedSince, sum } from '../facts.ts';
-import { type Act, type Check, type Lesson, learnGroup, learnTopic, type Step } from '../lesson.ts';
+import { committedOffsets, findKilledConsumer, findLessonGroup, sum } from '../facts.ts';
+import {
+  type Lesson,
+  type LessonAction,
+  type LessonStep,
+  learnGroup,
+  learnTopic,
+  type StepStatus,
+} from '../lesson.ts';
 
-export function resuming(l10n: Localizer): Lesson {
+export function resumingLesson(l10n: Localizer): Lesson {
   return {
     id: 'resuming',
     title: l10n.t('Where a group continues'),
     minutes: 3,
     usesTopic: true,
     hasTraffic: true,
-    begin: (tools) => tools.practise(1),
+    setUp: (tools) => tools.setPracticeConsumers(1),
     steps: [stopAll(l10n), runAgain(l10n), killAndRun(l10n)],
     why: {
       question: l10n.t('Why can messages be read twice?'),
@@ -27,21 +34,21 @@ export function resuming(l10n: Localizer): Lesson {
   };
 }
 
-function stopAll(l10n: Localizer): Step {
+function stopAll(l10n: Localizer): LessonStep {
   return {
     task: () => l10n.t('Stop all consumers of the group {0}.', learnGroup),
     act: ({ now }) => {
-      if (committedOf(now).size > 0) {
-        return { label: l10n.t('Stop all consumers'), run: (tools) => tools.practise(0) };
+      if (committedOffsets(now).size > 0) {
+        return { label: l10n.t('Stop all consumers'), run: (tools) => tools.setPracticeConsumers(0) };
       }
       return now.consumers.length > 0 ? undefined : runOne(l10n);
     },
-    check: ({ now }): Check => {
-      const [committed] = committedOf(now);
+    check: ({ now }): StepStatus => {
+      const [committed] = committedOffsets(now);
       if (committed === undefined) {
         return { kind: 'waiting', missing: l10n.t('The group has not committed an offset yet.') };
       }
-      if (groupOf(now)?.state !== 'Empty') {
+      if (findLessonGroup(now)?.state !== 'Empty') {
         return { kind: 'waiting', missing: l10n.t('The group still has members.') };
       }
       const [partition, offset] = committed;
@@ -51,45 +58,45 @@ function stopAll(l10n: Localizer): Step {
   };
 }
 
-function runAgain(l10n: Localizer): Step {
+function runAgain(l10n: Localizer): LessonStep {
   return {
     task: () => l10n.t('Run 1 consumer again.'),
     act: () => runOne(l10n),
-    check: ({ before, now }): Check => {
-      const committed = committedOf(before);
+    check: ({ before, now }): StepStatus => {
+      const committed = committedOffsets(before);
       const read = now.consumers.flatMap((consumer) => consumer.read);
-      const found = read.find(({ partition, first }) => committed.get(partition) === first);
-      if (found === undefined) {
+      const resumed = read.find(({ partition, first }) => committed.get(partition) === first);
+      if (resumed === undefined) {
         return { kind: 'waiting', missing: l10n.t('No consumer has read a message yet.') };
       }
-      const { partition, first } = found;
+      const { partition, first } = resumed;
       const text = l10n.t('It continued at offset {0} of partition {1}.', String(first), partition);
       return { kind: 'completed', text };
     },
   };
 }
 
-function killAndRun(l10n: Localizer): Step {
+function killAndRun(l10n: Localizer): LessonStep {
   return {
     task: () => l10n.t('Kill the consumer, then run another one.'),
-    act: (run) => {
-      const running = run.now.consumers.find(({ isKilled }) => !isKilled);
+    act: (history) => {
+      const running = history.now.consumers.find(({ isKilled }) => !isKilled);
       if (running === undefined) return runOne(l10n);
-      if (killedSince(run) !== undefined) return undefined;
+      if (findKilledConsumer(history) !== undefined) return undefined;
       return { label: l10n.t('Kill {0}', running.name), run: (tools) => tools.killConsumer(running.name) };
     },
-    check: (run): Check => {
-      const killed = killedSince(run);
+    check: (history): StepStatus => {
+      const killed = findKilledConsumer(history);
       if (killed === undefined) return { kind: 'waiting' };
-      const next = run.now.consumers.find(({ isKilled }) => !isKilled);
+      const next = history.now.consumers.find(({ isKilled }) => !isKilled);
       if (next === undefined) {
         return { kind: 'waiting', missing: l10n.t('No other consumer runs yet.') };
       }
-      const both = killed.read.flatMap((range) => {
+      const overlaps = killed.read.flatMap((range) => {
         const after = next.read.find(({ partition }) => partition === range.partition);
         return after === undefined ? [] : [Math.max(0, range.next - after.first)];
       });
-      if (both.length < killed.read.length) {
+      if (overlaps.length < killed.read.length) {
         const missing = l10n.t(
           'The group waits up to 10 s for {0}, then {1} continues.',
           killed.name,
@@ -97,18 +104,18 @@ function killAndRun(l10n: Localizer): Step {
         );
         return { kind: 'waiting', missing };
       }
-      const twice = sum(both);
+      const duplicates = sum(overlaps);
       return {
         kind: 'completed',
         text:
-          twice === 0
+          duplicates === 0
             ? l10n.t('This time no message was read twice: all offsets were committed.')
-            : l10n.t('Messages that were read twice: {0}. Their offsets were not committed.', twice),
+            : l10n.t('Messages that were read twice: {0}. Their offsets were not committed.', duplicates),
       };
     },
   };
 }
 
-function runOne(l10n: Localizer): Act {
-  return { label: l10n.t('Run 1 consumer'), run: (tools) => tools.practise(1) };
+function runOne(l10n: Localizer): LessonAction {
+  return { label: l10n.t('Run 1 consumer'), run: (tools) => tools.setPracticeConsumers(1) };
 }

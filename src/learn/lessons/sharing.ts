@@ -2,10 +2,25 @@
 
 import type { Localizer } from '../../base/localizer.ts';
 import { defaultSessionTimeoutMs } from '../../client/consume/groupReader.ts';
-import { groupOf, killedSince, type Member, memberOf, partitionsOf, stableMembers } from '../facts.ts';
-import { type Act, type Check, type Facts, type Lesson, learnTopic, type Run, type Step } from '../lesson.ts';
+import {
+  findKilledConsumer,
+  findLessonGroup,
+  type LessonMember,
+  stableMembers,
+  toLessonMember,
+  topicPartitions,
+} from '../facts.ts';
+import {
+  type Lesson,
+  type LessonAction,
+  type LessonSnapshot,
+  type LessonStep,
+  learnTopic,
+  type StepHistory,
+  type StepStatus,
+} from '../lesson.ts';
 
-export function sharing(l10n: Localizer): Lesson {
+export function sharingLesson(l10n: Localizer): Lesson {
   return {
     id: 'sharing',
     title: l10n.t('Sharing partitions'),
@@ -34,55 +49,60 @@ export function sharing(l10n: Localizer): Lesson {
   };
 }
 
-function runConsumers(l10n: Localizer, count: number, seen: (members: readonly Member[]) => string): Step {
+function runConsumers(
+  l10n: Localizer,
+  count: number,
+  describeResult: (members: readonly LessonMember[]) => string,
+): LessonStep {
   return {
     task: () => (count === 1 ? l10n.t('Run 1 consumer.') : l10n.t('Run {0} consumers.', count)),
     act: () => ({
       label: count === 1 ? l10n.t('Run 1 consumer') : l10n.t('Run {0} consumers', count),
-      run: (tools) => tools.practise(count),
+      run: (tools) => tools.setPracticeConsumers(count),
     }),
-    check: ({ now }): Check => {
+    check: ({ now }): StepStatus => {
       const members = stableMembers(now);
       if (members === undefined) {
         return { kind: 'waiting', missing: l10n.t('The group is not stable yet.') };
       }
       const assigned = members.flatMap(({ partitions }) => partitions).length;
-      return members.length === count && assigned === partitionsOf(now).length
-        ? { kind: 'completed', text: seen(members) }
+      return members.length === count && assigned === topicPartitions(now).length
+        ? { kind: 'completed', text: describeResult(members) }
         : { kind: 'waiting', missing: l10n.t('Members of the group: {0} of {1}.', members.length, count) };
     },
   };
 }
 
-function killOne(l10n: Localizer): Step {
+function killOne(l10n: Localizer): LessonStep {
   return {
     task: ({ before }) => {
-      const { name, partitions } = busiest(before);
+      const { name, partitions } = firstAssignedMember(before);
       return l10n.t('Kill {0}. Which consumer gets partition {1}?', name, partitions[0] ?? 0);
     },
-    act: (run) => {
-      const { name } = busiest(run.before);
-      if (killedSince(run) !== undefined) return undefined;
+    act: (history) => {
+      const { name } = firstAssignedMember(history.before);
+      if (findKilledConsumer(history) !== undefined) return undefined;
       return { label: l10n.t('Kill {0}', name), run: (tools) => tools.killConsumer(name) };
     },
-    check: (run) => checkHandOver(run, l10n),
+    check: (history) => checkHandOver(history, l10n),
   };
 }
 
 /** Who held a partition when the step was opened; the first by name. */
-function busiest(facts: Facts): Member {
-  const members = groupOf(facts)?.members.map(memberOf) ?? [];
+function firstAssignedMember(snapshot: LessonSnapshot): LessonMember {
+  const members = findLessonGroup(snapshot)?.members.map(toLessonMember) ?? [];
   const busy = members.filter(({ partitions }) => partitions.length > 0);
-  const [first] = busy.toSorted((one, other) => (one.name < other.name ? -1 : 1));
+  const [first] = busy.toSorted((a, b) => (a.name < b.name ? -1 : 1));
   return first ?? { name: 'practice-1', partitions: [0] };
 }
 
-function checkHandOver(run: Run, l10n: Localizer): Check {
-  const { before, now } = run;
-  const killed = killedSince(run);
+function checkHandOver(history: StepHistory, l10n: Localizer): StepStatus {
+  const { before, now } = history;
+  const killed = findKilledConsumer(history);
   if (killed === undefined) {
-    const left = (groupOf(now)?.members.length ?? 0) < (groupOf(before)?.members.length ?? 0);
-    if (!left) return rejoined(run, l10n);
+    const hasMemberLeft =
+      (findLessonGroup(now)?.members.length ?? 0) < (findLessonGroup(before)?.members.length ?? 0);
+    if (!hasMemberLeft) return checkRejoin(history, l10n);
     const text = l10n.t('A consumer was stopped, not killed: it left the group, so nobody had to wait.');
     return { kind: 'offTrack', text, undo: runFive(l10n) };
   }
@@ -95,13 +115,13 @@ function checkHandOver(run: Run, l10n: Localizer): Check {
     return { kind: 'offTrack', text, undo: runFive(l10n) };
   }
   const seconds = Math.round((now.at - killed.at) / 1_000);
-  const heir = stableMembers(now)?.find(
+  const newOwner = stableMembers(now)?.find(
     ({ name, partitions }) => name !== killed.name && partitions.includes(partition),
   );
-  if (heir !== undefined) {
+  if (newOwner !== undefined) {
     const text = l10n.t(
       '{0} got partition {1} after {2} s. The group assigned all partitions again.',
-      heir.name,
+      newOwner.name,
       partition,
       seconds,
     );
@@ -109,23 +129,26 @@ function checkHandOver(run: Run, l10n: Localizer): Check {
   }
   const text = l10n.t('{0} sends no heartbeats.', killed.name);
   const of = defaultSessionTimeoutMs / 1_000;
-  return { kind: 'waiting', meter: { text, passed: Math.min(seconds, of), of } };
+  return { kind: 'waiting', meter: { text, elapsedSeconds: Math.min(seconds, of), of } };
 }
 
 /** A member that was removed from the group comes back by itself while its process runs. */
-function rejoined({ before, now }: Run, l10n: Localizer): Check {
-  const ids = new Set(groupOf(before)?.members.map(({ memberId }) => memberId));
-  const back = groupOf(now)?.members.find(({ memberId }) => !ids.has(memberId));
-  if (back === undefined) return { kind: 'waiting' };
-  const missing = l10n.t('{0} joined the group again, because it still runs. Kill it.', back.clientId);
+function checkRejoin({ before, now }: StepHistory, l10n: Localizer): StepStatus {
+  const ids = new Set(findLessonGroup(before)?.members.map(({ memberId }) => memberId));
+  const rejoinedMember = findLessonGroup(now)?.members.find(({ memberId }) => !ids.has(memberId));
+  if (rejoinedMember === undefined) return { kind: 'waiting' };
+  const missing = l10n.t(
+    '{0} joined the group again, because it still runs. Kill it.',
+    rejoinedMember.clientId,
+  );
   return { kind: 'waiting', missing };
 }
 
-function runFive(l10n: Localizer): Act {
-  return { label: l10n.t('Run {0} consumers', 5), run: (tools) => tools.practise(5) };
+function runFive(l10n: Localizer): LessonAction {
+  return { label: l10n.t('Run {0} consumers', 5), run: (tools) => tools.setPracticeConsumers(5) };
 }
 
-function assignedTo(name: string, facts: Facts): readonly number[] {
-  const members = groupOf(facts)?.members.map(memberOf) ?? [];
+function assignedTo(name: string, snapshot: LessonSnapshot): readonly number[] {
+  const members = findLessonGroup(snapshot)?.members.map(toLessonMember) ?? [];
   return members.find((member) => member.name === name)?.partitions ?? [];
 }

@@ -2,13 +2,13 @@
 import type { Localizer } from '../../base/localizer.ts';
 import { buildComparison } from '../../dashboard/comparison/comparison.ts';
 import type { FaultComparison } from '../../dashboard/comparison/comparisonProtocol.ts';
-import type { Act, Check, Lesson, Run, Step } from '../lesson.ts';
+import type { Lesson, LessonAction, LessonStep, StepHistory, StepStatus } from '../lesson.ts';
 import { downBrokers, openCluster, startDownBrokers } from './brokers.ts';
 import { killController } from './controller.ts';
 
 const manyPartitions = 100_000;
 
-export function zookeeper(l10n: Localizer): Lesson {
+export function zookeeperLesson(l10n: Localizer): Lesson {
   return {
     id: 'zookeeper',
     title: l10n.t('Without ZooKeeper'),
@@ -25,11 +25,11 @@ export function zookeeper(l10n: Localizer): Lesson {
   };
 }
 
-function openComparison(l10n: Localizer): Step {
+function openComparison(l10n: Localizer): LessonStep {
   return {
     task: () => l10n.t('Open the Cluster view, and select ZooKeeper there.'),
     act: () => openCluster(l10n),
-    check: ({ now }): Check =>
+    check: ({ now }): StepStatus =>
       now.shown.comparedPartitions === undefined
         ? {
             kind: 'waiting',
@@ -42,14 +42,14 @@ function openComparison(l10n: Localizer): Step {
   };
 }
 
-function killAndCompare(l10n: Localizer): Step {
+function killAndCompare(l10n: Localizer): LessonStep {
   const { task, act, check } = killController(l10n);
   return {
     task,
     act,
-    check: (run) => {
-      const killed = check(run);
-      const played = killed.kind === 'completed' ? playedIn(run) : undefined;
+    check: (history) => {
+      const killed = check(history);
+      const played = killed.kind === 'completed' ? simulateLastFault(history) : undefined;
       if (played === undefined) return killed;
       const { initialReads } = played.zookeeper;
       const text = l10n.t(
@@ -61,12 +61,12 @@ function killAndCompare(l10n: Localizer): Step {
   };
 }
 
-function choosePartitions(l10n: Localizer): Step {
-  const open: Act = openCluster(l10n);
+function choosePartitions(l10n: Localizer): LessonStep {
+  const open: LessonAction = openCluster(l10n);
   return {
     task: () => l10n.t('In the row for a large cluster, select 100,000 partitions.'),
     act: () => open,
-    check: ({ now }): Check =>
+    check: ({ now }): StepStatus =>
       (now.shown.comparedPartitions ?? 0) < manyPartitions
         ? { kind: 'waiting', missing: l10n.t('Fewer partitions are selected.') }
         : {
@@ -78,10 +78,10 @@ function choosePartitions(l10n: Localizer): Step {
   };
 }
 
-function startAgain(l10n: Localizer): Step {
+function startAgain(l10n: Localizer): LessonStep {
   return {
     ...startDownBrokers(l10n),
-    check: ({ now }): Check =>
+    check: ({ now }): StepStatus =>
       downBrokers(now).length === 0
         ? { kind: 'completed', text: l10n.t('All brokers run, and they keep the metadata themselves.') }
         : { kind: 'waiting', missing: l10n.t('Brokers that are down: {0}.', downBrokers(now).join(', ')) },
@@ -89,7 +89,7 @@ function startAgain(l10n: Localizer): Step {
 }
 
 /** What the comparison says of the last fault in this step. */
-function playedIn({ now, events }: Run): FaultComparison | undefined {
+function simulateLastFault({ now, events }: StepHistory): FaultComparison | undefined {
   const { cluster } = now.reading;
   const wish = { fault: 'latest', partitions: manyPartitions } as const;
   const { scenario } = buildComparison(wish, {

@@ -2,9 +2,9 @@
 
 import { nanoid } from 'nanoid';
 import * as vscode from 'vscode';
-import type { Learning } from '../../learn/learning.ts';
-import { learnPage } from '../../learn/learnPage.ts';
-import { type LearnNews, learnRequest } from '../../learn/learnProtocol.ts';
+import type { LessonController } from '../../learn/learning.ts';
+import { buildLearnPage } from '../../learn/learnPage.ts';
+import { type LearnHostMessage, learnRequest } from '../../learn/learnProtocol.ts';
 import type { Handlers } from '../commands/register.ts';
 import { renderWebviewHtml } from '../dashboard/html.ts';
 
@@ -12,7 +12,7 @@ const viewId = 'eddy.learn';
 
 export function registerLearnView(
   { extensionUri, subscriptions }: vscode.ExtensionContext,
-  learning: Learning,
+  learning: LessonController,
 ) {
   const view = new LearnView(extensionUri, learning);
   subscriptions.push(
@@ -26,25 +26,25 @@ export function registerLearnView(
     },
     'eddy.learn.restart': () => openLesson(learning, learning.run?.lesson.id),
     'eddy.learn.showAll': () => learning.close(),
-    'eddy.learn.remove': () => learning.remove(),
+    'eddy.learn.remove': () => learning.removeLessonData(),
   } satisfies Handlers;
 }
 
-async function openLesson(learning: Learning, id: unknown): Promise<void> {
+async function openLesson(learning: LessonController, id: unknown): Promise<void> {
   const lesson = learning.lessons.find((candidate) => candidate.id === id);
   if (lesson !== undefined) await learning.open(lesson);
 }
 
 class LearnView implements vscode.WebviewViewProvider {
   readonly #extensionUri: vscode.Uri;
-  readonly #learning: Learning;
+  readonly #learning: LessonController;
   #webview: vscode.Webview | undefined;
   /** Used to skip posting a page that has not changed. */
   #lastPostedJson = '';
   /** The last value that was set for each context key. */
   readonly #contextValues = new Map<string, boolean>();
 
-  constructor(extensionUri: vscode.Uri, learning: Learning) {
+  constructor(extensionUri: vscode.Uri, learning: LessonController) {
     this.#extensionUri = extensionUri;
     this.#learning = learning;
     this.#updateContextKeys();
@@ -79,11 +79,11 @@ class LearnView implements vscode.WebviewViewProvider {
 
   update(): void {
     this.#updateContextKeys();
-    const page = learnPage(this.#learning, vscode.l10n);
+    const page = buildLearnPage(this.#learning, vscode.l10n);
     const text = JSON.stringify(page);
     if (text === this.#lastPostedJson) return;
     this.#lastPostedJson = text;
-    void this.#webview?.postMessage({ type: 'page', page } satisfies LearnNews);
+    void this.#webview?.postMessage({ type: 'page', page } satisfies LearnHostMessage);
   }
 
   async #receive(message: unknown): Promise<void> {
@@ -97,7 +97,7 @@ class LearnView implements vscode.WebviewViewProvider {
       case 'press':
         return await this.#learning.press(request.button);
       case 'remove':
-        return await this.#learning.remove();
+        return await this.#learning.removeLessonData();
     }
   }
 

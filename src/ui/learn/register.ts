@@ -7,7 +7,7 @@ import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import type { DashboardViewState } from '../../dashboard/dashboardViewState.ts';
 import type { PracticePool } from '../../dashboard/groups/practicePool.ts';
 import type { TopicNameRules } from '../../dashboard/publish/inspectDraft.ts';
-import { Learning } from '../../learn/learning.ts';
+import { LessonController } from '../../learn/learning.ts';
 import { allLessons } from '../../learn/lessons.ts';
 import type { Clusters } from '../clusters/clusters.ts';
 import { runCommand } from '../commands/runCommand.ts';
@@ -25,7 +25,7 @@ export interface LearnDependencies {
 
 export function registerLearning(context: vscode.ExtensionContext, dependencies: LearnDependencies) {
   const { clusters, live, practice, activities, dashboardState, rules, topicsChanged } = dependencies;
-  const learning = new Learning({
+  const learning = new LessonController({
     live,
     practice,
     activities,
@@ -33,10 +33,10 @@ export function registerLearning(context: vscode.ExtensionContext, dependencies:
     topicsChanged,
     l10n: vscode.l10n,
     lessons: allLessons(vscode.l10n, rules),
-    memory: context.globalState,
-    workspace: context.workspaceState,
+    globalState: context.globalState,
+    workspaceState: context.workspaceState,
     connection: () => (clusters.embedded === undefined ? undefined : clusters.current),
-    own: () => clusters.embedded,
+    embeddedCluster: () => clusters.embedded,
     startCluster: () => clusters.local.start(),
     shown: dashboardState,
     show: async (target) => await runCommand('eddy.panel.open', target),

@@ -6,15 +6,15 @@
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
 import { learnTopic } from '../../../src/learn/lesson.ts';
-import { controller } from '../../../src/learn/lessons/controller.ts';
-import { coordinator } from '../../../src/learn/lessons/coordinator.ts';
-import { keys } from '../../../src/learn/lessons/keys.ts';
-import { lag } from '../../../src/learn/lessons/lag.ts';
+import { controllerLesson } from '../../../src/learn/lessons/controller.ts';
+import { coordinatorLesson } from '../../../src/learn/lessons/coordinator.ts';
+import { keysLesson } from '../../../src/learn/lessons/keys.ts';
+import { lagLesson } from '../../../src/learn/lessons/lag.ts';
 import { leader } from '../../../src/learn/lessons/leader.ts';
-import { names } from '../../../src/learn/lessons/names.ts';
-import { partitions } from '../../../src/learn/lessons/partitions.ts';
-import { resuming } from '../../../src/learn/lessons/resuming.ts';
-import { sharing } from '../../../src/learn/lessons/sharing.ts';
+import { namesLesson } from '../../../src/learn/lessons/names.ts';
+import { partitionsLesson } from '../../../src/learn/lessons/partitions.ts';
+import { resumingLesson } from '../../../src/learn/lessons/resuming.ts';
+import { sharingLesson } from '../../../src/learn/lessons/sharing.ts';
 import { checkOf, factsOf, runOf } from './classFacts.ts';
 
 const killed = (nodeId: number, at: number) =>
@@ -29,7 +29,7 @@ const read = (partition: number, first: number, next: number) => ({
 
 describe('Checks of the lessons', () => {
   it('want three partitions, and messages in several of them', () => {
-    const lesson = partitions(englishLocalizer);
+    const lesson = partitionsLesson(englishLocalizer);
     assert.equal(checkOf(lesson, 1, runOf([{ leaders: [] }])), 'waiting: The topic does not exist yet.');
     assert.equal(
       checkOf(lesson, 1, runOf([{ leaders: [1] }])),
@@ -55,15 +55,15 @@ describe('Checks of the lessons', () => {
 
   it('count from the first end offset that is known, and from 0 in a new topic', () => {
     const run = runOf([{ ends: [] }, { ends: [4, 5, 6] }]);
-    assert.match(checkOf(partitions(englishLocalizer), 2, run), /0 of 12/);
+    assert.match(checkOf(partitionsLesson(englishLocalizer), 2, run), /0 of 12/);
     assert.match(
-      checkOf(partitions(englishLocalizer), 2, { ...run, start: factsOf({ leaders: [] }) }),
+      checkOf(partitionsLesson(englishLocalizer), 2, { ...run, start: factsOf({ leaders: [] }) }),
       /^seen/,
     );
   });
 
   it('look at keys, whoever has written them', () => {
-    const lesson = keys(englishLocalizer);
+    const lesson = keysLesson(englishLocalizer);
     const message = (key: string | null, partition: number, offset = 0) => ({ key, partition, offset });
     const wrote = (...written: readonly ReturnType<typeof message>[]) => runOf([{}, { written }]);
     assert.match(checkOf(lesson, 1, wrote(message('order-17', 0))), /1 of 3/);
@@ -73,7 +73,7 @@ describe('Checks of the lessons', () => {
   });
 
   it('measure lag over seconds', () => {
-    const lesson = lag(englishLocalizer);
+    const lesson = lagLesson(englishLocalizer);
     const at = (seconds: number, end: number, committed: number) => ({
       seconds,
       ends: [end],
@@ -100,7 +100,7 @@ describe('Checks of the lessons', () => {
   });
 
   it('tell a consumer that was killed from one that was stopped, and from an idle one', () => {
-    const lesson = sharing(englishLocalizer);
+    const lesson = sharingLesson(englishLocalizer);
     const dead = (name: string) => [{ name, isKilled: true, read: [] }];
     assert.match(
       checkOf(lesson, 4, runOf([{ members: five }, { members: { a: [0], b: [1] } }])),
@@ -120,7 +120,7 @@ describe('Checks of the lessons', () => {
   });
 
   it('count what was read twice by where the next consumer began', () => {
-    const lesson = resuming(englishLocalizer);
+    const lesson = resumingLesson(englishLocalizer);
     const first = { name: 'a', isKilled: true, read: [read(0, 10, 24)] };
     const next = (...ranges: ReturnType<typeof read>[]) => ({ name: 'b', isKilled: false, read: ranges });
     assert.match(checkOf(lesson, 3, runOf([{}, { consumers: [first] }])), /No other consumer/);
@@ -160,13 +160,17 @@ describe('Checks of the lessons', () => {
       'seen: Broker 3 is the new leader after 900 ms.',
     );
     assert.match(
-      checkOf(coordinator(englishLocalizer), 2, runOf([{ members: five }, { nodes: down('killed', 3) }])),
+      checkOf(
+        coordinatorLesson(englishLocalizer),
+        2,
+        runOf([{ members: five }, { nodes: down('killed', 3) }]),
+      ),
       /^astray/,
     );
   });
 
   it('wait until nobody can be elected', () => {
-    const lesson = controller(englishLocalizer);
+    const lesson = controllerLesson(englishLocalizer);
     const nodes = ['killed', 'running', 'killed'] as const;
     assert.match(
       checkOf(lesson, 2, runOf([{ nodes: ['killed', 'running', 'running'] }])),
@@ -181,7 +185,7 @@ describe('Checks of the lessons', () => {
 
   it('never ask to delete a topic that was there before', () => {
     const rules = { check: () => null, validateCreation: () => undefined };
-    const lesson = names(englishLocalizer, rules);
+    const lesson = namesLesson(englishLocalizer, rules);
     const start = runOf([{ otherTopics: ['payments'] }]);
     assert.equal(lesson.steps[0]?.task(start), 'Create a topic with the name payments2.');
     const later = { ...runOf([{ otherTopics: ['payments', 'payments2'] }]), start: start.now };

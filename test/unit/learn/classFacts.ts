@@ -3,7 +3,13 @@
  * to it.
  */
 import type { GroupDetail } from '../../../src/client/model.ts';
-import { type Facts, type Lesson, learnGroup, learnTopic, type Run } from '../../../src/learn/lesson.ts';
+import {
+  type Lesson,
+  type LessonSnapshot,
+  learnGroup,
+  learnTopic,
+  type StepHistory,
+} from '../../../src/learn/lesson.ts';
 import type { ClusterEvent, NodeState } from '../../../src/server/control.ts';
 
 export interface Situation {
@@ -19,15 +25,15 @@ export interface Situation {
   readonly coordinator?: number;
   readonly controller?: number;
   readonly nodes?: readonly NodeState[];
-  readonly consumers?: Facts['consumers'];
-  readonly written?: Facts['written'];
-  readonly shown?: Facts['shown'];
+  readonly consumers?: LessonSnapshot['consumers'];
+  readonly written?: LessonSnapshot['written'];
+  readonly shown?: LessonSnapshot['shown'];
   readonly otherTopics?: readonly string[];
 }
 
 const brokers = [1, 2, 3];
 
-export function factsOf(situation: Situation): Facts {
+export function factsOf(situation: Situation): LessonSnapshot {
   const { seconds = 0, nodes = ['running', 'running', 'running'], leaders = brokers } = situation;
   const { isr = brokers, ends = leaders.map(() => 0), controller = 1, otherTopics = [] } = situation;
   const partitions = leaders.map((leader, partition) => ({
@@ -93,13 +99,13 @@ function groupOf(
 }
 
 /** A step that has seen these situations, the first of them when it was opened. */
-export function runOf(situations: readonly Situation[], events: readonly ClusterEvent[] = []): Run {
-  const looks = situations.map(factsOf);
-  const [before = factsOf({})] = looks;
-  return { start: before, before, now: looks.at(-1) ?? before, looks, events };
+export function runOf(situations: readonly Situation[], events: readonly ClusterEvent[] = []): StepHistory {
+  const snapshots = situations.map(factsOf);
+  const [before = factsOf({})] = snapshots;
+  return { start: before, before, now: snapshots.at(-1) ?? before, snapshots, events };
 }
 
-export function checkOf(lesson: Lesson, step: number, run: Run): string {
+export function checkOf(lesson: Lesson, step: number, run: StepHistory): string {
   const check = lesson.steps[step - 1]?.check(run);
   if (check === undefined) throw new RangeError(`${lesson.id} has no step ${step}`);
   return check.kind === 'waiting'

@@ -7,33 +7,33 @@ import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
 import { Activities } from '../../../src/clusters/live/activities.ts';
 import { PracticePool } from '../../../src/dashboard/groups/practicePool.ts';
-import { Learning } from '../../../src/learn/learning.ts';
+import { LessonController } from '../../../src/learn/learning.ts';
 import type { Lesson } from '../../../src/learn/lesson.ts';
 import { factsOf } from './classFacts.ts';
 
 describe('Learning', () => {
   const nothing = async (): Promise<void> => undefined;
   const act = { label: 'Do it', run: nothing };
-  const lessonOf = (id: string, begin: () => Promise<void>): Lesson => ({
+  const lessonOf = (id: string, setUp: () => Promise<void>): Lesson => ({
     id,
     title: id,
     minutes: 1,
     hasTraffic: true,
-    begin,
+    setUp,
     steps: [{ task: () => 'Wait.', act: () => act, check: () => ({ kind: 'waiting' }) }],
     why: { question: 'Why?', answer: 'Because.', act },
   });
   let activities: Activities;
-  let learning: Learning;
+  let learning: LessonController;
 
   beforeEach(() => {
     activities = new Activities();
     const { reading, nodes } = factsOf({});
     const listening = { dispose: () => undefined };
-    const memory = { get: () => undefined, update: nothing };
+    const globalState = { get: () => undefined, update: nothing };
     const events = { events: [], requests: [], counts: { events: 0, requests: 0 } };
     const changes = { changeNode: nothing, traceRequests: nothing, refreshNodes: async () => undefined };
-    learning = new Learning({
+    learning = new LessonController({
       live: {
         reading,
         cluster: reading.cluster,
@@ -42,13 +42,13 @@ describe('Learning', () => {
         onDidChange: () => listening,
       },
       lessons: [],
-      memory,
-      workspace: memory,
+      globalState,
+      workspaceState: globalState,
       l10n: englishLocalizer,
       shown: { view: undefined, topic: undefined, comparedPartitions: undefined },
       now: () => 0,
       connection: () => undefined,
-      own: () => ({ nodes, events: events as never, clients: [], ...changes }),
+      embeddedCluster: () => ({ nodes, events: events as never, clients: [], ...changes }),
       startCluster: nothing,
       practice: new PracticePool(activities, { reading }),
       activities,

@@ -2,13 +2,13 @@
 
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
-import { learnPage } from '../../../src/learn/learnPage.ts';
-import type { Act, Lesson } from '../../../src/learn/lesson.ts';
+import { buildLearnPage } from '../../../src/learn/learnPage.ts';
+import type { Lesson, LessonAction } from '../../../src/learn/lesson.ts';
 import { LessonRun } from '../../../src/learn/lessonRun.ts';
-import { obstacleIn } from '../../../src/learn/obstacles.ts';
+import { findObstacle } from '../../../src/learn/obstacles.ts';
 import { factsOf } from './classFacts.ts';
 
-const act: Act = { label: 'Do it', run: () => undefined };
+const act: LessonAction = { label: 'Do it', run: () => undefined };
 
 /** Two steps, each done when the topic has got that many messages since it was opened. */
 const lesson: Lesson = {
@@ -34,27 +34,27 @@ const moment = (seconds: number, end: number) => factsOf({ seconds, ends: [end] 
 describe('LessonRun', () => {
   it('counts for a step only what happened since it was opened', () => {
     const run = new LessonRun(lesson, moment(0, 10));
-    assert.equal(run.look(moment(1, 12), []), undefined);
-    assert.equal(run.look(moment(2, 14), [])?.text, '4 came.');
-    assert.equal(run.open?.task, 'Send 5.');
-    assert.equal(run.look(moment(3, 18), []), undefined);
-    run.look(moment(4, 19), []);
+    assert.equal(run.update(moment(1, 12), []), undefined);
+    assert.equal(run.update(moment(2, 14), [])?.text, '4 came.');
+    assert.equal(run.currentStep?.task, 'Send 5.');
+    assert.equal(run.update(moment(3, 18), []), undefined);
+    run.update(moment(4, 19), []);
     assert.deepEqual(run.done, [
       { task: 'Send 3.', result: '4 came.' },
       { task: 'Send 5.', result: '5 came.' },
     ]);
-    assert.equal(run.open, undefined);
-    assert.equal(run.look(moment(5, 99), []), undefined);
+    assert.equal(run.currentStep, undefined);
+    assert.equal(run.update(moment(5, 99), []), undefined);
   });
 
   it('says what is missing 20 s after the button was pressed, and no earlier', () => {
     const run = new LessonRun(lesson, moment(0, 0));
-    run.look(moment(60, 1), []);
+    run.update(moment(60, 1), []);
     assert.equal(run.missing, undefined);
-    run.pressed(60_000);
-    run.look(moment(79, 1), []);
+    run.recordPress(60_000);
+    run.update(moment(79, 1), []);
     assert.equal(run.missing, undefined);
-    run.look(moment(80, 2), []);
+    run.update(moment(80, 2), []);
     assert.equal(run.missing, '2 of 3');
   });
 });
@@ -71,15 +71,17 @@ describe('The Learn view', () => {
   });
 
   it('lists lessons, and what they have left', () => {
-    const page = learnPage(state(undefined), englishLocalizer);
+    const page = buildLearnPage(state(undefined), englishLocalizer);
     assert.ok(page.kind === 'list');
     assert.deepEqual(page.lessons, [{ id: 'counting', title: '1. Counting', state: 'next', note: '1 min' }]);
-    assert.equal(page.rest?.text, 'Topics of the lessons: learn.');
+    assert.equal(page.leftovers?.text, 'Topics of the lessons: learn.');
   });
 
   it('names who is connected before a broker is killed', () => {
     const run = new LessonRun(lesson, moment(0, 0));
-    const [page, quiet] = [state(run, ['shop-1']), state(run)].map((one) => learnPage(one, englishLocalizer));
+    const [page, quiet] = [state(run, ['shop-1']), state(run)].map((one) =>
+      buildLearnPage(one, englishLocalizer),
+    );
     assert.ok(page?.kind === 'lesson' && quiet?.kind === 'lesson');
     assert.match(page.warning ?? '', /shop-1/);
     assert.equal(quiet.warning, null);
@@ -87,8 +89,8 @@ describe('The Learn view', () => {
   });
 
   it('says what is in the way, with what helps', () => {
-    const obstacle = (facts: Parameters<typeof obstacleIn>[0], open?: Lesson) =>
-      obstacleIn(facts, open, englishLocalizer);
+    const obstacle = (facts: Parameters<typeof findObstacle>[0], open?: Lesson) =>
+      findObstacle(facts, open, englishLocalizer);
     assert.equal(obstacle(undefined)?.act.label, 'Start cluster');
     assert.equal(obstacle(factsOf({ nodes: ['running', 'killed', 'running'] }))?.text, 'Broker 2 is down.');
     assert.equal(obstacle(factsOf({ nodes: ['running', 'killed', 'running'] }), lesson), undefined);
