@@ -1,7 +1,7 @@
 /**
- * Builds everything that is shipped: `node scripts/build.mjs [--production] [--watch] [--only=name,…]`. What
- * only some sessions need (schemas, the fake data, YAML, the linter's parser) is a bundle of its own, loaded
- * on first use.
+ * Builds all shipped bundles: `node scripts/build.mjs [--production] [--watch] [--only=name,…]`. Code that
+ * only some sessions need (schemas, fake data, YAML, the linter's parser) goes into separate bundles that
+ * load on first use.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { chmod, copyFile, mkdir, rm, stat } from 'node:fs/promises';
@@ -18,7 +18,7 @@ const production = process.argv.includes('--production');
 const watch = process.argv.includes('--watch');
 const only = process.argv.find((argument) => argument.startsWith('--only='))?.slice('--only='.length);
 
-/** Dynamic imports of these become a `require` of their own bundle beside the importer. */
+/** A dynamic import of one of these modules becomes a `require` of its own bundle in the same folder. */
 const lazyChunks = [
   { chunk: 'faker', filter: /^@faker-js\/faker/ },
   { chunk: 'yaml', filter: /^yaml$/ },
@@ -27,7 +27,7 @@ const lazyChunks = [
   { chunk: 'schemas', filter: /\/schema\/kinds\.ts$/ },
 ];
 
-/** What the linter's parser loads on first need, beside its bundle. */
+/** The WebAssembly files that the linter's parser loads on demand. They are copied next to its bundle. */
 const parsers = 'node_modules/@vscode/tree-sitter-wasm/wasm';
 const languages = ['c-sharp', 'go', 'java', 'php', 'python', 'ruby', 'rust', 'tsx', 'typescript'];
 const grammars = [
@@ -53,10 +53,10 @@ const node = {
   format: 'cjs',
   target: 'node22',
   outExtension: { '.js': '.cjs' },
-  // The host runs our files as CommonJS: lazy imports become lazy requires.
+  // The extension host loads the bundles as CommonJS, so convert dynamic imports to `require` calls.
   supported: { 'dynamic-import': false },
-  // The Kafka client reads a .wasm file beside itself unless it gets the form with the bytes inside.
-  // jsonc-parser's CommonJS form asks for its parts in a way that no bundler sees.
+  // The `bundled` entry inlines the .wasm file that the Kafka client would otherwise read from disk.
+  // jsonc-parser needs its ESM entry because bundlers cannot follow the imports of its CommonJS entry.
   alias: {
     '@platformatic/wasm-utils': '@platformatic/wasm-utils/bundled',
     'jsonc-parser': 'jsonc-parser/lib/esm/main.js',
@@ -107,7 +107,7 @@ const builds = {
       'import.meta.main': 'true',
       'process.env.EDDY_VERSION': JSON.stringify(version),
     },
-    // With the encodings inside: a cluster can be started from this one file.
+    // Include the encodings, so that this single file is enough to start a cluster.
     charset: 'utf8',
     plugins: [lazyBundles(), withoutUnusedEncodings()],
   },
@@ -143,7 +143,7 @@ if (only === undefined && !watch) {
   await rm('dist', { recursive: true, force: true });
 }
 if (selected.includes('lint')) {
-  // As it is: bundled, the parser does not find Node's require any more.
+  // Copy the parser unchanged. When bundled, it cannot find Node's `require`.
   await mkdir('dist', { recursive: true });
   await copyFile(`${parsers}/tree-sitter.js`, 'dist/treeSitter.cjs');
   await mkdir('dist/grammars', { recursive: true });
@@ -159,7 +159,7 @@ if (watch) {
   console.log(`watching: ${selected.join(', ')}`);
 } else {
   await Promise.all(contexts.map(buildOnce));
-  // npm makes a command executable when it links it, and not again after a build.
+  // npm sets the executable bit only when it links a command, so restore it after a build.
   if (selected.includes('cli')) await chmod('dist/cli.cjs', 0o755);
 }
 
@@ -176,7 +176,9 @@ async function buildOnce(buildContext) {
   }
 }
 
-/** All of them, or those named: the others become part of the bundle where they are imported as usual. */
+/**
+ * Splits off the named lazy bundles, or all of them if none is named. The other modules are bundled normally.
+ */
 function lazyBundles(...names) {
   return {
     name: 'lazy-bundles',
@@ -194,7 +196,9 @@ function lazyBundles(...names) {
   };
 }
 
-/** These load with the bundles that import them, but there is one copy of each. */
+/**
+ * Keeps these libraries in separate bundles, so that they are shipped only once. They are not loaded lazily.
+ */
 function sharedLibraries() {
   return {
     name: 'shared-libraries',
@@ -206,7 +210,7 @@ function sharedLibraries() {
   };
 }
 
-/** Two thirds of the library are the tables of encodings that are never asked for (see `decodeText.ts`). */
+/** Removes the tables of unused encodings, which make up two thirds of iconv-lite (see `decodeText.ts`). */
 function withoutUnusedEncodings() {
   return {
     name: 'without-unused-encodings',

@@ -1,7 +1,7 @@
 /**
- * The real VS Code workbench without a desktop: code-server from npm, in a cache folder outside the checkout,
- * since it is 600 MB and not ours to ship. Installed when first needed, and again when the pinned version
- * changes.
+ * Runs the real VS Code workbench without a desktop, using code-server from npm. It is installed in a cache
+ * folder outside the checkout, because it takes 600 MB and is not shipped with Eddy. It is installed on first
+ * use and whenever the pinned version changes.
  */
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { existsSync, mkdirSync, openSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
@@ -14,28 +14,28 @@ const cache = join(process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache'), 'edd
 
 export interface CodeServer {
   readonly url: string;
-  /** The workbench's own log, for when something fails. */
+  /** Returns the workbench's log, for diagnosing failures. */
   log(): string;
-  /** Adds to the user's settings; the workbench reads them when it is loaded the next time. */
+  /** Merges values into the user settings. They take effect when the workbench is next loaded. */
   changeSettings(settings: Readonly<Record<string, unknown>>): void;
   stop(): Promise<void>;
 }
 
 export interface CodeServerOptions {
-  /** A folder for everything this run writes. */
+  /** The folder for all files that this run writes. */
   readonly root: string;
   /** Defaults to the extensions that come with code-server. */
   readonly builtinExtensions?: string;
   readonly settings: Readonly<Record<string, unknown>>;
-  /** 0 lets the system choose. */
+  /** 0 selects a free port. */
   readonly port?: number;
   readonly trustWorkspace: boolean;
-  /** For how long an extension host outlives a lost connection; 2 s when left out. */
+  /** How long an extension host keeps running after it loses its connection. Defaults to 2. */
   readonly graceSeconds?: number;
   readonly environment?: Readonly<Record<string, string>>;
 }
 
-/** @returns the folder of a ready code-server, installing it if need be (once, about half a minute) */
+/** Installs code-server unless it is cached, which takes about 30 seconds, and returns its folder. */
 export function installCodeServer(log: (line: string) => void = () => {}): string {
   const home = join(cache, `code-server-${version}`);
   const ready = join(home, 'ready');
@@ -46,7 +46,7 @@ export function installCodeServer(log: (line: string) => void = () => {}): strin
   if (existsSync(home)) rmSync(home, { recursive: true, force: true });
   mkdirSync(partial, { recursive: true });
   writeFileSync(join(partial, 'package.json'), '{ "private": true }\n');
-  // No install scripts: nothing is compiled, and what needs compiling (a keychain, a log writer) is not used
+  // Skip install scripts. The native modules that they compile (a keychain and a log writer) are not used
   // here.
   const install = (cwd: string, ...extraArgs: string[]): void => {
     const args = ['install', '--ignore-scripts', '--no-audit', '--no-fund', '--loglevel=error', ...extraArgs];
@@ -60,7 +60,7 @@ export function installCodeServer(log: (line: string) => void = () => {}): strin
   try {
     renameSync(partial, home);
   } catch (error) {
-    // Another run may have installed it meanwhile.
+    // Another run may have completed the installation in the meantime.
     if (!existsSync(ready)) throw error;
     rmSync(partial, { recursive: true, force: true });
   }
@@ -117,7 +117,8 @@ export async function startCodeServer(options: CodeServerOptions): Promise<CodeS
   if (builtinExtensions !== undefined) flags.push('--builtin-extensions-dir', builtinExtensions);
   const child = spawn(process.execPath, [...prepareArguments(root), ...flags], {
     cwd: folder,
-    // A group of its own: the extension host outlives its parent, and is ended with the group.
+    // Use a separate process group. The extension host outlives its parent, so `stop` signals the whole
+    // group.
     detached: true,
     stdio: ['ignore', output, output],
     env: { ...process.env, EXTENSIONS_GALLERY: '{}', ...options.environment },
@@ -128,15 +129,16 @@ export async function startCodeServer(options: CodeServerOptions): Promise<CodeS
   return { url, log, changeSettings, stop: () => stop(child) };
 }
 
-/** Resolves when nobody listens on a port any more. */
+/** Resolves when nothing listens on the port. */
 export async function waitForFreePort(port: number): Promise<void> {
   while (!(await isFree(port))) await new Promise((resolve) => setTimeout(resolve, 100));
 }
 
-/** The first of `count` neighbouring ports that nobody listens on at the moment. */
+/** Returns the first of `count` consecutive ports that are currently free. */
 export async function findFreePortRange(count: number): Promise<number> {
   for (let attempt = 0; attempt < 50; attempt += 1) {
-    // Moved below the range of outgoing connections: one of them could take a port before the cluster starts.
+    // Stay below the ephemeral port range, where an outgoing connection could take a port before the cluster
+    // starts.
     const first = 10_000 + ((await findFreePort()) % 20_000);
     const areFree = await Promise.all(Array.from({ length: count }, (_, index) => isFree(first + index)));
     if (areFree.every(Boolean)) return first;
@@ -199,11 +201,11 @@ function signalGroup(child: ChildProcess, signal: NodeJS.Signals): void {
   try {
     process.kill(-child.pid, signal);
   } catch {
-    // Everybody in the group has ended already.
+    // All processes in the group have already exited.
   }
 }
 
-/** npm must not take the settings of the `npm run` that started us for its own. */
+/** Removes the variables set by the parent `npm run`, which would otherwise affect the child npm. */
 function npmEnvironment(): NodeJS.ProcessEnv {
   const entries = Object.entries(process.env).filter(
     ([name]) => !/^npm_(package|lifecycle|command)/.test(name),

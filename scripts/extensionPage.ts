@@ -1,7 +1,7 @@
 /**
- * The README as the extension's page shows it. Links to files do not open there, so the pages of docs/ follow
- * in the same text, in the order of the manual's index, and links lead to their headings. Pictures without an
- * address are not shown there, and are left out, as are links to what only a checkout has.
+ * Builds the README for the extension's details page. Links to files do not work there, so the pages of docs/
+ * are appended in the order of the manual's index, and links point to their headings. Local images and links
+ * to other files in the repository are removed.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -28,12 +28,12 @@ export function buildExtensionPage(root: string): string {
     );
 }
 
-/** The index itself comes first. */
+/** Returns the sort position of a page. The index itself comes first. */
 function positionInIndex(indexText: string, name: string): number {
   return name === indexFile ? -1 : indexText.indexOf(`(${name})`);
 }
 
-/** As GitHub and VS Code make it from a heading. */
+/** Converts a heading to its anchor, as GitHub and VS Code do. */
 export function headingAnchor(heading: string): string {
   return heading
     .replace(/^#+ /, '')

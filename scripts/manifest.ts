@@ -11,9 +11,7 @@ const root = join(import.meta.dirname, '..');
 const titlePrefix = 'command.';
 const contributed = Object.entries<CommandEntry>(commandTable).filter(([, { title }]) => title !== undefined);
 
-/**
- * Returns the content that each file must have, by its path. Everything that is not generated stays as it is.
- */
+/** Returns the expected content of each file, by path. Parts that are not generated are preserved. */
 export function generateManifest(): ReadonlyMap<string, object> {
   const [manifestPath, stringsPath] = [join(root, 'package.json'), join(root, 'package.nls.json')];
   const manifest = JSON.parse(readFileSync(manifestPath, 'utf8'));

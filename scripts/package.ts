@@ -1,4 +1,4 @@
-/** Makes the VSIX from what `npm run build` left in dist/: `npm run package`. */
+/** `npm run package`: creates the VSIX from the output of `npm run build` in dist/. */
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
@@ -12,21 +12,21 @@ const { name, version } = JSON.parse(readFileSync(join(root, 'package.json'), 'u
   readonly version: string;
 };
 
-/** What `npm run package` makes. */
+/** The path of the VSIX that `npm run package` creates. */
 export const packagedVsix = join(root, 'dist', 'vsix', `${name}-${version}.vsix`);
 
-/** @returns the path of the packaged extension, in the directory given */
+/** Creates the VSIX in `directory` and returns its path. */
 export async function packageExtension(directory = dirname(packagedVsix)): Promise<string> {
   const packagePath = join(directory, basename(packagedVsix));
   mkdirSync(directory, { recursive: true });
   const staging = stageFiles();
-  // Everything is bundled: there are no dependencies to look for.
+  // Everything is bundled, so there are no dependencies to include.
   await createVSIX({ cwd: staging, packagePath, dependencies: false, allowMissingRepository: true });
   rmSync(staging, { recursive: true, force: true });
   return packagePath;
 }
 
-/** What goes into the package, in a folder of its own. */
+/** Copies the files of the package to a temporary folder and returns its path. */
 function stageFiles(): string {
   const staging = mkdtempSync(join(tmpdir(), 'eddy-package-'));
   const files = ['package.json', 'package.nls.json', 'package.nls.ko.json', 'l10n', '.vscodeignore'];

@@ -1,6 +1,6 @@
 /**
- * `npm start`: packages the extension and opens it on a sample workspace, the cluster running: in desktop VS
- * Code where there is a `code`, else in the browser workbench, which it installs.
+ * `npm start`: packages the extension and opens it on a sample workspace with a running cluster. It uses
+ * desktop VS Code if the `code` command exists, and otherwise installs the browser workbench.
  */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdtempSync, rmSync } from 'node:fs';
@@ -26,7 +26,7 @@ function hasDesktopCode(): boolean {
   );
 }
 
-/** Profile and extensions of its own, so that nothing of the user's VS Code changes. */
+/** Uses a separate profile and extensions folder, so that the user's own VS Code is not affected. */
 function openDesktop(): void {
   const profileArgs = [
     '--user-data-dir',

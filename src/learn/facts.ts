@@ -1,21 +1,24 @@
-/** What lessons ask of the facts: offsets, members and leaders of their own topic and group. Pure. */
+/** Pure queries over cluster snapshots: the offsets, members and leaders of the lesson topic and group. */
 import type { GroupDetail, GroupMember, PartitionInfo } from '../client/model.ts';
 import type { ConsumerProgress } from '../dashboard/groups/practicePool.ts';
 import type { ClusterEvent, NodeRequest } from '../server/control.ts';
 import { type LessonSnapshot, learnGroup, learnTopic, type StepHistory } from './lesson.ts';
 
-/** Empty while there is no topic. */
+/** Returns the partitions of the lesson topic, or none if it does not exist. */
 export function topicPartitions({ reading }: LessonSnapshot): readonly PartitionInfo[] {
   return reading.cluster.topics.find(({ name }) => name === learnTopic)?.partitions ?? [];
 }
 
-/** End offsets by partition, of those whose leader could say. */
+/** Returns the end offsets by partition, for the partitions whose leader responded. */
 function endOffsets({ reading }: LessonSnapshot): ReadonlyMap<number, number> {
   const topicOffsets = reading.offsets.filter(({ topic }) => topic === learnTopic);
   return new Map(topicOffsets.map(({ partition, high }) => [partition, high]));
 }
 
-/** How many messages each partition got since the step was opened; those that got none are left out. */
+/**
+ * Counts the messages that each partition has received since the step started. Partitions without new
+ * messages are omitted.
+ */
 export function newMessageCounts(run: StepHistory): readonly { partition: number; count: number }[] {
   return [...endOffsets(run.now)]
     .map(([partition, end]) => ({ partition, count: end - endOffsetAtStepStart(run, partition) }))
@@ -24,8 +27,8 @@ export function newMessageCounts(run: StepHistory): readonly { partition: number
 }
 
 /**
- * A partition without a leader has no known end offset: another look has to tell it. One that the lesson has
- * made began empty.
+ * The end offset is unknown while a partition has no leader, so fall back to other snapshots. A partition
+ * created during the lesson starts at 0.
  */
 function endOffsetAtStepStart({ start, before, snapshots }: StepHistory, partition: number): number {
   const isNew = partition >= topicPartitions(start).length;
@@ -43,14 +46,14 @@ export function findLessonGroup({ reading }: LessonSnapshot): GroupDetail | unde
   return reading.groups.find(({ groupId }) => groupId === learnGroup);
 }
 
-/** undefined while it cannot be told. */
+/** Returns the group's lag on the lesson topic, or undefined if it is unknown for any partition. */
 export function totalLag(facts: LessonSnapshot): number | undefined {
   const partitions = findLessonGroup(facts)?.partitions.filter(({ topic }) => topic === learnTopic) ?? [];
   const lags = partitions.flatMap(({ lag }) => lag ?? []);
   return lags.length === 0 || lags.length < partitions.length ? undefined : sum(lags);
 }
 
-/** By partition. */
+/** Returns the group's committed offsets by partition. */
 export function committedOffsets(facts: LessonSnapshot): ReadonlyMap<number, number> {
   const partitions = findLessonGroup(facts)?.partitions.filter(({ topic }) => topic === learnTopic) ?? [];
   return new Map(
@@ -65,7 +68,7 @@ export interface LessonMember {
   readonly partitions: readonly number[];
 }
 
-/** The members of the group with their partitions of the topic, once it is stable. */
+/** Returns the group's members with their partitions, or undefined unless the group is stable. */
 export function stableMembers(facts: LessonSnapshot): readonly LessonMember[] | undefined {
   const group = findLessonGroup(facts);
   return group?.state === 'Stable' ? group.members.map(toLessonMember) : undefined;
@@ -76,7 +79,9 @@ export function toLessonMember({ clientId, assignment }: GroupMember): LessonMem
   return { name: clientId, partitions: topicOffsets?.partitions ?? [] };
 }
 
-/** The last look that is at least so old (ms); undefined while the step is younger. */
+/**
+ * Returns the latest snapshot that is at least `ageMs` old, or undefined if the step started more recently.
+ */
 export function findSnapshotOlderThan(
   { snapshots, now }: StepHistory,
   ageMs: number,
@@ -88,7 +93,10 @@ export function isRunning({ nodes }: LessonSnapshot, nodeId: number): boolean {
   return nodes.some((node) => node.nodeId === nodeId && node.state === 'running');
 }
 
-/** The practice consumer that was killed first since the step was opened, as it was then, and when. */
+/**
+ * Returns the first practice consumer that was killed during the step, with its state and the time at which
+ * that was detected.
+ */
 export function findKilledConsumer({
   before,
   snapshots,
@@ -101,7 +109,7 @@ export function findKilledConsumer({
   return undefined;
 }
 
-/** What was done to brokers since the step was opened. */
+/** Returns the actions of one type, such as kills, that were applied to brokers during the step. */
 export function nodeActions(
   { events }: StepHistory,
   type: NodeRequest['type'],
@@ -113,7 +121,7 @@ export function nodeActions(
   );
 }
 
-/** The events of one type since a moment. */
+/** Returns the step's events of one type that occurred at or after `sinceMs`. */
 export function eventsSince<Type extends ClusterEvent['type']>(
   { events }: StepHistory,
   type: Type,

@@ -1,11 +1,11 @@
-/** The Learn view in words: the list of lessons, or the one that is open. Pure. */
+/** Builds the content of the Learn view, which is either the list of lessons or the open lesson. */
 import type { Localizer } from '../base/localizer.ts';
 import type { LessonController } from './learning.ts';
 import type { LearnButton, LearnNotice, LearnPage, LearnRequest, OpenLesson } from './learnProtocol.ts';
 import type { Lesson, LessonAction } from './lesson.ts';
 import type { LessonRun } from './lessonRun.ts';
 
-/** What there is to show of `LessonController`. */
+/** The state of `LessonController` that the view shows. */
 export type LearnState = Pick<
   LessonController,
   'lessons' | 'run' | 'failure' | 'obstacle' | 'topics' | 'isDone' | 'facts'
@@ -79,14 +79,14 @@ function buildStep(
   };
 }
 
-/** Whoever else works with the cluster loses connections when a broker is killed. */
+/** Warns that other clients will lose their connections when the lesson kills a broker. */
 function buildWarning({ snapshot }: LearnState, { killsBrokers }: Lesson, l10n: Localizer): string | null {
   const clients = snapshot?.clients ?? [];
   if (!killsBrokers || clients.length === 0) return null;
   return l10n.t('This lesson stops brokers that others are connected to: {0}.', clients.join(', '));
 }
 
-/** What failed comes first: it is about what was pressed last. */
+/** A failure takes precedence, because it relates to the button that the user pressed last. */
 function buildNotice({ failure, obstacle }: LearnState): LearnNotice | null {
   if (failure !== undefined) return { text: failure, button: null };
   return obstacle === undefined

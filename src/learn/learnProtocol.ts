@@ -7,13 +7,13 @@ import { type Infer, request } from '../dashboard/requestSchema.ts';
 
 export type LearnPage = LessonList | OpenLesson;
 
-/** To the page. */
+/** A message from the host to the webview. */
 export interface LearnHostMessage {
   readonly type: 'page';
   readonly page: LearnPage;
 }
 
-/** From the page. */
+/** A message from the webview to the host. */
 export type LearnRequest = Infer<typeof learnRequest>;
 export const learnRequest = z.discriminatedUnion('type', [
   request('ready', {}),
@@ -28,7 +28,7 @@ export interface LearnButton {
   readonly request: LearnRequest;
 }
 
-/** A sentence with what helps. */
+/** A message for the user, with an optional button that resolves it. */
 export interface LearnNotice {
   readonly text: string;
   readonly button: LearnButton | null;
@@ -36,18 +36,18 @@ export interface LearnNotice {
 
 export interface LessonList {
   readonly kind: 'list';
-  /** For screen readers. */
+  /** The title for screen readers. */
   readonly title: string;
   readonly notice: LearnNotice | null;
   readonly lessons: readonly {
     readonly id: string;
     readonly title: string;
     readonly state: 'done' | 'next' | 'later';
-    /** That it is done, or how long it takes. */
+    /** Either "done" or the estimated duration. */
     readonly note: string;
   }[];
   readonly next: LearnButton | null;
-  /** What lessons have left on the cluster. */
+  /** Lists the topics that lessons have left on the cluster. */
   readonly leftovers: LearnNotice | null;
 }
 
@@ -56,10 +56,10 @@ export interface OpenLesson {
   readonly title: string;
   readonly progress: string;
   readonly notice: LearnNotice | null;
-  /** Whom the lesson will disturb. */
+  /** Names the clients that the lesson will disconnect. */
   readonly warning: string | null;
   readonly done: readonly { readonly task: string; readonly result: string }[];
-  /** null when all steps are done. */
+  /** Null when all steps are done. */
   readonly step: OpenStep | null;
   readonly why: LearnNotice & { readonly question: string };
   readonly next: LearnButton | null;
@@ -67,9 +67,9 @@ export interface OpenLesson {
 
 interface OpenStep {
   readonly task: string;
-  /** null while there is nothing to do but wait. */
+  /** Null while the user only has to wait. */
   readonly button: LearnButton | null;
-  /** What was done instead, with the way back; or what is still missing. */
+  /** Explains a wrong action and offers to undo it, or states what is still missing. */
   readonly hint: LearnNotice | null;
   readonly meter: { readonly text: string; readonly elapsedSeconds: number; readonly of: number } | null;
 }

@@ -1,6 +1,6 @@
 /**
- * The lessons as they are taken: keeps the open one up to date with the live cluster, and carries out its
- * buttons. It knows no VS Code.
+ * Runs the lessons. It checks the open lesson against the live cluster and executes the actions of its
+ * buttons. It does not depend on VS Code.
  */
 
 import type { Disposable } from '../base/disposable.ts';
@@ -21,9 +21,9 @@ import { WrittenMessages } from './writtenMessages.ts';
 export interface LessonControllerDependencies extends LessonToolDependencies {
   readonly live: Pick<LiveCluster, 'cluster' | 'reading' | 'now' | 'watch' | 'onDidChange'>;
   readonly lessons: readonly Lesson[];
-  /** Of the person: which lessons are done. */
+  /** Stores the lessons that the user has completed. */
   readonly globalState: WorkspaceState;
-  /** Of the workspace: the topics that lessons have made on its cluster. */
+  /** Stores the topics that lessons have created on this workspace's cluster. */
   readonly workspaceState: WorkspaceState;
   readonly l10n: Localizer;
   readonly shown: Readonly<DashboardViewState>;
@@ -34,7 +34,6 @@ type PressedButton = Extract<LearnRequest, { readonly type: 'press' }>['button']
 
 const doneKey = 'eddy.learn.done';
 const topicsKey = 'eddy.learn.topics';
-/** Milliseconds. */
 const pollIntervalMs = 1_000;
 const pauseTrafficAfterMs = 60_000;
 
@@ -46,13 +45,13 @@ export class LessonController {
   readonly #changed = new Emitter();
   readonly onDidChange = this.#changed.event;
   readonly #liveSubscription: Disposable;
-  /** The last that begins or ends a lesson: the next waits for it. */
+  /** Serializes the operations that open and close lessons. */
   #queue: Promise<void> = Promise.resolve();
   #run: LessonRun | undefined;
   #failure: string | undefined;
   #isVisible = false;
   #lastVisibleMs = 0;
-  /** Nobody has seen the lesson for a while. */
+  /** True if traffic is paused because the lesson has been hidden for a while. */
   #isTrafficPaused = false;
   #topicWatch: Disposable | undefined;
   #stopPolling: (() => void) | undefined;
@@ -64,17 +63,20 @@ export class LessonController {
     this.#liveSubscription = dependencies.live.onDidChange(() => this.#fireChange());
   }
 
-  /** The open lesson. */
+  /** The run of the open lesson. */
   get run(): LessonRun | undefined {
     return this.#run;
   }
 
-  /** Why the last button did not do what it says. */
+  /** The error of the last action, if it failed. */
   get failure(): string | undefined {
     return this.#failure;
   }
 
-  /** The cluster as it is now; undefined while the embedded one does not run, or was not read yet. */
+  /**
+   * The current state of the cluster. Undefined if the embedded cluster is not running or has not been polled
+   * yet.
+   */
   get snapshot(): LessonSnapshot | undefined {
     const embedded = this.#deps.embeddedCluster();
     const { reading } = this.#deps.live;
@@ -90,7 +92,7 @@ export class LessonController {
     };
   }
 
-  /** What keeps the open lesson, or any, from going on. */
+  /** The problem that blocks the open lesson, or all lessons if none is open. */
   get obstacle(): LessonObstacle | undefined {
     return findObstacle(this.snapshot, this.#run?.lesson, this.#deps.l10n);
   }
@@ -99,7 +101,7 @@ export class LessonController {
     return this.#doneIds.includes(id);
   }
 
-  /** Topics that lessons have made and that are still there. */
+  /** The topics created by lessons that still exist. */
   get topics(): readonly string[] {
     const existing = this.#deps.live.cluster?.topics.map(({ name }) => name) ?? [];
     return [...new Set([learnTopic, ...readStoredList(this.#deps.workspaceState, topicsKey)])].filter(
@@ -112,17 +114,17 @@ export class LessonController {
     this.#updatePolling();
   }
 
-  /** Begins a lesson, from its first step, and the cluster before where it does not run. */
+  /** Starts a lesson from its first step. Starts the cluster first if necessary. */
   async open(lesson: Lesson): Promise<void> {
     await this.#enqueue(() => this.#open(lesson));
   }
 
-  /** Back to the list. What was done to brokers stays, and the list says so. */
+  /** Returns to the list of lessons. Stopped brokers stay down, and the list shows a notice about them. */
   async close(): Promise<void> {
     await this.#enqueue(() => this.#close());
   }
 
-  /** Carries out what a button says. */
+  /** Executes the action of a button. */
   async press(button: PressedButton): Promise<void> {
     const action = this.#findAction(button);
     if (action === undefined) return;
@@ -131,7 +133,7 @@ export class LessonController {
     this.#checkStep();
   }
 
-  /** All that lessons have made on the cluster. */
+  /** Deletes the topics and the group that lessons have created. */
   async removeLessonData(): Promise<void> {
     await this.#enqueue(async () => {
       await this.#close();
@@ -150,7 +152,7 @@ export class LessonController {
 
   #enqueue(task: () => Promise<void>): Promise<void> {
     const done = this.#queue.then(task);
-    this.#queue = done.catch(() => undefined); // The caller hears of it.
+    this.#queue = done.catch(() => undefined); // The caller receives the error through `done`.
     return done;
   }
 
@@ -214,7 +216,9 @@ export class LessonController {
     this.#fireChange();
   }
 
-  /** The cluster is asked only while somebody sees the answer. */
+  /**
+   * Runs the step timer only while a lesson is open, and polls the cluster only while the view is visible.
+   */
   #updatePolling(): void {
     const isOpen = this.#run !== undefined;
     if (isOpen) this.#stopPolling ??= this.#deps.every(pollIntervalMs, () => this.#tick());
@@ -261,7 +265,7 @@ export class LessonController {
   }
 }
 
-/** Of the explorer and its practice consumers. */
+/** Returns true for the client IDs of the explorer and its practice consumers. */
 function isOwnClient(id: string): boolean {
   return id === 'eddy' || id.startsWith('eddy-') || isPracticeClientId(id);
 }

@@ -1,6 +1,6 @@
 /**
- * What a lesson is: steps that a person takes on the live cluster, each with a check of what the cluster did.
- * A step is done when its outcome is there, whoever brought it about and however.
+ * The types of lessons. A lesson is a sequence of steps that the user performs on the live cluster. A step is
+ * complete when its check finds the expected result, regardless of who caused it or how.
  */
 
 import type { ClusterReading } from '../clusters/live/clusterReading.ts';
@@ -10,21 +10,24 @@ import type { DashboardViewState } from '../dashboard/dashboardViewState.ts';
 import type { ConsumerProgress } from '../dashboard/groups/practicePool.ts';
 import type { ClusterEvent, NodeStatus } from '../server/control.ts';
 
-/** The lessons' own: they write to no other topic, and read with no other group. */
+/** Lessons write only to this topic and read only with this group. */
 export const learnTopic = 'learn.order.event.created.v1';
 export const learnGroup = 'learn';
 
-/** The cluster at one moment. */
+/** The state of the cluster at one point in time. */
 export interface LessonSnapshot {
   /** Milliseconds since the epoch. */
   readonly at: number;
   readonly reading: ClusterReading;
   readonly nodes: readonly NodeStatus[];
-  /** The practice consumers of `learnGroup`, killed ones too. */
+  /** The practice consumers of `learnGroup`, including killed ones. */
   readonly consumers: readonly ConsumerProgress[];
-  /** The client ids of the applications that are connected. */
+  /** The client IDs of the connected applications. */
   readonly clients: readonly string[];
-  /** What was written to `learnTopic` since the lesson began, where the lesson asks for it. */
+  /**
+   * The messages written to `learnTopic` since the lesson started. Empty unless the lesson sets
+   * `readsMessages`.
+   */
   readonly written: readonly WrittenMessage[];
   readonly shown: Readonly<Partial<DashboardViewState>>;
 }
@@ -32,40 +35,40 @@ export interface LessonSnapshot {
 export interface WrittenMessage {
   readonly partition: number;
   readonly offset: number;
-  /** null = it has none. */
+  /** Null if the message has no key. */
   readonly key: string | null;
 }
 
-/** A step from its opening until now. */
+/** The cluster's history from the start of a step (`before`) until `now`. */
 export interface StepHistory {
-  /** As it was when the lesson began. */
+  /** The snapshot from the start of the lesson. */
   readonly start: LessonSnapshot;
   readonly before: LessonSnapshot;
   readonly now: LessonSnapshot;
-  /** All looks since it was opened, oldest first. */
+  /** The snapshots since the step started, oldest first. */
   readonly snapshots: readonly LessonSnapshot[];
-  /** What the cluster has told since then, oldest first. */
+  /** The cluster events since the step started, oldest first. */
   readonly events: readonly ClusterEvent[];
 }
 
 export type StepStatus =
   | {
       readonly kind: 'waiting';
-      /** What is still missing, for whoever wonders why nothing happens. */
+      /** Explains what is still missing, in case the user wonders why nothing happens. */
       readonly missing?: string;
-      /** Seconds that the cluster waits, and how many of them have passed. */
+      /** The progress of a timeout that the cluster is waiting for, in seconds. */
       readonly meter?: { readonly text: string; readonly elapsedSeconds: number; readonly of: number };
     }
   | {
       readonly kind: 'completed';
       readonly text: string;
-      /** A topic that was created for the lesson: it goes when the lessons are removed. */
+      /** A topic that the user created in this step. It is deleted with the other lesson data. */
       readonly createdTopic?: string;
     }
-  /** Something else was done. */
+  /** The user did something other than the task. */
   | { readonly kind: 'offTrack'; readonly text: string; readonly undo: LessonAction };
 
-/** What a button does. */
+/** The label and action of a button. */
 export interface LessonAction {
   readonly label: string;
   run(tools: LessonActions): Promise<unknown> | unknown;
@@ -73,38 +76,38 @@ export interface LessonAction {
 
 export interface LessonStep {
   task(history: StepHistory): string;
-  /** What its button does; undefined while there is nothing to do but wait. */
+  /** Returns the action of the step's button, or undefined while the user only has to wait. */
   act(history: StepHistory): LessonAction | undefined;
   check(history: StepHistory): StepStatus;
 }
 
 export interface Lesson {
-  /** Kept by VS Code for whoever has done it. */
+  /** Stored in VS Code's global state when the lesson is completed, so it must not change. */
   readonly id: string;
   readonly title: string;
   readonly minutes: number;
-  /** The topic is there before the first step. */
+  /** Creates the lesson topic before the first step. */
   readonly usesTopic?: true;
-  /** Messages arrive in the topic while the lesson is open. */
+  /** Publishes messages to the topic while the lesson is open. */
   readonly hasTraffic?: true;
-  /** Checks need the messages themselves. */
+  /** Reads the topic's messages, for checks that need them. */
   readonly readsMessages?: true;
-  /** It needs three brokers that all run, and takes some down. */
+  /** Requires three running brokers, and kills some of them. */
   readonly killsBrokers?: true;
-  /** Runs once when the lesson begins, after the topic is there. */
+  /** Runs once when the lesson starts, after the topic has been created. */
   setUp?(tools: LessonActions): Promise<unknown>;
   readonly steps: readonly LessonStep[];
   readonly why: { readonly question: string; readonly answer: string; readonly act: LessonAction };
 }
 
-/** What steps do to the cluster and in the editor. */
+/** The operations that lesson steps can perform on the cluster and in the editor. */
 export interface LessonActions {
   startCluster(): Promise<unknown>;
   createTopic(): Promise<void>;
-  /** One message to the topic for each key. */
+  /** Publishes one message to the lesson topic for each order event. */
   publish(orders: readonly OrderEvent[]): Promise<void>;
   startTraffic(): void;
-  /** So many practice consumers; the rate is of each of them. */
+  /** Sets the number of practice consumers. The rate applies to each consumer. */
   setPracticeConsumers(count: number, messagesPerSecond?: number): Promise<void>;
   killConsumer(name: string): Promise<void>;
   changeNode(type: 'killNode' | 'startNode', nodeId: number): Promise<void>;

@@ -1,16 +1,16 @@
 /**
- * A lesson that is being taken: which step is open, what the cluster answered to the others, and what the
- * open one waits for. It looks at facts that somebody hands it, and does nothing itself.
+ * The progress of an open lesson: its completed steps and the status of the current one. It only evaluates
+ * the snapshots that it is given, and has no side effects.
  */
 import type { ClusterEvent } from '../server/control.ts';
 import type { Lesson, LessonAction, LessonSnapshot, StepHistory, StepStatus } from './lesson.ts';
 
-/** Milliseconds after the button was pressed, until it is said what is missing. */
+/** How long after a button press the view shows what is still missing. */
 const hintDelayMs = 20_000;
-/** Looks that are kept: one a second, for as long as anybody waits in a step. */
+/** The number of retained snapshots. At one per second, this covers ten minutes in a step. */
 const maxSnapshots = 600;
 
-/** A step that is done: what was to do, and what the cluster did. */
+/** A completed step, with its task and the observed result. */
 export interface CompletedStep {
   readonly task: string;
   readonly result: string;
@@ -35,32 +35,33 @@ export class LessonRun {
     return this.#done;
   }
 
-  /** The open step: what is to do, and what its button does now; undefined when all are done. */
+  /** The task and button action of the current step, or undefined when all steps are done. */
   get currentStep(): { readonly task: string; readonly act: LessonAction | undefined } | undefined {
     const step = this.lesson.steps[this.#done.length];
     return step && { task: step.task(this.#history), act: step.act(this.#history) };
   }
 
-  /** How the open step stands. */
+  /** The status of the current step. */
   get status(): StepStatus {
     return this.#status;
   }
 
-  /** What is still missing, once somebody has waited for it long enough. */
+  /** The hint about what is still missing. Undefined until `hintDelayMs` after the button was pressed. */
   get missing(): string | undefined {
     const status = this.#status;
     const waitedMs = this.#pressedAt === undefined ? 0 : this.#history.now.at - this.#pressedAt;
     return status.kind === 'waiting' && waitedMs >= hintDelayMs ? status.missing : undefined;
   }
 
-  /** The button of the open step was pressed. */
+  /** Records the first press of the current step's button. */
   recordPress(at: number): void {
     this.#pressedAt ??= at;
   }
 
   /**
-   * @param events all that the cluster has told, oldest first
-   * @returns what has been seen now, if anything
+   * Checks the current step against a new snapshot.
+   * @param events all cluster events, oldest first
+   * @returns the result if the step has just been completed
    */
   update(
     snapshot: LessonSnapshot,

@@ -1,6 +1,6 @@
 /**
- * What the buttons of lessons do: on the cluster with the explorer's own client, in the editor with its
- * commands.
+ * Implements the actions of lesson buttons. Cluster operations use the explorer's client, and editor
+ * operations use commands.
  */
 
 import type { ClusterService } from '../client/clusterService.ts';
@@ -20,7 +20,10 @@ import {
 import { ordersWithKeys, toMessage } from './orders.ts';
 
 export interface LessonToolDependencies {
-  /** Of the embedded cluster; undefined while it does not run, or while another one is worked with. */
+  /**
+   * Returns the connection to the embedded cluster, or undefined if that is stopped or another cluster is
+   * selected.
+   */
   connection(): LessonConnection | undefined;
   embeddedCluster(): OwnCluster | undefined;
   startCluster(): Promise<unknown>;
@@ -42,7 +45,7 @@ export interface LessonConnection extends Pick<SessionConnection, 'startPractice
 const topicSettings = { partitions: 3, replicationFactor: 3 };
 const activityId = 'learn';
 const defaultConsumerRate = 50;
-/** Messages a second, and milliseconds between two sends. */
+/** In messages per second. */
 const trafficRate = 30;
 const sendIntervalMs = 200;
 
@@ -59,12 +62,12 @@ export class LessonTools implements LessonActions {
     return this.#stopTrafficTimer !== undefined;
   }
 
-  /** The embedded one, and works with it. */
+  /** Starts the embedded cluster and selects it. */
   async startCluster(): Promise<unknown> {
     return await this.#deps.startCluster();
   }
 
-  /** Anew where it is there with too few partitions. */
+  /** Creates the lesson topic. An existing one is deleted first, because it may have too few partitions. */
   async createTopic(): Promise<void> {
     const { service } = this.#connection;
     const { topics, brokers } = await service.metadata();
@@ -86,7 +89,7 @@ export class LessonTools implements LessonActions {
     this.#deps.activities.begin(activityId, activity, () => void this.stopTraffic());
   }
 
-  /** What is under way still arrives. */
+  /** Stops the traffic and waits for the send that is in flight. */
   async stopTraffic(): Promise<void> {
     this.#stopTrafficTimer?.();
     this.#stopTrafficTimer = undefined;
@@ -117,7 +120,10 @@ export class LessonTools implements LessonActions {
     return this.#deps.runCommand(command, argument);
   }
 
-  /** The topics that lessons have made, and the group. @throws {KafkaError} */
+  /**
+   * Deletes the given topics and the lesson group.
+   * @throws {KafkaError}
+   */
   async remove(topics: readonly string[]): Promise<void> {
     await this.stopTraffic();
     if (this.#deps.practice.view.group === learnGroup) await this.#deps.practice.closeAll();
@@ -136,8 +142,8 @@ export class LessonTools implements LessonActions {
   }
 
   /**
-   * A send that takes longer than the interval is not overtaken: while no leader answers nothing is heaped
-   * up.
+   * Skips the send if the previous one is still in flight, so that messages do not pile up while there is no
+   * leader.
    */
   async #send(): Promise<void> {
     if (this.#sending !== undefined) return;

@@ -1,4 +1,4 @@
-/** All lessons, in the order in which they build on each other. */
+/** All lessons, in order. Each builds on the previous ones. */
 import type { Localizer } from '../base/localizer.ts';
 import type { TopicNameRules } from '../dashboard/publish/inspectDraft.ts';
 import type { Lesson } from './lesson.ts';

@@ -1,4 +1,4 @@
-/** What keeps lessons from going on, with what helps. Pure. */
+/** Finds problems that block a lesson, each with an action that fixes it. */
 import type { Localizer } from '../base/localizer.ts';
 import { topicPartitions } from './facts.ts';
 import { type Lesson, type LessonAction, type LessonSnapshot, learnTopic } from './lesson.ts';
@@ -12,8 +12,8 @@ export interface LessonObstacle {
 const requiredBrokers = 3;
 
 /**
- * @param snapshot undefined while the embedded cluster does not run, or while another one is worked with
- * @param lesson the open one
+ * @param snapshot undefined if the embedded cluster is stopped or another cluster is selected
+ * @param lesson the open lesson, if any
  */
 export function findObstacle(
   snapshot: LessonSnapshot | undefined,
@@ -45,7 +45,10 @@ export function findObstacle(
   return undefined;
 }
 
-/** Left by a lesson, perhaps: nothing is started again in silence, nor left down. */
+/**
+ * A lesson may have left a broker down. Offer to start it, instead of restarting it silently or leaving it
+ * unnoticed.
+ */
 function findDownBroker(snapshot: LessonSnapshot, l10n: Localizer): LessonObstacle | undefined {
   const [down] = downBrokers(snapshot);
   if (down === undefined) return undefined;

@@ -1,15 +1,15 @@
-/** The messages that lessons publish. Pure. */
+/** The sample messages that lessons publish. */
 import type { RecordToSend } from '../messages/message.ts';
 import { learnTopic, type OrderEvent } from './lesson.ts';
 
 const events = ['created', 'paid', 'packed', 'shipped'];
 
-/** One event of each order. */
+/** Returns a `created` event for each order key. */
 export function ordersWithKeys(keys: readonly string[]): readonly OrderEvent[] {
   return keys.map((key) => ({ key, event: 'created' }));
 }
 
-/** What happens to one order, in turn. */
+/** Returns consecutive events of one order. */
 export function orderEvents(key: string, count: number): readonly OrderEvent[] {
   return Array.from({ length: count }, (_, index) => ({ key, event: events[index % events.length] ?? '' }));
 }

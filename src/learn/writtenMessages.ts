@@ -1,10 +1,8 @@
-/**
- * What is written to the lessons' topic from now on, whoever writes it: keys and partitions, and no values.
- */
+/** Collects the key, partition and offset of new messages in the lesson topic, from any producer. */
 import type { ClusterService, Reading } from '../client/clusterService.ts';
 import { learnTopic, type WrittenMessage } from './lesson.ts';
 
-/** More than any lesson asks for. */
+/** More than any lesson needs. */
 const maxMessages = 1_000;
 
 export class WrittenMessages {
@@ -31,7 +29,7 @@ export class WrittenMessages {
           }));
           this.#all = [...this.#all, ...written].slice(0, maxMessages);
         },
-        // The reading goes on by itself, or the cluster is gone, which the lesson says.
+        // The reader retries by itself. If the cluster has stopped, the lesson reports that.
         onError: () => undefined,
       },
     );

@@ -1,4 +1,4 @@
-/** What several lessons do with brokers. */
+/** Broker actions and checks that several lessons share. */
 import type { Localizer } from '../../base/localizer.ts';
 import type { LessonAction, LessonSnapshot, LessonStep, StepHistory, StepStatus } from '../lesson.ts';
 
@@ -13,7 +13,7 @@ export function startBroker(l10n: Localizer, nodeId: number): LessonAction {
   };
 }
 
-/** undefined once it is down. */
+/** Returns undefined if the broker is already down. */
 export function killBroker(
   l10n: Localizer,
   { nodes }: LessonSnapshot,
@@ -30,7 +30,10 @@ export function downBrokers({ nodes }: LessonSnapshot): readonly number[] {
   return nodes.filter(({ state }) => state !== 'running').map(({ nodeId }) => nodeId);
 }
 
-/** Nothing yet, or something else than the crash that the step is about. */
+/**
+ * Returns the status of a step whose broker has not been killed yet. The step is off track if a broker went
+ * down in another way.
+ */
 export function statusBeforeKill({ now }: StepHistory, targetId: number, l10n: Localizer): StepStatus {
   const [down] = downBrokers(now);
   if (down === undefined) return { kind: 'waiting' };
@@ -41,7 +44,7 @@ export function statusBeforeKill({ now }: StepHistory, targetId: number, l10n: L
   return { kind: 'offTrack', text, undo: startBroker(l10n, down) };
 }
 
-/** The end of a lesson that has taken brokers down. */
+/** The last step of a lesson that has killed brokers. */
 export function startDownBrokers(l10n: Localizer): Pick<LessonStep, 'task' | 'act'> {
   return {
     task: ({ before }) => {

@@ -4,7 +4,10 @@ import { eventsSince, nodeActions } from '../facts.ts';
 import type { Lesson, LessonSnapshot, LessonStep, StepStatus } from '../lesson.ts';
 import { downBrokers, killBroker, openCluster, startDownBrokers, statusBeforeKill } from './brokers.ts';
 
-/** Milliseconds without an election, when one takes less than a second. */
+/**
+ * How long to wait before concluding that there is no election. An election normally takes less than a
+ * second.
+ */
 const noElectionMs = 3_000;
 
 export function controllerLesson(l10n: Localizer): Lesson {

@@ -1,4 +1,4 @@
-/** Lesson 7: a broker assigns the partitions of a group, and another can take its place. */
+/** Lesson 7: one broker coordinates a group, and another broker can take over. */
 import type { Localizer } from '../../base/localizer.ts';
 import { committedOffsets, eventsSince, findLessonGroup, nodeActions, stableMembers } from '../facts.ts';
 import {

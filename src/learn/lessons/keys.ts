@@ -1,4 +1,4 @@
-/** Lesson 2: a key decides the partition, and only inside a partition there is an order. */
+/** Lesson 2: the key determines the partition, and messages are ordered only within a partition. */
 
 import type { Localizer } from '../../base/localizer.ts';
 import { partitionForKey } from '../../client/produce/partitioner.ts';
@@ -127,7 +127,7 @@ function writtenSince(before: LessonSnapshot, now: LessonSnapshot): readonly Wri
   return now.written.slice(before.written.length);
 }
 
-/** The first order that belongs to another partition than `firstKey`. */
+/** Returns the first order key that maps to a different partition than `firstKey`. */
 function keyForOtherPartition(snapshot: LessonSnapshot): string {
   const partitionCount = topicPartitions(snapshot).length;
   const partitionOf = (key: string): number => partitionForKey(Buffer.from(key), partitionCount);

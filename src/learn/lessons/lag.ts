@@ -11,7 +11,7 @@ import {
 } from '../lesson.ts';
 
 const slowRate = 10;
-/** Milliseconds over which a speed is measured. */
+/** The period over which rates are measured. */
 const rateWindowMs = 3_000;
 const minMessagesPerSecond = 20;
 const highLag = 50;

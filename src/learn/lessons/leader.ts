@@ -1,4 +1,4 @@
-/** Lesson 6: when the leader of a partition dies, a replica in sync takes over. */
+/** Lesson 6: when the leader of a partition fails, an in-sync replica takes over. */
 import type { Localizer } from '../../base/localizer.ts';
 import { eventsSince, isRunning, newMessageCounts, nodeActions, topicPartitions } from '../facts.ts';
 import {
@@ -97,7 +97,7 @@ function startAgain(l10n: Localizer): LessonStep {
   };
 }
 
-/** When the last of the partition's replicas was in sync again. */
+/** Returns the time at which the partition's ISR last grew. */
 function syncedAt(history: StepHistory, sinceMs: number): number | undefined {
   return eventsSince(history, 'isr', sinceMs).findLast(
     ({ change, partitions }) => change === 'grows' && partitions.includes(watchedPartition),

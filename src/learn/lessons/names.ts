@@ -1,4 +1,4 @@
-/** Lesson 10: a name that says whose a topic is and what it holds. */
+/** Lesson 10: a topic name should show who owns the topic and what it contains. */
 import type { Localizer } from '../../base/localizer.ts';
 import type { TopicNameRules } from '../../dashboard/publish/inspectDraft.ts';
 import type { Lesson, LessonAction, LessonSnapshot, LessonStep, StepHistory, StepStatus } from '../lesson.ts';
@@ -80,13 +80,13 @@ function deletePoorlyNamed(l10n: Localizer): LessonStep {
 
 const poorTopic = 'payments';
 
-/** The lesson's own topic; undefined when an enforced naming convention has refused it. */
+/** Returns the topic from the first step, or undefined if an enforced naming convention rejected it. */
 function poorlyNamedTopic({ start, before }: StepHistory): string | undefined {
   const name = unusedPoorName(start);
   return topicNames(before).includes(name) ? name : undefined;
 }
 
-/** Somebody may have a topic of this name already, and that is not to be deleted. */
+/** Picks a name that is not in use, because the lesson later deletes the topic. */
 function unusedPoorName(snapshot: LessonSnapshot): string {
   const taken = topicNames(snapshot);
   for (let number = 2, name = poorTopic; ; number++) {

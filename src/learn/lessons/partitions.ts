@@ -1,4 +1,4 @@
-/** Lesson 1: a topic is several logs, and each counts its own offsets. */
+/** Lesson 1: a topic consists of several logs, each with its own offsets. */
 import type { Localizer } from '../../base/localizer.ts';
 import { newMessageCounts, sum, topicPartitions } from '../facts.ts';
 import {

@@ -1,5 +1,6 @@
 /**
- * Lesson 5: a group continues at its committed offsets, and what was read after the last commit comes again.
+ * Lesson 5: a group resumes at its committed offsets, so messages read after the last commit are delivered
+ * again.
  */
 import type { Localizer } from '../../base/localizer.ts';
 import { committedOffsets, findKilledConsumer, findLessonGroup, sum } from '../facts.ts';

@@ -1,4 +1,4 @@
-/** Lesson 4: the members of a group share the partitions, and one partition has one reader. */
+/** Lesson 4: the members of a group share the partitions, and each partition has one consumer. */
 
 import type { Localizer } from '../../base/localizer.ts';
 import { defaultSessionTimeoutMs } from '../../client/consume/groupReader.ts';
@@ -88,7 +88,7 @@ function killOne(l10n: Localizer): LessonStep {
   };
 }
 
-/** Who held a partition when the step was opened; the first by name. */
+/** Returns the first member by name that has a partition. */
 function firstAssignedMember(snapshot: LessonSnapshot): LessonMember {
   const members = findLessonGroup(snapshot)?.members.map(toLessonMember) ?? [];
   const busy = members.filter(({ partitions }) => partitions.length > 0);
@@ -132,7 +132,7 @@ function checkHandOver(history: StepHistory, l10n: Localizer): StepStatus {
   return { kind: 'waiting', meter: { text, elapsedSeconds: Math.min(seconds, of), of } };
 }
 
-/** A member that was removed from the group comes back by itself while its process runs. */
+/** Detects a member that was removed from the group and has rejoined because it is still running. */
 function checkRejoin({ before, now }: StepHistory, l10n: Localizer): StepStatus {
   const ids = new Set(findLessonGroup(before)?.members.map(({ memberId }) => memberId));
   const rejoinedMember = findLessonGroup(now)?.members.find(({ memberId }) => !ids.has(memberId));

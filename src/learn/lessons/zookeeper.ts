@@ -1,4 +1,4 @@
-/** Lesson 9: what a new controller had to read while Kafka kept its metadata in ZooKeeper. */
+/** Lesson 9: how much metadata a new controller had to load when Kafka stored it in ZooKeeper. */
 import type { Localizer } from '../../base/localizer.ts';
 import { buildComparison } from '../../dashboard/comparison/comparison.ts';
 import type { FaultComparison } from '../../dashboard/comparison/comparisonProtocol.ts';
@@ -88,7 +88,7 @@ function startAgain(l10n: Localizer): LessonStep {
   };
 }
 
-/** What the comparison says of the last fault in this step. */
+/** Returns the ZooKeeper comparison for the last fault in this step. */
 function simulateLastFault({ now, events }: StepHistory): FaultComparison | undefined {
   const { cluster } = now.reading;
   const wish = { fault: 'latest', partitions: manyPartitions } as const;
@@ -96,7 +96,7 @@ function simulateLastFault({ now, events }: StepHistory): FaultComparison | unde
     cluster,
     events,
     brokers: now.nodes.length,
-    // Times are not told here.
+    // The value is irrelevant, because this lesson does not show durations.
     sessionMs: 1_000,
     now: now.at,
   });
