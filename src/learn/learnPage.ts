@@ -1,8 +1,8 @@
 /** Builds the content of the Learn view, which is either the list of lessons or the open lesson. */
 import type { Localizer } from '../base/localizer.ts';
-import type { LessonController } from './learning.ts';
 import type { LearnButton, LearnNotice, LearnPage, LearnRequest, OpenLesson } from './learnProtocol.ts';
 import type { Lesson, LessonAction } from './lesson.ts';
+import type { LessonController } from './lessonController.ts';
 import type { LessonRun } from './lessonRun.ts';
 
 /** The state of `LessonController` that the view shows. */

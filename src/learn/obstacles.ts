@@ -1,8 +1,8 @@
 /** Finds problems that block a lesson, each with an action that fixes it. */
 import type { Localizer } from '../base/localizer.ts';
-import { topicPartitions } from './facts.ts';
 import { type Lesson, type LessonAction, type LessonSnapshot, learnTopic } from './lesson.ts';
 import { downBrokers, startBroker } from './lessons/brokers.ts';
+import { topicPartitions } from './snapshotQueries.ts';
 
 export interface LessonObstacle {
   readonly text: string;

@@ -1,7 +1,7 @@
 /** Lesson 8: the controller is elected by a majority. */
 import type { Localizer } from '../../base/localizer.ts';
-import { eventsSince, nodeActions } from '../facts.ts';
 import type { Lesson, LessonSnapshot, LessonStep, StepStatus } from '../lesson.ts';
+import { eventsSince, nodeActions } from '../snapshotQueries.ts';
 import { downBrokers, killBroker, openCluster, startDownBrokers, statusBeforeKill } from './brokers.ts';
 
 /**

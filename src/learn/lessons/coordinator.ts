@@ -1,6 +1,5 @@
 /** Lesson 7: one broker coordinates a group, and another broker can take over. */
 import type { Localizer } from '../../base/localizer.ts';
-import { committedOffsets, eventsSince, findLessonGroup, nodeActions, stableMembers } from '../facts.ts';
 import {
   type Lesson,
   type LessonSnapshot,
@@ -9,6 +8,13 @@ import {
   type StepHistory,
   type StepStatus,
 } from '../lesson.ts';
+import {
+  committedOffsets,
+  eventsSince,
+  findLessonGroup,
+  nodeActions,
+  stableMembers,
+} from '../snapshotQueries.ts';
 import { downBrokers, killBroker, openCluster, startDownBrokers, statusBeforeKill } from './brokers.ts';
 
 export function coordinatorLesson(l10n: Localizer): Lesson {

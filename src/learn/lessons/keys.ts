@@ -2,7 +2,6 @@
 
 import type { Localizer } from '../../base/localizer.ts';
 import { partitionForKey } from '../../client/produce/partitioner.ts';
-import { topicPartitions } from '../facts.ts';
 import {
   type Lesson,
   type LessonSnapshot,
@@ -12,6 +11,7 @@ import {
   type WrittenMessage,
 } from '../lesson.ts';
 import { orderEvents, ordersWithKeys } from '../orders.ts';
+import { topicPartitions } from '../snapshotQueries.ts';
 
 const firstKey = 'order-17';
 const messageCount = 3;

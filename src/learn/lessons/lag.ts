@@ -1,6 +1,5 @@
 /** Lesson 3: lag grows while messages arrive faster than they are read. */
 import type { Localizer } from '../../base/localizer.ts';
-import { findLessonGroup, findSnapshotOlderThan, newMessageCounts, sum, totalLag } from '../facts.ts';
 import {
   type Lesson,
   type LessonAction,
@@ -9,6 +8,13 @@ import {
   learnTopic,
   type StepStatus,
 } from '../lesson.ts';
+import {
+  findLessonGroup,
+  findSnapshotOlderThan,
+  newMessageCounts,
+  sum,
+  totalLag,
+} from '../snapshotQueries.ts';
 
 const slowRate = 10;
 /** The period over which rates are measured. */

@@ -1,6 +1,5 @@
 /** Lesson 6: when the leader of a partition fails, an in-sync replica takes over. */
 import type { Localizer } from '../../base/localizer.ts';
-import { eventsSince, isRunning, newMessageCounts, nodeActions, topicPartitions } from '../facts.ts';
 import {
   type Lesson,
   type LessonSnapshot,
@@ -10,6 +9,13 @@ import {
   type StepStatus,
 } from '../lesson.ts';
 import { ordersWithKeys } from '../orders.ts';
+import {
+  eventsSince,
+  isRunning,
+  newMessageCounts,
+  nodeActions,
+  topicPartitions,
+} from '../snapshotQueries.ts';
 import { killBroker, openCluster, startDownBrokers, statusBeforeKill } from './brokers.ts';
 
 const watchedPartition = `${learnTopic}-0`;

@@ -1,6 +1,5 @@
 /** Lesson 1: a topic consists of several logs, each with its own offsets. */
 import type { Localizer } from '../../base/localizer.ts';
-import { newMessageCounts, sum, topicPartitions } from '../facts.ts';
 import {
   type Lesson,
   type LessonAction,
@@ -10,6 +9,7 @@ import {
   type StepStatus,
 } from '../lesson.ts';
 import { ordersWithKeys } from '../orders.ts';
+import { newMessageCounts, sum, topicPartitions } from '../snapshotQueries.ts';
 
 const requiredPartitions = 3;
 const messageCount = 12;

@@ -3,7 +3,6 @@
  * again.
  */
 import type { Localizer } from '../../base/localizer.ts';
-import { committedOffsets, findKilledConsumer, findLessonGroup, sum } from '../facts.ts';
 import {
   type Lesson,
   type LessonAction,
@@ -12,6 +11,7 @@ import {
   learnTopic,
   type StepStatus,
 } from '../lesson.ts';
+import { committedOffsets, findKilledConsumer, findLessonGroup, sum } from '../snapshotQueries.ts';
 
 export function resumingLesson(l10n: Localizer): Lesson {
   return {

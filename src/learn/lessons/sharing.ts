@@ -3,14 +3,6 @@
 import type { Localizer } from '../../base/localizer.ts';
 import { defaultSessionTimeoutMs } from '../../client/consume/groupReader.ts';
 import {
-  findKilledConsumer,
-  findLessonGroup,
-  type LessonMember,
-  stableMembers,
-  toLessonMember,
-  topicPartitions,
-} from '../facts.ts';
-import {
   type Lesson,
   type LessonAction,
   type LessonSnapshot,
@@ -19,6 +11,14 @@ import {
   type StepHistory,
   type StepStatus,
 } from '../lesson.ts';
+import {
+  findKilledConsumer,
+  findLessonGroup,
+  type LessonMember,
+  stableMembers,
+  toLessonMember,
+  topicPartitions,
+} from '../snapshotQueries.ts';
 
 export function sharingLesson(l10n: Localizer): Lesson {
   return {

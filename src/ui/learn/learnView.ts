@@ -2,9 +2,9 @@
 
 import { nanoid } from 'nanoid';
 import * as vscode from 'vscode';
-import type { LessonController } from '../../learn/learning.ts';
 import { buildLearnPage } from '../../learn/learnPage.ts';
 import { type LearnHostMessage, learnRequest } from '../../learn/learnProtocol.ts';
+import type { LessonController } from '../../learn/lessonController.ts';
 import type { Handlers } from '../commands/register.ts';
 import { renderWebviewHtml } from '../dashboard/html.ts';
 

@@ -7,7 +7,7 @@ import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import type { DashboardViewState } from '../../dashboard/dashboardViewState.ts';
 import type { PracticePool } from '../../dashboard/groups/practicePool.ts';
 import type { TopicNameRules } from '../../dashboard/publish/inspectDraft.ts';
-import { LessonController } from '../../learn/learning.ts';
+import { LessonController } from '../../learn/lessonController.ts';
 import { allLessons } from '../../learn/lessons.ts';
 import type { Clusters } from '../clusters/clusters.ts';
 import { runCommand } from '../commands/runCommand.ts';

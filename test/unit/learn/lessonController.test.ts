@@ -7,8 +7,8 @@ import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
 import { Activities } from '../../../src/clusters/live/activities.ts';
 import { PracticePool } from '../../../src/dashboard/groups/practicePool.ts';
-import { LessonController } from '../../../src/learn/learning.ts';
 import type { Lesson } from '../../../src/learn/lesson.ts';
+import { LessonController } from '../../../src/learn/lessonController.ts';
 import { factsOf } from './classFacts.ts';
 
 describe('Learning', () => {
