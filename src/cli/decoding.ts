@@ -7,8 +7,8 @@ import { RecordDecoder } from '../client/schemas/recordDecoder.ts';
 import type { RegistryService } from '../client/schemas/registryService.ts';
 import { findTopicChoice, originToChoice, type SchemaChoice } from '../client/schemas/topicChoices.ts';
 import type { StoredRecord } from '../messages/message.ts';
-import { readOrigin } from '../schema/origin.ts';
-import type { Side } from '../schema/wire.ts';
+import { parseSchemaOrigin } from '../schema/origin.ts';
+import type { RecordSide } from '../schema/wire.ts';
 import { UsageError } from '../server/usageError.ts';
 import { printError } from './output.ts';
 import type { ReadArguments } from './readArguments.ts';
@@ -32,12 +32,12 @@ export async function createDecoding(
   if (query.raw) return undefined;
   const teamChoices = await findNearestChoices();
   for (const problem of teamChoices.problems) printError(escapeUnprintable(problem));
-  const choose = (side: Side): SchemaChoice | undefined => {
+  const choose = (side: RecordSide): SchemaChoice | undefined => {
     const { schema, message } = query.schemas[side];
     const choice =
       schema === undefined
         ? findTopicChoice(teamChoices, query.topic, side)
-        : { ...originToChoice(readOrigin(schema), resolve()), protoPaths: teamChoices.protoPaths };
+        : { ...originToChoice(parseSchemaOrigin(schema), resolve()), protoPaths: teamChoices.protoPaths };
     if (schema !== undefined && choice?.file !== undefined && !existsSync(choice.file)) {
       throw new UsageError(`--${side}-schema ${schema}: there is no such file`);
     }

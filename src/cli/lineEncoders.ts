@@ -10,16 +10,16 @@ import { RegistryError, type RegistryService } from '../client/schemas/registryS
 import { isBase64 } from '../messages/jsonLine.ts';
 import type { MessageToSend } from '../messages/message.ts';
 import { membersOf } from '../messages/rawJson.ts';
-import { readOrigin } from '../schema/origin.ts';
-import { readFrame, type Side } from '../schema/wire.ts';
+import { parseSchemaOrigin } from '../schema/origin.ts';
+import { type RecordSide, readFrame } from '../schema/wire.ts';
 import { UsageError } from '../server/usageError.ts';
 import { findNearestChoices } from './schemaOptions.ts';
 
-export type LineEncoders = ReadonlyMap<Side, TopicEncoder>;
+export type LineEncoders = ReadonlyMap<RecordSide, TopicEncoder>;
 
 export type EncodedLine = MessageToSend | { readonly reason: string };
 
-type SchemaOptions = { readonly [Name in `${Side}-${'schema' | 'message'}`]?: string | undefined } & {
+type SchemaOptions = { readonly [Name in `${RecordSide}-${'schema' | 'message'}`]?: string | undefined } & {
   readonly 'no-schema-id': boolean;
 };
 
@@ -32,13 +32,13 @@ export async function loadLineEncoders(
   topic: string,
   registry: RegistryService | undefined,
 ): Promise<LineEncoders> {
-  const encoders = new Map<Side, TopicEncoder>();
+  const encoders = new Map<RecordSide, TopicEncoder>();
   for (const side of ['key', 'value'] as const) {
     const [schema, message] = [options[`${side}-schema`], options[`${side}-message`]];
     if (schema === undefined && message !== undefined)
       throw new UsageError(`--${side}-message needs --${side}-schema`);
     if (schema === undefined) continue;
-    let origin = readOrigin(schema);
+    let origin = parseSchemaOrigin(schema);
     if (registry === undefined || options['no-schema-id']) {
       const missing = options['no-schema-id']
         ? '--no-schema-id needs a file'
@@ -90,7 +90,11 @@ export function encodeMessageLine(line: string, parsed: MessageToSend, encoders:
 
 const noBytes = new Uint8Array();
 
-function encodeSide(members: ReadonlyMap<string, string>, side: Side, encoder: TopicEncoder): EncodeResult {
+function encodeSide(
+  members: ReadonlyMap<string, string>,
+  side: RecordSide,
+  encoder: TopicEncoder,
+): EncodeResult {
   const json = members.get(side) ?? 'null';
   const wasDecoded = members.has(side === 'key' ? 'exactKey' : 'exactValue');
   if (!wasDecoded && isBase64(JSON.parse(json))) {

@@ -1,7 +1,7 @@
 /** Parses the arguments of the `read` command. */
 import type { RecordTest } from '../messages/filter.ts';
 import { compileFilter, type RecordsFilter } from '../messages/filter.ts';
-import type { Side } from '../schema/wire.ts';
+import type { RecordSide } from '../schema/wire.ts';
 import { UsageError } from '../server/usageError.ts';
 import { type ClusterArguments, parseClusterArguments } from './clusterCommand.ts';
 import { parseFormat } from './formats.ts';
@@ -23,7 +23,7 @@ export interface ReadArguments {
   readonly format: 'text' | 'json' | 'csv';
   /** If true, messages are not decoded. */
   readonly raw: boolean;
-  readonly schemas: Readonly<Record<Side, NamedSchema>>;
+  readonly schemas: Readonly<Record<RecordSide, NamedSchema>>;
 }
 
 interface NamedSchema {

@@ -3,7 +3,7 @@
  * as in Kafka's serializers.
  */
 
-import { formatOfKind, readOrigin } from '../schema/origin.ts';
+import { formatNameByKind, parseSchemaOrigin } from '../schema/origin.ts';
 import type { Schema } from '../schema/schema.ts';
 import { readSchemaFormat, type SchemaFormat } from './schemaFormat.ts';
 import { createProblem, truncateText, type ValueOrProblem } from './syntax.ts';
@@ -88,7 +88,7 @@ export function readFormat(text: string, forConsumer: boolean): ValueOrProblem<D
 export function withSchema(format: DataFormat, text: string): ValueOrProblem<DataFormat> {
   if (text === '') return { value: format };
   if (format.name === 'schema' && format.origin.type !== 'file') {
-    return { value: { ...format, origin: readOrigin(text) } };
+    return { value: { ...format, origin: parseSchemaOrigin(text) } };
   }
   const template =
     format.name === 'schema'
@@ -118,7 +118,7 @@ export function encode(
   switch (format.name) {
     case 'schema':
       return encoder === undefined
-        ? encodingError(text, formatOfKind[format.kind])
+        ? encodingError(text, formatNameByKind[format.kind])
         : encodeJson(text, encoder);
     case 'string':
       return encodeText(text, format.encoding);

@@ -3,7 +3,7 @@
  * here.
  */
 
-import type { Side } from '../schema/wire.ts';
+import type { RecordSide } from '../schema/wire.ts';
 import { type DataFormat, plainText, readFormat, type SchemaEncoder, withSchema } from './formats.ts';
 import { nullFormat } from './jsonPragmas.ts';
 import { pragmaProblems } from './pragmaProblems.ts';
@@ -66,7 +66,7 @@ export interface ProducerPlan {
   readonly keyFormat: DataFormat;
   readonly valueFormat: DataFormat;
   /** Set by the caller after it has loaded the schemas that the formats refer to. */
-  readonly encoders?: Readonly<Partial<Record<Side, SchemaEncoder>>>;
+  readonly encoders?: Readonly<Partial<Record<RecordSide, SchemaEncoder>>>;
   readonly partition: number | undefined;
   readonly timestamp: number | undefined;
   /** Undefined means `all`. */
@@ -172,7 +172,7 @@ export function planFields(
     text: TextSpan | undefined,
     reader: (text: string) => ValueOrProblem<T>,
   ) => readOptional(text, reader, (error) => report(field, error));
-  const format = (side: Side): DataFormat => {
+  const format = (side: RecordSide): DataFormat => {
     const formatText = fields[`${side}Format`];
     const baseFormat =
       formatText === undefined ? plainText : read(`${side}Format`, formatText, readProducerFormat);
@@ -212,7 +212,7 @@ export function planConsumer(block: ConsumerBlock, scope?: VariableScope): PlanR
   const problems = initialProblems(block, scope);
   const read = <T>(text: TextSpan | undefined, reader: (text: string) => ValueOrProblem<T>) =>
     readOptional(text, reader, (error) => problems.push(error));
-  const format = (side: Side): DataFormat => {
+  const format = (side: RecordSide): DataFormat => {
     const baseFormat = read(findProperty(block, `${side}-format`)?.value, readConsumerFormat) ?? plainText;
     // This is only a warning, because consuming without the schema is harmless.
     const warn = (error: KafkaFileProblem) => problems.push({ ...error, severity: 'warning' });

@@ -1,13 +1,13 @@
 /** Creates an example key or value from a schema, optionally with templates that match the field names. */
 import { type JsonMember, type JsonNode, parseJson, printJson } from '../schema/exactJson.ts';
 import type { Schema } from '../schema/schema.ts';
-import type { Side } from '../schema/wire.ts';
+import type { RecordSide } from '../schema/wire.ts';
 import { escapeTemplate } from './literal.ts';
 
 /** Returns the example text. A key is printed on one line. */
 export function schemaExampleText(
   schema: Pick<Schema, 'example' | 'encode'>,
-  side: Side,
+  side: RecordSide,
   withTemplates: boolean,
 ): string {
   const example = schema.example();

@@ -2,11 +2,11 @@
  * Parses and formats schema-based formats, such as `avro` and `protobuf(order.proto, shop.Order)`, and the
  * related `value-schema:` property. This module does not load files or query registries.
  */
-import { formatOfKind, readOrigin, type WantedSchema } from '../schema/origin.ts';
+import { formatNameByKind, parseSchemaOrigin, type RequestedSchema } from '../schema/origin.ts';
 import type { SchemaKind } from '../schema/schema.ts';
 import { createProblem, type ValueOrProblem } from './syntax.ts';
 
-export interface SchemaFormat extends WantedSchema {
+export interface SchemaFormat extends RequestedSchema {
   readonly name: 'schema';
   readonly kind: SchemaKind;
 }
@@ -28,7 +28,7 @@ export function readSchemaFormat(text: string, kind: SchemaKind): ValueOrProblem
   const comma = hasMessage ? argument.lastIndexOf(',') : argument.length;
   const path = argument.slice(0, Math.max(comma, 0)).trim();
   const message = argument.slice(comma + 1).trim() || undefined;
-  const origin = path === '' ? readOrigin('') : ({ type: 'file', path } as const);
+  const origin = path === '' ? parseSchemaOrigin('') : ({ type: 'file', path } as const);
   return { value: { name: 'schema', kind, origin, message } };
 }
 
@@ -41,7 +41,7 @@ export function writeSchemaFormat({ kind, origin, message }: Omit<SchemaFormat, 
   readonly schema: string;
 } {
   const argument = [origin.type === 'file' && origin.path, kind === 'PROTOBUF' && message].filter(Boolean);
-  const format = formatOfKind[kind] + (argument.length === 0 ? '' : `(${argument.join(', ')})`);
+  const format = formatNameByKind[kind] + (argument.length === 0 ? '' : `(${argument.join(', ')})`);
   if (origin.type !== 'subject') return { format, schema: origin.type === 'file' ? '' : origin.path };
   return { format, schema: origin.subject === undefined ? '' : `${origin.subject} ${origin.version}` };
 }

@@ -2,8 +2,8 @@
  * Finds the schemas that a block uses, and validates its key or value against them. The caller loads the
  * schemas.
  */
-import type { Encoded } from '../schema/schema.ts';
-import type { Side } from '../schema/wire.ts';
+import type { EncodeResult } from '../schema/schema.ts';
+import type { RecordSide } from '../schema/wire.ts';
 import { readFormat, type SchemaEncoder, withSchema } from './formats.ts';
 import { readProducerFields } from './producerFields.ts';
 import type { SchemaFormat } from './schemaFormat.ts';
@@ -25,7 +25,7 @@ import {
 
 export interface SchemaUse {
   readonly topic: string;
-  readonly side: Side;
+  readonly side: RecordSide;
   readonly format: SchemaFormat;
   /** The span of the `value-schema:` value, or else of the `value-format:` value. */
   readonly span: Span;
@@ -41,7 +41,8 @@ export function usesSchemas({ text }: KafkaFile): boolean {
 /** Returns the schemas that a block uses, even if the block has errors. A tombstone needs no value schema. */
 export function findSchemaUses(block: KafkaFileBlock): readonly SchemaUse[] {
   const topic = findProperty(block, 'topic')?.value.text ?? '';
-  const sides: readonly Side[] = findPragma(block, 'tombstone') === undefined ? ['key', 'value'] : ['key'];
+  const sides: readonly RecordSide[] =
+    findPragma(block, 'tombstone') === undefined ? ['key', 'value'] : ['key'];
   return sides.flatMap((side) => {
     const formatText = findProperty(block, `${side}-format`)?.value;
     if (formatText === undefined || topic === '') return [];
@@ -70,7 +71,7 @@ export function tryEncoding(
   encoder: SchemaEncoder,
   now: number,
   functions?: TemplateFunctions,
-): Encoded | undefined {
+): EncodeResult | undefined {
   const sample = renderSample(text, now, functions);
   if (sample === undefined) return undefined;
   const encoded = encoder.encode(sample.json);

@@ -3,7 +3,7 @@
  * Pure.
  */
 import type { SchemaKind } from '../schema/schema.ts';
-import type { Side } from '../schema/wire.ts';
+import type { RecordSide } from '../schema/wire.ts';
 
 /** As much as is known: a file has no id, and not every registry names the subject. */
 export interface SchemaInfo {
@@ -27,7 +27,7 @@ export type Decoded =
   | { readonly json?: undefined; readonly schema?: SchemaInfo; readonly reason: string };
 
 /** A side is missing where nothing says that it has a schema. */
-export type DecodedSides = { readonly [side in Side]?: Decoded | undefined };
+export type DecodedSides = { readonly [side in RecordSide]?: Decoded | undefined };
 
 export function isDecoded({ decoded }: { readonly decoded?: DecodedSides | undefined }): boolean {
   return decoded?.key?.json !== undefined || decoded?.value?.json !== undefined;

@@ -6,7 +6,7 @@
  * with its bytes beside it.
  */
 import { isObject } from '../base/isObject.ts';
-import type { Side } from '../schema/wire.ts';
+import type { RecordSide } from '../schema/wire.ts';
 import { bufferOf, exactText } from './bytes.ts';
 import { schemaFields } from './decoded.ts';
 import type { MessageToSend, ReceivedRecord, RecordHeader } from './message.ts';
@@ -36,7 +36,7 @@ export function writeJsonLine(record: Written): string {
  * `"value":…`; of one that was decoded also its schema, and the bytes that are sent when the line is
  * published.
  */
-export function sideMembers(record: Written, side: Side): string {
+export function sideMembers(record: Written, side: RecordSide): string {
   const exact = jsonOfBytes(record[side]);
   const decoded = record.decoded?.[side];
   if (decoded?.json === undefined) return `"${side}":${exact}`;

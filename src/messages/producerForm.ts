@@ -7,7 +7,7 @@ import { nullFormat } from '../kafkaFile/jsonPragmas.ts';
 import { escapeTemplate } from '../kafkaFile/literal.ts';
 import { createHeaderText, emptyFormat, type ProducerText } from '../kafkaFile/producerText.ts';
 import { type SchemaFormat, writeSchemaFormat } from '../kafkaFile/schemaFormat.ts';
-import type { Side } from '../schema/wire.ts';
+import type { RecordSide } from '../schema/wire.ts';
 import { bufferOf, exactText } from './bytes.ts';
 import type { RecordHeader } from './message.ts';
 
@@ -43,7 +43,7 @@ export function producerTextOf({ topic, key, value, headers }: Message): Produce
 /** A key or value as the JSON that its schema has made of it, which is encoded anew when it is sent. */
 export function withDecoded(
   text: ProducerText,
-  side: Side,
+  side: RecordSide,
   json: string,
   wanted: Omit<SchemaFormat, 'name'>,
 ): ProducerText {

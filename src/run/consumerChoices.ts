@@ -7,13 +7,13 @@ import { type DecoderOptions, noDecodingChoice } from '../client/schemas/recordD
 import { findTopicChoice, originToChoice, type SchemaChoice } from '../client/schemas/topicChoices.ts';
 import { plainText } from '../kafkaFile/formats.ts';
 import type { ConsumerPlan } from '../kafkaFile/plan.ts';
-import type { Side } from '../schema/wire.ts';
+import type { RecordSide } from '../schema/wire.ts';
 
 export function consumerSchemaChoices(
   plan: ConsumerPlan,
   { choices: team, folder, root }: Pick<EncoderContext, 'choices' | 'folder' | 'root'>,
 ): DecoderOptions['choices'] {
-  const choose = (side: Side): SchemaChoice | undefined => {
+  const choose = (side: RecordSide): SchemaChoice | undefined => {
     const format = plan[`${side}Format`];
     const teamChoice = findTopicChoice(team, plan.topic.text, side);
     if (format.name !== 'schema') return format === plainText ? teamChoice : noDecodingChoice;

@@ -7,7 +7,7 @@ import type { KafkaFileProblem } from '../kafkaFile/syntax.ts';
 import { maskSecrets, type RunVariables } from '../kafkaFile/variables/scope.ts';
 import { hexOf, isReadable } from '../messages/bytes.ts';
 import type { ReceivedRecord } from '../messages/message.ts';
-import type { Side } from '../schema/wire.ts';
+import type { RecordSide } from '../schema/wire.ts';
 
 type DisplayRecord = Omit<ReceivedRecord, 'batch'>;
 
@@ -56,7 +56,7 @@ export function formatRecord(record: DisplayRecord, formats: RecordFormats, l10n
 
 function formatKeyOrValue(
   record: DisplayRecord,
-  side: Side,
+  side: RecordSide,
   format: DataFormat,
   l10n: Localizer,
 ): string | undefined {

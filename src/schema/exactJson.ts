@@ -2,7 +2,7 @@
  * A lossless JSON parser and printer. `JSON.parse` would lose the digits of large integers, the source
  * positions, and the order of names such as "10".
  */
-import { limits, type SchemaProblem } from './schema.ts';
+import { type SchemaProblem, schemaLimits } from './schema.ts';
 
 /** The position of a value in its text. Both offsets are 0 for nodes that were not parsed. */
 export interface JsonRange {
@@ -216,8 +216,8 @@ class JsonParser {
 
   #parseValue(depth: number): JsonNode {
     this.#skipSpace();
-    if (depth > limits.depth) this.#fail(`at most ${limits.depth} levels`);
-    if (++this.#nodes > limits.nodes) this.#fail(`at most ${limits.nodes} values`);
+    if (depth > schemaLimits.depth) this.#fail(`at most ${schemaLimits.depth} levels`);
+    if (++this.#nodes > schemaLimits.nodes) this.#fail(`at most ${schemaLimits.nodes} values`);
     const start = this.#position;
     switch (this.#text[start]) {
       case '{':

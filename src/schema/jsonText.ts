@@ -6,29 +6,29 @@ import { arrayNode, getMember, type JsonNode, objectNode, parseJson, printJson }
 import { SchemaError, type SchemaSource } from './schema.ts';
 
 /** @throws {SchemaError} when the text is no JSON */
-export function treeOf(text: string): JsonNode {
+export function parseJsonOrThrow(text: string): JsonNode {
   const { node, problem } = parseJson(text);
   if (problem !== undefined) throw new SchemaError(problem.message, problem);
   return node;
 }
 
 export function readableJson({ text }: SchemaSource): string {
-  return `${printJson(treeOf(text), 'lines')}\n`;
+  return `${printJson(parseJsonOrThrow(text), 'lines')}\n`;
 }
 
-export function textOf(node: JsonNode | undefined): string | undefined {
+export function stringValue(node: JsonNode | undefined): string | undefined {
   return node?.type === 'string' ? node.value : undefined;
 }
 
-function childOf(node: JsonNode, step: string): JsonNode | undefined {
-  return node.type === 'array' ? node.items[Number(step)] : getMember(node, step);
+function getChild(node: JsonNode, segment: string): JsonNode | undefined {
+  return node.type === 'array' ? node.items[Number(segment)] : getMember(node, segment);
 }
 
 /** The value at the end of a path, or the last one on it that is there. */
 export function nodeAt(root: JsonNode, path: readonly string[]): JsonNode {
   let node = root;
-  for (const step of path) {
-    const next = childOf(node, step);
+  for (const segment of path) {
+    const next = getChild(node, segment);
     if (next === undefined) break;
     node = next;
   }
@@ -41,6 +41,6 @@ export function withSortedNames(node: JsonNode): JsonNode {
   return objectNode(
     node.members
       .map(({ name, value }) => ({ name, value: withSortedNames(value) }))
-      .sort((one, other) => (one.name.value < other.name.value ? -1 : 1)),
+      .sort((a, b) => (a.name.value < b.name.value ? -1 : 1)),
   );
 }

@@ -3,7 +3,7 @@
  */
 import type { Incompatibility, Schema, SchemaProblem, SchemaSource } from './schema.ts';
 
-export interface Kind {
+export interface SchemaKindHandler {
   read(source: SchemaSource, message?: string): Schema;
   problems(source: SchemaSource): readonly SchemaProblem[];
   incompatibilities(reader: SchemaSource, writer: SchemaSource): readonly Incompatibility[];

@@ -4,17 +4,17 @@
  */
 import { avro } from './avro/avroKind.ts';
 import { jsonSchema } from './jsonSchema/jsonSchemaKind.ts';
-import type { Kind } from './kind.ts';
+import type { SchemaKindHandler } from './kind.ts';
 import { protobuf } from './protobuf/protobufKind.ts';
 import {
   type Incompatibility,
-  kindNames,
-  limits,
   type Schema,
   SchemaError,
   type SchemaKind,
   type SchemaProblem,
   type SchemaSource,
+  schemaKindNames,
+  schemaLimits,
 } from './schema.ts';
 
 export { protobufDescriptor, protobufText } from './protobuf/protobufKind.ts';
@@ -22,14 +22,18 @@ export { protobufDescriptor, protobufText } from './protobuf/protobufKind.ts';
 /** This module, for code that has it handed in. */
 export type SchemaKinds = typeof import('./kinds.ts');
 
-const kinds: Readonly<Record<SchemaKind, Kind>> = { AVRO: avro, PROTOBUF: protobuf, JSON: jsonSchema };
+const handlers: Readonly<Record<SchemaKind, SchemaKindHandler>> = {
+  AVRO: avro,
+  PROTOBUF: protobuf,
+  JSON: jsonSchema,
+};
 
 /**
  * @param message full name of a Protobuf message; without it, the first of the file
  * @throws {SchemaError} when the schema cannot be used
  */
 export function readSchema(source: SchemaSource, message?: string): Schema {
-  return kindOf(source).read(source, message);
+  return getHandler(source).read(source, message);
 }
 
 /**
@@ -38,10 +42,10 @@ export function readSchema(source: SchemaSource, message?: string): Schema {
  */
 export function findSchemaProblems(source: SchemaSource): readonly SchemaProblem[] {
   try {
-    return kindOf(source).problems(source);
+    return getHandler(source).problems(source);
   } catch (error) {
     if (!(error instanceof SchemaError)) throw error;
-    return [{ start: error.place?.start ?? 0, end: error.place?.end ?? 0, message: error.message }];
+    return [{ start: error.range?.start ?? 0, end: error.range?.end ?? 0, message: error.message }];
   }
 }
 
@@ -53,8 +57,8 @@ export function findIncompatibilities(
   reader: SchemaSource,
   writer: SchemaSource,
 ): readonly Incompatibility[] {
-  if (kindOf(reader) === kindOf(writer)) return kindOf(reader).incompatibilities(reader, writer);
-  const message = `${kindNames[writer.kind]} cannot be read as ${kindNames[reader.kind]}.`;
+  if (getHandler(reader) === getHandler(writer)) return getHandler(reader).incompatibilities(reader, writer);
+  const message = `${schemaKindNames[writer.kind]} cannot be read as ${schemaKindNames[reader.kind]}.`;
   return [{ type: 'SCHEMA_TYPE_CHANGED', location: '/', message }];
 }
 
@@ -64,13 +68,13 @@ export function findIncompatibilities(
  * @throws {SchemaError} when the text cannot be read
  */
 export function canonicalText(source: SchemaSource): string {
-  return kindOf(source).canonicalText(source);
+  return getHandler(source).canonicalText(source);
 }
 
 /** As a person would write it, over several lines. A text that cannot be read stays as it is. */
 export function readableText(source: SchemaSource): string {
   try {
-    return kindOf(source).readableText(source);
+    return getHandler(source).readableText(source);
   } catch (error) {
     if (error instanceof SchemaError) return source.text;
     throw error;
@@ -80,16 +84,20 @@ export function readableText(source: SchemaSource): string {
 /** The names of the references that a text needs itself. None for a text that cannot be read. */
 export function referencedNames(kind: SchemaKind, text: string): readonly string[] {
   try {
-    return [...new Set(kindOf({ kind, text, references: [] }).referencedNames(text))];
+    return [...new Set(getHandler({ kind, text, references: [] }).referencedNames(text))];
   } catch (error) {
     if (error instanceof SchemaError) return [];
     throw error;
   }
 }
 
-function kindOf({ kind, text, references }: SchemaSource): Kind {
-  if (references.reduce((sum, one) => sum + one.text.length, text.length) > limits.characters) {
-    throw new SchemaError(`The schema and its references have more than ${limits.characters} characters.`);
+function getHandler({ kind, text, references }: SchemaSource): SchemaKindHandler {
+  if (
+    references.reduce((sum, reference) => sum + reference.text.length, text.length) > schemaLimits.characters
+  ) {
+    throw new SchemaError(
+      `The schema and its references have more than ${schemaLimits.characters} characters.`,
+    );
   }
-  return kinds[kind];
+  return handlers[kind];
 }

@@ -12,7 +12,7 @@ export type SchemaOrigin =
   /** Without a subject, the topic's own. */
   | { readonly type: 'subject'; readonly subject: string | undefined; readonly version: number | 'latest' };
 
-export interface WantedSchema {
+export interface RequestedSchema {
   /** undefined = whichever the schema has. */
   readonly kind: SchemaKind | undefined;
   readonly origin: SchemaOrigin;
@@ -21,13 +21,13 @@ export interface WantedSchema {
 }
 
 /** What `value-format:` calls each kind. */
-export const formatOfKind = { AVRO: 'avro', PROTOBUF: 'protobuf', JSON: 'json-schema' } as const;
+export const formatNameByKind = { AVRO: 'avro', PROTOBUF: 'protobuf', JSON: 'json-schema' } as const;
 
 /**
  * `orders-value`, `orders-value 3`, `order.avsc`; empty = the topic's subject. A subject that is named like a
  * file, as those of Protobuf's imports are, needs its version: `money.proto latest`.
  */
-export function readOrigin(text: string): SchemaOrigin {
+export function parseSchemaOrigin(text: string): SchemaOrigin {
   if (/\.(?:avsc|proto|json)$/i.test(text)) return { type: 'registeredFile', path: text };
   const version = /\s(\d{1,9}|latest)$/.exec(text);
   return {

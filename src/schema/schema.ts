@@ -6,7 +6,7 @@
 
 export type SchemaKind = 'AVRO' | 'JSON' | 'PROTOBUF';
 
-export const kindNames: Readonly<Record<SchemaKind, string>> = {
+export const schemaKindNames: Readonly<Record<SchemaKind, string>> = {
   AVRO: 'Avro',
   JSON: 'JSON Schema',
   PROTOBUF: 'Protobuf',
@@ -21,7 +21,7 @@ export interface Schema {
    * @throws {SchemaError} when the bytes are of another schema, or cut off
    */
   decode(bytes: Uint8Array): string;
-  encode(json: string): Encoded;
+  encode(json: string): EncodeResult;
   /** The smallest value that is valid, as JSON text over several lines. */
   example(): string;
   /** The fields of the object that these names lead to in its JSON. Arrays do not count in the path. */
@@ -36,12 +36,12 @@ export interface SchemaField {
   readonly symbols: readonly string[];
 }
 
-export type Encoded =
+export type EncodeResult =
   | { readonly bytes: Uint8Array; readonly problems?: undefined }
   | { readonly problems: readonly SchemaProblem[] };
 
 /** Offsets in a text, in UTF-16 units, `end` exclusive. */
-export interface TextPlace {
+export interface TextRange {
   readonly start: number;
   readonly end: number;
 }
@@ -54,11 +54,11 @@ export interface Incompatibility {
   readonly location: string;
   readonly message: string;
   /** In the reader's text. */
-  readonly place?: TextPlace;
+  readonly range?: TextRange;
 }
 
 /** What is wrong in a text, and where. */
-export interface SchemaProblem extends TextPlace {
+export interface SchemaProblem extends TextRange {
   /** What is expected there, in words of the schema. */
   readonly message: string;
 }
@@ -67,11 +67,11 @@ export interface SchemaProblem extends TextPlace {
 export class SchemaError extends Error {
   override readonly name = 'SchemaError';
   /** In the schema's own text. */
-  readonly place: TextPlace | undefined;
+  readonly range: TextRange | undefined;
 
-  constructor(message: string, place?: TextPlace) {
+  constructor(message: string, range?: TextRange) {
     super(message);
-    this.place = place;
+    this.range = range;
   }
 
   /** By name, since each bundle has its own copy of this class. */
@@ -89,7 +89,12 @@ export interface SchemaReference {
 }
 
 /** Strangers' schemas and values end here, with a reason. */
-export const limits = { depth: 100, items: 1_000_000, nodes: 2_000_000, characters: 10_000_000 } as const;
+export const schemaLimits = {
+  depth: 100,
+  items: 1_000_000,
+  nodes: 2_000_000,
+  characters: 10_000_000,
+} as const;
 
 /** A schema as text, with all that it refers to, directly or not. */
 export interface SchemaSource {

@@ -2,7 +2,7 @@
  * Under which subjects a registry has the schemas of a topic: the three strategies of Confluent's
  * serializers.
  */
-import type { Side } from './wire.ts';
+import type { RecordSide } from './wire.ts';
 
 export type SubjectStrategy = 'TopicNameStrategy' | 'RecordNameStrategy' | 'TopicRecordNameStrategy';
 
@@ -10,10 +10,10 @@ export type SubjectStrategy = 'TopicNameStrategy' | 'RecordNameStrategy' | 'Topi
  * @param recordName full name of the record or message; only the first strategy does without
  * @returns undefined where the strategy needs a name and the schema has none
  */
-export function subjectOf(
+export function getSubjectName(
   strategy: SubjectStrategy,
   topic: string,
-  side: Side,
+  side: RecordSide,
   recordName?: string,
 ): string | undefined {
   if (strategy === 'TopicNameStrategy') return `${topic}-${side}`;

@@ -5,16 +5,16 @@
  */
 import { SchemaError } from './schema.ts';
 
-export type Side = 'key' | 'value';
+export type RecordSide = 'key' | 'value';
 
 /** As Kafka's records have them. */
-export interface Header {
+export interface RecordHeader {
   readonly key: string;
   readonly value: Uint8Array | null;
 }
 
 /** How a registry is asked for the schema. */
-export type SchemaName =
+export type SchemaIdentifier =
   /** Confluent's, and Apicurio's contentId where the frame does not tell them apart. */
   | { readonly type: 'id'; readonly id: number }
   | { readonly type: 'guid'; readonly guid: string }
@@ -22,15 +22,15 @@ export type SchemaName =
   | { readonly type: 'glue'; readonly uuid: string }
   | { readonly type: 'azure'; readonly id: string };
 
-export interface Frame {
-  readonly schema: SchemaName;
+export interface SchemaFrame {
+  readonly schema: SchemaIdentifier;
   readonly body: Uint8Array;
   /** The body is zlib's. */
   readonly compressed?: true;
   /** The body is JSON text, though the schema is of another kind. */
   readonly json?: true;
   /** What a header has behind the schema's name: Protobuf's message indexes. */
-  readonly named?: Uint8Array;
+  readonly headerIndexes?: Uint8Array;
 }
 
 /**
@@ -38,18 +38,18 @@ export interface Frame {
  * @returns undefined where nothing names a schema
  */
 export function readFrame(
-  side: Side,
+  side: RecordSide,
   bytes: Uint8Array,
-  headers: readonly Header[],
+  headers: readonly RecordHeader[],
   idBytes: 4 | 8 = 4,
-): Frame | undefined {
+): SchemaFrame | undefined {
   return (
-    confluentHeader(side, bytes, headers) ??
-    apicurioHeader(side, bytes, headers) ??
-    azureHeader(side, bytes, headers) ??
-    azureBytes(bytes) ??
-    confluentBytes(bytes, idBytes) ??
-    glueBytes(bytes)
+    readConfluentHeader(side, bytes, headers) ??
+    readApicurioHeader(side, bytes, headers) ??
+    readAzureHeader(side, bytes, headers) ??
+    readAzurePrefix(bytes) ??
+    readConfluentPrefix(bytes, idBytes) ??
+    readGluePrefix(bytes)
   );
 }
 
@@ -58,10 +58,10 @@ export function readFrame(
  * @returns undefined where no such indexes can stand
  */
 export function readMessageIndexes(
-  frame: Frame,
+  frame: SchemaFrame,
 ): { readonly indexes: readonly number[]; readonly body: Uint8Array } | undefined {
-  const bytes = frame.named ?? frame.body;
-  const numbers = shortNumbers(bytes);
+  const bytes = frame.headerIndexes ?? frame.body;
+  const numbers = readVarints(bytes);
   const count = numbers.next().value?.number;
   if (count === undefined || count < 0 || count > maxIndexes) return undefined;
   const indexes: number[] = count === 0 ? [0] : [];
@@ -72,7 +72,7 @@ export function readMessageIndexes(
     indexes.push(next.number);
     end = next.end;
   }
-  return { indexes, body: frame.named === undefined ? bytes.subarray(end) : frame.body };
+  return { indexes, body: frame.headerIndexes === undefined ? bytes.subarray(end) : frame.body };
 }
 
 /** A value as Confluent's serializers write it. @param indexes for Protobuf only */
@@ -82,33 +82,45 @@ export function confluentFrame(id: number, body: Uint8Array, indexes?: readonly 
   }
   const isFirst = indexes?.length === 1 && indexes[0] === 0;
   const numbers = indexes === undefined ? [] : isFirst ? [0] : [indexes.length, ...indexes];
-  const shown = numbers.flatMap(shortBytes);
-  const framed = new Uint8Array(5 + shown.length + body.length);
+  const indexBytes = numbers.flatMap(encodeVarint);
+  const framed = new Uint8Array(5 + indexBytes.length + body.length);
   new DataView(framed.buffer).setInt32(1, id);
-  framed.set(shown, 5);
-  framed.set(body, 5 + shown.length);
+  framed.set(indexBytes, 5);
+  framed.set(body, 5 + indexBytes.length);
   return framed;
 }
 
 /** Messages do not stand deeper inside each other than this. */
 const maxIndexes = 32;
 
-function confluentHeader(side: Side, body: Uint8Array, headers: readonly Header[]): Frame | undefined {
-  const value = headerOf(headers, `__${side}_schema_id`);
+function readConfluentHeader(
+  side: RecordSide,
+  body: Uint8Array,
+  headers: readonly RecordHeader[],
+): SchemaFrame | undefined {
+  const value = lastHeader(headers, `__${side}_schema_id`);
   if (value?.[0] === 1 && value.length >= 17) {
-    return { schema: { type: 'guid', guid: uuidOf(value.subarray(1, 17)) }, body, named: value.subarray(17) };
+    return {
+      schema: { type: 'guid', guid: formatUuid(value.subarray(1, 17)) },
+      body,
+      headerIndexes: value.subarray(17),
+    };
   }
   const id = value?.[0] === 0 ? idAt(value, 1, 4) : undefined;
   return value && id !== undefined
-    ? { schema: { type: 'id', id }, body, named: value.subarray(5) }
+    ? { schema: { type: 'id', id }, body, headerIndexes: value.subarray(5) }
     : undefined;
 }
 
-function apicurioHeader(side: Side, body: Uint8Array, headers: readonly Header[]): Frame | undefined {
-  const encoding = headerOf(headers, `apicurio.${side}.encoding`);
-  const json = encoding !== undefined && textOf(encoding) === 'JSON' ? ({ json: true } as const) : {};
+function readApicurioHeader(
+  side: RecordSide,
+  body: Uint8Array,
+  headers: readonly RecordHeader[],
+): SchemaFrame | undefined {
+  const encoding = lastHeader(headers, `apicurio.${side}.encoding`);
+  const json = encoding !== undefined && decodeUtf8(encoding) === 'JSON' ? ({ json: true } as const) : {};
   for (const type of ['contentId', 'globalId'] as const) {
-    const value = headerOf(headers, `apicurio.${side}.${type}`);
+    const value = lastHeader(headers, `apicurio.${side}.${type}`);
     const id = value?.length === 8 ? idAt(value, 0, 8) : undefined;
     if (id !== undefined) return { schema: { type, id }, body, ...json };
   }
@@ -116,30 +128,34 @@ function apicurioHeader(side: Side, body: Uint8Array, headers: readonly Header[]
 }
 
 /** It is told of the value only. */
-function azureHeader(side: Side, body: Uint8Array, headers: readonly Header[]): Frame | undefined {
-  const value = side === 'value' ? headerOf(headers, 'content-type') : undefined;
-  const id = value && /^avro\/binary\+(\w+)$/.exec(textOf(value))?.[1];
+function readAzureHeader(
+  side: RecordSide,
+  body: Uint8Array,
+  headers: readonly RecordHeader[],
+): SchemaFrame | undefined {
+  const value = side === 'value' ? lastHeader(headers, 'content-type') : undefined;
+  const id = value && /^avro\/binary\+(\w+)$/.exec(decodeUtf8(value))?.[1];
   return id ? { schema: { type: 'azure', id }, body } : undefined;
 }
 
 /** Stands before Confluent's, which would read the zeros and the first digit as an id from 48 to 102. */
-function azureBytes(bytes: Uint8Array): Frame | undefined {
+function readAzurePrefix(bytes: Uint8Array): SchemaFrame | undefined {
   if (bytes.length < 36 || bytes.subarray(0, 4).some((byte) => byte !== 0)) return undefined;
-  const id = textOf(bytes.subarray(4, 36));
+  const id = decodeUtf8(bytes.subarray(4, 36));
   return /^[0-9a-fA-F]{32}$/.test(id)
     ? { schema: { type: 'azure', id }, body: bytes.subarray(36) }
     : undefined;
 }
 
-function confluentBytes(bytes: Uint8Array, idBytes: 4 | 8): Frame | undefined {
+function readConfluentPrefix(bytes: Uint8Array, idBytes: 4 | 8): SchemaFrame | undefined {
   const id = bytes[0] === 0 ? idAt(bytes, 1, idBytes) : undefined;
   return id === undefined ? undefined : { schema: { type: 'id', id }, body: bytes.subarray(1 + idBytes) };
 }
 
-function glueBytes(bytes: Uint8Array): Frame | undefined {
+function readGluePrefix(bytes: Uint8Array): SchemaFrame | undefined {
   if (bytes.length < 18 || bytes[0] !== 3 || (bytes[1] !== 0 && bytes[1] !== 5)) return undefined;
-  const frame: Frame = {
-    schema: { type: 'glue', uuid: uuidOf(bytes.subarray(2, 18)) },
+  const frame: SchemaFrame = {
+    schema: { type: 'glue', uuid: formatUuid(bytes.subarray(2, 18)) },
     body: bytes.subarray(18),
   };
   return bytes[1] === 5 ? { ...frame, compressed: true } : frame;
@@ -154,21 +170,21 @@ function idAt(bytes: Uint8Array, at: number, length: 4 | 8): number | undefined 
 }
 
 /** Of headers with one name, the last counts, as in Kafka's `lastHeader`. */
-function headerOf(headers: readonly Header[], key: string): Uint8Array | undefined {
+function lastHeader(headers: readonly RecordHeader[], key: string): Uint8Array | undefined {
   return headers.findLast((header) => header.key === key)?.value ?? undefined;
 }
 
-function textOf(bytes: Uint8Array): string {
+function decodeUtf8(bytes: Uint8Array): string {
   return new TextDecoder().decode(bytes);
 }
 
-function uuidOf(bytes: Uint8Array): string {
+function formatUuid(bytes: Uint8Array): string {
   const digits = [...bytes].map((byte) => byte.toString(16).padStart(2, '0')).join('');
   return digits.replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
 }
 
 /** Zigzag varints of at most 32 bits. */
-function* shortNumbers(
+function* readVarints(
   bytes: Uint8Array,
 ): Generator<{ readonly number: number; readonly end: number }, undefined> {
   let number = 0;
@@ -184,7 +200,7 @@ function* shortNumbers(
   }
 }
 
-function shortBytes(number: number): readonly number[] {
+function encodeVarint(number: number): readonly number[] {
   const bytes: number[] = [];
   let rest = number * 2;
   for (; rest > 0x7f; rest = Math.floor(rest / 128)) bytes.push((rest % 128) + 0x80);

@@ -5,7 +5,7 @@ import { addTo } from '../base/multimap.ts';
 import type { SubjectReference } from '../client/schemas/registryService.ts';
 import { topicForSubject } from '../client/schemas/schemaNames.ts';
 import type { KnownRegistry, KnownVersion } from '../clusters/live/registryWatch.ts';
-import { kindNames } from '../schema/schema.ts';
+import { schemaKindNames } from '../schema/schema.ts';
 import { joinLabels } from './labels.ts';
 import { dimNode, noticeNode } from './notices.ts';
 import type { ItemView, Target, TreeNode } from './tree.ts';
@@ -107,7 +107,7 @@ function subjectNode(subject: string, { details, list }: KnownRegistry, l10n: Fo
     return createNode(id, { subject }, { ...view, ...warningIcon }, [failureNode(id, detail, l10n)]);
   const activeVersions = detail.versions.filter(({ isDeleted }) => !isDeleted);
   const latest = activeVersions[0]?.schema;
-  const summary = latest && joinLabels([kindNames[latest.kind], l10n.t('version {0}', latest.version)]);
+  const summary = latest && joinLabels([schemaKindNames[latest.kind], l10n.t('version {0}', latest.version)]);
   const level =
     detail.level === undefined
       ? list?.level && l10n.t('Default compatibility level: {0}', list.level)

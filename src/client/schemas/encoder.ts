@@ -5,9 +5,9 @@
 
 import { basename } from 'node:path';
 import type { Localizer } from '../../base/localizer.ts';
-import { formatOfKind, type WantedSchema } from '../../schema/origin.ts';
-import { type Encoded, type Schema, SchemaError, type SchemaSource } from '../../schema/schema.ts';
-import { confluentFrame, type Side } from '../../schema/wire.ts';
+import { formatNameByKind, type RequestedSchema } from '../../schema/origin.ts';
+import { type EncodeResult, type Schema, SchemaError, type SchemaSource } from '../../schema/schema.ts';
+import { confluentFrame, type RecordSide } from '../../schema/wire.ts';
 import { isProtobuf } from './frameBody.ts';
 import { lookUpSource } from './registerSource.ts';
 import { RegistryError, type RegistryService, type SubjectVersion } from './registryService.ts';
@@ -20,9 +20,9 @@ import {
   type TopicChoices,
 } from './topicChoices.ts';
 
-export interface EncoderRequest extends WantedSchema {
+export interface EncoderRequest extends RequestedSchema {
   readonly topic: string;
-  readonly side: Side;
+  readonly side: RecordSide;
 }
 
 export interface EncoderContext {
@@ -164,7 +164,7 @@ async function notFoundFailure(
 
 async function createEncoder(
   source: SchemaSource,
-  { kind = source.kind, message }: WantedSchema,
+  { kind = source.kind, message }: RequestedSchema,
   { registry, l10n }: EncoderContext,
   id?: number,
 ): Promise<TopicEncoder> {
@@ -172,15 +172,15 @@ async function createEncoder(
     throw new SchemaError(
       l10n.t(
         'The schema is {0}, not {1}. Change the format to {0}.',
-        formatOfKind[source.kind],
-        formatOfKind[kind],
+        formatNameByKind[source.kind],
+        formatNameByKind[kind],
       ),
     );
   }
   const { readSchema } = await import('../../schema/kinds.ts');
   const schema = readSchema(source, message);
   const { indexes, messages = [] } = isProtobuf(schema) ? schema : {};
-  const encode = (json: string): Encoded => {
+  const encode = (json: string): EncodeResult => {
     const encoded = schema.encode(json);
     if (id === undefined || encoded.problems !== undefined) return encoded;
     const bytes = confluentFrame(id, encoded.bytes, indexes);

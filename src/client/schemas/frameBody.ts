@@ -3,7 +3,7 @@ import { inflateSync } from 'node:zlib';
 import { textOf } from '../../messages/bytes.ts';
 import type { ProtobufSchema } from '../../schema/protobuf/protobuf.ts';
 import { type Schema, SchemaError } from '../../schema/schema.ts';
-import { type Frame, readMessageIndexes } from '../../schema/wire.ts';
+import { readMessageIndexes, type SchemaFrame } from '../../schema/wire.ts';
 
 export interface FrameBody {
   readonly schema: Schema;
@@ -23,7 +23,7 @@ export function isProtobuf(schema: Schema): schema is ProtobufSchema {
 export function extractFrameBody(
   schema: Schema,
   keyOrValue: Uint8Array,
-  frame: Frame | undefined,
+  frame: SchemaFrame | undefined,
   message?: string,
 ): FrameBody {
   const bytes = frame?.compressed
@@ -35,10 +35,10 @@ export function extractFrameBody(
   const body = named?.body ?? indexed?.body ?? bytes;
   const name = message ?? named?.name;
   if (name !== undefined)
-    return { schema: cachedMessageSchema(schema, name, () => schema.of(name)), bytes: body };
+    return { schema: cachedMessageSchema(schema, name, () => schema.forMessage(name)), bytes: body };
   if (indexed === undefined) return { schema, bytes };
   const { indexes } = indexed;
-  const find = (): Schema => schema.at(indexes, body);
+  const find = (): Schema => schema.forIndexes(indexes, body);
   // Clients index nested messages in two different ways, so the type is resolved for each payload and not
   // cached.
   return {
@@ -47,7 +47,7 @@ export function extractFrameBody(
   };
 }
 
-function hasIndexes({ schema }: Frame): boolean {
+function hasIndexes({ schema }: SchemaFrame): boolean {
   return schema.type === 'id' || schema.type === 'guid';
 }
 
@@ -59,7 +59,7 @@ interface NamedBody {
 /** AWS Glue writes a varint: the index of the message among all messages of the file, sorted by name. */
 function readGlueMessage(
   { messages }: ProtobufSchema,
-  frame: Frame,
+  frame: SchemaFrame,
   bytes: Uint8Array,
 ): NamedBody | undefined {
   if (frame.schema.type !== 'glue') return undefined;

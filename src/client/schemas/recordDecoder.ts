@@ -11,12 +11,12 @@ import type { ReceivedRecord } from '../../messages/message.ts';
 import { parseJson, printJson } from '../../schema/exactJson.ts';
 import type { SchemaOrigin } from '../../schema/origin.ts';
 import { SchemaError } from '../../schema/schema.ts';
-import { type Frame, readFrame, type Side } from '../../schema/wire.ts';
+import { type RecordSide, readFrame, type SchemaFrame } from '../../schema/wire.ts';
 import { extractFrameBody, type FrameBody, isProtobuf } from './frameBody.ts';
 import { type CacheOptions, SchemaCache, type SchemaLookup } from './schemaCache.ts';
 import { isTeamChoice, type SchemaChoice } from './topicChoices.ts';
 
-type SideChoices = { readonly [side in Side]?: SchemaChoice | undefined };
+type SideChoices = { readonly [side in RecordSide]?: SchemaChoice | undefined };
 
 export interface DecoderOptions extends CacheOptions {
   readonly choices: SideChoices;
@@ -44,7 +44,7 @@ export const noDecodingChoice = { frame: 'none' } as const;
 interface DecodeAttempt {
   readonly decoded: Decoded;
   readonly body?: FrameBody;
-  readonly frame?: Frame | undefined;
+  readonly frame?: SchemaFrame | undefined;
 }
 
 const largeBytes = 1024 * 1024;
@@ -104,7 +104,7 @@ export class RecordDecoder {
   }
 
   /** Decodes a key or value of any size. Returns undefined if no schema applies. */
-  async inspect(record: ReceivedRecord, side: Side): Promise<InspectedPayload | undefined> {
+  async inspect(record: ReceivedRecord, side: RecordSide): Promise<InspectedPayload | undefined> {
     const result = await this.#decodeSide(record, side);
     if (result === undefined) return undefined;
     const { decoded, body, frame } = result;
@@ -122,7 +122,7 @@ export class RecordDecoder {
     return { decoded, messages, unknownFields, origin };
   }
 
-  #hasSchema(record: ReceivedRecord, side: Side): boolean {
+  #hasSchema(record: ReceivedRecord, side: RecordSide): boolean {
     const choice = this.#options.choices[side];
     return (
       record[side] !== null &&
@@ -130,14 +130,14 @@ export class RecordDecoder {
     );
   }
 
-  #readFrame(record: ReceivedRecord, side: Side): Frame | undefined {
+  #readFrame(record: ReceivedRecord, side: RecordSide): SchemaFrame | undefined {
     const { choices, registry } = this.#options;
     const bytes = record[side];
     if (bytes === null || choices[side]?.frame === 'none') return undefined;
     return readFrame(side, bytes, record.headers, registry?.idBytes);
   }
 
-  async #decodeForList(record: ReceivedRecord, side: Side): Promise<Decoded | undefined> {
+  async #decodeForList(record: ReceivedRecord, side: RecordSide): Promise<Decoded | undefined> {
     const { skipsLarge, l10n } = this.#options;
     const size = record[side]?.length ?? 0;
     if (!skipsLarge || size <= largeBytes || !this.#hasSchema(record, side)) {
@@ -152,7 +152,7 @@ export class RecordDecoder {
    * If the chosen schema does not match, falls back to the schema in the frame, which may be an older
    * version.
    */
-  async #decodeSide(record: ReceivedRecord, side: Side): Promise<DecodeAttempt | undefined> {
+  async #decodeSide(record: ReceivedRecord, side: RecordSide): Promise<DecodeAttempt | undefined> {
     const bytes = record[side];
     if (bytes === null) return undefined;
     const choice = this.#options.choices[side];
@@ -188,7 +188,7 @@ export class RecordDecoder {
   async #decodeWithChoice(
     choice: SchemaChoice,
     bytes: Uint8Array,
-    frame: Frame | undefined,
+    frame: SchemaFrame | undefined,
   ): Promise<DecodeAttempt | undefined> {
     const { message } = choice;
     const lookup = await this.#schemas.getByChoice(choice);
@@ -208,12 +208,13 @@ export class RecordDecoder {
   /** Eddy publishes with a schema file unframed, and with a subject in Confluent's frame. */
   async #findOrigin(
     record: ReceivedRecord,
-    side: Side,
+    side: RecordSide,
     { decoded, frame }: DecodeAttempt,
   ): Promise<SchemaOrigin | undefined> {
     const path = decoded.schema?.file;
     if (frame === undefined) return path === undefined ? undefined : { type: 'file', path };
-    if (frame.schema.type !== 'id' || frame.named || this.#options.registry?.idBytes !== 4) return undefined;
+    if (frame.schema.type !== 'id' || frame.headerIndexes || this.#options.registry?.idBytes !== 4)
+      return undefined;
     const lookup = await this.#schemas.getByName(frame.schema, `${record.topic}-${side}`);
     const named = attempt(lookup, frame.body, frame).decoded;
     const { subject, version, name } = named.schema ?? {};
@@ -226,7 +227,7 @@ export class RecordDecoder {
 function attempt(
   lookup: SchemaLookup,
   bytes: Uint8Array,
-  frame: Frame | undefined,
+  frame: SchemaFrame | undefined,
   message?: string,
 ): DecodeAttempt {
   if ('reason' in lookup) return { decoded: lookup };
@@ -243,7 +244,7 @@ function attempt(
 }
 
 /** The payload of a JSON Schema message is plain JSON, which can be read without the schema. */
-function decodePlainJson({ body, json }: Frame): DecodeAttempt | undefined {
+function decodePlainJson({ body, json }: SchemaFrame): DecodeAttempt | undefined {
   const node = body[0] === 0x7b && !json ? parseJson(textOf(body)).node : undefined;
   return node && { decoded: { json: printJson(node), schema: { kind: 'JSON' } } };
 }

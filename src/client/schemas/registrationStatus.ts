@@ -3,7 +3,7 @@
  * where. It changes nothing and does not depend on VS Code.
  */
 
-import { type Incompatibility, SchemaError, type SchemaSource, type TextPlace } from '../../schema/schema.ts';
+import { type Incompatibility, SchemaError, type SchemaSource, type TextRange } from '../../schema/schema.ts';
 import { linkSource } from './registerSource.ts';
 import type { RegistryAdmin } from './registryService.ts';
 
@@ -22,7 +22,7 @@ export type RegistrationStatus = { readonly subject: string } & (
 
 interface IncompatibilityReason {
   readonly message: string;
-  readonly place?: TextPlace | undefined;
+  readonly place?: TextRange | undefined;
 }
 
 export async function getRegistrationStatus(

@@ -3,7 +3,7 @@
  * Caching is left to the callers.
  */
 import type { SchemaKind, SchemaSource } from '../../schema/schema.ts';
-import type { SchemaName } from '../../schema/wire.ts';
+import type { SchemaIdentifier } from '../../schema/wire.ts';
 import type { RegistryProfile } from '../model.ts';
 import {
   type Method,
@@ -72,7 +72,7 @@ export class RegistryClient implements RegistryAdmin {
     return this.#readIfFound(response, readVersion);
   }
 
-  async findSchema(name: SchemaName, subject?: string): Promise<RegisteredSchema | undefined> {
+  async findSchema(name: SchemaIdentifier, subject?: string): Promise<RegisteredSchema | undefined> {
     switch (name.type) {
       case 'id':
       case 'contentId': {

@@ -3,7 +3,7 @@
  * with a `RegistryError`.
  */
 import type { SchemaKind, SchemaSource } from '../../schema/schema.ts';
-import type { SchemaName } from '../../schema/wire.ts';
+import type { SchemaIdentifier } from '../../schema/wire.ts';
 
 export interface RegistryService {
   /** The URL without credentials, which is safe to show. */
@@ -19,7 +19,7 @@ export interface RegistryService {
    * Returns the schema that a frame refers to, or undefined if the registry does not have it.
    * @param subject the subject to report if the schema is registered under several
    */
-  findSchema(name: SchemaName, subject?: string): Promise<RegisteredSchema | undefined>;
+  findSchema(name: SchemaIdentifier, subject?: string): Promise<RegisteredSchema | undefined>;
   /** Returns the schema with the text of all its transitive references. */
   loadSource(schema: NewSchema): Promise<SchemaSource>;
   /** Returns the subject's version that equals this schema, if any. */

@@ -7,7 +7,7 @@ import { basename } from 'node:path';
 import type { Localizer } from '../../base/localizer.ts';
 import type { SchemaInfo } from '../../messages/decoded.ts';
 import type { Schema, SchemaSource } from '../../schema/schema.ts';
-import type { SchemaName } from '../../schema/wire.ts';
+import type { SchemaIdentifier } from '../../schema/wire.ts';
 import { type RegisteredSchema, RegistryError, type RegistryService } from './registryService.ts';
 import { readSchemaFile } from './schemaFile.ts';
 import type { SchemaChoice } from './topicChoices.ts';
@@ -60,7 +60,7 @@ export class SchemaCache {
   }
 
   /** @param subject the topic's default subject */
-  async getByName(name: SchemaName, subject: string): Promise<SchemaLookup> {
+  async getByName(name: SchemaIdentifier, subject: string): Promise<SchemaLookup> {
     const { l10n, registry } = this.#options;
     const id = 'id' in name ? name.id : 'guid' in name ? name.guid : name.uuid;
     if (name.type === 'glue' || name.type === 'azure') {

@@ -6,7 +6,7 @@ import { readdir, readFile, realpath, stat } from 'node:fs/promises';
 import { basename, dirname, extname, isAbsolute, join, relative, resolve, sep } from 'node:path';
 import { decodeText } from '../../base/decodeText.ts';
 import { getMember, parseJson } from '../../schema/exactJson.ts';
-import { limits, SchemaError, type SchemaKind, type SchemaSource } from '../../schema/schema.ts';
+import { SchemaError, type SchemaKind, type SchemaSource, schemaLimits } from '../../schema/schema.ts';
 
 export interface SchemaFileOptions {
   /** Folders to search for imports, after the file's folder and its ancestors. */
@@ -154,7 +154,8 @@ async function readText(path: string, root: string | undefined): Promise<string>
     if (!(await isInsideRoot(path, root))) throw new Error(`it is outside ${root}. Move it into that folder`);
     const stats = await stat(path);
     if (!stats.isFile()) throw new Error('it is not a file');
-    if (stats.size > limits.characters) throw new Error(`it has more than ${limits.characters} bytes`);
+    if (stats.size > schemaLimits.characters)
+      throw new Error(`it has more than ${schemaLimits.characters} bytes`);
     const decoded = decodeText(await readFile(path));
     if (decoded === undefined) throw new Error('it is not a text file');
     return decoded.text;

@@ -9,7 +9,7 @@ import { decodeText } from '../../base/decodeText.ts';
 import { lineNumberAt } from '../../base/lineIndex.ts';
 import { getMember, type JsonNode, parseJson, toPlainValue } from '../../schema/exactJson.ts';
 import type { SchemaOrigin } from '../../schema/origin.ts';
-import type { Side } from '../../schema/wire.ts';
+import type { RecordSide } from '../../schema/wire.ts';
 
 export const choicesPath = '.eddy/schemas.json';
 
@@ -36,7 +36,7 @@ export interface SchemaChoice extends SchemaChoiceEntry {
 export interface TopicChoice extends SchemaChoice {
   /** A topic name, in which `*` matches any characters. */
   readonly topic: string;
-  readonly side: Side;
+  readonly side: RecordSide;
 }
 
 export interface TopicChoices {
@@ -53,7 +53,7 @@ export const noChoices: TopicChoices = { choices: [], protoPaths: [], problems: 
 export function findTopicChoice(
   { choices }: TopicChoices,
   topic: string,
-  side: Side,
+  side: RecordSide,
 ): TopicChoice | undefined {
   const sideChoices = choices.filter((choice) => choice.side === side);
   return (

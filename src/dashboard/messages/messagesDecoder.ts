@@ -3,7 +3,7 @@ import type { Disposable } from '../../base/disposable.ts';
 import type { InspectedPayload, RecordDecoder } from '../../client/schemas/recordDecoder.ts';
 import type { SchemaInfo } from '../../messages/decoded.ts';
 import type { StoredRecord } from '../../messages/message.ts';
-import type { Side } from '../../schema/wire.ts';
+import type { RecordSide } from '../../schema/wire.ts';
 
 export interface TopicDecoder {
   readonly decoder: RecordDecoder;
@@ -18,13 +18,13 @@ export interface TopicSchemas {
    * Prompts for a way to decode. Returns false if nothing changed.
    * @param messages The message types of the current Protobuf schema.
    */
-  choose(topic: string, side: Side, messages: readonly string[]): Promise<boolean>;
+  choose(topic: string, side: RecordSide, messages: readonly string[]): Promise<boolean>;
   open(schema: SchemaInfo): Promise<void>;
   /** Fires when the workspace's schema settings or a schema file are saved. */
   onDidSave(listener: () => void): Disposable;
 }
 
-export type InspectedSides = { readonly [side in Side]?: InspectedPayload | undefined };
+export type InspectedSides = { readonly [side in RecordSide]?: InspectedPayload | undefined };
 
 export class MessagesDecoder {
   readonly #schemas: TopicSchemas;
@@ -64,12 +64,12 @@ export class MessagesDecoder {
   }
 
   /** Prompts for another schema. Returns false if nothing changed. */
-  async choose(record: StoredRecord | undefined, side: Side): Promise<boolean> {
+  async choose(record: StoredRecord | undefined, side: RecordSide): Promise<boolean> {
     const messages = (await this.inspect(record))[side]?.messages ?? [];
     return record !== undefined && (await this.#schemas.choose(record.topic, side, messages));
   }
 
-  async open(record: StoredRecord | undefined, side: Side): Promise<void> {
+  async open(record: StoredRecord | undefined, side: RecordSide): Promise<void> {
     const schema = (await this.inspect(record))[side]?.decoded.schema;
     if (schema !== undefined) await this.#schemas.open(schema);
   }

@@ -5,7 +5,7 @@ import type { TimeRange } from '../../messages/buckets.ts';
 import type { SchemaInfo } from '../../messages/decoded.ts';
 import type { FilterError } from '../../messages/filter.ts';
 import type { Unjudged } from '../../messages/unjudged.ts';
-import type { Side } from '../../schema/wire.ts';
+import type { RecordSide } from '../../schema/wire.ts';
 import type { Draft } from '../publish/publishRequests.ts';
 import type { MessagesQuery, RecordPart, RecordPosition } from './messagesRequests.ts';
 
@@ -13,7 +13,7 @@ export type { TimeRange } from '../../messages/buckets.ts';
 export type { SchemaInfo } from '../../messages/decoded.ts';
 export type { FilterError, RecordsFilter } from '../../messages/filter.ts';
 export type { Unjudged } from '../../messages/unjudged.ts';
-export type { Side } from '../../schema/wire.ts';
+export type { RecordSide as Side } from '../../schema/wire.ts';
 
 /** A message from the host to the Messages view. */
 export type MessagesUpdate =
@@ -136,7 +136,7 @@ export interface RecordRow extends RecordPosition {
   readonly value: string;
   readonly kind: ValueKind;
   /** The reason why a key or value that seems to have a schema could not be decoded. */
-  readonly undecoded?: { readonly [side in Side]: string | undefined };
+  readonly undecoded?: { readonly [side in RecordSide]: string | undefined };
   /** The values of the custom columns. A missing value is null. */
   readonly cells: readonly (string | null)[];
   /** True if the record was sent back to its original topic since the dashboard was opened. */

@@ -17,8 +17,8 @@ import { schemaExampleText } from '../../kafkaFile/schemaExample.ts';
 import { type SchemaFormat, writeSchemaFormat } from '../../kafkaFile/schemaFormat.ts';
 import { parseSchemaFormat, tryEncoding } from '../../kafkaFile/schemaUses.ts';
 import type { TemplateFunctions } from '../../kafkaFile/template.ts';
-import { formatOfKind, readOrigin } from '../../schema/origin.ts';
-import type { Side } from '../../schema/wire.ts';
+import { formatNameByKind, parseSchemaOrigin } from '../../schema/origin.ts';
+import type { RecordSide } from '../../schema/wire.ts';
 import type { DashboardFrame } from '../viewSession.ts';
 import type { SchemaStatus } from './publishProtocol.ts';
 import type { SchemaAction, SchemaField } from './publishRequests.ts';
@@ -29,7 +29,7 @@ export interface FormSchemas {
   /** Prompts for a schema. Returns undefined if the user cancels. */
   pick(
     topic: string,
-    side: Side,
+    side: RecordSide,
     registry: RegistryService | undefined,
   ): Promise<Omit<SchemaFormat, 'name'> | undefined>;
   open(encoder: TopicEncoder): Promise<void>;
@@ -44,7 +44,7 @@ export class DraftSchemas {
   readonly #loadTemplates: () => Promise<TemplateFunctions>;
   readonly #recent = new RecentEncoders();
   /** The last field that was checked on each side. Results for earlier ones are discarded. */
-  readonly #latestFields = new Map<Side, SchemaField>();
+  readonly #latestFields = new Map<RecordSide, SchemaField>();
 
   constructor(idLabel: Frame, schemas: FormSchemas, loadTemplates: () => Promise<TemplateFunctions>) {
     this.#frame = idLabel;
@@ -95,7 +95,7 @@ export class DraftSchemas {
   #load({ topic, side, format, schema }: SchemaField): Promise<LoadedEncoder> {
     const requested = parseSchemaFormat(format, schema) ?? {
       kind: undefined,
-      origin: readOrigin(''),
+      origin: parseSchemaOrigin(''),
       message: undefined,
     };
     const request = { ...requested, topic, side };
@@ -133,12 +133,12 @@ export class DraftSchemas {
     const { l10n } = this.#deps;
     const idLabel = id === undefined ? l10n.t('no schema ID') : `ID ${id}`;
     return {
-      format: formatOfKind[kind],
+      format: formatNameByKind[kind],
       label:
         registered === undefined
           ? basename(file)
           : l10n.t('{0}, version {1}', registered.subject, registered.version),
-      detail: [name ?? formatOfKind[kind], ...(isUsable ? [idLabel] : [])].join(' · '),
+      detail: [name ?? formatNameByKind[kind], ...(isUsable ? [idLabel] : [])].join(' · '),
     };
   }
 }

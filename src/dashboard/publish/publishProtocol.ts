@@ -2,7 +2,7 @@
 import type { Acks } from '../../client/model.ts';
 import type { ProducerField } from '../../kafkaFile/producerFields.ts';
 import type { SchemaProblem } from '../../schema/schema.ts';
-import type { Side } from '../../schema/wire.ts';
+import type { RecordSide } from '../../schema/wire.ts';
 import type { Draft, SchemaField } from './publishRequests.ts';
 
 export type { ProducerField } from '../../kafkaFile/producerFields.ts';
@@ -15,8 +15,13 @@ export type PublishUpdate =
       readonly about: Omit<SchemaField, 'text'>;
       readonly status: SchemaStatus;
     }
-  | { readonly type: 'schemaPicked'; readonly side: Side; readonly format: string; readonly schema: string }
-  | { readonly type: 'schemaExample'; readonly side: Side; readonly text: string }
+  | {
+      readonly type: 'schemaPicked';
+      readonly side: RecordSide;
+      readonly format: string;
+      readonly schema: string;
+    }
+  | { readonly type: 'schemaExample'; readonly side: RecordSide; readonly text: string }
   /** Restores a large value from the previous page's form. */
   | { readonly type: 'largeValue'; readonly value: string }
   /** The validation problems that prevented publishing. */

@@ -3,7 +3,7 @@
  * else messages from the topic.
  */
 import type { SchemaField } from '../../schema/schema.ts';
-import type { Side } from '../../schema/wire.ts';
+import type { RecordSide } from '../../schema/wire.ts';
 import { findProperty, type Span, shiftSpan, truncateText } from '../syntax.ts';
 import { type CursorContext, expandSpan, textBefore } from './cursorContext.ts';
 import { inferFields, tokenizeJson, unquote } from './looseJson.ts';
@@ -13,7 +13,7 @@ import type { CompletionSuggestion } from './suggestion.ts';
 export function completeJson(
   context: CursorContext,
   facts: ServiceData,
-  side: Side,
+  side: RecordSide,
 ): readonly CompletionSuggestion[] {
   const { part, offset } = context;
   const at = offset - part.start;
@@ -97,7 +97,7 @@ const maxProducerSamples = 20;
 function fieldsAt(
   { file, block: currentBlock }: CursorContext,
   { schema, messages = [] }: ServiceData,
-  side: Side,
+  side: RecordSide,
   path: readonly string[],
 ): readonly SchemaField[] {
   if (schema !== undefined) return schema.fieldsAt(path);

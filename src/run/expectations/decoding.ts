@@ -8,7 +8,7 @@ import { RecordDecoder } from '../../client/schemas/recordDecoder.ts';
 import { type DataFormat, decode } from '../../kafkaFile/formats.ts';
 import type { ConsumerPlan } from '../../kafkaFile/plan.ts';
 import type { StoredRecord } from '../../messages/message.ts';
-import type { Side } from '../../schema/wire.ts';
+import type { RecordSide } from '../../schema/wire.ts';
 import { consumerSchemaChoices } from '../consumerChoices.ts';
 import type { RunContext } from '../runContext.ts';
 import type { TopicWatchOptions } from './topicWatch.ts';
@@ -22,7 +22,12 @@ export function createDecoder(plan: ConsumerPlan, context: RunContext): TopicWat
       .map((record) => applyFormat(record, 'value', plan.valueFormat, l10n));
 }
 
-function applyFormat(record: StoredRecord, side: Side, format: DataFormat, l10n: Localizer): StoredRecord {
+function applyFormat(
+  record: StoredRecord,
+  side: RecordSide,
+  format: DataFormat,
+  l10n: Localizer,
+): StoredRecord {
   const bytes = record[side];
   const isPlain = format.name === 'none' || (format.name === 'string' && format.encoding === 'utf8');
   if (bytes === null || isPlain || record.decoded?.[side] !== undefined) return record;

@@ -1,7 +1,7 @@
 /** Implements the `Schema` interface for Avro. */
 
 import { parseJson, printJson } from '../exactJson.ts';
-import { type Encoded, type Schema, SchemaError, type SchemaReference } from '../schema.ts';
+import { type EncodeResult, type Schema, SchemaError, type SchemaReference } from '../schema.ts';
 import { decodeAvro } from './decode.ts';
 import { AvroEncoder } from './encode.ts';
 import { createAvroExample } from './example.ts';
@@ -18,7 +18,7 @@ export function readAvro(text: string, references: readonly SchemaReference[]): 
     kind: 'AVRO',
     name: 'name' in type ? type.name : undefined,
     decode: (bytes) => printJson(decodeAvro(type, bytes)),
-    encode: (json): Encoded => {
+    encode: (json): EncodeResult => {
       const { node, problem } = parseJson(json);
       if (problem !== undefined) return { problems: [problem] };
       try {

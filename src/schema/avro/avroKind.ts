@@ -1,7 +1,7 @@
 /** The Avro implementation of the operations that each schema type provides. */
 import { getMember, type JsonNode, printJson } from '../exactJson.ts';
-import { nodeAt, readableJson, textOf, treeOf, withSortedNames } from '../jsonText.ts';
-import type { Kind } from '../kind.ts';
+import { nodeAt, parseJsonOrThrow, readableJson, stringValue, withSortedNames } from '../jsonText.ts';
+import type { SchemaKindHandler } from '../kind.ts';
 import type { Incompatibility, SchemaSource } from '../schema.ts';
 import { readAvro } from './avro.ts';
 import { type AvroIncompatibility, findAvroIncompatibilities } from './compatibility.ts';
@@ -9,21 +9,21 @@ import { NameQualifier } from './nameQualifier.ts';
 import { parseAvroSchema } from './parseSchema.ts';
 import type { AvroType } from './types.ts';
 
-export const avro: Kind = {
+export const avro: SchemaKindHandler = {
   read: ({ text, references }) => readAvro(text, references),
   problems: (source) => {
     parseSource(source);
     return [];
   },
   incompatibilities: (reader, writer) => {
-    const tree = treeOf(reader.text);
+    const tree = parseJsonOrThrow(reader.text);
     return findAvroIncompatibilities(parseSource(reader), parseSource(writer)).map((incompatibility) =>
       locateIncompatibility(incompatibility, tree),
     );
   },
-  canonicalText: ({ text }) => printJson(withSortedNames(new NameQualifier(treeOf(text)).node)),
+  canonicalText: ({ text }) => printJson(withSortedNames(new NameQualifier(parseJsonOrThrow(text)).node)),
   readableText: readableJson,
-  referencedNames: (text) => new NameQualifier(treeOf(text)).externalNames,
+  referencedNames: (text) => new NameQualifier(parseJsonOrThrow(text)).externalNames,
 };
 
 function parseSource({ text, references }: SchemaSource): AvroType {
@@ -42,7 +42,7 @@ function locateIncompatibility(incompatibility: AvroIncompatibility, reader: Jso
   const { start, end } = name ?? node;
   const isAboutFieldType = name !== undefined && field >= 0 && path.length > field + 2;
   const message = isAboutFieldType
-    ? `Field "${textOf(name)}": ${incompatibility.message}`
+    ? `Field "${stringValue(name)}": ${incompatibility.message}`
     : incompatibility.message;
-  return { ...incompatibility, message, place: { start, end } };
+  return { ...incompatibility, message, range: { start, end } };
 }

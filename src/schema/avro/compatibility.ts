@@ -2,7 +2,7 @@
  * Checks whether data written with one Avro schema can be read with another, by Avro's schema resolution
  * rules. Types and locations match Apache Avro's `SchemaCompatibility`, which registries return.
  */
-import { limits, SchemaError } from '../schema.ts';
+import { SchemaError, schemaLimits } from '../schema.ts';
 import {
   type AvroEnum,
   type AvroField,
@@ -57,7 +57,7 @@ class CompatibilityChecker {
     this.#cache.set(reader, readerCache);
     const cached = readerCache.get(writer);
     if (cached !== undefined) return cached;
-    if (++this.#depth > 3 * limits.depth)
+    if (++this.#depth > 3 * schemaLimits.depth)
       throw new SchemaError('Avro: the schemas have too many levels to compare.');
     readerCache.set(writer, []);
     const incompatibilities = this.#differences(reader, writer, path);

@@ -11,7 +11,7 @@ import {
   stringNode,
   toJsonNode,
 } from '../exactJson.ts';
-import { limits, SchemaError } from '../schema.ts';
+import { SchemaError, schemaLimits } from '../schema.ts';
 import { AvroReader } from './bytes.ts';
 import { formatDecimal } from './decimals.ts';
 import { AvroEncoder } from './encode.ts';
@@ -47,7 +47,8 @@ class AvroDecoder {
   }
 
   #read(type: AvroType): JsonNode {
-    if (++this.#nodes > limits.nodes) throw new SchemaError(`has more than ${limits.nodes} values`);
+    if (++this.#nodes > schemaLimits.nodes)
+      throw new SchemaError(`has more than ${schemaLimits.nodes} values`);
     switch (type.type) {
       case 'array': {
         const items: JsonNode[] = [];
@@ -128,7 +129,8 @@ class AvroDecoder {
   }
 
   #readAt(segment: string | number, type: AvroType): JsonNode {
-    if (this.#path.length >= limits.depth) throw new SchemaError(`has more than ${limits.depth} levels`);
+    if (this.#path.length >= schemaLimits.depth)
+      throw new SchemaError(`has more than ${schemaLimits.depth} levels`);
     this.#path.push(segment);
     const node = this.#read(type);
     this.#path.pop();
@@ -147,7 +149,7 @@ class AvroDecoder {
         this.#reader.long();
       }
       total += count;
-      if (total > limits.items) throw new SchemaError(`has more than ${limits.items} items`);
+      if (total > schemaLimits.items) throw new SchemaError(`has more than ${schemaLimits.items} items`);
       for (; count > 0; count--) readItem();
     }
   }

@@ -10,7 +10,7 @@ import {
   objectNode,
   stringNode,
 } from '../exactJson.ts';
-import { type Encoded, limits, SchemaError, type SchemaProblem } from '../schema.ts';
+import { type EncodeResult, SchemaError, type SchemaProblem, schemaLimits } from '../schema.ts';
 import { AvroWriter } from './bytes.ts';
 import { type AvroScalar, formatAlternatives, parseFloatNode, writeScalar } from './scalars.ts';
 import {
@@ -33,9 +33,9 @@ interface UnionCandidate {
 /** More problems than this would not help the user. */
 const maxProblems = 100;
 /** Each JSON level adds two levels if it has a union. Only defaults can nest deeper. */
-const maxDepth = 3 * limits.depth;
+const maxDepth = 3 * schemaLimits.depth;
 /** Enough for a value of the maximum size, if its unions are small. */
-const maxSteps = 5 * limits.nodes;
+const maxSteps = 5 * schemaLimits.nodes;
 
 /** Encodes values. The messages of thrown errors continue the sentence "The value …". */
 export class AvroEncoder {
@@ -52,7 +52,7 @@ export class AvroEncoder {
   #depth = 0;
 
   /** @throws {SchemaError} If encoding exceeds the step or depth limit. */
-  encode(type: AvroType, node: JsonNode): Encoded {
+  encode(type: AvroType, node: JsonNode): EncodeResult {
     this.#write(type, node);
     if (this.#problems.length > 0) return { problems: this.#problems.slice(0, maxProblems) };
     return { bytes: this.#writer.toBytes() };

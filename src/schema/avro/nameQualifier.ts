@@ -10,7 +10,7 @@ import {
   objectNode,
   stringNode,
 } from '../exactJson.ts';
-import { textOf } from '../jsonText.ts';
+import { stringValue } from '../jsonText.ts';
 import { fullName } from './parseSchema.ts';
 import { primitives } from './types.ts';
 
@@ -29,7 +29,7 @@ export class NameQualifier {
     if (node.type === 'array') return arrayNode(node.items.map((item) => this.#qualifyType(item, namespace)));
     const type = getMember(node, 'type');
     if (node.type !== 'object' || type === undefined) return node;
-    switch (textOf(type)) {
+    switch (stringValue(type)) {
       case 'array':
         return this.#qualifyMember(node, 'items', namespace);
       case 'map':
@@ -55,8 +55,8 @@ export class NameQualifier {
 
   #qualifyDefinition(node: JsonObject, enclosingNamespace: string): JsonNode {
     const name = fullName(
-      textOf(getMember(node, 'name')) ?? '',
-      textOf(getMember(node, 'namespace')) ?? enclosingNamespace,
+      stringValue(getMember(node, 'name')) ?? '',
+      stringValue(getMember(node, 'namespace')) ?? enclosingNamespace,
     );
     const namespace = name.slice(0, Math.max(0, name.lastIndexOf('.')));
     this.#defined.add(name);

@@ -3,8 +3,8 @@
  * such schemas. As in Avro, a logical type that does not match its type is ignored.
  */
 import { getMember, type JsonNode, type JsonString, parseJson, printJson } from '../exactJson.ts';
-import { textOf } from '../jsonText.ts';
-import { limits, SchemaError, type SchemaReference, type TextPlace } from '../schema.ts';
+import { stringValue } from '../jsonText.ts';
+import { SchemaError, type SchemaReference, schemaLimits, type TextRange } from '../schema.ts';
 import { readLogicalType } from './logicalTypes.ts';
 import { type AvroField, type AvroRecord, type AvroType, avroTypeName, primitives } from './types.ts';
 
@@ -39,7 +39,7 @@ class SchemaParser {
   readonly #path: string[] = [];
   #depth = 0;
   /** While a reference is parsed, this is the position in the main schema that uses it. */
-  #referenceSite: TextPlace | undefined;
+  #referenceSite: TextRange | undefined;
 
   constructor(references: readonly SchemaReference[]) {
     this.#references = [...references];
@@ -52,7 +52,7 @@ class SchemaParser {
   }
 
   #parseType(node: JsonNode, scope: ParseScope): AvroType {
-    if (++this.#depth > limits.depth) this.#fail(`more than ${limits.depth} nested types`, node);
+    if (++this.#depth > schemaLimits.depth) this.#fail(`more than ${schemaLimits.depth} nested types`, node);
     const type = this.#parseTypeNode(node, scope);
     this.#depth--;
     return type;
@@ -129,7 +129,7 @@ class SchemaParser {
   ): AvroType {
     const name = fullName(
       this.#requireString(node, 'name'),
-      textOf(getMember(node, 'namespace')) ?? outerScope.namespace,
+      stringValue(getMember(node, 'namespace')) ?? outerScope.namespace,
     );
     const other = outerScope.defined.get(name);
     // Apache Avro allows a definition to be repeated if it is identical.
@@ -151,7 +151,7 @@ class SchemaParser {
   #parseEnum(node: JsonNode, named: TypeNames): AvroType {
     const symbols = stringItems(this.#requireMember(node, 'symbols'));
     const indexes = new Map(symbols.map((symbol, index) => [symbol, index]));
-    return { type: 'enum', ...named, symbols, indexes, default: textOf(getMember(node, 'default')) };
+    return { type: 'enum', ...named, symbols, indexes, default: stringValue(getMember(node, 'default')) };
   }
 
   #parseFixed(node: JsonNode, named: TypeNames): AvroType {
@@ -195,12 +195,12 @@ class SchemaParser {
 
   #requireString(node: JsonNode, name: string): string {
     return (
-      textOf(this.#requireMember(node, name)) ||
+      stringValue(this.#requireMember(node, name)) ||
       this.#fail(`"${name}" must be text`, this.#requireMember(node, name))
     );
   }
 
-  #fail(message: string, range: TextPlace): never {
+  #fail(message: string, range: TextRange): never {
     const prefix = this.#path.length > 0 ? `${this.#path.join(', ')}: ` : '';
     const end = message.endsWith('.') ? '' : '.';
     throw new SchemaError(`Invalid Avro schema: ${prefix}${message}${end}`, this.#referenceSite ?? range);
@@ -212,5 +212,5 @@ export function fullName(name: string, namespace: string): string {
 }
 
 function stringItems(node: JsonNode | undefined): readonly string[] {
-  return node?.type === 'array' ? node.items.flatMap((item) => textOf(item) ?? []) : [];
+  return node?.type === 'array' ? node.items.flatMap((item) => stringValue(item) ?? []) : [];
 }

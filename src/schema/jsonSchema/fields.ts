@@ -2,28 +2,35 @@
 import type { SchemaField } from '../schema.ts';
 import type { Subschema } from './subschema.ts';
 
-export function fieldsAt(root: Subschema, path: readonly string[]): readonly SchemaField[] {
-  const below = (schemas: readonly Subschema[], name: string) =>
-    withBranches(schemas.flatMap((one) => one.part('properties', name) ?? one.list('additionalProperties')));
+export function jsonSchemaFieldsAt(root: Subschema, path: readonly string[]): readonly SchemaField[] {
+  const childSchemas = (schemas: readonly Subschema[], name: string) =>
+    withBranches(
+      schemas.flatMap(
+        (subschema) => subschema.part('properties', name) ?? subschema.list('additionalProperties'),
+      ),
+    );
   return path
-    .reduce(below, withBranches([root]))
+    .reduce(childSchemas, withBranches([root]))
     .flatMap((schema) => [...(schema.parts.get('properties') ?? [])])
     .map(([name, schema]) => {
       const branches = withBranches([schema]);
       return {
         name,
         type: branches.find(({ values }) => values.has('type'))?.types.join(' | ') ?? '',
-        symbols: branches.flatMap((one) => [...one.texts('const'), ...one.texts('enum')]),
+        symbols: branches.flatMap((subschema) => [
+          ...subschema.strings('const'),
+          ...subschema.strings('enum'),
+        ]),
       };
     });
 }
 
-const branching = ['$ref', 'allOf', 'anyOf', 'oneOf', 'then', 'else', 'items'];
+const branchKeywords = ['$ref', 'allOf', 'anyOf', 'oneOf', 'then', 'else', 'items'];
 
 function withBranches(schemas: readonly Subschema[]): readonly Subschema[] {
   const all = new Set(schemas);
   for (const schema of all) {
-    for (const branch of branching.flatMap((keyword) => schema.list(keyword))) all.add(branch);
+    for (const branch of branchKeywords.flatMap((keyword) => schema.list(keyword))) all.add(branch);
   }
   return [...all];
 }

@@ -4,19 +4,19 @@
 import { getMember, type JsonMember, type JsonNode, type JsonObject } from '../exactJson.ts';
 import { bounds, typeNames } from './subschema.ts';
 
-export interface Keyword {
+export interface KeywordRule {
   /** How it holds subschemas, if it does. */
   readonly holds?: 'one' | 'many';
   readonly expected: string;
-  fits(node: JsonNode): boolean;
+  isValid(node: JsonNode): boolean;
 }
 
-const ofType = (type: JsonNode['type'], expected: string): Keyword => ({
+const ofType = (type: JsonNode['type'], expected: string): KeywordRule => ({
   expected,
-  fits: (node) => node.type === type,
+  isValid: (node) => node.type === type,
 });
 const isType = (node: JsonNode): boolean => node.type === 'string' && typeNames.includes(node.value);
-const all = (names: string, keyword: Keyword): [string, Keyword][] =>
+const sameRuleFor = (names: string, keyword: KeywordRule): [string, KeywordRule][] =>
   names.split(' ').map((name) => [name, keyword]);
 
 /** Each applies to an object only if that has the property. */
@@ -25,37 +25,43 @@ export const dependentKeywords: readonly string[] = ['dependencies', 'dependentR
 /** The dynamic ones are followed as if they were `$ref`. */
 export const referenceKeywords: readonly string[] = ['$ref', '$dynamicRef', '$recursiveRef'];
 
-export const keywords: ReadonlyMap<string, Keyword> = new Map([
-  ...all(
+export const keywords: ReadonlyMap<string, KeywordRule> = new Map([
+  ...sameRuleFor(
     'not if then else items contains propertyNames additionalProperties unevaluatedProperties unevaluatedItems',
-    { holds: 'one', expected: 'a schema', fits: () => true },
+    { holds: 'one', expected: 'a schema', isValid: () => true },
   ),
-  ...all('allOf anyOf oneOf prefixItems', { holds: 'many', ...ofType('array', 'an array of schemas') }),
-  ...all(`properties patternProperties $defs definitions ${dependentKeywords.join(' ')}`, {
+  ...sameRuleFor('allOf anyOf oneOf prefixItems', {
+    holds: 'many',
+    ...ofType('array', 'an array of schemas'),
+  }),
+  ...sameRuleFor(`properties patternProperties $defs definitions ${dependentKeywords.join(' ')}`, {
     holds: 'many',
     ...ofType('object', 'an object'),
   }),
-  ...all(
+  ...sameRuleFor(
     `minContains maxContains ${bounds.map(({ keyword }) => keyword).join(' ')}`,
     ofType('number', 'a number'),
   ),
-  ...all(`pattern format ${referenceKeywords.join(' ')}`, ofType('string', 'a string')),
+  ...sameRuleFor(`pattern format ${referenceKeywords.join(' ')}`, ofType('string', 'a string')),
   ['uniqueItems', ofType('boolean', 'true or false')],
   ['enum', ofType('array', 'an array')],
-  ['const', { expected: 'a value', fits: () => true }],
-  ['multipleOf', { expected: 'a number above 0', fits: (node) => node.type === 'number' && node.value > 0 }],
+  ['const', { expected: 'a value', isValid: () => true }],
+  [
+    'multipleOf',
+    { expected: 'a number above 0', isValid: (node) => node.type === 'number' && node.value > 0 },
+  ],
   [
     'required',
     {
       expected: 'an array of property names',
-      fits: (node) => node.type === 'array' && node.items.every(({ type }) => type === 'string'),
+      isValid: (node) => node.type === 'array' && node.items.every(({ type }) => type === 'string'),
     },
   ],
   [
     'type',
     {
       expected: `one of ${typeNames.join(', ')}, or an array of them`,
-      fits: (node) =>
+      isValid: (node) =>
         node.type === 'array'
           ? node.items.length <= typeNames.length && node.items.every(isType)
           : isType(node),
@@ -63,10 +69,10 @@ export const keywords: ReadonlyMap<string, Keyword> = new Map([
   ],
 ]);
 
-/** By the names of draft 2020-12. @param isOld before draft 2019-09, where nothing beside a `$ref` counts */
-export function modernMembers(node: JsonObject, isOld: boolean): ReadonlyMap<string, JsonMember> {
+/** By the names of draft 2020-12. @param isLegacyDraft before draft 2019-09, where nothing beside a `$ref` counts */
+export function normalizeKeywords(node: JsonObject, isLegacyDraft: boolean): ReadonlyMap<string, JsonMember> {
   const members = new Map(node.members.map((member) => [member.name.value, member]));
-  if (isOld && members.has('$ref')) {
+  if (isLegacyDraft && members.has('$ref')) {
     return new Map([...members].filter(([name]) => ['$ref', '$defs', 'definitions'].includes(name)));
   }
   const rename = (from: string, to: string): void => {

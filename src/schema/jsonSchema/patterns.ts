@@ -2,18 +2,18 @@
  * Regular expressions of a schema, matched by RE2 in linear time. It has no lookaround and no backreferences.
  */
 import { RE2JS } from 're2js';
-import type { Budget } from './budget.ts';
+import type { StepBudget } from './budget.ts';
 
 /** Repeats multiply what is compiled of it. */
 const maxLength = 2000;
 
-export class Patterns {
+export class PatternMatcher {
   /** Whether one was asked for that RE2 cannot match. */
   hasSkipped = false;
   readonly #compiled = new Map<string, RE2JS | undefined>();
-  readonly #budget: Budget;
+  readonly #budget: StepBudget;
 
-  constructor(budget: Budget) {
+  constructor(budget: StepBudget) {
     this.#budget = budget;
   }
 

@@ -3,21 +3,21 @@
  * resolved.
  */
 import { type JsonNode, toJsonNode } from '../exactJson.ts';
-import type { TextPlace } from '../schema.ts';
+import type { TextRange } from '../schema.ts';
 
 export class Subschema {
   /** As written, with annotations such as `default`. */
   readonly node: JsonNode;
   /** Of its name in the schema's own text; undefined in a reference. */
-  readonly place: TextPlace | undefined;
+  readonly place: TextRange | undefined;
   /** Keywords that hold plain values. */
   readonly values = new Map<string, JsonNode>();
   /** Keywords that hold subschemas: by name, by index, or a single one under ''. */
   readonly parts = new Map<string, ReadonlyMap<string, Subschema>>();
 
-  constructor(node: JsonNode, place?: TextPlace) {
+  constructor(node: JsonNode, range?: TextRange) {
     this.node = node;
-    this.place = place && { start: place.start, end: place.end };
+    this.place = range && { start: range.start, end: range.end };
   }
 
   get isFalse(): boolean {
@@ -30,7 +30,7 @@ export class Subschema {
 
   /** The types that it allows. */
   get types(): readonly string[] {
-    return this.values.has('type') ? this.texts('type') : typeNames;
+    return this.values.has('type') ? this.strings('type') : typeNames;
   }
 
   allows(type: string): boolean {
@@ -63,12 +63,12 @@ export class Subschema {
     return node === undefined ? [] : node.type === 'array' ? node.items : [node];
   }
 
-  texts(keyword: string): readonly string[] {
+  strings(keyword: string): readonly string[] {
     return this.items(keyword).flatMap((item) => (item.type === 'string' ? item.value : []));
   }
 }
 
-export const anything = new Subschema(toJsonNode(true));
+export const anySchema = new Subschema(toJsonNode(true));
 
 export const typeNames: readonly string[] = [
   'object',
@@ -80,28 +80,32 @@ export const typeNames: readonly string[] = [
   'null',
 ];
 
-export interface Bound {
+export interface BoundKeyword {
   readonly keyword: string;
   /** The type whose value or size is bound. */
   readonly type: JsonNode['type'];
-  readonly words: 'at least' | 'at most' | 'more than' | 'less than';
+  readonly comparison: 'at least' | 'at most' | 'more than' | 'less than';
 }
 
-export const bounds: readonly Bound[] = [
-  { keyword: 'minimum', type: 'number', words: 'at least' },
-  { keyword: 'maximum', type: 'number', words: 'at most' },
-  { keyword: 'exclusiveMinimum', type: 'number', words: 'more than' },
-  { keyword: 'exclusiveMaximum', type: 'number', words: 'less than' },
-  { keyword: 'minLength', type: 'string', words: 'at least' },
-  { keyword: 'maxLength', type: 'string', words: 'at most' },
-  { keyword: 'minItems', type: 'array', words: 'at least' },
-  { keyword: 'maxItems', type: 'array', words: 'at most' },
-  { keyword: 'minProperties', type: 'object', words: 'at least' },
-  { keyword: 'maxProperties', type: 'object', words: 'at most' },
+export const bounds: readonly BoundKeyword[] = [
+  { keyword: 'minimum', type: 'number', comparison: 'at least' },
+  { keyword: 'maximum', type: 'number', comparison: 'at most' },
+  { keyword: 'exclusiveMinimum', type: 'number', comparison: 'more than' },
+  { keyword: 'exclusiveMaximum', type: 'number', comparison: 'less than' },
+  { keyword: 'minLength', type: 'string', comparison: 'at least' },
+  { keyword: 'maxLength', type: 'string', comparison: 'at most' },
+  { keyword: 'minItems', type: 'array', comparison: 'at least' },
+  { keyword: 'maxItems', type: 'array', comparison: 'at most' },
+  { keyword: 'minProperties', type: 'object', comparison: 'at least' },
+  { keyword: 'maxProperties', type: 'object', comparison: 'at most' },
 ];
 
-export function isWithin(value: number | bigint, { words }: Bound, limit: number | bigint): boolean {
-  switch (words) {
+export function isWithin(
+  value: number | bigint,
+  { comparison }: BoundKeyword,
+  limit: number | bigint,
+): boolean {
+  switch (comparison) {
     case 'at least':
       return value >= limit;
     case 'at most':

@@ -9,16 +9,16 @@ import {
   printJson,
 } from '../exactJson.ts';
 import type { SchemaProblem } from '../schema.ts';
-import { Budget } from './budget.ts';
+import { StepBudget } from './budget.ts';
 import { dependentKeywords } from './keywords.ts';
-import { Patterns } from './patterns.ts';
-import { anything, bounds, isWithin, type Subschema } from './subschema.ts';
-import { formats, identityOf, isMultiple, typeOf } from './values.ts';
+import { PatternMatcher } from './patterns.ts';
+import { anySchema, bounds, isWithin, type Subschema } from './subschema.ts';
+import { equalityKey, isMultiple, jsonSchemaType, stringFormats } from './values.ts';
 
 const maxProblems = 100;
 
 /** Of one value and one subschema. */
-class Outcome {
+class ValidationResult {
   readonly problems: SchemaProblem[] = [];
   /**
    * The properties or items that a keyword has looked at, for `unevaluatedProperties` and `unevaluatedItems`.
@@ -32,13 +32,13 @@ class Outcome {
   }
 
   /** Of an object or array only the bracket is marked, so that problems inside it stay visible. */
-  refuse({ type, start, end }: JsonNode, message: string): void {
+  reject({ type, start, end }: JsonNode, message: string): void {
     this.add([{ start, end: type === 'object' || type === 'array' ? start + 1 : end, message }]);
   }
 
-  refuseType(node: JsonNode, types: readonly string[]): void {
+  rejectType(node: JsonNode, types: readonly string[]): void {
     this.expectedTypes = types;
-    this.refuse(node, `Expected ${formatAlternatives(types)}, found ${node.type}.`);
+    this.reject(node, `Expected ${formatAlternatives(types)}, found ${node.type}.`);
   }
 
   add(problems: readonly SchemaProblem[]): void {
@@ -46,7 +46,7 @@ class Outcome {
   }
 
   /** Of another subschema for the same value. */
-  join(other: Outcome): void {
+  merge(other: ValidationResult): void {
     this.add(other.problems);
     this.expectedTypes ??= other.expectedTypes;
     for (const node of other.evaluated) this.evaluated.add(node);
@@ -54,13 +54,13 @@ class Outcome {
 }
 
 /** All its checks share one budget, and throw a `SchemaError` when that is spent. */
-export class Validator {
-  readonly budget = new Budget();
-  readonly patterns = new Patterns(this.budget);
+export class JsonSchemaValidator {
+  readonly budget = new StepBudget();
+  readonly patterns = new PatternMatcher(this.budget);
   readonly #enums = new Map<Subschema, ReadonlySet<string>>();
 
   problems(schema: Subschema, node: JsonNode): readonly SchemaProblem[] {
-    return this.#check(schema, node).problems.sort((one, other) => one.start - other.start);
+    return this.#check(schema, node).problems.sort((a, b) => a.start - b.start);
   }
 
   accepts(schema: Subschema, node: JsonNode): boolean {
@@ -68,173 +68,181 @@ export class Validator {
   }
 
   identity(node: JsonNode): string {
-    const identity = identityOf(node);
+    const identity = equalityKey(node);
     this.budget.spend(1 + identity.length / 4);
     return identity;
   }
 
-  #check(schema: Subschema, node: JsonNode): Outcome {
+  #check(schema: Subschema, node: JsonNode): ValidationResult {
     return this.budget.nested(() => {
-      const outcome = new Outcome();
+      const result = new ValidationResult();
       this.budget.spend(node.type === 'number' ? node.text.length / 10 : 0);
-      if (schema.isFalse) outcome.refuse(node, 'The schema allows no value here. Remove it.');
-      else if (!schema.allows(typeOf(node))) outcome.refuseType(node, schema.types);
-      if (!outcome.isValid) return outcome;
-      this.#choices(schema, node, outcome);
-      this.#bounds(schema, node, outcome);
-      this.#combined(schema, node, outcome);
-      if (node.type === 'string') this.#string(schema, node, outcome);
-      if (node.type === 'array') this.#array(schema, node, outcome);
-      if (node.type === 'object') this.#object(schema, node, outcome);
-      return outcome;
+      if (schema.isFalse) result.reject(node, 'The schema allows no value here. Remove it.');
+      else if (!schema.allows(jsonSchemaType(node))) result.rejectType(node, schema.types);
+      if (!result.isValid) return result;
+      this.#checkChoices(schema, node, result);
+      this.#checkBounds(schema, node, result);
+      this.#checkCombinators(schema, node, result);
+      if (node.type === 'string') this.#checkString(schema, node, result);
+      if (node.type === 'array') this.#checkArray(schema, node, result);
+      if (node.type === 'object') this.#checkObject(schema, node, result);
+      return result;
     });
   }
 
-  #choices(schema: Subschema, node: JsonNode, outcome: Outcome): void {
-    const only = schema.values.get('const');
-    if (only && this.identity(only) !== this.identity(node))
-      outcome.refuse(node, `Expected ${printJson(only)}.`);
+  #checkChoices(schema: Subschema, node: JsonNode, result: ValidationResult): void {
+    const constant = schema.values.get('const');
+    if (constant && this.identity(constant) !== this.identity(node))
+      result.reject(node, `Expected ${printJson(constant)}.`);
     if (!schema.values.has('enum')) return;
     const choices = schema.items('enum');
-    const known = this.#enums.get(schema) ?? new Set(choices.map(identityOf));
-    this.#enums.set(schema, known);
-    if (known.has(this.identity(node))) return;
-    const shown = choices.map((choice) => printJson(choice));
-    this.budget.spend(shown.join().length / 4);
-    outcome.refuse(
+    const allowed = this.#enums.get(schema) ?? new Set(choices.map(equalityKey));
+    this.#enums.set(schema, allowed);
+    if (allowed.has(this.identity(node))) return;
+    const labels = choices.map((choice) => printJson(choice));
+    this.budget.spend(labels.join().length / 4);
+    result.reject(
       node,
-      shown.length === 0 ? '"enum" allows no value.' : `Expected ${formatAlternatives(shown)}.`,
+      labels.length === 0 ? '"enum" allows no value.' : `Expected ${formatAlternatives(labels)}.`,
     );
   }
 
-  #bounds(schema: Subschema, node: JsonNode, outcome: Outcome): void {
+  #checkBounds(schema: Subschema, node: JsonNode, result: ValidationResult): void {
     for (const bound of bounds) {
       const limit = bound.type === node.type ? schema.number(bound.keyword) : undefined;
       if (limit === undefined) continue;
-      const [what, size] = measure(node);
-      if (!isWithin(size, bound, limit)) outcome.refuse(node, `${what} must be ${bound.words} ${limit}.`);
+      const [subject, size] = measure(node);
+      if (!isWithin(size, bound, limit))
+        result.reject(node, `${subject} must be ${bound.comparison} ${limit}.`);
     }
     const step = schema.values.get('multipleOf');
     if (node.type === 'number' && step?.type === 'number' && !isMultiple(node, step)) {
-      outcome.refuse(node, `Expected a multiple of ${step.text}.`);
+      result.reject(node, `Expected a multiple of ${step.text}.`);
     }
   }
 
-  #combined(schema: Subschema, node: JsonNode, outcome: Outcome): void {
+  #checkCombinators(schema: Subschema, node: JsonNode, result: ValidationResult): void {
     for (const part of [...schema.list('$ref'), ...schema.list('allOf')])
-      outcome.join(this.#check(part, node));
+      result.merge(this.#check(part, node));
     for (const keyword of ['anyOf', 'oneOf']) {
       if (!schema.parts.has(keyword)) continue;
-      joinBranches(
+      mergeBranches(
         keyword,
         schema.list(keyword).map((part) => this.#check(part, node)),
         node,
-        outcome,
+        result,
       );
     }
     const not = schema.part('not');
-    if (not && this.accepts(not, node)) outcome.refuse(node, 'The schema excludes this value with "not".');
+    if (not && this.accepts(not, node)) result.reject(node, 'The schema excludes this value with "not".');
     const test = schema.part('if');
     if (test === undefined) return;
     const tested = this.#check(test, node);
-    if (tested.isValid) outcome.join(tested);
+    if (tested.isValid) result.merge(tested);
     const next = schema.part(tested.isValid ? 'then' : 'else');
-    if (next) outcome.join(this.#check(next, node));
+    if (next) result.merge(this.#check(next, node));
   }
 
-  #string(schema: Subschema, node: JsonString, outcome: Outcome): void {
+  #checkString(schema: Subschema, node: JsonString, result: ValidationResult): void {
     this.budget.spend(node.value.length / 20);
-    const [pattern] = schema.texts('pattern');
+    const [pattern] = schema.strings('pattern');
     if (pattern !== undefined && this.patterns.matches(pattern, node.value) === false) {
-      outcome.refuse(node, `Expected a string that matches ${pattern}`);
+      result.reject(node, `Expected a string that matches ${pattern}`);
     }
-    const [name = ''] = schema.texts('format');
-    const format = formats.get(name);
-    if (format && !format.shape.test(node.value))
-      outcome.refuse(node, `Expected the format ${name}, such as "${format.example}".`);
+    const [name = ''] = schema.strings('format');
+    const format = stringFormats.get(name);
+    if (format && !format.pattern.test(node.value))
+      result.reject(node, `Expected the format ${name}, such as "${format.example}".`);
   }
 
-  #array(schema: Subschema, node: JsonArray, outcome: Outcome): void {
+  #checkArray(schema: Subschema, node: JsonArray, result: ValidationResult): void {
     this.budget.spend(node.items.length);
-    this.#contains(schema, node, outcome);
+    this.#checkContains(schema, node, result);
     const unique = schema.values.get('uniqueItems');
     const seen = new Set<string>();
     for (const [index, item] of node.items.entries()) {
-      const rest = outcome.evaluated.has(item) ? undefined : schema.part('unevaluatedItems');
+      const rest = result.evaluated.has(item) ? undefined : schema.part('unevaluatedItems');
       const part = schema.part('prefixItems', String(index)) ?? schema.part('items') ?? rest;
-      if (part) this.#child(part, item, outcome);
+      if (part) this.#checkChild(part, item, result);
       if (unique?.type !== 'boolean' || !unique.value) continue;
       const identity = this.identity(item);
-      if (seen.has(identity)) outcome.refuse(item, 'This item appears twice. Items must be unique.');
+      if (seen.has(identity)) result.reject(item, 'This item appears twice. Items must be unique.');
       seen.add(identity);
     }
   }
 
-  #contains(schema: Subschema, node: JsonArray, outcome: Outcome): void {
-    const wanted = schema.part('contains');
-    if (wanted === undefined) return;
-    const found = node.items.filter((item) => this.accepts(wanted, item));
-    for (const item of found) outcome.evaluated.add(item);
-    const least = schema.number('minContains') ?? 1;
-    const most = schema.number('maxContains') ?? found.length;
-    if (found.length < least) outcome.refuse(node, `At least ${least} of the items must match "contains".`);
-    if (found.length > most) outcome.refuse(node, `At most ${most} of the items may match "contains".`);
+  #checkContains(schema: Subschema, node: JsonArray, result: ValidationResult): void {
+    const containsSchema = schema.part('contains');
+    if (containsSchema === undefined) return;
+    const matching = node.items.filter((item) => this.accepts(containsSchema, item));
+    for (const item of matching) result.evaluated.add(item);
+    const minCount = schema.number('minContains') ?? 1;
+    const maxCount = schema.number('maxContains') ?? matching.length;
+    if (matching.length < minCount)
+      result.reject(node, `At least ${minCount} of the items must match "contains".`);
+    if (matching.length > maxCount)
+      result.reject(node, `At most ${maxCount} of the items may match "contains".`);
   }
 
-  #object(schema: Subschema, node: JsonObject, outcome: Outcome): void {
+  #checkObject(schema: Subschema, node: JsonObject, result: ValidationResult): void {
     const members = new Map(node.members.map((member) => [member.name.value, member]));
-    const required = schema.texts('required');
+    const required = schema.strings('required');
     this.budget.spend(node.members.length + required.length);
     for (const name of required) {
-      if (!members.has(name)) outcome.refuse(node, `The required property "${name}" is missing.`);
+      if (!members.has(name)) result.reject(node, `The required property "${name}" is missing.`);
     }
     for (const name of members.keys()) {
       for (const part of dependentKeywords.flatMap((keyword) => schema.part(keyword, name) ?? [])) {
-        outcome.join(this.#check(part, node));
+        result.merge(this.#check(part, node));
       }
     }
-    for (const member of members.values()) this.#property(schema, member, outcome);
+    for (const member of members.values()) this.#checkProperty(schema, member, result);
   }
 
-  #property(schema: Subschema, { name, value }: JsonMember, outcome: Outcome): void {
-    for (const names of schema.list('propertyNames')) outcome.add(this.#check(names, name).problems);
-    const parts = this.#declared(schema, name.value);
-    const rest = outcome.evaluated.has(value) ? undefined : schema.part('unevaluatedProperties');
-    const other = schema.part('additionalProperties') ?? rest;
-    for (const part of parts.length === 0 && other ? [other] : parts) {
+  #checkProperty(schema: Subschema, { name, value }: JsonMember, result: ValidationResult): void {
+    for (const names of schema.list('propertyNames')) result.add(this.#check(names, name).problems);
+    const parts = this.#declaredSchemas(schema, name.value);
+    const rest = result.evaluated.has(value) ? undefined : schema.part('unevaluatedProperties');
+    const fallback = schema.part('additionalProperties') ?? rest;
+    for (const part of parts.length === 0 && fallback ? [fallback] : parts) {
       if (part.isFalse)
-        outcome.refuse(name, `The schema has no property "${name.value}". Remove or rename it.`);
-      else this.#child(part, value, outcome);
+        result.reject(name, `The schema has no property "${name.value}". Remove or rename it.`);
+      else this.#checkChild(part, value, result);
     }
   }
 
-  #declared(schema: Subschema, name: string): readonly Subschema[] {
+  #declaredSchemas(schema: Subschema, name: string): readonly Subschema[] {
     const matching = [...(schema.parts.get('patternProperties') ?? [])].flatMap(([pattern, part]) => {
       const matches = this.patterns.matches(pattern, name);
-      return matches === undefined ? anything : matches ? part : [];
+      return matches === undefined ? anySchema : matches ? part : [];
     });
     return matching.concat(schema.part('properties', name) ?? []);
   }
 
-  #child(schema: Subschema, node: JsonNode, outcome: Outcome): void {
-    outcome.evaluated.add(node);
-    outcome.add(this.#check(schema, node).problems);
+  #checkChild(schema: Subschema, node: JsonNode, result: ValidationResult): void {
+    result.evaluated.add(node);
+    result.add(this.#check(schema, node).problems);
   }
 }
 
 /** When no branch fits, the problems are those of the nearest one. */
-function joinBranches(keyword: string, branches: readonly Outcome[], node: JsonNode, outcome: Outcome): void {
+function mergeBranches(
+  keyword: string,
+  branches: readonly ValidationResult[],
+  node: JsonNode,
+  result: ValidationResult,
+): void {
   const valid = branches.filter(({ isValid }) => isValid);
-  for (const branch of valid) outcome.join(branch);
+  for (const branch of valid) result.merge(branch);
   if (valid.length > 1 && keyword === 'oneOf') {
-    outcome.refuse(node, `The value matches ${valid.length} schemas of "oneOf". It must match exactly one.`);
+    result.reject(node, `The value matches ${valid.length} schemas of "oneOf". It must match exactly one.`);
   }
   if (valid.length > 0) return;
   const [nearest] = branches
     .filter(({ expectedTypes }) => expectedTypes === undefined)
-    .sort((one, other) => one.problems.length - other.problems.length);
-  if (nearest) outcome.join(nearest);
-  else outcome.refuseType(node, [...new Set(branches.flatMap(({ expectedTypes }) => expectedTypes ?? []))]);
+    .sort((a, b) => a.problems.length - b.problems.length);
+  if (nearest) result.merge(nearest);
+  else result.rejectType(node, [...new Set(branches.flatMap(({ expectedTypes }) => expectedTypes ?? []))]);
 }
 
 function measure(node: JsonNode): readonly [what: string, size: number | bigint] {

@@ -5,35 +5,35 @@
 import type { JsonNode, JsonNumber } from '../exactJson.ts';
 
 /** The same text for equal values: `1.0` is `1`, and the order of names does not count. */
-export function identityOf(node: JsonNode): string {
+export function equalityKey(node: JsonNode): string {
   switch (node.type) {
     case 'null':
       return 'null';
     case 'number':
-      return decimalOf(node).join('e');
+      return toDecimal(node).join('e');
     case 'array':
-      return `[${node.items.map(identityOf)}]`;
+      return `[${node.items.map(equalityKey)}]`;
     case 'object':
-      return `{${node.members.map(({ name, value }) => `${identityOf(name)}:${identityOf(value)}`).sort()}}`;
+      return `{${node.members.map(({ name, value }) => `${equalityKey(name)}:${equalityKey(value)}`).sort()}}`;
     default:
       return JSON.stringify(node.value);
   }
 }
 
-export function typeOf(node: JsonNode): string {
-  return node.type === 'number' && decimalOf(node)[1] >= 0 ? 'integer' : node.type;
+export function jsonSchemaType(node: JsonNode): string {
+  return node.type === 'number' && toDecimal(node)[1] >= 0 ? 'integer' : node.type;
 }
 
-export function isMultiple(value: JsonNumber, of: JsonNumber): boolean {
-  const [digits, exponent] = decimalOf(value);
-  const [step, stepExponent] = decimalOf(of);
+export function isMultiple(value: JsonNumber, divisor: JsonNumber): boolean {
+  const [digits, exponent] = toDecimal(value);
+  const [step, stepExponent] = toDecimal(divisor);
   // More zeros than the step has bits change nothing.
-  const zeros = Math.min(exponent - stepExponent, 4 * of.text.length);
+  const zeros = Math.min(exponent - stepExponent, 4 * divisor.text.length);
   return digits === 0n || (zeros >= 0 && (digits * 10n ** BigInt(zeros)) % step === 0n);
 }
 
 /** The digits have no zero at their end. */
-function decimalOf({ text }: JsonNumber): readonly [digits: bigint, exponent: number] {
+function toDecimal({ text }: JsonNumber): readonly [digits: bigint, exponent: number] {
   const [mantissa = '', power = '0'] = text.split(/e/i);
   const [whole = '', fraction = ''] = mantissa.split('.');
   const digits = /^.*[1-9]/.exec(whole + fraction)?.[0];
@@ -44,14 +44,18 @@ const date = /\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])/.source;
 const time = /([01]\d|2[0-3]):[0-5]\d:([0-5]\d|60)(\.\d+)?(Z|[+-]\d\d:\d\d)/.source;
 
 /** All other formats are annotations. */
-export const formats: ReadonlyMap<string, { readonly shape: RegExp; readonly example: string }> = new Map([
-  ['date', { shape: new RegExp(`^${date}$`), example: '2025-01-31' }],
-  ['time', { shape: new RegExp(`^${time}$`, 'i'), example: '12:00:00Z' }],
-  ['date-time', { shape: new RegExp(`^${date}T${time}$`, 'i'), example: '2025-01-31T12:00:00Z' }],
-  ['email', { shape: /^[^@]+@[^@\s]+$/, example: 'name@example.com' }],
-  ['uri', { shape: /^[a-z][a-z\d+.-]*:\S*$/i, example: 'https://example.com' }],
-  [
-    'uuid',
-    { shape: /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i, example: '00000000-0000-4000-8000-000000000000' },
-  ],
-]);
+export const stringFormats: ReadonlyMap<string, { readonly pattern: RegExp; readonly example: string }> =
+  new Map([
+    ['date', { pattern: new RegExp(`^${date}$`), example: '2025-01-31' }],
+    ['time', { pattern: new RegExp(`^${time}$`, 'i'), example: '12:00:00Z' }],
+    ['date-time', { pattern: new RegExp(`^${date}T${time}$`, 'i'), example: '2025-01-31T12:00:00Z' }],
+    ['email', { pattern: /^[^@]+@[^@\s]+$/, example: 'name@example.com' }],
+    ['uri', { pattern: /^[a-z][a-z\d+.-]*:\S*$/i, example: 'https://example.com' }],
+    [
+      'uuid',
+      {
+        pattern: /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/i,
+        example: '00000000-0000-4000-8000-000000000000',
+      },
+    ],
+  ]);

@@ -15,7 +15,7 @@ import { maxFieldNumber } from './reading.ts';
 
 type Report = (node: object, message: string) => void;
 
-export function check({ descriptor, places }: ProtoFile): readonly SchemaProblem[] {
+export function validateProtoFile({ descriptor, places }: ProtoFile): readonly SchemaProblem[] {
   const problems: SchemaProblem[] = [];
   const report: Report = (node, message) => {
     const { start, end } = places.get(node) ?? { start: 0, end: 0 };
@@ -23,7 +23,7 @@ export function check({ descriptor, places }: ProtoFile): readonly SchemaProblem
   };
   const isProto3 = descriptor.syntax === 'proto3';
   const { messageType, enumType, extension, service } = descriptor;
-  checkNames([...messageType, ...enumType, ...valuesOf(enumType), ...extension, ...service], report);
+  checkNames([...messageType, ...enumType, ...enumValues(enumType), ...extension, ...service], report);
   for (const type of enumType) checkEnum(type, isProto3, report);
   for (const message of messageType) checkMessage(message, isProto3, report);
   return problems;
@@ -32,12 +32,12 @@ export function check({ descriptor, places }: ProtoFile): readonly SchemaProblem
 function checkMessage(message: DescriptorProto, isProto3: boolean, report: Report): void {
   const { field, oneofDecl, nestedType, enumType, extension } = message;
   checkNames(
-    [...field, ...oneofDecl, ...nestedType, ...enumType, ...valuesOf(enumType), ...extension],
+    [...field, ...oneofDecl, ...nestedType, ...enumType, ...enumValues(enumType), ...extension],
     report,
   );
   const byNumber = new Map<number, string>();
-  const isReserved = inside(message.reservedRange);
-  const isForExtensions = inside(message.extensionRange);
+  const isReserved = createRangeTest(message.reservedRange);
+  const isForExtensions = createRangeTest(message.extensionRange);
   const reservedNames = new Set(message.reservedName);
   const numberProblem = ({ name, number }: FieldDescriptorProto): string | undefined => {
     if (number < 1 || number > maxFieldNumber) return `The number of a field is from 1 to ${maxFieldNumber}.`;
@@ -47,30 +47,33 @@ function checkMessage(message: DescriptorProto, isProto3: boolean, report: Repor
     if (isForExtensions(number)) return `The number ${number} is kept for extensions.`;
     return reservedNames.has(name) ? `The name ${name} is reserved.` : undefined;
   };
-  for (const one of field) {
-    const problem = numberProblem(one) ?? (isProto3 ? proto3Problem(one) : defaultProblem(one));
-    const other = byNumber.get(one.number);
-    if (problem !== undefined) report(one, problem);
-    else if (other !== undefined) report(one, `${other} has the number ${one.number}, too.`);
-    byNumber.set(one.number, one.name);
+  for (const candidate of field) {
+    const problem =
+      numberProblem(candidate) ?? (isProto3 ? proto3Problem(candidate) : defaultProblem(candidate));
+    const other = byNumber.get(candidate.number);
+    if (problem !== undefined) report(candidate, problem);
+    else if (other !== undefined) report(candidate, `${other} has the number ${candidate.number}, too.`);
+    byNumber.set(candidate.number, candidate.name);
   }
-  const filled = new Set(
-    field.filter((one) => Object.hasOwn(one, 'oneofIndex')).map((one) => one.oneofIndex),
+  const usedOneofs = new Set(
+    field
+      .filter((candidate) => Object.hasOwn(candidate, 'oneofIndex'))
+      .map((candidate) => candidate.oneofIndex),
   );
   for (const [index, oneof] of oneofDecl.entries()) {
-    if (!filled.has(index)) {
+    if (!usedOneofs.has(index)) {
       report(oneof, 'A oneof has at least one field.');
     }
   }
   const key = message.options?.mapEntry ? field[0] : undefined;
-  if (key !== undefined && notForKeys.has(key.type)) {
+  if (key !== undefined && invalidKeyTypes.has(key.type)) {
     report(key, 'The keys of a map are texts, whole numbers or bool.');
   }
   for (const type of enumType) checkEnum(type, isProto3, report);
   for (const nested of nestedType) checkMessage(nested, isProto3, report);
 }
 
-const notForKeys: ReadonlySet<Type> = new Set([
+const invalidKeyTypes: ReadonlySet<Type> = new Set([
   Type.DOUBLE,
   Type.FLOAT,
   Type.BYTES,
@@ -86,7 +89,7 @@ interface Range {
 }
 
 /** Whether a number is in one of the ranges; asked for each field of files that may have many of both. */
-function inside(ranges: readonly Range[]): (number: number) => boolean {
+function createRangeTest(ranges: readonly Range[]): (number: number) => boolean {
   const sorted = ranges.toSorted((a, b) => a.start - b.start);
   const ends: number[] = [];
   for (const { end } of sorted) ends.push(Math.max(end, ends.at(-1) ?? 0));
@@ -120,9 +123,10 @@ function defaultProblem(field: FieldDescriptorProto): string | undefined {
   ) {
     return undefined;
   }
-  const isReal = type === Type.DOUBLE || type === Type.FLOAT;
-  const form = type === Type.BOOL ? /^(?:true|false)$/ : isReal ? /^-?(?:inf|nan|\d.*)$/ : /^-?\d+$/;
-  return form.test(defaultValue) ? undefined : 'The default is not of the type of the field.';
+  const isFloatingPoint = type === Type.DOUBLE || type === Type.FLOAT;
+  const pattern =
+    type === Type.BOOL ? /^(?:true|false)$/ : isFloatingPoint ? /^-?(?:inf|nan|\d.*)$/ : /^-?\d+$/;
+  return pattern.test(defaultValue) ? undefined : 'The default is not of the type of the field.';
 }
 
 function checkEnum(type: EnumDescriptorProto, isProto3: boolean, report: Report): void {
@@ -139,13 +143,13 @@ function checkEnum(type: EnumDescriptorProto, isProto3: boolean, report: Report)
 }
 
 /** The names of an enum stand beside it, not in it. */
-function valuesOf(enums: readonly EnumDescriptorProto[]): readonly { readonly name: string }[] {
+function enumValues(enums: readonly EnumDescriptorProto[]): readonly { readonly name: string }[] {
   return enums.flatMap(({ value }) => value);
 }
 
-function checkNames(all: readonly { readonly name: string }[], report: Report): void {
+function checkNames(nodes: readonly { readonly name: string }[], report: Report): void {
   const seen = new Set<string>();
-  for (const node of all) {
+  for (const node of nodes) {
     if (seen.has(node.name)) report(node, `${node.name} is there twice.`);
     seen.add(node.name);
   }

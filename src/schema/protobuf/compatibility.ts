@@ -35,21 +35,21 @@ export function findProtobufIncompatibilities(
   newer: LinkedFile,
   older: LinkedFile,
 ): readonly ProtobufIncompatibility[] {
-  const [home, before] = [newer, older].map(({ file }) => file.descriptor.package);
-  if (home !== before) {
-    const message = `The package was ${before || 'not there'} and is ${home || 'not there'}.`;
+  const [newPackage, oldPackage] = [newer, older].map(({ file }) => file.descriptor.package);
+  if (newPackage !== oldPackage) {
+    const message = `The package was ${oldPackage || 'not there'} and is ${newPackage || 'not there'}.`;
     return [{ type: 'PACKAGE_CHANGED', location: '#/', message }];
   }
   const messages = older.registry.getFile(older.file.descriptor.name)?.messages ?? [];
-  return new Comparison().compare(
+  return new CompatibilityChecker().compare(
     messages.map((message) => [newer.registry.getMessage(message.typeName), message]),
   );
 }
 
 type Pair = readonly [newer: DescMessage | undefined, older: DescMessage];
 
-class Comparison {
-  readonly #found: ProtobufIncompatibility[] = [];
+class CompatibilityChecker {
+  readonly #incompatibilities: ProtobufIncompatibility[] = [];
   readonly #seen = new Set<string>();
   /** Grows while it is worked through: a message may lead to any number of others. */
   #pairs: Pair[] = [];
@@ -58,12 +58,12 @@ class Comparison {
   compare(pairs: readonly Pair[]): readonly ProtobufIncompatibility[] {
     this.#pairs = [...pairs];
     for (const [newer, older] of this.#pairs) {
-      if (!this.#seen.has(older.typeName)) this.#message(newer, older);
+      if (!this.#seen.has(older.typeName)) this.#compareMessage(newer, older);
     }
-    return this.#found;
+    return this.#incompatibilities;
   }
 
-  #message(newer: DescMessage | undefined, older: DescMessage): void {
+  #compareMessage(newer: DescMessage | undefined, older: DescMessage): void {
     const { typeName } = older;
     this.#seen.add(typeName);
     if (newer === undefined) {
@@ -75,46 +75,51 @@ class Comparison {
       this.#pairs.push([newer.nestedMessages.find(({ name }) => name === nested.name), nested]);
     }
     const fields = new Map(newer.fields.map((field) => [field.number, field]));
-    const before = new Map(older.fields.map((field) => [field.number, field]));
+    const olderFields = new Map(older.fields.map((field) => [field.number, field]));
     for (const field of older.fields) {
-      const now = fields.get(field.number);
-      if (now === undefined) this.#removed(field);
-      else this.#field(now, field);
+      const newerField = fields.get(field.number);
+      if (newerField === undefined) this.#checkRemovedField(field);
+      else this.#compareField(newerField, field);
     }
     for (const field of newer.fields) {
-      if (isRequired(field) && !before.has(field.number)) {
+      if (isRequired(field) && !olderFields.has(field.number)) {
         this.#addField('REQUIRED_FIELD_ADDED', field, 'is new and required: older values do not have it');
       }
     }
-    this.#oneofs(newer, before);
+    this.#checkOneofs(newer, olderFields);
   }
 
   #add(type: ProtobufIncompatibility['type'], typeName: string, part: string, message: string): void {
-    this.#found.push({ type, location: `#/${typeName}${part}`, message });
+    this.#incompatibilities.push({ type, location: `#/${typeName}${part}`, message });
   }
 
-  #addField(type: ProtobufIncompatibility['type'], field: DescField, what: string): void {
+  #addField(type: ProtobufIncompatibility['type'], field: DescField, description: string): void {
     const { typeName } = field.parent;
-    this.#add(type, typeName, `/${field.number}`, `${typeName}.${field.name} (${field.number}) ${what}.`);
+    this.#add(
+      type,
+      typeName,
+      `/${field.number}`,
+      `${typeName}.${field.name} (${field.number}) ${description}.`,
+    );
   }
 
-  #removed(field: DescField): void {
+  #checkRemovedField(field: DescField): void {
     if (isRequired(field)) this.#addField('REQUIRED_FIELD_REMOVED', field, 'is gone, and was required');
     else if (field.oneof !== undefined) {
       this.#addField('ONEOF_FIELD_REMOVED', field, `is gone from the oneof ${field.oneof.name}`);
     }
   }
 
-  #field(newer: DescField, older: DescField): void {
-    const change = `was ${nameOfType(older)} and is ${nameOfType(newer)}`;
-    if (kindOf(newer) !== kindOf(older)) {
+  #compareField(newer: DescField, older: DescField): void {
+    const change = `was ${formatType(older)} and is ${formatType(newer)}`;
+    if (fieldCategory(newer) !== fieldCategory(older)) {
       this.#addField('FIELD_KIND_CHANGED', newer, change);
       return;
     }
     const keys = newer.fieldKind === 'map' && older.fieldKind === 'map' ? [newer.mapKey, older.mapKey] : [];
-    if (!areAlike(keys[0], keys[1]) || !areAlike(newer.scalar, older.scalar)) {
+    if (!areWireCompatible(keys[0], keys[1]) || !areWireCompatible(newer.scalar, older.scalar)) {
       this.#addField('FIELD_SCALAR_KIND_CHANGED', newer, change);
-    } else if (namedTypeOf(newer)?.typeName !== namedTypeOf(older)?.typeName) {
+    } else if (namedType(newer)?.typeName !== namedType(older)?.typeName) {
       this.#addField('FIELD_NAMED_TYPE_CHANGED', newer, change);
     } else if (isNumeric(newer) && (newer.fieldKind === 'list') !== (older.fieldKind === 'list')) {
       this.#addField('FIELD_NUMERIC_LABEL_CHANGED', newer, change);
@@ -127,10 +132,10 @@ class Comparison {
   }
 
   /** Older values may have both of two fields, and a oneof keeps the last one only. */
-  #oneofs({ typeName, oneofs }: DescMessage, before: ReadonlyMap<number, DescField>): void {
+  #checkOneofs({ typeName, oneofs }: DescMessage, olderFields: ReadonlyMap<number, DescField>): void {
     for (const { name, fields } of oneofs) {
       const moved = fields.filter(
-        ({ number }) => before.has(number) && before.get(number)?.oneof === undefined,
+        ({ number }) => olderFields.has(number) && olderFields.get(number)?.oneof === undefined,
       );
       if (moved.length < 2) continue;
       const names = moved.map((field) => field.name).join(', ');
@@ -141,7 +146,7 @@ class Comparison {
 }
 
 /** Types whose bytes can be read as one another. */
-const alike: readonly (readonly ScalarType[])[] = [
+const wireCompatibleTypes: readonly (readonly ScalarType[])[] = [
   [ScalarType.INT32, ScalarType.UINT32, ScalarType.INT64, ScalarType.UINT64, ScalarType.BOOL],
   [ScalarType.SINT32, ScalarType.SINT64],
   [ScalarType.STRING, ScalarType.BYTES],
@@ -149,18 +154,20 @@ const alike: readonly (readonly ScalarType[])[] = [
   [ScalarType.FIXED64, ScalarType.SFIXED64],
 ];
 
-function areAlike(one: ScalarType | undefined, other: ScalarType | undefined): boolean {
-  if (one === other) return true;
-  return alike.some((types) => types.some((type) => type === one) && types.some((type) => type === other));
+function areWireCompatible(a: ScalarType | undefined, b: ScalarType | undefined): boolean {
+  if (a === b) return true;
+  return wireCompatibleTypes.some(
+    (types) => types.some((type) => type === a) && types.some((type) => type === b),
+  );
 }
 
 /** A list is of the kind of its items. */
-function kindOf(field: DescField): string {
-  const of = field.message ? 'message' : field.enum ? 'enum' : 'scalar';
-  return field.fieldKind === 'map' ? `map of ${of}` : of;
+function fieldCategory(field: DescField): string {
+  const category = field.message ? 'message' : field.enum ? 'enum' : 'scalar';
+  return field.fieldKind === 'map' ? `map of ${category}` : category;
 }
 
-function namedTypeOf(field: DescField): DescMessage | DescEnum | undefined {
+function namedType(field: DescField): DescMessage | DescEnum | undefined {
   return field.message ?? field.enum;
 }
 
@@ -173,12 +180,12 @@ function isRequired(field: DescField): boolean {
   return field.presence === Presence.LEGACY_REQUIRED;
 }
 
-function nameOfType(field: DescField): string {
-  const type = namedTypeOf(field)?.typeName ?? nameOfScalar(field.scalar);
-  if (field.fieldKind === 'map') return `map<${nameOfScalar(field.mapKey)}, ${type}>`;
+function formatType(field: DescField): string {
+  const type = namedType(field)?.typeName ?? scalarName(field.scalar);
+  if (field.fieldKind === 'map') return `map<${scalarName(field.mapKey)}, ${type}>`;
   return field.fieldKind === 'list' ? `repeated ${type}` : type;
 }
 
-function nameOfScalar(type: ScalarType | undefined): string {
+function scalarName(type: ScalarType | undefined): string {
   return type === undefined ? '' : ScalarType[type].toLowerCase();
 }

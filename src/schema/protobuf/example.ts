@@ -5,52 +5,56 @@
 import { arrayNode, type JsonNode, objectNode, stringNode, toJsonNode } from '../exactJson.ts';
 import { type DescField, type DescMessage, ScalarType } from './library.ts';
 import { scalarNode } from './scalars.ts';
-import { formOf } from './wellKnown.ts';
+import { getJsonForm } from './wellKnown.ts';
 
 /** A person reads the example: more than this is of no use. */
 const maxNodes = 10_000;
 const maxDepth = 20;
 
-export function exampleOf(desc: DescMessage): JsonNode {
-  return new Examples().message(desc);
+export function createProtobufExample(desc: DescMessage): JsonNode {
+  return new ExampleBuilder().message(desc);
 }
 
-class Examples {
-  readonly #inside = new Set<DescMessage>();
+class ExampleBuilder {
+  readonly #enclosingMessages = new Set<DescMessage>();
   #nodes = 0;
 
   message(desc: DescMessage): JsonNode {
-    const form = formOf(desc);
-    const text = texts[desc.name];
+    const form = getJsonForm(desc);
+    const text = sampleStrings[desc.name];
     if (form === 'text' && text !== undefined) return stringNode(text);
     const [only] = desc.fields;
-    if (form === 'wrapper' && only !== undefined) return this.#one(only);
+    if (form === 'wrapper' && only !== undefined) return this.#singleValue(only);
     if (form === 'value') return toJsonNode(null);
     if (form === 'list') return toJsonNode([]);
     if (form !== 'message') return toJsonNode({});
-    this.#inside.add(desc);
+    this.#enclosingMessages.add(desc);
     const members = desc.fields
       .filter((field) => field.oneof === undefined || field.oneof.fields[0] === field)
-      .filter((field) => !this.#isEndless(field))
+      .filter((field) => !this.#shouldOmit(field))
       .map((field) => ({ name: stringNode(field.jsonName), value: this.#field(field) }));
-    this.#inside.delete(desc);
+    this.#enclosingMessages.delete(desc);
     return objectNode(members);
   }
 
-  #isEndless({ message }: DescField): boolean {
+  #shouldOmit({ message }: DescField): boolean {
     if (message === undefined) return false;
-    return this.#inside.has(message) || this.#inside.size >= maxDepth || this.#nodes > maxNodes;
+    return (
+      this.#enclosingMessages.has(message) ||
+      this.#enclosingMessages.size >= maxDepth ||
+      this.#nodes > maxNodes
+    );
   }
 
   #field(field: DescField): JsonNode {
-    const value = this.#one(field);
+    const value = this.#singleValue(field);
     if (field.fieldKind === 'list') return arrayNode([value]);
     if (field.fieldKind !== 'map') return value;
-    const name = stringNode(keys.get(field.mapKey) ?? '1');
+    const name = stringNode(sampleKeys.get(field.mapKey) ?? '1');
     return objectNode([{ name, value }]);
   }
 
-  #one(field: DescField): JsonNode {
+  #singleValue(field: DescField): JsonNode {
     this.#nodes++;
     if (field.message !== undefined) return this.message(field.message);
     if (field.enum !== undefined) {
@@ -58,22 +62,22 @@ class Examples {
         field.enum.typeName === 'google.protobuf.NullValue' ? null : (field.enum.values[0]?.name ?? 0),
       );
     }
-    return scalarNode(field.scalar ?? ScalarType.INT32, zeroOf(field.scalar));
+    return scalarNode(field.scalar ?? ScalarType.INT32, zeroValue(field.scalar));
   }
 }
 
-const keys: ReadonlyMap<ScalarType, string> = new Map([
+const sampleKeys: ReadonlyMap<ScalarType, string> = new Map([
   [ScalarType.STRING, 'key'],
   [ScalarType.BOOL, 'true'],
 ]);
 
-const texts: Readonly<Record<string, string>> = {
+const sampleStrings: Readonly<Record<string, string>> = {
   Timestamp: '2026-01-01T00:00:00Z',
   Duration: '1s',
   FieldMask: '',
 };
 
-function zeroOf(type: ScalarType | undefined): string | number | bigint | boolean {
+function zeroValue(type: ScalarType | undefined): string | number | bigint | boolean {
   switch (type) {
     case ScalarType.STRING:
     case ScalarType.BYTES:

@@ -1,13 +1,13 @@
 /** The fields of a Protobuf message at a path into its JSON. */
 import type { SchemaField } from '../schema.ts';
 import { type DescMessage, ScalarType } from './library.ts';
-import { formOf } from './wellKnown.ts';
+import { getJsonForm } from './wellKnown.ts';
 
-export function fieldsAt(
+export function protobufFieldsAt(
   message: DescMessage | undefined,
   [name, ...rest]: readonly string[],
 ): readonly SchemaField[] {
-  if (message === undefined || formOf(message) !== 'message') return [];
+  if (message === undefined || getJsonForm(message) !== 'message') return [];
   if (name === undefined) {
     return message.fields.map((field) => {
       const type =
@@ -19,7 +19,7 @@ export function fieldsAt(
       };
     });
   }
-  const field = message.fields.find((one) => one.jsonName === name || one.name === name);
-  if (field?.fieldKind !== 'map') return fieldsAt(field?.message, rest);
-  return rest.length === 0 ? [] : fieldsAt(field.message, rest.slice(1));
+  const field = message.fields.find((candidate) => candidate.jsonName === name || candidate.name === name);
+  if (field?.fieldKind !== 'map') return protobufFieldsAt(field?.message, rest);
+  return rest.length === 0 ? [] : protobufFieldsAt(field.message, rest.slice(1));
 }

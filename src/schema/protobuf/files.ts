@@ -2,8 +2,8 @@
  * A schema with all files that it imports. They come from references, and Protobuf's own from the library. A
  * schema is text, or a file's descriptor in base64: some clients register that.
  */
-import { limits, SchemaError, type SchemaProblem, type SchemaReference } from '../schema.ts';
-import { check } from './check.ts';
+import { SchemaError, type SchemaProblem, type SchemaReference, schemaLimits } from '../schema.ts';
+import { validateProtoFile } from './check.ts';
 import {
   base64Decode,
   create,
@@ -14,10 +14,10 @@ import {
   type FileRegistry,
   fromBinary,
 } from './library.ts';
-import { link } from './link.ts';
+import { linkTypes } from './link.ts';
 import { type ProtoFile, readProtoFile } from './readFile.ts';
 import { registryFiles } from './registryFiles.ts';
-import { lineOf, ProtoFault } from './tokens.ts';
+import { lineNumber, ProtoSyntaxError } from './tokens.ts';
 import { wellKnownFiles } from './wellKnown.ts';
 
 export interface LinkedFile {
@@ -32,16 +32,18 @@ export function findProtobufProblems(
   references: readonly SchemaReference[],
 ): readonly SchemaProblem[] {
   try {
-    const imports = new Imports(references);
+    const imports = new ImportResolver(references);
     const file = readSchemaText(text, imports.mainPath);
     const missing = file.descriptor.dependency.flatMap((path) => {
-      const message = imports.problemOf(path);
+      const message = imports.checkImport(path);
       const { start, end } = file.places.get(path) ?? { start: 0, end: 0 };
       return message === undefined ? [] : [{ start, end, message }];
     });
-    return [...missing, ...link(file, imports.files), ...check(file)].sort((a, b) => a.start - b.start);
+    return [...missing, ...linkTypes(file, imports.files), ...validateProtoFile(file)].sort(
+      (a, b) => a.start - b.start,
+    );
   } catch (error) {
-    if (error instanceof ProtoFault) return [error.problem];
+    if (error instanceof ProtoSyntaxError) return [error.problem];
     if (error instanceof SchemaError) return [{ start: 0, end: text.length, message: error.message }];
     throw error;
   }
@@ -52,7 +54,7 @@ export function findProtobufProblems(
  * @throws {SchemaError}
  */
 export function readLinkedFile(text: string, references: readonly SchemaReference[]): LinkedFile {
-  const imports = new Imports(references);
+  const imports = new ImportResolver(references);
   const file = imports.read(imports.mainPath, text);
   try {
     return {
@@ -64,14 +66,14 @@ export function readLinkedFile(text: string, references: readonly SchemaReferenc
   }
 }
 
-class Imports {
+class ImportResolver {
   /** What a schema's text is called, whose path no registry knows. No reference has this path. */
   readonly mainPath: string;
   /** Each stands after those that it imports. */
   readonly files = new Map<string, FileDescriptorProto>();
   readonly #texts: ReadonlyMap<string, string>;
   /** Those that are being read: an import of one of them closes a circle. */
-  readonly #open = new Set<string>();
+  readonly #inProgress = new Set<string>();
   /** In the place of each stands an empty file. */
   readonly #missing = new Set<string>();
 
@@ -83,7 +85,7 @@ class Imports {
   }
 
   /** Why a path cannot be imported; undefined where it can. */
-  problemOf(path: string): string | undefined {
+  checkImport(path: string): string | undefined {
     try {
       return this.#import(path) ? undefined : `There is no file ${path}.`;
     } catch (error) {
@@ -93,21 +95,21 @@ class Imports {
   }
 
   read(path: string, text: string): ProtoFile {
-    this.#open.add(path);
+    this.#inProgress.add(path);
     const file = readSchemaText(text, path);
     const missing = file.descriptor.dependency.filter((imported) => !this.#import(imported));
     for (const name of missing) {
       this.#missing.add(name);
       this.files.set(name, create(FileDescriptorProtoSchema, { name }));
     }
-    const [unknownType] = link(file, this.files);
-    const problem = unknownType ?? check(file)[0];
+    const [unknownType] = linkTypes(file, this.files);
+    const problem = unknownType ?? validateProtoFile(file)[0];
     if (problem !== undefined) {
       const reason = unknownType && missing.length > 0 ? ` Missing: ${missing.join(', ')}.` : '';
-      throw new SchemaError(placeOf(file, text, problem) + reason);
+      throw new SchemaError(formatWithLine(file, text, problem) + reason);
     }
     this.files.set(path, file.descriptor);
-    this.#open.delete(path);
+    this.#inProgress.delete(path);
     return file;
   }
 
@@ -116,14 +118,14 @@ class Imports {
     if (this.files.has(path)) return !this.#missing.has(path);
     const text = this.#texts.get(path) ?? registryFiles.get(path);
     if (text === undefined) return this.#importWellKnown(path);
-    if (this.#open.has(path)) throw new SchemaError(`${path} imports itself, by way of others.`);
-    if (this.#open.size > limits.depth)
-      throw new SchemaError(`At most ${limits.depth} files import one another.`);
+    if (this.#inProgress.has(path)) throw new SchemaError(`${path} imports itself, by way of others.`);
+    if (this.#inProgress.size > schemaLimits.depth)
+      throw new SchemaError(`At most ${schemaLimits.depth} files import one another.`);
     try {
       this.read(path, text);
       return true;
     } catch (error) {
-      this.#open.delete(path);
+      this.#inProgress.delete(path);
       if (error instanceof SchemaError) throw new SchemaError(`${path}: ${error.message}`);
       throw error;
     }
@@ -138,8 +140,8 @@ class Imports {
   }
 }
 
-function placeOf({ places }: ProtoFile, text: string, { start, message }: SchemaProblem): string {
-  return places.size === 0 ? message : `Line ${lineOf(text, start)}: ${message}`;
+function formatWithLine({ places }: ProtoFile, text: string, { start, message }: SchemaProblem): string {
+  return places.size === 0 ? message : `Line ${lineNumber(text, start)}: ${message}`;
 }
 
 /** A `.proto` text is never one long word, so the two cannot be taken for one another. */

@@ -11,9 +11,9 @@ import {
   FieldDescriptorProto_Type as Type,
 } from './library.ts';
 import type { ProtoFile } from './readFile.ts';
-import type { Place } from './tokens.ts';
+import type { SourceRange } from './tokens.ts';
 
-interface Names {
+interface SymbolTable {
   /** Full names with a point in front: `.shop.Order`. */
   readonly types: Map<string, Type.MESSAGE | Type.ENUM>;
   readonly enums: Map<string, EnumDescriptorProto>;
@@ -21,21 +21,21 @@ interface Names {
 }
 
 /** Writes the full names into the file's descriptor. */
-export function link(
+export function linkTypes(
   { descriptor, typePlaces }: ProtoFile,
   files: ReadonlyMap<string, FileDescriptorProto>,
 ): readonly SchemaProblem[] {
-  const names = namesIn(visibleFrom(descriptor, files));
+  const names = collectSymbols(visibleFrom(descriptor, files));
   const problems: SchemaProblem[] = [];
-  const placeOf = (node: object): Place => {
+  const typeRange = (node: object): SourceRange => {
     const { start, end } = typePlaces.get(node) ?? { start: 0, end: 0 };
     return { start, end };
   };
   const find = (scope: string, name: string, node: object): string => {
-    const found = findType(names, scope, name);
-    if (found !== undefined) return found;
+    const fullName = findType(names, scope, name);
+    if (fullName !== undefined) return fullName;
     problems.push({
-      ...placeOf(node),
+      ...typeRange(node),
       message: `There is no type ${name} in this file or in what it imports.`,
     });
     return name;
@@ -48,7 +48,7 @@ export function link(
     const { defaultValue } = field;
     const values = names.enums.get(field.typeName)?.value;
     if (Object.hasOwn(field, 'defaultValue') && values?.some(({ name }) => name === defaultValue) === false) {
-      problems.push({ ...placeOf(field), message: `${defaultValue} is no name of this enum.` });
+      problems.push({ ...typeRange(field), message: `${defaultValue} is no name of this enum.` });
     }
   };
   const linkMessage = (scope: string, message: DescriptorProto): void => {
@@ -56,7 +56,7 @@ export function link(
     for (const field of [...message.field, ...message.extension]) linkField(full, field);
     for (const nested of message.nestedType) linkMessage(full, nested);
   };
-  const scope = scopeOf(descriptor);
+  const scope = packageScope(descriptor);
   for (const message of descriptor.messageType) linkMessage(scope, message);
   for (const field of descriptor.extension) linkField(scope, field);
   for (const service of descriptor.service) {
@@ -72,12 +72,12 @@ export function link(
  * How a type is written in a scope: one of the file itself as short as it may be, one of another file with
  * its package.
  */
-export function shortNames(file: FileDescriptorProto): (scope: string, fullName: string) => string {
-  const names = namesIn(new Set([file]));
-  const own = new Set(names.types.keys());
+export function createNameShortener(file: FileDescriptorProto): (scope: string, fullName: string) => string {
+  const names = collectSymbols(new Set([file]));
+  const localTypes = new Set(names.types.keys());
   return (scope, fullName) => {
     const parts = fullName.slice(1).split('.');
-    if (own.has(fullName)) {
+    if (localTypes.has(fullName)) {
       const candidates = parts.map((_, index) => parts.slice(-1 - index).join('.'));
       return candidates.find((name) => findType(names, scope, name) === fullName) ?? fullName;
     }
@@ -86,7 +86,7 @@ export function shortNames(file: FileDescriptorProto): (scope: string, fullName:
   };
 }
 
-function scopeOf(file: FileDescriptorProto): string {
+function packageScope(file: FileDescriptorProto): string {
   return file.package === '' ? '' : `.${file.package}`;
 }
 
@@ -105,8 +105,8 @@ function visibleFrom(
   return visible;
 }
 
-function namesIn(files: ReadonlySet<FileDescriptorProto>): Names {
-  const names: Names = { types: new Map(), enums: new Map(), packages: new Set() };
+function collectSymbols(files: ReadonlySet<FileDescriptorProto>): SymbolTable {
+  const names: SymbolTable = { types: new Map(), enums: new Map(), packages: new Set() };
   const declare = (
     scope: string,
     messages: readonly DescriptorProto[],
@@ -123,26 +123,26 @@ function namesIn(files: ReadonlySet<FileDescriptorProto>): Names {
     }
   };
   for (const file of files) {
-    const scope = scopeOf(file);
-    for (let at = scope; at !== ''; at = outside(at)) names.packages.add(at);
+    const scope = packageScope(file);
+    for (let at = scope; at !== ''; at = parentScope(at)) names.packages.add(at);
     declare(scope, file.messageType, file.enumType);
   }
   return names;
 }
 
-function findType({ types, packages }: Names, scope: string, name: string): string | undefined {
+function findType({ types, packages }: SymbolTable, scope: string, name: string): string | undefined {
   if (name.startsWith('.')) return types.has(name) ? name : undefined;
   const [first = name] = name.split('.', 1);
-  for (let at = scope; ; at = outside(at)) {
+  for (let at = scope; ; at = parentScope(at)) {
     const full = `${at}.${name}`;
     if (types.has(full)) return full;
     // The innermost thing that has the first part's name hides those further out, even if the rest is not in
     // it.
-    const hides = first !== name && (types.has(`${at}.${first}`) || packages.has(`${at}.${first}`));
-    if (hides || at === '') return undefined;
+    const isShadowed = first !== name && (types.has(`${at}.${first}`) || packages.has(`${at}.${first}`));
+    if (isShadowed || at === '') return undefined;
   }
 }
 
-function outside(scope: string): string {
+function parentScope(scope: string): string {
   return scope.slice(0, scope.lastIndexOf('.'));
 }

@@ -7,21 +7,25 @@
 import type { DescriptorProto } from './library.ts';
 import type { ProtoFile } from './readFile.ts';
 
-type IsCounted = (message: DescriptorProto) => boolean;
+type MessageFilter = (message: DescriptorProto) => boolean;
 
 /**
  * Full names of the messages that may be meant: counted as the schema is registered, then the other ways.
  */
 export function messagesAt(file: ProtoFile, indexes: readonly number[]): readonly string[] {
-  const ways: readonly IsCounted[] = [asRegistered(file), () => true, ({ options }) => !options?.mapEntry];
-  const names = ways.map((isCounted) => nameAt(file, indexes, isCounted));
+  const filters: readonly MessageFilter[] = [
+    asRegistered(file),
+    () => true,
+    ({ options }) => !options?.mapEntry,
+  ];
+  const names = filters.map((isCounted) => nameAt(file, indexes, isCounted));
   return [...new Set(names)].filter((name) => name !== undefined);
 }
 
 /** Where a message stands, counted as the schema is registered; undefined for one of another file. */
-export function indexesOf(file: ProtoFile, fullName: string): readonly number[] | undefined {
-  const { package: home, messageType } = file.descriptor;
-  const prefix = home === '' ? '' : `${home}.`;
+export function findMessageIndexes(file: ProtoFile, fullName: string): readonly number[] | undefined {
+  const { package: packageName, messageType } = file.descriptor;
+  const prefix = packageName === '' ? '' : `${packageName}.`;
   if (!fullName.startsWith(prefix)) return undefined;
   const indexes: number[] = [];
   let messages: readonly DescriptorProto[] = messageType;
@@ -36,11 +40,11 @@ export function indexesOf(file: ProtoFile, fullName: string): readonly number[] 
 }
 
 /** Entries that a text or a descriptor writes out are messages like any other. */
-function asRegistered({ mapEntries }: ProtoFile): IsCounted {
+function asRegistered({ mapEntries }: ProtoFile): MessageFilter {
   return (message) => !mapEntries.has(message);
 }
 
-function nameAt(file: ProtoFile, indexes: readonly number[], isCounted: IsCounted): string | undefined {
+function nameAt(file: ProtoFile, indexes: readonly number[], isCounted: MessageFilter): string | undefined {
   const names = file.descriptor.package === '' ? [] : [file.descriptor.package];
   let messages: readonly DescriptorProto[] = file.descriptor.messageType;
   for (const index of indexes) {

@@ -2,7 +2,7 @@
  * Options of a `.proto` text. Those that Protobuf itself has become fields of the descriptor's options; those
  * that a file has defined stay as they are written, since nothing here reads them.
  */
-import { limits } from '../schema.ts';
+import { schemaLimits } from '../schema.ts';
 import {
   create,
   type DescMessage,
@@ -13,17 +13,17 @@ import {
   type UninterpretedOption,
   UninterpretedOptionSchema,
 } from './library.ts';
-import { integerOf, type Place, type Tokens } from './tokens.ts';
+import { type ProtoTokenizer, parseIntegerLiteral, type SourceRange } from './tokens.ts';
 
-export interface WrittenOption extends Place {
+export interface ParsedOption extends SourceRange {
   /** Such as `deprecated`, `features.field_presence` or `(shop.rule).max`. */
   readonly name: string;
   readonly value: UninterpretedOption;
 }
 
 /** `name = value`, after the word `option` or in brackets. */
-export function readOption(tokens: Tokens): WrittenOption {
-  const { start } = tokens.now;
+export function readOption(tokens: ProtoTokenizer): ParsedOption {
+  const { start } = tokens.current;
   const parts: { namePart: string; isExtension: boolean }[] = [];
   do {
     const isExtension = tokens.skip('(');
@@ -36,12 +36,12 @@ export function readOption(tokens: Tokens): WrittenOption {
   const { end } = tokens;
   tokens.expect('=');
   const value = create(UninterpretedOptionSchema, { name: parts, ...readValue(tokens) });
-  return { name: nameOf(value), value, start, end };
+  return { name: optionName(value), value, start, end };
 }
 
 /** `[packed = true, (shop.rule).max = 5]`, which may be left out. */
-export function readBracketOptions(tokens: Tokens): readonly WrittenOption[] {
-  const options: WrittenOption[] = [];
+export function readBracketOptions(tokens: ProtoTokenizer): readonly ParsedOption[] {
+  const options: ParsedOption[] = [];
   if (!tokens.skip('[')) return options;
   do options.push(readOption(tokens));
   while (tokens.skip(','));
@@ -49,13 +49,13 @@ export function readBracketOptions(tokens: Tokens): readonly WrittenOption[] {
   return options;
 }
 
-export function nameOf({ name }: UninterpretedOption): string {
+export function optionName({ name }: UninterpretedOption): string {
   return name.map(({ namePart, isExtension }) => (isExtension ? `(${namePart})` : namePart)).join('.');
 }
 
 /** What stands between braces: the options, which are returned, and all else, which `readOther` takes. */
-export function readBody(tokens: Tokens, readOther: () => void): readonly WrittenOption[] {
-  const options: WrittenOption[] = [];
+export function readBody(tokens: ProtoTokenizer, readOther: () => void): readonly ParsedOption[] {
+  const options: ParsedOption[] = [];
   tokens.expect('{');
   while (!tokens.skip('}')) {
     if (tokens.skip(';')) continue;
@@ -70,23 +70,23 @@ export function readBody(tokens: Tokens, readOther: () => void): readonly Writte
 }
 
 /** The descriptor's options; undefined where none is written. */
-export function optionsOf<Desc extends DescMessage>(
+export function buildOptions<Desc extends DescMessage>(
   schema: Desc,
-  written: readonly WrittenOption[],
-  tokens: Tokens,
+  parsedOptions: readonly ParsedOption[],
+  tokens: ProtoTokenizer,
 ): MessageShape<Desc> | undefined {
-  if (written.length === 0) return undefined;
+  if (parsedOptions.length === 0) return undefined;
   const options = create(schema);
-  const ofFiles: UninterpretedOption[] = [];
-  for (const option of written) {
-    const json = jsonOf(schema, option.value);
+  const customOptions: UninterpretedOption[] = [];
+  for (const option of parsedOptions) {
+    const json = toProtoJson(schema, option.value);
     if (json === undefined) {
-      ofFiles.push(option.value);
+      customOptions.push(option.value);
       continue;
     }
     const name = option.value.name[0]?.namePart ?? '';
     if (!schema.fields.some((field) => field.name === name)) {
-      tokens.refuse(
+      tokens.failAt(
         option,
         `There is no option ${name} here; one of your own stands in brackets: (${name}).`,
       );
@@ -94,22 +94,22 @@ export function optionsOf<Desc extends DescMessage>(
     try {
       mergeFromJson(schema, options, json);
     } catch {
-      tokens.refuse(option, `The option ${option.name} cannot have this value.`);
+      tokens.failAt(option, `The option ${option.name} cannot have this value.`);
     }
   }
-  return Object.assign(options, { uninterpretedOption: ofFiles });
+  return Object.assign(options, { uninterpretedOption: customOptions });
 }
 
 /** As ProtoJSON, which the library reads; undefined for what it does not know. */
-function jsonOf(schema: DescMessage, option: UninterpretedOption): JsonObject | undefined {
+function toProtoJson(schema: DescMessage, option: UninterpretedOption): JsonObject | undefined {
   if (option.aggregateValue !== '' || option.name.some(({ isExtension }) => isExtension)) return undefined;
   const [first, ...rest] = option.name.map(({ namePart }) => namePart);
-  const value = rest.reduceRight<JsonValue>((inner, name) => ({ [name]: inner }), plain(option));
+  const value = rest.reduceRight<JsonValue>((inner, name) => ({ [name]: inner }), toJsonValue(option));
   const isList = schema.fields.some(({ name, fieldKind }) => name === first && fieldKind === 'list');
   return { [first ?? '']: isList ? [value] : value };
 }
 
-function plain(option: UninterpretedOption): JsonValue {
+function toJsonValue(option: UninterpretedOption): JsonValue {
   if (option.identifierValue === 'true') return true;
   if (option.identifierValue === 'false') return false;
   if (option.identifierValue !== '') return option.identifierValue;
@@ -118,33 +118,34 @@ function plain(option: UninterpretedOption): JsonValue {
   return option.doubleValue || new TextDecoder().decode(option.stringValue);
 }
 
-type Value = Partial<Omit<UninterpretedOption, '$typeName' | '$unknown' | 'name'>>;
+type OptionValue = Partial<Omit<UninterpretedOption, '$typeName' | '$unknown' | 'name'>>;
 
-function readValue(tokens: Tokens): Value {
+function readValue(tokens: ProtoTokenizer): OptionValue {
   if (tokens.at('{')) return { aggregateValue: readAggregate(tokens) };
-  if (tokens.now.kind === 'string') return { stringValue: tokens.string() };
+  if (tokens.current.kind === 'string') return { stringValue: tokens.string() };
   const isNegative = tokens.skip('-');
   if (!isNegative) tokens.skip('+');
-  if (tokens.now.kind === 'name') {
+  if (tokens.current.kind === 'name') {
     const word = tokens.take().text;
     if (!isNegative) return { identifierValue: word };
     return { doubleValue: word === 'inf' ? Number.NEGATIVE_INFINITY : Number.NaN };
   }
-  if (tokens.now.kind !== 'number') tokens.fail('a value');
+  if (tokens.current.kind !== 'number') tokens.fail('a value');
   const { text } = tokens.take();
-  const whole = integerOf(text);
-  if (whole === undefined) return { doubleValue: isNegative ? -Number(text) : Number(text) };
-  return isNegative ? { negativeIntValue: -whole } : { positiveIntValue: whole };
+  const integer = parseIntegerLiteral(text);
+  if (integer === undefined) return { doubleValue: isNegative ? -Number(text) : Number(text) };
+  return isNegative ? { negativeIntValue: -integer } : { positiveIntValue: integer };
 }
 
 /** What stands between the braces, word by word. */
-function readAggregate(tokens: Tokens): string {
+function readAggregate(tokens: ProtoTokenizer): string {
   const words: string[] = [];
   const open = tokens.expect('{');
   for (let depth = 1; ; ) {
-    if (tokens.now.kind === 'end') tokens.refuse(open, 'This { has no }.');
+    if (tokens.current.kind === 'end') tokens.failAt(open, 'This { has no }.');
     if (tokens.at('{')) depth++;
-    if (depth > limits.depth) tokens.refuse(tokens.now, `There are at most ${limits.depth} levels.`);
+    if (depth > schemaLimits.depth)
+      tokens.failAt(tokens.current, `There are at most ${schemaLimits.depth} levels.`);
     if (tokens.at('}')) depth--;
     const { text } = tokens.take();
     if (depth === 0) return words.join(' ');

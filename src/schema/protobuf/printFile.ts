@@ -12,9 +12,9 @@ import {
   SymbolVisibility,
   FieldDescriptorProto_Type as Type,
 } from './library.ts';
-import { shortNames } from './link.ts';
-import { bracketOptions, optionStatements, quoted } from './printOptions.ts';
-import { jsonNameOf, scalarTypes } from './readField.ts';
+import { createNameShortener } from './link.ts';
+import { bracketOptions, optionStatements, quoteString } from './printOptions.ts';
+import { scalarTypes, toJsonName } from './readField.ts';
 import { maxFieldNumber } from './reading.ts';
 
 /**
@@ -24,137 +24,142 @@ import { maxFieldNumber } from './reading.ts';
 export type ProtoStyle = 'registry' | 'reader';
 
 export function printProtoFile(file: FileDescriptorProto, style: ProtoStyle): string {
-  return new Printer(file, style).print();
+  return new ProtoPrinter(file, style).print();
 }
 
 const scalarNames: ReadonlyMap<Type, string> = new Map(
   Array.from(scalarTypes, ([name, type]) => [type, name]),
 );
 
-class Printer {
+class ProtoPrinter {
   readonly #file: FileDescriptorProto;
   readonly #style: ProtoStyle;
-  readonly #nameOf: (scope: string, fullName: string) => string;
+  readonly #formatTypeName: (scope: string, fullName: string) => string;
   readonly #lines: string[] = [];
   #indent = '';
 
   constructor(file: FileDescriptorProto, style: ProtoStyle) {
     this.#file = file;
     this.#style = style;
-    this.#nameOf = style === 'registry' ? (_, fullName) => fullName : shortNames(file);
+    this.#formatTypeName = style === 'registry' ? (_, fullName) => fullName : createNameShortener(file);
   }
 
   print(): string {
     const file = this.#file;
     const isEdition = file.syntax === 'editions';
-    this.#line(isEdition ? `edition = "${editionOf(file)}";` : `syntax = "${file.syntax || 'proto2'}";`);
-    if (file.package !== '') this.#line(`package ${file.package};`);
-    this.#section([
+    this.#printLine(
+      isEdition ? `edition = "${formatEdition(file)}";` : `syntax = "${file.syntax || 'proto2'}";`,
+    );
+    if (file.package !== '') this.#printLine(`package ${file.package};`);
+    this.#printSection([
       ...file.dependency.map((path, index) => {
         const isPublic = file.publicDependency.includes(index);
-        return `import ${isPublic ? 'public ' : file.weakDependency.includes(index) ? 'weak ' : ''}${quoted(path)};`;
+        return `import ${isPublic ? 'public ' : file.weakDependency.includes(index) ? 'weak ' : ''}${quoteString(path)};`;
       }),
-      ...file.optionDependency.map((path) => `import option ${quoted(path)};`),
+      ...file.optionDependency.map((path) => `import option ${quoteString(path)};`),
     ]);
-    this.#section(optionStatements(file.options));
+    this.#printSection(optionStatements(file.options));
     const scope = file.package === '' ? '' : `.${file.package}`;
-    const groups = groupsOf(file.extension);
-    for (const type of file.enumType) this.#enum(type);
-    for (const message of file.messageType) if (!groups.has(message.name)) this.#message(message, scope);
-    this.#extensions(file.extension, file.messageType, scope);
-    for (const service of file.service) this.#service(service, `${scope}.${service.name}`);
+    const groups = groupNames(file.extension);
+    for (const type of file.enumType) this.#printEnum(type);
+    for (const message of file.messageType) if (!groups.has(message.name)) this.#printMessage(message, scope);
+    this.#printExtensions(file.extension, file.messageType, scope);
+    for (const service of file.service) this.#printService(service, `${scope}.${service.name}`);
     return `${this.#lines.join('\n')}\n`;
   }
 
-  #line(text: string): void {
+  #printLine(text: string): void {
     this.#lines.push(text === '' ? '' : this.#indent + text);
   }
 
-  #all(lines: readonly string[]): void {
-    for (const line of lines) this.#line(line);
+  #printLines(lines: readonly string[]): void {
+    for (const line of lines) this.#printLine(line);
   }
 
   /** After an empty line, if there is anything. */
-  #section(lines: readonly string[]): void {
-    if (lines.length > 0) this.#line('');
-    this.#all(lines);
+  #printSection(lines: readonly string[]): void {
+    if (lines.length > 0) this.#printLine('');
+    this.#printLines(lines);
   }
 
-  #block(head: string, printBody: () => void): void {
-    this.#line(`${head} {`);
+  #printBlock(head: string, printBody: () => void): void {
+    this.#printLine(`${head} {`);
     this.#indent += '  ';
     printBody();
     this.#indent = this.#indent.slice(2);
-    this.#line('}');
+    this.#printLine('}');
   }
 
-  #message(message: DescriptorProto, scope: string): void {
-    if (this.#indent === '') this.#line('');
-    const head = `${visibilityOf(message.visibility)}message ${message.name}`;
-    this.#block(head, () => this.#messageBody(message, `${scope}.${message.name}`));
+  #printMessage(message: DescriptorProto, scope: string): void {
+    if (this.#indent === '') this.#printLine('');
+    const head = `${formatVisibility(message.visibility)}message ${message.name}`;
+    this.#printBlock(head, () => this.#printMessageBody(message, `${scope}.${message.name}`));
   }
 
-  #messageBody(message: DescriptorProto, scope: string): void {
-    this.#all(optionStatements(message.options));
-    const groups = groupsOf([...message.field, ...message.extension]);
-    for (const type of message.enumType) this.#enum(type);
+  #printMessageBody(message: DescriptorProto, scope: string): void {
+    this.#printLines(optionStatements(message.options));
+    const groups = groupNames([...message.field, ...message.extension]);
+    for (const type of message.enumType) this.#printEnum(type);
     for (const nested of message.nestedType) {
       const isMap = this.#style === 'reader' && nested.options?.mapEntry;
-      if (!isMap && !groups.has(nested.name)) this.#message(nested, scope);
+      if (!isMap && !groups.has(nested.name)) this.#printMessage(nested, scope);
     }
     const printed = new Set<number>();
     for (const field of message.field) {
       if (!isInOneof(field)) {
-        this.#field(field, message.nestedType, scope);
+        this.#printField(field, message.nestedType, scope);
       } else if (!printed.has(field.oneofIndex)) {
         printed.add(field.oneofIndex);
-        this.#oneof(message, field.oneofIndex, scope);
+        this.#printOneof(message, field.oneofIndex, scope);
       }
     }
-    this.#extensions(message.extension, message.nestedType, scope);
+    this.#printExtensions(message.extension, message.nestedType, scope);
     for (const { start, end, options } of message.extensionRange) {
-      this.#line(`extensions ${rangeOf(start, end - 1, maxFieldNumber)}${bracketOptions([], options)};`);
+      this.#printLine(
+        `extensions ${formatRange(start, end - 1, maxFieldNumber)}${bracketOptions([], options)};`,
+      );
     }
-    this.#reserved(
+    this.#printReserved(
       message,
-      message.reservedRange.map(({ start, end }) => rangeOf(start, end - 1, maxFieldNumber)),
+      message.reservedRange.map(({ start, end }) => formatRange(start, end - 1, maxFieldNumber)),
     );
   }
 
-  #oneof(message: DescriptorProto, index: number, scope: string): void {
+  #printOneof(message: DescriptorProto, index: number, scope: string): void {
     const oneof = message.oneofDecl[index];
-    this.#block(`oneof ${oneof?.name}`, () => {
-      this.#all(optionStatements(oneof?.options));
+    this.#printBlock(`oneof ${oneof?.name}`, () => {
+      this.#printLines(optionStatements(oneof?.options));
       for (const field of message.field) {
-        if (isInOneof(field) && field.oneofIndex === index) this.#field(field, message.nestedType, scope);
+        if (isInOneof(field) && field.oneofIndex === index)
+          this.#printField(field, message.nestedType, scope);
       }
     });
   }
 
-  #field(field: FieldDescriptorProto, siblings: readonly DescriptorProto[], scope: string): void {
+  #printField(field: FieldDescriptorProto, siblings: readonly DescriptorProto[], scope: string): void {
     const message = siblings.find(({ name }) => `${scope}.${name}` === field.typeName);
     const isMap = this.#style === 'reader' && message?.options?.mapEntry === true;
-    const pseudo = [
+    const pseudoOptions = [
       ...(field.defaultValue === '' && !Object.hasOwn(field, 'defaultValue')
         ? []
-        : [`default = ${defaultOf(field)}`]),
-      ...(field.jsonName === '' || field.jsonName === jsonNameOf(field.name)
+        : [`default = ${formatDefault(field)}`]),
+      ...(field.jsonName === '' || field.jsonName === toJsonName(field.name)
         ? []
-        : [`json_name = ${quoted(field.jsonName)}`]),
+        : [`json_name = ${quoteString(field.jsonName)}`]),
     ];
-    const options = bracketOptions(pseudo, field.options);
+    const options = bracketOptions(pseudoOptions, field.options);
     if (field.type === Type.GROUP && message !== undefined) {
-      const head = `${this.#labelOf(field)}group ${message.name} = ${field.number}${options}`;
-      this.#block(head, () => this.#messageBody(message, `${scope}.${message.name}`));
+      const head = `${this.#formatLabel(field)}group ${message.name} = ${field.number}${options}`;
+      this.#printBlock(head, () => this.#printMessageBody(message, `${scope}.${message.name}`));
       return;
     }
     const type = isMap
-      ? `map<${message.field.map((part) => this.#typeOf(part, scope)).join(', ')}>`
-      : this.#labelOf(field) + this.#typeOf(field, scope);
-    this.#line(`${type} ${field.name} = ${field.number}${options};`);
+      ? `map<${message.field.map((part) => this.#formatType(part, scope)).join(', ')}>`
+      : this.#formatLabel(field) + this.#formatType(field, scope);
+    this.#printLine(`${type} ${field.name} = ${field.number}${options};`);
   }
 
-  #labelOf(field: FieldDescriptorProto): string {
+  #formatLabel(field: FieldDescriptorProto): string {
     if (field.label === Label.REPEATED) return 'repeated ';
     if (isInOneof(field)) return '';
     if (this.#file.syntax === 'proto3') return field.proto3Optional ? 'optional ' : '';
@@ -162,65 +167,71 @@ class Printer {
     return field.label === Label.REQUIRED ? 'required ' : 'optional ';
   }
 
-  #typeOf(field: FieldDescriptorProto, scope: string): string {
-    return field.typeName === '' ? (scalarNames.get(field.type) ?? '') : this.#nameOf(scope, field.typeName);
+  #formatType(field: FieldDescriptorProto, scope: string): string {
+    return field.typeName === ''
+      ? (scalarNames.get(field.type) ?? '')
+      : this.#formatTypeName(scope, field.typeName);
   }
 
-  #extensions(
+  #printExtensions(
     extensions: readonly FieldDescriptorProto[],
     siblings: readonly DescriptorProto[],
     scope: string,
   ): void {
     for (const extendee of new Set(extensions.map((field) => field.extendee))) {
-      if (this.#indent === '') this.#line('');
-      this.#block(`extend ${this.#nameOf(scope, extendee)}`, () => {
-        for (const field of extensions) if (field.extendee === extendee) this.#field(field, siblings, scope);
+      if (this.#indent === '') this.#printLine('');
+      this.#printBlock(`extend ${this.#formatTypeName(scope, extendee)}`, () => {
+        for (const field of extensions)
+          if (field.extendee === extendee) this.#printField(field, siblings, scope);
       });
     }
   }
 
-  #enum(type: EnumDescriptorProto): void {
-    if (this.#indent === '') this.#line('');
-    this.#block(`${visibilityOf(type.visibility)}enum ${type.name}`, () => {
-      this.#all(optionStatements(type.options));
+  #printEnum(type: EnumDescriptorProto): void {
+    if (this.#indent === '') this.#printLine('');
+    this.#printBlock(`${formatVisibility(type.visibility)}enum ${type.name}`, () => {
+      this.#printLines(optionStatements(type.options));
       for (const { name, number, options } of type.value) {
-        this.#line(`${name} = ${number}${bracketOptions([], options)};`);
+        this.#printLine(`${name} = ${number}${bracketOptions([], options)};`);
       }
-      this.#reserved(
+      this.#printReserved(
         type,
-        type.reservedRange.map(({ start, end }) => rangeOf(start, end, 2 ** 31 - 1)),
+        type.reservedRange.map(({ start, end }) => formatRange(start, end, 2 ** 31 - 1)),
       );
     });
   }
 
-  #reserved({ reservedName }: { readonly reservedName: readonly string[] }, ranges: readonly string[]): void {
-    if (ranges.length > 0) this.#line(`reserved ${ranges.join(', ')};`);
-    const names = this.#file.syntax === 'editions' ? reservedName : reservedName.map(quoted);
-    if (names.length > 0) this.#line(`reserved ${names.join(', ')};`);
+  #printReserved(
+    { reservedName }: { readonly reservedName: readonly string[] },
+    ranges: readonly string[],
+  ): void {
+    if (ranges.length > 0) this.#printLine(`reserved ${ranges.join(', ')};`);
+    const names = this.#file.syntax === 'editions' ? reservedName : reservedName.map(quoteString);
+    if (names.length > 0) this.#printLine(`reserved ${names.join(', ')};`);
   }
 
-  #service(service: ServiceDescriptorProto, scope: string): void {
-    this.#line('');
-    this.#block(`service ${service.name}`, () => {
-      this.#all(optionStatements(service.options));
+  #printService(service: ServiceDescriptorProto, scope: string): void {
+    this.#printLine('');
+    this.#printBlock(`service ${service.name}`, () => {
+      this.#printLines(optionStatements(service.options));
       for (const method of service.method) {
-        const input = `${method.clientStreaming ? 'stream ' : ''}${this.#nameOf(scope, method.inputType)}`;
-        const output = `${method.serverStreaming ? 'stream ' : ''}${this.#nameOf(scope, method.outputType)}`;
+        const input = `${method.clientStreaming ? 'stream ' : ''}${this.#formatTypeName(scope, method.inputType)}`;
+        const output = `${method.serverStreaming ? 'stream ' : ''}${this.#formatTypeName(scope, method.outputType)}`;
         const options = optionStatements(method.options);
         const head = `rpc ${method.name}(${input}) returns (${output})`;
-        if (options.length === 0) this.#line(`${head};`);
-        else this.#block(head, () => this.#all(options));
+        if (options.length === 0) this.#printLine(`${head};`);
+        else this.#printBlock(head, () => this.#printLines(options));
       }
     });
   }
 }
 
-function editionOf({ edition }: FileDescriptorProto): string {
+function formatEdition({ edition }: FileDescriptorProto): string {
   const years: Readonly<Record<number, string>> = { 1000: '2023', 1001: '2024', 1002: '2026' };
   return years[edition] ?? String(edition);
 }
 
-function visibilityOf(visibility: SymbolVisibility): string {
+function formatVisibility(visibility: SymbolVisibility): string {
   if (visibility === SymbolVisibility.VISIBILITY_EXPORT) return 'export ';
   return visibility === SymbolVisibility.VISIBILITY_LOCAL ? 'local ' : '';
 }
@@ -231,16 +242,16 @@ function isInOneof(field: FieldDescriptorProto): boolean {
 }
 
 /** The names of messages that stand in their field. */
-function groupsOf(fields: readonly FieldDescriptorProto[]): ReadonlySet<string> {
+function groupNames(fields: readonly FieldDescriptorProto[]): ReadonlySet<string> {
   const groups = fields.filter(({ type }) => type === Type.GROUP);
   return new Set(groups.map(({ typeName }) => typeName.slice(typeName.lastIndexOf('.') + 1)));
 }
 
-function rangeOf(first: number, last: number, max: number): string {
+function formatRange(first: number, last: number, max: number): string {
   return first === last ? String(first) : `${first} to ${last >= max ? 'max' : last}`;
 }
 
-function defaultOf({ type, defaultValue }: FieldDescriptorProto): string {
+function formatDefault({ type, defaultValue }: FieldDescriptorProto): string {
   if (type === Type.BYTES) return `"${defaultValue}"`;
-  return type === Type.STRING ? quoted(defaultValue) : defaultValue;
+  return type === Type.STRING ? quoteString(defaultValue) : defaultValue;
 }

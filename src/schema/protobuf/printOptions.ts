@@ -6,14 +6,14 @@ import {
   reflect,
   type UninterpretedOption,
 } from './library.ts';
-import { nameOf } from './options.ts';
-import { escaped } from './readField.ts';
+import { optionName } from './options.ts';
+import { escapeBytes } from './readField.ts';
 import { wellKnownTypes } from './wellKnown.ts';
 
 type Options = Message & { readonly uninterpretedOption: readonly UninterpretedOption[] };
 
 /** Protobuf has the escapes of JSON. */
-export function quoted(text: string): string {
+export function quoteString(text: string): string {
   return JSON.stringify(text);
 }
 
@@ -21,49 +21,49 @@ export function optionStatements(options: Options | undefined): readonly string[
   return assignments(options).map((assignment) => `option ${assignment};`);
 }
 
-/** @param before those that are no options in the descriptor, such as `default = 5` */
-export function bracketOptions(before: readonly string[], options: Options | undefined): string {
-  const all = [...before, ...assignments(options)];
+/** @param pseudoOptions those that are no options in the descriptor, such as `default = 5` */
+export function bracketOptions(pseudoOptions: readonly string[], options: Options | undefined): string {
+  const all = [...pseudoOptions, ...assignments(options)];
   return all.length === 0 ? '' : ` [${all.join(', ')}]`;
 }
 
 function assignments(options: Options | undefined): readonly string[] {
   if (options === undefined) return [];
   const desc = wellKnownTypes.getMessage(options.$typeName);
-  const known = desc === undefined ? [] : assignmentsOf(reflect(desc, options), '');
+  const builtIn = desc === undefined ? [] : fieldAssignments(reflect(desc, options), '');
   return [
-    ...known,
-    ...options.uninterpretedOption.map((option) => `${nameOf(option)} = ${writtenValue(option)}`),
+    ...builtIn,
+    ...options.uninterpretedOption.map((option) => `${optionName(option)} = ${formatCustomValue(option)}`),
   ];
 }
 
-function assignmentsOf(message: ReflectMessage, path: string): readonly string[] {
+function fieldAssignments(message: ReflectMessage, path: string): readonly string[] {
   return message.fields
     .filter((field) => message.isSet(field) && field.name !== 'uninterpreted_option')
     .flatMap((field) => {
       const name = `${path}${field.name}`;
       if (field.fieldKind === 'list')
-        return Array.from(message.get(field), (one) => `${name} = ${textOf(field, one)}`);
+        return Array.from(message.get(field), (item) => `${name} = ${formatValue(field, item)}`);
       // Such as features.field_presence.
-      if (field.fieldKind === 'message') return assignmentsOf(message.get(field), `${name}.`);
-      return [`${name} = ${textOf(field, message.get(field))}`];
+      if (field.fieldKind === 'message') return fieldAssignments(message.get(field), `${name}.`);
+      return [`${name} = ${formatValue(field, message.get(field))}`];
     });
 }
 
-function textOf(field: DescField, value: unknown): string {
+function formatValue(field: DescField, value: unknown): string {
   if (field.enum !== undefined) return field.enum.value[value as number]?.name ?? String(value);
-  if (field.message === undefined) return typeof value === 'string' ? quoted(value) : String(value);
+  if (field.message === undefined) return typeof value === 'string' ? quoteString(value) : String(value);
   const message = value as ReflectMessage;
-  const set = message.fields.filter((one) => message.isSet(one));
-  return `{ ${set.map((one) => `${one.name}: ${textOf(one, message.get(one))}`).join(', ')} }`;
+  const setFields = message.fields.filter((item) => message.isSet(item));
+  return `{ ${setFields.map((item) => `${item.name}: ${formatValue(item, message.get(item))}`).join(', ')} }`;
 }
 
-function writtenValue(option: UninterpretedOption): string {
+function formatCustomValue(option: UninterpretedOption): string {
   if (Object.hasOwn(option, 'aggregateValue')) return `{ ${option.aggregateValue} }`;
   if (Object.hasOwn(option, 'identifierValue')) return option.identifierValue;
   if (Object.hasOwn(option, 'positiveIntValue')) return String(option.positiveIntValue);
   if (Object.hasOwn(option, 'negativeIntValue')) return String(option.negativeIntValue);
-  if (Object.hasOwn(option, 'stringValue')) return `"${escaped(option.stringValue)}"`;
+  if (Object.hasOwn(option, 'stringValue')) return `"${escapeBytes(option.stringValue)}"`;
   const { doubleValue } = option;
   if (Number.isFinite(doubleValue)) return String(doubleValue);
   return doubleValue === Number.NEGATIVE_INFINITY ? '-inf' : '-nan';

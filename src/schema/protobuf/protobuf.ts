@@ -1,14 +1,20 @@
 /** A `.proto` schema: bytes of its messages ↔ JSON text. */
 
 import { parseJson, printJson } from '../exactJson.ts';
-import { type Encoded, type Schema, SchemaError, type SchemaField, type SchemaReference } from '../schema.ts';
-import { exampleOf } from './example.ts';
-import { fieldsAt } from './fields.ts';
+import {
+  type EncodeResult,
+  type Schema,
+  SchemaError,
+  type SchemaField,
+  type SchemaReference,
+} from '../schema.ts';
+import { createProtobufExample } from './example.ts';
+import { protobufFieldsAt } from './fields.ts';
 import { type LinkedFile, readLinkedFile } from './files.ts';
 import { type DescField, type DescMessage, fromBinary, reflect, toBinary } from './library.ts';
-import { indexesOf, messagesAt } from './messageIndexes.ts';
-import { JsonReader } from './readJson.ts';
-import { JsonWriter } from './writeJson.ts';
+import { findMessageIndexes, messagesAt } from './messageIndexes.ts';
+import { ProtoJsonReader } from './readJson.ts';
+import { ProtoJsonWriter } from './writeJson.ts';
 
 export interface ProtobufSchema extends Schema {
   readonly name: string;
@@ -19,12 +25,12 @@ export interface ProtobufSchema extends Schema {
   /** How many fields of a value are not in the schema, and so not in its JSON. */
   unknownFields(bytes: Uint8Array): number;
   /** The same file for another of its messages. @throws {SchemaError} when it has none of that name */
-  of(message: string): ProtobufSchema;
+  forMessage(message: string): ProtobufSchema;
   /**
    * The message that a frame names by its indexes: the one that these bytes fit.
    * @throws {SchemaError} when none is there
    */
-  at(indexes: readonly number[], body: Uint8Array): ProtobufSchema;
+  forIndexes(indexes: readonly number[], body: Uint8Array): ProtobufSchema;
 }
 
 /**
@@ -38,7 +44,7 @@ export function readProtobuf(
   message?: string,
 ): ProtobufSchema {
   const linked = readLinkedFile(text, references);
-  const messages = messagesIn(linked);
+  const messages = listMessages(linked);
   const name = message ?? messages[0];
   if (name === undefined) throw new SchemaError('The schema has no message.');
   return new MessageSchema(linked, messages, name);
@@ -57,62 +63,67 @@ class MessageSchema implements ProtobufSchema {
     if (message === undefined) {
       throw new SchemaError(`The schema has no message ${name}. It has ${messages.join(', ') || 'none'}.`);
     }
-    const byNumber = (one: DescField, other: DescField): number => one.number - other.number;
-    if (chainFrom(message) > maxChain || chainFrom(message, byNumber) > maxChain) {
-      throw new SchemaError(`${name} leads to more than ${maxChain} other messages, one from another.`);
+    const byNumber = (a: DescField, b: DescField): number => a.number - b.number;
+    if (
+      referenceDepth(message) > maxReferenceDepth ||
+      referenceDepth(message, byNumber) > maxReferenceDepth
+    ) {
+      throw new SchemaError(
+        `${name} leads to more than ${maxReferenceDepth} other messages, one from another.`,
+      );
     }
     this.name = name;
     this.messages = messages;
-    this.indexes = indexesOf(linked.file, name) ?? [0];
+    this.indexes = findMessageIndexes(linked.file, name) ?? [0];
     this.#linked = linked;
     this.#message = message;
   }
 
   decode(bytes: Uint8Array): string {
-    return this.#read(bytes).json;
+    return this.#decode(bytes).json;
   }
 
   unknownFields(bytes: Uint8Array): number {
-    return this.#read(bytes).unknown;
+    return this.#decode(bytes).unknown;
   }
 
-  encode(json: string): Encoded {
+  encode(json: string): EncodeResult {
     const parsed = parseJson(json);
     if (parsed.problem !== undefined) return { problems: [parsed.problem] };
-    const reader = new JsonReader(this.#linked.registry);
+    const reader = new ProtoJsonReader(this.#linked.registry);
     const { message } = reader.message(this.#message, parsed.node);
     if (reader.problems.length > 0) return { problems: reader.problems };
     return { bytes: toBinary(this.#message, message) };
   }
 
   fieldsAt(path: readonly string[]): readonly SchemaField[] {
-    return fieldsAt(this.#message, path);
+    return protobufFieldsAt(this.#message, path);
   }
 
   example(): string {
-    return printJson(exampleOf(this.#message), 'lines');
+    return printJson(createProtobufExample(this.#message), 'lines');
   }
 
-  of(message: string): ProtobufSchema {
+  forMessage(message: string): ProtobufSchema {
     return new MessageSchema(this.#linked, this.messages, message);
   }
 
-  at(indexes: readonly number[], body: Uint8Array): ProtobufSchema {
-    const schemas = messagesAt(this.#linked.file, indexes).map((name) => this.of(name));
+  forIndexes(indexes: readonly number[], body: Uint8Array): ProtobufSchema {
+    const schemas = messagesAt(this.#linked.file, indexes).map((name) => this.forMessage(name));
     const [first] = schemas;
     if (first === undefined) {
       throw new SchemaError(
         `The schema has no message at the place that the value names: ${indexes.join(', ')}.`,
       );
     }
-    return schemas.find((schema) => fits(schema, body)) ?? first;
+    return schemas.find((schema) => decodesCompletely(schema, body)) ?? first;
   }
 
-  #read(bytes: Uint8Array): { readonly json: string; readonly unknown: number } {
+  #decode(bytes: Uint8Array): { readonly json: string; readonly unknown: number } {
     try {
-      const writer = new JsonWriter(this.#linked.registry);
+      const writer = new ProtoJsonWriter(this.#linked.registry);
       const node = writer.message(reflect(this.#message, fromBinary(this.#message, bytes)));
-      return { json: printJson(node), unknown: writer.unknown };
+      return { json: printJson(node), unknown: writer.unknownFieldCount };
     } catch (error) {
       if (error instanceof SchemaError) throw error;
       throw new SchemaError(
@@ -126,28 +137,28 @@ class MessageSchema implements ProtobufSchema {
  * The library prepares a message by calls within calls, one for each message that it leads to. Three times as
  * many still fit the stack.
  */
-const maxChain = 1000;
+const maxReferenceDepth = 1000;
 
 /** How deep those calls go. It reads fields as they are declared, and writes them by number. */
-function chainFrom(first: DescMessage, order?: (one: DescField, other: DescField) => number): number {
+function referenceDepth(first: DescMessage, order?: (a: DescField, b: DescField) => number): number {
   const seen = new Set<DescMessage>();
-  const open: Iterator<DescField>[] = [];
-  let longest = 0;
+  const stack: Iterator<DescField>[] = [];
+  let maxDepth = 0;
   const enter = (message: DescMessage): void => {
     seen.add(message);
-    open.push((order ? message.fields.toSorted(order) : message.fields).values());
-    longest = Math.max(longest, open.length);
+    stack.push((order ? message.fields.toSorted(order) : message.fields).values());
+    maxDepth = Math.max(maxDepth, stack.length);
   };
   enter(first);
-  for (let last = open.at(-1); last !== undefined; last = open.at(-1)) {
+  for (let last = stack.at(-1); last !== undefined; last = stack.at(-1)) {
     const { value, done } = last.next();
-    if (done) open.pop();
+    if (done) stack.pop();
     else if (value.message !== undefined && !seen.has(value.message)) enter(value.message);
   }
-  return longest;
+  return maxDepth;
 }
 
-function fits(schema: ProtobufSchema, body: Uint8Array): boolean {
+function decodesCompletely(schema: ProtobufSchema, body: Uint8Array): boolean {
   try {
     return schema.unknownFields(body) === 0;
   } catch {
@@ -156,7 +167,7 @@ function fits(schema: ProtobufSchema, body: Uint8Array): boolean {
 }
 
 /** Entries of maps are no messages to a person. */
-function messagesIn({ file, registry }: LinkedFile): readonly string[] {
+function listMessages({ file, registry }: LinkedFile): readonly string[] {
   const names: string[] = [];
   const add = (messages: readonly DescMessage[]): void => {
     for (const message of messages) {

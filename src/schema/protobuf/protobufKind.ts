@@ -1,5 +1,5 @@
 /** Protobuf as one of the kinds of schemas, and the two forms in which a registry hands it out. */
-import type { Kind } from '../kind.ts';
+import type { SchemaKindHandler } from '../kind.ts';
 import type { Incompatibility, SchemaSource } from '../schema.ts';
 import { findProtobufIncompatibilities, type ProtobufIncompatibility } from './compatibility.ts';
 import {
@@ -15,18 +15,20 @@ import { readProtobuf } from './protobuf.ts';
 import { registryFiles } from './registryFiles.ts';
 import { wellKnownFiles } from './wellKnown.ts';
 
-export const protobuf: Kind = {
+export const protobuf: SchemaKindHandler = {
   read: ({ text, references }, message) => readProtobuf(text, references, message),
   problems: ({ text, references }) => findProtobufProblems(text, references),
   incompatibilities: (reader, writer) => {
-    const newer = linked(reader);
-    return findProtobufIncompatibilities(newer, linked(writer)).map((found) => placed(found, newer));
+    const newer = linkSource(reader);
+    return findProtobufIncompatibilities(newer, linkSource(writer)).map((incompatibility) =>
+      locateIncompatibility(incompatibility, newer),
+    );
   },
-  canonicalText: (source) => printProtoFile(linked(source).file.descriptor, 'registry'),
+  canonicalText: (source) => printProtoFile(linkSource(source).file.descriptor, 'registry'),
   // A text that a person wrote keeps its comments.
   readableText: (source) =>
     isDescriptor(source.text) || source.text.includes('map_entry')
-      ? printProtoFile(linked(source).file.descriptor, 'reader')
+      ? printProtoFile(linkSource(source).file.descriptor, 'reader')
       : source.text,
   referencedNames: (text) =>
     readSchemaText(text, '').descriptor.dependency.filter((path) => !isBuiltIn(path)),
@@ -42,12 +44,12 @@ export function protobufText(source: SchemaSource): string {
 
 /** The file's descriptor in base64, for `format=serialized`. @throws {SchemaError} */
 export function protobufDescriptor(source: SchemaSource, path = 'default'): string {
-  const { descriptor } = linked(source).file;
+  const { descriptor } = linkSource(source).file;
   descriptor.name = path;
   return base64Encode(toBinary(FileDescriptorProtoSchema, descriptor));
 }
 
-function linked({ text, references }: SchemaSource): LinkedFile {
+function linkSource({ text, references }: SchemaSource): LinkedFile {
   return readLinkedFile(text, references);
 }
 
@@ -56,13 +58,16 @@ function isBuiltIn(path: string): boolean {
 }
 
 /** At the name of the field or oneof; of one that is gone, at its message. */
-function placed(found: ProtobufIncompatibility, { file, registry }: LinkedFile): Incompatibility {
-  const [, typeName = '', part] = found.location.split('/');
+function locateIncompatibility(
+  incompatibility: ProtobufIncompatibility,
+  { file, registry }: LinkedFile,
+): Incompatibility {
+  const [, typeName = '', part] = incompatibility.location.split('/');
   const message = registry.getMessage(typeName);
   const declared =
     message?.fields.find(({ number }) => String(number) === part) ??
     message?.oneofs.find(({ name }) => name === part) ??
     message;
-  const place = declared && file.places.get(declared.proto);
-  return place ? { ...found, place: { start: place.start, end: place.end } } : found;
+  const range = declared && file.places.get(declared.proto);
+  return range ? { ...incompatibility, range: { start: range.start, end: range.end } } : incompatibility;
 }

@@ -11,12 +11,12 @@ import {
   ServiceDescriptorProtoSchema,
   ServiceOptionsSchema,
 } from './library.ts';
-import { optionsOf, readBody, readBracketOptions } from './options.ts';
-import { type Reading, readReserved, set } from './reading.ts';
+import { buildOptions, readBody, readBracketOptions } from './options.ts';
+import { type ProtoParseContext, readReserved, setIfDefined } from './reading.ts';
 
 const maxEnumNumber = 2 ** 31 - 1;
 
-export function readEnum({ tokens, places }: Reading, type: EnumDescriptorProto): void {
+export function readEnum({ tokens, places }: ProtoParseContext, type: EnumDescriptorProto): void {
   const typeName = tokens.name('the name of an enum');
   type.name = typeName.text;
   places.set(type, typeName);
@@ -32,15 +32,15 @@ export function readEnum({ tokens, places }: Reading, type: EnumDescriptorProto)
     const name = tokens.name('a name of the enum');
     tokens.expect('=');
     const value = create(EnumValueDescriptorProtoSchema, { name: name.text, number: tokens.integer() });
-    set(value, 'options', optionsOf(EnumValueOptionsSchema, readBracketOptions(tokens), tokens));
+    setIfDefined(value, 'options', buildOptions(EnumValueOptionsSchema, readBracketOptions(tokens), tokens));
     tokens.expect(';');
     places.set(value, name);
     type.value.push(value);
   });
-  set(type, 'options', optionsOf(EnumOptionsSchema, options, tokens));
+  setIfDefined(type, 'options', buildOptions(EnumOptionsSchema, options, tokens));
 }
 
-export function readService({ tokens, file, places, typePlaces }: Reading): void {
+export function readService({ tokens, file, places, typePlaces }: ProtoParseContext): void {
   const serviceName = tokens.name('the name of a service');
   const service = create(ServiceDescriptorProtoSchema, { name: serviceName.text });
   places.set(service, serviceName);
@@ -61,13 +61,14 @@ export function readService({ tokens, file, places, typePlaces }: Reading): void
     method.outputType = tokens.fullName('the type of the response').text;
     tokens.expect(')');
     if (tokens.at('{')) {
-      const written = readBody(tokens, () => tokens.fail('option or }'));
+      const methodOptions = readBody(tokens, () => tokens.fail('option or }'));
       // protoc gives a method with braces its options, even where none stand in them.
-      method.options = optionsOf(MethodOptionsSchema, written, tokens) ?? create(MethodOptionsSchema);
+      method.options =
+        buildOptions(MethodOptionsSchema, methodOptions, tokens) ?? create(MethodOptionsSchema);
     } else {
       tokens.expect(';');
     }
     service.method.push(method);
   });
-  set(service, 'options', optionsOf(ServiceOptionsSchema, options, tokens));
+  setIfDefined(service, 'options', buildOptions(ServiceOptionsSchema, options, tokens));
 }

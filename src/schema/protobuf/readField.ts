@@ -12,8 +12,8 @@ import {
   FieldDescriptorProto_Label as Label,
   FieldDescriptorProto_Type as Type,
 } from './library.ts';
-import { optionsOf, readBracketOptions, type WrittenOption } from './options.ts';
-import { type Reading, set } from './reading.ts';
+import { buildOptions, type ParsedOption, readBracketOptions } from './options.ts';
+import { type ProtoParseContext, setIfDefined } from './reading.ts';
 import { readMessageBody } from './readMessage.ts';
 import type { Token } from './tokens.ts';
 
@@ -43,21 +43,21 @@ const labels: Readonly<Record<string, Label>> = {
 
 /** @param siblings where the message of a group or a map's entries goes */
 export function readField(
-  reading: Reading,
+  context: ProtoParseContext,
   siblings: DescriptorProto[],
   { depth, isInOneof = false }: { readonly depth: number; readonly isInOneof?: boolean },
 ): FieldDescriptorProto {
-  const { tokens, file, places, typePlaces } = reading;
+  const { tokens, file, places, typePlaces } = context;
   const field = create(FieldDescriptorProtoSchema, { label: Label.OPTIONAL });
   if (tokens.at('optional', 'required', 'repeated')) {
-    if (isInOneof) tokens.refuse(tokens.now, `A field of a oneof has no ${tokens.now.text}.`);
+    if (isInOneof) tokens.failAt(tokens.current, `A field of a oneof has no ${tokens.current.text}.`);
     const label = tokens.take().text;
     field.label = labels[label] ?? Label.OPTIONAL;
     if (label === 'optional' && file.syntax === 'proto3') field.proto3Optional = true;
   }
   const type = tokens.fullName('the type of a field');
   typePlaces.set(field, type);
-  const mapTypes = type.text === 'map' && tokens.skip('<') ? readMapTypes(reading) : undefined;
+  const mapTypes = type.text === 'map' && tokens.skip('<') ? readMapTypes(context) : undefined;
   const name = tokens.name('the name of the field');
   places.set(field, name);
   field.name = name.text;
@@ -65,18 +65,18 @@ export function readField(
   field.number = tokens.integer();
   if (type.text === 'group') {
     field.name = name.text.toLowerCase();
-    readFieldOptions(reading, field);
+    readFieldOptions(context, field);
     field.type = Type.GROUP;
-    field.typeName = addGroup(reading, siblings, name, depth);
+    field.typeName = addGroup(context, siblings, name, depth);
     return field;
   }
   if (mapTypes === undefined) {
     setType(field, type.text);
   } else {
     field.label = Label.REPEATED;
-    field.typeName = addMapEntry(reading, siblings, name, mapTypes);
+    field.typeName = addMapEntry(context, siblings, name, mapTypes);
   }
-  readFieldOptions(reading, field);
+  readFieldOptions(context, field);
   tokens.expect(';');
   return field;
 }
@@ -87,20 +87,20 @@ function setType(field: FieldDescriptorProto, type: string): void {
   else field.type = scalar;
 }
 
-function readFieldOptions({ tokens }: Reading, field: FieldDescriptorProto): void {
-  const rest: WrittenOption[] = [];
-  field.jsonName = jsonNameOf(field.name);
+function readFieldOptions({ tokens }: ProtoParseContext, field: FieldDescriptorProto): void {
+  const rest: ParsedOption[] = [];
+  field.jsonName = toJsonName(field.name);
   for (const option of readBracketOptions(tokens)) {
     if (option.name === 'json_name') field.jsonName = new TextDecoder().decode(option.value.stringValue);
-    else if (option.name === 'default') field.defaultValue = defaultOf(option, field.type);
+    else if (option.name === 'default') field.defaultValue = formatDefault(option, field.type);
     else rest.push(option);
   }
-  set(field, 'options', optionsOf(FieldOptionsSchema, rest, tokens));
+  setIfDefined(field, 'options', buildOptions(FieldOptionsSchema, rest, tokens));
 }
 
 /** As protoc writes it: whatever the type, a text. */
-function defaultOf({ value }: WrittenOption, type: Type): string {
-  if (type === Type.BYTES) return escaped(value.stringValue);
+function formatDefault({ value }: ParsedOption, type: Type): string {
+  if (type === Type.BYTES) return escapeBytes(value.stringValue);
   if (value.identifierValue !== '') return value.identifierValue;
   if (value.positiveIntValue !== 0n) return String(value.positiveIntValue);
   if (value.negativeIntValue !== 0n) return String(value.negativeIntValue);
@@ -119,7 +119,7 @@ const shortEscapes: Readonly<Record<number, string>> = {
 };
 
 /** Bytes as a text of C: what is no plain character has a backslash. */
-export function escaped(bytes: Uint8Array): string {
+export function escapeBytes(bytes: Uint8Array): string {
   return Array.from(bytes, (byte) => {
     if (byte < 32 || byte > 126) return shortEscapes[byte] ?? `\\${byte.toString(8).padStart(3, '0')}`;
     return shortEscapes[byte] ?? String.fromCharCode(byte);
@@ -131,7 +131,7 @@ interface MapTypes {
   readonly value: Token;
 }
 
-function readMapTypes({ tokens }: Reading): MapTypes {
+function readMapTypes({ tokens }: ProtoParseContext): MapTypes {
   const key = tokens.fullName('the type of the keys');
   tokens.expect(',');
   const value = tokens.fullName('the type of the values');
@@ -140,12 +140,12 @@ function readMapTypes({ tokens }: Reading): MapTypes {
 }
 
 function addMapEntry(
-  { places, typePlaces, mapEntries }: Reading,
+  { places, typePlaces, mapEntries }: ProtoParseContext,
   siblings: DescriptorProto[],
   name: Token,
   types: MapTypes,
 ): string {
-  const camel = jsonNameOf(name.text);
+  const camel = toJsonName(name.text);
   const entry = create(DescriptorProtoSchema, {
     name: `${camel.charAt(0).toUpperCase()}${camel.slice(1)}Entry`,
     options: { mapEntry: true },
@@ -169,15 +169,20 @@ function addMapEntry(
 }
 
 /** The group's name is that of its message; the field has it in small letters. */
-function addGroup(reading: Reading, siblings: DescriptorProto[], name: Token, depth: number): string {
+function addGroup(
+  context: ProtoParseContext,
+  siblings: DescriptorProto[],
+  name: Token,
+  depth: number,
+): string {
   const group = create(DescriptorProtoSchema, { name: name.text });
-  reading.places.set(group, name);
+  context.places.set(group, name);
   siblings.push(group);
-  readMessageBody(reading, group, depth + 1);
+  readMessageBody(context, group, depth + 1);
   return group.name;
 }
 
 /** `created_at` → `createdAt`. */
-export function jsonNameOf(name: string): string {
+export function toJsonName(name: string): string {
   return name.replace(/_+([^_]?)/g, (_, next: string) => next.toUpperCase());
 }

@@ -16,10 +16,10 @@ import {
   ScalarType,
   toBinary,
 } from './library.ts';
-import { nameOfScalar, scalarOf } from './scalars.ts';
-import { formOf, typeNameOf, wellKnownTypes } from './wellKnown.ts';
+import { describeScalar, parseScalar } from './scalars.ts';
+import { getJsonForm, typeNameFromUrl, wellKnownTypes } from './wellKnown.ts';
 
-export class JsonReader {
+export class ProtoJsonReader {
   readonly #registry: Registry;
   readonly problems: SchemaProblem[] = [];
 
@@ -29,19 +29,20 @@ export class JsonReader {
 
   /** Where something is wrong, the message is there without it, and `problems` say what. */
   message(desc: DescMessage, node: JsonNode): ReflectMessage {
-    const form = formOf(desc);
-    if (form === 'any') return this.#any(desc, node);
+    const form = getJsonForm(desc);
+    if (form === 'any') return this.#readAny(desc, node);
     if (form === 'wrapper') {
       const message = reflect(desc);
       const [field] = desc.fields;
-      if (field !== undefined) this.#set(message, field, node);
+      if (field !== undefined) this.#setField(message, field, node);
       return message;
     }
     // A date without a text stands there with its fields.
-    if (form === 'message' || (form === 'text' && node.type === 'object')) return this.#fields(desc, node);
-    const huge = hugeNumberIn(node);
-    if (huge !== undefined) {
-      this.#report(huge, 'This number is too large.');
+    if (form === 'message' || (form === 'text' && node.type === 'object'))
+      return this.#readFields(desc, node);
+    const overflow = findOverflowingNumber(node);
+    if (overflow !== undefined) {
+      this.#report(overflow, 'This number is too large.');
       return reflect(desc);
     }
     try {
@@ -56,31 +57,31 @@ export class JsonReader {
     this.problems.push({ start, end, message });
   }
 
-  #fields(desc: DescMessage, node: JsonNode): ReflectMessage {
+  #readFields(desc: DescMessage, node: JsonNode): ReflectMessage {
     const message = reflect(desc);
     if (node.type !== 'object') {
       this.#report(node, `Expected an object with the fields of ${desc.typeName}.`);
       return message;
     }
-    this.#members(message, node.members, node);
+    this.#readMembers(message, node.members, node);
     return message;
   }
 
-  #members(message: ReflectMessage, members: readonly JsonMember[], { start }: JsonRange): void {
+  #readMembers(message: ReflectMessage, members: readonly JsonMember[], { start }: JsonRange): void {
     const { desc } = message;
     const seen = new Set<string>();
     for (const { name, value } of members) {
-      const field = desc.fields.find((one) => one.jsonName === name.value || one.name === name.value);
+      const field = desc.fields.find((item) => item.jsonName === name.value || item.name === name.value);
       if (field === undefined) {
-        this.#extension(message, name, value);
+        this.#readExtension(message, name, value);
         continue;
       }
-      const isEmpty = value.type === 'null' && !takesNull(field);
+      const isEmpty = value.type === 'null' && !acceptsNull(field);
       // Of a oneof, only one may be there.
-      const place = isEmpty ? field.name : (field.oneof?.name ?? field.name);
-      if (seen.has(place)) this.#report(name, `${place} is there twice. Remove one.`);
-      else if (!isEmpty) this.#field(message, field, value);
-      seen.add(place);
+      const slotName = isEmpty ? field.name : (field.oneof?.name ?? field.name);
+      if (seen.has(slotName)) this.#report(name, `${slotName} is there twice. Remove one.`);
+      else if (!isEmpty) this.#readField(message, field, value);
+      seen.add(slotName);
     }
     for (const field of desc.fields) {
       if (field.presence === Presence.LEGACY_REQUIRED && !message.isSet(field) && !seen.has(field.name)) {
@@ -89,48 +90,48 @@ export class JsonReader {
     }
   }
 
-  #field(message: ReflectMessage, field: DescField, node: JsonNode): void {
+  #readField(message: ReflectMessage, field: DescField, node: JsonNode): void {
     if (field.fieldKind === 'list') {
       const list = message.get(field);
       if (node.type !== 'array') this.#report(node, 'Expected a list: [ ].');
-      else for (const item of node.items) this.#try(field, item, (value) => list.add(value));
+      else for (const item of node.items) this.#readValue(field, item, (value) => list.add(value));
     } else if (field.fieldKind === 'map') {
       if (node.type !== 'object') this.#report(node, 'Expected an object: { }.');
-      else this.#map(message.get(field), field.mapKey, field, node.members);
+      else this.#readMap(message.get(field), field.mapKey, field, node.members);
     } else {
-      this.#set(message, field, node);
+      this.#setField(message, field, node);
     }
   }
 
-  #map(map: ReflectMap, keyType: ScalarType, field: DescField, members: readonly JsonMember[]): void {
+  #readMap(map: ReflectMap, keyType: ScalarType, field: DescField, members: readonly JsonMember[]): void {
     for (const { name, value } of members) {
-      const key = keyOf(keyType, name);
-      if (key === undefined) this.#report(name, `Expected ${nameOfScalar(keyType)}, in quotes.`);
+      const key = parseMapKey(keyType, name);
+      if (key === undefined) this.#report(name, `Expected ${describeScalar(keyType)}, in quotes.`);
       else if (map.has(key)) this.#report(name, `${name.value} is there twice. Remove one.`);
-      else this.#try(field, value, (one) => map.set(key, one));
+      else this.#readValue(field, value, (item) => map.set(key, item));
     }
   }
 
-  #set(message: ReflectMessage, field: DescField, node: JsonNode): void {
-    this.#try(field, node, (value) => message.set(field, value));
+  #setField(message: ReflectMessage, field: DescField, node: JsonNode): void {
+    this.#readValue(field, node, (value) => message.set(field, value));
   }
 
   /** Puts the value there if it is of the field's type. */
-  #try(field: DescField, node: JsonNode, put: (value: unknown) => void): void {
+  #readValue(field: DescField, node: JsonNode, put: (value: unknown) => void): void {
     if (field.message !== undefined) {
       put(this.message(field.message, node));
       return;
     }
     const scalar = field.scalar ?? ScalarType.INT32;
-    const value = field.enum === undefined ? scalarOf(scalar, node) : enumValue(field.enum, node);
+    const value = field.enum === undefined ? parseScalar(scalar, node) : enumValue(field.enum, node);
     if (value === undefined) {
-      this.#report(node, `Expected ${field.enum ? namesOf(field.enum) : nameOfScalar(scalar)}.`);
+      this.#report(node, `Expected ${field.enum ? formatEnumNames(field.enum) : describeScalar(scalar)}.`);
     } else {
       put(value);
     }
   }
 
-  #extension(message: ReflectMessage, name: JsonString, value: JsonNode): void {
+  #readExtension(message: ReflectMessage, name: JsonString, value: JsonNode): void {
     const { desc } = message;
     const extension = /^\[.+\]$/.test(name.value) && this.#registry.getExtension(name.value.slice(1, -1));
     if (!extension || extension.extendee.typeName !== desc.typeName) {
@@ -145,7 +146,7 @@ export class JsonReader {
     }
   }
 
-  #any(desc: DescMessage, node: JsonNode): ReflectMessage {
+  #readAny(desc: DescMessage, node: JsonNode): ReflectMessage {
     const any = reflect(desc);
     const members = node.type === 'object' ? node.members : undefined;
     if (members?.length === 0) return any;
@@ -163,19 +164,19 @@ export class JsonReader {
   }
 
   #anyBytes(url: JsonString, members: readonly JsonMember[], node: JsonNode): Uint8Array | undefined {
-    const name = typeNameOf(url.value);
+    const name = typeNameFromUrl(url.value);
     const type = this.#registry.getMessage(name) ?? wellKnownTypes.getMessage(name);
     const [only] = members;
     const value = members.length === 1 && only?.name.value === 'value' ? only.value : undefined;
     if (type === undefined) {
-      const bytes = value && scalarOf(ScalarType.BYTES, value);
+      const bytes = value && parseScalar(ScalarType.BYTES, value);
       if (bytes instanceof Uint8Array) return bytes;
       this.#report(url, `The schema has no type ${name}. Without it, "value" has the bytes as base64.`);
       return undefined;
     }
     const before = this.problems.length;
     let message = reflect(type);
-    if (formOf(type) === 'message') this.#members(message, members, node);
+    if (getJsonForm(type) === 'message') this.#readMembers(message, members, node);
     else if (value !== undefined) message = this.message(type, value);
     else this.#report(node, `Expected "value" beside "@type", as ${type.typeName} has it.`);
     return this.problems.length > before ? undefined : toBinary(type, message.message);
@@ -190,24 +191,24 @@ const expectedTexts: Readonly<Record<string, string>> = {
   ListValue: 'a list',
 };
 
-function hugeNumberIn(node: JsonNode): JsonNode | undefined {
+function findOverflowingNumber(node: JsonNode): JsonNode | undefined {
   if (node.type === 'number') return Number.isFinite(Number(node.text)) ? undefined : node;
   const inner =
     node.type === 'array' ? node.items : node.type === 'object' ? node.members.map(({ value }) => value) : [];
-  for (const one of inner) {
-    const huge = hugeNumberIn(one);
-    if (huge !== undefined) return huge;
+  for (const item of inner) {
+    const overflow = findOverflowingNumber(item);
+    if (overflow !== undefined) return overflow;
   }
   return undefined;
 }
 
 /** All others take null for "not there". */
-function takesNull({ message, enum: type }: DescField): boolean {
+function acceptsNull({ message, enum: type }: DescField): boolean {
   return message?.typeName === 'google.protobuf.Value' || type?.typeName === 'google.protobuf.NullValue';
 }
 
-function keyOf(type: ScalarType, name: JsonString): unknown {
-  if (type !== ScalarType.BOOL) return scalarOf(type, name);
+function parseMapKey(type: ScalarType, name: JsonString): unknown {
+  if (type !== ScalarType.BOOL) return parseScalar(type, name);
   return name.value === 'true' ? true : name.value === 'false' ? false : undefined;
 }
 
@@ -217,11 +218,11 @@ function enumValue(type: DescEnum, node: JsonNode): number | undefined {
   if (node.type === 'string') {
     return type.values.find(({ name, jsonName }) => name === node.value || jsonName === node.value)?.number;
   }
-  const number = node.type === 'number' ? scalarOf(ScalarType.INT32, node) : undefined;
+  const number = node.type === 'number' ? parseScalar(ScalarType.INT32, node) : undefined;
   return typeof number === 'number' && (type.open || type.value[number]) ? number : undefined;
 }
 
-function namesOf({ values }: DescEnum): string {
+function formatEnumNames({ values }: DescEnum): string {
   const names = values.slice(0, 10).map(({ jsonName }) => JSON.stringify(jsonName));
   return `${names.length > 1 ? 'one of ' : ''}${names.join(', ')}${values.length > 10 ? ', …' : ''}`;
 }

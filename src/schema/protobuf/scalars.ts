@@ -2,9 +2,9 @@
 import { type JsonNode, stringNode, toJsonNode } from '../exactJson.ts';
 import { base64Decode, base64Encode, ScalarType } from './library.ts';
 
-export type Scalar = string | number | bigint | boolean | Uint8Array;
+export type ProtoScalar = string | number | bigint | boolean | Uint8Array;
 
-export function scalarNode(type: ScalarType, value: Scalar): JsonNode {
+export function scalarNode(type: ScalarType, value: ProtoScalar): JsonNode {
   if (value instanceof Uint8Array) return stringNode(base64Encode(value));
   if (typeof value === 'bigint') return stringNode(String(value));
   return toJsonNode(type === ScalarType.FLOAT && typeof value === 'number' ? shortestFloat(value) : value);
@@ -26,7 +26,7 @@ function shortestFloat(value: number): number {
 }
 
 /** @returns undefined where the value is of another type */
-export function scalarOf(type: ScalarType, node: JsonNode): Scalar | undefined {
+export function parseScalar(type: ScalarType, node: JsonNode): ProtoScalar | undefined {
   switch (type) {
     case ScalarType.STRING:
       // Half of a character, such as "\ud83d", has no bytes.
@@ -34,21 +34,21 @@ export function scalarOf(type: ScalarType, node: JsonNode): Scalar | undefined {
     case ScalarType.BOOL:
       return node.type === 'boolean' ? node.value : undefined;
     case ScalarType.BYTES:
-      return node.type === 'string' ? bytesOf(node.value) : undefined;
+      return node.type === 'string' ? parseBase64(node.value) : undefined;
     case ScalarType.DOUBLE:
-      return realOf(node);
+      return parseFloatingPoint(node);
     case ScalarType.FLOAT: {
-      const real = realOf(node);
-      const isTooLarge = Number.isFinite(real) && !Number.isFinite(Math.fround(real ?? 0));
-      return isTooLarge ? undefined : real;
+      const value = parseFloatingPoint(node);
+      const isTooLarge = Number.isFinite(value) && !Number.isFinite(Math.fround(value ?? 0));
+      return isTooLarge ? undefined : value;
     }
     default:
-      return wholeOf(type, node);
+      return parseInteger(type, node);
   }
 }
 
 /** What is expected, in words. */
-export function nameOfScalar(type: ScalarType): string {
+export function describeScalar(type: ScalarType): string {
   switch (type) {
     case ScalarType.STRING:
       return 'a text in quotes';
@@ -60,13 +60,13 @@ export function nameOfScalar(type: ScalarType): string {
     case ScalarType.FLOAT:
       return 'a number';
     default: {
-      const [min, max] = rangeOf(type);
+      const [min, max] = integerRange(type);
       return `a whole number from ${min} to ${max}`;
     }
   }
 }
 
-function bytesOf(text: string): Uint8Array | undefined {
+function parseBase64(text: string): Uint8Array | undefined {
   try {
     return base64Decode(text);
   } catch {
@@ -74,7 +74,7 @@ function bytesOf(text: string): Uint8Array | undefined {
   }
 }
 
-function realOf(node: JsonNode): number | undefined {
+function parseFloatingPoint(node: JsonNode): number | undefined {
   if (node.type === 'number') return Number.isFinite(Number(node.text)) ? Number(node.text) : undefined;
   if (node.type !== 'string') return undefined;
   if (/^(?:NaN|-?Infinity)$/.test(node.value)) return Number(node.value);
@@ -83,18 +83,18 @@ function realOf(node: JsonNode): number | undefined {
 }
 
 /** `5`, `"5"`, and as ProtoJSON has it `5.0` and `5e0`. */
-function wholeOf(type: ScalarType, node: JsonNode): number | bigint | undefined {
+function parseInteger(type: ScalarType, node: JsonNode): number | bigint | undefined {
   const text = node.type === 'number' ? node.text : node.type === 'string' ? node.value : '';
   if (text.length > 100) return undefined;
-  const near = /^-?\d+$/.test(text) ? BigInt(text) : realOf(node);
-  if (near === undefined || (typeof near === 'number' && !Number.isInteger(near))) return undefined;
-  const value = BigInt(near);
-  const [min, max] = rangeOf(type);
+  const parsed = /^-?\d+$/.test(text) ? BigInt(text) : parseFloatingPoint(node);
+  if (parsed === undefined || (typeof parsed === 'number' && !Number.isInteger(parsed))) return undefined;
+  const value = BigInt(parsed);
+  const [min, max] = integerRange(type);
   if (value < min || value > max) return undefined;
   return max > 0xffffffffn ? value : Number(value);
 }
 
-function rangeOf(type: ScalarType): readonly [min: bigint, max: bigint] {
+function integerRange(type: ScalarType): readonly [min: bigint, max: bigint] {
   switch (type) {
     case ScalarType.UINT32:
     case ScalarType.FIXED32:

@@ -2,24 +2,24 @@
  * The words of a `.proto` text with their places, and the one way in which its reader stops: a problem at a
  * place.
  */
-import { limits, SchemaError, type SchemaProblem } from '../schema.ts';
+import { SchemaError, type SchemaProblem, schemaLimits } from '../schema.ts';
 
-export interface Place {
+export interface SourceRange {
   readonly start: number;
   readonly end: number;
 }
 
-export interface Token extends Place {
+export interface Token extends SourceRange {
   readonly kind: 'name' | 'number' | 'string' | 'sign' | 'end';
   readonly text: string;
 }
 
 /** Leaves the reader at the first problem. */
-export class ProtoFault extends SchemaError {
+export class ProtoSyntaxError extends SchemaError {
   readonly problem: SchemaProblem;
 
   constructor(problem: SchemaProblem, text: string) {
-    super(`Line ${lineOf(text, problem.start)}: ${problem.message}`);
+    super(`Line ${lineNumber(text, problem.start)}: ${problem.message}`);
     this.problem = problem;
   }
 
@@ -28,69 +28,73 @@ export class ProtoFault extends SchemaError {
   }
 }
 
-export function lineOf(text: string, offset: number): number {
+export function lineNumber(text: string, offset: number): number {
   return text.slice(0, offset).split('\n').length;
 }
 
-const space = /(?:[\s\uFEFF]+|\/\/[^\n]*|\/\*[\s\S]*?\*\/)*/y;
-const word =
+const whitespaceAndComments = /(?:[\s\uFEFF]+|\/\/[^\n]*|\/\*[\s\S]*?\*\/)*/y;
+const tokenPattern =
   /([A-Za-z_]\w*)|(0[xX][0-9a-fA-F]+|(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+)?)(?![\w.])|("(?:[^"\\\n]|\\[^\n])*"|'(?:[^'\\\n]|\\[^\n])*')|((?!\/\*)[{}[\]()<>=;,:/+.-])/y;
 
-export class Tokens {
+export class ProtoTokenizer {
   readonly #text: string;
   /** The one that is next. */
-  now: Token;
+  current: Token;
   /** Where the last one that was taken ended. */
   end = 0;
 
   constructor(text: string) {
     this.#text = text;
-    this.now = this.#read(0);
+    this.current = this.#read(0);
   }
 
   take(): Token {
-    const taken = this.now;
+    const taken = this.current;
     this.end = taken.end;
-    if (taken.kind !== 'end') this.now = this.#read(taken.end);
+    if (taken.kind !== 'end') this.current = this.#read(taken.end);
     return taken;
   }
 
   /** Whether this word or sign is next; a text in quotes never is one. */
-  at(...wanted: readonly string[]): boolean {
-    return (this.now.kind === 'name' || this.now.kind === 'sign') && wanted.includes(this.now.text);
+  at(...expected: readonly string[]): boolean {
+    return (
+      (this.current.kind === 'name' || this.current.kind === 'sign') && expected.includes(this.current.text)
+    );
   }
 
   /** Goes past this word or sign where it is next. */
-  skip(wanted: string): boolean {
-    const found = this.at(wanted);
-    if (found) this.take();
-    return found;
+  skip(expected: string): boolean {
+    const isNext = this.at(expected);
+    if (isNext) this.take();
+    return isNext;
   }
 
-  expect(wanted: string): Token {
-    return this.at(wanted) ? this.take() : this.fail(`"${wanted}"`);
+  expect(expected: string): Token {
+    return this.at(expected) ? this.take() : this.fail(`"${expected}"`);
   }
 
-  name(what = 'a name'): Token {
-    return this.now.kind === 'name' ? this.take() : this.fail(what);
+  name(description = 'a name'): Token {
+    return this.current.kind === 'name' ? this.take() : this.fail(description);
   }
 
   /** Such as `shop.Order` or `.shop.Order`. */
-  fullName(what: string): Token {
-    const { start } = this.now;
+  fullName(description: string): Token {
+    const { start } = this.current;
     const parts = this.skip('.') ? [''] : [];
-    parts.push(this.name(what).text);
+    parts.push(this.name(description).text);
     while (this.skip('.')) parts.push(this.name().text);
-    const place = { start, end: this.end };
-    if (parts.length > limits.depth) this.refuse(place, `A name has at most ${limits.depth} parts.`);
-    return { kind: 'name', text: parts.join('.'), ...place };
+    const range = { start, end: this.end };
+    if (parts.length > schemaLimits.depth)
+      this.failAt(range, `A name has at most ${schemaLimits.depth} parts.`);
+    return { kind: 'name', text: parts.join('.'), ...range };
   }
 
   /** Texts that follow one another are one. Its bytes, since escapes may name single ones. */
   string(): Uint8Array {
-    if (this.now.kind !== 'string') this.fail('a text in quotes');
+    if (this.current.kind !== 'string') this.fail('a text in quotes');
     const bytes: number[] = [];
-    while (this.now.kind === 'string') for (const byte of unescaped(this.take().text)) bytes.push(byte);
+    while (this.current.kind === 'string')
+      for (const byte of unescapeString(this.take().text)) bytes.push(byte);
     return Uint8Array.from(bytes);
   }
 
@@ -99,58 +103,62 @@ export class Tokens {
   }
 
   integer(): number {
-    const { start } = this.now;
+    const { start } = this.current;
     const sign = this.skip('-') ? -1 : 1;
-    const value = this.now.kind === 'number' ? integerOf(this.now.text) : undefined;
+    const value = this.current.kind === 'number' ? parseIntegerLiteral(this.current.text) : undefined;
     if (value === undefined) this.fail('a whole number');
     const { end } = this.take();
-    if (value > 0xffffffffn) this.refuse({ start, end }, 'This number is too large.');
+    if (value > 0xffffffffn) this.failAt({ start, end }, 'This number is too large.');
     return sign * Number(value);
   }
 
   fail(expected: string): never {
-    const { kind, text } = this.now;
-    this.refuse(this.now, `Expected ${expected}, found ${kind === 'end' ? 'the end of the text' : text}.`);
+    const { kind, text } = this.current;
+    this.failAt(
+      this.current,
+      `Expected ${expected}, found ${kind === 'end' ? 'the end of the text' : text}.`,
+    );
   }
 
-  refuse({ start, end }: Place, message: string): never {
-    throw new ProtoFault({ start, end, message }, this.#text);
+  failAt({ start, end }: SourceRange, message: string): never {
+    throw new ProtoSyntaxError({ start, end, message }, this.#text);
   }
 
   #read(from: number): Token {
-    space.lastIndex = from;
-    const start = from + (space.exec(this.#text)?.[0].length ?? 0);
+    whitespaceAndComments.lastIndex = from;
+    const start = from + (whitespaceAndComments.exec(this.#text)?.[0].length ?? 0);
     if (start === this.#text.length) return { kind: 'end', text: '', start, end: start };
-    word.lastIndex = start;
-    const found = word.exec(this.#text);
-    if (found === null) return this.#refuseCharacter(start);
-    const [text, name, number, string] = found;
+    tokenPattern.lastIndex = start;
+    const match = tokenPattern.exec(this.#text);
+    if (match === null) return this.#failAtCharacter(start);
+    const [text, name, number, string] = match;
     const kind = name ? 'name' : number ? 'number' : string ? 'string' : 'sign';
     return { kind, text, start, end: start + text.length };
   }
 
-  #refuseCharacter(start: number): never {
-    const [found = ''] = /^(?:\/\*|["']|[\w.]+|.)/su.exec(this.#text.slice(start, start + 100)) ?? [];
-    const place = { start, end: start + found.length };
-    if (found === '/*') this.refuse(place, 'This comment has no end: */ is missing.');
-    if (found === '"' || found === "'")
-      this.refuse(place, `This text does not end on its line: ${found} is missing.`);
-    this.refuse(place, `${found} has no meaning here.`);
+  #failAtCharacter(start: number): never {
+    const [text = ''] = /^(?:\/\*|["']|[\w.]+|.)/su.exec(this.#text.slice(start, start + 100)) ?? [];
+    const range = { start, end: start + text.length };
+    if (text === '/*') this.failAt(range, 'This comment has no end: */ is missing.');
+    if (text === '"' || text === "'")
+      this.failAt(range, `This text does not end on its line: ${text} is missing.`);
+    this.failAt(range, `${text} has no meaning here.`);
   }
 }
 
 /** Decimal, hexadecimal with 0x, octal with 0; undefined for what is not whole. */
-export function integerOf(text: string): bigint | undefined {
+export function parseIntegerLiteral(text: string): bigint | undefined {
   if (/^0[0-7]+$/.test(text)) return BigInt(`0o${text.slice(1)}`);
   return /^(?:0[xX][0-9a-fA-F]{1,16}|0|[1-9]\d{0,19})$/.test(text) ? BigInt(text) : undefined;
 }
 
 const escapes: Readonly<Record<string, number>> = { a: 7, b: 8, f: 12, n: 10, r: 13, t: 9, v: 11 };
-const piece = /\\(?:x([0-9a-fA-F]{1,2})|([0-7]{1,3})|u([0-9a-fA-F]{4})|U([0-9a-fA-F]{8})|(.))|[^\\]+/gsu;
+const stringPiece =
+  /\\(?:x([0-9a-fA-F]{1,2})|([0-7]{1,3})|u([0-9a-fA-F]{4})|U([0-9a-fA-F]{8})|(.))|[^\\]+/gsu;
 
-function unescaped(quoted: string): number[] {
+function unescapeString(quoted: string): number[] {
   const encoder = new TextEncoder();
-  return [...quoted.slice(1, -1).matchAll(piece)].flatMap(([all, hex, octal, short, long, single]) => {
+  return [...quoted.slice(1, -1).matchAll(stringPiece)].flatMap(([all, hex, octal, short, long, single]) => {
     if (hex !== undefined) return Number.parseInt(hex, 16);
     if (octal !== undefined) return Number.parseInt(octal, 8) & 0xff;
     const code = short ?? long;

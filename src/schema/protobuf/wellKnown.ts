@@ -59,11 +59,11 @@ const forms: ReadonlyMap<string, JsonForm> = new Map<string, JsonForm>([
   ...wrapped.map((name) => [`google.protobuf.${name}Value`, 'wrapper'] as const),
 ]);
 
-export function formOf({ typeName }: DescMessage): JsonForm {
+export function getJsonForm({ typeName }: DescMessage): JsonForm {
   return forms.get(typeName) ?? 'message';
 }
 
 /** The type that an `Any` names: `type.googleapis.com/shop.Order` → `shop.Order`. */
-export function typeNameOf(url: string): string {
+export function typeNameFromUrl(url: string): string {
   return url.slice(url.lastIndexOf('/') + 1);
 }

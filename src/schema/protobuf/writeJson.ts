@@ -10,7 +10,7 @@ import {
   stringNode,
   toJsonNode,
 } from '../exactJson.ts';
-import { limits, SchemaError } from '../schema.ts';
+import { SchemaError, schemaLimits } from '../schema.ts';
 import {
   type DescEnum,
   type DescField,
@@ -22,14 +22,14 @@ import {
   ScalarType,
   toJson,
 } from './library.ts';
-import { type Scalar, scalarNode } from './scalars.ts';
-import { formOf, typeNameOf, wellKnownTypes } from './wellKnown.ts';
+import { type ProtoScalar, scalarNode } from './scalars.ts';
+import { getJsonForm, typeNameFromUrl, wellKnownTypes } from './wellKnown.ts';
 
-export class JsonWriter {
+export class ProtoJsonWriter {
   readonly #registry: Registry;
   #nodes = 0;
   /** Fields that are not in the schema. */
-  unknown = 0;
+  unknownFieldCount = 0;
 
   constructor(registry: Registry) {
     this.#registry = registry;
@@ -37,8 +37,8 @@ export class JsonWriter {
 
   /** @throws {SchemaError} when that is more than a person can use */
   message(message: ReflectMessage, depth = 0): JsonNode {
-    this.#count(depth);
-    switch (formOf(message.desc)) {
+    this.#checkLimits(depth);
+    switch (getJsonForm(message.desc)) {
       case 'any':
         return this.#any(message, depth);
       case 'text':
@@ -55,9 +55,11 @@ export class JsonWriter {
     }
   }
 
-  #count(depth: number): void {
-    if (depth > limits.depth) throw new SchemaError(`The value has more than ${limits.depth} levels.`);
-    if (++this.#nodes > limits.nodes) throw new SchemaError(`The value has more than ${limits.nodes} parts.`);
+  #checkLimits(depth: number): void {
+    if (depth > schemaLimits.depth)
+      throw new SchemaError(`The value has more than ${schemaLimits.depth} levels.`);
+    if (++this.#nodes > schemaLimits.nodes)
+      throw new SchemaError(`The value has more than ${schemaLimits.nodes} parts.`);
   }
 
   #fields(message: ReflectMessage, depth: number): JsonNode {
@@ -67,7 +69,7 @@ export class JsonWriter {
   #members(message: ReflectMessage, depth: number): readonly JsonMember[] {
     const members: JsonMember[] = [];
     for (const field of message.fields) {
-      if (!isShown(message, field)) continue;
+      if (!shouldWrite(message, field)) continue;
       members.push({ name: stringNode(field.jsonName), value: this.#field(message, field, depth) });
     }
     if (message.message.$unknown !== undefined) members.push(...this.#extensions(message));
@@ -82,32 +84,32 @@ export class JsonWriter {
   #field(message: ReflectMessage, field: DescField, depth: number): JsonNode {
     switch (field.fieldKind) {
       case 'list': {
-        const items = Array.from(message.get(field), (item) => this.#one(field, item, depth));
+        const items = Array.from(message.get(field), (item) => this.#singleValue(field, item, depth));
         return arrayNode(items);
       }
       case 'map':
         return objectNode(
           Array.from(message.get(field), ([key, value]) => ({
             name: stringNode(String(key)),
-            value: this.#one(field, value, depth),
+            value: this.#singleValue(field, value, depth),
           })),
         );
       default:
-        return this.#one(field, message.get(field), depth);
+        return this.#singleValue(field, message.get(field), depth);
     }
   }
 
   /** The library's types do not say that the value is of the field's type; its checks do. */
-  #one(field: DescField, value: unknown, depth: number): JsonNode {
+  #singleValue(field: DescField, value: unknown, depth: number): JsonNode {
     if (field.message !== undefined) return this.message(value as ReflectMessage, depth + 1);
-    this.#count(depth);
+    this.#checkLimits(depth);
     if (field.enum !== undefined) return enumNode(field.enum, value as number);
-    return scalarNode(field.scalar as ScalarType, value as Scalar);
+    return scalarNode(field.scalar as ScalarType, value as ProtoScalar);
   }
 
   /** Of `google.protobuf.Value`: whichever of its fields is set. */
   #value(message: ReflectMessage, depth: number): JsonNode {
-    const field = message.fields.find((one) => message.isSet(one));
+    const field = message.fields.find((candidate) => message.isSet(candidate));
     return field === undefined ? toJsonNode(null) : this.#field(message, field, depth);
   }
 
@@ -115,13 +117,13 @@ export class JsonWriter {
     const [url, bytes] = message.fields.map((field) => message.get(field)) as [string, Uint8Array];
     if (url === '' && bytes.length === 0) return objectNode([]);
     const type = { name: stringNode('@type'), value: stringNode(url) };
-    const name = typeNameOf(url);
+    const name = typeNameFromUrl(url);
     const desc = this.#registry.getMessage(name) ?? wellKnownTypes.getMessage(name);
     if (desc === undefined) {
       return objectNode([type, { name: stringNode('value'), value: scalarNode(ScalarType.BYTES, bytes) }]);
     }
     const inner = reflect(desc, fromBinary(desc, bytes));
-    if (formOf(desc) === 'message') return objectNode([type, ...this.#members(inner, depth + 1)]);
+    if (getJsonForm(desc) === 'message') return objectNode([type, ...this.#members(inner, depth + 1)]);
     return objectNode([type, { name: stringNode('value'), value: this.message(inner, depth + 1) }]);
   }
 
@@ -129,7 +131,7 @@ export class JsonWriter {
   #extensions({ desc, message }: ReflectMessage): readonly JsonMember[] {
     const numbers = new Set(message.$unknown?.map(({ no }) => no));
     const known = [...numbers].filter((no) => this.#registry.getExtensionFor(desc, no) !== undefined);
-    this.unknown += numbers.size - known.length;
+    this.unknownFieldCount += numbers.size - known.length;
     if (known.length === 0) return [];
     const all = toJson(desc, message, { registry: this.#registry }) as Readonly<Record<string, never>>;
     return Object.entries(all)
@@ -138,7 +140,7 @@ export class JsonWriter {
   }
 }
 
-function isShown(message: ReflectMessage, field: DescField): boolean {
+function shouldWrite(message: ReflectMessage, field: DescField): boolean {
   const hasPresence =
     field.fieldKind !== 'list' && field.fieldKind !== 'map' && field.presence !== Presence.IMPLICIT;
   return !hasPresence || message.isSet(field);

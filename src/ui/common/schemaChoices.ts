@@ -9,7 +9,7 @@ import {
   type TopicChoices,
   withChoice,
 } from '../../client/schemas/topicChoices.ts';
-import type { Side } from '../../schema/wire.ts';
+import type { RecordSide } from '../../schema/wire.ts';
 
 /** The files are small, so every call reads them from disk. Never rejects. */
 export async function readWorkspaceSchemaChoices(): Promise<TopicChoices> {
@@ -22,7 +22,7 @@ export async function readWorkspaceSchemaChoices(): Promise<TopicChoices> {
  */
 export async function saveWorkspaceSchemaChoice(
   topic: string,
-  side: Side,
+  side: RecordSide,
   choice: SchemaChoice,
 ): Promise<boolean> {
   const { workspace, window, Uri } = vscode;

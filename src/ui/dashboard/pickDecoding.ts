@@ -9,12 +9,12 @@ import { noDecodingChoice } from '../../client/schemas/recordDecoder.ts';
 import type { RegistryService } from '../../client/schemas/registryService.ts';
 import { SchemaCache } from '../../client/schemas/schemaCache.ts';
 import { choicesPath, type SchemaChoice } from '../../client/schemas/topicChoices.ts';
-import type { Side } from '../../schema/wire.ts';
+import type { RecordSide } from '../../schema/wire.ts';
 import { browseForFile, findSchemaFiles, pickMessageType } from '../schemaFiles/pickers.ts';
 
 interface DecodingOptions {
   readonly topic: string;
-  readonly side: Side;
+  readonly side: RecordSide;
   readonly registry: RegistryService | undefined;
   readonly protoPaths: readonly string[];
   /** The user's previous choice. */

@@ -7,7 +7,7 @@ import * as vscode from 'vscode';
 import { RegistryError, type RegistryService } from '../../client/schemas/registryService.ts';
 import type { SchemaFormat } from '../../kafkaFile/schemaFormat.ts';
 import type { SchemaOrigin } from '../../schema/origin.ts';
-import type { Side } from '../../schema/wire.ts';
+import type { RecordSide } from '../../schema/wire.ts';
 import { pickMessageType, pickSchemaFile } from '../schemaFiles/pickers.ts';
 import { getBaseFolder, loadWorkspaceEncoder } from '../schemas/encoders.ts';
 
@@ -18,7 +18,7 @@ interface SchemaItem extends vscode.QuickPickItem {
 
 export async function pickSchema(
   topic: string,
-  side: Side,
+  side: RecordSide,
   registry: RegistryService | undefined,
 ): Promise<Omit<SchemaFormat, 'name'> | undefined> {
   const origin = await (registry === undefined ? pickLocal(false) : pickOrigin(`${topic}-${side}`, registry));

@@ -15,7 +15,7 @@ import {
 import type { TopicSchemas } from '../../dashboard/messages/messagesDecoder.ts';
 import type { WorkspaceState } from '../../dashboard/messages/savedFilters.ts';
 import { anyObject } from '../../dashboard/requestSchema.ts';
-import type { Side } from '../../schema/wire.ts';
+import type { RecordSide } from '../../schema/wire.ts';
 import { readWorkspaceSchemaChoices, saveWorkspaceSchemaChoice } from '../common/schemaChoices.ts';
 import { openSchema } from '../schemas/openSchema.ts';
 import { pickDecoding } from './pickDecoding.ts';
@@ -24,12 +24,12 @@ export function topicSchemas(
   workspaceState: WorkspaceState,
   registry: () => RegistryService | undefined,
 ): TopicSchemas {
-  const getUserChoice = (topic: string, side: Side): SchemaChoice | undefined =>
+  const getUserChoice = (topic: string, side: RecordSide): SchemaChoice | undefined =>
     anyObject.safeParse(workspaceState.get(storageKey(topic, side))).data;
   const getEffectiveChoice = (
     workspaceChoices: TopicChoices,
     topic: string,
-    side: Side,
+    side: RecordSide,
   ): SchemaChoice | undefined => {
     const userChoice = getUserChoice(topic, side);
     return userChoice === undefined
@@ -81,6 +81,6 @@ export function topicSchemas(
   };
 }
 
-function storageKey(topic: string, side: Side): string {
+function storageKey(topic: string, side: RecordSide): string {
   return `eddy.messages.${side}Schema.${topic}`;
 }

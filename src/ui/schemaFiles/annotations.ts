@@ -2,7 +2,7 @@
 import * as vscode from 'vscode';
 import type { RegistrationStatus } from '../../client/schemas/registrationStatus.ts';
 import type { CommandId } from '../../commands/table.ts';
-import type { TextPlace } from '../../schema/schema.ts';
+import type { TextRange } from '../../schema/schema.ts';
 import { formatSubjectVersion } from '../schemas/findSchema.ts';
 import type { SchemaFileState } from './schemaFiles.ts';
 
@@ -111,7 +111,7 @@ export function schemaFileDiagnostics(
   const createDiagnostic = (
     severity: keyof typeof vscode.DiagnosticSeverity,
     message: string,
-    span?: TextPlace,
+    span?: TextRange,
   ) => {
     const range = span
       ? new vscode.Range(document.positionAt(span.start), document.positionAt(span.end))

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { check } from '../../../src/schema/protobuf/check.ts';
+import { validateProtoFile } from '../../../src/schema/protobuf/check.ts';
 import { readLinkedFile } from '../../../src/schema/protobuf/files.ts';
 import {
   type FileDescriptorProto,
@@ -12,7 +12,7 @@ import {
   fromBinary,
   toJson,
 } from '../../../src/schema/protobuf/library.ts';
-import { link } from '../../../src/schema/protobuf/link.ts';
+import { linkTypes } from '../../../src/schema/protobuf/link.ts';
 import { printProtoFile } from '../../../src/schema/protobuf/printFile.ts';
 import { readProtobuf } from '../../../src/schema/protobuf/protobuf.ts';
 import { readProtoFile } from '../../../src/schema/protobuf/readFile.ts';
@@ -83,7 +83,7 @@ describe("Protobuf before Google's own", function () {
 
   function assertSame(text: string, name: string, without: readonly string[] = []): void {
     const file = readProtoFile(text, name);
-    assert.deepEqual([...link(file, files), ...check(file)], [], name);
+    assert.deepEqual([...linkTypes(file, files), ...validateProtoFile(file)], [], name);
     const theirs = files.get(name);
     assert.ok(theirs);
     assert.deepEqual(comparable(file.descriptor, without), comparable(theirs, without), name);

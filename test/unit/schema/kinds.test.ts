@@ -17,7 +17,7 @@ describe('schemas of any kind', () => {
       assert.match(wrong.text.slice(problem?.start, problem?.end), /^"?strnig"?$/);
       const reader = make('string');
       const [found] = kinds.findIncompatibilities(reader, make(make === json ? 'number' : 'double'));
-      assert.match(reader.text.slice(found?.place?.start, found?.place?.end), /^"?id"?$/);
+      assert.match(reader.text.slice(found?.range?.start, found?.range?.end), /^"?id"?$/);
       assert.match(found?.message ?? '', /\bid\b/);
     });
   }

@@ -4,20 +4,23 @@
  */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { subjectOf } from '../../../src/schema/subjects.ts';
+import { getSubjectName } from '../../../src/schema/subjects.ts';
 import {
   confluentFrame,
-  type Frame,
-  type Header,
+  type RecordHeader,
   readFrame,
   readMessageIndexes,
+  type SchemaFrame,
 } from '../../../src/schema/wire.ts';
 
 const hex = (text: string): Buffer => Buffer.from(text.replaceAll(' ', ''), 'hex');
-const header = (key: string, value: string | Uint8Array): Header => ({ key, value: Buffer.from(value) });
+const header = (key: string, value: string | Uint8Array): RecordHeader => ({
+  key,
+  value: Buffer.from(value),
+});
 
 /** The schema's name, and the body in hex. */
-function shown(frame: Frame | undefined): string {
+function shown(frame: SchemaFrame | undefined): string {
   if (frame === undefined) return 'none';
   const { schema, body, compressed, json } = frame;
   const id = 'id' in schema ? schema.id : 'guid' in schema ? schema.guid : schema.uuid;
@@ -120,9 +123,12 @@ describe('frames', () => {
 
 describe('subjects', () => {
   it('come from the topic, the record, or both', () => {
-    assert.equal(subjectOf('TopicNameStrategy', 'orders', 'key'), 'orders-key');
-    assert.equal(subjectOf('RecordNameStrategy', 'orders', 'value', 'shop.Order'), 'shop.Order');
-    assert.equal(subjectOf('TopicRecordNameStrategy', 'orders', 'value', 'shop.Order'), 'orders-shop.Order');
-    assert.equal(subjectOf('RecordNameStrategy', 'orders', 'value'), undefined);
+    assert.equal(getSubjectName('TopicNameStrategy', 'orders', 'key'), 'orders-key');
+    assert.equal(getSubjectName('RecordNameStrategy', 'orders', 'value', 'shop.Order'), 'shop.Order');
+    assert.equal(
+      getSubjectName('TopicRecordNameStrategy', 'orders', 'value', 'shop.Order'),
+      'orders-shop.Order',
+    );
+    assert.equal(getSubjectName('RecordNameStrategy', 'orders', 'value'), undefined);
   });
 });

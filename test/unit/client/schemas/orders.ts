@@ -8,7 +8,7 @@ import {
   type RegistryFailure,
   type SubjectVersion,
 } from '../../../../src/client/schemas/registryService.ts';
-import type { SchemaName } from '../../../../src/schema/wire.ts';
+import type { SchemaIdentifier } from '../../../../src/schema/wire.ts';
 
 export const avroText =
   '{"type":"record","name":"shop.Order","fields":[{"name":"id","type":"long"},{"name":"name","type":"string"}]}';
@@ -45,7 +45,7 @@ export class FakeRegistry extends RegistryClient {
     super({ url: '' });
   }
 
-  override async findSchema(name: SchemaName): Promise<SubjectVersion | undefined> {
+  override async findSchema(name: SchemaIdentifier): Promise<SubjectVersion | undefined> {
     this.requests++;
     if (this.failure !== undefined) throw new RegistryError(this.failure, this.failure);
     return schemas.find(({ id }) => id === ('id' in name ? name.id : 1));

@@ -89,8 +89,8 @@ describe('a Protobuf descriptor as text', () => {
     assert.match(text, /message LinesEntry \{\n\s+option map_entry = true;/);
     assert.deepEqual(descriptorOf(text), descriptorOf(proto3));
     const message = 'message A { map<string, int32> counts = 1; message In { int32 n = 1; } }';
-    assert.deepEqual(readProtobuf(print(message, 'registry')).of('A.In').indexes, [0, 1]);
-    assert.deepEqual(readProtobuf(print(message, 'reader')).of('A.In').indexes, [0, 0]);
+    assert.deepEqual(readProtobuf(print(message, 'registry')).forMessage('A.In').indexes, [0, 1]);
+    assert.deepEqual(readProtobuf(print(message, 'reader')).forMessage('A.In').indexes, [0, 0]);
   });
 
   it('writes a full name where a short one would mean another type', () => {

@@ -196,20 +196,20 @@ describe('the message that a frame names', () => {
   const line = bytesOf(0x0a, 1, 65, 0x10, 2);
 
   it('is counted as the schema is registered, and the other way where that does not fit', () => {
-    assert.equal(text.at([0], bytesOf()).name, 'shop.Header');
-    assert.equal(text.at([1], bytesOf()).name, 'shop.Order');
-    assert.equal(text.at([1, 0], line).name, 'shop.Order.Line');
+    assert.equal(text.forIndexes([0], bytesOf()).name, 'shop.Header');
+    assert.equal(text.forIndexes([1], bytesOf()).name, 'shop.Order');
+    assert.equal(text.forIndexes([1, 0], line).name, 'shop.Order.Line');
     // Python counts the entries of the map first.
-    assert.equal(text.at([1, 1], line).name, 'shop.Order.Line');
-    assert.throws(() => text.at([5], line), /no message at the place .* 5\.$/);
+    assert.equal(text.forIndexes([1, 1], line).name, 'shop.Order.Line');
+    assert.throws(() => text.forIndexes([5], line), /no message at the place .* 5\.$/);
   });
 
   it('is written as the schema is registered', () => {
-    assert.deepEqual(text.of('shop.Order.Line').indexes, [1, 0]);
+    assert.deepEqual(text.forMessage('shop.Order.Line').indexes, [1, 0]);
     const descriptor = toBinary(FileDescriptorProtoSchema, readLinkedFile(order, []).file.descriptor);
     const registered = readProtobuf(base64Encode(descriptor));
-    assert.deepEqual(registered.of('shop.Order.Line').indexes, [1, 1]);
-    assert.equal(registered.at([1, 1], line).name, 'shop.Order.Line');
+    assert.deepEqual(registered.forMessage('shop.Order.Line').indexes, [1, 1]);
+    assert.equal(registered.forIndexes([1, 1], line).name, 'shop.Order.Line');
     assert.deepEqual(registered.messages, ['shop.Header', 'shop.Order', 'shop.Order.Line']);
   });
 
