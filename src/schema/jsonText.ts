@@ -1,11 +1,8 @@
-/**
- * What Avro and JSON Schema share because their schemas are JSON: the tree of a text, pointers into it, and
- * an order of names.
- */
+/** JSON helpers that Avro and JSON Schema share: parsing, path lookup and sorting by name. */
 import { arrayNode, getMember, type JsonNode, objectNode, parseJson, printJson } from './exactJson.ts';
 import { SchemaError, type SchemaSource } from './schema.ts';
 
-/** @throws {SchemaError} when the text is no JSON */
+/** @throws {SchemaError} If the text is not valid JSON. */
 export function parseJsonOrThrow(text: string): JsonNode {
   const { node, problem } = parseJson(text);
   if (problem !== undefined) throw new SchemaError(problem.message, problem);
@@ -24,7 +21,7 @@ function getChild(node: JsonNode, segment: string): JsonNode | undefined {
   return node.type === 'array' ? node.items[Number(segment)] : getMember(node, segment);
 }
 
-/** The value at the end of a path, or the last one on it that is there. */
+/** Returns the node at a path, or the deepest node on the path that exists. */
 export function nodeAt(root: JsonNode, path: readonly string[]): JsonNode {
   let node = root;
   for (const segment of path) {

@@ -1,5 +1,6 @@
 /**
- * What each of the three kinds of schemas can do. `kinds.ts` describes the operations and chooses the kind.
+ * The operations that each of the three schema types implements. `kinds.ts` documents them and selects the
+ * implementation.
  */
 import type { Incompatibility, Schema, SchemaProblem, SchemaSource } from './schema.ts';
 

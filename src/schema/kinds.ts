@@ -1,6 +1,6 @@
 /**
- * Schemas of any kind. This is the entry of the bundle `schemas.cjs`: load it with `import()`, and hand it to
- * pure code.
+ * Operations on schemas of any type. This is the entry point of the `schemas.cjs` bundle. Load it with
+ * `import()` and pass it to pure code.
  */
 import { avro } from './avro/avroKind.ts';
 import { jsonSchema } from './jsonSchema/jsonSchemaKind.ts';
@@ -19,7 +19,7 @@ import {
 
 export { protobufDescriptor, protobufText } from './protobuf/protobufKind.ts';
 
-/** This module, for code that has it handed in. */
+/** The type of this module, for code that receives it as a dependency. */
 export type SchemaKinds = typeof import('./kinds.ts');
 
 const handlers: Readonly<Record<SchemaKind, SchemaKindHandler>> = {
@@ -29,16 +29,17 @@ const handlers: Readonly<Record<SchemaKind, SchemaKindHandler>> = {
 };
 
 /**
- * @param message full name of a Protobuf message; without it, the first of the file
- * @throws {SchemaError} when the schema cannot be used
+ * Parses a schema.
+ * @param message The full name of a Protobuf message. Defaults to the first message of the file.
+ * @throws {SchemaError} If the schema cannot be used.
  */
 export function readSchema(source: SchemaSource, message?: string): Schema {
   return getHandler(source).read(source, message);
 }
 
 /**
- * What is wrong in the schema's own text. Stricter than `readSchema`, which reads whatever a registry may
- * hold.
+ * Returns the problems in a schema's own text. This is stricter than `readSchema`, which accepts anything
+ * that a registry may contain.
  */
 export function findSchemaProblems(source: SchemaSource): readonly SchemaProblem[] {
   try {
@@ -50,8 +51,8 @@ export function findSchemaProblems(source: SchemaSource): readonly SchemaProblem
 }
 
 /**
- * @returns none when the reader can read all that the writer may have written
- * @throws {SchemaError} when one of them cannot be used
+ * Returns an empty list if the reader can read everything that the writer can write.
+ * @throws {SchemaError} If either schema cannot be used.
  */
 export function findIncompatibilities(
   reader: SchemaSource,
@@ -63,15 +64,15 @@ export function findIncompatibilities(
 }
 
 /**
- * Equal for two texts of the same schema, however they are written. For comparing only; references are not
- * part of it.
- * @throws {SchemaError} when the text cannot be read
+ * Returns a normalized text that is equal for equivalent schemas. It excludes references and is only meant
+ * for comparison.
+ * @throws {SchemaError} If the text cannot be parsed.
  */
 export function canonicalText(source: SchemaSource): string {
   return getHandler(source).canonicalText(source);
 }
 
-/** As a person would write it, over several lines. A text that cannot be read stays as it is. */
+/** Formats a schema for reading, on several lines. Text that cannot be parsed is returned unchanged. */
 export function readableText(source: SchemaSource): string {
   try {
     return getHandler(source).readableText(source);
@@ -81,7 +82,10 @@ export function readableText(source: SchemaSource): string {
   }
 }
 
-/** The names of the references that a text needs itself. None for a text that cannot be read. */
+/**
+ * Returns the names of the references that a schema uses directly. Returns an empty list if it cannot be
+ * parsed.
+ */
 export function referencedNames(kind: SchemaKind, text: string): readonly string[] {
   try {
     return [...new Set(getHandler({ kind, text, references: [] }).referencedNames(text))];

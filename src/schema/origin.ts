@@ -1,31 +1,31 @@
 /**
- * How a person names a schema: a file, or a subject with its version. The same in `.kafka` files, the form
- * and the terminal.
+ * How the user specifies a schema: as a file, or as a subject and version. `.kafka` files, the Publish form
+ * and the command line use the same syntax.
  */
 import type { SchemaKind } from './schema.ts';
 
 export type SchemaOrigin =
-  /** No registry is asked, and the bytes have no frame. */
+  /** A local file. No registry is used, and the bytes have no frame. */
   | { readonly type: 'file'; readonly path: string }
-  /** The file is looked up in the topic's subject, and the frame has the id found there. */
+  /** A file that is looked up in the topic's subject. The frame contains the ID from the registry. */
   | { readonly type: 'registeredFile'; readonly path: string }
-  /** Without a subject, the topic's own. */
+  /** A registry subject. Defaults to the topic's subject. */
   | { readonly type: 'subject'; readonly subject: string | undefined; readonly version: number | 'latest' };
 
 export interface RequestedSchema {
-  /** undefined = whichever the schema has. */
+  /** Undefined accepts any schema type. */
   readonly kind: SchemaKind | undefined;
   readonly origin: SchemaOrigin;
   /** The full name of a Protobuf message. */
   readonly message: string | undefined;
 }
 
-/** What `value-format:` calls each kind. */
+/** The `value-format:` name of each schema type. */
 export const formatNameByKind = { AVRO: 'avro', PROTOBUF: 'protobuf', JSON: 'json-schema' } as const;
 
 /**
- * `orders-value`, `orders-value 3`, `order.avsc`; empty = the topic's subject. A subject that is named like a
- * file, as those of Protobuf's imports are, needs its version: `money.proto latest`.
+ * Parses `orders-value`, `orders-value 3` or `order.avsc`. Empty text means the topic's subject. A subject
+ * that looks like a file name, as Protobuf imports do, needs a version: `money.proto latest`.
  */
 export function parseSchemaOrigin(text: string): SchemaOrigin {
   if (/\.(?:avsc|proto|json)$/i.test(text)) return { type: 'registeredFile', path: text };

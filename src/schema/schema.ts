@@ -1,7 +1,6 @@
 /**
- * A schema that has been read, of whichever kind: it makes JSON text of a message's bytes, and bytes of JSON
- * text that a person has typed. No code is ever made of a schema: it comes from registries and repositories
- * of strangers.
+ * The common interface of Avro, Protobuf and JSON schemas, which convert between message bytes and JSON text.
+ * Schemas are untrusted input from registries and repositories, so no code is ever generated from them.
  */
 
 export type SchemaKind = 'AVRO' | 'JSON' | 'PROTOBUF';
@@ -14,25 +13,25 @@ export const schemaKindNames: Readonly<Record<SchemaKind, string>> = {
 
 export interface Schema {
   readonly kind: SchemaKind;
-  /** Its full name, such as `shop.Order`; undefined where it has none. */
+  /** The full name, such as `shop.Order`, if the schema has one. */
   readonly name: string | undefined;
   /**
-   * One line of JSON, with every digit.
-   * @throws {SchemaError} when the bytes are of another schema, or cut off
+   * Decodes bytes to one line of JSON without losing precision.
+   * @throws {SchemaError} If the bytes are truncated or belong to another schema.
    */
   decode(bytes: Uint8Array): string;
   encode(json: string): EncodeResult;
-  /** The smallest value that is valid, as JSON text over several lines. */
+  /** Returns a minimal valid value as formatted JSON. */
   example(): string;
-  /** The fields of the object that these names lead to in its JSON. Arrays do not count in the path. */
+  /** Returns the fields of the object at a JSON path. The path does not include array indexes. */
   fieldsAt(path: readonly string[]): readonly SchemaField[];
 }
 
 export interface SchemaField {
   readonly name: string;
-  /** In the words of the schema. */
+  /** The type in the schema's own notation. */
   readonly type: string;
-  /** Of an enum. */
+  /** The allowed values, if the type is an enum. */
   readonly symbols: readonly string[];
 }
 
@@ -40,33 +39,33 @@ export type EncodeResult =
   | { readonly bytes: Uint8Array; readonly problems?: undefined }
   | { readonly problems: readonly SchemaProblem[] };
 
-/** Offsets in a text, in UTF-16 units, `end` exclusive. */
+/** Offsets in a text, in UTF-16 code units. `end` is exclusive. */
 export interface TextRange {
   readonly start: number;
   readonly end: number;
 }
 
-/** Why one schema cannot read what another has written. */
+/** A reason why one schema cannot read data written with another. */
 export interface Incompatibility {
-  /** Such as `TYPE_MISMATCH`. */
+  /** A code such as `TYPE_MISMATCH`. */
   readonly type: string;
   /** A path into the schema. */
   readonly location: string;
   readonly message: string;
-  /** In the reader's text. */
+  /** The position in the reader's schema text. */
   readonly range?: TextRange;
 }
 
-/** What is wrong in a text, and where. */
+/** A problem and its position in a text. */
 export interface SchemaProblem extends TextRange {
-  /** What is expected there, in words of the schema. */
+  /** Describes what the schema expects at this position. */
   readonly message: string;
 }
 
-/** A schema that cannot be used, or bytes that are not of it. The message says why, for people. */
+/** Thrown for an unusable schema, or for bytes that do not match it. The message is meant for the user. */
 export class SchemaError extends Error {
   override readonly name = 'SchemaError';
-  /** In the schema's own text. */
+  /** The position in the schema's own text. */
   readonly range: TextRange | undefined;
 
   constructor(message: string, range?: TextRange) {
@@ -74,21 +73,21 @@ export class SchemaError extends Error {
     this.range = range;
   }
 
-  /** By name, since each bundle has its own copy of this class. */
+  /** Compares by name, because each bundle has its own copy of this class. */
   static override [Symbol.hasInstance](value: unknown): boolean {
     return value instanceof Error && value.name === 'SchemaError';
   }
 }
 
 /**
- * A schema that others refer to: by its type's name in Avro, its path in Protobuf, its `$ref` in JSON Schema.
+ * A referenced schema. Its name is the type name in Avro, the path in Protobuf and the `$ref` in JSON Schema.
  */
 export interface SchemaReference {
   readonly name: string;
   readonly text: string;
 }
 
-/** Strangers' schemas and values end here, with a reason. */
+/** Limits for untrusted schemas and values. Exceeding one is reported as an error. */
 export const schemaLimits = {
   depth: 100,
   items: 1_000_000,
@@ -96,7 +95,7 @@ export const schemaLimits = {
   characters: 10_000_000,
 } as const;
 
-/** A schema as text, with all that it refers to, directly or not. */
+/** A schema text with all its direct and indirect references. */
 export interface SchemaSource {
   readonly kind: SchemaKind;
   readonly text: string;

@@ -1,14 +1,11 @@
-/**
- * Under which subjects a registry has the schemas of a topic: the three strategies of Confluent's
- * serializers.
- */
+/** Derives registry subject names with the three strategies of Confluent's serializers. */
 import type { RecordSide } from './wire.ts';
 
 export type SubjectStrategy = 'TopicNameStrategy' | 'RecordNameStrategy' | 'TopicRecordNameStrategy';
 
 /**
- * @param recordName full name of the record or message; only the first strategy does without
- * @returns undefined where the strategy needs a name and the schema has none
+ * Returns the subject, or undefined if the strategy needs a record name and there is none.
+ * @param recordName The full name of the record or message. Only `TopicNameStrategy` does not need it.
  */
 export function getSubjectName(
   strategy: SubjectStrategy,

@@ -1,21 +1,20 @@
 /**
- * What names the schema of a key or value, and where its body begins, as the serializers of Confluent,
- * Apicurio, AWS Glue and Azure write it. A frame is a guess: bytes that only look like one begin with an id
- * that no registry has.
+ * Reads the schema identifier and the body of a key or value, in the wire formats of Confluent, Apicurio, AWS
+ * Glue and Azure. Detection is heuristic: bytes that only resemble a frame yield an ID that no registry has.
  */
 import { SchemaError } from './schema.ts';
 
 export type RecordSide = 'key' | 'value';
 
-/** As Kafka's records have them. */
+/** A Kafka record header. */
 export interface RecordHeader {
   readonly key: string;
   readonly value: Uint8Array | null;
 }
 
-/** How a registry is asked for the schema. */
+/** The identifier by which a schema is requested from a registry. */
 export type SchemaIdentifier =
-  /** Confluent's, and Apicurio's contentId where the frame does not tell them apart. */
+  /** A Confluent ID, or an Apicurio contentId if the frame does not distinguish them. */
   | { readonly type: 'id'; readonly id: number }
   | { readonly type: 'guid'; readonly guid: string }
   | { readonly type: 'contentId' | 'globalId'; readonly id: number }
@@ -25,17 +24,17 @@ export type SchemaIdentifier =
 export interface SchemaFrame {
   readonly schema: SchemaIdentifier;
   readonly body: Uint8Array;
-  /** The body is zlib's. */
+  /** Set if the body is compressed with zlib. */
   readonly compressed?: true;
-  /** The body is JSON text, though the schema is of another kind. */
+  /** Set if the body is JSON text even though the schema has another type. */
   readonly json?: true;
-  /** What a header has behind the schema's name: Protobuf's message indexes. */
+  /** The bytes after the schema identifier in a header, which are Protobuf's message indexes. */
   readonly headerIndexes?: Uint8Array;
 }
 
 /**
- * @param idBytes 8 for Apicurio 2, which nothing in the bytes tells
- * @returns undefined where nothing names a schema
+ * Detects the frame of a key or value. Returns undefined if there is none.
+ * @param idBytes 8 for Apicurio 2, which cannot be detected from the bytes.
  */
 export function readFrame(
   side: RecordSide,
@@ -54,8 +53,8 @@ export function readFrame(
 }
 
 /**
- * Protobuf's frame also says which message of the file it is: its index, then those of the messages inside.
- * @returns undefined where no such indexes can stand
+ * Reads the indexes that identify the message within a Protobuf file, from the outermost to the innermost.
+ * Returns undefined if they are invalid.
  */
 export function readMessageIndexes(
   frame: SchemaFrame,
@@ -75,7 +74,10 @@ export function readMessageIndexes(
   return { indexes, body: frame.headerIndexes === undefined ? bytes.subarray(end) : frame.body };
 }
 
-/** A value as Confluent's serializers write it. @param indexes for Protobuf only */
+/**
+ * Frames a body in Confluent's wire format.
+ * @param indexes The message indexes, for Protobuf only.
+ */
 export function confluentFrame(id: number, body: Uint8Array, indexes?: readonly number[]): Uint8Array {
   if (!Number.isInteger(id) || id < 1 || id > 0x7fffffff) {
     throw new SchemaError(`Invalid schema ID ${id}. Use a whole number from 1 to 2147483647.`);
@@ -90,7 +92,7 @@ export function confluentFrame(id: number, body: Uint8Array, indexes?: readonly 
   return framed;
 }
 
-/** Messages do not stand deeper inside each other than this. */
+/** The maximum nesting depth of messages. */
 const maxIndexes = 32;
 
 function readConfluentHeader(
@@ -127,7 +129,7 @@ function readApicurioHeader(
   return undefined;
 }
 
-/** It is told of the value only. */
+/** Azure only sets this header for the value. */
 function readAzureHeader(
   side: RecordSide,
   body: Uint8Array,
@@ -138,7 +140,10 @@ function readAzureHeader(
   return id ? { schema: { type: 'azure', id }, body } : undefined;
 }
 
-/** Stands before Confluent's, which would read the zeros and the first digit as an id from 48 to 102. */
+/**
+ * Must run before the Confluent check, which would read the zeros and the first digit as an ID from 48 to
+ * 102.
+ */
 function readAzurePrefix(bytes: Uint8Array): SchemaFrame | undefined {
   if (bytes.length < 36 || bytes.subarray(0, 4).some((byte) => byte !== 0)) return undefined;
   const id = decodeUtf8(bytes.subarray(4, 36));
@@ -161,7 +166,7 @@ function readGluePrefix(bytes: Uint8Array): SchemaFrame | undefined {
   return bytes[1] === 5 ? { ...frame, compressed: true } : frame;
 }
 
-/** Registries count from 1. */
+/** Reads a schema ID. Valid IDs start at 1. */
 function idAt(bytes: Uint8Array, at: number, length: 4 | 8): number | undefined {
   if (bytes.length < at + length) return undefined;
   const view = new DataView(bytes.buffer, bytes.byteOffset + at, length);
@@ -169,7 +174,7 @@ function idAt(bytes: Uint8Array, at: number, length: 4 | 8): number | undefined 
   return id >= 1 && Number.isSafeInteger(id) ? id : undefined;
 }
 
-/** Of headers with one name, the last counts, as in Kafka's `lastHeader`. */
+/** Returns the last header with this key, like Kafka's `lastHeader`. */
 function lastHeader(headers: readonly RecordHeader[], key: string): Uint8Array | undefined {
   return headers.findLast((header) => header.key === key)?.value ?? undefined;
 }
@@ -183,7 +188,7 @@ function formatUuid(bytes: Uint8Array): string {
   return digits.replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-');
 }
 
-/** Zigzag varints of at most 32 bits. */
+/** Reads zigzag varints of at most 32 bits. */
 function* readVarints(
   bytes: Uint8Array,
 ): Generator<{ readonly number: number; readonly end: number }, undefined> {

@@ -1,4 +1,4 @@
-/** Ends work on a JSON Schema that would take long: a few `$ref`s can make it exponential, or endless. */
+/** Limits the work spent on a JSON Schema. A few `$ref`s can make it exponential or infinite. */
 import { SchemaError, schemaLimits } from '../schema.ts';
 
 export class StepBudget {
@@ -14,7 +14,7 @@ export class StepBudget {
     }
   }
 
-  /** Work on one subschema. */
+  /** Runs the work for one subschema, and limits the nesting depth. */
   nested<T>(work: () => T): T {
     this.spend(4);
     if (++this.#depth > 4 * schemaLimits.depth) {

@@ -1,6 +1,6 @@
 /**
- * Whether every value that one JSON Schema allows is valid in another. That cannot be decided in general: a
- * change of a keyword that is not compared here is refused by its name, never taken for compatible.
+ * Checks whether every value that one JSON Schema allows is also valid in another. This is undecidable in
+ * general, so a change to a keyword that is not compared here is reported as incompatible.
  */
 import { printJson } from '../exactJson.ts';
 import type { Incompatibility, TextRange } from '../schema.ts';
@@ -12,7 +12,7 @@ export function findJsonIncompatibilities(reader: Subschema, writer: Subschema):
 }
 
 interface SchemaLocation {
-  /** Names of properties, and `*` for items and other properties. */
+  /** Property names, with `*` for array items and additional properties. */
   readonly path: readonly string[];
   readonly place: TextRange | undefined;
 }
@@ -31,12 +31,12 @@ const comparedKeywords = new Set([
   '$ref',
   ...bounds.map(({ keyword }) => keyword),
 ]);
-/** Without one of these, a keyword beside it may allow less. */
+/** Removing one of these keywords can make a sibling keyword stricter. */
 const coupledKeywords = ['patternProperties', 'prefixItems', 'minContains'];
 
 class CompatibilityChecker {
   readonly #validator = new JsonSchemaValidator();
-  /** A pair that is being compared counts as compatible, so that cycles end. */
+  /** A pair counts as compatible while it is being compared, which terminates cycles. */
   readonly #compatible = new SubschemaPairs();
 
   compare(reader: Subschema, writer: Subschema, parentLocation: SchemaLocation): Incompatibilities {
@@ -80,7 +80,10 @@ class CompatibilityChecker {
     );
   }
 
-  /** Where the writer lists its values, each is tried. Undefined when that decides nothing. */
+  /**
+   * Compares `enum` and `const` by validating each of the writer's values. Returns undefined if neither
+   * schema lists its values.
+   */
   #compareChoices(reader: Subschema, writer: Subschema, at: SchemaLocation): Incompatibilities | undefined {
     const validator = this.#validator;
     if (writer.choices === undefined) {
@@ -156,7 +159,7 @@ class CompatibilityChecker {
 
   #compareOtherKeywords(reader: Subschema, writer: Subschema, at: SchemaLocation): Incompatibilities {
     return [...new Set([...reader.keywords, ...coupledKeywords])].flatMap((keyword) => {
-      // What these two allow depends on all the other keywords.
+      // The effect of `unevaluatedProperties` and `unevaluatedItems` depends on all other keywords.
       if (keyword.startsWith('unevaluated')) return notCompared(keyword, at);
       if (comparedKeywords.has(keyword) || this.#areSame(reader, writer, [keyword])) return [];
       const branches = reader.list(keyword);
@@ -174,7 +177,10 @@ class CompatibilityChecker {
     });
   }
 
-  /** With all that they refer to. @param only the keywords to look at in these two */
+  /**
+   * Returns true if two subschemas and everything they refer to are equal.
+   * @param only Limits the top-level comparison to these keywords.
+   */
   #areSame(first: Subschema, second: Subschema, only?: readonly string[]): boolean {
     const pairs = new SubschemaPairs();
     const isSame = (left: Subschema, right: Subschema, keywords = [...left.keywords, ...right.keywords]) =>
@@ -185,7 +191,7 @@ class CompatibilityChecker {
     return true;
   }
 
-  /** @param pairs gets the subschemas that must be the same, too */
+  /** @param pairs Receives the nested subschemas that must also be equal. */
   #isSameKeyword(keyword: string, left: Subschema, right: Subschema, pairs: SubschemaPairs): boolean {
     const [leftValue, rightValue] = [left, right].map(({ values, parts }) => {
       const value = values.get(keyword);
@@ -202,7 +208,7 @@ class CompatibilityChecker {
   }
 }
 
-/** A set of pairs in the order in which they were added. */
+/** A set of pairs in insertion order. */
 class SubschemaPairs {
   readonly all: (readonly [Subschema, Subschema])[] = [];
   readonly #index = new Map<Subschema, Set<Subschema>>();
@@ -211,7 +217,7 @@ class SubschemaPairs {
     return this.all.length;
   }
 
-  /** @returns whether it is new */
+  /** Adds a pair. Returns true if it is new. */
   add(left: Subschema, right: Subschema): boolean {
     const partners = this.#index.get(left) ?? new Set();
     if (partners.has(right)) return false;
@@ -225,7 +231,7 @@ class SubschemaPairs {
   }
 }
 
-/** Then no value matches two of them, and `oneOf` means the same as `anyOf`. */
+/** Returns true if no two branches share a type. `oneOf` is then equivalent to `anyOf`. */
 function haveDisjointTypes(branches: readonly Subschema[]): boolean {
   const types = branches.flatMap((branch) => (branch.part('$ref') ?? branch).types);
   return new Set(types.map((type) => (type === 'integer' ? 'number' : type))).size === types.length;

@@ -1,6 +1,6 @@
 /**
- * A small value of a JSON Schema: of a few guesses, the first that is valid. Where none is, as with most
- * patterns, the first guess stays, and checking it shows the person what to change.
+ * Creates a small example for a JSON Schema by trying a few candidates. If none is valid, as with most
+ * patterns, it returns the first one, and validation then shows the user what to change.
  */
 import { arrayNode, getMember, type JsonNode, objectNode, stringNode, toJsonNode } from '../exactJson.ts';
 import { anySchema, type Subschema } from './subschema.ts';
@@ -11,7 +11,7 @@ export function createJsonSchemaExample(schema: Subschema): JsonNode {
   return new ExampleBuilder().build(schema) ?? toJsonNode(null);
 }
 
-/** After so many subschemas, only what is required is added. */
+/** After this many subschemas, only required properties are added. */
 const maxOptional = 500;
 const maxLength = 1000;
 
@@ -20,7 +20,7 @@ class ExampleBuilder {
   readonly #inProgress = new Set<Subschema>();
   #count = 0;
 
-  /** Undefined where the schema contains itself. */
+  /** Returns undefined if the schema contains itself. */
   build(schema: Subschema): JsonNode | undefined {
     if (this.#inProgress.has(schema)) return undefined;
     this.#count++;
@@ -34,7 +34,7 @@ class ExampleBuilder {
     let first: JsonNode | undefined;
     for (const candidate of this.#candidates(schema)) {
       if (candidate === undefined) continue;
-      // A default is printed once for each use.
+      // Charge for the size of a default, because it is printed once per use.
       this.#validator.budget.spend(candidate.end - candidate.start);
       if (this.#validator.accepts(schema, candidate)) return candidate;
       first ??= candidate;
@@ -106,7 +106,7 @@ function nullLast<T>(items: readonly T[], typeOf: (item: T) => string): readonly
   return items.toSorted((item, other) => Number(typeOf(item) === 'null') - Number(typeOf(other) === 'null'));
 }
 
-/** The first value; if that is an object, with the properties of the others. */
+/** Returns the first value. If it is an object, the properties of the other values are merged into it. */
 function mergeObjects(values: readonly (JsonNode | undefined)[]): JsonNode | undefined {
   if (values[0]?.type !== 'object') return values[0];
   const members = values.flatMap((value) => (value?.type === 'object' ? value.members : []));

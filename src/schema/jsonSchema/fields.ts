@@ -1,4 +1,4 @@
-/** The properties of a JSON Schema at a path into a value, of all its branches together. */
+/** Lists the properties of a JSON Schema at a JSON path, across all of its branches. */
 import type { SchemaField } from '../schema.ts';
 import type { Subschema } from './subschema.ts';
 

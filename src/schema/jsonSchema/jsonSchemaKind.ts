@@ -1,6 +1,6 @@
 /**
- * JSON Schema as one of the kinds of schemas. A value is checked when it is written, and shown as it is when
- * it is read.
+ * The JSON Schema implementation of the operations that each schema type provides. Values are validated on
+ * encoding, but not on decoding.
  */
 
 import { getMember, parseJson, printJson } from '../exactJson.ts';

@@ -1,11 +1,9 @@
-/**
- * The keywords of JSON Schema that constrain a value, what each must hold, and their forms in older drafts.
- */
+/** The validation keywords of JSON Schema, the values that they accept, and their forms in older drafts. */
 import { getMember, type JsonMember, type JsonNode, type JsonObject } from '../exactJson.ts';
 import { bounds, typeNames } from './subschema.ts';
 
 export interface KeywordRule {
-  /** How it holds subschemas, if it does. */
+  /** Whether the keyword contains one subschema or several. Undefined for plain values. */
   readonly holds?: 'one' | 'many';
   readonly expected: string;
   isValid(node: JsonNode): boolean;
@@ -19,10 +17,10 @@ const isType = (node: JsonNode): boolean => node.type === 'string' && typeNames.
 const sameRuleFor = (names: string, keyword: KeywordRule): [string, KeywordRule][] =>
   names.split(' ').map((name) => [name, keyword]);
 
-/** Each applies to an object only if that has the property. */
+/** Keywords whose entries only apply if the object has the named property. */
 export const dependentKeywords: readonly string[] = ['dependencies', 'dependentRequired', 'dependentSchemas'];
 
-/** The dynamic ones are followed as if they were `$ref`. */
+/** Dynamic references are resolved like `$ref`. */
 export const referenceKeywords: readonly string[] = ['$ref', '$dynamicRef', '$recursiveRef'];
 
 export const keywords: ReadonlyMap<string, KeywordRule> = new Map([
@@ -69,7 +67,10 @@ export const keywords: ReadonlyMap<string, KeywordRule> = new Map([
   ],
 ]);
 
-/** By the names of draft 2020-12. @param isLegacyDraft before draft 2019-09, where nothing beside a `$ref` counts */
+/**
+ * Returns the members of a schema under their draft 2020-12 names.
+ * @param isLegacyDraft True before draft 2019-09, where the siblings of `$ref` are ignored.
+ */
 export function normalizeKeywords(node: JsonObject, isLegacyDraft: boolean): ReadonlyMap<string, JsonMember> {
   const members = new Map(node.members.map((member) => [member.name.value, member]));
   if (isLegacyDraft && members.has('$ref')) {

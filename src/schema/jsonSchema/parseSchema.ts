@@ -1,5 +1,5 @@
 /**
- * The text of a JSON Schema becomes subschemas. A `$ref` leads into this text or a reference; nothing is
+ * Parses a JSON Schema into subschemas. A `$ref` resolves to the same text or to a reference. Nothing is
  * downloaded.
  */
 import {
@@ -16,30 +16,30 @@ import type { SchemaProblem, SchemaReference, TextRange } from '../schema.ts';
 import { dependentKeywords, keywords, normalizeKeywords, referenceKeywords } from './keywords.ts';
 import { anySchema, Subschema } from './subschema.ts';
 
-/** A document, or a part of one with an `$id` of its own. */
+/** A document, or a part of a document that has its own `$id`. */
 interface Resource {
   readonly uri: string;
   readonly node: JsonNode;
   readonly anchors: Map<string, JsonNode>;
-  /** Before draft 2019-09. Registries take a schema without `$schema` for draft 7. */
+  /** True before draft 2019-09. Registries treat a schema without `$schema` as draft 7. */
   readonly isLegacyDraft: boolean;
-  /** The reference that it stands in. */
+  /** The name of the reference that contains the resource. Undefined for the main schema. */
   readonly reference: string | undefined;
 }
 
 export class ParsedJsonSchema {
   readonly root: Subschema;
   readonly problems: SchemaProblem[] = [];
-  /** Documents that a `$ref` names and that are not there. */
+  /** The documents that a `$ref` points to but that were not provided. */
   readonly missingDocuments: string[] = [];
-  /** By URI, and references by their names as well. */
+  /** Resources by URI. References are also stored under their names. */
   readonly #resources = new Map<string, Resource>();
   readonly #parsed = new Map<JsonNode, Subschema>();
-  /** Thousands of pointers may lead through one object. */
+  /** Caches children by key, because thousands of pointers may pass through one object. */
   readonly #children = new Map<JsonNode, ReadonlyMap<string, JsonNode>>();
   readonly #links: { from: Subschema; target: JsonString; within: Resource }[] = [];
 
-  /** @throws {SchemaError} when the text is no JSON */
+  /** @throws {SchemaError} If the text is not valid JSON. */
   constructor(text: string, references: readonly SchemaReference[]) {
     this.root = this.#parseDocument(parseJsonOrThrow(text), undefined);
     for (const reference of references) {
@@ -47,7 +47,8 @@ export class ParsedJsonSchema {
       if (node === undefined) this.#report(problem, reference.name, problem.message);
       else this.#parseDocument(node, reference.name);
     }
-    // Grows meanwhile: a pointer may lead to a part that no keyword holds.
+    // The list can grow during the loop, because a pointer may target a part that was not parsed as a
+    // keyword.
     for (const { from, target, within } of this.#links) {
       from.parts.set('$ref', new Map([['', this.#resolveReference(target, within)]]));
     }

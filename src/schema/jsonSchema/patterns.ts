@@ -1,14 +1,15 @@
 /**
- * Regular expressions of a schema, matched by RE2 in linear time. It has no lookaround and no backreferences.
+ * Matches the regular expressions of a schema with RE2, which runs in linear time. RE2 supports neither
+ * lookaround nor backreferences.
  */
 import { RE2JS } from 're2js';
 import type { StepBudget } from './budget.ts';
 
-/** Repeats multiply what is compiled of it. */
+/** Limits the pattern length, because repetitions multiply the size of the compiled program. */
 const maxLength = 2000;
 
 export class PatternMatcher {
-  /** Whether one was asked for that RE2 cannot match. */
+  /** True if a pattern was skipped because RE2 does not support it. */
   hasSkipped = false;
   readonly #compiled = new Map<string, RE2JS | undefined>();
   readonly #budget: StepBudget;
@@ -17,7 +18,7 @@ export class PatternMatcher {
     this.#budget = budget;
   }
 
-  /** Undefined where RE2 cannot tell. */
+  /** Returns undefined if RE2 does not support the pattern. */
   matches(pattern: string, text: string): boolean | undefined {
     if (!this.#compiled.has(pattern)) this.#compile(pattern);
     const compiled = this.#compiled.get(pattern);

@@ -1,18 +1,15 @@
-/**
- * A JSON Schema that has been read: the keywords of draft 2020-12 whatever its own draft, and each `$ref`
- * resolved.
- */
+/** A parsed JSON Schema. Its keywords are normalized to draft 2020-12, and each `$ref` is resolved. */
 import { type JsonNode, toJsonNode } from '../exactJson.ts';
 import type { TextRange } from '../schema.ts';
 
 export class Subschema {
-  /** As written, with annotations such as `default`. */
+  /** The original JSON, including annotations such as `default`. */
   readonly node: JsonNode;
-  /** Of its name in the schema's own text; undefined in a reference. */
+  /** The position of the subschema's name in the main schema. Undefined inside a reference. */
   readonly place: TextRange | undefined;
-  /** Keywords that hold plain values. */
+  /** The keywords that contain plain values. */
   readonly values = new Map<string, JsonNode>();
-  /** Keywords that hold subschemas: by name, by index, or a single one under ''. */
+  /** The keywords that contain subschemas. These are keyed by name, by index, or by '' for a single one. */
   readonly parts = new Map<string, ReadonlyMap<string, Subschema>>();
 
   constructor(node: JsonNode, range?: TextRange) {
@@ -28,7 +25,7 @@ export class Subschema {
     return [...this.values.keys(), ...this.parts.keys()];
   }
 
-  /** The types that it allows. */
+  /** The allowed types. */
   get types(): readonly string[] {
     return this.values.has('type') ? this.strings('type') : typeNames;
   }
@@ -57,7 +54,7 @@ export class Subschema {
     return node?.type === 'number' ? node.value : undefined;
   }
 
-  /** A single value counts as a list of one. */
+  /** Returns a keyword's values as a list. A single value becomes a list of one. */
   items(keyword: string): readonly JsonNode[] {
     const node = this.values.get(keyword);
     return node === undefined ? [] : node.type === 'array' ? node.items : [node];
@@ -82,7 +79,7 @@ export const typeNames: readonly string[] = [
 
 export interface BoundKeyword {
   readonly keyword: string;
-  /** The type whose value or size is bound. */
+  /** The type whose value or size is limited. */
   readonly type: JsonNode['type'];
   readonly comparison: 'at least' | 'at most' | 'more than' | 'less than';
 }

@@ -1,4 +1,6 @@
-/** Checks a value against a JSON Schema, and says where each problem stands in the value's text. */
+/**
+ * Validates a value against a JSON Schema, and reports each problem with its position in the value's text.
+ */
 import { formatAlternatives } from '../avro/scalars.ts';
 import {
   type JsonArray,
@@ -17,21 +19,24 @@ import { equalityKey, isMultiple, jsonSchemaType, stringFormats } from './values
 
 const maxProblems = 100;
 
-/** Of one value and one subschema. */
+/** The result of validating one value against one subschema. */
 class ValidationResult {
   readonly problems: SchemaProblem[] = [];
   /**
-   * The properties or items that a keyword has looked at, for `unevaluatedProperties` and `unevaluatedItems`.
+   * The properties or items that a keyword has evaluated, for `unevaluatedProperties` and `unevaluatedItems`.
    */
   readonly evaluated = new Set<JsonNode>();
-  /** Set when the value has none of these types. */
+  /** The allowed types. Only set if the value has none of them. */
   expectedTypes: readonly string[] | undefined;
 
   get isValid(): boolean {
     return this.problems.length === 0;
   }
 
-  /** Of an object or array only the bracket is marked, so that problems inside it stay visible. */
+  /**
+   * Adds a problem. For an object or array only the opening bracket is marked, so that problems inside it
+   * stay visible.
+   */
   reject({ type, start, end }: JsonNode, message: string): void {
     this.add([{ start, end: type === 'object' || type === 'array' ? start + 1 : end, message }]);
   }
@@ -45,7 +50,7 @@ class ValidationResult {
     this.problems.push(...problems.slice(0, maxProblems - this.problems.length));
   }
 
-  /** Of another subschema for the same value. */
+  /** Merges the result of another subschema for the same value. */
   merge(other: ValidationResult): void {
     this.add(other.problems);
     this.expectedTypes ??= other.expectedTypes;
@@ -53,7 +58,10 @@ class ValidationResult {
   }
 }
 
-/** All its checks share one budget, and throw a `SchemaError` when that is spent. */
+/**
+ * Validates values. All checks of one instance share a budget, and throw a `SchemaError` when it is
+ * exhausted.
+ */
 export class JsonSchemaValidator {
   readonly budget = new StepBudget();
   readonly patterns = new PatternMatcher(this.budget);
@@ -225,7 +233,10 @@ export class JsonSchemaValidator {
   }
 }
 
-/** When no branch fits, the problems are those of the nearest one. */
+/**
+ * Merges the results of `anyOf` or `oneOf` branches. If none is valid, the problems of the closest branch are
+ * reported.
+ */
 function mergeBranches(
   keyword: string,
   branches: readonly ValidationResult[],

@@ -1,10 +1,11 @@
 /**
- * What JSON Schema asks of single values: equality and multiples with every digit, and the formats that Eddy
- * checks.
+ * Checks on single JSON values: exact equality, exact multiples, and the string formats that Eddy validates.
  */
 import type { JsonNode, JsonNumber } from '../exactJson.ts';
 
-/** The same text for equal values: `1.0` is `1`, and the order of names does not count. */
+/**
+ * Returns a key that is the same for equal values. `1.0` equals `1`, and the order of properties is ignored.
+ */
 export function equalityKey(node: JsonNode): string {
   switch (node.type) {
     case 'null':
@@ -27,12 +28,12 @@ export function jsonSchemaType(node: JsonNode): string {
 export function isMultiple(value: JsonNumber, divisor: JsonNumber): boolean {
   const [digits, exponent] = toDecimal(value);
   const [step, stepExponent] = toDecimal(divisor);
-  // More zeros than the step has bits change nothing.
+  // Adding more zeros than the divisor has bits does not change the result.
   const zeros = Math.min(exponent - stepExponent, 4 * divisor.text.length);
   return digits === 0n || (zeros >= 0 && (digits * 10n ** BigInt(zeros)) % step === 0n);
 }
 
-/** The digits have no zero at their end. */
+/** Splits a number into digits without trailing zeros and an exponent. */
 function toDecimal({ text }: JsonNumber): readonly [digits: bigint, exponent: number] {
   const [mantissa = '', power = '0'] = text.split(/e/i);
   const [whole = '', fraction = ''] = mantissa.split('.');
@@ -43,7 +44,7 @@ function toDecimal({ text }: JsonNumber): readonly [digits: bigint, exponent: nu
 const date = /\d{4}-(0[1-9]|1[0-2])-(0[1-9]|[12]\d|3[01])/.source;
 const time = /([01]\d|2[0-3]):[0-5]\d:([0-5]\d|60)(\.\d+)?(Z|[+-]\d\d:\d\d)/.source;
 
-/** All other formats are annotations. */
+/** The validated formats. All others are treated as annotations. */
 export const stringFormats: ReadonlyMap<string, { readonly pattern: RegExp; readonly example: string }> =
   new Map([
     ['date', { pattern: new RegExp(`^${date}$`), example: '2025-01-31' }],

@@ -1,6 +1,6 @@
 /**
- * What protoc refuses in a file that can be read: names and numbers that are there twice, and what proto3
- * does not have.
+ * Reports the errors that protoc finds after parsing, such as duplicate names and numbers, and features that
+ * proto3 does not support.
  */
 import type { SchemaProblem } from '../schema.ts';
 import {
@@ -84,11 +84,14 @@ const invalidKeyTypes: ReadonlySet<Type> = new Set([
 
 interface Range {
   readonly start: number;
-  /** Exclusive. */
+  /** The exclusive end. */
   readonly end: number;
 }
 
-/** Whether a number is in one of the ranges; asked for each field of files that may have many of both. */
+/**
+ * Returns a function that tests whether a number is in one of the ranges. It uses binary search, because a
+ * file may have many fields and many ranges.
+ */
 function createRangeTest(ranges: readonly Range[]): (number: number) => boolean {
   const sorted = ranges.toSorted((a, b) => a.start - b.start);
   const ends: number[] = [];
@@ -112,7 +115,7 @@ function proto3Problem(field: FieldDescriptorProto): string | undefined {
   return type === Type.GROUP ? 'proto3 has no groups' : undefined;
 }
 
-/** Of an enum, `link.ts` knows the names. */
+/** Checks that a default matches the field type. `link.ts` checks enum defaults. */
 function defaultProblem(field: FieldDescriptorProto): string | undefined {
   const { type, defaultValue } = field;
   if (
@@ -142,7 +145,7 @@ function checkEnum(type: EnumDescriptorProto, isProto3: boolean, report: Report)
   }
 }
 
-/** The names of an enum stand beside it, not in it. */
+/** Returns the values of enums. They are declared in the enum's parent scope. */
 function enumValues(enums: readonly EnumDescriptorProto[]): readonly { readonly name: string }[] {
   return enums.flatMap(({ value }) => value);
 }

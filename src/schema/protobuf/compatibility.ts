@@ -1,7 +1,7 @@
 /**
- * Whether a newer `.proto` schema reads what was written with an older one. Fields are compared by their
- * numbers, since the names are not in the bytes. What registries refuse is refused here, also where bytes
- * alone could still be read.
+ * Checks whether a newer `.proto` schema can read data written with an older one. Fields are matched by
+ * number, because names are not encoded. Changes that registries reject are also rejected here, even if the
+ * bytes would be readable.
  */
 import type { LinkedFile } from './files.ts';
 import {
@@ -24,13 +24,13 @@ export interface ProtobufIncompatibility {
     | 'REQUIRED_FIELD_REMOVED'
     | 'ONEOF_FIELD_REMOVED'
     | 'MULTIPLE_FIELDS_MOVED_TO_ONEOF';
-  /** Such as `#/shop.Order/3`: a message, and the number of its field or the name of its oneof. */
+  /** A message name and a field number or oneof name, such as `#/shop.Order/3`. */
   readonly location: string;
-  /** For people. */
+  /** A human-readable description. */
   readonly message: string;
 }
 
-/** @returns none when the newer schema can take the older one's place */
+/** Returns an empty list if the newer schema can replace the older one. */
 export function findProtobufIncompatibilities(
   newer: LinkedFile,
   older: LinkedFile,
@@ -51,10 +51,10 @@ type Pair = readonly [newer: DescMessage | undefined, older: DescMessage];
 class CompatibilityChecker {
   readonly #incompatibilities: ProtobufIncompatibility[] = [];
   readonly #seen = new Set<string>();
-  /** Grows while it is worked through: a message may lead to any number of others. */
+  /** The work queue. It grows during the comparison as messages refer to others. */
   #pairs: Pair[] = [];
 
-  /** With the messages within, and those that their fields have. */
+  /** Compares the pairs, their nested messages and the message types of their fields. */
   compare(pairs: readonly Pair[]): readonly ProtobufIncompatibility[] {
     this.#pairs = [...pairs];
     for (const [newer, older] of this.#pairs) {
@@ -131,7 +131,10 @@ class CompatibilityChecker {
     }
   }
 
-  /** Older values may have both of two fields, and a oneof keeps the last one only. */
+  /**
+   * Reports several existing fields that moved into one oneof. Older values may set all of them, but a oneof
+   * retains only the last.
+   */
   #checkOneofs({ typeName, oneofs }: DescMessage, olderFields: ReadonlyMap<number, DescField>): void {
     for (const { name, fields } of oneofs) {
       const moved = fields.filter(
@@ -145,7 +148,7 @@ class CompatibilityChecker {
   }
 }
 
-/** Types whose bytes can be read as one another. */
+/** Groups of types that can read each other's bytes. */
 const wireCompatibleTypes: readonly (readonly ScalarType[])[] = [
   [ScalarType.INT32, ScalarType.UINT32, ScalarType.INT64, ScalarType.UINT64, ScalarType.BOOL],
   [ScalarType.SINT32, ScalarType.SINT64],
@@ -161,7 +164,7 @@ function areWireCompatible(a: ScalarType | undefined, b: ScalarType | undefined)
   );
 }
 
-/** A list is of the kind of its items. */
+/** Returns whether a field is a message, enum or scalar. A repeated field has the category of its items. */
 function fieldCategory(field: DescField): string {
   const category = field.message ? 'message' : field.enum ? 'enum' : 'scalar';
   return field.fieldKind === 'map' ? `map of ${category}` : category;
@@ -171,7 +174,9 @@ function namedType(field: DescField): DescMessage | DescEnum | undefined {
   return field.message ?? field.enum;
 }
 
-/** Lists of them are written as one block, which a single field cannot read. */
+/**
+ * Returns true for numeric types. Repeated numeric fields are packed, so a singular field cannot read them.
+ */
 function isNumeric({ message, scalar }: DescField): boolean {
   return message === undefined && scalar !== ScalarType.STRING && scalar !== ScalarType.BYTES;
 }

@@ -1,13 +1,13 @@
 /**
- * A value of a message that shows every field once: one item a list, the first field of a oneof. Recursion
- * ends where it begins.
+ * Creates an example message that shows each field once, with one item per list and the first field of each
+ * oneof. Recursive fields are omitted.
  */
 import { arrayNode, type JsonNode, objectNode, stringNode, toJsonNode } from '../exactJson.ts';
 import { type DescField, type DescMessage, ScalarType } from './library.ts';
 import { scalarNode } from './scalars.ts';
 import { getJsonForm } from './wellKnown.ts';
 
-/** A person reads the example: more than this is of no use. */
+/** A larger example would not be readable. */
 const maxNodes = 10_000;
 const maxDepth = 20;
 

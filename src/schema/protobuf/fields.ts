@@ -1,4 +1,4 @@
-/** The fields of a Protobuf message at a path into its JSON. */
+/** Lists the fields of a Protobuf message at a JSON path. */
 import type { SchemaField } from '../schema.ts';
 import { type DescMessage, ScalarType } from './library.ts';
 import { getJsonForm } from './wellKnown.ts';

@@ -1,6 +1,6 @@
 /**
- * A schema with all files that it imports. They come from references, and Protobuf's own from the library. A
- * schema is text, or a file's descriptor in base64: some clients register that.
+ * Loads a schema with all the files that it imports. Imports come from references, and well-known types from
+ * the library. A schema is either text or, as some clients register it, a base64 file descriptor.
  */
 import { SchemaError, type SchemaProblem, type SchemaReference, schemaLimits } from '../schema.ts';
 import { validateProtoFile } from './check.ts';
@@ -22,11 +22,11 @@ import { wellKnownFiles } from './wellKnown.ts';
 
 export interface LinkedFile {
   readonly file: ProtoFile;
-  /** The types of this file and of all that it imports. */
+  /** The types of this file and of all its imports. */
   readonly registry: FileRegistry;
 }
 
-/** What is wrong in the text of a `.proto` file, imports that no reference brings included. */
+/** Returns the problems in a `.proto` text, including imports that no reference provides. */
 export function findProtobufProblems(
   text: string,
   references: readonly SchemaReference[],
@@ -50,7 +50,8 @@ export function findProtobufProblems(
 }
 
 /**
- * Imports that are missing do no harm as long as no field needs a type of theirs: many only bring options.
+ * Parses and links a schema. A missing import is tolerated unless a field uses one of its types, because many
+ * imports only define options.
  * @throws {SchemaError}
  */
 export function readLinkedFile(text: string, references: readonly SchemaReference[]): LinkedFile {
@@ -67,14 +68,17 @@ export function readLinkedFile(text: string, references: readonly SchemaReferenc
 }
 
 class ImportResolver {
-  /** What a schema's text is called, whose path no registry knows. No reference has this path. */
+  /**
+   * A synthetic path for the main schema, because registries do not store one. It differs from all reference
+   * paths.
+   */
   readonly mainPath: string;
-  /** Each stands after those that it imports. */
+  /** The loaded files. Each one comes after its imports. */
   readonly files = new Map<string, FileDescriptorProto>();
   readonly #texts: ReadonlyMap<string, string>;
-  /** Those that are being read: an import of one of them closes a circle. */
+  /** The files that are being read. Importing one of them is a cycle. */
   readonly #inProgress = new Set<string>();
-  /** In the place of each stands an empty file. */
+  /** The imports that were not found. An empty file replaces each of them. */
   readonly #missing = new Set<string>();
 
   constructor(references: readonly SchemaReference[]) {
@@ -84,7 +88,7 @@ class ImportResolver {
     this.mainPath = path;
   }
 
-  /** Why a path cannot be imported; undefined where it can. */
+  /** Returns the reason why a path cannot be imported, or undefined if it can. */
   checkImport(path: string): string | undefined {
     try {
       return this.#import(path) ? undefined : `There is no file ${path}.`;
@@ -113,7 +117,7 @@ class ImportResolver {
     return file;
   }
 
-  /** @returns whether the file is there */
+  /** Loads an import. Returns false if the file does not exist. */
   #import(path: string): boolean {
     if (this.files.has(path)) return !this.#missing.has(path);
     const text = this.#texts.get(path) ?? registryFiles.get(path);
@@ -144,7 +148,7 @@ function formatWithLine({ places }: ProtoFile, text: string, { start, message }:
   return places.size === 0 ? message : `Line ${lineNumber(text, start)}: ${message}`;
 }
 
-/** A `.proto` text is never one long word, so the two cannot be taken for one another. */
+/** Returns true for a base64 descriptor. A `.proto` text is never a single word, so there is no ambiguity. */
 export function isDescriptor(text: string): boolean {
   return /^[A-Za-z0-9+/]+={0,2}$/.test(text.trim());
 }

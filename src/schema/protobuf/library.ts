@@ -1,6 +1,6 @@
 /**
- * All that Eddy uses of the Protobuf library, which turns bytes into messages by descriptors and makes no
- * code of them. Only this file imports it.
+ * Re-exports the parts of the Protobuf library that Eddy uses. The library decodes with descriptors and
+ * generates no code. No other file imports it.
  */
 export {
   create,

@@ -1,6 +1,6 @@
 /**
- * Finds the type that each field names, as protoc does: from the innermost message outwards, in the file
- * itself, in what it imports, and in what those import publicly.
+ * Resolves type names as protoc does. It searches from the innermost message outward, in the file itself, its
+ * imports and their public imports.
  */
 import type { SchemaProblem } from '../schema.ts';
 import {
@@ -14,13 +14,13 @@ import type { ProtoFile } from './readFile.ts';
 import type { SourceRange } from './tokens.ts';
 
 interface SymbolTable {
-  /** Full names with a point in front: `.shop.Order`. */
+  /** Types by full name with a leading dot, such as `.shop.Order`. */
   readonly types: Map<string, Type.MESSAGE | Type.ENUM>;
   readonly enums: Map<string, EnumDescriptorProto>;
   readonly packages: Set<string>;
 }
 
-/** Writes the full names into the file's descriptor. */
+/** Replaces the type names in the file's descriptor with full names. */
 export function linkTypes(
   { descriptor, typePlaces }: ProtoFile,
   files: ReadonlyMap<string, FileDescriptorProto>,
@@ -69,8 +69,8 @@ export function linkTypes(
 }
 
 /**
- * How a type is written in a scope: one of the file itself as short as it may be, one of another file with
- * its package.
+ * Returns a function that formats a type name for a scope. Local types get the shortest unambiguous name, and
+ * imported types include their package.
  */
 export function createNameShortener(file: FileDescriptorProto): (scope: string, fullName: string) => string {
   const names = collectSymbols(new Set([file]));
@@ -136,8 +136,8 @@ function findType({ types, packages }: SymbolTable, scope: string, name: string)
   for (let at = scope; ; at = parentScope(at)) {
     const full = `${at}.${name}`;
     if (types.has(full)) return full;
-    // The innermost thing that has the first part's name hides those further out, even if the rest is not in
-    // it.
+    // The innermost match of the first name component shadows outer scopes, even if it does not contain the
+    // rest of the name.
     const isShadowed = first !== name && (types.has(`${at}.${first}`) || packages.has(`${at}.${first}`));
     if (isShadowed || at === '') return undefined;
   }

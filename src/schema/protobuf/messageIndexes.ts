@@ -1,8 +1,7 @@
 /**
- * Confluent's frames name a message by its place in the file: `[1, 0]` is the first message inside the second
- * one. Clients count differently: one that reads a descriptor also counts the entries of each `map<…>`, which
- * no one has written, and one that reads the text does not. Confluent's JavaScript client counts no entries
- * at all.
+ * Converts between message names and Confluent's message indexes, where `[1, 0]` is the first message nested
+ * in the second one. Clients count differently. Those that read a descriptor include the synthetic `map<…>`
+ * entry messages, and those that read text do not. Confluent's JavaScript client never counts map entries.
  */
 import type { DescriptorProto } from './library.ts';
 import type { ProtoFile } from './readFile.ts';
@@ -10,7 +9,8 @@ import type { ProtoFile } from './readFile.ts';
 type MessageFilter = (message: DescriptorProto) => boolean;
 
 /**
- * Full names of the messages that may be meant: counted as the schema is registered, then the other ways.
+ * Returns the full names of the candidate messages. The first is counted as the schema was registered, and
+ * the others as other clients count.
  */
 export function messagesAt(file: ProtoFile, indexes: readonly number[]): readonly string[] {
   const filters: readonly MessageFilter[] = [
@@ -22,7 +22,10 @@ export function messagesAt(file: ProtoFile, indexes: readonly number[]): readonl
   return [...new Set(names)].filter((name) => name !== undefined);
 }
 
-/** Where a message stands, counted as the schema is registered; undefined for one of another file. */
+/**
+ * Returns the indexes of a message, counted as the schema was registered. Returns undefined for a message of
+ * another file.
+ */
 export function findMessageIndexes(file: ProtoFile, fullName: string): readonly number[] | undefined {
   const { package: packageName, messageType } = file.descriptor;
   const prefix = packageName === '' ? '' : `${packageName}.`;
@@ -39,7 +42,10 @@ export function findMessageIndexes(file: ProtoFile, fullName: string): readonly 
   return indexes;
 }
 
-/** Entries that a text or a descriptor writes out are messages like any other. */
+/**
+ * Skips synthetic map entries only. Entries that are explicit in the text or descriptor count like other
+ * messages.
+ */
 function asRegistered({ mapEntries }: ProtoFile): MessageFilter {
   return (message) => !mapEntries.has(message);
 }
@@ -49,7 +55,7 @@ function nameAt(file: ProtoFile, indexes: readonly number[], isCounted: MessageF
   let messages: readonly DescriptorProto[] = file.descriptor.messageType;
   for (const index of indexes) {
     const message = messages.filter(isCounted)[index];
-    // The entry of a map is never a message of its own.
+    // A map entry is never sent as a message on its own.
     if (message === undefined || message.options?.mapEntry) return undefined;
     names.push(message.name);
     messages = message.nestedType;

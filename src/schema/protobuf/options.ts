@@ -1,6 +1,6 @@
 /**
- * Options of a `.proto` text. Those that Protobuf itself has become fields of the descriptor's options; those
- * that a file has defined stay as they are written, since nothing here reads them.
+ * Parses the options of a `.proto` text. Built-in options become fields of the descriptor's options. Custom
+ * options stay uninterpreted, because Eddy does not use them.
  */
 import { schemaLimits } from '../schema.ts';
 import {
@@ -16,12 +16,12 @@ import {
 import { type ProtoTokenizer, parseIntegerLiteral, type SourceRange } from './tokens.ts';
 
 export interface ParsedOption extends SourceRange {
-  /** Such as `deprecated`, `features.field_presence` or `(shop.rule).max`. */
+  /** A name such as `deprecated`, `features.field_presence` or `(shop.rule).max`. */
   readonly name: string;
   readonly value: UninterpretedOption;
 }
 
-/** `name = value`, after the word `option` or in brackets. */
+/** Reads `name = value`, after the `option` keyword or inside brackets. */
 export function readOption(tokens: ProtoTokenizer): ParsedOption {
   const { start } = tokens.current;
   const parts: { namePart: string; isExtension: boolean }[] = [];
@@ -39,7 +39,7 @@ export function readOption(tokens: ProtoTokenizer): ParsedOption {
   return { name: optionName(value), value, start, end };
 }
 
-/** `[packed = true, (shop.rule).max = 5]`, which may be left out. */
+/** Reads an optional list such as `[packed = true, (shop.rule).max = 5]`. */
 export function readBracketOptions(tokens: ProtoTokenizer): readonly ParsedOption[] {
   const options: ParsedOption[] = [];
   if (!tokens.skip('[')) return options;
@@ -53,7 +53,7 @@ export function optionName({ name }: UninterpretedOption): string {
   return name.map(({ namePart, isExtension }) => (isExtension ? `(${namePart})` : namePart)).join('.');
 }
 
-/** What stands between braces: the options, which are returned, and all else, which `readOther` takes. */
+/** Reads a body in braces. Returns its options, and calls `readOther` for every other statement. */
 export function readBody(tokens: ProtoTokenizer, readOther: () => void): readonly ParsedOption[] {
   const options: ParsedOption[] = [];
   tokens.expect('{');
@@ -69,7 +69,7 @@ export function readBody(tokens: ProtoTokenizer, readOther: () => void): readonl
   return options;
 }
 
-/** The descriptor's options; undefined where none is written. */
+/** Builds the options message of a descriptor. Returns undefined if there are no options. */
 export function buildOptions<Desc extends DescMessage>(
   schema: Desc,
   parsedOptions: readonly ParsedOption[],
@@ -100,7 +100,10 @@ export function buildOptions<Desc extends DescMessage>(
   return Object.assign(options, { uninterpretedOption: customOptions });
 }
 
-/** As ProtoJSON, which the library reads; undefined for what it does not know. */
+/**
+ * Converts a built-in option to ProtoJSON for the library. Returns undefined for custom and aggregate
+ * options.
+ */
 function toProtoJson(schema: DescMessage, option: UninterpretedOption): JsonObject | undefined {
   if (option.aggregateValue !== '' || option.name.some(({ isExtension }) => isExtension)) return undefined;
   const [first, ...rest] = option.name.map(({ namePart }) => namePart);
@@ -137,7 +140,7 @@ function readValue(tokens: ProtoTokenizer): OptionValue {
   return isNegative ? { negativeIntValue: -integer } : { positiveIntValue: integer };
 }
 
-/** What stands between the braces, word by word. */
+/** Reads a value in braces, and returns its tokens joined with spaces. */
 function readAggregate(tokens: ProtoTokenizer): string {
   const words: string[] = [];
   const open = tokens.expect('{');

@@ -1,6 +1,6 @@
 /**
- * A file's descriptor → `.proto` text. Comments are not in descriptors, and options of one's own only where a
- * text had them.
+ * Prints a file descriptor as `.proto` text. Descriptors contain no comments, and custom options are only
+ * printed if the descriptor was parsed from text.
  */
 import {
   type DescriptorProto,
@@ -18,8 +18,8 @@ import { scalarTypes, toJsonName } from './readField.ts';
 import { maxFieldNumber } from './reading.ts';
 
 /**
- * `registry`: as registries write it, where the entries of a `map<…>` are messages, so that those after them
- * keep their place, and the names of types are full. `reader`: as a person writes it.
+ * `registry` prints like a schema registry, with full type names and with map entries as messages, so that
+ * later messages keep their indexes. `reader` prints like handwritten source.
  */
 export type ProtoStyle = 'registry' | 'reader';
 
@@ -76,7 +76,7 @@ class ProtoPrinter {
     for (const line of lines) this.#printLine(line);
   }
 
-  /** After an empty line, if there is anything. */
+  /** Prints lines after a blank line, unless there are none. */
   #printSection(lines: readonly string[]): void {
     if (lines.length > 0) this.#printLine('');
     this.#printLines(lines);
@@ -236,12 +236,12 @@ function formatVisibility(visibility: SymbolVisibility): string {
   return visibility === SymbolVisibility.VISIBILITY_LOCAL ? 'local ' : '';
 }
 
-/** One that a person has written: `optional` of proto3 makes one for itself. */
+/** Returns true for a member of an explicit oneof. A proto3 `optional` field only has a synthetic one. */
 function isInOneof(field: FieldDescriptorProto): boolean {
   return Object.hasOwn(field, 'oneofIndex') && !field.proto3Optional;
 }
 
-/** The names of messages that stand in their field. */
+/** Returns the names of group messages, which are printed inside their fields. */
 function groupNames(fields: readonly FieldDescriptorProto[]): ReadonlySet<string> {
   const groups = fields.filter(({ type }) => type === Type.GROUP);
   return new Set(groups.map(({ typeName }) => typeName.slice(typeName.lastIndexOf('.') + 1)));

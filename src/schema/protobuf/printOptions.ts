@@ -1,4 +1,4 @@
-/** Options of a descriptor → text: as statements, or in brackets. */
+/** Prints the options of a descriptor as statements or in brackets. */
 import {
   type DescField,
   type Message,
@@ -12,7 +12,7 @@ import { wellKnownTypes } from './wellKnown.ts';
 
 type Options = Message & { readonly uninterpretedOption: readonly UninterpretedOption[] };
 
-/** Protobuf has the escapes of JSON. */
+/** Quotes a string. Protobuf accepts JSON's escapes. */
 export function quoteString(text: string): string {
   return JSON.stringify(text);
 }
@@ -21,7 +21,7 @@ export function optionStatements(options: Options | undefined): readonly string[
   return assignments(options).map((assignment) => `option ${assignment};`);
 }
 
-/** @param pseudoOptions those that are no options in the descriptor, such as `default = 5` */
+/** @param pseudoOptions Assignments that the descriptor does not store as options, such as `default = 5`. */
 export function bracketOptions(pseudoOptions: readonly string[], options: Options | undefined): string {
   const all = [...pseudoOptions, ...assignments(options)];
   return all.length === 0 ? '' : ` [${all.join(', ')}]`;
@@ -44,7 +44,7 @@ function fieldAssignments(message: ReflectMessage, path: string): readonly strin
       const name = `${path}${field.name}`;
       if (field.fieldKind === 'list')
         return Array.from(message.get(field), (item) => `${name} = ${formatValue(field, item)}`);
-      // Such as features.field_presence.
+      // A nested option, such as features.field_presence.
       if (field.fieldKind === 'message') return fieldAssignments(message.get(field), `${name}.`);
       return [`${name} = ${formatValue(field, message.get(field))}`];
     });

@@ -1,4 +1,4 @@
-/** A `.proto` schema: bytes of its messages ↔ JSON text. */
+/** Implements the `Schema` interface for Protobuf, converting between message bytes and JSON text. */
 
 import { parseJson, printJson } from '../exactJson.ts';
 import {
@@ -18,25 +18,32 @@ import { ProtoJsonWriter } from './writeJson.ts';
 
 export interface ProtobufSchema extends Schema {
   readonly name: string;
-  /** Full names of the file's messages, as they stand in it. */
+  /** The full names of the file's messages, in declaration order. */
   readonly messages: readonly string[];
-  /** Where the message stands in the file, for Confluent's frame. */
+  /** The message indexes for Confluent's frame. */
   readonly indexes: readonly number[];
-  /** How many fields of a value are not in the schema, and so not in its JSON. */
+  /**
+   * Returns the number of fields in a value that the schema does not define. They are missing from its JSON.
+   */
   unknownFields(bytes: Uint8Array): number;
-  /** The same file for another of its messages. @throws {SchemaError} when it has none of that name */
+  /**
+   * Returns the schema for another message of the same file.
+   * @throws {SchemaError} If the file has no such message.
+   */
   forMessage(message: string): ProtobufSchema;
   /**
-   * The message that a frame names by its indexes: the one that these bytes fit.
-   * @throws {SchemaError} when none is there
+   * Returns the schema for a frame's message indexes. If they are ambiguous, it picks the message that
+   * matches the body.
+   * @throws {SchemaError} If no message has these indexes.
    */
   forIndexes(indexes: readonly number[], body: Uint8Array): ProtobufSchema;
 }
 
 /**
- * @param text of a `.proto` file, or its descriptor in base64
- * @param message its full name; without it, the first of the file
- * @throws {SchemaError} when the schema cannot be used
+ * Parses a Protobuf schema.
+ * @param text A `.proto` text, or a file descriptor in base64.
+ * @param message The full name of a message. Defaults to the first one in the file.
+ * @throws {SchemaError} If the schema cannot be used.
  */
 export function readProtobuf(
   text: string,
@@ -134,12 +141,15 @@ class MessageSchema implements ProtobufSchema {
 }
 
 /**
- * The library prepares a message by calls within calls, one for each message that it leads to. Three times as
- * many still fit the stack.
+ * The library prepares a message recursively, with one call per referenced message. The stack can hold three
+ * times this depth.
  */
 const maxReferenceDepth = 1000;
 
-/** How deep those calls go. It reads fields as they are declared, and writes them by number. */
+/**
+ * Returns the depth of the library's recursion. It visits fields in declaration order when reading, and by
+ * number when writing.
+ */
 function referenceDepth(first: DescMessage, order?: (a: DescField, b: DescField) => number): number {
   const seen = new Set<DescMessage>();
   const stack: Iterator<DescField>[] = [];
@@ -166,7 +176,7 @@ function decodesCompletely(schema: ProtobufSchema, body: Uint8Array): boolean {
   }
 }
 
-/** Entries of maps are no messages to a person. */
+/** Returns the full names of all messages, except for map entries. */
 function listMessages({ file, registry }: LinkedFile): readonly string[] {
   const names: string[] = [];
   const add = (messages: readonly DescMessage[]): void => {

@@ -1,4 +1,7 @@
-/** Protobuf as one of the kinds of schemas, and the two forms in which a registry hands it out. */
+/**
+ * The Protobuf implementation of the operations that each schema type provides, and the two formats in which
+ * a registry returns a schema.
+ */
 import type { SchemaKindHandler } from '../kind.ts';
 import type { Incompatibility, SchemaSource } from '../schema.ts';
 import { findProtobufIncompatibilities, type ProtobufIncompatibility } from './compatibility.ts';
@@ -25,7 +28,7 @@ export const protobuf: SchemaKindHandler = {
     );
   },
   canonicalText: (source) => printProtoFile(linkSource(source).file.descriptor, 'registry'),
-  // A text that a person wrote keeps its comments.
+  // Handwritten text is returned unchanged, which preserves its comments.
   readableText: (source) =>
     isDescriptor(source.text) || source.text.includes('map_entry')
       ? printProtoFile(linkSource(source).file.descriptor, 'reader')
@@ -35,14 +38,17 @@ export const protobuf: SchemaKindHandler = {
 };
 
 /**
- * A descriptor becomes text in which each message keeps its index; text stays as it is.
+ * Returns a schema as text. A descriptor is printed so that each message keeps its index.
  * @throws {SchemaError}
  */
 export function protobufText(source: SchemaSource): string {
   return isDescriptor(source.text) ? protobuf.canonicalText(source) : source.text;
 }
 
-/** The file's descriptor in base64, for `format=serialized`. @throws {SchemaError} */
+/**
+ * Returns the file descriptor in base64, for `format=serialized`.
+ * @throws {SchemaError}
+ */
 export function protobufDescriptor(source: SchemaSource, path = 'default'): string {
   const { descriptor } = linkSource(source).file;
   descriptor.name = path;
@@ -57,7 +63,9 @@ function isBuiltIn(path: string): boolean {
   return registryFiles.has(path) || wellKnownFiles.some(({ proto }) => proto.name === path);
 }
 
-/** At the name of the field or oneof; of one that is gone, at its message. */
+/**
+ * Locates an incompatibility at the name of its field or oneof, or at the message if the field was removed.
+ */
 function locateIncompatibility(
   incompatibility: ProtobufIncompatibility,
   { file, registry }: LinkedFile,

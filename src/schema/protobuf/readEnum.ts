@@ -1,4 +1,4 @@
-/** An `enum` or a `service` of a `.proto` text → its descriptor. */
+/** Parses the `enum` and `service` declarations of a `.proto` text into descriptors. */
 import {
   create,
   type EnumDescriptorProto,
@@ -62,7 +62,7 @@ export function readService({ tokens, file, places, typePlaces }: ProtoParseCont
     tokens.expect(')');
     if (tokens.at('{')) {
       const methodOptions = readBody(tokens, () => tokens.fail('option or }'));
-      // protoc gives a method with braces its options, even where none stand in them.
+      // protoc creates options for a method with braces, even if they are empty.
       method.options =
         buildOptions(MethodOptionsSchema, methodOptions, tokens) ?? create(MethodOptionsSchema);
     } else {

@@ -1,6 +1,5 @@
 /**
- * A field of a `.proto` text → its descriptor; with it the message of a group, or of the entries of a
- * `map<…>`.
+ * Parses a field of a `.proto` text into a descriptor, including the message of a group or `map<…>` entry.
  */
 import {
   create,
@@ -41,7 +40,7 @@ const labels: Readonly<Record<string, Label>> = {
   repeated: Label.REPEATED,
 };
 
-/** @param siblings where the message of a group or a map's entries goes */
+/** @param siblings The list that receives the message of a group or map entry. */
 export function readField(
   context: ProtoParseContext,
   siblings: DescriptorProto[],
@@ -98,7 +97,7 @@ function readFieldOptions({ tokens }: ProtoParseContext, field: FieldDescriptorP
   setIfDefined(field, 'options', buildOptions(FieldOptionsSchema, rest, tokens));
 }
 
-/** As protoc writes it: whatever the type, a text. */
+/** Formats a default as protoc stores it, which is a string for every type. */
 function formatDefault({ value }: ParsedOption, type: Type): string {
   if (type === Type.BYTES) return escapeBytes(value.stringValue);
   if (value.identifierValue !== '') return value.identifierValue;
@@ -118,7 +117,7 @@ const shortEscapes: Readonly<Record<number, string>> = {
   92: '\\\\',
 };
 
-/** Bytes as a text of C: what is no plain character has a backslash. */
+/** Formats bytes with C escapes. */
 export function escapeBytes(bytes: Uint8Array): string {
   return Array.from(bytes, (byte) => {
     if (byte < 32 || byte > 126) return shortEscapes[byte] ?? `\\${byte.toString(8).padStart(3, '0')}`;
@@ -168,7 +167,7 @@ function addMapEntry(
   return entry.name;
 }
 
-/** The group's name is that of its message; the field has it in small letters. */
+/** Adds the message of a group. It has the group's name, and the field has that name in lowercase. */
 function addGroup(
   context: ProtoParseContext,
   siblings: DescriptorProto[],
@@ -182,7 +181,7 @@ function addGroup(
   return group.name;
 }
 
-/** `created_at` → `createdAt`. */
+/** Converts `created_at` to `createdAt`. */
 export function toJsonName(name: string): string {
   return name.replace(/_+([^_]?)/g, (_, next: string) => next.toUpperCase());
 }

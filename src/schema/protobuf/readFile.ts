@@ -1,6 +1,6 @@
 /**
- * Text of a `.proto` file → its descriptor, as protoc makes it, but for the names of types: those stay as
- * they are written until `link.ts` has found them. Reads proto2, proto3 and editions.
+ * Parses a `.proto` text into the same descriptor as protoc. Type names remain unresolved until `link.ts`
+ * runs. It supports proto2, proto3 and editions.
  */
 import {
   create,
@@ -18,14 +18,14 @@ import { ProtoTokenizer, type SourceRange } from './tokens.ts';
 
 export interface ProtoFile {
   readonly descriptor: FileDescriptorProto;
-  /** As `ProtoParseContext` has them; both are empty where the file came as a descriptor. */
+  /** The source ranges from `ProtoParseContext`. Both maps are empty if the file came from a descriptor. */
   readonly places: ReadonlyMap<object | string, SourceRange>;
   readonly typePlaces: ReadonlyMap<object, SourceRange>;
-  /** Messages that no one has written: the entries of `map<…>`. */
+  /** The synthetic entry messages of `map<…>` fields. */
   readonly mapEntries: ReadonlySet<DescriptorProto>;
 }
 
-/** @throws {ProtoFault} at the first place that cannot be read */
+/** @throws {ProtoSyntaxError} At the first syntax error. */
 export function readProtoFile(text: string, path: string): ProtoFile {
   const context: ProtoParseContext = {
     tokens: new ProtoTokenizer(text),

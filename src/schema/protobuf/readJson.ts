@@ -1,4 +1,4 @@
-/** ProtoJSON of a person → a message, or problems at their places. */
+/** Converts ProtoJSON to a message, and collects problems with their positions. */
 import { type JsonMember, type JsonNode, type JsonRange, type JsonString, printJson } from '../exactJson.ts';
 import type { SchemaProblem } from '../schema.ts';
 import {
@@ -27,7 +27,7 @@ export class ProtoJsonReader {
     this.#registry = registry;
   }
 
-  /** Where something is wrong, the message is there without it, and `problems` say what. */
+  /** Reads a message. Invalid parts are omitted and reported in `problems`. */
   message(desc: DescMessage, node: JsonNode): ReflectMessage {
     const form = getJsonForm(desc);
     if (form === 'any') return this.#readAny(desc, node);
@@ -37,7 +37,7 @@ export class ProtoJsonReader {
       if (field !== undefined) this.#setField(message, field, node);
       return message;
     }
-    // A date without a text stands there with its fields.
+    // A timestamp or duration without a string form is written as an object with its fields.
     if (form === 'message' || (form === 'text' && node.type === 'object'))
       return this.#readFields(desc, node);
     const overflow = findOverflowingNumber(node);
@@ -77,7 +77,7 @@ export class ProtoJsonReader {
         continue;
       }
       const isEmpty = value.type === 'null' && !acceptsNull(field);
-      // Of a oneof, only one may be there.
+      // Only one field of a oneof may be set.
       const slotName = isEmpty ? field.name : (field.oneof?.name ?? field.name);
       if (seen.has(slotName)) this.#report(name, `${slotName} is there twice. Remove one.`);
       else if (!isEmpty) this.#readField(message, field, value);
@@ -116,7 +116,7 @@ export class ProtoJsonReader {
     this.#readValue(field, node, (value) => message.set(field, value));
   }
 
-  /** Puts the value there if it is of the field's type. */
+  /** Calls `put` with the value if it matches the field's type, and reports a problem otherwise. */
   #readValue(field: DescField, node: JsonNode, put: (value: unknown) => void): void {
     if (field.message !== undefined) {
       put(this.message(field.message, node));
@@ -202,7 +202,7 @@ function findOverflowingNumber(node: JsonNode): JsonNode | undefined {
   return undefined;
 }
 
-/** All others take null for "not there". */
+/** Returns true if null is a value of the field's type. For all other types, null means unset. */
 function acceptsNull({ message, enum: type }: DescField): boolean {
   return message?.typeName === 'google.protobuf.Value' || type?.typeName === 'google.protobuf.NullValue';
 }
@@ -212,7 +212,7 @@ function parseMapKey(type: ScalarType, name: JsonString): unknown {
   return name.value === 'true' ? true : name.value === 'false' ? false : undefined;
 }
 
-/** A number is taken, too: in an open enum also one without a name. */
+/** Reads an enum by name or number. An open enum also accepts numbers that have no name. */
 function enumValue(type: DescEnum, node: JsonNode): number | undefined {
   if (type.typeName === 'google.protobuf.NullValue' && node.type === 'null') return 0;
   if (node.type === 'string') {

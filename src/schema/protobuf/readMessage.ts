@@ -1,4 +1,4 @@
-/** A `message` of a `.proto` text, or an `extend` → its descriptor. */
+/** Parses the `message` and `extend` declarations of a `.proto` text into descriptors. */
 import { schemaLimits } from '../schema.ts';
 import {
   create,
@@ -21,7 +21,7 @@ import { readEnum } from './readEnum.ts';
 import { readField } from './readField.ts';
 import { maxFieldNumber, type ProtoParseContext, readRanges, readReserved, setIfDefined } from './reading.ts';
 
-/** A message or an enum, if one is next. */
+/** Reads a message or an enum. Returns false if neither comes next. */
 export function readType(
   context: ProtoParseContext,
   messages: DescriptorProto[],
@@ -49,14 +49,14 @@ export function readType(
   return true;
 }
 
-/** Since edition 2024 a type says whether other files may use it. */
+/** Reads the visibility modifier of a type, which exists since edition 2024. */
 function readVisibility({ tokens, file }: ProtoParseContext): SymbolVisibility | undefined {
   if (file.edition < Edition.EDITION_2024) return undefined;
   if (tokens.skip('export')) return SymbolVisibility.VISIBILITY_EXPORT;
   return tokens.skip('local') ? SymbolVisibility.VISIBILITY_LOCAL : undefined;
 }
 
-/** Of a message or a group. */
+/** Reads the body of a message or group. */
 export function readMessageBody(context: ProtoParseContext, message: DescriptorProto, depth: number): void {
   const { tokens } = context;
   if (depth > schemaLimits.depth)
@@ -92,10 +92,7 @@ function readOneof(context: ProtoParseContext, message: DescriptorProto, depth: 
   setIfDefined(oneof, 'options', buildOptions(OneofOptionsSchema, options, tokens));
 }
 
-/**
- * A field of proto3 with the word `optional` is the only one of a oneof that no one has written. Those stand
- * last.
- */
+/** Adds a synthetic oneof for each proto3 `optional` field. They come after the explicit oneofs. */
 function addSyntheticOneofs(message: DescriptorProto): void {
   const taken = new Set([...message.field, ...message.oneofDecl].map(({ name }) => name));
   for (const field of message.field) {

@@ -1,19 +1,19 @@
-/** What the readers of a `.proto` text's parts share. */
+/** The state and helpers that the parts of the `.proto` parser share. */
 import type { DescriptorProto, FileDescriptorProto } from './library.ts';
 import type { ProtoTokenizer, SourceRange } from './tokens.ts';
 
 export interface ProtoParseContext {
   readonly tokens: ProtoTokenizer;
   readonly file: FileDescriptorProto;
-  /** Where the name of a message, field or such stands; of an import, by its path. */
+  /** The position of each declaration's name. Imports are keyed by their path. */
   readonly places: Map<object | string, SourceRange>;
-  /** Where the name of a field's type stands. */
+  /** The position of each field's type name. */
   readonly typePlaces: Map<object, SourceRange>;
-  /** Messages that no one has written: the entries of `map<…>`. */
+  /** The synthetic entry messages of `map<…>` fields. */
   readonly mapEntries: Set<DescriptorProto>;
 }
 
-/** An optional field of a descriptor is absent, never undefined. */
+/** Sets a property unless the value is undefined. An unset descriptor field must be absent. */
 export function setIfDefined<T extends object, K extends keyof T>(
   target: T,
   key: K,
@@ -24,7 +24,7 @@ export function setIfDefined<T extends object, K extends keyof T>(
 
 export const maxFieldNumber: number = 2 ** 29 - 1;
 
-/** `4, 6 to 9, 20 to max`; `end` is the last number of a range. */
+/** Reads ranges such as `4, 6 to 9, 20 to max`. `end` is inclusive. */
 export function readRanges(tokens: ProtoTokenizer, max: number): { start: number; end: number }[] {
   const ranges: { start: number; end: number }[] = [];
   do {
@@ -35,7 +35,7 @@ export function readRanges(tokens: ProtoTokenizer, max: number): { start: number
   return ranges;
 }
 
-/** What a type keeps free: numbers, or names in quotes; editions write names without quotes. */
+/** Reads a `reserved` statement, which lists numbers or names. Names are quoted, except in editions. */
 export function readReserved(
   tokens: ProtoTokenizer,
   max: number,

@@ -1,6 +1,6 @@
 /**
- * Files that registries have built in: a schema imports them, and no reference brings them. Names and numbers
- * of their fields are what the bytes and the JSON need; options are left out.
+ * The files that schema registries have built in, so that schemas can import them without a reference. They
+ * only contain the field names and numbers that encoding needs, and no options.
  */
 const googleTypes: Readonly<Record<string, string>> = {
   calendar_period: `enum CalendarPeriod {
@@ -43,7 +43,7 @@ const googleTypes: Readonly<Record<string, string>> = {
   timeofday: 'message TimeOfDay { int32 hours = 1; int32 minutes = 2; int32 seconds = 3; int32 nanos = 4; }',
 };
 
-/** By path. */
+/** The file texts by path. */
 export const registryFiles: ReadonlyMap<string, string> = new Map([
   ...Object.entries(googleTypes).map(
     ([name, text]) => [`google/type/${name}.proto`, proto3('google.type', text)] as const,

@@ -1,4 +1,4 @@
-/** Single values in ProtoJSON: whole numbers of 64 bits are text, bytes are base64. */
+/** Converts scalars to and from ProtoJSON, where 64-bit integers are strings and bytes are base64. */
 import { type JsonNode, stringNode, toJsonNode } from '../exactJson.ts';
 import { base64Decode, base64Encode, ScalarType } from './library.ts';
 
@@ -13,8 +13,8 @@ export function scalarNode(type: ScalarType, value: ProtoScalar): JsonNode {
 const maxFloat = (2 - 2 ** -23) * 2 ** 127;
 
 /**
- * Fewest digits that still give the same 32 bits: 0.1, not 0.10000000149011612. The largest number keeps all
- * of its digits: rounded up, other readers refuse it.
+ * Returns the shortest decimal that yields the same float, such as 0.1 instead of 0.10000000149011612. The
+ * maximum float keeps all its digits, because other parsers reject it when it is rounded up.
  */
 function shortestFloat(value: number): number {
   if (!Number.isFinite(value) || value === 0) return value;
@@ -25,11 +25,11 @@ function shortestFloat(value: number): number {
   return value;
 }
 
-/** @returns undefined where the value is of another type */
+/** Returns undefined if the value does not match the type. */
 export function parseScalar(type: ScalarType, node: JsonNode): ProtoScalar | undefined {
   switch (type) {
     case ScalarType.STRING:
-      // Half of a character, such as "\ud83d", has no bytes.
+      // A lone surrogate, such as "\ud83d", cannot be encoded in UTF-8.
       return node.type === 'string' && !/\p{Surrogate}/u.test(node.value) ? node.value : undefined;
     case ScalarType.BOOL:
       return node.type === 'boolean' ? node.value : undefined;
@@ -47,7 +47,7 @@ export function parseScalar(type: ScalarType, node: JsonNode): ProtoScalar | und
   }
 }
 
-/** What is expected, in words. */
+/** Describes the expected value of a type for error messages. */
 export function describeScalar(type: ScalarType): string {
   switch (type) {
     case ScalarType.STRING:
@@ -82,7 +82,7 @@ function parseFloatingPoint(node: JsonNode): number | undefined {
   return isNumber && Number.isFinite(Number(node.value)) ? Number(node.value) : undefined;
 }
 
-/** `5`, `"5"`, and as ProtoJSON has it `5.0` and `5e0`. */
+/** Parses `5` and `"5"`, and also `5.0` and `5e0`, as ProtoJSON requires. */
 function parseInteger(type: ScalarType, node: JsonNode): number | bigint | undefined {
   const text = node.type === 'number' ? node.text : node.type === 'string' ? node.value : '';
   if (text.length > 100) return undefined;

@@ -1,7 +1,4 @@
-/**
- * The words of a `.proto` text with their places, and the one way in which its reader stops: a problem at a
- * place.
- */
+/** Tokenizes a `.proto` text, and defines the error that stops the parser. */
 import { SchemaError, type SchemaProblem, schemaLimits } from '../schema.ts';
 
 export interface SourceRange {
@@ -14,7 +11,7 @@ export interface Token extends SourceRange {
   readonly text: string;
 }
 
-/** Leaves the reader at the first problem. */
+/** Aborts the parser at the first problem. */
 export class ProtoSyntaxError extends SchemaError {
   readonly problem: SchemaProblem;
 
@@ -38,9 +35,9 @@ const tokenPattern =
 
 export class ProtoTokenizer {
   readonly #text: string;
-  /** The one that is next. */
+  /** The next token to consume. */
   current: Token;
-  /** Where the last one that was taken ended. */
+  /** The end offset of the last consumed token. */
   end = 0;
 
   constructor(text: string) {
@@ -55,14 +52,14 @@ export class ProtoTokenizer {
     return taken;
   }
 
-  /** Whether this word or sign is next; a text in quotes never is one. */
+  /** Returns true if the current token is one of these names or symbols. A quoted string never matches. */
   at(...expected: readonly string[]): boolean {
     return (
       (this.current.kind === 'name' || this.current.kind === 'sign') && expected.includes(this.current.text)
     );
   }
 
-  /** Goes past this word or sign where it is next. */
+  /** Consumes the current token if it matches. */
   skip(expected: string): boolean {
     const isNext = this.at(expected);
     if (isNext) this.take();
@@ -77,7 +74,7 @@ export class ProtoTokenizer {
     return this.current.kind === 'name' ? this.take() : this.fail(description);
   }
 
-  /** Such as `shop.Order` or `.shop.Order`. */
+  /** Reads a name such as `shop.Order` or `.shop.Order`. */
   fullName(description: string): Token {
     const { start } = this.current;
     const parts = this.skip('.') ? [''] : [];
@@ -89,7 +86,10 @@ export class ProtoTokenizer {
     return { kind: 'name', text: parts.join('.'), ...range };
   }
 
-  /** Texts that follow one another are one. Its bytes, since escapes may name single ones. */
+  /**
+   * Reads and concatenates adjacent string literals. It returns bytes, because escapes can specify single
+   * bytes.
+   */
   string(): Uint8Array {
     if (this.current.kind !== 'string') this.fail('a text in quotes');
     const bytes: number[] = [];
@@ -146,7 +146,7 @@ export class ProtoTokenizer {
   }
 }
 
-/** Decimal, hexadecimal with 0x, octal with 0; undefined for what is not whole. */
+/** Parses a decimal, hexadecimal (0x) or octal (0) literal. Returns undefined if it is not an integer. */
 export function parseIntegerLiteral(text: string): bigint | undefined {
   if (/^0[0-7]+$/.test(text)) return BigInt(`0o${text.slice(1)}`);
   return /^(?:0[xX][0-9a-fA-F]{1,16}|0|[1-9]\d{0,19})$/.test(text) ? BigInt(text) : undefined;

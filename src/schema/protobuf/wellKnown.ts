@@ -1,4 +1,4 @@
-/** Protobuf's own types, and which of them have a form of their own in JSON. */
+/** Protobuf's well-known types and their special JSON representations. */
 import {
   createRegistry,
   type DescFile,
@@ -17,7 +17,7 @@ import {
   type Registry,
 } from './library.ts';
 
-/** They can be imported without a reference. */
+/** The files that can be imported without a reference. */
 export const wellKnownFiles: readonly DescFile[] = [
   file_google_protobuf_any,
   file_google_protobuf_api,
@@ -35,11 +35,11 @@ export const wellKnownFiles: readonly DescFile[] = [
 export const wellKnownTypes: Registry = createRegistry(...wellKnownFiles);
 
 export type JsonForm =
-  /** One text, such as "2026-01-31T08:00:00Z". */
+  /** A string, such as "2026-01-31T08:00:00Z". */
   | 'text'
-  /** The value that it wraps. */
+  /** The wrapped value. */
   | 'wrapper'
-  /** Any JSON: an object, a list, or either of them and single values. */
+  /** Arbitrary JSON: `struct` is an object, `list` is an array and `value` is any value. */
   | 'struct'
   | 'list'
   | 'value'
@@ -63,7 +63,7 @@ export function getJsonForm({ typeName }: DescMessage): JsonForm {
   return forms.get(typeName) ?? 'message';
 }
 
-/** The type that an `Any` names: `type.googleapis.com/shop.Order` → `shop.Order`. */
+/** Returns the type name of an `Any` URL, such as `shop.Order` for `type.googleapis.com/shop.Order`. */
 export function typeNameFromUrl(url: string): string {
   return url.slice(url.lastIndexOf('/') + 1);
 }

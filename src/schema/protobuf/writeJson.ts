@@ -1,6 +1,6 @@
 /**
- * A message → ProtoJSON. Fields stand in the order of the schema, also those that have no presence and are
- * empty. What the schema does not know is counted, and bytes in an `Any` of an unknown type stay as they are.
+ * Converts a message to ProtoJSON. Fields are written in schema order, including empty fields without
+ * presence. Unknown fields are counted, and an `Any` of an unknown type keeps its raw bytes.
  */
 import {
   arrayNode,
@@ -28,14 +28,14 @@ import { getJsonForm, typeNameFromUrl, wellKnownTypes } from './wellKnown.ts';
 export class ProtoJsonWriter {
   readonly #registry: Registry;
   #nodes = 0;
-  /** Fields that are not in the schema. */
+  /** The number of fields that the schema does not define. */
   unknownFieldCount = 0;
 
   constructor(registry: Registry) {
     this.#registry = registry;
   }
 
-  /** @throws {SchemaError} when that is more than a person can use */
+  /** @throws {SchemaError} If the value exceeds the depth or size limit. */
   message(message: ReflectMessage, depth = 0): JsonNode {
     this.#checkLimits(depth);
     switch (getJsonForm(message.desc)) {
@@ -99,7 +99,7 @@ export class ProtoJsonWriter {
     }
   }
 
-  /** The library's types do not say that the value is of the field's type; its checks do. */
+  /** Converts one value. The casts are safe because the library checks field types at run time. */
   #singleValue(field: DescField, value: unknown, depth: number): JsonNode {
     if (field.message !== undefined) return this.message(value as ReflectMessage, depth + 1);
     this.#checkLimits(depth);
@@ -107,7 +107,7 @@ export class ProtoJsonWriter {
     return scalarNode(field.scalar as ScalarType, value as ProtoScalar);
   }
 
-  /** Of `google.protobuf.Value`: whichever of its fields is set. */
+  /** Converts a `google.protobuf.Value`, using the field that is set. */
   #value(message: ReflectMessage, depth: number): JsonNode {
     const field = message.fields.find((candidate) => message.isSet(candidate));
     return field === undefined ? toJsonNode(null) : this.#field(message, field, depth);
@@ -127,7 +127,10 @@ export class ProtoJsonWriter {
     return objectNode([type, { name: stringNode('value'), value: this.message(inner, depth + 1) }]);
   }
 
-  /** The library keeps extensions with what it does not know, and writes them as `[shop.ratio]`. */
+  /**
+   * Converts the extensions. The library stores them as unknown fields, and names them like `[shop.ratio]` in
+   * JSON.
+   */
   #extensions({ desc, message }: ReflectMessage): readonly JsonMember[] {
     const numbers = new Set(message.$unknown?.map(({ no }) => no));
     const known = [...numbers].filter((no) => this.#registry.getExtensionFor(desc, no) !== undefined);
@@ -146,7 +149,9 @@ function shouldWrite(message: ReflectMessage, field: DescField): boolean {
   return !hasPresence || message.isSet(field);
 }
 
-/** undefined for a date or a duration that JSON has no text for: it then stands there with its fields. */
+/**
+ * Returns undefined for a timestamp or duration that has no JSON string form. Its fields are written instead.
+ */
 function textNode({ desc, message }: ReflectMessage): JsonNode | undefined {
   try {
     return toJsonNode(toJson(desc, message) as string);
