@@ -3,7 +3,6 @@
  * the library. A schema is either text or, as some clients register it, a base64 file descriptor.
  */
 import { SchemaError, type SchemaProblem, type SchemaReference, schemaLimits } from '../schema.ts';
-import { validateProtoFile } from './check.ts';
 import {
   base64Decode,
   create,
@@ -18,6 +17,7 @@ import { linkTypes } from './link.ts';
 import { type ProtoFile, readProtoFile } from './readFile.ts';
 import { registryFiles } from './registryFiles.ts';
 import { lineNumber, ProtoSyntaxError } from './tokens.ts';
+import { validateProtoFile } from './validate.ts';
 import { wellKnownFiles } from './wellKnown.ts';
 
 export interface LinkedFile {

@@ -13,9 +13,9 @@ import {
   FieldDescriptorProto_Type as Type,
 } from './library.ts';
 import { createNameShortener } from './link.ts';
+import { maxFieldNumber } from './parseContext.ts';
 import { bracketOptions, optionStatements, quoteString } from './printOptions.ts';
 import { scalarTypes, toJsonName } from './readField.ts';
-import { maxFieldNumber } from './reading.ts';
 
 /**
  * `registry` prints like a schema registry, with full type names and with map entries as messages, so that

@@ -12,7 +12,7 @@ import {
   ServiceOptionsSchema,
 } from './library.ts';
 import { buildOptions, readBody, readBracketOptions } from './options.ts';
-import { type ProtoParseContext, readReserved, setIfDefined } from './reading.ts';
+import { type ProtoParseContext, readReserved, setIfDefined } from './parseContext.ts';
 
 const maxEnumNumber = 2 ** 31 - 1;
 

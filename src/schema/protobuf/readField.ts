@@ -12,7 +12,7 @@ import {
   FieldDescriptorProto_Type as Type,
 } from './library.ts';
 import { buildOptions, type ParsedOption, readBracketOptions } from './options.ts';
-import { type ProtoParseContext, setIfDefined } from './reading.ts';
+import { type ProtoParseContext, setIfDefined } from './parseContext.ts';
 import { readMessageBody } from './readMessage.ts';
 import type { Token } from './tokens.ts';
 

@@ -11,8 +11,8 @@ import {
   FileOptionsSchema,
 } from './library.ts';
 import { buildOptions, type ParsedOption, readOption } from './options.ts';
+import { type ProtoParseContext, setIfDefined } from './parseContext.ts';
 import { readService } from './readEnum.ts';
-import { type ProtoParseContext, setIfDefined } from './reading.ts';
 import { readExtend, readType } from './readMessage.ts';
 import { ProtoTokenizer, type SourceRange } from './tokens.ts';
 

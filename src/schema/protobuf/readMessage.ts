@@ -17,9 +17,15 @@ import {
   SymbolVisibility,
 } from './library.ts';
 import { buildOptions, readBody, readBracketOptions } from './options.ts';
+import {
+  maxFieldNumber,
+  type ProtoParseContext,
+  readRanges,
+  readReserved,
+  setIfDefined,
+} from './parseContext.ts';
 import { readEnum } from './readEnum.ts';
 import { readField } from './readField.ts';
-import { maxFieldNumber, type ProtoParseContext, readRanges, readReserved, setIfDefined } from './reading.ts';
 
 /** Reads a message or an enum. Returns false if neither comes next. */
 export function readType(

@@ -3,7 +3,6 @@ import assert from 'node:assert/strict';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { validateProtoFile } from '../../../src/schema/protobuf/check.ts';
 import { readLinkedFile } from '../../../src/schema/protobuf/files.ts';
 import {
   type FileDescriptorProto,
@@ -17,6 +16,7 @@ import { printProtoFile } from '../../../src/schema/protobuf/printFile.ts';
 import { readProtobuf } from '../../../src/schema/protobuf/protobuf.ts';
 import { readProtoFile } from '../../../src/schema/protobuf/readFile.ts';
 import { registryFiles } from '../../../src/schema/protobuf/registryFiles.ts';
+import { validateProtoFile } from '../../../src/schema/protobuf/validate.ts';
 import { seededRandom } from '../../simulation/seededRandom.ts';
 import { everything, randomBytes } from '../../unit/schema/protobuf/randomMessage.ts';
 import { linesOf, run } from '../clients/command.ts';

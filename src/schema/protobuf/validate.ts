@@ -10,8 +10,8 @@ import {
   FieldDescriptorProto_Label as Label,
   FieldDescriptorProto_Type as Type,
 } from './library.ts';
+import { maxFieldNumber } from './parseContext.ts';
 import type { ProtoFile } from './readFile.ts';
-import { maxFieldNumber } from './reading.ts';
 
 type Report = (node: object, message: string) => void;
 
