@@ -8,7 +8,7 @@ import type { LessonRun } from './lessonRun.ts';
 /** The state of `LessonController` that the view shows. */
 export type LearnState = Pick<
   LessonController,
-  'lessons' | 'run' | 'failure' | 'obstacle' | 'topics' | 'isDone' | 'facts'
+  'lessons' | 'run' | 'failure' | 'obstacle' | 'topics' | 'isDone' | 'snapshot'
 >;
 
 export function buildLearnPage(state: LearnState, l10n: Localizer): LearnPage {

@@ -73,7 +73,7 @@ export class MutationQuotas {
     const { tokens, updatedAtMs } = this.#buckets.get(sharedKey) ?? { tokens: capacity, updatedAtMs: now };
     const bucket = {
       tokens: Math.min(capacity, tokens + ((now - updatedAtMs) / 1_000) * perSecond),
-      at: now,
+      updatedAtMs: now,
     };
     this.#buckets.delete(sharedKey);
     this.#evictIdle(now);

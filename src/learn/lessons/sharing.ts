@@ -28,8 +28,8 @@ export function sharingLesson(l10n: Localizer): Lesson {
     usesTopic: true,
     hasTraffic: true,
     steps: [
-      runConsumers(l10n, 1, ([one]) =>
-        l10n.t('{0} reads all {1} partitions.', one?.name ?? '', one?.partitions.length ?? 0),
+      runConsumers(l10n, 1, ([member]) =>
+        l10n.t('{0} reads all {1} partitions.', member?.name ?? '', member?.partitions.length ?? 0),
       ),
       runConsumers(l10n, 3, () => l10n.t('Each consumer reads one partition.')),
       runConsumers(l10n, 5, (members) => {

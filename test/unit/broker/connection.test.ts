@@ -62,7 +62,7 @@ class Scripted {
         observer,
         timers: this.timers,
         purgatory: new Purgatory(this.timers),
-        quotaUse: new ClientQuotaManager(new Quotas(), new BrokerConfigs({})),
+        quotaManager: new ClientQuotaManager(new Quotas(), new BrokerConfigs({})),
       } as never,
       requestArrived: () => this.fault,
       maxRequestBytes: 10_000,

@@ -56,7 +56,7 @@ class Node {
       timers: this.timers,
       purgatory: this.purgatory,
       observer: {},
-      autoTopics: { createShaped: () => new Map() },
+      autoTopics: { createWithSettings: () => new Map() },
     };
     this.groups = new GroupCoordinator(host, noShareStates, () => 'uuid');
   }

@@ -23,7 +23,7 @@ const lesson: Lesson = {
       const sent = (now.reading.offsets[0]?.high ?? 0) - (before.reading.offsets[0]?.high ?? 0);
       return sent < count
         ? { kind: 'waiting', missing: `${sent} of ${count}` }
-        : { kind: 'seen', text: `${sent} came.` };
+        : { kind: 'completed', text: `${sent} came.` };
     },
   })),
   why: { question: 'Why?', answer: 'Because.', act },

@@ -94,7 +94,7 @@ describe('a topology of Kafka Streams', () => {
   for (const [what, subtopologies] of impossible) {
     it(`is refused when it ${what}`, () => {
       assert.throws(() => configure({ in: 1 }, ...subtopologies), {
-        name: 'Refusal',
+        name: 'ApiError',
         code: errorCodes.STREAMS_INVALID_TOPOLOGY,
       });
     });

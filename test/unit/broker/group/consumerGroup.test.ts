@@ -164,8 +164,8 @@ describe('a group of the new protocol', () => {
 
   it('reads only topics by regular expression that the member may know of', () => {
     const rights = {
-      may: (_operation: string, _type: string, name: string) => name !== 'created',
-      mayOnAny: () => true,
+      allows: (_operation: string, _type: string, name: string) => name !== 'created',
+      allowsAny: () => true,
     };
     const member = new MemberOnDesk(new ShardHarness(), 'a', null, { subscribedTopicRegex: '.*' }, rights);
     assert.deepEqual(member.owned, all('shipped'));

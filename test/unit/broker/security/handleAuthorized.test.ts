@@ -46,7 +46,7 @@ describe('a client without rights', () => {
     it(`is refused by ${api.name} in every version, and the handler hears nothing of it`, () => {
       for (let apiVersion = api.minVersion; apiVersion <= api.maxVersion; apiVersion++) {
         const answers: unknown[] = [];
-        const context = { apiVersion, rights: { may: () => false, mayOnAny: () => false } };
+        const context = { apiVersion, permissions: { allows: () => false, allowsAny: () => false } };
         handleAuthorized(
           { ...handler, api, handle: () => assert.fail(`${api.name} v${apiVersion} was carried out`) },
           { image: { topicsById: new Map() } } as unknown as Broker,
