@@ -66,7 +66,7 @@ export interface RequestContext {
   /** The host as DescribeGroups returns it. Kafka's format is `/127.0.0.1`. */
   readonly clientHost: string;
   /** The client's permissions, which limit the topics that a regular expression can match. */
-  readonly rights: ClientPermissions;
+  readonly permissions: ClientPermissions;
 }
 
 /** Returns false if the group object has been removed or replaced. */

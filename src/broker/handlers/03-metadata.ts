@@ -95,7 +95,7 @@ function failed(
 /** @param autoCreateClientId the requesting client, or undefined if the topic must not be auto-created */
 function describeByName(
   broker: Broker,
-  rights: ClientPermissions,
+  permissions: ClientPermissions,
   name: string,
   autoCreateClientId: string | undefined,
 ): TopicResponse {
@@ -103,24 +103,27 @@ function describeByName(
     ...failedTopic(name, zeroUuid, errorCodes.TOPIC_AUTHORIZATION_FAILED),
     isInternal: false,
   };
-  if (!rights.allows('describe', 'topic', name)) return unauthorized;
+  if (!permissions.allows('describe', 'topic', name)) return unauthorized;
   const topic = broker.image.topicsByName.get(name);
   if (topic !== undefined) return describeTopic(broker, topic);
   if (validateTopicName(name) !== undefined) {
     return failedTopic(name, zeroUuid, errorCodes.INVALID_TOPIC_EXCEPTION);
   }
   if (autoCreateClientId !== undefined && broker.autoTopics.allows(name)) {
-    if (!rights.allows('create', 'cluster', clusterResourceName) && !rights.allows('create', 'topic', name))
+    if (
+      !permissions.allows('create', 'cluster', clusterResourceName) &&
+      !permissions.allows('create', 'topic', name)
+    )
       return unauthorized;
     broker.autoTopics.create(name, autoCreateClientId);
   }
   return failedTopic(name, zeroUuid, errorCodes.UNKNOWN_TOPIC_OR_PARTITION);
 }
 
-function describeById(broker: Broker, rights: ClientPermissions, topicId: string): TopicResponse {
+function describeById(broker: Broker, permissions: ClientPermissions, topicId: string): TopicResponse {
   const topic = broker.image.topicsById.get(topicId);
   if (topic === undefined) return failedTopic(null, topicId, errorCodes.UNKNOWN_TOPIC_ID);
-  return rights.allows('describe', 'topic', topic.name)
+  return permissions.allows('describe', 'topic', topic.name)
     ? describeTopic(broker, topic)
     : failedTopic(null, topicId, errorCodes.TOPIC_AUTHORIZATION_FAILED);
 }

@@ -10,12 +10,12 @@ import { handler } from './handler.ts';
 export const listGroups = handler({
   api: listGroupsApi,
   acls: {
-    filterResponse: (response, rights) => ({
+    filterResponse: (response, permissions) => ({
       ...response,
       groups: response.groups.filter(
         ({ groupId }) =>
-          rights.allows('describe', 'cluster', clusterResourceName) ||
-          rights.allows('describe', 'group', groupId),
+          permissions.allows('describe', 'cluster', clusterResourceName) ||
+          permissions.allows('describe', 'group', groupId),
       ),
     }),
   },

@@ -16,7 +16,7 @@ const hiddenConfigs = {
 
 export const createTopics = controllerHandler({
   api: createTopicsApi,
-  needs: {
+  acls: {
     items: [
       {
         requestField: 'topics',
@@ -24,10 +24,10 @@ export const createTopics = controllerHandler({
         required: ({ name }) => [...aclOn('topic', 'create', name), ...clusterAcl('create')],
       },
     ],
-    filterResponse: (response, rights) => ({
+    filterResponse: (response, permissions) => ({
       ...response,
       topics: response.topics.map((topic) =>
-        topic.errorCode !== errorCodes.NONE || rights.allows('describeConfigs', 'topic', topic.name)
+        topic.errorCode !== errorCodes.NONE || permissions.allows('describeConfigs', 'topic', topic.name)
           ? topic
           : { ...topic, ...hiddenConfigs },
       ),

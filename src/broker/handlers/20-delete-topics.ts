@@ -9,7 +9,7 @@ import { controllerHandler } from './controllerHandler.ts';
 
 export const deleteTopics = controllerHandler({
   api: deleteTopicsApi,
-  needs: {
+  acls: {
     items: [
       { requestField: 'topicNames', responseField: 'responses', required: requiredAclToDelete },
       {

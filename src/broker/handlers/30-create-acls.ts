@@ -9,7 +9,7 @@ import { withAuthorizer } from './withAuthorizer.ts';
 export const createAcls = withAuthorizer(
   controllerHandler({
     api: createAclsApi,
-    needs: { request: () => [clusterAcl('alter')] },
+    acls: { request: () => [clusterAcl('alter')] },
     forClients: true,
     decide,
     failed: ({ creations }, errorCode) => ({

@@ -9,7 +9,7 @@ import { withAuthorizer } from './withAuthorizer.ts';
 export const deleteAcls = withAuthorizer(
   controllerHandler({
     api: deleteAclsApi,
-    needs: { request: () => [clusterAcl('alter')] },
+    acls: { request: () => [clusterAcl('alter')] },
     forClients: true,
     decide,
     failed: ({ filters }, errorCode) => ({

@@ -15,7 +15,7 @@ type Resource = Decoded<typeof alterConfigsApi.request>['resources'][number];
 export const alterConfigs = alterConfigsHandler(
   controllerHandler({
     api: alterConfigsApi,
-    needs: {
+    acls: {
       items: [
         {
           requestField: 'resources',

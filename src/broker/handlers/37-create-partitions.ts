@@ -6,7 +6,7 @@ import { controllerHandler } from './controllerHandler.ts';
 
 export const createPartitions = controllerHandler({
   api: createPartitionsApi,
-  needs: {
+  acls: {
     items: [
       {
         requestField: 'topics',

@@ -7,7 +7,7 @@ import { controllerHandler } from './controllerHandler.ts';
 
 export const electLeaders = controllerHandler({
   api: electLeadersApi,
-  needs: { request: () => [clusterAcl('alter')] },
+  acls: { request: () => [clusterAcl('alter')] },
   forClients: true,
   decide,
   failed(request, errorCode, version) {

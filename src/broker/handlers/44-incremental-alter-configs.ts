@@ -11,7 +11,7 @@ type Resource = Decoded<typeof incrementalAlterConfigsApi.request>['resources'][
 export const incrementalAlterConfigs = alterConfigsHandler(
   controllerHandler({
     api: incrementalAlterConfigsApi,
-    needs: {
+    acls: {
       items: [
         {
           requestField: 'resources',

@@ -6,7 +6,7 @@ import { controllerHandler } from './controllerHandler.ts';
 
 export const alterPartitionReassignments = controllerHandler({
   api: alterPartitionReassignmentsApi,
-  needs: { request: () => [clusterAcl('alter')] },
+  acls: { request: () => [clusterAcl('alter')] },
   forClients: true,
   decide: alterReassignments,
   failed: (_request, errorCode) => ({ errorCode, errorMessage: null, responses: [] }),

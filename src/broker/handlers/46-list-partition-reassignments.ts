@@ -9,7 +9,7 @@ import { controllerHandler } from './controllerHandler.ts';
 
 export const listPartitionReassignments = controllerHandler({
   api: listPartitionReassignmentsApi,
-  needs: { request: () => [clusterAcl('describe')] },
+  acls: { request: () => [clusterAcl('describe')] },
   forClients: true,
   decide: listReassignments,
   failed: (_request, errorCode) => ({ errorCode, errorMessage: null, topics: [] }),

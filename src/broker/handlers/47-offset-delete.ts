@@ -6,7 +6,7 @@ import { groupHandler } from './groupHandler.ts';
 
 export const offsetDelete = groupHandler({
   api: offsetDeleteApi,
-  needs: {
+  acls: {
     request: ({ groupId }) => [aclOn('group', 'delete', groupId)],
     items: [
       {

@@ -7,7 +7,7 @@ import { controllerHandler } from './controllerHandler.ts';
 
 export const alterClientQuotas = controllerHandler({
   api: alterClientQuotasApi,
-  needs: { request: () => [clusterAcl('alterConfigs')] },
+  acls: { request: () => [clusterAcl('alterConfigs')] },
   forClients: true,
   decide: alterQuotas,
   failed: ({ entries }, errorCode) => ({

@@ -7,7 +7,7 @@ import { controllerHandler } from './controllerHandler.ts';
 
 export const alterUserScramCredentials = controllerHandler({
   api: alterUserScramCredentialsApi,
-  needs: { request: () => [clusterAcl('alter')] },
+  acls: { request: () => [clusterAcl('alter')] },
   forClients: true,
   decide: alterScramUsers,
   failed: ({ deletions, upsertions }, errorCode) => ({

@@ -7,7 +7,7 @@ import { controllerHandler } from './controllerHandler.ts';
 
 export const updateFeatures = controllerHandler({
   api: updateFeaturesApi,
-  needs: { request: () => [clusterAcl('alter')] },
+  acls: { request: () => [clusterAcl('alter')] },
   forClients: true,
   decide,
   failed: (_request, errorCode) => ({ errorCode, errorMessage: errorByCode(errorCode).message }),

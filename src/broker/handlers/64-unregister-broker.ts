@@ -6,7 +6,7 @@ import { controllerHandler } from './controllerHandler.ts';
 
 export const unregisterBroker = controllerHandler({
   api: unregisterBrokerApi,
-  needs: { request: () => [clusterAcl('alter')] },
+  acls: { request: () => [clusterAcl('alter')] },
   forClients: true,
   decide,
   failed: (_request, errorCode) => ({ errorCode, errorMessage: null }),

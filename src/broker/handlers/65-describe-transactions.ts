@@ -18,11 +18,11 @@ export const describeTransactions = handler({
         required: (id) => aclOn('transactionalId', 'describe', id),
       },
     ],
-    filterResponse: (response, rights) => ({
+    filterResponse: (response, permissions) => ({
       ...response,
       transactionStates: response.transactionStates.map((state) => ({
         ...state,
-        topics: state.topics.filter(({ topic }) => rights.allows('describe', 'topic', topic)),
+        topics: state.topics.filter(({ topic }) => permissions.allows('describe', 'topic', topic)),
       })),
     }),
   },

@@ -11,10 +11,10 @@ import { handler } from './handler.ts';
 export const listTransactions = handler({
   api: listTransactionsApi,
   acls: {
-    filterResponse: (response, rights) => ({
+    filterResponse: (response, permissions) => ({
       ...response,
       transactionStates: response.transactionStates.filter(({ transactionalId }) =>
-        rights.allows('describe', 'transactionalId', transactionalId),
+        permissions.allows('describe', 'transactionalId', transactionalId),
       ),
     }),
   },

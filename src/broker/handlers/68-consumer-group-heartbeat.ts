@@ -9,7 +9,7 @@ import { groupHandler } from './groupHandler.ts';
 
 export const consumerGroupHeartbeat = groupHandler({
   api: consumerGroupHeartbeatApi,
-  needs: {
+  acls: {
     request: ({ groupId, subscribedTopicNames }) => [
       aclOn('group', 'read', groupId),
       ...(subscribedTopicNames ?? []).map((name) => aclOn('topic', 'describe', name)),

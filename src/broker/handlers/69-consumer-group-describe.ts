@@ -37,9 +37,9 @@ export const consumerGroupDescribe = handler({
 export const unauthorizedTopicsMessage =
   'The group has described topic(s) that the client is not authorized to describe.';
 
-function hasUnauthorizedTopics({ members }: DescribedConsumerGroup, rights: ClientPermissions): boolean {
+function hasUnauthorizedTopics({ members }: DescribedConsumerGroup, permissions: ClientPermissions): boolean {
   return members
     .flatMap(({ assignment, targetAssignment }) => [assignment, targetAssignment])
     .flatMap(({ topicPartitions }) => topicPartitions)
-    .some(({ topicName }) => !rights.allows('describe', 'topic', topicName));
+    .some(({ topicName }) => !permissions.allows('describe', 'topic', topicName));
 }

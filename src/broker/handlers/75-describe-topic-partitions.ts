@@ -44,11 +44,11 @@ function failed({ topics }: Pick<Request, 'topics'>, errorCode: number): Respons
 
 function buildPage(
   broker: Broker,
-  rights: ClientPermissions,
+  permissions: ClientPermissions,
   { topics, cursor, responsePartitionLimit }: Request,
 ): Response {
   const { topicsByName } = broker.image;
-  const isVisible = (name: string): boolean => rights.allows('describe', 'topic', name);
+  const isVisible = (name: string): boolean => permissions.allows('describe', 'topic', name);
   const requested =
     topics.length === 0 ? [...topicsByName.keys()].filter(isVisible) : topics.map(({ name }) => name);
   const names = [...new Set(requested)].filter((name) => name >= (cursor?.topicName ?? '')).sort();
@@ -62,7 +62,7 @@ function buildPage(
       continue;
     }
     const topic = topicsByName.get(name);
-    const topicAuthorizedOperations = authorizedOperations(rights, 'topic', name);
+    const topicAuthorizedOperations = authorizedOperations(permissions, 'topic', name);
     if (topic === undefined) {
       described.push({ ...unknownTopic(name), topicAuthorizedOperations });
       continue;

@@ -6,7 +6,7 @@ import { groupHandler } from './groupHandler.ts';
 
 export const shareGroupHeartbeat = groupHandler({
   api: shareGroupHeartbeatApi,
-  needs: {
+  acls: {
     request: ({ groupId, subscribedTopicNames }) => [
       aclOn('group', 'read', groupId),
       ...(subscribedTopicNames ?? []).map((name) => aclOn('topic', 'describe', name)),

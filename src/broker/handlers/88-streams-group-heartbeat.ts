@@ -7,7 +7,7 @@ import { groupHandler } from './groupHandler.ts';
 
 export const streamsGroupHeartbeat = groupHandler({
   api: streamsGroupHeartbeatApi,
-  needs: {
+  acls: {
     request: ({ groupId, topology }) => [
       aclOn('group', 'read', groupId),
       ...(topology === null ? [] : topologyTopicNames(topology)).map((name) =>

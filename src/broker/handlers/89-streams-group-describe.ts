@@ -39,8 +39,8 @@ export const streamsGroupDescribe = handler({
 const unauthorizedTopicsMessage =
   'The described group uses topics that the client is not authorized to describe.';
 
-function hasUnauthorizedTopics({ topology }: DescribedStreamsGroup, rights: ClientPermissions): boolean {
+function hasUnauthorizedTopics({ topology }: DescribedStreamsGroup, permissions: ClientPermissions): boolean {
   return topologyTopicNames({ subtopologies: topology?.subtopologies ?? [] }).some(
-    (name) => !rights.allows('describe', 'topic', name),
+    (name) => !permissions.allows('describe', 'topic', name),
   );
 }

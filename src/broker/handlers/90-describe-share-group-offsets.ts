@@ -46,10 +46,10 @@ function failedGroup(groupId: string, errorCode: number): GroupResponse {
 function describeGroup(
   broker: Broker,
   { groupId, topics }: GroupRequest,
-  rights: ClientPermissions,
+  permissions: ClientPermissions,
   done: (described: GroupResponse) => void,
 ): void {
-  const canDescribe = (name: string): boolean => rights.allows('describe', 'topic', name);
+  const canDescribe = (name: string): boolean => permissions.allows('describe', 'topic', name);
   const { shard, error } = broker.groups.find(groupId);
   if (shard === undefined) {
     done(failedGroup(groupId, error));

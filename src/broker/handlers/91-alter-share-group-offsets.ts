@@ -7,7 +7,7 @@ import { groupHandler } from './groupHandler.ts';
 
 export const alterShareGroupOffsets = groupHandler({
   api: alterShareGroupOffsetsApi,
-  needs: {
+  acls: {
     request: ({ groupId }) => [aclOn('group', 'read', groupId)],
     items: [
       {

@@ -7,7 +7,7 @@ import { groupHandler } from './groupHandler.ts';
 
 export const deleteShareGroupOffsets = groupHandler({
   api: deleteShareGroupOffsetsApi,
-  needs: {
+  acls: {
     request: ({ groupId }) => [aclOn('group', 'delete', groupId)],
     items: [
       {

@@ -13,7 +13,7 @@ import type { Handler, HandlerDefinition } from './handler.ts';
 const forwardTimeoutMs = 30_000;
 
 type ControllerApi<A extends Api> = ControllerOperation<A> &
-  ({ readonly forClients: true; readonly needs: ApiAcls<A> } | { readonly forClients: false });
+  ({ readonly forClients: true; readonly acls: ApiAcls<A> } | { readonly forClients: false });
 
 interface ControllerOperation<A extends Api> extends Pick<HandlerDefinition<A>, 'api' | 'failed'> {
   /** @param quota limits the partitions that the client may create or delete */
@@ -40,7 +40,7 @@ export function controllerHandler<A extends Api>(definition: ControllerApi<A>): 
   return {
     api,
     forClients,
-    acls: (definition.forClients ? definition.needs : {}) as Handler['acls'],
+    acls: (definition.forClients ? definition.acls : {}) as Handler['acls'],
     handle(broker, body, context, respond) {
       const request = body as Decoded<A['request']>;
       const fail = (errorCode: number): Encodable<A['response']> | undefined =>

@@ -10,7 +10,7 @@ import { type Handler, type HandlerDefinition, handler, type RequestContext } fr
 
 interface GroupApi<A extends Api> extends Pick<HandlerDefinition<A>, 'api' | 'failed'> {
   /** Defaults to READ on the group, which is what members need. */
-  readonly needs?: ApiAcls<A>;
+  readonly acls?: ApiAcls<A>;
   /**
    * Returns an error response if the request is invalid. As in Kafka, this error takes precedence over
    * coordinator errors. By default, only an empty group ID is rejected.
@@ -31,7 +31,7 @@ const defaultAcls: ApiAcls<Api> = {
 
 export function groupHandler<A extends Api>({
   api,
-  needs: acls = defaultAcls,
+  acls = defaultAcls,
   validate,
   handle,
   failed,

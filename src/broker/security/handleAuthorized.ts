@@ -89,9 +89,9 @@ export function handleAuthorized(
   });
 }
 
-function authorizationError(rights: ClientPermissions, required: RequiredAcl): number | undefined {
+function authorizationError(permissions: ClientPermissions, required: RequiredAcl): number | undefined {
   const isMet = required.some(({ operation, type, name }) =>
-    name === undefined ? rights.allowsAny(operation, type) : rights.allows(operation, type, name),
+    name === undefined ? permissions.allowsAny(operation, type) : permissions.allows(operation, type, name),
   );
   return isMet ? undefined : errorCodeByResourceType[required[0].type];
 }

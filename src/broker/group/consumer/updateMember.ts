@@ -65,7 +65,7 @@ function updateSubscription(
     change.write({ type: 'member', memberId, metadata });
   }
   const havePatternsChanged = refreshPatterns(shard, change, (topic) =>
-    context.rights.allows('describe', 'topic', topic),
+    context.permissions.allows('describe', 'topic', topic),
   );
   const { group } = change;
   return (

@@ -11,10 +11,12 @@ export function createMissingTopics(
   { configs, createTopics }: ShardState,
   groupId: string,
   missing: readonly InternalTopic[],
-  { rights, clientId }: RequestContext,
+  { permissions, clientId }: RequestContext,
 ): string {
-  const canCreateAll = rights.allows('create', 'cluster', clusterResourceName);
-  const forbidden = missing.filter(({ name }) => !canCreateAll && !rights.allows('create', 'topic', name));
+  const canCreateAll = permissions.allows('create', 'cluster', clusterResourceName);
+  const forbidden = missing.filter(
+    ({ name }) => !canCreateAll && !permissions.allows('create', 'topic', name),
+  );
   if (forbidden.length > 0) {
     return `; Unauthorized to CREATE on topics ${forbidden.map(({ name }) => name).join()}.`;
   }

@@ -68,7 +68,7 @@ export class MemberOnDesk {
     const refused = validateConsumerHeartbeat(full, 1);
     if (refused !== undefined) this.#receive(refused);
     else
-      this.harness.shard.consumerHeartbeat(full, { ...context(1), rights: this.#rights }, (response) =>
+      this.harness.shard.consumerHeartbeat(full, { ...context(1), permissions: this.#rights }, (response) =>
         this.#receive(response),
       );
   }

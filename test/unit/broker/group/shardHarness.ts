@@ -346,7 +346,7 @@ export interface FetchOptions {
 }
 
 export function context(apiVersion: number): RequestContext {
-  return { apiVersion, clientId: 'client', clientHost: '/127.0.0.1', rights: allPermissions };
+  return { apiVersion, clientId: 'client', clientHost: '/127.0.0.1', permissions: allPermissions };
 }
 
 export function commitTopic(
