@@ -108,7 +108,7 @@ function detachString(slice: string): string {
 abstract class LazyBlock<Parts extends KafkaFileBlock> {
   static #lastParsed: LazyBlock<KafkaFileBlock> | undefined;
   readonly source: string;
-  declare examined?: BlockDiagnostics;
+  declare diagnostics?: BlockDiagnostics;
   #parts: Parts | undefined;
 
   constructor(source: string) {

@@ -50,7 +50,7 @@ export function findSchemaUses(block: KafkaFileBlock): readonly SchemaUse[] {
     const format = parseSchemaFormat(formatText.text, schema?.text);
     if (format === undefined) return [];
     const text = block.kind === 'producer' ? readProducerFields(block, () => undefined)[side] : undefined;
-    return [{ topic, side, format, place: schema?.text ? schema : formatText, text }];
+    return [{ topic, side, format, span: schema?.text ? schema : formatText, text }];
   });
 }
 

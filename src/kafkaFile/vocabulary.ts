@@ -86,10 +86,10 @@ export const keywords: readonly LanguageTerm[] = [
 
 /** The built-in templates for the current time. */
 export const clockVariables = [
-  { text: '$timestamp', meaning: 'The current time in epoch milliseconds.' },
-  { text: '$date.now', meaning: 'The current time in epoch milliseconds.' },
-  { text: '$date.iso', meaning: 'The current time in ISO 8601 format.' },
-  { text: '$date.unix', meaning: 'The current time in epoch seconds.' },
+  { text: '$timestamp', description: 'The current time in epoch milliseconds.' },
+  { text: '$date.now', description: 'The current time in epoch milliseconds.' },
+  { text: '$date.iso', description: 'The current time in ISO 8601 format.' },
+  { text: '$date.unix', description: 'The current time in epoch seconds.' },
 ] as const;
 
 export const properties: readonly LanguageTerm[] = [

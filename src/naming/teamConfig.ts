@@ -61,7 +61,7 @@ export function readTeamConfig(text: string, base: NamingConvention): TeamConfig
   const overrides = (keys.overrides ?? []).map((override) => {
     const globs = ignore({ ignorecase: false }).add([...override.files]);
     const appliesTo = (path: string): boolean => globs.ignores(path);
-    return { holdsFor: appliesTo, convention: applyKeys(convention, override) };
+    return { appliesTo, convention: applyKeys(convention, override) };
   });
   const unknownSegments = unknownSegmentProblems(text, [
     convention,

@@ -46,7 +46,7 @@ function suggestionsAt(context: CursorContext, facts: ServiceData): readonly Com
       if (!textBefore(line, context.offset).endsWith(':') || part.text !== '') return suggestions;
       return suggestions.map((suggestion) => ({
         ...suggestion,
-        insert: ` ${suggestion.insertText ?? suggestion.label}`,
+        insertText: ` ${suggestion.insertText ?? suggestion.label}`,
       }));
     }
     case 'template':
@@ -151,7 +151,7 @@ function completeChoices({ owner, part, location }: CursorContext): readonly Com
       label: text,
       kind: 'value',
       span: part,
-      meaning: description ? [description] : undefined,
+      documentation: description ? [description] : undefined,
     }));
 }
 
@@ -176,7 +176,7 @@ function completeFormatArgument(
     : toSuggestions(format === 'string' ? encodings : [], 'value', span);
   return span.end < part.end
     ? suggestions
-    : suggestions.map((suggestion) => ({ ...suggestion, insert: `${suggestion.label})` }));
+    : suggestions.map((suggestion) => ({ ...suggestion, insertText: `${suggestion.label})` }));
 }
 
 /** Suggests the topics of the cluster, followed by the topics that only appear in the file. */
@@ -224,16 +224,16 @@ function completeHeaders(
   }
   const span = expandSpan(item, offset, /[^\s=]/);
   const present = new Map(pairs(part.text));
-  const continues = !item.text.includes('=');
+  const retriggers = !item.text.includes('=');
   return used
     .filter(([name]) => name === span.text || !present.has(name))
     .map(([label, detail]) => ({
       label,
       kind: 'field',
       span,
-      insert: continues ? `${label}=` : label,
+      insertText: retriggers ? `${label}=` : label,
       detail,
-      continues,
+      retriggers,
     }));
 }
 

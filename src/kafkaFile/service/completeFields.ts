@@ -34,8 +34,15 @@ export function completeJson(
     .filter(({ name }) => !present.has(name))
     .map(({ name, type, symbols: completeSymbols }) => {
       const label = JSON.stringify(name);
-      const continues = suffix !== '' && facts.schema !== undefined && completeSymbols.length > 0;
-      return { label, kind: 'field', span, insert: label + suffix, detail: truncateText(type), continues };
+      const retriggers = suffix !== '' && facts.schema !== undefined && completeSymbols.length > 0;
+      return {
+        label,
+        kind: 'field',
+        span,
+        insertText: label + suffix,
+        detail: truncateText(type),
+        retriggers,
+      };
     });
 }
 
@@ -73,9 +80,9 @@ export function completeFilter(context: CursorContext, facts: ServiceData): read
     span,
     detail: truncateText(type),
     ...(!/^[a-z_]\w*$/i.test(name) && {
-      insert: `[${JSON.stringify(name)}]`,
+      insertText: `[${JSON.stringify(name)}]`,
       span: { start: span.start - 1, end: span.end },
-      filter: `.${name}`,
+      filterText: `.${name}`,
     }),
   }));
 }

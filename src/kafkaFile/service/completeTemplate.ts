@@ -35,7 +35,7 @@ export function completeTemplate(
   return entries.map((entry) => ({
     ...entry,
     span: part,
-    insert: (entry.insertText ?? entry.label) + (entry.retriggers ? '' : closing),
+    insertText: (entry.insertText ?? entry.label) + (entry.retriggers ? '' : closing),
   }));
 }
 
@@ -94,9 +94,9 @@ function completeCalls(facts: ServiceData, hasArguments: boolean): readonly Temp
   });
   return [
     ...clockVariables.map(
-      ({ text, meaning }): TemplateSuggestion => ({
+      ({ text, description }): TemplateSuggestion => ({
         ...entry(text, renderExample(`{{${text}}}`, facts)),
-        documentation: [meaning],
+        documentation: [description],
       }),
     ),
     ...Array.from(facts.functions ? getFunctionExamples(facts.functions) : [], ([name, example]) =>

@@ -35,10 +35,10 @@ export function getHover(context: CursorContext, facts: ServiceData): HoverInfo 
     case 'setting': {
       if (owner === 'topic') return facts.topic && { span, sentences: describeTopic(facts.topic) };
       const firstWord = (text: string) => text.split(/[\s(]/)[0];
-      const meaning = findTerm(owner)?.choices?.find(
+      const description = findTerm(owner)?.choices?.find(
         ({ text }) => firstWord(text) === firstWord(span.text),
       )?.description;
-      return meaning === undefined ? undefined : { span, sentences: [[meaning]] };
+      return description === undefined ? undefined : { span, sentences: [[description]] };
     }
     default:
       return undefined;
@@ -72,7 +72,7 @@ function templateHover(context: CursorContext, facts: ServiceData): HoverInfo | 
   const code = renderExample(text.slice(0, call.end), facts)?.slice(0, maxExampleLength);
   const clock = clockVariables.find((candidate) => candidate.text === context.part.text);
   const sentence: LocalizableText = clock
-    ? [clock.meaning]
+    ? [clock.description]
     : ['{0} generates random data, for example:', context.part.text];
   return code === undefined ? undefined : { span, sentences: [sentence], code };
 }

@@ -136,8 +136,8 @@ function usesIn(file: KafkaFile): readonly VariableUse[] {
 
 function usesInBlock(at: PositionedBlock): readonly VariableUse[] {
   const { block, start } = at;
-  const uses = (place: VariableUse['usage'], texts: readonly (TextSpan | undefined)[]) =>
-    texts.flatMap((text) => (text === undefined ? [] : usesInText(shiftSpan(text, start), at, place)));
+  const uses = (usage: VariableUse['usage'], texts: readonly (TextSpan | undefined)[]) =>
+    texts.flatMap((text) => (text === undefined ? [] : usesInText(shiftSpan(text, start), at, usage)));
   if (block.kind === 'consumer') {
     const lines = [
       ...block.properties,
@@ -159,11 +159,11 @@ function usesInBlock(at: PositionedBlock): readonly VariableUse[] {
 function usesInText(
   text: TextSpan,
   at: PositionedBlock | undefined,
-  place: VariableUse['usage'],
+  usage: VariableUse['usage'],
 ): readonly VariableUse[] {
   return parseTemplate(text.text, true).calls.flatMap((call) => {
     if (call.kind !== 'reference') return [];
     const { start, end } = isVerbatim(text) ? shiftSpan(call, text.start) : text;
-    return [{ ...call, start, end, at, place }];
+    return [{ ...call, start, end, at, usage }];
   });
 }

@@ -62,7 +62,7 @@ describe('the judgement of a name where it stands', () => {
       'warning missing-segment',
     ]);
     const convention: NamingConvention = { ...defaultConvention, severity: 'error' };
-    const agreement = { isAgreed: true, conventionFor: () => convention };
+    const agreement = { hasTeamConfig: true, conventionFor: () => convention };
     assert.deepEqual(said(judged([used('orders')], agreement)), ['convention', 'error missing-segment']);
   });
 
@@ -80,7 +80,7 @@ describe('the judgement of a name where it stands', () => {
 
   it('says nothing of the convention about names that were there before it, and all else', () => {
     const baseline = new Set(['orders', 'a.b', 'or ders', 'order']);
-    const agreement = { isAgreed: true, baseline };
+    const agreement = { hasTeamConfig: true, baseline };
     assert.deepEqual(said(judged([used('orders')], agreement)), ['ignored']);
     assert.deepEqual(said(judged([used('orders'), used('order')], agreement)), ['ignored']);
     assert.deepEqual(said(judged([used('or ders')], agreement)), ['illegal', 'error illegal']);
@@ -91,7 +91,7 @@ describe('the judgement of a name where it stands', () => {
   it('asks for the convention of each file', () => {
     const off: NamingConvention = { ...defaultConvention, severity: 'off' };
     const conventionFor = (path: string) => (path.startsWith('legacy/') ? off : defaultConvention);
-    const agreement = { isAgreed: true, conventionFor };
+    const agreement = { hasTeamConfig: true, conventionFor };
     assert.deepEqual(judged([used('orders', 'legacy/a.java'), used('orders')], agreement).findings, []);
     assert.equal(judged([used('orders'), used('orders', 'legacy/a.java')], agreement).findings.length, 1);
   });

@@ -51,7 +51,7 @@ describe('template functions', () => {
       ['definitions', 'x'],
       ['__proto__', 'toString'],
     ] as const) {
-      assert.throws(() => functions.call(module, method, []), /is no template function/);
+      assert.throws(() => functions.call(module, method, []), /is not a template function/);
       assert.notEqual(functions.modules.get(module)?.has(method), true);
     }
   });
