@@ -8,13 +8,13 @@ import { anySchema, bounds, isWithin, type Subschema } from './subschema.ts';
 import { JsonSchemaValidator } from './validate.ts';
 
 export function findJsonIncompatibilities(reader: Subschema, writer: Subschema): readonly Incompatibility[] {
-  return new CompatibilityChecker().compare(reader, writer, { path: [], place: undefined });
+  return new CompatibilityChecker().compare(reader, writer, { path: [], range: undefined });
 }
 
 interface SchemaLocation {
   /** Property names, with `*` for array items and additional properties. */
   readonly path: readonly string[];
-  readonly place: TextRange | undefined;
+  readonly range: TextRange | undefined;
 }
 
 type Incompatibilities = readonly Incompatibility[];
@@ -43,7 +43,7 @@ class CompatibilityChecker {
     if (writer.isFalse || reader === anySchema) return [];
     const before = this.#compatible.size;
     if (!this.#compatible.add(reader, writer)) return [];
-    const at = { path: parentLocation.path, place: reader.place ?? parentLocation.place };
+    const at = { path: parentLocation.path, range: reader.range ?? parentLocation.range };
     const incompatibilities = this.#validator.budget.nested(() => this.#differences(reader, writer, at));
     if (incompatibilities.length > 0) this.#compatible.truncate(before);
     return incompatibilities.slice(0, maxIncompatibilities);
@@ -107,7 +107,7 @@ class CompatibilityChecker {
     const incompatibilities = [...new Set([...declared, ...required])].flatMap((name) => {
       const propertyLocation = {
         path: [...at.path, name],
-        place: reader.part('properties', name)?.place ?? at.place,
+        range: reader.part('properties', name)?.range ?? at.range,
       };
       return required.has(name)
         ? incompatibility(
@@ -151,7 +151,7 @@ class CompatibilityChecker {
     return [
       incompatibility(
         'CONTENT_MODEL_CLOSED',
-        { ...at, place: readerSchema.place ?? at.place },
+        { ...at, range: readerSchema.range ?? at.range },
         `Only the reader has "${keyword}": false.`,
       ),
     ];
@@ -258,7 +258,7 @@ function notCompared(keyword: string, at: SchemaLocation): Incompatibility {
 
 function incompatibility(
   type: string,
-  { path, place: range }: SchemaLocation,
+  { path, range }: SchemaLocation,
   description: string,
 ): Incompatibility {
   const message = path.length === 0 ? description : `Property "${path.join('.')}": ${description}`;

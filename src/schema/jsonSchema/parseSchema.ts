@@ -155,7 +155,7 @@ export class ParsedJsonSchema {
   }
 }
 
-type ChildEntry = readonly [key: string, node: JsonNode, place: TextRange];
+type ChildEntry = readonly [key: string, node: JsonNode, range: TextRange];
 
 function childEntries(node: JsonNode, keyword: string): readonly ChildEntry[] {
   if (node.type === 'array') return node.items.map((item, index) => [String(index), item, item]);

@@ -6,7 +6,7 @@ export class Subschema {
   /** The original JSON, including annotations such as `default`. */
   readonly node: JsonNode;
   /** The position of the subschema's name in the main schema. Undefined inside a reference. */
-  readonly place: TextRange | undefined;
+  readonly range: TextRange | undefined;
   /** The keywords that contain plain values. */
   readonly values = new Map<string, JsonNode>();
   /** The keywords that contain subschemas. These are keyed by name, by index, or by '' for a single one. */
@@ -14,7 +14,7 @@ export class Subschema {
 
   constructor(node: JsonNode, range?: TextRange) {
     this.node = node;
-    this.place = range && { start: range.start, end: range.end };
+    this.range = range && { start: range.start, end: range.end };
   }
 
   get isFalse(): boolean {

@@ -36,7 +36,7 @@ export function findProtobufProblems(
     const file = readSchemaText(text, imports.mainPath);
     const missing = file.descriptor.dependency.flatMap((path) => {
       const message = imports.checkImport(path);
-      const { start, end } = file.places.get(path) ?? { start: 0, end: 0 };
+      const { start, end } = file.ranges.get(path) ?? { start: 0, end: 0 };
       return message === undefined ? [] : [{ start, end, message }];
     });
     return [...missing, ...linkTypes(file, imports.files), ...validateProtoFile(file)].sort(
@@ -144,8 +144,8 @@ class ImportResolver {
   }
 }
 
-function formatWithLine({ places }: ProtoFile, text: string, { start, message }: SchemaProblem): string {
-  return places.size === 0 ? message : `Line ${lineNumber(text, start)}: ${message}`;
+function formatWithLine({ ranges }: ProtoFile, text: string, { start, message }: SchemaProblem): string {
+  return ranges.size === 0 ? message : `Line ${lineNumber(text, start)}: ${message}`;
 }
 
 /** Returns true for a base64 descriptor. A `.proto` text is never a single word, so there is no ambiguity. */
@@ -158,7 +158,7 @@ export function readSchemaText(text: string, path: string): ProtoFile {
   try {
     const descriptor = fromBinary(FileDescriptorProtoSchema, base64Decode(text.trim()));
     descriptor.name = path;
-    return { descriptor, places: new Map(), typePlaces: new Map(), mapEntries: new Set() };
+    return { descriptor, ranges: new Map(), typeRanges: new Map(), mapEntries: new Set() };
   } catch {
     throw new SchemaError('The schema is neither the text of a .proto file nor its descriptor in base64.');
   }

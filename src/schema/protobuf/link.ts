@@ -22,13 +22,13 @@ interface SymbolTable {
 
 /** Replaces the type names in the file's descriptor with full names. */
 export function linkTypes(
-  { descriptor, typePlaces }: ProtoFile,
+  { descriptor, typeRanges }: ProtoFile,
   files: ReadonlyMap<string, FileDescriptorProto>,
 ): readonly SchemaProblem[] {
   const names = collectSymbols(visibleFrom(descriptor, files));
   const problems: SchemaProblem[] = [];
   const typeRange = (node: object): SourceRange => {
-    const { start, end } = typePlaces.get(node) ?? { start: 0, end: 0 };
+    const { start, end } = typeRanges.get(node) ?? { start: 0, end: 0 };
     return { start, end };
   };
   const find = (scope: string, name: string, node: object): string => {

@@ -6,9 +6,9 @@ export interface ProtoParseContext {
   readonly tokens: ProtoTokenizer;
   readonly file: FileDescriptorProto;
   /** The position of each declaration's name. Imports are keyed by their path. */
-  readonly places: Map<object | string, SourceRange>;
+  readonly ranges: Map<object | string, SourceRange>;
   /** The position of each field's type name. */
-  readonly typePlaces: Map<object, SourceRange>;
+  readonly typeRanges: Map<object, SourceRange>;
   /** The synthetic entry messages of `map<…>` fields. */
   readonly mapEntries: Set<DescriptorProto>;
 }

@@ -76,6 +76,6 @@ function locateIncompatibility(
     message?.fields.find(({ number }) => String(number) === part) ??
     message?.oneofs.find(({ name }) => name === part) ??
     message;
-  const range = declared && file.places.get(declared.proto);
+  const range = declared && file.ranges.get(declared.proto);
   return range ? { ...incompatibility, range: { start: range.start, end: range.end } } : incompatibility;
 }

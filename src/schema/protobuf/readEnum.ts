@@ -16,10 +16,10 @@ import { type ProtoParseContext, readReserved, setIfDefined } from './parseConte
 
 const maxEnumNumber = 2 ** 31 - 1;
 
-export function readEnum({ tokens, places }: ProtoParseContext, type: EnumDescriptorProto): void {
+export function readEnum({ tokens, ranges }: ProtoParseContext, type: EnumDescriptorProto): void {
   const typeName = tokens.name('the name of an enum');
   type.name = typeName.text;
-  places.set(type, typeName);
+  ranges.set(type, typeName);
   const options = readBody(tokens, () => {
     if (tokens.skip('reserved')) {
       const { names, ranges } = readReserved(tokens, maxEnumNumber);
@@ -34,23 +34,23 @@ export function readEnum({ tokens, places }: ProtoParseContext, type: EnumDescri
     const value = create(EnumValueDescriptorProtoSchema, { name: name.text, number: tokens.integer() });
     setIfDefined(value, 'options', buildOptions(EnumValueOptionsSchema, readBracketOptions(tokens), tokens));
     tokens.expect(';');
-    places.set(value, name);
+    ranges.set(value, name);
     type.value.push(value);
   });
   setIfDefined(type, 'options', buildOptions(EnumOptionsSchema, options, tokens));
 }
 
-export function readService({ tokens, file, places, typePlaces }: ProtoParseContext): void {
+export function readService({ tokens, file, ranges, typeRanges }: ProtoParseContext): void {
   const serviceName = tokens.name('the name of a service');
   const service = create(ServiceDescriptorProtoSchema, { name: serviceName.text });
-  places.set(service, serviceName);
+  ranges.set(service, serviceName);
   file.service.push(service);
   const options = readBody(tokens, () => {
     tokens.expect('rpc');
     const name = tokens.name('the name of a method');
     const method = create(MethodDescriptorProtoSchema, { name: name.text });
-    places.set(method, name);
-    typePlaces.set(method, name);
+    ranges.set(method, name);
+    typeRanges.set(method, name);
     tokens.expect('(');
     if (tokens.skip('stream')) method.clientStreaming = true;
     method.inputType = tokens.fullName('the type of the request').text;

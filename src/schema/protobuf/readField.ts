@@ -46,7 +46,7 @@ export function readField(
   siblings: DescriptorProto[],
   { depth, isInOneof = false }: { readonly depth: number; readonly isInOneof?: boolean },
 ): FieldDescriptorProto {
-  const { tokens, file, places, typePlaces } = context;
+  const { tokens, file, ranges, typeRanges } = context;
   const field = create(FieldDescriptorProtoSchema, { label: Label.OPTIONAL });
   if (tokens.at('optional', 'required', 'repeated')) {
     if (isInOneof) tokens.failAt(tokens.current, `A field of a oneof has no ${tokens.current.text}.`);
@@ -55,10 +55,10 @@ export function readField(
     if (label === 'optional' && file.syntax === 'proto3') field.proto3Optional = true;
   }
   const type = tokens.fullName('the type of a field');
-  typePlaces.set(field, type);
+  typeRanges.set(field, type);
   const mapTypes = type.text === 'map' && tokens.skip('<') ? readMapTypes(context) : undefined;
   const name = tokens.name('the name of the field');
-  places.set(field, name);
+  ranges.set(field, name);
   field.name = name.text;
   tokens.expect('=');
   field.number = tokens.integer();
@@ -139,7 +139,7 @@ function readMapTypes({ tokens }: ProtoParseContext): MapTypes {
 }
 
 function addMapEntry(
-  { places, typePlaces, mapEntries }: ProtoParseContext,
+  { ranges, typeRanges, mapEntries }: ProtoParseContext,
   siblings: DescriptorProto[],
   name: Token,
   types: MapTypes,
@@ -157,11 +157,11 @@ function addMapEntry(
       label: Label.OPTIONAL,
     });
     setType(field, types[part].text);
-    typePlaces.set(field, types[part]);
-    places.set(field, types[part]);
+    typeRanges.set(field, types[part]);
+    ranges.set(field, types[part]);
     entry.field.push(field);
   }
-  places.set(entry, name);
+  ranges.set(entry, name);
   mapEntries.add(entry);
   siblings.push(entry);
   return entry.name;
@@ -175,7 +175,7 @@ function addGroup(
   depth: number,
 ): string {
   const group = create(DescriptorProtoSchema, { name: name.text });
-  context.places.set(group, name);
+  context.ranges.set(group, name);
   siblings.push(group);
   readMessageBody(context, group, depth + 1);
   return group.name;

@@ -19,8 +19,8 @@ import { ProtoTokenizer, type SourceRange } from './tokens.ts';
 export interface ProtoFile {
   readonly descriptor: FileDescriptorProto;
   /** The source ranges from `ProtoParseContext`. Both maps are empty if the file came from a descriptor. */
-  readonly places: ReadonlyMap<object | string, SourceRange>;
-  readonly typePlaces: ReadonlyMap<object, SourceRange>;
+  readonly ranges: ReadonlyMap<object | string, SourceRange>;
+  readonly typeRanges: ReadonlyMap<object, SourceRange>;
   /** The synthetic entry messages of `map<…>` fields. */
   readonly mapEntries: ReadonlySet<DescriptorProto>;
 }
@@ -30,16 +30,16 @@ export function readProtoFile(text: string, path: string): ProtoFile {
   const context: ProtoParseContext = {
     tokens: new ProtoTokenizer(text),
     file: create(FileDescriptorProtoSchema, { name: path }),
-    places: new Map(),
-    typePlaces: new Map(),
+    ranges: new Map(),
+    typeRanges: new Map(),
     mapEntries: new Set(),
   };
-  const { tokens, file, places, typePlaces, mapEntries } = context;
+  const { tokens, file, ranges, typeRanges, mapEntries } = context;
   const options: ParsedOption[] = [];
   readSyntax(context);
   while (tokens.current.kind !== 'end') readDeclaration(context, options);
   setIfDefined(file, 'options', buildOptions(FileOptionsSchema, options, tokens));
-  return { descriptor: file, places, typePlaces, mapEntries };
+  return { descriptor: file, ranges, typeRanges, mapEntries };
 }
 
 function readSyntax({ tokens, file }: ProtoParseContext): void {
@@ -87,14 +87,14 @@ function readDeclaration(context: ProtoParseContext, options: ParsedOption[]): v
   }
 }
 
-function readImport({ tokens, file, places }: ProtoParseContext): void {
+function readImport({ tokens, file, ranges }: ProtoParseContext): void {
   const index = file.dependency.length;
   const isOption = tokens.skip('option');
   if (tokens.skip('public')) file.publicDependency.push(index);
   else if (tokens.skip('weak')) file.weakDependency.push(index);
   const { start, end } = tokens.current;
   const path = tokens.text();
-  places.set(path, { start, end });
+  ranges.set(path, { start, end });
   (isOption ? file.optionDependency : file.dependency).push(path);
   tokens.expect(';');
 }

@@ -42,7 +42,7 @@ export function readType(
     messages.push(message);
     const name = tokens.name('the name of a message');
     message.name = name.text;
-    context.places.set(message, name);
+    context.ranges.set(message, name);
     readMessageBody(context, message, depth);
   } else if (tokens.skip('enum')) {
     const type = create(EnumDescriptorProtoSchema);
@@ -85,11 +85,11 @@ export function readMessageBody(context: ProtoParseContext, message: DescriptorP
 }
 
 function readOneof(context: ProtoParseContext, message: DescriptorProto, depth: number): void {
-  const { tokens, places } = context;
+  const { tokens, ranges } = context;
   const name = tokens.name('the name of a oneof');
   const oneof = create(OneofDescriptorProtoSchema, { name: name.text });
   const oneofIndex = message.oneofDecl.push(oneof) - 1;
-  places.set(oneof, name);
+  ranges.set(oneof, name);
   const options = readBody(tokens, () => {
     const field = readField(context, message.nestedType, { depth, isInOneof: true });
     field.oneofIndex = oneofIndex;

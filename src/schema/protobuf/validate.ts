@@ -15,10 +15,10 @@ import type { ProtoFile } from './readFile.ts';
 
 type Report = (node: object, message: string) => void;
 
-export function validateProtoFile({ descriptor, places }: ProtoFile): readonly SchemaProblem[] {
+export function validateProtoFile({ descriptor, ranges }: ProtoFile): readonly SchemaProblem[] {
   const problems: SchemaProblem[] = [];
   const report: Report = (node, message) => {
-    const { start, end } = places.get(node) ?? { start: 0, end: 0 };
+    const { start, end } = ranges.get(node) ?? { start: 0, end: 0 };
     problems.push({ start, end, message });
   };
   const isProto3 = descriptor.syntax === 'proto3';
