@@ -40,7 +40,7 @@ export const txnOffsetCommit = handler({
       transactionalId,
       producerId,
       producerEpoch,
-      adds: context.apiVersion >= implicitAddVersion,
+      addsPartitions: context.apiVersion >= implicitAddVersion,
       partitions: () =>
         partition === undefined || partition.log.producers.hasOngoingTransaction(producerId, producerEpoch)
           ? []

@@ -137,7 +137,7 @@ function acquireRecords(
   const maxBytes = Math.min(request.maxBytes, quotaMaxBytes);
   const { groupId, memberId } = session;
   const minBytes = Math.min(request.minBytes, maxBytes);
-  const isExact = request.shareAcquireMode === recordLimitMode;
+  const isRecordLimit = request.shareAcquireMode === recordLimitMode;
   const bounded = {
     groupId,
     memberId,
@@ -145,7 +145,7 @@ function acquireRecords(
     minBytes,
     maxRecords,
     batchSize: request.batchSize,
-    isExact,
+    isRecordLimit,
   };
   // Rotate the first partition with each request, so that no partition starves.
   const first = Math.max(0, epoch) % partitions.length;

@@ -95,7 +95,7 @@ export class SharePartition {
       ...batch,
       ...unowned,
       state: deliveryState,
-      together: batch.lastOffset - batch.firstOffset + 1,
+      firstBatchSize: batch.lastOffset - batch.firstOffset + 1,
     }));
     const lastOffset = stored.at(-1)?.lastOffset ?? -1;
     // Gaps are records that were still acquired at the previous leader's last write.

@@ -27,7 +27,11 @@ export function handleConsumerLeave(
   const isTemporary = memberEpoch === staticLeaveEpoch && instanceId !== null;
   const change = isTemporary ? new ConsumerGroupChange(group) : removeConsumerMembers(group, [memberId]);
   if (isTemporary) {
-    const assignment = { ...member, epoch: staticLeaveEpoch, revoking: emptyAssignment.pendingRevocation };
+    const assignment = {
+      ...member,
+      epoch: staticLeaveEpoch,
+      pendingRevocation: emptyAssignment.pendingRevocation,
+    };
     change.write({ type: 'assignment', memberId, assignment });
   }
   commitConsumerGroupChange(shard, change, (error) =>

@@ -56,7 +56,7 @@ export function updateTargetAssignment({ topics, timers }: ShardState, change: C
   const subscribers = [...members.values()].map((member) => ({
     memberId: member.memberId,
     topics: toAssignableTopics(group.subscribedTopics(member), topics),
-    before: group.target(member.memberId),
+    previousTarget: group.target(member.memberId),
   }));
   const assign = assignors.get(preferredAssignorName(group)) ?? assignUniformly;
   for (const [memberId, partitions] of assign(subscribers)) {

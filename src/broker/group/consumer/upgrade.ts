@@ -31,7 +31,7 @@ export function upgradeClassicGroup(shard: ShardState, classic: ClassicGroup): C
     change.write({ type: 'member', memberId, metadata });
     change.write({ type: 'target', memberId, partitions });
     const assigned = new Map([...partitions].map((partition) => [partition, generation]));
-    const assignment = { ...emptyAssignment, epoch: generation, previousEpoch: generation, held: assigned };
+    const assignment = { ...emptyAssignment, epoch: generation, previousEpoch: generation, assigned };
     change.write({ type: 'assignment', memberId, assignment });
   }
   change.write({ type: 'group', epoch: generation });

@@ -94,7 +94,7 @@ function updateTargetAssignment({ topics, timers }: ShardState, change: ShareGro
   const subscribers = Array.from(group.members.values(), ({ memberId, metadata }) => ({
     memberId,
     topics: toAssignableTopics(group, metadata.subscribedTopicNames, topics),
-    before: group.target(memberId),
+    previousTarget: group.target(memberId),
   }));
   for (const [memberId, partitions] of simpleAssignor(subscribers)) {
     const previous = group.targets.get(memberId);

@@ -59,7 +59,7 @@ function distribute(
       const candidates = members
         .map(({ memberId, previousTarget }) => ({
           share: assignments.get(memberId) ?? new Set<string>(),
-          before: previousTarget,
+          previousTarget,
         }))
         .filter(({ share: assignment }) => !assignment.has(partition));
       const minSize = Math.min(...candidates.map(({ share: assignment }) => assignment.size));

@@ -34,7 +34,7 @@ export function handleStreamsLeave(
   if (isTemporary) {
     const active = new Map(Array.from(member.assigned.active.keys(), (task) => [task, 0] as const));
     const assigned = { ...member.assigned, active };
-    const assignment = { ...member, epoch: staticLeaveEpoch, held: assigned, revoking: noAssignedTasks };
+    const assignment = { ...member, epoch: staticLeaveEpoch, assigned, pendingRevocation: noAssignedTasks };
     change.write({ type: 'assignment', memberId, assignment });
   }
   commitStreamsGroupChange(shard, change, (error) =>

@@ -56,7 +56,7 @@ export function updateTargetAssignment(
     return {
       memberId,
       processId: metadata.processId,
-      before: { active: new Set(assigned.active.keys()), standby: assigned.standby },
+      previousTasks: { active: new Set(assigned.active.keys()), standby: assigned.standby },
       offsets: new Map(Array.from(current, ([task, { offset }]) => [task, offset] as const)),
     };
   });

@@ -14,14 +14,16 @@ function subscribers(...reads: readonly string[]): Subscriber[] {
   return reads.map((names, index) => ({
     memberId: `m${index}`,
     topics: topics.filter(({ id }) => names.includes(id)),
-    before: nothing,
+    previousTarget: nothing,
   }));
 }
 
 /** The next round, with what the first one gave. */
 function again(assign: Assignor, before: readonly Subscriber[], reads: readonly string[]) {
   const given = assign(before);
-  return assign(subscribers(...reads).map((one) => ({ ...one, before: given.get(one.memberId) ?? nothing })));
+  return assign(
+    subscribers(...reads).map((one) => ({ ...one, previousTarget: given.get(one.memberId) ?? nothing })),
+  );
 }
 
 const shown = (assigned: ReadonlyMap<string, ReadonlySet<string>>): string[] =>

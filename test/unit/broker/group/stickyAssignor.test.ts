@@ -12,7 +12,7 @@ const noOffsets: ReadonlyMap<string, number> = new Map();
 function threads(instances: string, before: ReadonlyMap<string, Tasks> = new Map()): AssignableMember[] {
   return instances.split(' ').map((processId, index) => {
     const memberId = `${processId}${index}`;
-    return { memberId, processId, before: before.get(memberId) ?? noTasks, offsets: noOffsets };
+    return { memberId, processId, previousTasks: before.get(memberId) ?? noTasks, offsets: noOffsets };
   });
 }
 

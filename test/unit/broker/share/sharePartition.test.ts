@@ -6,7 +6,7 @@ import { applyStateUpdate, type ShareState } from '../../../../src/broker/share/
 import { errorCodes } from '../../../../src/protocol/errors.ts';
 import { seededRandom } from '../../../simulation/seededRandom.ts';
 
-const limits = { deliveryCount: 5, lockMs: 30_000, recordLocks: 2_000, mayRenew: true };
+const limits = { maxDeliveryCount: 5, lockDurationMs: 30_000, maxRecordLocks: 2_000, canRenew: true };
 const [gap, accept, release, reject, renew] = [0, 1, 2, 3, 4] as const;
 const [available, acknowledged, archived] = [0, 2, 4] as const;
 
@@ -30,7 +30,7 @@ class Desk {
   /** `0-4 x1`: from, to, and how often they were delivered. */
   take(
     memberId: string,
-    { maxRecords = 500, isExact = false, aborted = -1, from = 0, more = {} } = {},
+    { maxRecords = 500, isRecordLimit = false, aborted = -1, from = 0, more = {} } = {},
   ): string {
     const fetchOffset = this.share.nextFetchOffset;
     const first = Math.max(from, Math.floor(fetchOffset / this.#size) * this.#size);
@@ -39,7 +39,7 @@ class Desk {
       const lastOffset = firstOffset + this.#size - 1;
       batches.push({ firstOffset, lastOffset, isAborted: firstOffset === aborted });
     }
-    const asked = { memberId, fetchOffset, batches, maxRecords, isExact, batchSize: 500 };
+    const asked = { memberId, fetchOffset, batches, maxRecords, isRecordLimit, batchSize: 500 };
     return this.share
       .acquire(asked, { ...limits, ...more }, this.now)
       .map(({ firstOffset, lastOffset, deliveryCount }) => `${firstOffset}-${lastOffset} x${deliveryCount}`)
@@ -79,7 +79,7 @@ describe('a share partition', () => {
   it('gives each record to one member', () => {
     const desk = new Desk({ size: 4, end: 12 });
     assert.equal(desk.take('a', { maxRecords: 1 }), '0-3 x1');
-    assert.equal(desk.take('b', { maxRecords: 5, isExact: true }), '4-8 x1');
+    assert.equal(desk.take('b', { maxRecords: 5, isRecordLimit: true }), '4-8 x1');
     assert.equal(desk.take('a'), '9-11 x1');
     assert.equal(desk.take('b'), '');
   });
@@ -165,7 +165,7 @@ describe('a share partition', () => {
 
   it('has no more under way than it may, but what comes back may always go', () => {
     const desk = new Desk({ end: 100 });
-    const more = { recordLocks: 10 };
+    const more = { maxRecordLocks: 10 };
     assert.equal(desk.take('a', { more }), '0-9 x1');
     assert.equal(desk.share.canAcquire({ ...limits, ...more }), false);
     desk.settle(desk.say('a', 4, 5, release));
@@ -261,7 +261,7 @@ describe('a share partition', () => {
         write(desk.share.expireLocks(limits, desk.now));
         if (pick(50) === 0) desk = Object.assign(new Desk({ ...state, end: 60 }), { now: desk.now });
         const member = `m${pick(3)}`;
-        const taken = desk.take(member, { maxRecords: 1 + pick(6), isExact: true });
+        const taken = desk.take(member, { maxRecords: 1 + pick(6), isRecordLimit: true });
         for (const range of taken === '' ? [] : taken.split(', ')) {
           const [first = 0, last = 0] = range.split(' ')[0]?.split('-').map(Number) ?? [];
           for (let offset = first; offset <= last; offset += 1) {

@@ -28,7 +28,7 @@ describe('the state of a share group', () => {
   });
 
   it('takes no word about records before it is read', () => {
-    const host = { timers: { now: 0 }, configsOf: () => ({}) } as unknown as LeaderSharePartitionHost;
+    const host = { timers: { now: 0 }, getConfigs: () => ({}) } as unknown as LeaderSharePartitionHost;
     const partition = { leaderEpoch: 0 } as ConstructorParameters<typeof LeaderSharePartition>[2];
     const led = new LeaderSharePartition(host, 'billing', partition, () => {});
     const answers: number[] = [];

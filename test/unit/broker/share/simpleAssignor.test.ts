@@ -12,7 +12,7 @@ function subscribers(
   return Array.from({ length: count }, (_, index) => ({
     memberId: `m${index}`,
     topics,
-    before: new Set(before[index]),
+    previousTarget: new Set(before[index]),
   }));
 }
 
