@@ -146,8 +146,8 @@ export class SharePartition {
     const compacted = [{ firstOffset: fetchOffset, lastOffset: first.firstOffset - 1 }];
     const aborted = batches.filter(({ isAborted }) => isAborted);
     const runs = [...compacted, ...aborted].reduce<readonly InFlightRun[]>(
-      (before, range) =>
-        updateRuns(before, range, (run) =>
+      (current, range) =>
+        updateRuns(current, range, (run) =>
           isAvailable(run) ? { ...run, state: deliveryStates.archived } : run,
         ),
       [...this.#runs, ...newRuns],

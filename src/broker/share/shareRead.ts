@@ -54,18 +54,18 @@ interface ResolvedPartition {
 export class ShareRead {
   readonly #broker: Broker;
   readonly #request: ShareReadRequest;
-  readonly #rights: ClientPermissions;
+  readonly #permissions: ClientPermissions;
   readonly #partitions: readonly ResolvedPartition[];
 
   constructor(
     broker: Broker,
     request: ShareReadRequest,
     partitions: readonly SessionPartition[],
-    rights: ClientPermissions,
+    permissions: ClientPermissions,
   ) {
     this.#broker = broker;
     this.#request = request;
-    this.#rights = rights;
+    this.#permissions = permissions;
     this.#partitions = partitions.map((requested) => this.#resolve(requested));
   }
 
@@ -141,7 +141,7 @@ export class ShareRead {
   #resolve(requested: SessionPartition): ResolvedPartition {
     const { topicId, partition: index } = requested;
     const topic = this.#broker.image.topicsById.get(topicId);
-    if (topic !== undefined && !this.#rights.allows('read', 'topic', topic.name)) {
+    if (topic !== undefined && !this.#permissions.allows('read', 'topic', topic.name)) {
       return { requested, sharePartition: undefined, error: errorCodes.TOPIC_AUTHORIZATION_FAILED };
     }
     const { partition, error } = findLeaderPartition(this.#broker, topic, topicId, index);
