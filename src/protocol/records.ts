@@ -130,7 +130,7 @@ export function encodeBatch(batch: NewBatch): Buffer {
   const plain = encodeRecords(batch.records, baseTimestamp);
   const codec = batch.codec ?? 0;
   if (batch.codec !== undefined && batch.compression === undefined) {
-    throw new TypeError('A compressed batch needs its compression handed in');
+    throw new TypeError('The codec option requires the compression option');
   }
   const records =
     batch.codec === undefined || batch.compression === undefined
