@@ -99,10 +99,10 @@ function lookUp(slice: number, byte: number): readonly number[] {
   ];
 }
 
-function whileLoop(leaveWhen: readonly number[], body: readonly number[]): readonly number[] {
+function whileLoop(exitCondition: readonly number[], body: readonly number[]): readonly number[] {
   return [
     ...[opcode.block, emptyType, opcode.loop, emptyType],
-    ...[...leaveWhen, opcode.branchIf, 1],
+    ...[...exitCondition, opcode.branchIf, 1],
     ...[...body, opcode.branch, 0],
     ...[opcode.end, opcode.end],
   ];

@@ -229,6 +229,6 @@ export function errorByCode(code: number): ErrorDescription {
 }
 
 /** What answers say beside a code: nothing when there is no error. */
-export function errorMessageOf(code: number): string | null {
+export function getErrorMessage(code: number): string | null {
   return code === errorCodes.NONE ? null : errorByCode(code).message;
 }

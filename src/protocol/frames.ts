@@ -7,14 +7,14 @@ import { requestHeader, responseHeader } from './messages/headers.ts';
 import type { Api, Decoded, Encodable } from './schema.ts';
 
 const lengthBytes = 4;
-const nothing = Buffer.alloc(0);
+const emptyBuffer = Buffer.alloc(0);
 
 /** Cuts a stream into frames. */
 export class FrameReader {
   readonly #maxFrameBytes: number;
   /** The begun frame, its length in front; grows with what has arrived, not with what was announced. */
-  #partial = nothing;
-  #arrived = 0;
+  #partial = emptyBuffer;
+  #bufferedBytes = 0;
 
   /** @param maxFrameBytes what a frame may have at most, without its length (`socket.request.max.bytes`) */
   constructor(maxFrameBytes: number) {
@@ -23,7 +23,7 @@ export class FrameReader {
 
   /** Bytes of a begun frame that are kept until the rest arrives. */
   get pending(): number {
-    return this.#arrived;
+    return this.#bufferedBytes;
   }
 
   /**
@@ -32,31 +32,31 @@ export class FrameReader {
    * @throws ProtocolError when a frame is longer than allowed; the stream cannot be read any further
    */
   feed(chunk: Buffer, onFrame: (frame: Buffer) => void): void {
-    let at = this.#arrived > 0 ? this.#complete(chunk, onFrame) : 0;
-    while (at < chunk.length) {
-      const total = chunk.length - at < lengthBytes ? lengthBytes : this.#total(chunk, at);
-      const end = at + total;
-      if (end <= chunk.length) onFrame(chunk.subarray(at + lengthBytes, end));
-      else this.#keep(chunk.subarray(at), total);
-      at = end;
+    let position = this.#bufferedBytes > 0 ? this.#continuePartial(chunk, onFrame) : 0;
+    while (position < chunk.length) {
+      const total = chunk.length - position < lengthBytes ? lengthBytes : this.#frameSize(chunk, position);
+      const end = position + total;
+      if (end <= chunk.length) onFrame(chunk.subarray(position + lengthBytes, end));
+      else this.#buffer(chunk.subarray(position), total);
+      position = end;
     }
   }
 
   /** Adds to the begun frame what belongs to it; returns where the rest of the chunk starts. */
-  #complete(chunk: Buffer, onFrame: (frame: Buffer) => void): number {
-    let at = 0;
-    if (this.#arrived < lengthBytes) {
-      at = Math.min(lengthBytes - this.#arrived, chunk.length);
-      this.#keep(chunk.subarray(0, at), lengthBytes);
-      if (this.#arrived < lengthBytes) return at;
+  #continuePartial(chunk: Buffer, onFrame: (frame: Buffer) => void): number {
+    let position = 0;
+    if (this.#bufferedBytes < lengthBytes) {
+      position = Math.min(lengthBytes - this.#bufferedBytes, chunk.length);
+      this.#buffer(chunk.subarray(0, position), lengthBytes);
+      if (this.#bufferedBytes < lengthBytes) return position;
     }
-    const total = this.#total(this.#partial, 0);
-    const end = Math.min(at + total - this.#arrived, chunk.length);
-    this.#keep(chunk.subarray(at, end), total);
-    if (this.#arrived === total) {
+    const total = this.#frameSize(this.#partial, 0);
+    const end = Math.min(position + total - this.#bufferedBytes, chunk.length);
+    this.#buffer(chunk.subarray(position, end), total);
+    if (this.#bufferedBytes === total) {
       const frame = this.#partial.subarray(lengthBytes, total);
-      this.#partial = nothing;
-      this.#arrived = 0;
+      this.#partial = emptyBuffer;
+      this.#bufferedBytes = 0;
       onFrame(frame);
     }
     return end;
@@ -66,20 +66,20 @@ export class FrameReader {
    * Keeps the bytes of a frame of `total` bytes, with room for three times as many more: few are moved a
    * second time.
    */
-  #keep(bytes: Buffer, total: number): void {
-    const arrived = this.#arrived + bytes.length;
-    if (arrived > this.#partial.length) {
-      const grown = Buffer.allocUnsafe(Math.min(4 * arrived, total));
-      this.#partial.copy(grown, 0, 0, this.#arrived);
+  #buffer(bytes: Buffer, total: number): void {
+    const bufferedBytes = this.#bufferedBytes + bytes.length;
+    if (bufferedBytes > this.#partial.length) {
+      const grown = Buffer.allocUnsafe(Math.min(4 * bufferedBytes, total));
+      this.#partial.copy(grown, 0, 0, this.#bufferedBytes);
       this.#partial = grown;
     }
-    bytes.copy(this.#partial, this.#arrived);
-    this.#arrived = arrived;
+    bytes.copy(this.#partial, this.#bufferedBytes);
+    this.#bufferedBytes = bufferedBytes;
   }
 
   /** The whole frame in bytes, with the length itself. */
-  #total(buffer: Buffer, at: number): number {
-    const length = buffer.readInt32BE(at);
+  #frameSize(buffer: Buffer, position: number): number {
+    const length = buffer.readInt32BE(position);
     if (length < 0 || length > this.#maxFrameBytes) {
       throw new ProtocolError(`a frame of ${length} bytes; ${this.#maxFrameBytes} are allowed`);
     }
@@ -95,16 +95,16 @@ export interface RequestHeader {
 }
 
 /** Which versions of an API are flexible decides which header it has. */
-type Flexible = Pick<Api, 'key' | 'flexibleFrom'>;
+type ApiFlexibility = Pick<Api, 'key' | 'flexibleFrom'>;
 
 const apiVersionsKey = 18;
 
-export function requestHeaderVersion(api: Flexible, version: number): 1 | 2 {
+export function requestHeaderVersion(api: ApiFlexibility, version: number): 1 | 2 {
   return version >= api.flexibleFrom ? 2 : 1;
 }
 
 /** Always 0 for ApiVersions: a client that reads it does not know yet what the broker speaks (KIP-511). */
-export function responseHeaderVersion(api: Flexible, version: number): 0 | 1 {
+export function responseHeaderVersion(api: ApiFlexibility, version: number): 0 | 1 {
   return api.key !== apiVersionsKey && version >= api.flexibleFrom ? 1 : 0;
 }
 
@@ -115,11 +115,11 @@ export function responseHeaderVersion(api: Flexible, version: number): 0 | 1 {
  */
 export function decodeRequestHeader(
   reader: Reader,
-  findApi: (key: number) => Flexible | undefined,
+  findApi: (key: number) => ApiFlexibility | undefined,
 ): RequestHeader {
-  const ahead = reader.clone();
-  const apiKey = ahead.int16();
-  const apiVersion = ahead.int16();
+  const lookahead = reader.clone();
+  const apiKey = lookahead.int16();
+  const apiVersion = lookahead.int16();
   const api = findApi(apiKey);
   if (api === undefined) throw new ProtocolError(`no API has the key ${apiKey}`);
   const { correlationId, clientId } = requestHeader.read(requestHeaderVersion(api, apiVersion), reader);
@@ -128,7 +128,7 @@ export function decodeRequestHeader(
 
 export function decodeResponseHeader(
   reader: Reader,
-  api: Flexible,
+  api: ApiFlexibility,
   version: number,
 ): Decoded<typeof responseHeader> {
   return responseHeader.read(responseHeaderVersion(api, version), reader);

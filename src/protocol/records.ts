@@ -92,7 +92,7 @@ export interface NewBatch {
 /** What a batch may expand to unless the caller says otherwise. */
 const defaultMaxBytes = 64 * 1024 * 1024;
 /** A record has at least a length, attributes, two deltas, two lengths and a header count. */
-const smallestRecord = 7;
+const minRecordBytes = 7;
 
 /**
  * The records of the one batch that `batch` starts with, parsed as they are asked for.
@@ -109,8 +109,8 @@ export function* decodeRecords(
   if (size === 0) throw RecordError.corrupt('Record batch is cut short');
   if (readMagic(batch, 0) !== 2) throw RecordError.invalid('Only record batches of magic 2 can be read');
   const count = readRecordCount(batch, 0);
-  const reader = new VarintReader(openRecords(batch.subarray(0, size), compression, maxBytes));
-  if (count < 0 || count * smallestRecord > reader.remaining) {
+  const reader = new VarintReader(decompressRecords(batch.subarray(0, size), compression, maxBytes));
+  if (count < 0 || count * minRecordBytes > reader.remaining) {
     throw RecordError.invalid(`Record batch announces ${count} records in ${reader.remaining} bytes`);
   }
   const baseOffset = readBaseOffset(batch, 0);
@@ -127,15 +127,15 @@ export function* decodeRecords(
  */
 export function encodeBatch(batch: NewBatch): Buffer {
   const baseTimestamp = batch.deleteHorizon ?? batch.records[0]?.timestamp ?? noTimestamp;
-  const plain = encodeRecords(batch.records, baseTimestamp);
+  const uncompressed = encodeRecords(batch.records, baseTimestamp);
   const codec = batch.codec ?? 0;
   if (batch.codec !== undefined && batch.compression === undefined) {
     throw new TypeError('The codec option requires the compression option');
   }
   const records =
     batch.codec === undefined || batch.compression === undefined
-      ? plain
-      : batch.compression.compress(batch.codec, plain);
+      ? uncompressed
+      : batch.compression.compress(batch.codec, uncompressed);
   const bytes = Buffer.alloc(batchHeaderSize + records.length);
   bytes.set(records, batchHeaderSize);
   writeBatchSize(bytes, 0, bytes.length);
@@ -153,11 +153,11 @@ export function encodeBatch(batch: NewBatch): Buffer {
     batch.lastOffsetDelta ??
     batch.records.reduce((last, record, index) => Math.max(last, record.offsetDelta ?? index), 0);
   writeCounts(bytes, 0, lastOffsetDelta, batch.records.length);
-  const newest = batch.records.reduce(
+  const maxTimestamp = batch.records.reduce(
     (max, record) => Math.max(max, record.timestamp ?? noTimestamp),
     noTimestamp,
   );
-  writeTimestamps(bytes, 0, baseTimestamp, batch.logAppendTime ?? newest);
+  writeTimestamps(bytes, 0, baseTimestamp, batch.logAppendTime ?? maxTimestamp);
   const { producerId = noProducerId, producerEpoch = -1, baseSequence = noSequence } = batch;
   writeProducer(bytes, 0, producerId, producerEpoch, baseSequence);
   writeCrc(bytes, 0, crc32c(bytes, crcStart));
@@ -167,12 +167,12 @@ export function encodeBatch(batch: NewBatch): Buffer {
   return bytes;
 }
 
-function openRecords(batch: Buffer, compression: Compression | undefined, maxBytes: number): Buffer {
+function decompressRecords(batch: Buffer, compression: Compression | undefined, maxBytes: number): Buffer {
   const records = batch.subarray(batchHeaderSize);
-  const number = readCompressionCodec(batch, 0);
-  if (number === 0) return records;
-  const codec = compressionCodec(number);
-  if (codec === undefined) throw RecordError.invalid(`Unknown compression codec ${number}`);
+  const codecId = readCompressionCodec(batch, 0);
+  if (codecId === 0) return records;
+  const codec = compressionCodec(codecId);
+  if (codec === undefined) throw RecordError.invalid(`Unknown compression codec ${codecId}`);
   if (compression === undefined)
     throw RecordError.invalid('Record batch is compressed and no codec is at hand');
   try {

@@ -148,7 +148,7 @@ export class Message<S extends AnyStruct> {
     try {
       return this.#codec(version).read(reader);
     } catch (error) {
-      throw this.#named(error, version);
+      throw this.#withContext(error, version);
     }
   }
 
@@ -157,13 +157,13 @@ export class Message<S extends AnyStruct> {
     try {
       this.#codec(version).write(writer, value);
     } catch (error) {
-      throw this.#named(error, version);
+      throw this.#withContext(error, version);
     }
   }
 
   #codec(version: number): Codec<Decoded<S>, Encodable<S>> {
-    const known = this.#codecs[version];
-    if (known !== undefined) return known;
+    const cached = this.#codecs[version];
+    if (cached !== undefined) return cached;
     if (!(version >= this.minVersion && version <= this.maxVersion)) {
       throw new ProtocolError('not a version of this message');
     }
@@ -175,7 +175,7 @@ export class Message<S extends AnyStruct> {
     return codec;
   }
 
-  #named(error: unknown, version: number): unknown {
+  #withContext(error: unknown, version: number): unknown {
     return error instanceof ProtocolError
       ? new ProtocolError(`${this.name} v${version}: ${error.message}`, { cause: error })
       : error;

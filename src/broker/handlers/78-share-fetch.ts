@@ -3,7 +3,7 @@
  * (KIP-932). The request waits for `minBytes`. The share session stores the partitions, so requests list only
  * changes.
  */
-import { errorByCode, errorCodes, errorMessageOf } from '../../protocol/errors.ts';
+import { errorByCode, errorCodes, getErrorMessage } from '../../protocol/errors.ts';
 import { shareFetchApi } from '../../protocol/messages/shareFetch.ts';
 import type { Decoded, Encodable } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
@@ -203,7 +203,7 @@ function buildResponse(
     return {
       partitionIndex: partition.partition,
       errorCode,
-      errorMessage: errorMessageOf(errorCode),
+      errorMessage: getErrorMessage(errorCode),
       acknowledgeErrorCode: acknowledgement?.errorCode ?? errorCodes.NONE,
       acknowledgeErrorMessage: acknowledgement?.errorMessage ?? null,
       currentLeader: leaders.lookUp(partition, errorCode),

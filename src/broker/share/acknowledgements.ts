@@ -1,5 +1,5 @@
 /** Authorizes, validates and applies the acknowledgements in a ShareAcknowledge or ShareFetch request. */
-import { errorCodes, errorMessageOf } from '../../protocol/errors.ts';
+import { errorCodes, getErrorMessage } from '../../protocol/errors.ts';
 import type { shareAcknowledgeApi } from '../../protocol/messages/shareAcknowledge.ts';
 import type { Decoded } from '../../protocol/schema.ts';
 import type { Broker } from '../broker.ts';
@@ -44,7 +44,7 @@ export function acknowledge(
   gather<(typeof requested)[number], AcknowledgedPartition>(
     requested,
     ({ topicId, partition, batches }, onResult) => {
-      const finish = (errorCode: number, errorMessage: string | null = errorMessageOf(errorCode)): void =>
+      const finish = (errorCode: number, errorMessage: string | null = getErrorMessage(errorCode)): void =>
         onResult({ topicId, partition, errorCode, errorMessage });
       const topic = broker.image.topicsById.get(topicId);
       const sharePartition = broker.shareGroups.partitions.find(groupId, topicId, partition);

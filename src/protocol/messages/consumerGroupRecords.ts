@@ -3,14 +3,19 @@
  * committed offsets are.
  */
 import { array, bytes, int8, int32, int64, message, string, struct, uuid } from '../schema.ts';
-import { ofGroup, ofMember, partitionsOfTopics, targetAssignmentMetadata } from './groupRecordParts.ts';
+import {
+  groupKeyStruct,
+  memberKeyStruct,
+  targetAssignmentMetadata,
+  topicPartitionsArray,
+} from './groupRecordParts.ts';
 
 export const consumerGroupMetadataKey = message({
   key: 3,
   name: 'ConsumerGroupMetadataKey',
   versions: [0, 0],
   flexible: 'none',
-  struct: ofGroup,
+  struct: groupKeyStruct,
 });
 
 export const consumerGroupMetadataValue = message({
@@ -26,7 +31,7 @@ export const consumerGroupMemberMetadataKey = message({
   name: 'ConsumerGroupMemberMetadataKey',
   versions: [0, 0],
   flexible: 'none',
-  struct: ofMember,
+  struct: memberKeyStruct,
 });
 
 /** What a member says of itself. */
@@ -61,7 +66,7 @@ export const consumerGroupTargetAssignmentMetadataKey = message({
   name: 'ConsumerGroupTargetAssignmentMetadataKey',
   versions: [0, 0],
   flexible: 'none',
-  struct: ofGroup,
+  struct: groupKeyStruct,
 });
 
 export const consumerGroupTargetAssignmentMetadataValue = message({
@@ -77,7 +82,7 @@ export const consumerGroupTargetAssignmentMemberKey = message({
   name: 'ConsumerGroupTargetAssignmentMemberKey',
   versions: [0, 0],
   flexible: 'none',
-  struct: ofMember,
+  struct: memberKeyStruct,
 });
 
 /** What a member shall have. */
@@ -86,7 +91,7 @@ export const consumerGroupTargetAssignmentMemberValue = message({
   name: 'ConsumerGroupTargetAssignmentMemberValue',
   versions: [0, 0],
   flexible: 0,
-  struct: struct({ topicPartitions: partitionsOfTopics }),
+  struct: struct({ topicPartitions: topicPartitionsArray }),
 });
 
 export const consumerGroupCurrentMemberAssignmentKey = message({
@@ -94,10 +99,10 @@ export const consumerGroupCurrentMemberAssignmentKey = message({
   name: 'ConsumerGroupCurrentMemberAssignmentKey',
   versions: [0, 0],
   flexible: 'none',
-  struct: ofMember,
+  struct: memberKeyStruct,
 });
 
-const heldPartitions = struct({
+const assignedPartitions = struct({
   topicId: uuid(),
   partitions: array(int32()),
   // The epoch in which each was given to the member (KIP-1251).
@@ -114,8 +119,8 @@ export const consumerGroupCurrentMemberAssignmentValue = message({
     memberEpoch: int32(),
     previousMemberEpoch: int32(),
     state: int8(),
-    assignedPartitions: array(heldPartitions),
-    partitionsPendingRevocation: array(heldPartitions),
+    assignedPartitions: array(assignedPartitions),
+    partitionsPendingRevocation: array(assignedPartitions),
   }),
 });
 

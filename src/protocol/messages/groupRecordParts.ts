@@ -2,8 +2,8 @@
 import { array, int32, int64, string, struct, uuid } from '../schema.ts';
 
 /** Keys: of what holds for a group, and for one of its members. */
-export const ofGroup = struct({ groupId: string() });
-export const ofMember = struct({ groupId: string(), memberId: string() });
+export const groupKeyStruct = struct({ groupId: string() });
+export const memberKeyStruct = struct({ groupId: string(), memberId: string() });
 
 /** For which epoch of the group it was said what each member shall have, and when. */
 export const targetAssignmentMetadata = struct({
@@ -11,4 +11,4 @@ export const targetAssignmentMetadata = struct({
   assignmentTimestamp: int64({ tag: 0, default: 0, ignorable: true }),
 });
 
-export const partitionsOfTopics = array(struct({ topicId: uuid(), partitions: array(int32()) }));
+export const topicPartitionsArray = array(struct({ topicId: uuid(), partitions: array(int32()) }));

@@ -3,14 +3,19 @@
  * __share_group_state.
  */
 import { array, int8, int32, int64, message, string, struct, uuid } from '../schema.ts';
-import { ofGroup, ofMember, partitionsOfTopics, targetAssignmentMetadata } from './groupRecordParts.ts';
+import {
+  groupKeyStruct,
+  memberKeyStruct,
+  targetAssignmentMetadata,
+  topicPartitionsArray,
+} from './groupRecordParts.ts';
 
 export const shareGroupMemberMetadataKey = message({
   key: 10,
   name: 'ShareGroupMemberMetadataKey',
   versions: [0, 0],
   flexible: 'none',
-  struct: ofMember,
+  struct: memberKeyStruct,
 });
 
 /** What a member says of itself. */
@@ -32,7 +37,7 @@ export const shareGroupMetadataKey = message({
   name: 'ShareGroupMetadataKey',
   versions: [0, 0],
   flexible: 'none',
-  struct: ofGroup,
+  struct: groupKeyStruct,
 });
 
 export const shareGroupMetadataValue = message({
@@ -48,7 +53,7 @@ export const shareGroupTargetAssignmentMetadataKey = message({
   name: 'ShareGroupTargetAssignmentMetadataKey',
   versions: [0, 0],
   flexible: 'none',
-  struct: ofGroup,
+  struct: groupKeyStruct,
 });
 
 export const shareGroupTargetAssignmentMetadataValue = message({
@@ -64,7 +69,7 @@ export const shareGroupTargetAssignmentMemberKey = message({
   name: 'ShareGroupTargetAssignmentMemberKey',
   versions: [0, 0],
   flexible: 'none',
-  struct: ofMember,
+  struct: memberKeyStruct,
 });
 
 /** What a member shall have. */
@@ -73,7 +78,7 @@ export const shareGroupTargetAssignmentMemberValue = message({
   name: 'ShareGroupTargetAssignmentMemberValue',
   versions: [0, 0],
   flexible: 0,
-  struct: struct({ topicPartitions: partitionsOfTopics }),
+  struct: struct({ topicPartitions: topicPartitionsArray }),
 });
 
 export const shareGroupCurrentMemberAssignmentKey = message({
@@ -81,7 +86,7 @@ export const shareGroupCurrentMemberAssignmentKey = message({
   name: 'ShareGroupCurrentMemberAssignmentKey',
   versions: [0, 0],
   flexible: 'none',
-  struct: ofMember,
+  struct: memberKeyStruct,
 });
 
 /** What a member has. */
@@ -94,7 +99,7 @@ export const shareGroupCurrentMemberAssignmentValue = message({
     memberEpoch: int32(),
     previousMemberEpoch: int32(),
     state: int8(),
-    assignedPartitions: partitionsOfTopics,
+    assignedPartitions: topicPartitionsArray,
   }),
 });
 
@@ -103,7 +108,7 @@ export const shareGroupStatePartitionMetadataKey = message({
   name: 'ShareGroupStatePartitionMetadataKey',
   versions: [0, 0],
   flexible: 'none',
-  struct: ofGroup,
+  struct: groupKeyStruct,
 });
 
 const topicPartitionsInfo = struct({ topicId: uuid(), topicName: string(), partitions: array(int32()) });

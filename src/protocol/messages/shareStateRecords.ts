@@ -5,14 +5,14 @@
 import { int32, int64, message, string, struct, uuid } from '../schema.ts';
 import { stateBatches } from './shareGroupState.ts';
 
-const ofPartition = struct({ groupId: string(), topicId: uuid(), partition: int32() });
+const sharePartitionKey = struct({ groupId: string(), topicId: uuid(), partition: int32() });
 
 export const shareSnapshotKey = message({
   key: 0,
   name: 'ShareSnapshotKey',
   versions: [0, 0],
   flexible: 'none',
-  struct: ofPartition,
+  struct: sharePartitionKey,
 });
 
 export const shareSnapshotValue = message({
@@ -37,7 +37,7 @@ export const shareUpdateKey = message({
   name: 'ShareUpdateKey',
   versions: [0, 0],
   flexible: 'none',
-  struct: ofPartition,
+  struct: sharePartitionKey,
 });
 
 export const shareUpdateValue = message({

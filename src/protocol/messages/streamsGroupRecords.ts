@@ -3,7 +3,7 @@
  * offsets are.
  */
 import { array, int8, int32, int64, message, string, struct } from '../schema.ts';
-import { ofGroup, ofMember, targetAssignmentMetadata } from './groupRecordParts.ts';
+import { groupKeyStruct, memberKeyStruct, targetAssignmentMetadata } from './groupRecordParts.ts';
 import { endpoint, keyValues, subtopology, taskIds } from './streamsGroupParts.ts';
 
 export const streamsGroupMetadataKey = message({
@@ -11,7 +11,7 @@ export const streamsGroupMetadataKey = message({
   name: 'StreamsGroupMetadataKey',
   versions: [0, 0],
   flexible: 'none',
-  struct: ofGroup,
+  struct: groupKeyStruct,
 });
 
 export const streamsGroupMetadataValue = message({
@@ -36,7 +36,7 @@ export const streamsGroupMemberMetadataKey = message({
   name: 'StreamsGroupMemberMetadataKey',
   versions: [0, 0],
   flexible: 'none',
-  struct: ofMember,
+  struct: memberKeyStruct,
 });
 
 /** What a member says of itself. */
@@ -63,7 +63,7 @@ export const streamsGroupTargetAssignmentMetadataKey = message({
   name: 'StreamsGroupTargetAssignmentMetadataKey',
   versions: [0, 0],
   flexible: 'none',
-  struct: ofGroup,
+  struct: groupKeyStruct,
 });
 
 export const streamsGroupTargetAssignmentMetadataValue = message({
@@ -79,7 +79,7 @@ export const streamsGroupTargetAssignmentMemberKey = message({
   name: 'StreamsGroupTargetAssignmentMemberKey',
   versions: [0, 0],
   flexible: 'none',
-  struct: ofMember,
+  struct: memberKeyStruct,
 });
 
 /** What a member shall have. */
@@ -100,10 +100,10 @@ export const streamsGroupCurrentMemberAssignmentKey = message({
   name: 'StreamsGroupCurrentMemberAssignmentKey',
   versions: [0, 0],
   flexible: 'none',
-  struct: ofMember,
+  struct: memberKeyStruct,
 });
 
-const heldTasks = array(
+const assignedTasks = array(
   struct({
     subtopologyId: string(),
     partitions: array(int32()),
@@ -122,12 +122,12 @@ export const streamsGroupCurrentMemberAssignmentValue = message({
     memberEpoch: int32(),
     previousMemberEpoch: int32(),
     state: int8(),
-    activeTasks: heldTasks,
-    standbyTasks: heldTasks,
-    warmupTasks: heldTasks,
-    activeTasksPendingRevocation: heldTasks,
-    standbyTasksPendingRevocation: heldTasks,
-    warmupTasksPendingRevocation: heldTasks,
+    activeTasks: assignedTasks,
+    standbyTasks: assignedTasks,
+    warmupTasks: assignedTasks,
+    activeTasksPendingRevocation: assignedTasks,
+    standbyTasksPendingRevocation: assignedTasks,
+    warmupTasksPendingRevocation: assignedTasks,
   }),
 });
 
@@ -136,7 +136,7 @@ export const streamsGroupTopologyKey = message({
   name: 'StreamsGroupTopologyKey',
   versions: [0, 0],
   flexible: 'none',
-  struct: ofGroup,
+  struct: groupKeyStruct,
 });
 
 export const streamsGroupTopologyValue = message({

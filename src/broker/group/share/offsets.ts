@@ -2,7 +2,7 @@
  * Handles AlterShareGroupOffsets and DeleteShareGroupOffsets, which reset or delete the offsets of an empty
  * share group.
  */
-import { errorByCode, errorCodes, errorMessageOf } from '../../../protocol/errors.ts';
+import { errorByCode, errorCodes, getErrorMessage } from '../../../protocol/errors.ts';
 import type { alterShareGroupOffsetsApi } from '../../../protocol/messages/alterShareGroupOffsets.ts';
 import type { deleteShareGroupOffsetsApi } from '../../../protocol/messages/deleteShareGroupOffsets.ts';
 import { type Decoded, type Encodable, zeroUuid } from '../../../protocol/schema.ts';
@@ -139,5 +139,5 @@ function withMessage(errorCode: number): {
   readonly errorCode: number;
   readonly errorMessage: string | null;
 } {
-  return { errorCode, errorMessage: errorMessageOf(errorCode) };
+  return { errorCode, errorMessage: getErrorMessage(errorCode) };
 }

@@ -2,7 +2,7 @@
  * The share coordinator for one partition of `__share_group_state` (KIP-932). Partition leaders persist their
  * delivery state here and read it when they become leader. Based on Kafka's ShareCoordinatorShard.
  */
-import { errorByCode, errorCodes, errorMessageOf } from '../../../protocol/errors.ts';
+import { errorByCode, errorCodes, getErrorMessage } from '../../../protocol/errors.ts';
 import { ApiError } from '../../controller/apiError.ts';
 import type { CoordinatorShard } from '../../coordinatorRuntime.ts';
 import { type AppendRecords, CoordinatorLog, type CoordinatorRecord } from '../../group/coordinatorLog.ts';
@@ -235,5 +235,5 @@ export class ShareCoordinatorShard implements CoordinatorShard {
 
 function reportAppendResult(appendError: number, done: ShareStateCallback): void {
   const code = toCoordinatorError(appendError);
-  done(code, errorMessageOf(code));
+  done(code, getErrorMessage(code));
 }
