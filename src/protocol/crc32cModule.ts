@@ -113,7 +113,7 @@ function get(local: number): readonly number[] {
 }
 
 function constant(value: number): readonly number[] {
-  // Signed LEB128: a value whose sixth bit is set needs a further byte, or it would be read as negative.
+  // Signed LEB128. A last byte with bit 6 set would be read as negative, so such a value needs another byte.
   const bytes: number[] = [];
   for (let rest = value; ; rest >>= 7) {
     const last = rest < 64;

@@ -1,9 +1,9 @@
 /**
- * Kafka's error codes: number, name, whether a client may retry, and what happened, in our own words.
- * Values in responses, not exceptions; what a handler answers with is decided by the handler.
+ * Kafka's error codes with their names, retriable flags and Eddy's own messages. They are values in
+ * responses, not exceptions.
  */
 
-/** name: [code, retriable, message]. Names and numbers are Kafka's and never change. */
+/** Maps each name to `[code, retriable, message]`. The names and codes are Kafka's and never change. */
 const table = {
   UNKNOWN_SERVER_ERROR: [-1, false, 'Something unexpected failed inside the broker.'],
   NONE: [0, false, 'No error.'],
@@ -206,7 +206,7 @@ export type ErrorName = keyof typeof table;
 export interface ErrorDescription {
   readonly code: number;
   readonly name: ErrorName;
-  /** The same request may succeed when it is sent again, possibly after a refresh of metadata. */
+  /** True if a retry can succeed, possibly after a metadata refresh. */
   readonly retriable: boolean;
   readonly message: string;
 }
@@ -216,19 +216,17 @@ const descriptions: readonly ErrorDescription[] = Object.entries(table).map(
 );
 const byCode = new Map(descriptions.map((description) => [description.code, description]));
 
-/** Numbers by name: `errorCodes.NOT_LEADER_OR_FOLLOWER` is 6. */
+/** The error codes by name. For example, `errorCodes.NOT_LEADER_OR_FOLLOWER` is 6. */
 export const errorCodes = Object.fromEntries(descriptions.map(({ name, code }) => [name, code])) as {
   readonly [Name in ErrorName]: (typeof table)[Name][0];
 };
 
-/**
- * What a code means. A code that Kafka has not assigned reads as UNKNOWN_SERVER_ERROR, as in Kafka's clients.
- */
+/** Returns the description of a code. As in Kafka's clients, an unknown code maps to UNKNOWN_SERVER_ERROR. */
 export function errorByCode(code: number): ErrorDescription {
   return byCode.get(code) ?? (byCode.get(-1) as ErrorDescription);
 }
 
-/** What answers say beside a code: nothing when there is no error. */
+/** Returns the error message for a response, or null for NONE. */
 export function getErrorMessage(code: number): string | null {
   return code === errorCodes.NONE ? null : errorByCode(code).message;
 }

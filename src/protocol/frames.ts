@@ -1,6 +1,6 @@
 /**
- * How messages stand in a stream: the length in front, and the headers of requests and responses.
- * Knows nothing of a message's body, and touches no socket.
+ * Frames requests and responses with their length prefix and header. It does no I/O and does not interpret
+ * message bodies.
  */
 import { ProtocolError, type Reader, Writer } from './bytes.ts';
 import { requestHeader, responseHeader } from './messages/headers.ts';
@@ -9,27 +9,30 @@ import type { Api, Decoded, Encodable } from './schema.ts';
 const lengthBytes = 4;
 const emptyBuffer = Buffer.alloc(0);
 
-/** Cuts a stream into frames. */
+/** Splits a byte stream into frames. */
 export class FrameReader {
   readonly #maxFrameBytes: number;
-  /** The begun frame, its length in front; grows with what has arrived, not with what was announced. */
+  /**
+   * The incomplete frame, including its length prefix. The buffer grows with the received bytes, not with the
+   * declared length.
+   */
   #partial = emptyBuffer;
   #bufferedBytes = 0;
 
-  /** @param maxFrameBytes what a frame may have at most, without its length (`socket.request.max.bytes`) */
+  /** @param maxFrameBytes the maximum frame size without the length prefix (`socket.request.max.bytes`) */
   constructor(maxFrameBytes: number) {
     this.#maxFrameBytes = maxFrameBytes;
   }
 
-  /** Bytes of a begun frame that are kept until the rest arrives. */
+  /** The number of buffered bytes of an incomplete frame. */
   get pending(): number {
     return this.#bufferedBytes;
   }
 
   /**
-   * Takes the next bytes of the stream and hands on each frame they complete, without its length.
-   * A frame that lies whole within the chunk is a view of it; one that began in an earlier chunk is a copy.
-   * @throws ProtocolError when a frame is longer than allowed; the stream cannot be read any further
+   * Consumes a chunk and calls `onFrame` for each completed frame, without its length prefix. A frame that
+   * lies entirely in the chunk is a view of it. A frame that spans chunks is a copy.
+   * @throws ProtocolError if a frame is too long. The stream is unusable after that.
    */
   feed(chunk: Buffer, onFrame: (frame: Buffer) => void): void {
     let position = this.#bufferedBytes > 0 ? this.#continuePartial(chunk, onFrame) : 0;
@@ -42,7 +45,7 @@ export class FrameReader {
     }
   }
 
-  /** Adds to the begun frame what belongs to it; returns where the rest of the chunk starts. */
+  /** Appends to the incomplete frame and returns the position of the rest of the chunk. */
   #continuePartial(chunk: Buffer, onFrame: (frame: Buffer) => void): number {
     let position = 0;
     if (this.#bufferedBytes < lengthBytes) {
@@ -63,8 +66,8 @@ export class FrameReader {
   }
 
   /**
-   * Keeps the bytes of a frame of `total` bytes, with room for three times as many more: few are moved a
-   * second time.
+   * Buffers bytes of a frame of `total` bytes. The buffer grows to four times the received size, so few bytes
+   * are copied twice.
    */
   #buffer(bytes: Buffer, total: number): void {
     const bufferedBytes = this.#bufferedBytes + bytes.length;
@@ -77,7 +80,7 @@ export class FrameReader {
     this.#bufferedBytes = bufferedBytes;
   }
 
-  /** The whole frame in bytes, with the length itself. */
+  /** Returns the size of a frame, including its length prefix. */
   #frameSize(buffer: Buffer, position: number): number {
     const length = buffer.readInt32BE(position);
     if (length < 0 || length > this.#maxFrameBytes) {
@@ -94,7 +97,7 @@ export interface RequestHeader {
   readonly clientId: string | null;
 }
 
-/** Which versions of an API are flexible decides which header it has. */
+/** The API fields that determine the header version. */
 type ApiFlexibility = Pick<Api, 'key' | 'flexibleFrom'>;
 
 const apiVersionsKey = 18;
@@ -103,15 +106,17 @@ export function requestHeaderVersion(api: ApiFlexibility, version: number): 1 | 
   return version >= api.flexibleFrom ? 2 : 1;
 }
 
-/** Always 0 for ApiVersions: a client that reads it does not know yet what the broker speaks (KIP-511). */
+/**
+ * ApiVersions always uses version 0, because the client does not know the broker's versions yet (KIP-511).
+ */
 export function responseHeaderVersion(api: ApiFlexibility, version: number): 0 | 1 {
   return api.key !== apiVersionsKey && version >= api.flexibleFrom ? 1 : 0;
 }
 
 /**
- * Reads the header and leaves the reader at the body. The version is not checked: ApiVersions answers
- * unknown versions of itself.
- * @throws ProtocolError also for a key that `findApi` does not know, whose header cannot be told
+ * Reads the header and leaves the reader at the body. Does not check the API version, because ApiVersions
+ * must respond to unsupported versions.
+ * @throws ProtocolError if the header is malformed or `findApi` does not know the API key
  */
 export function decodeRequestHeader(
   reader: Reader,
@@ -134,7 +139,7 @@ export function decodeResponseHeader(
   return responseHeader.read(responseHeaderVersion(api, version), reader);
 }
 
-/** A whole request frame, its length in front. */
+/** Encodes a request frame with its length prefix. */
 export function encodeRequestFrame<A extends Api>(
   api: A,
   version: number,
@@ -149,7 +154,7 @@ export function encodeRequestFrame<A extends Api>(
   });
 }
 
-/** A whole response frame, its length in front. Large records stay the caller's own buffers. */
+/** Encodes a response frame with its length prefix. Large record buffers are referenced, not copied. */
 export function encodeResponseFrame<A extends Api>(
   api: A,
   version: number,

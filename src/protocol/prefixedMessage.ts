@@ -1,11 +1,11 @@
 /**
- * A message behind an int16, which says its version or, in the key of a record, its kind. So stand the
- * records of coordinators, and what consumers tell each other through JoinGroup and SyncGroup.
+ * Encodes and decodes a message with an int16 prefix. The prefix is the version, or the record type in a
+ * record key. Coordinator records and the consumer protocol data in JoinGroup and SyncGroup use this format.
  */
 import { Reader, Writer } from './bytes.ts';
 import { type AnyStruct, type Decoded, decodeMessage, type Encodable, type Message } from './schema.ts';
 
-/** @param version of the message; the prefix says it too, unless it says the kind */
+/** @param prefix the message version, or the record type for a key */
 export function encodePrefixed<S extends AnyStruct>(
   prefix: number,
   message: Message<S>,
@@ -18,7 +18,7 @@ export function encodePrefixed<S extends AnyStruct>(
   return Buffer.concat(writer.finish());
 }
 
-/** @throws ProtocolError when the bytes are not what their version promises */
+/** @throws ProtocolError if the bytes do not match their version */
 export function decodeVersioned<S extends AnyStruct>(message: Message<S>, bytes: Buffer): Decoded<S> {
   const reader = new Reader(bytes);
   return decodeMessage(message, reader.int16(), reader);

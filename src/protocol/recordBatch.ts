@@ -1,9 +1,9 @@
 /**
- * The 61-byte header of a record batch (message format v2), read and written in place: functions over
- * (buffer, position), so that no object is made per batch. Must not parse records: that is `records.ts`.
+ * Reads and writes the 61-byte header of a record batch (message format v2) in place. The functions take a
+ * buffer and a position, so no object is allocated per batch. Record parsing belongs in `records.ts`.
  */
 
-/** Where each header field stands, in bytes from the batch's first byte (Kafka's DefaultRecordBatch). */
+/** The byte offsets of the header fields within a batch, as in Kafka's DefaultRecordBatch. */
 const batchLengthOffset = 8;
 const leaderEpochOffset = 12;
 const magicOffset = 16;
@@ -17,9 +17,9 @@ const producerEpochOffset = 51;
 const baseSequenceOffset = 53;
 const countOffset = 57;
 
-/** Bytes before the first record. */
+/** The number of bytes before the first record. */
 export const batchHeaderSize = 61;
-/** Bytes of baseOffset and batchLength, which batchLength itself does not count. */
+/** The size of the `baseOffset` and `batchLength` fields, which `batchLength` does not include. */
 const batchOverhead = 12;
 /** The CRC covers a batch from its attributes to its end. */
 export const crcStart = attributesOffset;
@@ -29,21 +29,18 @@ export const compressionMask = 0x07;
 export const logAppendTimeBit = 0x08;
 export const transactionalBit = 0x10;
 export const controlBit = 0x20;
-/** The base timestamp is a delete horizon (KIP-534). */
+/** If set, the base timestamp is a delete horizon (KIP-534). */
 export const deleteHorizonBit = 0x40;
 
 export const noProducerId = -1;
 export const noTimestamp = -1;
 export const noSequence = -1;
 
-/**
- * Kafka's error numbers for records that cannot be used; kept as values here so that this file imports
- * nothing.
- */
+/** Kafka's error codes for malformed records. They are duplicated here so that this file has no imports. */
 const corruptMessage = 2;
 const invalidRecord = 87;
 
-/** Malformed records. `code` is Kafka's error number (2 CORRUPT_MESSAGE or 87 INVALID_RECORD). */
+/** Thrown for malformed records. `code` is 2 (CORRUPT_MESSAGE) or 87 (INVALID_RECORD). */
 export class RecordError extends Error {
   readonly code: number;
   constructor(code: number, message: string) {
@@ -51,20 +48,20 @@ export class RecordError extends Error {
     this.name = 'RecordError';
     this.code = code;
   }
-  /** The bytes are not a batch at all: lengths or magic make no sense. */
+  /** Creates the error for bytes that are not a batch, such as an invalid length or magic byte. */
   static corrupt(message: string): RecordError {
     return new RecordError(corruptMessage, message);
   }
-  /** A batch, but its contents break a rule. */
+  /** Creates the error for a well-formed batch with invalid contents. */
   static invalid(message: string): RecordError {
     return new RecordError(invalidRecord, message);
   }
 }
 
 /**
- * Size in bytes of the whole batch at `position`, or 0 when the bytes end before it does (Kafka ignores such
- * a tail).
- * @throws RecordError when the length field or the magic byte is impossible.
+ * Returns the size in bytes of the batch at `position`, or 0 if the batch is incomplete. Kafka ignores an
+ * incomplete last batch.
+ * @throws RecordError if the length or the magic byte is invalid
  */
 export function batchSizeAt(buffer: Buffer, position: number): number {
   const remaining = buffer.length - position;
@@ -79,21 +76,18 @@ export function batchSizeAt(buffer: Buffer, position: number): number {
   return size <= remaining ? size : 0;
 }
 
-/** Whether a whole batch stands at `position`; advance by `readBatchSize`. Throws as `batchSizeAt`. */
+/** Returns true if a complete batch starts at `position`. Throws like `batchSizeAt`. */
 export function hasBatchAt(buffer: Buffer, position: number): boolean {
   return batchSizeAt(buffer, position) > 0;
 }
 
-/**
- * Positions of the whole batches in `buffer`, in order; a partial tail is left out.
- * @throws RecordError as `batchSizeAt`.
- */
+/** Yields the position of each complete batch and skips an incomplete last one. Throws like `batchSizeAt`. */
 export function* batchPositions(buffer: Buffer): Generator<number, void, undefined> {
   for (let position = 0; hasBatchAt(buffer, position); position += readBatchSize(buffer, position))
     yield position;
 }
 
-/** One batch as a view; `position` must be the start of a whole batch. */
+/** Returns a view of the complete batch that starts at `position`. */
 export function batchView(buffer: Buffer, position: number): Buffer {
   return buffer.subarray(position, position + readBatchSize(buffer, position));
 }
@@ -102,7 +96,7 @@ export function readBaseOffset(buffer: Buffer, position: number): number {
   return readInt64(buffer, position);
 }
 
-/** Total size in bytes, header and overhead included. */
+/** Returns the total size in bytes, including the header. */
 export function readBatchSize(buffer: Buffer, position: number): number {
   return batchOverhead + buffer.readInt32BE(position + batchLengthOffset);
 }
@@ -144,22 +138,22 @@ export function readLastOffsetDelta(buffer: Buffer, position: number): number {
   return buffer.readInt32BE(position + lastOffsetDeltaOffset);
 }
 
-/** Offset of the last record (or of the last that stood there before compaction). */
+/** Returns the offset of the last record, even if compaction has removed that record. */
 export function readLastOffset(buffer: Buffer, position: number): number {
   return readBaseOffset(buffer, position) + readLastOffsetDelta(buffer, position);
 }
 
 /**
- * Timestamp that the records' deltas count from; with attribute bit 6, the time after which tombstones may
- * go.
+ * Returns the timestamp to which the records' deltas are relative. If `deleteHorizonBit` is set, it is also
+ * the delete horizon.
  */
 export function readBaseTimestamp(buffer: Buffer, position: number): number {
   return readInt64(buffer, position + baseTimestampOffset);
 }
 
 /**
- * The time from which compaction may remove this batch's tombstones or its marker; undefined while none is
- * set (KIP-534).
+ * Returns the time from which compaction can remove the batch's tombstones or marker, or undefined if it is
+ * not set (KIP-534).
  */
 export function readDeleteHorizon(buffer: Buffer, position: number): number | undefined {
   const hasHorizon = (readAttributes(buffer, position) & deleteHorizonBit) !== 0;
@@ -182,7 +176,7 @@ export function readBaseSequence(buffer: Buffer, position: number): number {
   return buffer.readInt32BE(position + baseSequenceOffset);
 }
 
-/** Sequence number of the last record: sequences wrap from 2^31-1 to 0. */
+/** Returns the sequence number of the last record. Sequence numbers wrap from 2^31-1 to 0. */
 export function readLastSequence(buffer: Buffer, position: number): number {
   const base = readBaseSequence(buffer, position);
   return base === noSequence ? noSequence : (base + readLastOffsetDelta(buffer, position)) % 0x80000000;
@@ -193,8 +187,8 @@ export function readRecordCount(buffer: Buffer, position: number): number {
 }
 
 /**
- * Outside the CRC, as `writeLeaderEpoch` is: assigning offsets leaves every other byte as the producer sent
- * it.
+ * The CRC covers neither the base offset nor the leader epoch, so writing them leaves all other bytes
+ * unchanged.
  */
 export function writeBaseOffset(buffer: Buffer, position: number, offset: number): void {
   writeInt64(buffer, position, offset);
@@ -216,7 +210,7 @@ export function writeCrc(buffer: Buffer, position: number, crc: number): void {
   buffer.writeUInt32BE(crc, position + crcOffset);
 }
 
-/** Inside the CRC, as are all fields below: recompute it afterwards. */
+/** The CRC covers this field and all fields below, so the caller must recompute it. */
 export function writeAttributes(buffer: Buffer, position: number, attributes: number): void {
   buffer.writeInt16BE(attributes, position + attributesOffset);
 }
@@ -247,7 +241,7 @@ export function writeCounts(buffer: Buffer, position: number, lastOffsetDelta: n
   buffer.writeInt32BE(count, position + countOffset);
 }
 
-/** int64 as a number: exact, or a typed error when a number cannot hold it (beyond 2^53). */
+/** Reads an int64 as a number. Throws RecordError if the value is beyond 2^53. */
 function readInt64(buffer: Buffer, position: number): number {
   const high = buffer.readInt32BE(position);
   if (high < -0x200000 || high > 0x1fffff) throw RecordError.invalid('A 64-bit field is beyond 2^53');

@@ -1,10 +1,10 @@
 /**
- * Zigzag varints as records use them, for reading and writing between known bounds. Values are numbers, exact
- * to 2^53. Request and response fields have their own reader in `bytes.ts`; nothing here knows of messages.
+ * Reads and writes the zigzag varints inside records. Values are numbers and are exact up to 2^53. Request
+ * and response fields use `bytes.ts` instead.
  */
 import { RecordError } from './recordBatch.ts';
 
-/** Reads forward through `buffer`; every method throws RecordError when the bytes end first. */
+/** Reads a buffer sequentially. Every method throws RecordError if too few bytes remain. */
 export class VarintReader {
   readonly #buffer: Buffer;
   #position = 0;
@@ -19,7 +19,9 @@ export class VarintReader {
     return this.#end - this.#position;
   }
 
-  /** Makes the next `length` bytes all there is, until `widen` gets what this returns. */
+  /**
+   * Limits the reader to the next `length` bytes. Pass the result to `widen` to restore the previous limit.
+   */
   narrow(length: number): number {
     const end = this.#end;
     this.skip(length);
@@ -32,14 +34,14 @@ export class VarintReader {
     this.#end = end;
   }
 
-  /** A 32-bit zigzag varint. */
+  /** Reads a 32-bit zigzag varint. */
   varint(): number {
     const value = this.varlong();
     if (value < -0x80000000 || value > 0x7fffffff) throw RecordError.invalid('Varint does not fit 32 bits');
     return value;
   }
 
-  /** A 64-bit zigzag varint; one that a number cannot hold exactly is an error. */
+  /** Reads a 64-bit zigzag varint. Throws if a number cannot represent it exactly. */
   varlong(): number {
     let value = 0;
     let scale = 1;
@@ -54,14 +56,14 @@ export class VarintReader {
     throw RecordError.invalid('Varint is longer than 10 bytes');
   }
 
-  /** A view of `length` bytes; null for a negative length, which is how records write null. */
+  /** Returns a view of the next `length` bytes, or null if the length is negative. */
   bytes(length: number): Buffer | null {
     if (length < 0) return null;
     this.skip(length);
     return this.#buffer.subarray(this.#position - length, this.#position);
   }
 
-  /** As `bytes`, but text. */
+  /** Like `bytes`, but decodes UTF-8. */
   text(length: number): string | null {
     if (length < 0) return null;
     this.skip(length);
@@ -94,7 +96,7 @@ export class VarintWriter {
     this.byte(rest);
   }
 
-  /** The length as a varint, then the bytes; null is length -1. */
+  /** Writes the length as a varint, followed by the bytes. Null is written as length -1. */
   bytes(value: Uint8Array | null): void {
     this.varint(value === null ? -1 : value.length);
     if (value === null) return;
@@ -102,14 +104,14 @@ export class VarintWriter {
     this.#position += value.length;
   }
 
-  /** As `bytes`, in UTF-8. */
+  /** Like `bytes`, but encodes a string as UTF-8. */
   text(value: string): void {
     this.varint(Buffer.byteLength(value));
     this.#position += this.buffer.write(value, this.#position);
   }
 }
 
-/** Bytes that `VarintWriter.varint` takes for `value`. */
+/** Returns the encoded size of a varint in bytes. */
 export function varintSize(value: number): number {
   let size = 1;
   for (let rest = zigzag(value); rest >= 128; rest = Math.floor(rest / 128)) size++;

@@ -1,6 +1,6 @@
 /**
- * The records inside a batch: parsed lazily for viewers, replay and compaction, and built for internal topics
- * and tests. Must not be used on the produce and fetch paths, which only look at batch headers
+ * Parses the records of a batch lazily for viewers, replay and compaction, and builds batches for internal
+ * topics and tests. The produce and fetch paths must not use this file. They read only batch headers
  * (`recordBatch.ts`).
  */
 import type { Compression } from './compression.ts';
@@ -43,20 +43,23 @@ export interface RecordHeader {
   readonly value: Buffer | null;
 }
 
-/** One record; `key`, `value` and header values are views of the batch (or of its decompressed bytes). */
+/**
+ * A decoded record. The key, the value and the header values are views of the batch or of its decompressed
+ * bytes.
+ */
 export interface DecodedRecord {
   readonly offset: number;
   readonly timestamp: number;
   readonly key: Buffer | null;
   readonly value: Buffer | null;
   readonly headers: readonly RecordHeader[];
-  /** What it takes in its batch, before compression. */
+  /** The record's size in bytes before compression. */
   readonly storedSize: number;
 }
 
 /**
- * A record to be written. `timestamp` in milliseconds, -1 for none; `offsetDelta` only to leave gaps
- * (compaction).
+ * A record to write. `timestamp` is in milliseconds, or -1 for none. `offsetDelta` is needed only for the
+ * gaps that compaction leaves.
  */
 export interface NewRecord {
   readonly key: Buffer | null;
@@ -75,30 +78,30 @@ export interface NewBatch {
   readonly baseSequence?: number;
   readonly transactional?: boolean;
   readonly control?: boolean;
-  /** The time the leader wrote it, when its topic has LogAppendTime. */
+  /** The leader's append time, if the topic uses LogAppendTime. */
   readonly logAppendTime?: number;
   /**
-   * Set by compaction: from when on tombstones, or the marker, may go (KIP-534). Takes the base timestamp's
-   * place.
+   * The time from which compaction can remove tombstones or the marker (KIP-534). It replaces the base
+   * timestamp.
    */
   readonly deleteHorizon?: number;
   /** Set by compaction, which may have removed the last record. */
   readonly lastOffsetDelta?: number;
-  /** Codec number, 1 gzip to 4 zstd; `compression` must then be given. */
+  /** The codec ID, from 1 (gzip) to 4 (zstd). Requires `compression`. */
   readonly codec?: 1 | 2 | 3 | 4;
   readonly compression?: Compression;
 }
 
-/** What a batch may expand to unless the caller says otherwise. */
+/** The default limit for a batch's uncompressed size. */
 const defaultMaxBytes = 64 * 1024 * 1024;
 /** A record has at least a length, attributes, two deltas, two lengths and a header count. */
 const minRecordBytes = 7;
 
 /**
- * The records of the one batch that `batch` starts with, parsed as they are asked for.
- * @param compression opens compressed batches; without it they are a RecordError.
- * @param maxBytes limit on the uncompressed size.
- * @throws RecordError on malformed input, also when codecs fail.
+ * Lazily yields the records of the first batch in `batch`.
+ * @param compression required for compressed batches
+ * @param maxBytes the limit for the uncompressed size
+ * @throws RecordError if the input is malformed or cannot be decompressed
  */
 export function* decodeRecords(
   batch: Buffer,
@@ -122,8 +125,8 @@ export function* decodeRecords(
 }
 
 /**
- * One batch with its CRC, uncompressed unless a codec is given. Offsets count up from `baseOffset` (default
- * 0).
+ * Encodes a batch with its CRC, and compresses it if `codec` is set. Offsets start at `baseOffset`, which
+ * defaults to 0.
  */
 export function encodeBatch(batch: NewBatch): Buffer {
   const baseTimestamp = batch.deleteHorizon ?? batch.records[0]?.timestamp ?? noTimestamp;
@@ -161,7 +164,7 @@ export function encodeBatch(batch: NewBatch): Buffer {
   const { producerId = noProducerId, producerEpoch = -1, baseSequence = noSequence } = batch;
   writeProducer(bytes, 0, producerId, producerEpoch, baseSequence);
   writeCrc(bytes, 0, crc32c(bytes, crcStart));
-  // Outside the CRC: the leader of a partition writes both when it appends.
+  // The CRC does not cover these two fields, because the partition leader sets them on append.
   writeBaseOffset(bytes, 0, batch.baseOffset ?? 0);
   writeLeaderEpoch(bytes, 0, batch.leaderEpoch ?? -1);
   return bytes;
@@ -218,7 +221,7 @@ function decodeHeaders(reader: VarintReader): readonly RecordHeader[] {
   const count = reader.varint();
   if (count === 0) return noHeaders;
   if (count < 0) throw RecordError.invalid(`Record announces ${count} headers`);
-  // No room is made for as many as are announced: the bytes end first.
+  // The array is not preallocated, because the count is untrusted.
   const headers: RecordHeader[] = [];
   for (let index = 0; index < count; index++) {
     const key = reader.text(reader.varint());

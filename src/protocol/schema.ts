@@ -1,9 +1,9 @@
 /**
- * The language in which messages are declared: once, as data, for every version and both directions.
- * Types follow from the declaration; bytes follow from it in codec.ts. Knows no particular message.
+ * The schema language for Kafka messages. Each message is declared once, as data, for all versions and both
+ * directions. Its TypeScript types are inferred from the declaration, and `codec.ts` compiles its codec.
  *
- * Names are Kafka's JSON names in camelCase, in the order of the wire. Where a version lacks a field, it
- * decodes to its default. A field with an explicit default, or a tag, may be left out on encode.
+ * Field names are Kafka's JSON names in camelCase, in wire order. A field that a version lacks decodes to its
+ * default. A field with an explicit default or a tag is optional when encoding.
  */
 import { ProtocolError, Reader, Writer } from './bytes.ts';
 import { type Codec, compile } from './codec.ts';
@@ -11,20 +11,20 @@ import { type Codec, compile } from './codec.ts';
 export { zeroUuid } from './bytes.ts';
 
 export interface FieldOptions<T = unknown> {
-  /** First and last version that have the field; the message's own range when left out. */
+  /** The first and last versions that have the field. They default to the message's version range. */
   readonly since?: number;
   readonly until?: number;
-  /** May be null: in every version, or from this one. */
+  /** True if the field is nullable in all versions, or the first version in which it is nullable. */
   readonly nullable?: true | number;
-  /** What the field means when it is absent; zero, empty or false unless said otherwise. */
+  /** The value of an absent field. Defaults to zero, empty or false. */
   readonly default?: T;
-  /** Optional on the wire (KIP-482): written only when it differs from its default. */
+  /** The tag of a tagged field (KIP-482), which is written only if it differs from its default. */
   readonly tag?: number;
-  /** A value that the version cannot carry is dropped in silence, and not an error. */
+  /** If true, a version without this field silently drops its value instead of throwing. */
   readonly ignorable?: true;
-  /** Keeps its fixed length prefix even in flexible versions. */
+  /** If false, the field keeps its fixed-size length prefix in flexible versions. */
   readonly flexible?: false;
-  /** Kafka keeps the array as a map by this field: it may not repeat within one array. */
+  /** Kafka stores the array as a map with this field as the key, so its values must be unique. */
   readonly mapKey?: true;
 }
 
@@ -32,13 +32,13 @@ export type ScalarType = 'int8' | 'int16' | 'int32' | 'int64' | 'float64' | 'uin
 
 declare const typed: unique symbol;
 
-/** A field that decodes to `T`, is encoded from `E`, and may be left out on encode when `O` is true. */
+/** A field that decodes to `T` and is encoded from `E`. If `O` is true, it is optional when encoding. */
 export interface Field<T, O extends boolean = false, E = T> {
   readonly type: ScalarType | 'string' | 'bytes' | 'records' | 'array' | 'struct';
   readonly options: FieldOptions;
-  /** Of an array. */
+  /** The element type of an array. */
   readonly element?: AnyField;
-  /** Of a struct. */
+  /** The fields of a struct. */
   readonly fields?: Fields;
   readonly [typed]?: { readonly decoded: T; readonly optional: O; readonly encodable: E };
 }
@@ -56,11 +56,11 @@ export interface Struct<F extends Fields, N = never, O extends boolean = false>
 
 export type AnyStruct = Struct<Fields, null, boolean>;
 
-/** What decoding gives: every field is present. Of a message, a struct or a field. */
+/** The decoded type of a message, struct or field. All fields are present. */
 export type Decoded<S> =
   S extends Message<infer M> ? Decoded<M> : S extends Field<infer T, boolean, unknown> ? T : never;
 
-/** What encoding takes: fields with a default may be left out. Of a message, a struct or a field. */
+/** The input type for encoding a message, struct or field. Fields with a default are optional. */
 export type Encodable<S> =
   S extends Message<infer M> ? Encodable<M> : S extends Field<unknown, boolean, infer E> ? E : never;
 
@@ -93,17 +93,20 @@ const variable =
 export const int8 = scalar<number>('int8');
 export const int16 = scalar<number>('int16');
 export const int32 = scalar<number>('int32');
-/** Decodes to a safe integer. A default of Infinity stands for Kafka's Long.MAX_VALUE, in this field only. */
+/**
+ * Decodes to a safe integer. In a field whose default is Infinity, Infinity represents Kafka's
+ * Long.MAX_VALUE.
+ */
 export const int64 = scalar<number>('int64');
 export const float64 = scalar<number>('float64');
 export const uint16 = scalar<number>('uint16');
 export const boolean = scalar<boolean>('boolean');
-/** 22 characters of base64url, as Kafka prints it; `zeroUuid` is none. */
+/** A UUID in Kafka's string form of 22 base64url characters. `zeroUuid` means no ID. */
 export const uuid = scalar<string>('uuid');
 export const string = variable<string>('string');
 /** Decodes to a view of the message, not a copy. */
 export const bytes = variable<Buffer>('bytes');
-/** Record batches. Decodes to a view; a list of buffers is encoded one after the other, uncopied. */
+/** Record batches. Decodes to a view. A list of buffers is encoded in order without copying. */
 export const records = variable<Buffer, Buffer | readonly Buffer[]>('records');
 
 export function array<T, E, const P extends FieldOptions<readonly never[] | null> = None>(
@@ -114,7 +117,8 @@ export function array<T, E, const P extends FieldOptions<readonly never[] | null
 }
 
 /**
- * A nullable struct is preceded by one byte: -1 when it is null, in a tagged field 0, and 1 when it is there.
+ * Declares a struct. A nullable struct has a prefix byte, which is 1 if it is present and -1 if it is null (0
+ * in a tagged field).
  */
 export function struct<F extends Fields, const P extends FieldOptions<null> = None>(
   fields: F,
@@ -125,12 +129,12 @@ export function struct<F extends Fields, const P extends FieldOptions<null> = No
 
 /** A struct with versions: the body of a request or a response, or an internal record. */
 export class Message<S extends AnyStruct> {
-  /** Kafka's number for it: of the API, or of the record type; undefined when it has none. */
+  /** Kafka's API key or record type, if the message has one. */
   readonly key: number | undefined;
   readonly name: string;
   readonly minVersion: number;
   readonly maxVersion: number;
-  /** First version with compact lengths and tagged fields (KIP-482); Infinity when there is none. */
+  /** The first version with compact lengths and tagged fields (KIP-482), or Infinity if there is none. */
   readonly flexibleFrom: number;
   readonly struct: S;
   readonly #codecs: Codec<Decoded<S>, Encodable<S>>[] = [];
@@ -143,7 +147,7 @@ export class Message<S extends AnyStruct> {
     this.struct = struct;
   }
 
-  /** @throws ProtocolError when the bytes end early, carry impossible lengths, or the version is not ours */
+  /** @throws ProtocolError if the bytes are truncated, a length is invalid, or the version is unsupported */
   read(version: number, reader: Reader): Decoded<S> {
     try {
       return this.#codec(version).read(reader);
@@ -189,13 +193,13 @@ export interface MessageDeclaration {
   readonly flexible: number | 'none';
 }
 
-/** Request and response of one API key; both always have the same versions. */
+/** The request and response of one API key. Both have the same version range. */
 export interface Api<Req extends AnyStruct = AnyStruct, Res extends AnyStruct = AnyStruct> {
   readonly key: number;
   readonly name: string;
   readonly minVersion: number;
   readonly maxVersion: number;
-  /** What ApiVersions says instead of `minVersion`; a version below `minVersion` is not served. */
+  /** The minimum version that ApiVersions advertises. Versions below `minVersion` are still not served. */
   readonly advertisedMinVersion: number;
   readonly flexibleFrom: number;
   readonly request: Message<Req>;
@@ -218,14 +222,14 @@ export function api<Req extends AnyStruct, Res extends AnyStruct>(
   return { key, name, minVersion, maxVersion, advertisedMinVersion, flexibleFrom, request, response };
 }
 
-/** An internal record: versions, but no response. */
+/** Declares a standalone message, such as an internal record. */
 export function message<S extends AnyStruct>(
   declaration: MessageDeclaration & { readonly struct: S },
 ): Message<S> {
   return new Message(declaration, declaration.struct);
 }
 
-/** Bytes after the end of the message are left alone, as Kafka does. */
+/** Decodes a message. As in Kafka, trailing bytes are ignored. */
 export function decodeMessage<S extends AnyStruct>(
   message: Message<S>,
   version: number,
@@ -234,7 +238,10 @@ export function decodeMessage<S extends AnyStruct>(
   return message.read(version, input instanceof Reader ? input : new Reader(input));
 }
 
-/** @returns the parts in order; large records are the caller's own buffers and must not change until sent */
+/**
+ * @returns the parts in order. Large record buffers are referenced, not copied, and must not change until
+ * they are sent.
+ */
 export function encodeMessage<S extends AnyStruct>(
   message: Message<S>,
   version: number,

@@ -1,4 +1,4 @@
-/** An ACL has been created, in the metadata log (KIP-801). */
+/** The metadata record for a new ACL (KIP-801). */
 import { int8, message, string, struct, uuid } from '../schema.ts';
 
 export const accessControlEntryRecord = message({

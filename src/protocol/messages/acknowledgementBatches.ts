@@ -1,19 +1,18 @@
-/** What a share consumer says of records that it was given, in ShareFetch and in ShareAcknowledge. */
+/** The structures that ShareFetch and ShareAcknowledge share. */
 import { array, int8, int32, int64, string, struct } from '../schema.ts';
 
 export const acknowledgementBatches = array(
   struct({
     firstOffset: int64(),
     lastOffset: int64(),
-    // One for all, or one for each offset. 0 there is no such record, 1 accept, 2 release, 3 reject, 4 renew
-    // the lock.
+    // One type for the whole batch, or one per offset: 0 gap, 1 accept, 2 release, 3 reject, 4 renew.
     acknowledgeTypes: array(int8()),
   }),
 );
 
 export const leaderIdAndEpoch = struct({ leaderId: int32(), leaderEpoch: int32() });
 
-/** Where the leaders are that partitions have moved to. */
+/** The endpoints of the new leaders of partitions that have moved. */
 export const nodeEndpoints = array(
   struct({
     nodeId: int32({ mapKey: true }),

@@ -1,6 +1,9 @@
 /**
- * AddOffsetsToTxn: a transaction is about to commit offsets of this group.
- * v2 PRODUCER_FENCED, v3 flexible, v4 TRANSACTION_ABORTABLE (KIP-890).
+ * AddOffsetsToTxn: adds a group to a transaction that will commit its offsets.
+ *
+ * - v2: PRODUCER_FENCED
+ * - v3: flexible
+ * - v4: TRANSACTION_ABORTABLE (KIP-890)
  */
 import { api, int16, int32, int64, string, struct } from '../schema.ts';
 

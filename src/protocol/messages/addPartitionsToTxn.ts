@@ -1,7 +1,11 @@
 /**
- * AddPartitionsToTxn: partitions that a transaction is about to write to.
- * v2 PRODUCER_FENCED, v3 flexible, v4 from brokers only: several transactions, and a mere check (KIP-890), v5
- * TRANSACTION_ABORTABLE. Clients stay at version 3, and need not send it at all from Produce v12 on.
+ * AddPartitionsToTxn: adds the partitions that a transaction will write to. Clients use at most v3, and do
+ * not need this API from Produce v12.
+ *
+ * - v2: PRODUCER_FENCED
+ * - v3: flexible
+ * - v4: brokers only, with multiple transactions and a verify-only mode (KIP-890)
+ * - v5: TRANSACTION_ABORTABLE
  */
 import { api, array, boolean, int16, int32, int64, string, struct } from '../schema.ts';
 
@@ -25,7 +29,7 @@ export const addPartitionsToTxnApi = api({
         transactionalId: string({ mapKey: true }),
         producerId: int64(),
         producerEpoch: int16(),
-        // Only asks whether the partitions are in the transaction.
+        // If true, the request only checks that the partitions are in the transaction.
         verifyOnly: boolean({ default: false }),
         topics: array(topic),
       }),

@@ -1,6 +1,6 @@
 /**
- * AddRaftVoter: another node votes for the controller (KIP-853). v1 may be answered before the change is
- * committed.
+ * AddRaftVoter: adds a voter to the controller quorum (KIP-853). In v1, the response can be sent before the
+ * change is committed.
  */
 import { api, array, boolean, int16, int32, string, struct, uint16, uuid } from '../schema.ts';
 

@@ -1,6 +1,6 @@
 /**
- * Every message declared, for whoever goes through all of them: the tests, and the check against Kafka's
- * definitions. What a broker serves is decided by the table of its handlers, not here.
+ * Lists all declared messages, for the tests and for the comparison with Kafka's definitions. The broker's
+ * handler table determines which APIs it serves.
  */
 import type { AnyStruct, Api, Message } from '../schema.ts';
 import { accessControlEntryRecord } from './accessControlEntryRecord.ts';
@@ -153,7 +153,7 @@ import { voteApi } from './vote.ts';
 import { writeShareGroupStateApi } from './writeShareGroupState.ts';
 import { writeTxnMarkersApi } from './writeTxnMarkers.ts';
 
-/** In order of their keys. */
+/** All APIs. */
 export const allApis: readonly Api[] = [
   produceApi,
   pushTelemetryApi,
@@ -244,7 +244,7 @@ export const allApis: readonly Api[] = [
   unregisterControllerApi,
 ];
 
-/** What stands in logs, and before and inside other messages. */
+/** All log records, headers and embedded messages. */
 export const allRecords: readonly Message<AnyStruct>[] = [
   requestHeader,
   responseHeader,

@@ -1,4 +1,4 @@
-/** AllocateProducerIds: a broker asks the controller for a block of producer ids to give out (KIP-730). */
+/** AllocateProducerIds: a broker requests a block of producer IDs from the controller (KIP-730). */
 import { api, int16, int32, int64, struct } from '../schema.ts';
 
 export const allocateProducerIdsApi = api({

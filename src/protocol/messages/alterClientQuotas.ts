@@ -1,7 +1,7 @@
-/** AlterClientQuotas: users and clients get limits, or lose them (KIP-546). */
+/** AlterClientQuotas: sets or removes quotas for users and clients (KIP-546). */
 import { api, array, boolean, float64, int16, int32, string, struct } from '../schema.ts';
 
-// A name of null is the default.
+// A null name means the default entity.
 const entity = array(struct({ entityType: string(), entityName: string({ nullable: true }) }));
 
 export const alterClientQuotasApi = api({

@@ -1,6 +1,6 @@
 /**
- * AlterConfigs: replace a configuration as a whole. Old: IncrementalAlterConfigs is what clients should use.
- * v2 flexible.
+ * AlterConfigs: replaces all configs of a resource. Clients should use IncrementalAlterConfigs instead. v2 is
+ * flexible.
  */
 import { api, array, boolean, int8, int16, int32, string, struct } from '../schema.ts';
 

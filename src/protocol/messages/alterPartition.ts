@@ -1,6 +1,8 @@
 /**
- * AlterPartition: a partition's leader asks the controller to shrink or expand the ISR (KIP-497).
- * v2 topic ids (KIP-841), v3 the broker epochs of the new ISR (KIP-903).
+ * AlterPartition: a partition leader requests that the controller shrink or expand the ISR (KIP-497).
+ *
+ * - v2: topic IDs (KIP-841)
+ * - v3: broker epochs of the new ISR (KIP-903)
  */
 import { api, array, int8, int16, int32, int64, struct, uuid } from '../schema.ts';
 
@@ -26,7 +28,7 @@ export const alterPartitionApi = api({
             }),
             // 1 while recovering from an unclean election (KIP-704).
             leaderRecoveryState: int8({ default: 0 }),
-            // What the leader believes it changes: the controller refuses when it has moved on.
+            // The epoch on which the change is based. The controller rejects a stale epoch.
             partitionEpoch: int32(),
           }),
         ),

@@ -1,6 +1,6 @@
 /**
- * AlterPartitionReassignments: move partitions to other brokers, or call a move off (KIP-455).
- * v1 may refuse a new replication factor.
+ * AlterPartitionReassignments: starts or cancels partition reassignments (KIP-455). v1 can disallow
+ * replication factor changes.
  */
 import { api, array, boolean, int16, int32, string, struct } from '../schema.ts';
 
@@ -18,7 +18,7 @@ export const alterPartitionReassignmentsApi = api({
         partitions: array(
           struct({
             partitionIndex: int32(),
-            // Null calls the move off.
+            // Null cancels the reassignment.
             replicas: array(int32(), { nullable: true, default: null }),
           }),
         ),

@@ -1,4 +1,4 @@
-/** AlterReplicaLogDirs: move replicas of a broker to another of its log directories (KIP-113). */
+/** AlterReplicaLogDirs: moves replicas to another log directory on the same broker (KIP-113). */
 import { api, array, int16, int32, string, struct } from '../schema.ts';
 
 export const alterReplicaLogDirsApi = api({

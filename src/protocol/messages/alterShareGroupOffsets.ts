@@ -1,4 +1,4 @@
-/** AlterShareGroupOffsets: an administrator says where an empty share group goes on (KIP-932). */
+/** AlterShareGroupOffsets: sets the start offsets of an empty share group (KIP-932). */
 import { api, array, int16, int32, int64, string, struct, uuid } from '../schema.ts';
 
 export const alterShareGroupOffsetsApi = api({

@@ -1,6 +1,6 @@
 /**
- * AlterUserScramCredentials: users get a password for SCRAM, or lose it. The client salts and hashes it
- * itself (KIP-554).
+ * AlterUserScramCredentials: sets or deletes SCRAM credentials. The client salts and hashes the password
+ * (KIP-554).
  */
 import { api, array, bytes, int8, int16, int32, string, struct } from '../schema.ts';
 

@@ -1,11 +1,15 @@
 /**
- * ApiVersions: what a node speaks, asked first on every connection.
- * v3 flexible, features and the client's software (KIP-511, KIP-584), v4 features from level 0, v5 the node
- * that the client means (KIP-1242).
+ * ApiVersions: returns the API versions that a node supports. It is the first request on every connection.
+ *
+ * - v3: flexible, features and the client software (KIP-511, KIP-584)
+ * - v4: features with minimum level 0
+ * - v5: the expected cluster and node (KIP-1242)
  */
 import { api, array, boolean, int16, int32, int64, string, struct } from '../schema.ts';
 
-/** An unknown version is answered in version 0 with error 35, which any client can read (KIP-511). */
+/**
+ * An unsupported version gets a v0 response with UNSUPPORTED_VERSION, which every client can read (KIP-511).
+ */
 export const apiVersionsApi = api({
   key: 18,
   name: 'ApiVersions',
@@ -14,7 +18,7 @@ export const apiVersionsApi = api({
   request: struct({
     clientSoftwareName: string({ since: 3, ignorable: true }),
     clientSoftwareVersion: string({ since: 3, ignorable: true }),
-    // Which node the client means to talk to; another one answers REBOOTSTRAP_REQUIRED (KIP-1242).
+    // The cluster and node that the client expects. Any other node returns REBOOTSTRAP_REQUIRED (KIP-1242).
     clusterId: string({ since: 5, nullable: true, default: null, ignorable: true }),
     nodeId: int32({ since: 5, default: -1, ignorable: true }),
   }),

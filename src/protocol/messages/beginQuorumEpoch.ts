@@ -1,6 +1,7 @@
 /**
- * BeginQuorumEpoch: a new leader of the quorum tells the voters of itself (KIP-595).
- * v1 flexible, directory ids and endpoints (KIP-853).
+ * BeginQuorumEpoch: a new quorum leader notifies the voters of its election (KIP-595).
+ *
+ * - v1: flexible, directory IDs and endpoints (KIP-853)
  */
 import { api, array, int16, int32, string, struct, uint16, uuid } from '../schema.ts';
 

@@ -1,6 +1,8 @@
 /**
- * BrokerHeartbeat: a broker is alive, and how far it has read the metadata log (KIP-631).
- * v1 offline log directories (KIP-858), v2 cordoned ones.
+ * BrokerHeartbeat: a broker reports that it is alive, and its offset in the metadata log (KIP-631).
+ *
+ * - v1: offline log directories (KIP-858)
+ * - v2: cordoned log directories
  */
 import { api, array, boolean, int16, int32, int64, struct, uuid } from '../schema.ts';
 
@@ -13,7 +15,7 @@ export const brokerHeartbeatApi = api({
     brokerId: int32(),
     brokerEpoch: int64({ default: -1 }),
     currentMetadataOffset: int64(),
-    // Or wants to stay fenced.
+    // True if the broker requests to be fenced or to stay fenced.
     wantFence: boolean(),
     wantShutDown: boolean(),
     offlineLogDirs: array(uuid(), { since: 1, tag: 0 }),

@@ -1,6 +1,9 @@
 /**
- * BrokerRegistration: a broker enters the cluster, fenced until it has caught up (KIP-631).
- * v2 log directories (KIP-858), v3 the epoch it had before (KIP-966), v4 features from level 0.
+ * BrokerRegistration: registers a broker, which stays fenced until it has caught up (KIP-631).
+ *
+ * - v2: log directories (KIP-858)
+ * - v3: the previous broker epoch (KIP-966)
+ * - v4: features with minimum level 0
  */
 import { api, array, boolean, int16, int32, int64, string, struct, uint16, uuid } from '../schema.ts';
 
@@ -12,7 +15,7 @@ export const brokerRegistrationApi = api({
   request: struct({
     brokerId: int32(),
     clusterId: string(),
-    // New with every start of the process: a second broker of the same id is told apart.
+    // Changes on every process start, so that the controller can detect two brokers with the same ID.
     incarnationId: uuid(),
     listeners: array(
       struct({

@@ -1,4 +1,6 @@
-/** Nobody is eligible to lead any more, in the metadata log: min.insync.replicas has changed (KIP-966). */
+/**
+ * The metadata record that clears the eligible leader replicas after `min.insync.replicas` changes (KIP-966).
+ */
 import { message, string, struct } from '../schema.ts';
 
 export const clearElrRecord = message({
@@ -7,7 +9,7 @@ export const clearElrRecord = message({
   versions: [0, 0],
   flexible: 0,
   struct: struct({
-    // Empty: of all topics.
+    // An empty name means all topics.
     topicName: string(),
   }),
 });

@@ -1,4 +1,4 @@
-/** A quota has been set or removed, in the metadata log (KIP-631). */
+/** The metadata record that sets or removes a quota (KIP-631). */
 import { array, boolean, float64, message, string, struct } from '../schema.ts';
 
 export const clientQuotaRecord = message({

@@ -1,4 +1,4 @@
-/** A configuration value has been set, in the metadata log (KIP-631). */
+/** The metadata record that sets a config value (KIP-631). */
 import { int8, message, string, struct } from '../schema.ts';
 
 export const configRecord = message({
@@ -11,7 +11,7 @@ export const configRecord = message({
     resourceType: int8(),
     resourceName: string(),
     name: string(),
-    // Null: the key is back at its default.
+    // Null resets the config to its default.
     value: string({ nullable: true }),
   }),
 });

@@ -1,6 +1,8 @@
 /**
- * ConsumerGroupDescribe: members of a KIP-848 group, what they own and what they shall own.
- * v1 whether a member still speaks the classic protocol (KIP-1099).
+ * ConsumerGroupDescribe: returns the members of a consumer group (KIP-848) with their current and target
+ * assignments.
+ *
+ * - v1: the member's protocol type (KIP-1099)
  */
 import { api, array, boolean, int8, int16, int32, string, struct, uuid } from '../schema.ts';
 

@@ -1,6 +1,7 @@
 /**
- * ConsumerGroupHeartbeat: join, stay in, and leave a consumer group of the new protocol (KIP-848).
- * v1 subscriptions by regular expression; the client makes up its own member id (KIP-1082).
+ * ConsumerGroupHeartbeat: joins, stays in or leaves a consumer group (KIP-848).
+ *
+ * - v1: regular expression subscriptions and client-generated member IDs (KIP-1082)
  */
 import { api, array, int16, int32, string, struct, uuid } from '../schema.ts';
 
@@ -14,16 +15,16 @@ export const consumerGroupHeartbeatApi = api({
   request: struct({
     groupId: string(),
     memberId: string(),
-    // 0 joins, -1 leaves, -2 leaves as a static member that will be back.
+    // 0 joins, -1 leaves, and -2 leaves temporarily as a static member.
     memberEpoch: int32(),
-    // From here on, null and -1 mean: as in the last heartbeat.
+    // In the following fields, null and -1 mean unchanged since the last heartbeat.
     instanceId: string({ nullable: true, default: null }),
     rackId: string({ nullable: true, default: null }),
     rebalanceTimeoutMs: int32({ default: -1 }),
     subscribedTopicNames: array(string(), { nullable: true, default: null }),
     subscribedTopicRegex: string({ since: 1, nullable: true, default: null }),
     serverAssignor: string({ nullable: true, default: null }),
-    // What the member owns now: how it acknowledges a revocation.
+    // The partitions that the member owns. Omitting a partition acknowledges its revocation.
     topicPartitions: array(topicPartitions, { nullable: true, default: null }),
   }),
   response: struct({
@@ -33,7 +34,7 @@ export const consumerGroupHeartbeatApi = api({
     memberId: string({ nullable: true, default: null }),
     memberEpoch: int32(),
     heartbeatIntervalMs: int32(),
-    // Null when it has not changed.
+    // Null if unchanged.
     assignment: struct({ topicPartitions: array(topicPartitions) }, { nullable: true, default: null }),
   }),
 });

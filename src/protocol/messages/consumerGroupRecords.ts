@@ -1,6 +1,6 @@
 /**
- * What a consumer group of the new protocol (KIP-848) consists of, in __consumer_offsets, framed as the
- * committed offsets are.
+ * The `__consumer_offsets` records of a consumer group (KIP-848). They use the same framing as committed
+ * offsets.
  */
 import { array, bytes, int8, int32, int64, message, string, struct, uuid } from '../schema.ts';
 import {
@@ -34,7 +34,7 @@ export const consumerGroupMemberMetadataKey = message({
   struct: memberKeyStruct,
 });
 
-/** What a member says of itself. */
+/** A member's subscription and client details. */
 export const consumerGroupMemberMetadataValue = message({
   key: 5,
   name: 'ConsumerGroupMemberMetadataValue',
@@ -49,8 +49,8 @@ export const consumerGroupMemberMetadataValue = message({
     subscribedTopicRegex: string({ nullable: true }),
     rebalanceTimeoutMs: int32({ default: -1 }),
     serverAssignor: string({ nullable: true }),
-    // Of a member that still speaks the classic protocol; null is written, since nothing stands for an empty
-    // one.
+    // Set for a classic protocol member. Null is written explicitly, because an absent tag means an empty
+    // struct.
     classicMemberMetadata: struct(
       {
         sessionTimeoutMs: int32(),
@@ -85,7 +85,7 @@ export const consumerGroupTargetAssignmentMemberKey = message({
   struct: memberKeyStruct,
 });
 
-/** What a member shall have. */
+/** A member's target assignment. */
 export const consumerGroupTargetAssignmentMemberValue = message({
   key: 7,
   name: 'ConsumerGroupTargetAssignmentMemberValue',
@@ -105,11 +105,11 @@ export const consumerGroupCurrentMemberAssignmentKey = message({
 const assignedPartitions = struct({
   topicId: uuid(),
   partitions: array(int32()),
-  // The epoch in which each was given to the member (KIP-1251).
+  // The epoch in which each partition was assigned to the member (KIP-1251).
   assignmentEpochs: array(int32(), { tag: 0, nullable: true }),
 });
 
-/** What a member has. */
+/** A member's current assignment. */
 export const consumerGroupCurrentMemberAssignmentValue = message({
   key: 8,
   name: 'ConsumerGroupCurrentMemberAssignmentValue',
@@ -132,7 +132,7 @@ export const consumerGroupRegularExpressionKey = message({
   struct: struct({ groupId: string(), regularExpression: string() }),
 });
 
-/** The topics that a regular expression of a member stands for. */
+/** The topics that match a subscribed regular expression. */
 export const consumerGroupRegularExpressionValue = message({
   key: 16,
   name: 'ConsumerGroupRegularExpressionValue',

@@ -1,7 +1,10 @@
 /**
- * What consumers put into JoinGroup and SyncGroup, opaque to the broker: int16 version, then the message.
- * v1 owned partitions (KIP-429), v2 generation (KIP-792), v3 rack (KIP-881). A version not known yet is read
- * as the last known one.
+ * The subscription and assignment that consumers embed in JoinGroup and SyncGroup: an int16 version followed
+ * by the message. An unknown version is read as the latest known one.
+ *
+ * - v1: owned partitions (KIP-429)
+ * - v2: generation (KIP-792)
+ * - v3: rack (KIP-881)
  */
 import { array, bytes, int32, message, string, struct } from '../schema.ts';
 

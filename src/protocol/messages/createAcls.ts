@@ -1,6 +1,9 @@
 /**
- * CreateAcls: rights that are given or denied.
- * v1 prefixed resources (KIP-290), v2 flexible, v3 user resources.
+ * CreateAcls: creates ACLs that allow or deny operations.
+ *
+ * - v1: prefixed resources (KIP-290)
+ * - v2: flexible
+ * - v3: user resources
  */
 import { api, array, int8, int16, int32, string, struct } from '../schema.ts';
 
@@ -24,7 +27,7 @@ export const createAclsApi = api({
   }),
   response: struct({
     throttleTimeMs: int32({ default: 0 }),
-    // One for each that was asked for, in that order.
+    // One result per creation, in request order.
     results: array(struct({ errorCode: int16(), errorMessage: string({ nullable: true }) })),
   }),
 });

@@ -1,6 +1,8 @@
 /**
- * CreateDelegationToken: something to log in with in place of a password or a ticket (KIP-48).
- * v2 flexible, v3 for another owner than who asks.
+ * CreateDelegationToken: creates a token that authenticates in place of a password or ticket (KIP-48).
+ *
+ * - v2: flexible
+ * - v3: tokens for another owner
  */
 import { api, array, bytes, int16, int32, int64, string, struct } from '../schema.ts';
 

@@ -1,6 +1,8 @@
 /**
- * CreatePartitions: more partitions for a topic, never fewer.
- * v2 flexible, v3 may throttle (KIP-599).
+ * CreatePartitions: increases a topic's partition count.
+ *
+ * - v2: flexible
+ * - v3: throttling (KIP-599)
  */
 import { api, array, boolean, int16, int32, string, struct } from '../schema.ts';
 
@@ -15,7 +17,7 @@ export const createPartitionsApi = api({
         name: string({ mapKey: true }),
         // The new total.
         count: int32(),
-        // Brokers of each added partition; null lets the controller choose.
+        // The brokers of each new partition. Null lets the controller choose.
         assignments: array(struct({ brokerIds: array(int32()) }), { nullable: true }),
       }),
     ),

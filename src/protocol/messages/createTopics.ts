@@ -1,7 +1,10 @@
 /**
- * CreateTopics: new topics, by counts or by an explicit assignment.
- * v4 -1 takes the broker's defaults (KIP-464), v5 flexible and answers with the configuration (KIP-525), v6
- * may throttle (KIP-599), v7 topic ids.
+ * CreateTopics: creates topics from partition and replica counts or from an explicit assignment.
+ *
+ * - v4: -1 selects the broker defaults (KIP-464)
+ * - v5: flexible, and the response includes the configs (KIP-525)
+ * - v6: throttling (KIP-599)
+ * - v7: topic IDs
  */
 import { api, array, boolean, int8, int16, int32, string, struct, uuid } from '../schema.ts';
 
@@ -14,10 +17,10 @@ export const createTopicsApi = api({
     topics: array(
       struct({
         name: string({ mapKey: true }),
-        // -1: the broker's default, or taken from the assignments.
+        // -1 to use the broker default or the explicit assignments.
         numPartitions: int32(),
         replicationFactor: int16(),
-        // Instead of the two counts, which are -1 then.
+        // An alternative to the two counts, which must then be -1.
         assignments: array(struct({ partitionIndex: int32({ mapKey: true }), brokerIds: array(int32()) }), {
           default: [],
         }),
@@ -37,7 +40,7 @@ export const createTopicsApi = api({
         topicId: uuid({ since: 7, ignorable: true }),
         errorCode: int16(),
         errorMessage: string({ nullable: true, ignorable: true }),
-        // Why the configuration is not told.
+        // The error that prevented the configs from being returned.
         topicConfigErrorCode: int16({ since: 5, tag: 0, ignorable: true }),
         numPartitions: int32({ since: 5, default: -1, ignorable: true }),
         replicationFactor: int16({ since: 5, default: -1, ignorable: true }),

@@ -1,6 +1,9 @@
 /**
- * DeleteAcls: every right that one of the filters matches goes.
- * v1 prefixed resources (KIP-290), v2 flexible, v3 user resources.
+ * DeleteAcls: deletes every ACL that matches one of the filters.
+ *
+ * - v1: prefixed resources (KIP-290)
+ * - v2: flexible
+ * - v3: user resources
  */
 import { api, array, int8, int16, int32, string, struct } from '../schema.ts';
 import { aclFilter } from './describeAcls.ts';

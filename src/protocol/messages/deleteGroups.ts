@@ -1,6 +1,8 @@
 /**
- * DeleteGroups: forget empty groups and their offsets.
- * v2 flexible, v3 an error message for each group.
+ * DeleteGroups: deletes empty groups and their offsets.
+ *
+ * - v2: flexible
+ * - v3: an error message per group
  */
 import { api, array, int16, int32, string, struct } from '../schema.ts';
 

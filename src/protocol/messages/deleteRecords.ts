@@ -1,6 +1,6 @@
 /**
- * DeleteRecords: everything before an offset goes; Kafka Streams purges its repartition topics so.
- * v2 flexible.
+ * DeleteRecords: deletes all records before an offset. Kafka Streams uses it to purge repartition topics. v2
+ * is flexible.
  */
 import { api, array, int16, int32, int64, string, struct } from '../schema.ts';
 
@@ -16,7 +16,7 @@ export const deleteRecordsApi = api({
         partitions: array(
           struct({
             partitionIndex: int32(),
-            // -1: up to the high watermark.
+            // -1 means the high watermark.
             offset: int64(),
           }),
         ),
@@ -32,7 +32,7 @@ export const deleteRecordsApi = api({
         partitions: array(
           struct({
             partitionIndex: int32({ mapKey: true }),
-            // The first offset that is left.
+            // The first remaining offset.
             lowWatermark: int64(),
             errorCode: int16(),
           }),

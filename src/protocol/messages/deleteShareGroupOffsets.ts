@@ -1,4 +1,4 @@
-/** DeleteShareGroupOffsets: an empty share group forgets how far it was in topics (KIP-932). */
+/** DeleteShareGroupOffsets: deletes an empty share group's offsets for topics (KIP-932). */
 import { api, array, int16, int32, string, struct, uuid } from '../schema.ts';
 
 export const deleteShareGroupOffsetsApi = api({

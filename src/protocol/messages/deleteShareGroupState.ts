@@ -1,4 +1,4 @@
-/** DeleteShareGroupState: a group has no offset in a partition any more (KIP-932). */
+/** DeleteShareGroupState: deletes the state of share partitions (KIP-932). */
 import { api, array, int32, string, struct, uuid } from '../schema.ts';
 import { changeResults } from './shareGroupState.ts';
 

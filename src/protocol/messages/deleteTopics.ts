@@ -1,6 +1,10 @@
 /**
- * DeleteTopics: by name, or by id since v6 (KIP-516).
- * v3 TOPIC_DELETION_DISABLED, v4 flexible, v5 error messages and throttling (KIP-599).
+ * DeleteTopics: deletes topics by name or ID.
+ *
+ * - v3: TOPIC_DELETION_DISABLED
+ * - v4: flexible
+ * - v5: error messages and throttling (KIP-599)
+ * - v6: topic IDs (KIP-516)
  */
 import { api, array, int16, int32, string, struct, uuid } from '../schema.ts';
 

@@ -1,10 +1,13 @@
 /**
- * DescribeAcls: who may do what on which resource.
- * v1 prefixed resources (KIP-290), v2 flexible, v3 user resources.
+ * DescribeAcls: returns the ACLs that match a filter.
+ *
+ * - v1: prefixed resources (KIP-290)
+ * - v2: flexible
+ * - v3: user resources
  */
 import { api, array, int8, int16, int32, string, struct } from '../schema.ts';
 
-/** Which rights are meant: 1 stands for any of the numbers, null for any name. */
+/** An ACL filter. In numeric fields, 1 matches any value. In string fields, null does. */
 export const aclFilter = struct({
   resourceTypeFilter: int8(),
   resourceNameFilter: string({ nullable: true }),

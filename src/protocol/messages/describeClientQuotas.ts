@@ -1,4 +1,4 @@
-/** DescribeClientQuotas: how much users and clients may send and read (KIP-546). */
+/** DescribeClientQuotas: returns the quotas of users and clients (KIP-546). */
 import { api, array, boolean, float64, int8, int16, int32, string, struct } from '../schema.ts';
 
 export const describeClientQuotasApi = api({
@@ -11,12 +11,12 @@ export const describeClientQuotasApi = api({
       struct({
         // user, client-id or ip.
         entityType: string(),
-        // 0 this name, 1 the default, 2 any.
+        // 0 exact name, 1 the default entity, 2 any name.
         matchType: int8(),
         match: string({ nullable: true }),
       }),
     ),
-    // Only entities that have no other parts.
+    // If true, entities with additional components do not match.
     strict: boolean(),
   }),
   response: struct({
@@ -25,7 +25,7 @@ export const describeClientQuotasApi = api({
     errorMessage: string({ nullable: true }),
     entries: array(
       struct({
-        // A name of null is the default.
+        // A null name means the default entity.
         entity: array(struct({ entityType: string(), entityName: string({ nullable: true }) })),
         values: array(struct({ key: string(), value: float64() })),
       }),

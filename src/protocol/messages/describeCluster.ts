@@ -1,6 +1,8 @@
 /**
- * DescribeCluster: the nodes of a cluster, without its topics (KIP-700).
- * v1 brokers or controllers (KIP-919), v2 fenced brokers as well (KIP-1073).
+ * DescribeCluster: returns the cluster's nodes without its topics (KIP-700).
+ *
+ * - v1: a choice of brokers or controllers (KIP-919)
+ * - v2: fenced brokers (KIP-1073)
  */
 import { api, array, boolean, int8, int16, int32, string, struct } from '../schema.ts';
 

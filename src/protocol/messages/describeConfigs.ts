@@ -1,6 +1,8 @@
 /**
- * DescribeConfigs: the configuration of topics, brokers and groups, and where each value comes from.
- * v3 types and documentation (KIP-569), v4 flexible.
+ * DescribeConfigs: returns the configs of topics, brokers and groups, with the source of each value.
+ *
+ * - v3: types and documentation (KIP-569)
+ * - v4: flexible
  */
 import { api, array, boolean, int8, int16, int32, string, struct } from '../schema.ts';
 
@@ -15,7 +17,7 @@ export const describeConfigsApi = api({
         // 2 topic, 4 broker, 8 broker logger, 16 client metrics, 32 group.
         resourceType: int8(),
         resourceName: string(),
-        // Null: all keys.
+        // Null selects all keys.
         configurationKeys: array(string(), { nullable: true }),
       }),
     ),
@@ -35,10 +37,10 @@ export const describeConfigsApi = api({
             name: string(),
             value: string({ nullable: true }),
             readOnly: boolean(),
-            // 1 topic, 2 broker, 3 all brokers' default, 4 broker's file, 5 Kafka's default, 8 group.
+            // 1 topic, 2 dynamic broker, 3 dynamic broker default, 4 static broker, 5 default, 8 group.
             configSource: int8({ default: -1, ignorable: true }),
             isSensitive: boolean(),
-            // Where the value would come from otherwise, in order of precedence.
+            // The sources that can supply this value, in order of precedence.
             synonyms: array(struct({ name: string(), value: string({ nullable: true }), source: int8() }), {
               default: [],
               ignorable: true,

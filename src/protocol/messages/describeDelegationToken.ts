@@ -1,6 +1,8 @@
 /**
- * DescribeDelegationToken: which delegation tokens there are (KIP-48). v2 flexible, v3 who has asked for
- * each.
+ * DescribeDelegationToken: lists delegation tokens (KIP-48).
+ *
+ * - v2: flexible
+ * - v3: the requester of each token
  */
 import { api, array, bytes, int16, int32, int64, string, struct } from '../schema.ts';
 
@@ -9,7 +11,7 @@ export const describeDelegationTokenApi = api({
   name: 'DescribeDelegationToken',
   versions: [1, 3],
   flexible: 2,
-  // Null = of every owner.
+  // A null list selects all owners.
   request: struct({
     owners: array(struct({ principalType: string(), principalName: string() }), { nullable: true }),
   }),

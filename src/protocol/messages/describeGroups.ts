@@ -1,7 +1,10 @@
 /**
- * DescribeGroups: state, protocol and members of classic groups.
- * v3 authorized operations, v4 static members (KIP-345), v5 flexible, v6 GROUP_ID_NOT_FOUND with a message
- * (KIP-1043); before that an unknown group is reported as Dead.
+ * DescribeGroups: returns the state, protocol and members of classic groups.
+ *
+ * - v3: authorized operations
+ * - v4: static members (KIP-345)
+ * - v5: flexible
+ * - v6: GROUP_ID_NOT_FOUND with a message (KIP-1043). Earlier versions report an unknown group as Dead.
  */
 import { api, array, boolean, bytes, int16, int32, string, struct } from '../schema.ts';
 
@@ -23,7 +26,8 @@ export const describeGroupsApi = api({
         groupId: string(),
         groupState: string(),
         protocolType: string(),
-        // The chosen assignor; like metadata and assignment below only while the group is Stable.
+        // The selected assignor. Like the member metadata and assignment, it is set only while the group is
+        // Stable.
         protocolData: string(),
         members: array(
           struct({

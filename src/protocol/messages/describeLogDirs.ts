@@ -1,6 +1,10 @@
 /**
- * DescribeLogDirs: sizes of the logs on a broker.
- * v2 flexible, v3 a top-level error, v4 bytes of the volume (KIP-827), v5 cordoned directories.
+ * DescribeLogDirs: returns the sizes of a broker's logs.
+ *
+ * - v2: flexible
+ * - v3: a top-level error
+ * - v4: volume sizes (KIP-827)
+ * - v5: cordoned directories
  */
 import { api, array, boolean, int16, int32, int64, string, struct } from '../schema.ts';
 
@@ -10,7 +14,7 @@ export const describeLogDirsApi = api({
   versions: [1, 5],
   flexible: 2,
   request: struct({
-    // Null: all topics.
+    // Null selects all topics.
     topics: array(struct({ topic: string({ mapKey: true }), partitions: array(int32()) }), {
       nullable: true,
     }),
@@ -30,7 +34,7 @@ export const describeLogDirsApi = api({
                 partitionIndex: int32(),
                 partitionSize: int64(),
                 offsetLag: int64(),
-                // A copy on its way into this directory.
+                // True for a replica that is being moved to this directory.
                 isFutureKey: boolean(),
               }),
             ),

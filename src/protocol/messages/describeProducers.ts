@@ -1,4 +1,4 @@
-/** DescribeProducers: what the partitions remember of their producers (KIP-664). */
+/** DescribeProducers: returns the producer state of partitions (KIP-664). */
 import { api, array, int16, int32, int64, string, struct } from '../schema.ts';
 
 export const describeProducersApi = api({
@@ -26,7 +26,7 @@ export const describeProducersApi = api({
                 lastSequence: int32({ default: -1 }),
                 lastTimestamp: int64({ default: -1 }),
                 coordinatorEpoch: int32(),
-                // -1 without an open transaction.
+                // -1 if there is no open transaction.
                 currentTxnStartOffset: int64({ default: -1 }),
               }),
             ),

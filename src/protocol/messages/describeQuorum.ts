@@ -1,6 +1,8 @@
 /**
- * DescribeQuorum: the leader, voters and observers of the metadata log, and how far each has come.
- * v1 times of the last fetch (KIP-836), v2 error messages, directory ids and nodes (KIP-853).
+ * DescribeQuorum: returns the leader, voters and observers of the metadata log, with their offsets.
+ *
+ * - v1: last fetch times (KIP-836)
+ * - v2: error messages, directory IDs and nodes (KIP-853)
  */
 import { api, array, int16, int32, int64, string, struct, uint16, uuid } from '../schema.ts';
 

@@ -1,6 +1,5 @@
 /**
- * DescribeShareGroupOffsets: how far share groups are (KIP-932). v1 tells how many records they have before
- * them (KIP-1226).
+ * DescribeShareGroupOffsets: returns the start offsets of share groups (KIP-932). v1 adds the lag (KIP-1226).
  */
 import { api, array, int16, int32, int64, string, struct, uuid } from '../schema.ts';
 
@@ -13,7 +12,7 @@ export const describeShareGroupOffsetsApi = api({
     groups: array(
       struct({
         groupId: string(),
-        // Null: all that the group has.
+        // Null selects all topics of the group.
         topics: array(struct({ topicName: string(), partitions: array(int32()) }), { nullable: true }),
       }),
     ),

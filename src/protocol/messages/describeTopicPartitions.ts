@@ -1,4 +1,7 @@
-/** DescribeTopicPartitions: metadata of topics in pages, with the replicas that may lead (KIP-966). */
+/**
+ * DescribeTopicPartitions: returns paginated topic metadata, including the eligible leader replicas
+ * (KIP-966).
+ */
 import { api, array, boolean, int16, int32, string, struct, uuid } from '../schema.ts';
 
 export const describeTopicPartitionsApi = api({
@@ -7,10 +10,10 @@ export const describeTopicPartitionsApi = api({
   versions: [0, 0],
   flexible: 0,
   request: struct({
-    // Empty: all topics.
+    // An empty list selects all topics.
     topics: array(struct({ name: string() })),
     responsePartitionLimit: int32({ default: 2000 }),
-    // Where the page begins; the next one where the response says.
+    // The start of the page. The response contains the cursor for the next page.
     cursor: struct({ topicName: string(), partitionIndex: int32() }, { nullable: true, default: null }),
   }),
   response: struct({

@@ -1,4 +1,4 @@
-/** DescribeTransactions: the state of transactions, from their coordinator (KIP-664). */
+/** DescribeTransactions: returns the state of transactions from their coordinator (KIP-664). */
 import { api, array, int16, int32, int64, string, struct } from '../schema.ts';
 
 export const describeTransactionsApi = api({

@@ -1,4 +1,6 @@
-/** DescribeUserScramCredentials: which users can log in by SCRAM, without their passwords (KIP-554). */
+/**
+ * DescribeUserScramCredentials: lists the users that have SCRAM credentials, without the secrets (KIP-554).
+ */
 import { api, array, int8, int16, int32, string, struct } from '../schema.ts';
 
 export const describeUserScramCredentialsApi = api({
@@ -6,7 +8,7 @@ export const describeUserScramCredentialsApi = api({
   name: 'DescribeUserScramCredentials',
   versions: [0, 0],
   flexible: 0,
-  // Null or empty = all.
+  // A null or empty list selects all users.
   request: struct({ users: array(struct({ name: string() }), { nullable: true }) }),
   response: struct({
     throttleTimeMs: int32({ default: 0 }),

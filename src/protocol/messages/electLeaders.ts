@@ -1,6 +1,8 @@
 /**
- * ElectLeaders: elect the preferred leader, or any living replica when data may be lost (KIP-460).
- * v1 the type of election, v2 flexible.
+ * ElectLeaders: runs a preferred election, or an unclean election that can lose data (KIP-460).
+ *
+ * - v1: the election type
+ * - v2: flexible
  */
 import { api, array, int8, int16, int32, string, struct } from '../schema.ts';
 
@@ -12,7 +14,7 @@ export const electLeadersApi = api({
   request: struct({
     // 0 preferred, 1 unclean.
     electionType: int8({ since: 1, default: 0 }),
-    // Null: all partitions.
+    // Null selects all partitions.
     topicPartitions: array(struct({ topic: string({ mapKey: true }), partitions: array(int32()) }), {
       nullable: true,
     }),

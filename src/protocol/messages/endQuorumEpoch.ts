@@ -1,6 +1,7 @@
 /**
- * EndQuorumEpoch: a leader of the quorum resigns and names who may follow, best first (KIP-595).
- * v1 flexible, directory ids and endpoints (KIP-853).
+ * EndQuorumEpoch: the quorum leader resigns and lists its preferred successors in order (KIP-595).
+ *
+ * - v1: flexible, directory IDs and endpoints (KIP-853)
  */
 import { api, array, int16, int32, string, struct, uint16, uuid } from '../schema.ts';
 

@@ -1,7 +1,10 @@
 /**
- * EndTxn: commit or abort.
- * v2 PRODUCER_FENCED, v3 flexible, v4 TRANSACTION_ABORTABLE, v5 every transaction gets its own epoch
- * (KIP-890).
+ * EndTxn: commits or aborts a transaction.
+ *
+ * - v2: PRODUCER_FENCED
+ * - v3: flexible
+ * - v4: TRANSACTION_ABORTABLE
+ * - v5: a new epoch for every transaction (KIP-890)
  */
 import { api, boolean, int16, int32, int64, string, struct } from '../schema.ts';
 
@@ -19,7 +22,7 @@ export const endTxnApi = api({
   response: struct({
     throttleTimeMs: int32({ default: 0 }),
     errorCode: int16(),
-    // With the epoch, what the next transaction is to use.
+    // The producer ID and epoch for the next transaction.
     producerId: int64({ since: 5, default: -1, ignorable: true }),
     producerEpoch: int16({ since: 5, default: -1, ignorable: true }),
   }),

@@ -1,4 +1,6 @@
-/** ExpireDelegationToken: a delegation token ends, now or later (KIP-48). v2 flexible. */
+/**
+ * ExpireDelegationToken: expires a delegation token immediately or after a period (KIP-48). v2 is flexible.
+ */
 import { api, bytes, int16, int32, int64, struct } from '../schema.ts';
 
 export const expireDelegationTokenApi = api({

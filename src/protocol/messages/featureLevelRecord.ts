@@ -1,4 +1,7 @@
-/** A feature has been set to a level, in the metadata log (KIP-584). A log begins with metadata.version. */
+/**
+ * The metadata record that sets a feature level (KIP-584). A log starts with the record for
+ * `metadata.version`.
+ */
 import { int16, message, string, struct } from '../schema.ts';
 
 export const featureLevelRecord = message({
@@ -8,7 +11,7 @@ export const featureLevelRecord = message({
   flexible: 0,
   struct: struct({
     name: string(),
-    // 0: not in use.
+    // 0 means that the feature is disabled.
     featureLevel: int16(),
   }),
 });

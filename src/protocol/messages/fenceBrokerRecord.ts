@@ -1,4 +1,4 @@
-/** A broker has been fenced, in the metadata log of old; BrokerRegistrationChange has replaced it. */
+/** The legacy metadata record that fences a broker. BrokerRegistrationChangeRecord replaces it. */
 import { int32, int64, message, struct } from '../schema.ts';
 
 export const fenceBrokerRecord = message({

@@ -1,6 +1,8 @@
 /**
- * FetchSnapshot: a piece of a snapshot of the metadata log, for who fell behind its start (KIP-630).
- * v1 directory ids and endpoints (KIP-853).
+ * FetchSnapshot: returns a chunk of a metadata snapshot to a node that is behind the log start offset
+ * (KIP-630).
+ *
+ * - v1: directory IDs and endpoints (KIP-853)
  */
 import { api, array, int16, int32, int64, records, string, struct, uint16, uuid } from '../schema.ts';
 
@@ -42,7 +44,7 @@ export const fetchSnapshotApi = api({
             currentLeader: struct({ leaderId: int32(), leaderEpoch: int32() }, { tag: 0 }),
             size: int64(),
             position: int64(),
-            // Bytes from the position on; batches may be cut at both ends.
+            // The bytes from the requested position. The first and last batches can be partial.
             unalignedRecords: records(),
           }),
         ),

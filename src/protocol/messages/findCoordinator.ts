@@ -1,7 +1,11 @@
 /**
- * FindCoordinator: which broker coordinates a group or a transaction.
- * v1 transactions, v3 flexible, v4 many keys at once (KIP-699), v5 TRANSACTION_ABORTABLE, v6 share groups
- * (KIP-932).
+ * FindCoordinator: returns the broker that coordinates a group or a transaction.
+ *
+ * - v1: transactions
+ * - v3: flexible
+ * - v4: multiple keys (KIP-699)
+ * - v5: TRANSACTION_ABORTABLE
+ * - v6: share groups (KIP-932)
  */
 import { api, array, int8, int16, int32, string, struct } from '../schema.ts';
 

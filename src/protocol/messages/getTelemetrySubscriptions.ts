@@ -1,4 +1,6 @@
-/** GetTelemetrySubscriptions: a client asks which of its metrics it shall push, and how often (KIP-714). */
+/**
+ * GetTelemetrySubscriptions: returns the metrics that a client must push, and the push interval (KIP-714).
+ */
 import { api, array, boolean, int8, int16, int32, string, struct, uuid } from '../schema.ts';
 
 export const getTelemetrySubscriptionsApi = api({
@@ -7,7 +9,7 @@ export const getTelemetrySubscriptionsApi = api({
   versions: [0, 0],
   flexible: 0,
   request: struct({
-    // None with the first request: the answer has one.
+    // The zero UUID in the first request. The response assigns an ID.
     clientInstanceId: uuid(),
   }),
   response: struct({
@@ -19,7 +21,7 @@ export const getTelemetrySubscriptionsApi = api({
     pushIntervalMs: int32(),
     telemetryMaxBytes: int32(),
     deltaTemporality: boolean(),
-    // What the names of metrics begin with; `*` for all.
+    // Metric name prefixes, or `*` for all metrics.
     requestedMetrics: array(string()),
   }),
 });

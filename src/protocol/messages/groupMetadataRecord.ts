@@ -1,4 +1,7 @@
-/** A classic group as of its last rebalance, in __consumer_offsets, framed as the committed offsets are. */
+/**
+ * The `__consumer_offsets` record of a classic group as of its last rebalance. It uses the same framing as
+ * committed offsets.
+ */
 import { array, bytes, int32, int64, message, string, struct } from '../schema.ts';
 
 export const groupMetadataKey = message({
@@ -20,7 +23,7 @@ const memberMetadata = struct({
   assignment: bytes(),
 });
 
-/** v1 rebalance timeout, v2 time of the last change, v3 static members, v4 flexible. */
+/** v1 adds the rebalance timeout, v2 the state timestamp, and v3 static members. v4 is flexible. */
 export const groupMetadataValue = message({
   key: 2,
   name: 'GroupMetadataValue',

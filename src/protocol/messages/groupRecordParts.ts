@@ -1,11 +1,11 @@
-/** What records of several kinds of group in __consumer_offsets have in common. */
+/** The structures that the `__consumer_offsets` records of several group types share. */
 import { array, int32, int64, string, struct, uuid } from '../schema.ts';
 
-/** Keys: of what holds for a group, and for one of its members. */
+/** The keys of group-level and member-level records. */
 export const groupKeyStruct = struct({ groupId: string() });
 export const memberKeyStruct = struct({ groupId: string(), memberId: string() });
 
-/** For which epoch of the group it was said what each member shall have, and when. */
+/** The group epoch and the time at which the target assignment was computed. */
 export const targetAssignmentMetadata = struct({
   assignmentEpoch: int32(),
   assignmentTimestamp: int64({ tag: 0, default: 0, ignorable: true }),

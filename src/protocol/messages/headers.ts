@@ -1,7 +1,7 @@
-/** What stands before the body of every request and response. Which version it has follows from the API. */
+/** The request and response headers. The API and its version determine the header version. */
 import { int16, int32, message, string, struct } from '../schema.ts';
 
-/** v2 flexible. Version 0 is gone with the last API that had it. */
+/** v2 is flexible. v0 was removed along with the last API that used it. */
 export const requestHeader = message({
   name: 'RequestHeader',
   versions: [1, 2],
@@ -10,12 +10,12 @@ export const requestHeader = message({
     requestApiKey: int16(),
     requestApiVersion: int16(),
     correlationId: int32(),
-    // Keeps its length in two bytes, so that any broker can read the header of any ApiVersions request.
+    // The length is always an int16, so that any broker can read the header of any ApiVersions request.
     clientId: string({ nullable: true, flexible: false }),
   }),
 });
 
-/** v1 flexible. */
+/** v1 is flexible. */
 export const responseHeader = message({
   name: 'ResponseHeader',
   versions: [0, 1],

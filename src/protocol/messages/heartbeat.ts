@@ -1,6 +1,8 @@
 /**
- * Heartbeat: a member of a classic group is alive, and learns of rebalances.
- * v3 static members (KIP-345), v4 flexible.
+ * Heartbeat: keeps a classic group member's session alive and notifies it of rebalances.
+ *
+ * - v3: static members (KIP-345)
+ * - v4: flexible
  */
 import { api, int16, int32, string, struct } from '../schema.ts';
 

@@ -1,7 +1,4 @@
-/**
- * IncrementalAlterConfigs: change some keys of a configuration and leave the rest (KIP-339).
- * v1 flexible.
- */
+/** IncrementalAlterConfigs: changes individual configs of a resource (KIP-339). v1 is flexible. */
 import { api, array, boolean, int8, int16, int32, string, struct } from '../schema.ts';
 
 export const incrementalAlterConfigsApi = api({

@@ -1,7 +1,11 @@
 /**
- * InitProducerId: an identity for an idempotent or transactional producer.
- * v2 flexible, v3 a producer may keep its id over an epoch bump (KIP-360), v4 PRODUCER_FENCED, v5
- * TRANSACTION_ABORTABLE. Kafka marks version 6 (two-phase commit, KIP-939) as unstable: not declared.
+ * InitProducerId: returns the ID and epoch for an idempotent or transactional producer.
+ *
+ * - v2: flexible
+ * - v3: epoch bumps that keep the producer ID (KIP-360)
+ * - v4: PRODUCER_FENCED
+ * - v5: TRANSACTION_ABORTABLE
+ * - v6: two-phase commit (KIP-939). It is not declared here, because Kafka marks it as unstable.
  */
 import { api, int16, int32, int64, string, struct } from '../schema.ts';
 
@@ -11,7 +15,7 @@ export const initProducerIdApi = api({
   versions: [0, 5],
   flexible: 2,
   request: struct({
-    // Null for a producer that is only idempotent.
+    // Null for a non-transactional producer.
     transactionalId: string({ nullable: true }),
     transactionTimeoutMs: int32(),
     producerId: int64({ since: 3, default: -1 }),

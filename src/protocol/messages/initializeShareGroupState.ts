@@ -1,4 +1,4 @@
-/** InitializeShareGroupState: a group begins, or begins anew, to read a partition at an offset (KIP-932). */
+/** InitializeShareGroupState: sets or resets the start offset of share partitions (KIP-932). */
 import { api, array, int32, int64, string, struct, uuid } from '../schema.ts';
 import { changeResults } from './shareGroupState.ts';
 
@@ -12,7 +12,7 @@ export const initializeShareGroupStateApi = api({
     topics: array(
       struct({
         topicId: uuid(),
-        // An offset of -1 is left to the first who leads the partition (`share.auto.offset.reset`).
+        // A start offset of -1 lets the partition leader choose it from `share.auto.offset.reset`.
         partitions: array(struct({ partition: int32(), stateEpoch: int32(), startOffset: int64() })),
       }),
     ),

@@ -1,8 +1,13 @@
 /**
- * JoinGroup: enter a classic group, or enter it again in a rebalance.
- * v1 rebalance timeout, v4 the member id is given in a first round (KIP-394), v5 static members (KIP-345), v6
- * flexible, v7 protocol type (KIP-559), v8 reason (KIP-800), v9 the leader may be told to keep the assignment
- * (KIP-814).
+ * JoinGroup: joins a classic group, or rejoins it during a rebalance.
+ *
+ * - v1: rebalance timeout
+ * - v4: MEMBER_ID_REQUIRED (KIP-394)
+ * - v5: static members (KIP-345)
+ * - v6: flexible
+ * - v7: protocol type (KIP-559)
+ * - v8: reason (KIP-800)
+ * - v9: the leader can skip the assignment (KIP-814)
  */
 import { api, array, boolean, bytes, int16, int32, string, struct } from '../schema.ts';
 
@@ -14,7 +19,7 @@ export const joinGroupApi = api({
   request: struct({
     groupId: string(),
     sessionTimeoutMs: int32(),
-    // Version 0 has none: the session timeout stands in for it.
+    // v0 uses the session timeout instead.
     rebalanceTimeoutMs: int32({ since: 1, default: -1, ignorable: true }),
     memberId: string(),
     groupInstanceId: string({ since: 5, nullable: true, default: null }),
@@ -28,12 +33,12 @@ export const joinGroupApi = api({
     errorCode: int16(),
     generationId: int32({ default: -1 }),
     protocolType: string({ since: 7, nullable: true, default: null, ignorable: true }),
-    // Null beside an error; before version 7 that is an empty name.
+    // Null if there is an error. Versions before 7 use an empty string.
     protocolName: string({ nullable: 7 }),
     leader: string(),
     skipAssignment: boolean({ since: 9, default: false }),
     memberId: string(),
-    // Only the leader gets them.
+    // Empty except in the leader's response.
     members: array(
       struct({
         memberId: string(),

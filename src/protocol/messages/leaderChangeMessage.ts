@@ -1,7 +1,4 @@
-/**
- * A new leader of the quorum, as the control record that begins its epoch (KIP-595).
- * v1 directory ids (KIP-853).
- */
+/** The control record that starts a new quorum leader's epoch (KIP-595). v1 adds directory IDs (KIP-853). */
 import { array, int16, int32, message, struct, uuid } from '../schema.ts';
 
 const voter = struct({ voterId: int32(), voterDirectoryId: uuid({ since: 1 }) });

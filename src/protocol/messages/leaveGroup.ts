@@ -1,6 +1,9 @@
 /**
- * LeaveGroup: members leave a classic group at once, without waiting for their session to end.
- * v3 several members, also by instance id (KIP-345), v4 flexible, v5 reason (KIP-800).
+ * LeaveGroup: removes members from a classic group without waiting for their session timeout.
+ *
+ * - v3: multiple members and instance IDs (KIP-345)
+ * - v4: flexible
+ * - v5: reason (KIP-800)
  */
 import { api, array, int16, int32, string, struct } from '../schema.ts';
 

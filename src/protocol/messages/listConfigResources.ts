@@ -1,6 +1,6 @@
 /**
- * ListConfigResources: what has a configuration of its own.
- * v0 client metrics only, v1 any type (KIP-1142).
+ * ListConfigResources: lists the resources that have configs. v0 lists only client metrics, and v1 any type
+ * (KIP-1142).
  */
 import { api, array, int8, int16, int32, string, struct } from '../schema.ts';
 
@@ -10,7 +10,7 @@ export const listConfigResourcesApi = api({
   versions: [0, 1],
   flexible: 0,
   request: struct({
-    // Empty: all types.
+    // An empty list selects all types.
     resourceTypes: array(int8(), { since: 1, default: [] }),
   }),
   response: struct({

@@ -1,6 +1,9 @@
 /**
- * ListGroups: the groups that this broker coordinates.
- * v3 flexible, v4 filter and field for the state (KIP-518), v5 for the type, classic or consumer (KIP-848).
+ * ListGroups: lists the groups that a broker coordinates.
+ *
+ * - v3: flexible
+ * - v4: the group state and a filter for it (KIP-518)
+ * - v5: the group type and a filter for it (KIP-848)
  */
 import { api, array, int16, int32, string, struct } from '../schema.ts';
 
@@ -10,7 +13,7 @@ export const listGroupsApi = api({
   versions: [0, 5],
   flexible: 3,
   request: struct({
-    // An empty filter lets everything through.
+    // An empty filter matches all groups.
     statesFilter: array(string(), { since: 4, default: [] }),
     typesFilter: array(string(), { since: 5, default: [] }),
   }),

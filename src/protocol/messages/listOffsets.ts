@@ -1,7 +1,12 @@
 /**
- * ListOffsets: the offset at a timestamp, or at one of the marks below.
- * v2 isolation level, v4 leader epochs, v5 OFFSET_NOT_AVAILABLE, v6 flexible, v7 to v9 and v11 more marks,
- * v10 a timeout for tiered storage (KIP-1075).
+ * ListOffsets: returns the offset for a timestamp or for a special value such as earliest or latest.
+ *
+ * - v2: isolation level
+ * - v4: leader epochs
+ * - v5: OFFSET_NOT_AVAILABLE
+ * - v6: flexible
+ * - v7 to v9 and v11: more special values
+ * - v10: a timeout for tiered storage (KIP-1075)
  */
 import { api, array, int8, int16, int32, int64, string, struct } from '../schema.ts';
 
@@ -11,7 +16,7 @@ export const listOffsetsApi = api({
   versions: [1, 11],
   flexible: 6,
   request: struct({
-    // -1 is a consumer.
+    // -1 for a consumer.
     replicaId: int32(),
     isolationLevel: int8({ since: 2, default: 0 }),
     topics: array(
@@ -21,8 +26,8 @@ export const listOffsetsApi = api({
           struct({
             partitionIndex: int32(),
             currentLeaderEpoch: int32({ since: 4, default: -1, ignorable: true }),
-            // -1 latest, -2 earliest, -3 of the largest timestamp (v7), -4 earliest local (v8),
-            // -5 latest tiered (v9), -6 earliest not yet tiered (v11).
+            // -1 latest, -2 earliest, -3 max timestamp (v7), -4 earliest local (v8), -5 latest tiered (v9),
+            // -6 earliest pending upload (v11).
             timestamp: int64(),
           }),
         ),
@@ -40,7 +45,7 @@ export const listOffsetsApi = api({
             partitionIndex: int32(),
             errorCode: int16(),
             timestamp: int64({ default: -1 }),
-            // -1 when no record is that young.
+            // -1 if there is no record at or after the timestamp.
             offset: int64({ default: -1 }),
             leaderEpoch: int32({ since: 4, default: -1 }),
           }),

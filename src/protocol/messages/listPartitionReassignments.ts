@@ -1,4 +1,4 @@
-/** ListPartitionReassignments: the moves under way (KIP-455). */
+/** ListPartitionReassignments: lists the reassignments in progress (KIP-455). */
 import { api, array, int16, int32, string, struct } from '../schema.ts';
 
 export const listPartitionReassignmentsApi = api({
@@ -8,7 +8,7 @@ export const listPartitionReassignmentsApi = api({
   flexible: 0,
   request: struct({
     timeoutMs: int32({ default: 60_000 }),
-    // Null: all of them.
+    // Null selects all topics.
     topics: array(struct({ name: string(), partitionIndexes: array(int32()) }), {
       nullable: true,
       default: null,

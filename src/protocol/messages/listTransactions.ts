@@ -1,6 +1,8 @@
 /**
- * ListTransactions: the transactions that this broker coordinates (KIP-664).
- * v1 filter by duration (KIP-994), v2 by a pattern (KIP-1152).
+ * ListTransactions: lists the transactions that a broker coordinates (KIP-664).
+ *
+ * - v1: a duration filter (KIP-994)
+ * - v2: a pattern filter (KIP-1152)
  */
 import { api, array, int16, int32, int64, string, struct } from '../schema.ts';
 
@@ -12,7 +14,7 @@ export const listTransactionsApi = api({
   request: struct({
     stateFilters: array(string(), { default: [] }),
     producerIdFilters: array(int64(), { default: [] }),
-    // Milliseconds; -1 lets everything through.
+    // In milliseconds. -1 disables the filter.
     durationFilter: int64({ since: 1, default: -1 }),
     transactionalIdPattern: string({ since: 2, nullable: true, default: null }),
   }),

@@ -1,8 +1,16 @@
 /**
- * Metadata: brokers, topics and who leads each partition.
- * v0 asks for all topics with an empty list, v1 with null. v1 racks, controller and internal topics, v2
- * cluster id, v4 auto-creation as a choice, v5 offline replicas, v7 leader epochs, v8 authorized operations,
- * v9 flexible, v10 topic ids in the response, v12 in the request too, v13 a top-level error (KIP-1102).
+ * Metadata: returns the brokers, the topics and the leader of each partition.
+ *
+ * - v1: racks, the controller and internal topics
+ * - v2: cluster ID
+ * - v4: optional auto-creation
+ * - v5: offline replicas
+ * - v7: leader epochs
+ * - v8: authorized operations
+ * - v9: flexible
+ * - v10: topic IDs in the response
+ * - v12: topic IDs in the request
+ * - v13: a top-level error (KIP-1102)
  */
 import { api, array, boolean, int16, int32, string, struct, uuid } from '../schema.ts';
 
@@ -12,11 +20,11 @@ export const metadataApi = api({
   versions: [0, 13],
   flexible: 9,
   request: struct({
-    // Null: all topics. In version 0 an empty list says the same.
+    // Null selects all topics. In v0, an empty list does.
     topics: array(
       struct({
         topicId: uuid({ since: 10, ignorable: true }),
-        // Null when the topic is asked for by id, which brokers serve since version 12.
+        // Null if the topic is requested by ID, which brokers support from v12.
         name: string({ nullable: 10 }),
       }),
       { nullable: 1 },
@@ -40,7 +48,7 @@ export const metadataApi = api({
     topics: array(
       struct({
         errorCode: int16(),
-        // Null when a topic asked for by id is not known.
+        // Null if the requested topic ID is unknown.
         name: string({ nullable: 12, mapKey: true }),
         topicId: uuid({ since: 10, ignorable: true }),
         isInternal: boolean({ since: 1, default: false, ignorable: true }),
@@ -55,7 +63,7 @@ export const metadataApi = api({
             offlineReplicas: array(int32(), { since: 5, ignorable: true }),
           }),
         ),
-        // A bit per operation; the lowest number when it was not asked for.
+        // One bit per operation, or the minimum int32 if not requested.
         topicAuthorizedOperations: int32({ since: 8, default: -0x80000000 }),
       }),
     ),

@@ -1,4 +1,4 @@
-/** Nothing, in the metadata log: written now and then so that its high watermark moves (KIP-835). */
+/** An empty metadata record, written periodically to advance the high watermark (KIP-835). */
 import { message, struct } from '../schema.ts';
 
 export const noOpRecord = message({

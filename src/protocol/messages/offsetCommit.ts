@@ -1,7 +1,12 @@
 /**
- * OffsetCommit: how far a group has processed its partitions.
- * v5 without a retention time, v6 leader epochs, v7 static members (KIP-345), v8 flexible, v9 also for
- * KIP-848 groups, v10 topic ids instead of names.
+ * OffsetCommit: commits a group's offsets.
+ *
+ * - v5: no retention time
+ * - v6: leader epochs
+ * - v7: static members (KIP-345)
+ * - v8: flexible
+ * - v9: consumer groups (KIP-848)
+ * - v10: topic IDs instead of names
  */
 import { api, array, int16, int32, int64, string, struct, uuid } from '../schema.ts';
 
@@ -12,7 +17,7 @@ export const offsetCommitApi = api({
   flexible: 8,
   request: struct({
     groupId: string(),
-    // -1 and no member: a client that assigns its partitions itself.
+    // A client with manually assigned partitions sends -1 and no member ID.
     generationIdOrMemberEpoch: int32({ default: -1, ignorable: true }),
     memberId: string({ ignorable: true }),
     groupInstanceId: string({ since: 7, nullable: true, default: null }),

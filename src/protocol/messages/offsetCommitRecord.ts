@@ -1,6 +1,6 @@
 /**
- * A committed offset, in __consumer_offsets. Key: int16 key of this message, then its bytes in version 0.
- * Value: int16 version, then its bytes; none when the offset is gone.
+ * The `__consumer_offsets` record of a committed offset. The key is the int16 record type followed by the key
+ * message in v0. The value is the int16 version followed by the value message, or null for a deleted offset.
  */
 import { int32, int64, message, string, struct, uuid } from '../schema.ts';
 
@@ -16,7 +16,10 @@ export const offsetCommitKey = message({
   }),
 });
 
-/** v1 expiry (only there), v3 leader epochs, v4 flexible with topic ids. Kafka 4.4 writes version 3 or 4. */
+/**
+ * Only v1 has an expiration timestamp. v3 adds leader epochs. v4 is flexible and adds topic IDs. Kafka 4.4
+ * writes v3 or v4.
+ */
 export const offsetCommitValue = message({
   key: 1,
   name: 'OffsetCommitValue',

@@ -1,4 +1,4 @@
-/** OffsetDelete: forget committed offsets of partitions that the group does not read (KIP-496). */
+/** OffsetDelete: deletes committed offsets of topics that the group does not subscribe to (KIP-496). */
 import { api, array, int16, int32, string, struct } from '../schema.ts';
 
 export const offsetDeleteApi = api({

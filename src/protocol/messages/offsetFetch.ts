@@ -1,7 +1,13 @@
 /**
- * OffsetFetch: the committed offsets of groups.
- * v2 null asks for all topics, and errors of the group as a whole; v5 leader epochs, v6 flexible, v7 may wait
- * for transactions (KIP-447), v8 several groups (KIP-709), v9 KIP-848 members, v10 topic ids.
+ * OffsetFetch: returns the committed offsets of groups.
+ *
+ * - v2: null selects all topics, and a group-level error
+ * - v5: leader epochs
+ * - v6: flexible
+ * - v7: stable offsets (KIP-447)
+ * - v8: multiple groups (KIP-709)
+ * - v9: consumer group members (KIP-848)
+ * - v10: topic IDs
  */
 import { api, array, boolean, int16, int32, int64, string, struct, uuid } from '../schema.ts';
 
@@ -12,7 +18,7 @@ export const offsetFetchApi = api({
   flexible: 6,
   request: struct({
     groupId: string({ until: 7, default: '' }),
-    // Null: all topics with a committed offset.
+    // Null selects all topics with a committed offset.
     topics: array(struct({ name: string(), partitionIndexes: array(int32()) }), {
       until: 7,
       nullable: 2,
@@ -34,7 +40,7 @@ export const offsetFetchApi = api({
       }),
       { since: 8, default: [] },
     ),
-    // UNSTABLE_OFFSET_COMMIT while a transaction that commits offsets is open.
+    // If true, an offset with a pending transactional commit returns UNSTABLE_OFFSET_COMMIT.
     requireStable: boolean({ since: 7, default: false }),
   }),
   response: struct({

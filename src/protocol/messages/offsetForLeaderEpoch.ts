@@ -1,6 +1,9 @@
 /**
- * OffsetForLeaderEpoch: where a leader's epoch ended, to cut logs where they diverge (KIP-101, KIP-320).
- * v3 replica id, v4 flexible.
+ * OffsetForLeaderEpoch: returns the end offset of a leader epoch, which is used to truncate diverging logs
+ * (KIP-101, KIP-320).
+ *
+ * - v3: replica ID
+ * - v4: flexible
  */
 import { api, array, int16, int32, int64, string, struct } from '../schema.ts';
 
@@ -10,7 +13,7 @@ export const offsetForLeaderEpochApi = api({
   versions: [2, 4],
   flexible: 4,
   request: struct({
-    // -1 is a consumer, -2 one that may see past the high watermark.
+    // -1 for a consumer, or -2 for a debug client that can read past the high watermark.
     replicaId: int32({ since: 3, default: -2, ignorable: true }),
     topics: array(
       struct({
@@ -35,7 +38,7 @@ export const offsetForLeaderEpochApi = api({
             errorCode: int16(),
             partition: int32(),
             leaderEpoch: int32({ default: -1, ignorable: true }),
-            // -1 when the epoch is not known.
+            // -1 if the epoch is unknown.
             endOffset: int64({ default: -1 }),
           }),
         ),

@@ -1,6 +1,8 @@
 /**
- * What has changed of a partition, in the metadata log (KIP-631): a new leader means a new leader epoch.
- * v1 log directories (KIP-858), v2 replicas that may lead without being in sync (KIP-966).
+ * The metadata record for a change to a partition (KIP-631). A new leader implies a new leader epoch.
+ *
+ * - v1: log directories (KIP-858)
+ * - v2: eligible leader replicas (KIP-966)
  */
 import { array, int8, int32, message, struct, uuid } from '../schema.ts';
 
@@ -12,7 +14,7 @@ export const partitionChangeRecord = message({
   struct: struct({
     partitionId: int32({ default: -1 }),
     topicId: uuid(),
-    // Null everywhere here: unchanged.
+    // In this record, null means unchanged.
     isr: array(int32(), { tag: 0, nullable: true, default: null }),
     // -2 unchanged, -1 none.
     leader: int32({ tag: 1, default: -2 }),

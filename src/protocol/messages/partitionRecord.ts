@@ -1,6 +1,8 @@
 /**
- * A partition as it is created, in the metadata log (KIP-631).
- * v1 log directories (KIP-858), v2 replicas that may lead without being in sync (KIP-966).
+ * The metadata record for a new partition (KIP-631).
+ *
+ * - v1: log directories (KIP-858)
+ * - v2: eligible leader replicas (KIP-966)
  */
 import { array, int8, int32, message, struct, uuid } from '../schema.ts';
 
@@ -21,7 +23,7 @@ export const partitionRecord = message({
     // 1 while recovering from an unclean election (KIP-704).
     leaderRecoveryState: int8({ tag: 0 }),
     leaderEpoch: int32({ default: -1 }),
-    // Counts every change of the partition; what AlterPartition compares.
+    // Increases with every change to the partition. AlterPartition uses it to detect stale requests.
     partitionEpoch: int32({ default: -1 }),
     directories: array(uuid(), { since: 1 }),
     eligibleLeaderReplicas: array(int32(), { since: 2, tag: 1, nullable: true, default: null }),

@@ -1,12 +1,22 @@
 /**
- * Produce: record batches for partitions, by their leaders.
- * v4 may answer KAFKA_STORAGE_ERROR, v5 log start offset, v7 zstd, v8 errors per record (KIP-467), v9
- * flexible, v10 tells the new leader (KIP-951), v11 TRANSACTION_ABORTABLE, v12 adds partitions to the
- * transaction by itself (KIP-890), v13 topic ids instead of names (KIP-516). acks=0 has no response at all.
+ * Produce: appends record batches to partitions on their leaders. A request with acks=0 has no response.
+ *
+ * - v4: KAFKA_STORAGE_ERROR
+ * - v5: log start offset
+ * - v7: zstd
+ * - v8: per-record errors (KIP-467)
+ * - v9: flexible
+ * - v10: leader hints (KIP-951)
+ * - v11: TRANSACTION_ABORTABLE
+ * - v12: partitions are added to the transaction implicitly (KIP-890)
+ * - v13: topic IDs instead of names (KIP-516)
  */
 import { api, array, int16, int32, int64, records, string, struct, uuid } from '../schema.ts';
 
-/** Versions 0 to 2 are advertised but not served: librdkafka doubts the broker without them (KAFKA-18659). */
+/**
+ * Versions 0 to 2 are advertised but not served, because librdkafka's feature detection depends on them
+ * (KAFKA-18659).
+ */
 export const produceApi = api({
   key: 0,
   name: 'Produce',
@@ -15,7 +25,7 @@ export const produceApi = api({
   flexible: 9,
   request: struct({
     transactionalId: string({ nullable: true, default: null }),
-    // -1 all in-sync replicas, 1 the leader, 0 nobody.
+    // -1 waits for all in-sync replicas, 1 for the leader, and 0 does not wait.
     acks: int16(),
     timeoutMs: int32(),
     topicData: array(
@@ -39,7 +49,7 @@ export const produceApi = api({
             // -1 when the topic keeps the producer's timestamps.
             logAppendTimeMs: int64({ default: -1, ignorable: true }),
             logStartOffset: int64({ since: 5, default: -1, ignorable: true }),
-            // Which records made the whole batch fail.
+            // The records that caused the batch to be rejected.
             recordErrors: array(
               struct({
                 batchIndex: int32(),

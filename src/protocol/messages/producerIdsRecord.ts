@@ -1,4 +1,4 @@
-/** A block of producer ids has been given to a broker, in the metadata log (KIP-730). */
+/** The metadata record that allocates a block of producer IDs to a broker (KIP-730). */
 import { int32, int64, message, struct } from '../schema.ts';
 
 export const producerIdsRecord = message({
@@ -9,7 +9,7 @@ export const producerIdsRecord = message({
   struct: struct({
     brokerId: int32(),
     brokerEpoch: int64({ default: -1 }),
-    // Where the next block begins.
+    // The first ID of the next block.
     nextProducerId: int64(),
   }),
 });

@@ -1,4 +1,4 @@
-/** PushTelemetry: the metrics that a client was asked for, as OpenTelemetry encodes them (KIP-714). */
+/** PushTelemetry: sends a client's subscribed metrics in OpenTelemetry format (KIP-714). */
 import { api, boolean, bytes, int8, int16, int32, struct, uuid } from '../schema.ts';
 
 export const pushTelemetryApi = api({

@@ -1,5 +1,5 @@
 /**
- * ReadShareGroupState: who leads a partition now asks how far a group is, and shuts out who led it before
+ * ReadShareGroupState: a partition leader reads a share partition's state, which fences earlier leaders
  * (KIP-932).
  */
 import { api, array, int32, int64, string, struct, uuid } from '../schema.ts';

@@ -1,6 +1,6 @@
 /**
- * ReadShareGroupStateSummary: how far a group is in a partition, without its records (KIP-932). v1 counts
- * those that are done.
+ * ReadShareGroupStateSummary: returns a share partition's state without its batches (KIP-932). v1 adds the
+ * number of completed records.
  */
 import { api, array, int32, int64, string, struct, uuid } from '../schema.ts';
 import { partitionResult } from './shareGroupState.ts';

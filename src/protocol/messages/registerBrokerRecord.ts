@@ -1,6 +1,9 @@
 /**
- * A broker has registered, in the metadata log (KIP-631).
- * v1 controlled shutdown, v3 log directories (KIP-858), v4 cordoned ones.
+ * The metadata record for a broker registration (KIP-631).
+ *
+ * - v1: controlled shutdown
+ * - v3: log directories (KIP-858)
+ * - v4: cordoned log directories
  */
 import { array, boolean, int16, int32, int64, message, string, struct, uint16, uuid } from '../schema.ts';
 

@@ -1,4 +1,4 @@
-/** An ACL has been deleted, in the metadata log (KIP-801). */
+/** The metadata record that deletes an ACL (KIP-801). */
 import { message, struct, uuid } from '../schema.ts';
 
 export const removeAccessControlEntryRecord = message({

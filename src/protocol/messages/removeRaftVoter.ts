@@ -1,4 +1,4 @@
-/** RemoveRaftVoter: a node votes for the controller no longer (KIP-853). */
+/** RemoveRaftVoter: removes a voter from the controller quorum (KIP-853). */
 import { api, int16, int32, string, struct, uuid } from '../schema.ts';
 
 export const removeRaftVoterApi = api({

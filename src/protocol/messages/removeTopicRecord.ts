@@ -1,4 +1,4 @@
-/** A topic and all its partitions are gone, in the metadata log (KIP-631). */
+/** The metadata record that deletes a topic and all its partitions (KIP-631). */
 import { message, struct, uuid } from '../schema.ts';
 
 export const removeTopicRecord = message({

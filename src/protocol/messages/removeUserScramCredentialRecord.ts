@@ -1,4 +1,4 @@
-/** A user can no longer log in by SCRAM, in the metadata log (KIP-900). */
+/** The metadata record that deletes a user's SCRAM credential (KIP-900). */
 import { int8, message, string, struct } from '../schema.ts';
 
 export const removeUserScramCredentialRecord = message({

@@ -1,4 +1,4 @@
-/** RenewDelegationToken: a delegation token is good for longer (KIP-48). v2 flexible. */
+/** RenewDelegationToken: extends the lifetime of a delegation token (KIP-48). v2 is flexible. */
 import { api, bytes, int16, int32, int64, struct } from '../schema.ts';
 
 export const renewDelegationTokenApi = api({

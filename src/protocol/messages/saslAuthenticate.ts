@@ -1,6 +1,8 @@
 /**
- * SaslAuthenticate: the tokens of the chosen mechanism, as often as it needs (KIP-152).
- * v1 the session may end (KIP-368), v2 flexible.
+ * SaslAuthenticate: exchanges one round of tokens for the selected mechanism (KIP-152).
+ *
+ * - v1: session lifetime (KIP-368)
+ * - v2: flexible
  */
 import { api, bytes, int16, int64, string, struct } from '../schema.ts';
 

@@ -1,6 +1,6 @@
 /**
- * SaslHandshake: choose how to authenticate. Never flexible.
- * v1 goes on with SaslAuthenticate (KIP-152); v0 goes on with bare tokens on the wire.
+ * SaslHandshake: selects the SASL mechanism. After v0, raw tokens follow on the connection. After v1,
+ * SaslAuthenticate requests follow (KIP-152). No version is flexible.
  */
 import { api, array, int16, string, struct } from '../schema.ts';
 
@@ -12,7 +12,7 @@ export const saslHandshakeApi = api({
   request: struct({ mechanism: string() }),
   response: struct({
     errorCode: int16(),
-    // What the broker offers.
+    // The mechanisms that the broker has enabled.
     mechanisms: array(string()),
   }),
 });

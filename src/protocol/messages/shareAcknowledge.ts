@@ -1,6 +1,6 @@
 /**
- * ShareAcknowledge: what became of records, from a member that takes no others with it (KIP-932). v2 renews
- * locks (KIP-1222).
+ * ShareAcknowledge: acknowledges records without fetching new ones (KIP-932). v2 adds lock renewal
+ * (KIP-1222).
  */
 import { api, array, boolean, int16, int32, string, struct, uuid } from '../schema.ts';
 import { acknowledgementBatches, leaderIdAndEpoch, nodeEndpoints } from './acknowledgementBatches.ts';

@@ -1,7 +1,8 @@
 /**
- * ShareFetch: a member of a share group takes records, and tells what became of those before (KIP-932). v2 a
- * limit that counts records exactly, and locks that are renewed (KIP-1206, KIP-1222). Version 0 was an early
- * one, and is gone.
+ * ShareFetch: acquires records for a share group member and acknowledges earlier ones (KIP-932).
+ *
+ * - v0: early access, now removed
+ * - v2: a strict record limit and lock renewal (KIP-1206, KIP-1222)
  */
 import { api, array, boolean, int8, int16, int32, int64, records, string, struct, uuid } from '../schema.ts';
 import { acknowledgementBatches, leaderIdAndEpoch, nodeEndpoints } from './acknowledgementBatches.ts';
@@ -21,7 +22,7 @@ export const shareFetchApi = api({
     maxBytes: int32({ default: 0x7fffffff }),
     maxRecords: int32(),
     batchSize: int32(),
-    // 0: whole batches, also beyond `maxRecords`; 1: never more than that.
+    // 0 acquires whole batches, even beyond `maxRecords`. 1 never exceeds `maxRecords`.
     shareAcquireMode: int8({ since: 2, default: 0, ignorable: true }),
     isRenewAck: boolean({ since: 2, default: false }),
     topics: array(

@@ -1,4 +1,6 @@
-/** ShareGroupDescribe: members of a share group (KIP-932). Version 0 was an early one, and is gone. */
+/**
+ * ShareGroupDescribe: returns the members of a share group (KIP-932). The early access version 0 was removed.
+ */
 import { api, array, boolean, int16, int32, string, struct, uuid } from '../schema.ts';
 
 export const shareGroupDescribeApi = api({

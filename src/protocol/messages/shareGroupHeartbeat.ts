@@ -1,6 +1,6 @@
 /**
- * ShareGroupHeartbeat: join, stay in, and leave a share group (KIP-932). Version 0 was an early one, and is
- * gone.
+ * ShareGroupHeartbeat: joins, stays in or leaves a share group (KIP-932). The early access version 0 was
+ * removed.
  */
 import { api, array, int16, int32, string, struct, uuid } from '../schema.ts';
 
@@ -14,7 +14,7 @@ export const shareGroupHeartbeatApi = api({
     memberId: string(),
     // 0 joins, -1 leaves.
     memberEpoch: int32(),
-    // From here on, null means: as in the last heartbeat.
+    // In the following fields, null means unchanged since the last heartbeat.
     rackId: string({ nullable: true, default: null }),
     subscribedTopicNames: array(string(), { nullable: true, default: null }),
   }),
@@ -25,7 +25,7 @@ export const shareGroupHeartbeatApi = api({
     memberId: string({ nullable: true, default: null }),
     memberEpoch: int32(),
     heartbeatIntervalMs: int32(),
-    // Null when it has not changed.
+    // Null if unchanged.
     assignment: struct(
       { topicPartitions: array(struct({ topicId: uuid(), partitions: array(int32()) })) },
       { nullable: true, default: null },

@@ -1,6 +1,6 @@
 /**
- * What a share group (KIP-932) consists of, in __consumer_offsets. How far it is stands in
- * __share_group_state.
+ * The `__consumer_offsets` records of a share group (KIP-932). Its delivery state is stored in
+ * `__share_group_state`.
  */
 import { array, int8, int32, int64, message, string, struct, uuid } from '../schema.ts';
 import {
@@ -18,7 +18,7 @@ export const shareGroupMemberMetadataKey = message({
   struct: memberKeyStruct,
 });
 
-/** What a member says of itself. */
+/** A member's subscription and client details. */
 export const shareGroupMemberMetadataValue = message({
   key: 10,
   name: 'ShareGroupMemberMetadataValue',
@@ -72,7 +72,7 @@ export const shareGroupTargetAssignmentMemberKey = message({
   struct: memberKeyStruct,
 });
 
-/** What a member shall have. */
+/** A member's target assignment. */
 export const shareGroupTargetAssignmentMemberValue = message({
   key: 13,
   name: 'ShareGroupTargetAssignmentMemberValue',
@@ -89,7 +89,7 @@ export const shareGroupCurrentMemberAssignmentKey = message({
   struct: memberKeyStruct,
 });
 
-/** What a member has. */
+/** A member's current assignment. */
 export const shareGroupCurrentMemberAssignmentValue = message({
   key: 14,
   name: 'ShareGroupCurrentMemberAssignmentValue',
@@ -113,7 +113,7 @@ export const shareGroupStatePartitionMetadataKey = message({
 
 const topicPartitionsInfo = struct({ topicId: uuid(), topicName: string(), partitions: array(int32()) });
 
-/** In which partitions the group has a state, and where it is about to get or lose one. */
+/** The partitions whose share state is initialized, being initialized or being deleted. */
 export const shareGroupStatePartitionMetadataValue = message({
   key: 15,
   name: 'ShareGroupStatePartitionMetadataValue',

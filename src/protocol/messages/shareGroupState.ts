@@ -1,10 +1,7 @@
-/**
- * What the coordinator of share partitions is told and asked of one: fields that its five requests have in
- * common.
- */
+/** The structures that the five share coordinator APIs share. */
 import { array, int8, int16, int32, int64, string, struct, uuid } from '../schema.ts';
 
-/** How far delivery is: 0 available, 2 acknowledged, 4 archived. */
+/** The delivery states are 0 available, 2 acknowledged and 4 archived. */
 export const stateBatches = array(
   struct({ firstOffset: int64(), lastOffset: int64(), deliveryState: int8(), deliveryCount: int16() }),
 );
@@ -15,7 +12,7 @@ const result = {
   errorMessage: string({ nullable: true, default: null }),
 };
 
-/** The answer of those that only change something. */
+/** The response of the APIs that return only an error per partition. */
 export const changeResults = struct({
   results: array(struct({ topicId: uuid(), partitions: array(struct(result)) })),
 });

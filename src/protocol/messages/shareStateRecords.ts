@@ -1,6 +1,6 @@
 /**
- * How far a share group is in a partition (KIP-932), in __share_group_state: a snapshot, and what has changed
- * since then. The next snapshot makes both obsolete.
+ * The `__share_group_state` records of a share partition (KIP-932): a snapshot and the updates after it. The
+ * next snapshot supersedes both.
  */
 import { int32, int64, message, string, struct, uuid } from '../schema.ts';
 import { stateBatches } from './shareGroupState.ts';

@@ -1,4 +1,4 @@
-/** The control record at the end of a snapshot, which is incomplete without it (KIP-630). */
+/** The control record at the end of a snapshot. A snapshot without it is incomplete (KIP-630). */
 import { int16, message, struct } from '../schema.ts';
 
 export const snapshotFooterRecord = message({

@@ -1,4 +1,4 @@
-/** The control record at the head of a snapshot (KIP-630). */
+/** The control record at the start of a snapshot (KIP-630). */
 import { int16, int64, message, struct } from '../schema.ts';
 
 export const snapshotHeaderRecord = message({

@@ -1,6 +1,7 @@
 /**
- * StreamsGroupDescribe: members and topology of a group of Kafka Streams (KIP-1071).
- * v1 the whole topology (KIP-1331) and the assignor (KIP-1357).
+ * StreamsGroupDescribe: returns the members and topology of a streams group (KIP-1071).
+ *
+ * - v1: the full topology description (KIP-1331) and the assignor (KIP-1357)
  */
 import { api, array, boolean, int8, int16, int32, string, struct } from '../schema.ts';
 import {
@@ -76,7 +77,7 @@ export const streamsGroupDescribeApi = api({
         ),
         authorizedOperations: int32({ default: -0x80000000 }),
         topologyDescription: struct(topologyDescription, { since: 1, nullable: true, default: null }),
-        // 0 not asked for, 1 not kept, 2 it failed, 3 it is there.
+        // 0 not requested, 1 not stored, 2 error, 3 available.
         topologyDescriptionStatus: int8({ since: 1, default: 0 }),
         assignorName: string({ since: 1, nullable: true, default: null, ignorable: true }),
       }),

@@ -1,7 +1,8 @@
 /**
- * StreamsGroupHeartbeat: an instance of Kafka Streams joins, stays in, and leaves a group whose tasks the
- * coordinator assigns (KIP-1071). v1 how far a state may be behind and still be taken for restored; whether
- * the coordinator wants the whole topology (KIP-1331).
+ * StreamsGroupHeartbeat: joins, stays in or leaves a streams group, whose tasks the coordinator assigns
+ * (KIP-1071).
+ *
+ * - v1: the acceptable recovery lag, and requests for the full topology description (KIP-1331)
  */
 import { api, array, boolean, int8, int16, int32, int64, string, struct } from '../schema.ts';
 import { endpoint, keyValues, subtopology, taskIds, taskOffset } from './streamsGroupParts.ts';
@@ -16,19 +17,19 @@ export const streamsGroupHeartbeatApi = api({
   request: struct({
     groupId: string(),
     memberId: string(),
-    // 0 joins, -1 leaves, -2 leaves as a static member that will be back.
+    // 0 joins, -1 leaves, and -2 leaves temporarily as a static member.
     memberEpoch: int32(),
     endpointInformationEpoch: int32(),
-    // From here on, null and -1 mean: as in the last heartbeat.
+    // In the following fields, null and -1 mean unchanged since the last heartbeat.
     instanceId: string({ nullable: true, default: null }),
     rackId: string({ nullable: true, default: null }),
     rebalanceTimeoutMs: int32({ default: -1 }),
-    // Only of one that joins.
+    // Sent only when joining.
     topology: struct(
       { epoch: int32(), subtopologies: array(subtopology) },
       { nullable: true, default: null },
     ),
-    // What the member has now: how it acknowledges a revocation.
+    // The tasks that the member owns. Omitting a task acknowledges its revocation.
     activeTasks: array(taskIds, { nullable: true, default: null }),
     standbyTasks: array(taskIds, { nullable: true, default: null }),
     warmupTasks: array(taskIds, { nullable: true, default: null }),
@@ -51,7 +52,7 @@ export const streamsGroupHeartbeatApi = api({
     taskOffsetIntervalMs: int32(),
     acceptableRecoveryLag: int64({ since: 1, default: -1, ignorable: true }),
     status: array(struct({ statusCode: int8(), statusDetail: string() }), { nullable: true }),
-    // Null when they have not changed.
+    // Null if unchanged.
     activeTasks: array(taskIds, { nullable: true, default: null }),
     standbyTasks: array(taskIds, { nullable: true, default: null }),
     warmupTasks: array(taskIds, { nullable: true, default: null }),

@@ -1,12 +1,15 @@
-/** What the messages and records of groups of Kafka Streams (KIP-1071) have in common. */
+/** The structures that the messages and records of streams groups share (KIP-1071). */
 import { array, int8, int16, int32, int64, string, struct, uint16 } from '../schema.ts';
 
 export const keyValues = struct({ key: string(), value: string() });
 
-/** Where an instance answers interactive queries. */
+/** The address at which an instance serves interactive queries. */
 export const endpoint = { host: string(), port: uint16() };
 
-/** A topic that the coordinator creates. 0 partitions or replicas: as many as follow from the rest. */
+/**
+ * An internal topic that the coordinator creates. A partition count or replication factor of 0 lets the
+ * coordinator choose.
+ */
 export const topicInfo = struct({
   name: string(),
   partitions: int32(),
@@ -14,13 +17,13 @@ export const topicInfo = struct({
   topicConfigs: array(keyValues),
 });
 
-/** The parts of a subtopology, one for each partition that it reads. */
+/** The tasks of a subtopology, one for each partition that it reads. */
 export const taskIds = struct({ subtopologyId: string(), partitions: array(int32()) });
 
-/** How far a task's state is restored, in offsets of all its changelogs together. */
+/** A task's restore progress, as the sum of the offsets of its changelogs. */
 export const taskOffset = struct({ subtopologyId: string(), partition: int32(), offset: int64() });
 
-/** What a subtopology reads, writes and keeps, as the client has built it. */
+/** A subtopology's source, repartition and changelog topics, as the client built it. */
 export const subtopology = struct({
   subtopologyId: string(),
   sourceTopics: array(string()),
@@ -28,7 +31,7 @@ export const subtopology = struct({
   stateChangelogTopics: array(topicInfo),
   repartitionSinkTopics: array(string()),
   repartitionSourceTopics: array(topicInfo),
-  // Topics that must have equally many partitions, by their places in the lists above.
+  // The topics that must have the same partition count, as indexes into the lists above.
   copartitionGroups: array(
     struct({
       sourceTopics: array(int16()),
@@ -48,7 +51,7 @@ const node = struct({
   successors: array(string()),
 });
 
-/** Every node of a topology, for people who look at it (KIP-1331). */
+/** The full topology with all its nodes, for display (KIP-1331). */
 export const topologyDescription = {
   subtopologies: array(struct({ subtopologyId: string(), nodes: array(node) })),
   globalStores: array(struct({ source: node, processor: node })),

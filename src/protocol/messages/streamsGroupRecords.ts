@@ -1,6 +1,6 @@
 /**
- * What a group of Kafka Streams (KIP-1071) consists of, in __consumer_offsets, framed as the committed
- * offsets are.
+ * The `__consumer_offsets` records of a streams group (KIP-1071). They use the same framing as committed
+ * offsets.
  */
 import { array, int8, int32, int64, message, string, struct } from '../schema.ts';
 import { groupKeyStruct, memberKeyStruct, targetAssignmentMetadata } from './groupRecordParts.ts';
@@ -21,9 +21,9 @@ export const streamsGroupMetadataValue = message({
   flexible: 0,
   struct: struct({
     epoch: int32(),
-    // Of all topics that the topology needs.
+    // A hash of all topics that the topology requires.
     metadataHash: int64(),
-    // The topology whose topics are as they must be; -1 while some are not.
+    // The epoch of the topology whose topics were validated, or -1 while they are not valid.
     validatedTopologyEpoch: int32({ tag: 0, default: -1 }),
     lastAssignmentConfigs: array(keyValues, { tag: 1, nullable: true }),
     storedDescriptionTopologyEpoch: int32({ tag: 2, default: -1 }),
@@ -39,7 +39,7 @@ export const streamsGroupMemberMetadataKey = message({
   struct: memberKeyStruct,
 });
 
-/** What a member says of itself. */
+/** A member's client and process details. */
 export const streamsGroupMemberMetadataValue = message({
   key: 19,
   name: 'StreamsGroupMemberMetadataValue',
@@ -82,7 +82,7 @@ export const streamsGroupTargetAssignmentMemberKey = message({
   struct: memberKeyStruct,
 });
 
-/** What a member shall have. */
+/** A member's target assignment. */
 export const streamsGroupTargetAssignmentMemberValue = message({
   key: 21,
   name: 'StreamsGroupTargetAssignmentMemberValue',
@@ -107,12 +107,12 @@ const assignedTasks = array(
   struct({
     subtopologyId: string(),
     partitions: array(int32()),
-    // The epoch in which each was given to the member; of active tasks only.
+    // The epoch in which each task was assigned to the member. Set for active tasks only.
     assignmentEpochs: array(int32(), { tag: 0, nullable: true }),
   }),
 );
 
-/** What a member has. */
+/** A member's current assignment. */
 export const streamsGroupCurrentMemberAssignmentValue = message({
   key: 22,
   name: 'StreamsGroupCurrentMemberAssignmentValue',

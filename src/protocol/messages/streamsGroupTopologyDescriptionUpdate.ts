@@ -1,6 +1,6 @@
 /**
- * StreamsGroupTopologyDescriptionUpdate: the whole topology, from a member that the coordinator has asked for
- * it (KIP-1331).
+ * StreamsGroupTopologyDescriptionUpdate: a member sends the full topology description at the coordinator's
+ * request (KIP-1331).
  */
 import { api, int16, int32, string, struct } from '../schema.ts';
 import { topologyDescription } from './streamsGroupParts.ts';

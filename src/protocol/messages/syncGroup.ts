@@ -1,6 +1,9 @@
 /**
- * SyncGroup: the leader hands in the assignment, every member takes its own away.
- * v3 static members (KIP-345), v4 flexible, v5 protocol type and name (KIP-559).
+ * SyncGroup: the leader sends the assignment, and every member receives its own part.
+ *
+ * - v3: static members (KIP-345)
+ * - v4: flexible
+ * - v5: protocol type and name (KIP-559)
  */
 import { api, array, bytes, int16, int32, string, struct } from '../schema.ts';
 
@@ -16,7 +19,7 @@ export const syncGroupApi = api({
     groupInstanceId: string({ since: 3, nullable: true, default: null }),
     protocolType: string({ since: 5, nullable: true, default: null, ignorable: true }),
     protocolName: string({ since: 5, nullable: true, default: null, ignorable: true }),
-    // Empty from everyone but the leader.
+    // Empty except in the leader's request.
     assignments: array(struct({ memberId: string(), assignment: bytes() })),
   }),
   response: struct({

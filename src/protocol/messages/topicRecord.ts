@@ -1,4 +1,4 @@
-/** A topic has been created, in the metadata log (KIP-631). Its partitions follow. */
+/** The metadata record for a new topic (KIP-631). The records of its partitions follow it. */
 import { message, string, struct, uuid } from '../schema.ts';
 
 export const topicRecord = message({

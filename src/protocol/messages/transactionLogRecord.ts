@@ -1,6 +1,6 @@
 /**
- * The state of a transactional id, in __transaction_state. Key: int16 key of this message, then its bytes in
- * version 0. Value: int16 version, then its bytes; none when the id has expired.
+ * The `__transaction_state` record of a transactional ID. The key is the int16 record type followed by the
+ * key message in v0. The value is the int16 version followed by the value message, or null for an expired ID.
  */
 import { array, int8, int16, int32, int64, message, string, struct } from '../schema.ts';
 
@@ -12,7 +12,9 @@ export const transactionLogKey = message({
   struct: struct({ transactionalId: string() }),
 });
 
-/** v1 flexible, with the producer ids before and after, and the client's transaction version (KIP-890). */
+/**
+ * v1 is flexible and adds the previous and next producer IDs and the client's transaction version (KIP-890).
+ */
 export const transactionLogValue = message({
   key: 0,
   name: 'TransactionLogValue',
@@ -25,7 +27,7 @@ export const transactionLogValue = message({
     producerEpoch: int16(),
     nextProducerEpoch: int16({ since: 1, tag: 3, default: -1 }),
     transactionTimeoutMs: int32(),
-    // As in `transactionState.ts`.
+    // An index into `transactionStates` in `transactionMetadata.ts`.
     transactionStatus: int8(),
     transactionPartitions: array(struct({ topic: string(), partitionIds: array(int32()) }), {
       nullable: true,

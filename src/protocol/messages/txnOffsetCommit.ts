@@ -1,7 +1,11 @@
 /**
- * TxnOffsetCommit: offsets that become committed when the transaction does.
- * v2 leader epochs, v3 flexible and fenced by member and generation (KIP-447), v4 TRANSACTION_ABORTABLE, v5
- * adds the group to the transaction by itself (KIP-890), v6 topic ids instead of names (KIP-1319).
+ * TxnOffsetCommit: commits offsets as part of a transaction.
+ *
+ * - v2: leader epochs
+ * - v3: flexible, and fencing by member and generation (KIP-447)
+ * - v4: TRANSACTION_ABORTABLE
+ * - v5: the group is added to the transaction implicitly (KIP-890)
+ * - v6: topic IDs instead of names (KIP-1319)
  */
 import { api, array, int16, int32, int64, string, struct, uuid } from '../schema.ts';
 

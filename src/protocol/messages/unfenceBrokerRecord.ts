@@ -1,4 +1,4 @@
-/** A broker is live, in the metadata log of old; BrokerRegistrationChange has replaced it. */
+/** The legacy metadata record that unfences a broker. BrokerRegistrationChangeRecord replaces it. */
 import { int32, int64, message, struct } from '../schema.ts';
 
 export const unfenceBrokerRecord = message({

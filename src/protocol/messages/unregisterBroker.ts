@@ -1,4 +1,4 @@
-/** UnregisterBroker: a stopped broker leaves the cluster for good (KIP-631). */
+/** UnregisterBroker: permanently removes a stopped broker from the cluster (KIP-631). */
 import { api, int16, int32, string, struct } from '../schema.ts';
 
 export const unregisterBrokerApi = api({

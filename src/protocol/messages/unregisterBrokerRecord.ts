@@ -1,4 +1,4 @@
-/** A broker has left the cluster for good, in the metadata log (KIP-631). */
+/** The metadata record that permanently removes a broker (KIP-631). */
 import { int32, int64, message, struct } from '../schema.ts';
 
 export const unregisterBrokerRecord = message({

@@ -1,4 +1,4 @@
-/** UnregisterController: a controller that has gone for good is forgotten (KIP-1312). */
+/** UnregisterController: removes the registration of a decommissioned controller (KIP-1312). */
 import { api, int16, int32, string, struct } from '../schema.ts';
 
 export const unregisterControllerApi = api({

@@ -1,6 +1,8 @@
 /**
- * UpdateFeatures: raise or lower feature levels of the cluster (KIP-584).
- * v1 kinds of upgrade and a dry run, v2 one result for all.
+ * UpdateFeatures: raises or lowers the cluster's feature levels (KIP-584).
+ *
+ * - v1: upgrade types and a dry run
+ * - v2: a single result for all updates
  */
 import { api, array, boolean, int8, int16, int32, string, struct } from '../schema.ts';
 

@@ -1,4 +1,4 @@
-/** A user can log in by SCRAM, in the metadata log: what is kept of the password (KIP-900). */
+/** The metadata record with a user's SCRAM credential, which is derived from the password (KIP-900). */
 import { bytes, int8, int32, message, string, struct } from '../schema.ts';
 
 export const userScramCredentialRecord = message({

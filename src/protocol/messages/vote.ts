@@ -1,6 +1,8 @@
 /**
- * Vote: a candidate asks the voters of the quorum for their vote (KIP-595).
- * v1 directory ids (KIP-853), v2 PreVote: would you vote for me? (KIP-996).
+ * Vote: a candidate requests votes from the quorum's voters (KIP-595).
+ *
+ * - v1: directory IDs (KIP-853)
+ * - v2: pre-vote (KIP-996)
  */
 import { api, array, boolean, int16, int32, int64, string, struct, uint16, uuid } from '../schema.ts';
 
@@ -19,7 +21,8 @@ export const voteApi = api({
           struct({
             partitionIndex: int32(),
             replicaEpoch: int32(),
-            // The candidate. A voter with a longer log, by epoch first and offset second, refuses.
+            // The candidate. A voter rejects it if the voter's log is more up to date, compared by epoch and
+            // then by offset.
             replicaId: int32(),
             replicaDirectoryId: uuid({ since: 1, ignorable: true }),
             voterDirectoryId: uuid({ since: 1, ignorable: true }),

@@ -1,6 +1,6 @@
 /**
- * WriteShareGroupState: a leader keeps what became of records (KIP-932). v1 counts those that are done
- * (KIP-1226).
+ * WriteShareGroupState: a partition leader persists delivery states (KIP-932). v1 adds the number of
+ * completed records (KIP-1226).
  */
 import { api, array, int32, int64, string, struct, uuid } from '../schema.ts';
 import { changeResults, stateBatches } from './shareGroupState.ts';

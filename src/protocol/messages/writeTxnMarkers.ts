@@ -1,6 +1,8 @@
 /**
- * WriteTxnMarkers: the transaction coordinator ends a transaction in every partition it wrote to.
- * v1 flexible, v2 the transaction version (KIP-1228).
+ * WriteTxnMarkers: the transaction coordinator ends a transaction in every partition that it wrote to.
+ *
+ * - v1: flexible
+ * - v2: the transaction version (KIP-1228)
  */
 import { api, array, boolean, int8, int16, int32, int64, string, struct } from '../schema.ts';
 
