@@ -1,5 +1,5 @@
 /**
- * Requests between nodes. They are regular Kafka requests, passed over the network as objects, and get at
+ * Requests between nodes. They are regular Kafka requests, sent across the network as objects, and get at
  * most one response. If a request is lost, rejected or timed out, the response is `undefined` and the caller
  * decides whether to retry.
  */

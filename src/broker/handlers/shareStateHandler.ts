@@ -74,11 +74,11 @@ export function shareStateHandler<A extends StateApi>({
     handle(broker, request, _context, respond) {
       const { groupId, topics } = request as unknown as AnyRequest;
       const requested = topics.flatMap(({ topicId, partitions }) =>
-        partitions.map((partitionRequest) => ({ topicId, asked: partitionRequest })),
+        partitions.map((partitionRequest) => ({ topicId, partitionRequest })),
       );
       gather<(typeof requested)[number], object>(
         requested,
-        ({ topicId, asked: partitionRequest }, onResult) => {
+        ({ topicId, partitionRequest }, onResult) => {
           const { partition } = partitionRequest;
           const id = { groupId, topicId, partition };
           const done: ShareStateCallback = (errorCode, errorMessage) =>

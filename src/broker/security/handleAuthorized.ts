@@ -134,8 +134,8 @@ function splitByPermission(
   return { authorized: { ...request, ...Object.fromEntries(left) }, hasAuthorizedItems, errorResponses };
 }
 
-function itemAcls({ items: errorCode = [] }: ApiAcls<Api>): readonly UntypedItemAcl[] {
-  return errorCode as unknown as readonly UntypedItemAcl[];
+function itemAcls({ items = [] }: ApiAcls<Api>): readonly UntypedItemAcl[] {
+  return items as unknown as readonly UntypedItemAcl[];
 }
 
 /** Returns the first response, with the list items of the other responses appended. */

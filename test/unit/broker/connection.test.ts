@@ -121,7 +121,7 @@ describe('Connection', () => {
 
   it('tells who watches which error an answer has, be it of one part', () => {
     const told: string[] = [];
-    const observer = { requestAnswered: ({ error }: { readonly error: string }) => void told.push(error) };
+    const observer = { requestCompleted: ({ error }: { readonly error: string }) => void told.push(error) };
     const test = new Scripted(observer);
     test.answersAtOnce = true;
     test.connection.receive(test.request(1));

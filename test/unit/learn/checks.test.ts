@@ -10,7 +10,7 @@ import { controllerLesson } from '../../../src/learn/lessons/controller.ts';
 import { coordinatorLesson } from '../../../src/learn/lessons/coordinator.ts';
 import { keysLesson } from '../../../src/learn/lessons/keys.ts';
 import { lagLesson } from '../../../src/learn/lessons/lag.ts';
-import { leader } from '../../../src/learn/lessons/leader.ts';
+import { leaderLesson } from '../../../src/learn/lessons/leader.ts';
 import { namesLesson } from '../../../src/learn/lessons/names.ts';
 import { partitionsLesson } from '../../../src/learn/lessons/partitions.ts';
 import { resumingLesson } from '../../../src/learn/lessons/resuming.ts';

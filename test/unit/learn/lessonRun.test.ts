@@ -66,7 +66,7 @@ describe('The Learn view', () => {
     failure: undefined,
     obstacle: undefined,
     topics: ['learn'],
-    facts: { ...moment(0, 0), clients },
+    snapshot: { ...moment(0, 0), clients },
     isDone: () => false,
   });
 
