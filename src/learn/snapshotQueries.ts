@@ -75,8 +75,8 @@ export function stableMembers(facts: LessonSnapshot): readonly LessonMember[] | 
 }
 
 export function toLessonMember({ clientId, assignment }: GroupMember): LessonMember {
-  const topicOffsets = assignment.find(({ topic }) => topic === learnTopic);
-  return { name: clientId, partitions: topicOffsets?.partitions ?? [] };
+  const topicAssignment = assignment.find(({ topic }) => topic === learnTopic);
+  return { name: clientId, partitions: topicAssignment?.partitions ?? [] };
 }
 
 /**

@@ -59,7 +59,7 @@ function publishOrders(l10n: Localizer): LessonStep {
     }),
     check: (history): StepStatus => {
       const arrived = newMessageCounts(history);
-      const total = sum(arrived.map((arrival) => arrival.count));
+      const total = sum(arrived.map((entry) => entry.count));
       if (total < messageCount) {
         return {
           kind: 'waiting',
@@ -69,9 +69,7 @@ function publishOrders(l10n: Localizer): LessonStep {
       if (arrived.length === 1) {
         return { kind: 'waiting', missing: l10n.t('All messages are in one partition. Use different keys.') };
       }
-      const parts = arrived.map((arrival) =>
-        l10n.t('{0} in partition {1}', arrival.count, arrival.partition),
-      );
+      const parts = arrived.map((entry) => l10n.t('{0} in partition {1}', entry.count, entry.partition));
       return { kind: 'completed', text: l10n.t('New messages: {0}.', parts.join(', ')) };
     },
   };

@@ -91,8 +91,8 @@ function startAgain(l10n: Localizer): LessonStep {
 /** Returns the ZooKeeper comparison for the last fault in this step. */
 function simulateLastFault({ now, events }: StepHistory): FaultComparison | undefined {
   const { cluster } = now.reading;
-  const wish = { fault: 'latest', partitions: manyPartitions } as const;
-  const { scenario } = buildComparison(wish, {
+  const lastFault = { fault: 'latest', partitions: manyPartitions } as const;
+  const { scenario } = buildComparison(lastFault, {
     cluster,
     events,
     brokers: now.nodes.length,
