@@ -29,7 +29,8 @@ export type Written = Pick<
 export function writeJsonLine(record: Written): string {
   const { partition, offset, timestamp, headers } = record;
   const written = headers.map((header) => `[${quoted(header.key)},${jsonOfBytes(header.value)}]`);
-  return `{"partition":${partition},"offset":${offset},"timestamp":${timestamp < 0 ? 'null' : timestamp},${sideMembers(record, 'key')},${sideMembers(record, 'value')},"headers":[${written.join(',')}]}`;
+  const position = `"partition":${partition},"offset":${offset},"timestamp":${timestamp < 0 ? 'null' : timestamp}`;
+  return `{${position},${sideMembers(record, 'key')},${sideMembers(record, 'value')},"headers":[${written.join(',')}]}`;
 }
 
 /**

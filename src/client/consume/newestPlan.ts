@@ -62,7 +62,14 @@ export class NewestPlan {
       // Brokers do not report aborted transactions after the last stable offset, so this range cannot be
       // extended backward.
       const lowest = end - width > stable ? end - width : low;
-      return { partition, low: lowest, start: end, width, found: 0, firstTime: Number.POSITIVE_INFINITY };
+      return {
+        partition,
+        low: lowest,
+        start: end,
+        width,
+        recordCount: 0,
+        firstTime: Number.POSITIVE_INFINITY,
+      };
     });
   }
 

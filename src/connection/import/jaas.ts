@@ -1,5 +1,15 @@
 /** `sasl.jaas.config`: a login module and its options, in the syntax of Java's JAAS. Pure. */
 
+const optionName = /[\w.-]+|"[^"]*"/.source;
+const optionValue = [
+  /"(?:\\.|[^"\\])*"/, // Double quotes
+  /'(?:\\.|[^'\\])*'/, // Single quotes
+  /[“”„][^“”]*[“”]|[‘’‚][^‘’]*[‘’]/, // Typographic quotes
+  /[^\s;]+/, // Unquoted
+]
+  .map(({ source }) => source)
+  .join('|');
+
 export interface LoginModule {
   /** Without the package, e.g. `PlainLoginModule`. */
   readonly name: string;
@@ -16,8 +26,7 @@ export function readJaas(text: string): LoginModule | undefined {
     /^\s*["']?([\w.$]+)["']?\s+(?:required|requisite|sufficient|optional)\b(.*)$/is.exec(text) ?? [];
   if (module === undefined) return undefined;
   const options = new Map<string, string>();
-  const option =
-    /\s*([\w.-]+|"[^"]*")\s*=\s*("(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'|[“”„][^“”]*[“”]|[‘’‚][^‘’]*[‘’]|[^\s;]+)|\s*;/gy;
+  const option = new RegExp(String.raw`\s*(${optionName})\s*=\s*(${optionValue})|\s*;`, 'gy');
   for (let match = option.exec(rest); match?.[1] !== undefined; match = option.exec(rest)) {
     options.set(unquoted(match[1]), unquoted(match[2] ?? ''));
   }

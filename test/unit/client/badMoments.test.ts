@@ -472,7 +472,7 @@ describe('a client of a broker that takes connections and says nothing', () => {
     const [host = '', port = ''] = client.profile.bootstrapServers[0]?.split(':') ?? [];
     mock.timers.enable({ apis: ['setTimeout'] });
     try {
-      const options = { clientId: 'c', security: undefined, requestTimeout: 60_000 };
+      const options = { clientId: 'c', security: undefined, requestTimeoutMs: 60_000 };
       const { opened } = new BrokerConnection({ host, port: Number(port) }, options);
       await once(server, 'connection');
       const greeting = await once(sockets.at(-1) as Socket, 'data');
