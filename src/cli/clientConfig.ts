@@ -9,24 +9,24 @@ import { englishLocalizer } from '../base/localizer.ts';
 import type { ClusterProfile } from '../client/model.ts';
 import {
   type ImportedCluster,
+  type ImportNote,
   importCluster,
-  isOfConnection,
-  type Note,
+  isConnectionKey,
 } from '../connection/import/clientProperties.ts';
-import { locateFiles, type PlaceKind } from '../connection/import/filePlaces.ts';
-import { importRegistry, isOfRegistry, withRegistry } from '../connection/import/importRegistry.ts';
-import { noteText } from '../connection/import/importWords.ts';
-import { lookUp, resolvePlaceholders } from '../connection/import/placeholders.ts';
+import { locateFiles, type PathKind } from '../connection/import/filePlaces.ts';
+import { importRegistry, isRegistryKey, withRegistry } from '../connection/import/importRegistry.ts';
+import { formatImportNote } from '../connection/import/importWords.ts';
+import { lookUpPlaceholder, resolvePlaceholders } from '../connection/import/placeholders.ts';
 import { readProperties } from '../connection/import/propertiesFile.ts';
-import type { Document } from '../connection/import/settings.ts';
-import { mergedSecrets, profileOf, usesSasl } from '../connection/savedCluster.ts';
+import type { ConfigDocument } from '../connection/import/settings.ts';
+import { buildClusterProfile, mergeSecrets, usesSasl } from '../connection/savedCluster.ts';
 import { UsageError } from '../server/usageError.ts';
 
 /**
  * Notes of these kinds mean that the connection would differ from the one in the file. Other notes are only
  * warnings.
  */
-const fatalNoteKinds: ReadonlySet<Note['kind']> = new Set([
+const fatalNoteKinds: ReadonlySet<ImportNote['kind']> = new Set([
   'store',
   'mechanism',
   'loginModule',
@@ -54,8 +54,8 @@ export async function readClientConfig(
   const saved = { id: 'terminal', name: path, readOnly: false, ...imported.connection };
   if (usesSasl(saved) && saved.mechanism?.match(/^(PLAIN|SCRAM)/) && saved.username === undefined)
     throw new UsageError(`${path} has no user name: sasl.jaas.config says who logs in`);
-  const secrets = mergedSecrets({}, imported.secrets);
-  return await profileOf(saved, secrets, (file) => readFile(file, 'utf8'));
+  const secrets = mergeSecrets({}, imported.secrets);
+  return await buildClusterProfile(saved, secrets, (file) => readFile(file, 'utf8'));
 }
 
 /**
@@ -64,25 +64,25 @@ export async function readClientConfig(
  */
 async function importAll(
   path: string,
-  document: Document,
+  document: ConfigDocument,
   warn: (message: string) => void,
 ): Promise<ImportedCluster> {
   const searchPaths = { directory: dirname(path), roots: [process.cwd()] };
-  const report = (note: Note): void => {
+  const report = (note: ImportNote): void => {
     const where = 'key' in note ? document.get(note.key)?.where : undefined;
-    const message = noteText(note, englishLocalizer, where || path);
+    const message = formatImportNote(note, englishLocalizer, where || path);
     if (fatalNoteKinds.has(note.kind)) throw new UsageError(message);
     if (note.kind !== 'notConnection') warn(message);
   };
   const cluster = await locateFiles(
-    importCluster(resolveSettings(document, isOfConnection)),
+    importCluster(resolveSettings(document, isConnectionKey)),
     searchPaths,
     statKind,
   );
   cluster.notes.forEach(report);
   try {
     const registry = await locateFiles(
-      importRegistry(resolveSettings(document, isOfRegistry), cluster),
+      importRegistry(resolveSettings(document, isRegistryKey), cluster),
       searchPaths,
       statKind,
     );
@@ -106,11 +106,11 @@ async function readSettings(path: string): Promise<Map<string, { text: string; w
 }
 
 function resolveSettings(
-  document: Document,
+  document: ConfigDocument,
   isNeeded: (key: string) => boolean,
 ): ReadonlyMap<string, string> {
   const lookUpVariable = (name: string) =>
-    lookUp(name, { typed: new Map(), environment: process.env, file: document });
+    lookUpPlaceholder(name, { typed: new Map(), environment: process.env, file: document });
   const { settings, missing } = resolvePlaceholders(document, lookUpVariable);
   const unresolved = missing.find(({ key }) => isNeeded(key));
   if (unresolved === undefined) return settings;
@@ -120,7 +120,7 @@ function resolveSettings(
   );
 }
 
-async function statKind(path: string): Promise<PlaceKind | undefined> {
+async function statKind(path: string): Promise<PathKind | undefined> {
   return await stat(path).then(
     (stats) => (stats.isDirectory() ? 'folder' : 'file'),
     () => undefined,

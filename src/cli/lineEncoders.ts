@@ -9,7 +9,7 @@ import { loadEncoder, type TopicEncoder } from '../client/schemas/encoder.ts';
 import { RegistryError, type RegistryService } from '../client/schemas/registryService.ts';
 import { isBase64 } from '../messages/jsonLine.ts';
 import type { MessageToSend } from '../messages/message.ts';
-import { membersOf } from '../messages/rawJson.ts';
+import { rawJsonMembers } from '../messages/rawJson.ts';
 import { parseSchemaOrigin } from '../schema/origin.ts';
 import { type RecordSide, readFrame } from '../schema/wire.ts';
 import { UsageError } from '../server/usageError.ts';
@@ -78,7 +78,7 @@ export function encodeMessageLine(line: string, parsed: MessageToSend, encoders:
   let message = parsed;
   for (const [side, encoder] of encoders) {
     if (parsed[side] === undefined || parsed[side] === null) continue;
-    const encoded = encodeSide(membersOf(line), side, encoder);
+    const encoded = encodeSide(rawJsonMembers(line), side, encoder);
     if ('reason' in encoded) return encoded;
     const headers = (message.headers ?? []).filter(
       (header) => readFrame(side, noBytes, [header]) === undefined,

@@ -4,7 +4,7 @@
  */
 import { styleText } from 'node:util';
 import { displayWidth, escapeUnprintable, padToWidth, truncateToWidth } from '../base/textWidth.ts';
-import { hexOf, isReadable, textOf, wholeCharacters } from '../messages/bytes.ts';
+import { decodeUtf8, formatHex, isReadableText, trimPartialCharacter } from '../messages/bytes.ts';
 import type { StoredRecord } from '../messages/message.ts';
 import type { TerminalInfo } from './output.ts';
 
@@ -74,8 +74,8 @@ function createTerminalFormatter(screen: TerminalInfo): LineFormatter {
 function formatKeyOrValue(bytes: Uint8Array | null, columns = Number.POSITIVE_INFINITY): string {
   if (bytes === null) return 'null';
   // A UTF-8 character has at most four bytes.
-  const shown = bytes.length > columns * 4 ? wholeCharacters(bytes.subarray(0, columns * 4)) : bytes;
-  return isReadable(shown) ? escapeUnprintable(textOf(shown)) : `0x ${hexOf(bytes, maxHexBytes)}`;
+  const shown = bytes.length > columns * 4 ? trimPartialCharacter(bytes.subarray(0, columns * 4)) : bytes;
+  return isReadableText(shown) ? escapeUnprintable(decodeUtf8(shown)) : `0x ${formatHex(bytes, maxHexBytes)}`;
 }
 
 /** Formats in the local time zone, as in `2026-11-22 14:07:21.047`. */

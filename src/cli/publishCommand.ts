@@ -6,7 +6,7 @@ import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { englishLocalizer } from '../base/localizer.ts';
 import type { ClusterService } from '../client/clusterService.ts';
-import { failureOf } from '../connection/failure.ts';
+import { describeKafkaError } from '../connection/failure.ts';
 import { UsageError } from '../server/usageError.ts';
 import { isUnreachable, parseClusterArguments, withCluster } from './clusterCommand.ts';
 import { parseFormat } from './formats.ts';
@@ -127,7 +127,7 @@ function isWrongTopic({ error }: StreamPublishFailure): boolean {
 function formatFailure({ error, line, first, last, sent }: StreamPublishFailure, topic: string): string {
   // If a specific line was rejected, the topic exists and only the partition is missing.
   const isPartition = line !== undefined && error.name === 'UNKNOWN_TOPIC_OR_PARTITION';
-  const message = isPartition ? error.message : failureOf(error, topic, englishLocalizer).message;
+  const message = isPartition ? error.message : describeKafkaError(error, topic, englishLocalizer).message;
   const text = line === undefined ? message : `line ${line}: ${message}`;
   return first === last ? text : `${text} Of the lines ${first} to ${last}, ${sent} were acknowledged.`;
 }

@@ -1,6 +1,6 @@
 /** Parses the arguments of the `read` command. */
 import type { RecordTest } from '../messages/filter.ts';
-import { compileFilter, type RecordsFilter } from '../messages/filter.ts';
+import { compileFilter, type MessageFilter } from '../messages/filter.ts';
 import type { RecordSide } from '../schema/wire.ts';
 import { UsageError } from '../server/usageError.ts';
 import { type ClusterArguments, parseClusterArguments } from './clusterCommand.ts';
@@ -106,7 +106,7 @@ function parseCount(text: string): number {
 
 function compileTests(
   text: string | undefined,
-  mode: RecordsFilter['mode'],
+  mode: MessageFilter['mode'],
   option: string,
 ): readonly RecordTest[] {
   if (text === undefined) return [];

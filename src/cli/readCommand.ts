@@ -4,8 +4,8 @@
  */
 import type { ClusterService } from '../client/clusterService.ts';
 import type { RegistryService } from '../client/schemas/registryService.ts';
-import { csvHead, decodedCsvHead, writeCsvRow, writeDecodedCsvRow } from '../messages/csvRow.ts';
-import { JsonLines } from '../messages/jsonLines.ts';
+import { csvHeader, decodedCsvHeader, writeCsvRow, writeDecodedCsvRow } from '../messages/csvRow.ts';
+import { JsonLinesWriter } from '../messages/jsonLines.ts';
 import type { StoredRecord } from '../messages/message.ts';
 import { withCluster } from './clusterCommand.ts';
 import { createDecoding } from './decoding.ts';
@@ -33,7 +33,7 @@ async function read(
   const formatRecords = createFormatter(query.format, decoding !== undefined);
   // As in an export, the byte order mark makes Excel read the file as UTF-8.
   if (query.format === 'csv')
-    await writeStdout(`\uFEFF${decoding === undefined ? csvHead : decodedCsvHead}\r\n`);
+    await writeStdout(`\uFEFF${decoding === undefined ? csvHeader : decodedCsvHeader}\r\n`);
   const print = async (records: readonly StoredRecord[]): Promise<boolean> => {
     await writeStdout(formatRecords(selection.select((await decoding?.decode(records)) ?? records)));
     return !selection.isFull;
@@ -58,7 +58,7 @@ function createFormatter(format: ReadArguments['format'], decodes: boolean): Rec
       return (records) => records.map((record) => `${formatRow(record)}\r\n`).join('');
     }
     case 'json': {
-      const lines = new JsonLines();
+      const lines = new JsonLinesWriter();
       return (records) => {
         for (const record of records) lines.add(record);
         return lines.take();

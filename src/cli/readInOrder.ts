@@ -30,7 +30,7 @@ export async function readInOrder(
       merge.add(records);
       return takeNext();
     },
-    wants: ({ partition }) => merge.waiting(partition) < partitionBytes,
+    wants: ({ partition }) => merge.blockedBytes(partition) < partitionBytes,
     onEnd: ({ partition }) => merge.end(partition),
   });
   await takeNext();

@@ -1,6 +1,6 @@
 /** The state of a cluster while the user adds or edits it, and checks for whether it is complete. */
 import {
-  awsRegionOf,
+  resolveAwsRegion,
   type SavedCluster,
   type SecretChanges,
   type SecretField,
@@ -39,7 +39,7 @@ export function isComplete(draft: ClusterDraft): boolean {
   if (!usesSasl(saved)) return true;
   if (saved.mechanism === 'AWS_MSK_IAM') {
     const hasKeys = saved.hasAwsKeys !== true || hasSecret(draft, 'secretAccessKey');
-    return hasKeys && awsRegionOf(saved) !== undefined;
+    return hasKeys && resolveAwsRegion(saved) !== undefined;
   }
   if (saved.mechanism !== 'OAUTHBEARER') {
     return saved.mechanism !== undefined && saved.username !== undefined && hasSecret(draft, 'password');

@@ -11,7 +11,7 @@ export type CertificateResult =
   | CertificateFinding
   | { readonly kind: 'unreadableFile'; readonly file: string; readonly reason: string };
 
-export type TestResult =
+export type ConnectionTestResult =
   | ConnectionFinding
   | CertificateResult
   | { readonly kind: 'registry'; readonly subjects: number }
@@ -19,20 +19,20 @@ export type TestResult =
   /** Not the cluster's fault: the editor does not give its secrets, for example. */
   | { readonly kind: 'notTested'; readonly reason: string };
 
-/** @param profile makes the profile; it may throw. Never throws itself. */
+/** @param loadProfile makes the profile; it may throw. Never throws itself. */
 export async function testCluster(
-  profile: () => Promise<ClusterProfile>,
-  ask: typeof diagnose = diagnose,
-): Promise<readonly TestResult[]> {
+  loadProfile: () => Promise<ClusterProfile>,
+  runDiagnosis: typeof diagnose = diagnose,
+): Promise<readonly ConnectionTestResult[]> {
   try {
-    const made = await profile();
-    return (await Promise.all([ask(made), testRegistry(made.schemaRegistry)])).flat();
+    const loaded = await loadProfile();
+    return (await Promise.all([runDiagnosis(loaded), testRegistry(loaded.schemaRegistry)])).flat();
   } catch (error) {
-    return [resultOf(error)];
+    return [errorToResult(error)];
   }
 }
 
-async function testRegistry(profile: RegistryProfile | undefined): Promise<readonly TestResult[]> {
+async function testRegistry(profile: RegistryProfile | undefined): Promise<readonly ConnectionTestResult[]> {
   if (profile === undefined) return [];
   return await new RegistryClient(profile).subjects().then(
     ({ length }) => [{ kind: 'registry', subjects: length }],
@@ -40,7 +40,7 @@ async function testRegistry(profile: RegistryProfile | undefined): Promise<reado
   );
 }
 
-function resultOf(error: unknown): TestResult {
+function errorToResult(error: unknown): ConnectionTestResult {
   const reason = errorMessage(error);
   const { path, code } = error as { readonly path?: unknown; readonly code?: unknown };
   if (typeof path !== 'string') return { kind: 'notTested', reason };

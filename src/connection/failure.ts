@@ -7,17 +7,17 @@ import type { Localizer } from '../base/localizer.ts';
 import type { KafkaError } from '../client/errors.ts';
 
 /** What the user can do about it with one press. */
-export type Remedy = 'createTopic' | 'cluster' | 'none';
+export type FailureRemedy = 'createTopic' | 'cluster' | 'none';
 
-export interface Failure {
+export interface ClusterFailure {
   readonly message: string;
-  readonly remedy: Remedy;
+  readonly remedy: FailureRemedy;
 }
 
-export function failureOf(error: KafkaError, topic: string, l10n: Localizer): Failure {
+export function describeKafkaError(error: KafkaError, topic: string, l10n: Localizer): ClusterFailure {
   switch (error.name) {
     case 'UNKNOWN_TOPIC_OR_PARTITION':
-      return unknownTopic(topic, l10n);
+      return unknownTopicFailure(topic, l10n);
     case 'NETWORK':
     case 'CLOSED':
     case 'BROKER_NOT_AVAILABLE':
@@ -60,6 +60,6 @@ export function failureOf(error: KafkaError, topic: string, l10n: Localizer): Fa
   }
 }
 
-export function unknownTopic(topic: string, l10n: Localizer): Failure {
+export function unknownTopicFailure(topic: string, l10n: Localizer): ClusterFailure {
   return { message: l10n.t('Topic "{0}" does not exist.', topic), remedy: 'createTopic' };
 }

@@ -2,9 +2,9 @@
 
 import type { Localizer } from '../base/localizer.ts';
 import type { ProtocolFinding } from '../client/doctor.ts';
-import type { CertificateResult, TestResult } from './examination.ts';
+import type { CertificateResult, ConnectionTestResult } from './examination.ts';
 
-export function formatFinding(finding: TestResult, l10n: Localizer): string {
+export function formatFinding(finding: ConnectionTestResult, l10n: Localizer): string {
   switch (finding.kind) {
     case 'well':
       return l10n.t('Connected. Brokers: {0}. Cluster ID: {1}.', finding.brokers, finding.clusterId);

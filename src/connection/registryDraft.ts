@@ -8,15 +8,15 @@ import type { SavedCluster } from './savedCluster.ts';
 import {
   asRegistrySecrets,
   parseRegistryUrl,
+  pickRegistrySecrets,
   registrySecretFields,
-  registrySecretsIn,
   type SavedRegistry,
 } from './savedRegistry.ts';
 
 /**
  * A user and password are asked for as for PLAIN, a token as for OAUTHBEARER. Without a registry nothing is.
  */
-export function registryDraft({ saved, secrets, stored }: ClusterDraft): ClusterDraft {
+export function toRegistryDraft({ saved, secrets, stored }: ClusterDraft): ClusterDraft {
   const { id, name, readOnly, bootstrapServers, schemaRegistry: registry } = saved;
   const transport = registry?.url.startsWith('https:') ? 'SSL' : 'PLAINTEXT';
   const asCluster: SavedCluster = {
@@ -26,14 +26,14 @@ export function registryDraft({ saved, secrets, stored }: ClusterDraft): Cluster
   };
   return {
     saved: { ...asCluster, ...registry },
-    secrets: registrySecretsIn(secrets),
+    secrets: pickRegistrySecrets(secrets),
     stored: new Set(registrySecretFields.filter((field) => stored.has(`registry.${field}`))),
   };
 }
 
-/** The cluster's draft with what was answered about its `registryDraft`. */
-export function withRegistryDraft(draft: ClusterDraft, answered: Partial<ClusterDraft>): ClusterDraft {
-  const { saved, secrets } = { ...registryDraft(draft), ...answered };
+/** The cluster's draft with what was answered about its `toRegistryDraft`. */
+export function withRegistryDraft(draft: ClusterDraft, changes: Partial<ClusterDraft>): ClusterDraft {
+  const { saved, secrets } = { ...toRegistryDraft(draft), ...changes };
   const { id, name, readOnly, bootstrapServers, protocol, mechanism, ...registry } = saved;
   const others = Object.entries(draft.secrets).filter(([field]) => !field.startsWith('registry.'));
   return {
@@ -47,17 +47,17 @@ export function withRegistryDraft(draft: ClusterDraft, answered: Partial<Cluster
  * A login in the URL moves to the secrets. Without a URL the registry is given up, and its secrets with it.
  */
 export function withRegistryUrl(draft: ClusterDraft, text: string): ClusterDraft {
-  const { schemaRegistry: before, ...saved } = draft.saved;
+  const { schemaRegistry: previous, ...saved } = draft.saved;
   const { url, login } = parseRegistryUrl(text) ?? {};
   if (url === undefined) {
-    const forgotten = Object.fromEntries(registrySecretFields.map((field) => [field, null]));
-    return { ...draft, saved, secrets: { ...draft.secrets, ...asRegistrySecrets(forgotten) } };
+    const cleared = Object.fromEntries(registrySecretFields.map((field) => [field, null]));
+    return { ...draft, saved, secrets: { ...draft.secrets, ...asRegistrySecrets(cleared) } };
   }
   const schemaRegistry: SavedRegistry = {
     headerUrlencode: false,
-    ...before,
+    ...previous,
     url,
-    idBytes: isApicurio(url) ? before?.idBytes : undefined,
+    idBytes: isApicurio(url) ? previous?.idBytes : undefined,
     ...(login && { auth: 'basic', username: login.username }),
   };
   const secrets = { ...draft.secrets, ...(login && { 'registry.password': login.password }) };

@@ -12,7 +12,7 @@ import type {
   SaslOptions,
   TlsOptions,
 } from '../client/model.ts';
-import { type RegistrySecrets, registrySecretsIn, type SavedRegistry } from './savedRegistry.ts';
+import { pickRegistrySecrets, type RegistrySecrets, type SavedRegistry } from './savedRegistry.ts';
 
 export const securityProtocols = ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'] as const;
 export type SecurityProtocol = (typeof securityProtocols)[number];
@@ -95,7 +95,7 @@ export type SecretField = keyof ClusterSecrets;
 export type SecretChanges = { readonly [Field in SecretField]?: string | null };
 
 /** What is to be stored from now on. */
-export function mergedSecrets(stored: ClusterSecrets, changes: SecretChanges): ClusterSecrets {
+export function mergeSecrets(stored: ClusterSecrets, changes: SecretChanges): ClusterSecrets {
   const all = Object.entries({ ...stored, ...changes });
   return Object.fromEntries(all.filter(([, value]) => typeof value === 'string' && value !== ''));
 }
@@ -109,27 +109,28 @@ export function usesSasl({ protocol }: Pick<SavedCluster, 'protocol'>): boolean 
 }
 
 /** Where the brokers of Amazon MSK are, as far as is known. */
-export function awsRegionOf({ bootstrapServers, awsRegion }: SavedCluster): string | undefined {
+export function resolveAwsRegion({ bootstrapServers, awsRegion }: SavedCluster): string | undefined {
   return bootstrapServers.map(parseMskRegion).find((region) => region !== undefined) ?? awsRegion;
 }
 
 /** @throws what `readFile` throws for a file of the brokers that cannot be read */
-export async function profileOf(
+export async function buildClusterProfile(
   saved: SavedCluster,
   secrets: ClusterSecrets,
   readFile: (path: string) => Promise<string>,
 ): Promise<ClusterProfile> {
   const { id, name, bootstrapServers, readOnly } = saved;
   const security: ClusterSecurity = {
-    ...(usesTls(saved) ? { tls: await tlsOf(saved, secrets, readFile) } : {}),
-    ...(usesSasl(saved) ? { sasl: saslOf(saved, secrets) } : {}),
+    ...(usesTls(saved) ? { tls: await buildTlsOptions(saved, secrets, readFile) } : {}),
+    ...(usesSasl(saved) ? { sasl: buildSaslOptions(saved, secrets) } : {}),
   };
   const schemaRegistry =
-    saved.schemaRegistry && (await registryOf(saved.schemaRegistry, registrySecretsIn(secrets), readFile));
+    saved.schemaRegistry &&
+    (await buildRegistryProfile(saved.schemaRegistry, pickRegistrySecrets(secrets), readFile));
   return { id, name, bootstrapServers, readOnly, security, ...(schemaRegistry && { schemaRegistry }) };
 }
 
-async function registryOf(
+async function buildRegistryProfile(
   saved: SavedRegistry,
   secrets: ClusterSecrets,
   readFile: (path: string) => Promise<string>,
@@ -139,14 +140,14 @@ async function registryOf(
     url,
     ...(idBytes && { idBytes }),
     ...(auth === 'basic' && { login: { username, password: secrets.password ?? '' } }),
-    ...(auth === 'bearer' && { login: bearerOf(saved, secrets), logicalCluster, identityPool }),
+    ...(auth === 'bearer' && { login: buildBearerOptions(saved, secrets), logicalCluster, identityPool }),
     ...(url.startsWith('https:') &&
-      (await tlsOf(saved, secrets, readFile).then((tls) => ({ tls }), unreadable))),
+      (await buildTlsOptions(saved, secrets, readFile).then((tls) => ({ tls }), toTlsProblem))),
   };
 }
 
 /** The brokers can be used without the registry. */
-function unreadable({
+function toTlsProblem({
   path = 'a PEM file',
   code,
   message,
@@ -154,7 +155,7 @@ function unreadable({
   return { tlsProblem: `Cannot read ${path}: ${code ?? message}. Check the file and connect again.` };
 }
 
-async function tlsOf(
+async function buildTlsOptions(
   { caFile, certFile, keyFile, serverName, anyName, ...texts }: SavedAccess,
   { key: keyText, passphrase }: ClusterSecrets,
   readFile: (path: string) => Promise<string>,
@@ -172,14 +173,14 @@ async function tlsOf(
   };
 }
 
-function saslOf(saved: SavedCluster, secrets: ClusterSecrets): SaslOptions {
+function buildSaslOptions(saved: SavedCluster, secrets: ClusterSecrets): SaslOptions {
   const { mechanism = 'PLAIN', username = '', extensions } = saved;
-  if (mechanism === 'AWS_MSK_IAM') return iamOf(saved, secrets);
+  if (mechanism === 'AWS_MSK_IAM') return buildIamOptions(saved, secrets);
   if (mechanism !== 'OAUTHBEARER') return { mechanism, username, password: secrets.password ?? '' };
-  return { ...bearerOf(saved, secrets), ...(extensions === undefined ? {} : { extensions }) };
+  return { ...buildBearerOptions(saved, secrets), ...(extensions === undefined ? {} : { extensions }) };
 }
 
-function bearerOf(
+function buildBearerOptions(
   saved: SavedAccess,
   secrets: ClusterSecrets,
 ): Extract<SaslOptions, { readonly mechanism: 'OAUTHBEARER' }> {
@@ -197,10 +198,10 @@ function bearerOf(
       };
 }
 
-function iamOf(saved: SavedCluster, secrets: ClusterSecrets): IamOptions {
+function buildIamOptions(saved: SavedCluster, secrets: ClusterSecrets): IamOptions {
   const { hasAwsKeys, awsProfile: profile } = saved;
   const { accessKeyId = '', secretAccessKey = '', sessionToken } = secrets;
-  const region = awsRegionOf(saved);
+  const region = resolveAwsRegion(saved);
   return {
     mechanism: 'AWS_MSK_IAM',
     ...(hasAwsKeys === true ? { keys: { accessKeyId, secretAccessKey, sessionToken } } : {}),
@@ -216,9 +217,9 @@ function iamOf(saved: SavedCluster, secrets: ClusterSecrets): IamOptions {
 export function parseServers(text: string): readonly string[] | undefined {
   // Kafka's clients pass over what is empty, as behind the last comma.
   const servers = text.split(',').flatMap((server) => server.trim() || []);
-  const good = servers.every((server) => {
+  const areValid = servers.every((server) => {
     const [, port] = /^(?:\[[0-9a-fA-F:]+\]|[^\s:/@]+):(\d{1,5})$/.exec(server) ?? [];
     return port !== undefined && Number(port) >= 1 && Number(port) <= 65_535;
   });
-  return good && servers.length > 0 ? servers : undefined;
+  return areValid && servers.length > 0 ? servers : undefined;
 }

@@ -14,7 +14,7 @@ const local = 'local';
  * @param machine tells one host from another. Containers change their name whenever they are built, and
  * Windows has one Linux
  */
-export function placeOf(remoteName: string | undefined, machine: string): string {
+export function windowLocation(remoteName: string | undefined, machine: string): string {
   if (remoteName === undefined) return local;
   return /^(?:wsl|codespaces|.*container)$/.test(remoteName) ? remoteName : machine;
 }
@@ -23,7 +23,11 @@ export function placeOf(remoteName: string | undefined, machine: string): string
  * What to know of a cluster that was saved elsewhere; undefined where that makes no difference, and for those
  * that do not tell.
  */
-export function elsewhereText(saved: SavedCluster, here: string, l10n: Localizer): string | undefined {
+export function formatSavedElsewhere(
+  saved: SavedCluster,
+  currentLocation: string,
+  l10n: Localizer,
+): string | undefined {
   const {
     savedIn,
     bootstrapServers,
@@ -33,11 +37,11 @@ export function elsewhereText(saved: SavedCluster, here: string, l10n: Localizer
     awsProfile,
     schemaRegistry: registry,
   } = saved;
-  if (savedIn === undefined || savedIn === here) return undefined;
+  if (savedIn === undefined || savedIn === currentLocation) return undefined;
   const hasFiles =
     (caFile ?? certFile ?? keyFile ?? awsProfile ?? registry?.caFile ?? registry?.certFile) !== undefined;
-  const isOfMachine = bootstrapServers.some((server) => /^(?:127\.|localhost:|\[::1\])/i.test(server));
-  if (!hasFiles && !isOfMachine) return undefined;
+  const usesLoopback = bootstrapServers.some((server) => /^(?:127\.|localhost:|\[::1\])/i.test(server));
+  if (!hasFiles && !usesLoopback) return undefined;
   return savedIn === local
     ? l10n.t('Saved in a local window. File paths and 127.0.0.1 refer to that machine.')
     : l10n.t('Saved in a remote window ({0}). File paths and 127.0.0.1 refer to that machine.', savedIn);

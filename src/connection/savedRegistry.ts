@@ -25,13 +25,13 @@ export type RegistrySecrets = {
 type Secrets<Value> = { readonly [Field in SecretField]?: Value };
 
 /** The registry's secrets among the cluster's, by their plain names. */
-export function registrySecretsIn<Value>(all: Secrets<Value>): Secrets<Value> {
-  const own = registrySecretFields.map((field) => [field, all[`registry.${field}`]]);
-  return Object.fromEntries(own.filter(([, value]) => value !== undefined));
+export function pickRegistrySecrets<Value>(all: Secrets<Value>): Secrets<Value> {
+  const entries = registrySecretFields.map((field) => [field, all[`registry.${field}`]]);
+  return Object.fromEntries(entries.filter(([, value]) => value !== undefined));
 }
 
-export function asRegistrySecrets(own: SecretChanges): SecretChanges {
-  return Object.fromEntries(Object.entries(own).map(([field, value]) => [`registry.${field}`, value]));
+export function asRegistrySecrets(changes: SecretChanges): SecretChanges {
+  return Object.fromEntries(Object.entries(changes).map(([field, value]) => [`registry.${field}`, value]));
 }
 
 export interface RegistryAddress {

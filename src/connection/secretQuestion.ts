@@ -3,7 +3,7 @@
  */
 import type { SecretChanges, SecretField } from './savedCluster.ts';
 
-export type SecretQuestion =
+export type SecretPrompt =
   | { readonly kind: 'text'; readonly value: string; readonly mayBeEmpty: boolean }
   /** Something is stored: which of these is to happen with it? */
   | { readonly kind: 'choice'; readonly mayForget: boolean };
@@ -12,12 +12,12 @@ export type SecretQuestion =
  * @param isRequired nobody logs in without it
  * @param isStored from before these questions
  */
-export function secretQuestion(
+export function chooseSecretPrompt(
   changes: SecretChanges,
   field: SecretField,
   isStored: boolean,
   isRequired: boolean,
-): SecretQuestion {
+): SecretPrompt {
   const typed = changes[field];
   return isStored && typeof typed !== 'string'
     ? { kind: 'choice', mayForget: !isRequired }

@@ -6,7 +6,7 @@ export interface TimeRange {
   readonly until: number;
 }
 
-const mostBuckets = 60;
+const maxBuckets = 60;
 
 const second = 1_000;
 const minute = 60 * second;
@@ -21,31 +21,31 @@ const steps = [
 ];
 
 /** The shortest length (ms) with which a range is no longer than 60 buckets. */
-export function stepFor({ from, until }: TimeRange): number {
+export function chooseBucketMs({ from, until }: TimeRange): number {
   const length = until - from;
   const century = 36_500 * day;
   return (
-    steps.find((step) => length / step <= mostBuckets) ?? Math.ceil(length / mostBuckets / century) * century
+    steps.find((step) => length / step <= maxBuckets) ?? Math.ceil(length / maxBuckets / century) * century
   );
 }
 
 /** Where buckets begin, multiples of the step, and last where the range has ended. */
-export function bordersOf({ from, until }: TimeRange, step: number): readonly number[] {
+export function bucketBoundaries({ from, until }: TimeRange, step: number): readonly number[] {
   const first = Math.floor(from / step);
   const last = Math.max(first + 1, Math.ceil(until / step));
   return Array.from({ length: last - first + 1 }, (_, index) => (first + index) * step);
 }
 
 /** Records between one border and the next, from the offsets that each partition has there. */
-export function countsOf(
-  borders: readonly ReadonlyMap<number, number>[],
+export function countPerBucket(
+  boundaries: readonly ReadonlyMap<number, number>[],
   partitions: Iterable<number>,
 ): readonly number[] {
-  const counts = new Array<number>(Math.max(0, borders.length - 1)).fill(0);
+  const counts = new Array<number>(Math.max(0, boundaries.length - 1)).fill(0);
   for (const partition of partitions) {
     for (const index of counts.keys()) {
-      const from = borders[index]?.get(partition);
-      const until = borders[index + 1]?.get(partition);
+      const from = boundaries[index]?.get(partition);
+      const until = boundaries[index + 1]?.get(partition);
       if (from !== undefined && until !== undefined) {
         counts[index] = (counts[index] ?? 0) + Math.max(0, until - from);
       }

@@ -2,25 +2,31 @@
  * A message as a row of CSV, and back, byte for byte: for spreadsheets, which must not take a text for a
  * formula. No quotes are null, and empty ones an empty text. Other bytes than text are `{"base64":"…"}`.
  */
-import { exactText } from './bytes.ts';
+import { decodeLosslessText } from './bytes.ts';
 import type { CsvCell, CsvRow } from './csvText.ts';
-import { base64Json, jsonOfBytes, quoted, type ReadMessage, readMessage } from './jsonLine.ts';
+import { base64Json, bytesToJson, type MessageParseResult, readMessage, toJsonString } from './jsonLine.ts';
 import type { RecordHeader, StoredRecord } from './message.ts';
 
-export const csvHead = 'timestamp,partition,offset,key,value,headers,size';
-export const decodedCsvHead = `${csvHead},exactKey,exactValue`;
+export const csvHeader = 'timestamp,partition,offset,key,value,headers,size';
+export const decodedCsvHeader = `${csvHeader},exactKey,exactValue`;
 
-type Written = Pick<
+type CsvRecord = Pick<
   StoredRecord,
   'timestamp' | 'partition' | 'offset' | 'key' | 'value' | 'headers' | 'size'
 >;
 
 /** Without a line end. */
-export function writeCsvRow({ timestamp, partition, offset, key, value, headers, size }: Written): string {
-  const headersCell = headers.length === 0 ? '' : cell(headersText(headers));
-  return [isoTime(timestamp), partition, offset, bytesCell(key), bytesCell(value), headersCell, size].join(
-    ',',
-  );
+export function writeCsvRow({ timestamp, partition, offset, key, value, headers, size }: CsvRecord): string {
+  const headersCell = headers.length === 0 ? '' : toCsvCell(formatHeaders(headers));
+  return [
+    formatIsoTime(timestamp),
+    partition,
+    offset,
+    bytesCell(key),
+    bytesCell(value),
+    headersCell,
+    size,
+  ].join(',');
 }
 
 /** With JSON for what was decoded, and its bytes in two more cells. */
@@ -37,7 +43,7 @@ export function writeDecodedCsvRow(record: StoredRecord): string {
   return `${writeCsvRow(row)},${exact.key},${exact.value}`;
 }
 
-export function isoTime(timestamp: number): string {
+export function formatIsoTime(timestamp: number): string {
   if (timestamp < 0) return 'null';
   const time = new Date(timestamp);
   return Number.isNaN(time.getTime()) ? String(timestamp) : time.toISOString();
@@ -45,9 +51,9 @@ export function isoTime(timestamp: number): string {
 
 function bytesCell(bytes: Uint8Array | null): string {
   if (bytes === null) return '';
-  const text = exactText(bytes);
+  const text = decodeLosslessText(bytes);
   // A carriage return alone is a line end of old Macs, and does not survive the reading of a file.
-  if (text !== undefined && !/\r(?!\n)/.test(text)) return cell(text);
+  if (text !== undefined && !/\r(?!\n)/.test(text)) return toCsvCell(text);
   return quotedCell(base64Json(bytes));
 }
 
@@ -55,24 +61,24 @@ function bytesCell(bytes: Uint8Array | null): string {
  * An object, unless that would lose a name or the order. V8 of Node 24 takes `"\t"` for `"\\"` as a name, and
  * only as a name.
  */
-function headersText(headers: readonly RecordHeader[]): string {
-  const names = headers.map(({ key }) => quoted(key));
+function formatHeaders(headers: readonly RecordHeader[]): string {
+  const names = headers.map(({ key }) => toJsonString(key));
   const isObject = new Set(names).size === names.length && !names.some((name) => /^"\d+"$|\\/.test(name));
   const [open, between, close] = isObject ? ['', ':', ''] : ['[', ',', ']'];
-  const written = headers.map(
-    ({ key, value }) => `${open}${quoted(key)}${between}${jsonOfBytes(value)}${close}`,
+  const entries = headers.map(
+    ({ key, value }) => `${open}${toJsonString(key)}${between}${bytesToJson(value)}${close}`,
   );
-  return isObject ? `{${written.join(',')}}` : `[${written.join(',')}]`;
+  return isObject ? `{${entries.join(',')}}` : `[${entries.join(',')}]`;
 }
 
 /** What a spreadsheet takes for a formula (OWASP, "CSV Injection"), and what this file takes for bytes. */
-const special = /^'*(?:[=+\-@\t\r\n\uff0b\uff0d\uff1d\uff20]|\{"base64":)/;
+const needsEscape = /^'*(?:[=+\-@\t\r\n\uff0b\uff0d\uff1d\uff20]|\{"base64":)/;
 
 /**
  * In quotes; an empty text, too, so that it differs from none. An apostrophe before it keeps a text a text.
  */
-export function cell(text: string): string {
-  return quotedCell(special.test(text) ? `'${text}` : text);
+export function toCsvCell(text: string): string {
+  return quotedCell(needsEscape.test(text) ? `'${text}` : text);
 }
 
 function quotedCell(text: string): string {
@@ -83,8 +89,10 @@ function quotedCell(text: string): string {
  * Reads rows below a head that names the columns, in any order and case; undefined when `value` is none of
  * them.
  */
-export function csvReader(head: readonly CsvCell[]): ((row: CsvRow) => ReadMessage) | undefined {
-  const names = head.map(({ text }) => text.trim().toLowerCase());
+export function createCsvRowReader(
+  header: readonly CsvCell[],
+): ((row: CsvRow) => MessageParseResult) | undefined {
+  const names = header.map(({ text }) => text.trim().toLowerCase());
   if (!names.includes('value')) return undefined;
   return ({ cells, isBroken }) => {
     if (isBroken)
@@ -93,27 +101,28 @@ export function csvReader(head: readonly CsvCell[]): ((row: CsvRow) => ReadMessa
       const values = [String(cells.length), String(names.length)];
       return { refusal: { template: 'The number of cells is {0}, but the first line has {1}.', values } };
     }
-    const at = (name: string): CsvCell | undefined => cells[names.indexOf(name)];
-    const exact = (side: string): CsvCell | undefined => at(at(`exact${side}`)?.text ? `exact${side}` : side);
+    const cellByName = (name: string): CsvCell | undefined => cells[names.indexOf(name)];
+    const exact = (side: string): CsvCell | undefined =>
+      cellByName(cellByName(`exact${side}`)?.text ? `exact${side}` : side);
     return readMessage(() => ({
-      partition: plainIn(at('partition')),
-      timestamp: plainIn(at('timestamp')),
-      key: bytesIn(exact('key')),
-      value: bytesIn(exact('value')),
-      headers: at('headers')?.text ? JSON.parse(at('headers')?.text ?? '') : undefined,
+      partition: parseScalarCell(cellByName('partition')),
+      timestamp: parseScalarCell(cellByName('timestamp')),
+      key: parseBytesCell(exact('key')),
+      value: parseBytesCell(exact('value')),
+      headers: cellByName('headers')?.text ? JSON.parse(cellByName('headers')?.text ?? '') : undefined,
     }));
   };
 }
 
-function bytesIn(found: CsvCell | undefined): unknown {
-  if (found === undefined || (found.text === '' && !found.isQuoted)) return null;
-  if (found.text.startsWith('{"base64":')) return JSON.parse(found.text);
-  return special.test(found.text) ? found.text.replace(/^'/, '') : found.text;
+function parseBytesCell(csvCell: CsvCell | undefined): unknown {
+  if (csvCell === undefined || (csvCell.text === '' && !csvCell.isQuoted)) return null;
+  if (csvCell.text.startsWith('{"base64":')) return JSON.parse(csvCell.text);
+  return needsEscape.test(csvCell.text) ? csvCell.text.replace(/^'/, '') : csvCell.text;
 }
 
 /** A spreadsheet may have put quotes around it. */
-function plainIn(found: CsvCell | undefined): unknown {
-  const text = found?.text.trim() ?? '';
+function parseScalarCell(csvCell: CsvCell | undefined): unknown {
+  const text = csvCell?.text.trim() ?? '';
   if (text === '') return undefined;
   return text === 'null' ? null : /^\d+$/.test(text) ? Number(text) : text;
 }

@@ -17,39 +17,43 @@ export interface CsvRow {
 }
 
 /** Row by row; empty lines are none. */
-export function* rowsOf(text: string): Generator<CsvRow> {
+export function* parseCsvRows(text: string): Generator<CsvRow> {
   const separator = /^(?:"(?:[^"]|"")*"|[^,;\t"\r\n]*)([,;\t])/.exec(text)?.[1] ?? ',';
   const cellEnd = new RegExp(`${separator}|\\r\\n|\\n|\\r|$`, 'g');
   let line = 1;
-  let at = 0;
-  while (at < text.length) {
+  let position = 0;
+  while (position < text.length) {
     const cells: CsvCell[] = [];
     let isBroken = false;
-    const start = at;
+    const start = position;
     for (let isLast = false; !isLast; ) {
-      const close = text[at] === '"' ? closingQuote(text, at) : undefined;
-      cellEnd.lastIndex = close ?? at;
+      const close = text[position] === '"' ? findQuotedEnd(text, position) : undefined;
+      cellEnd.lastIndex = close ?? position;
       const end = cellEnd.exec(text);
-      const until = end?.index ?? text.length;
+      const endIndex = end?.index ?? text.length;
       cells.push(
         close === undefined
-          ? { text: text.slice(at, until), isQuoted: false }
-          : { text: text.slice(at + 1, close - 1).replaceAll('""', '"'), isQuoted: true },
+          ? { text: text.slice(position, endIndex), isQuoted: false }
+          : { text: text.slice(position + 1, close - 1).replaceAll('""', '"'), isQuoted: true },
       );
-      isBroken ||= close === undefined ? text[at] === '"' : until > close;
+      isBroken ||= close === undefined ? text[position] === '"' : endIndex > close;
       isLast = end?.[0] !== separator;
-      at = until + (end?.[0].length ?? 0);
+      position = endIndex + (end?.[0].length ?? 0);
     }
     const [first, ...others] = cells;
     if (first?.text !== '' || first.isQuoted || others.length > 0) yield { line, cells, isBroken };
-    line += text.slice(start, at).match(/\r\n|\n|\r/g)?.length ?? 0;
+    line += text.slice(start, position).match(/\r\n|\n|\r/g)?.length ?? 0;
   }
 }
 
 /** Behind the quote that closes; undefined when none does. */
-function closingQuote(text: string, open: number): number | undefined {
-  for (let at = text.indexOf('"', open + 1); at !== -1; at = text.indexOf('"', at + 2)) {
-    if (text[at + 1] !== '"') return at + 1;
+function findQuotedEnd(text: string, open: number): number | undefined {
+  for (
+    let position = text.indexOf('"', open + 1);
+    position !== -1;
+    position = text.indexOf('"', position + 2)
+  ) {
+    if (text[position + 1] !== '"') return position + 1;
   }
   return undefined;
 }

@@ -17,7 +17,7 @@ export interface SchemaInfo {
   readonly file?: string | undefined;
 }
 
-export type Decoded =
+export type DecodedPayload =
   | {
       /** One line, with every digit. */
       readonly json: string;
@@ -27,7 +27,7 @@ export type Decoded =
   | { readonly json?: undefined; readonly schema?: SchemaInfo; readonly reason: string };
 
 /** A side is missing where nothing says that it has a schema. */
-export type DecodedSides = { readonly [side in RecordSide]?: Decoded | undefined };
+export type DecodedSides = { readonly [side in RecordSide]?: DecodedPayload | undefined };
 
 export function isDecoded({ decoded }: { readonly decoded?: DecodedSides | undefined }): boolean {
   return decoded?.key?.json !== undefined || decoded?.value?.json !== undefined;

@@ -6,22 +6,26 @@
 export type Numeric = number | bigint;
 
 /** For a double and a whole number: JSON does not tell 5 from 5.0, so that both may be whole. */
-export const arithmetic: Readonly<Record<string, (one: Numeric, other: Numeric) => Numeric>> = {
-  '+': (one, other) => exact(Number(one) + Number(other), one, other, (a, b) => a + b),
-  '-': (one, other) => exact(Number(one) - Number(other), one, other, (a, b) => a - b),
-  '*': (one, other) => exact(Number(one) * Number(other), one, other, (a, b) => a * b),
-  '%': (one, other) => exact(Number(one) % Number(other), one, other, (a, b) => a % b),
-  '/': (one, other) => Number(one) / Number(other),
+export const arithmetic: Readonly<Record<string, (left: Numeric, right: Numeric) => Numeric>> = {
+  '+': (left, right) => withPrecision(Number(left) + Number(right), left, right, (a, b) => a + b),
+  '-': (left, right) => withPrecision(Number(left) - Number(right), left, right, (a, b) => a - b),
+  '*': (left, right) => withPrecision(Number(left) * Number(right), left, right, (a, b) => a * b),
+  '%': (left, right) => withPrecision(Number(left) % Number(right), left, right, (a, b) => a % b),
+  '/': (left, right) => Number(left) / Number(right),
 };
 
 /** What doubles give, unless a whole number is in it that is too long for them. */
-function exact(
+function withPrecision(
   result: number,
-  one: Numeric,
-  other: Numeric,
-  work: (one: bigint, other: bigint) => bigint,
+  left: Numeric,
+  right: Numeric,
+  bigintOperation: (left: bigint, right: bigint) => bigint,
 ): Numeric {
-  const isLong = [result, one, other].some((each) => Math.abs(Number(each)) > Number.MAX_SAFE_INTEGER);
-  const isWhole = [one, other].every((each) => typeof each === 'bigint' || Number.isInteger(each));
-  return isLong && isWhole ? work(BigInt(one), BigInt(other)) : result;
+  const isUnsafe = [result, left, right].some(
+    (operand) => Math.abs(Number(operand)) > Number.MAX_SAFE_INTEGER,
+  );
+  const areIntegers = [left, right].every(
+    (operand) => typeof operand === 'bigint' || Number.isInteger(operand),
+  );
+  return isUnsafe && areIntegers ? bigintOperation(BigInt(left), BigInt(right)) : result;
 }

@@ -8,14 +8,14 @@ import { Environment } from '@marcbachmann/cel-js';
 import { RE2JS } from 're2js';
 import { errorMessage } from '../base/errors.ts';
 import { arithmetic } from './exactNumbers.ts';
-import { inexact, type Node, prepare } from './expressionTree.ts';
+import { type CelNode, inexactNumberError, rewriteAst } from './expressionTree.ts';
 import type { FilterError, RecordTest } from './filter.ts';
 import type { StoredRecord } from './message.ts';
 import { EveryHeader, everyHeader, keyAsJson, RecordFields } from './recordFields.ts';
-import { notTrueOrFalse, type Unjudged, whyUnjudged } from './unjudged.ts';
+import { type EvaluationFailure, explainEvaluationError, nonBooleanFailure } from './unjudged.ts';
 
-const keptPatterns = 20;
-const keptReasons = 100;
+const maxCachedPatterns = 20;
+const maxCachedReasons = 100;
 
 export function compileExpression(
   text: string,
@@ -26,12 +26,12 @@ export function compileExpression(
   }
   const { type, evaluate } = compiled;
   return type === 'bool' || type === 'dyn'
-    ? { test: testOf(text, evaluate) }
+    ? { test: createRecordTest(text, evaluate) }
     : { error: { kind: 'result', detail: type } };
 }
 
 /** Works out anything of a record, such as `value.orderId`; null where it cannot. */
-export function compilePart(
+export function compileSelector(
   text: string,
 ): { readonly read: (record: StoredRecord) => unknown } | { readonly error: FilterError } {
   const compiled = compile(text);
@@ -49,37 +49,37 @@ export function compilePart(
 }
 
 /** The tree as it is written. @throws for what does not compile */
-export function parseExpression(text: string): Node {
-  return environment.parse(text).ast as unknown as Node;
+export function parseExpression(text: string): CelNode {
+  return environment.parse(text).ast as unknown as CelNode;
 }
 
-interface Compiled {
+interface CompiledExpression {
   /** As the library calls it; `dyn` where only a message tells. */
   readonly type: string;
   readonly evaluate: (record: StoredRecord) => unknown;
 }
 
-function compile(text: string): Compiled | { readonly error: FilterError } {
+function compile(text: string): CompiledExpression | { readonly error: FilterError } {
   try {
     const evaluate = environment.parse(text);
-    prepare(evaluate.ast as unknown as Node, text);
+    rewriteAst(evaluate.ast as unknown as CelNode, text);
     const checked = evaluate.check();
     return checked.valid
-      ? { type: checked.type ?? '', evaluate: fromRecord((fields) => evaluate(fields as object)) }
-      : invalid(checked.error);
+      ? { type: checked.type ?? '', evaluate: createEvaluator((fields) => evaluate(fields as object)) }
+      : toFilterError(checked.error);
   } catch (error) {
-    return invalid(error);
+    return toFilterError(error);
   }
 }
 
 /** Begins with plain JSON; once a message needs all digits, it and those after it are read with them. */
-function fromRecord(evaluate: (fields: RecordFields) => unknown): Compiled['evaluate'] {
+function createEvaluator(evaluate: (fields: RecordFields) => unknown): CompiledExpression['evaluate'] {
   let isExact = false;
   return (record) => {
     try {
       return evaluate(new RecordFields(record, isExact));
     } catch (error) {
-      if (error !== inexact) {
+      if (error !== inexactNumberError) {
         throw error;
       }
       isExact = true;
@@ -88,17 +88,17 @@ function fromRecord(evaluate: (fields: RecordFields) => unknown): Compiled['eval
   };
 }
 
-function testOf(text: string, evaluate: (record: StoredRecord) => unknown): RecordTest {
+function createRecordTest(text: string, evaluate: (record: StoredRecord) => unknown): RecordTest {
   /** By the error's message: thousands of messages may have one reason. */
-  const reasons = new Map<string, Unjudged>();
+  const reasons = new Map<string, EvaluationFailure>();
   return (record) => {
     try {
       const result = evaluate(record);
-      return typeof result === 'boolean' ? result : notTrueOrFalse(text, result);
+      return typeof result === 'boolean' ? result : nonBooleanFailure(text, result);
     } catch (error) {
       const message = String(error);
-      const reason = reasons.get(message) ?? whyUnjudged(error, text);
-      if (reasons.size < keptReasons) {
+      const reason = reasons.get(message) ?? explainEvaluationError(error, text);
+      if (reasons.size < maxCachedReasons) {
         reasons.set(message, reason);
       }
       return reason;
@@ -116,7 +116,11 @@ function createEnvironment(): Environment {
     maxMapEntries: 50,
     maxCallArguments: 16,
   };
-  const made = new Environment({ homogeneousAggregateLiterals: false, enableOptionalTypes: true, limits })
+  const environment = new Environment({
+    homogeneousAggregateLiterals: false,
+    enableOptionalTypes: true,
+    limits,
+  })
     .registerType('EveryHeader', EveryHeader)
     .registerVariable('key', 'dyn')
     .registerVariable(keyAsJson, 'dyn')
@@ -133,11 +137,11 @@ function createEnvironment(): Environment {
       headers.named(name),
     )
     .registerFunction('string.matchesPattern(string): bool', matchesPattern);
-  for (const [operator, work] of Object.entries(arithmetic)) {
-    made.registerOperator(`double ${operator} int: dyn`, work);
-    made.registerOperator(`int ${operator} double: dyn`, work);
+  for (const [operator, operation] of Object.entries(arithmetic)) {
+    environment.registerOperator(`double ${operator} int: dyn`, operation);
+    environment.registerOperator(`int ${operator} double: dyn`, operation);
   }
-  return made.registerOperator('double % double', (one: number, other: number) => one % other);
+  return environment.registerOperator('double % double', (left: number, right: number) => left % right);
 }
 
 const patterns = new Map<string, RE2JS>();
@@ -146,7 +150,7 @@ function matchesPattern(text: string, pattern: string): boolean {
   let compiled = patterns.get(pattern);
   if (compiled === undefined) {
     compiled = RE2JS.compile(pattern);
-    if (patterns.size >= keptPatterns) {
+    if (patterns.size >= maxCachedPatterns) {
       patterns.clear();
     }
     patterns.set(pattern, compiled);
@@ -155,7 +159,7 @@ function matchesPattern(text: string, pattern: string): boolean {
 }
 
 /** The library's messages go on with a drawing of the place; its first line says what is wrong. */
-function invalid(error: unknown): { readonly error: FilterError } {
+function toFilterError(error: unknown): { readonly error: FilterError } {
   const message = errorMessage(error);
   return { error: { kind: 'expression', detail: message.split('\n')[0] ?? '' } };
 }

@@ -3,35 +3,35 @@
  * `key` is JSON where it is used as such, and so is a decoded number in quotes a number. Two things are
  * bounded: regular expressions go through RE2, and loops do not stand in each other but over parts of parts.
  */
-import { isInexact, unquoted } from './json.ts';
+import { isInexact, unquoteNumbers } from './json.ts';
 import { everyHeader, keyAsJson } from './recordFields.ts';
-import { WrongType } from './unjudged.ts';
+import { WrongTypeError } from './unjudged.ts';
 
 /** A node as the library has it; `meta` and `handle` are its own, and how it goes about a node. */
-export interface Node {
+export interface CelNode {
   readonly op: string;
   args: unknown;
   readonly start: number;
   readonly end: number;
   readonly meta: { readonly macro?: Macro };
   setMeta(name: 'evaluate' | 'macro', value: unknown): void;
-  readonly handle: (left: unknown, right: unknown, node: Node, evaluator: Evaluator) => unknown;
+  readonly handle: (left: unknown, right: unknown, node: CelNode, evaluator: Evaluator) => unknown;
 }
 
 /**
  * Thrown where an expression uses a number that has lost digits: then it wants `RecordFields` that are exact.
  */
-export const inexact = new Error('inexact JSON');
+export const inexactNumberError = new Error('inexact JSON');
 
 /** What an expression is worked out with: `RecordFields`, and variables of loops. */
 interface Context {
   getValue(name: string): unknown;
 }
 
-type Evaluate = (evaluator: Evaluator, node: Node, context: Context) => unknown;
+type Evaluate = (evaluator: Evaluator, node: CelNode, context: Context) => unknown;
 
 interface Evaluator {
-  run(node: Node, context: Context): unknown;
+  run(node: CelNode, context: Context): unknown;
 }
 
 interface Macro {
@@ -39,169 +39,172 @@ interface Macro {
 }
 
 const loops: readonly unknown[] = ['all', 'exists', 'exists_one', 'map', 'filter'];
-const partOperators: readonly string[] = ['.', '.?', '[]', '[?]'];
+const accessOperators: readonly string[] = ['.', '.?', '[]', '[?]'];
 const numberOperators: readonly string[] = ['-', '-_', '*', '/', '%'];
 const comparisons: readonly string[] = ['==', '!=', '<', '<=', '>', '>='];
 
 /**
  * @param variables of the loops that the node stands in
- * @param isOwner only a part of it is used
+ * @param isAccessTarget only a part of it is used
  */
-export function prepare(
-  node: Node,
+export function rewriteAst(
+  node: CelNode,
   expression: string,
   variables: readonly string[] = [],
-  isOwner = false,
+  isAccessTarget = false,
 ): void {
   const { op, args } = node;
   if (!variables.includes('key')) {
-    takeKeyAsJson(node);
+    useJsonKey(node);
   }
   if (op === 'id' && (args === 'value' || args === keyAsJson)) {
-    node.setMeta('evaluate', isOwner ? variable : exactly(variable));
+    node.setMeta('evaluate', isAccessTarget ? readVariable : requireExact(readVariable));
   } else if (op === '.' || op === '[]') {
-    const [owner, ...others] = nodesIn(args);
-    node.setMeta('evaluate', isOwner ? partOrNull(expression) : exactly(partOrNull(expression)));
-    prepareAll(others, expression, variables);
-    if (owner !== undefined) prepare(owner, expression, variables, true);
+    const [owner, ...others] = childNodes(args);
+    node.setMeta(
+      'evaluate',
+      isAccessTarget ? nullSafeAccess(expression) : requireExact(nullSafeAccess(expression)),
+    );
+    rewriteAll(others, expression, variables);
+    if (owner !== undefined) rewriteAst(owner, expression, variables, true);
     return;
   } else if (op === 'call' && Array.isArray(args) && args[0] === 'has') {
     replaceHas(node);
   } else if (op === 'rcall' && Array.isArray(args)) {
-    prepareMethod(args, expression, variables);
+    rewriteMethodCall(args, expression, variables);
     return;
   }
-  prepareAll(args, expression, variables);
-  if (wantsNumbers(node)) {
-    for (const operand of nodesIn(args)) takeAsNumber(operand, expression, variables);
+  rewriteAll(args, expression, variables);
+  if (expectsNumbers(node)) {
+    for (const operand of childNodes(args)) coerceToNumber(operand, expression, variables);
   }
 }
 
 /** `value.id > 5` and `value.id == 5` do; `value.id == "5"` sees the text, as it is shown. */
-function wantsNumbers({ op, args }: Node): boolean {
-  const operands = nodesIn(args);
+function expectsNumbers({ op, args }: CelNode): boolean {
+  const operands = childNodes(args);
   if (['==', '!=', 'in', '+'].includes(op)) return operands.some(isNumber);
-  const hasText = operands.some((one) => one.op === 'value' && typeof one.args === 'string');
+  const hasText = operands.some((operand) => operand.op === 'value' && typeof operand.args === 'string');
   return !hasText && (comparisons.includes(op) || numberOperators.includes(op));
 }
 
 /** Whether it can be seen to be a number, or a list with one. */
-function isNumber({ op, args }: Node): boolean {
+function isNumber({ op, args }: CelNode): boolean {
   if (op === 'value') return typeof args === 'number' || typeof args === 'bigint';
   if (op === 'id') return args === 'offset' || args === 'partition' || args === 'size';
-  return op === 'list' || op === '+' ? nodesIn(args).some(isNumber) : numberOperators.includes(op);
+  return op === 'list' || op === '+' ? childNodes(args).some(isNumber) : numberOperators.includes(op);
 }
 
-function takeAsNumber(node: Node, expression: string, variables: readonly string[]): void {
-  const isOfJson = ['value', keyAsJson, ...variables].includes(rootOf(node) ?? '');
-  if (!isOfJson || !['id', '.', '[]'].includes(node.op)) return;
-  const read = exactly(node.op === 'id' ? variable : partOrNull(expression));
+function coerceToNumber(node: CelNode, expression: string, variables: readonly string[]): void {
+  const isJsonField = ['value', keyAsJson, ...variables].includes(rootVariable(node) ?? '');
+  if (!isJsonField || !['id', '.', '[]'].includes(node.op)) return;
+  const read = requireExact(node.op === 'id' ? readVariable : nullSafeAccess(expression));
   const evaluate: Evaluate = (evaluator, self, context) => {
     const part = read(evaluator, self, context);
-    return context.getValue('quotesNumbers') === true ? unquoted(part) : part;
+    return context.getValue('quotesNumbers') === true ? unquoteNumbers(part) : part;
   };
   node.setMeta('evaluate', evaluate);
 }
 
-function prepareAll(value: unknown, expression: string, variables: readonly string[]): void {
-  for (const node of nodesIn(value)) {
-    prepare(node, expression, variables);
+function rewriteAll(value: unknown, expression: string, variables: readonly string[]): void {
+  for (const node of childNodes(value)) {
+    rewriteAst(node, expression, variables);
   }
 }
 
-function prepareMethod(call: unknown[], expression: string, variables: readonly string[]): void {
-  const [name, receiver, given] = call;
-  const [first, ...others] = nodesIn(given);
-  let inside = variables;
+function rewriteMethodCall(call: unknown[], expression: string, variables: readonly string[]): void {
+  const [name, receiver, callArguments] = call;
+  const [first, ...others] = childNodes(callArguments);
+  let innerVariables = variables;
   if (name === 'matches') {
     call[0] = 'matchesPattern';
   } else if (name === 'bind') {
     throw new Error('bind() is not supported');
   } else if (name === 'all' && others.length === 0) {
-    rename(nodesIn(receiver)[0], 'headers', everyHeader);
+    rename(childNodes(receiver)[0], 'headers', everyHeader);
   } else if (loops.includes(name)) {
-    const root = rootOf(receiver);
+    const root = rootVariable(receiver);
     if (variables.length > 0 && (root === undefined || !variables.includes(root))) {
       throw new Error(`${String(name)}() inside another loop must use the variable of that loop`);
     }
-    inside = typeof first?.args === 'string' ? [...variables, first.args] : variables;
+    innerVariables = typeof first?.args === 'string' ? [...variables, first.args] : variables;
   }
-  prepareAll(receiver, expression, variables);
-  prepareAll(given, expression, inside);
+  rewriteAll(receiver, expression, variables);
+  rewriteAll(callArguments, expression, innerVariables);
 }
 
 /**
  * Keys were texts before they were JSON, and most are: `key == "7"` and `key.startsWith("7")` go on to see
  * the text.
  */
-function takeKeyAsJson({ op, args }: Node): void {
-  const [first, second] = nodesIn(args);
-  if (partOperators.includes(op) || (op === 'rcall' && Array.isArray(args) && loops.includes(args[0]))) {
+function useJsonKey({ op, args }: CelNode): void {
+  const [first, second] = childNodes(args);
+  if (accessOperators.includes(op) || (op === 'rcall' && Array.isArray(args) && loops.includes(args[0]))) {
     rename(first, 'key', keyAsJson);
   } else if (op === 'in') {
     rename(second, 'key', keyAsJson);
-  } else if (comparisons.includes(op) && (isNoText(first) || isNoText(second))) {
+  } else if (comparisons.includes(op) && (isNonStringLiteral(first) || isNonStringLiteral(second))) {
     rename(first, 'key', keyAsJson);
     rename(second, 'key', keyAsJson);
   }
 }
 
 /** Whether it can be seen to be a number, true, false, null, a list or an object. */
-function isNoText(node: Node | undefined): boolean {
+function isNonStringLiteral(node: CelNode | undefined): boolean {
   return node?.op === 'value'
     ? typeof node.args !== 'string'
     : ['-_', 'list', 'map'].includes(node?.op ?? '');
 }
 
-function rename(node: Node | undefined, from: string, to: string): void {
+function rename(node: CelNode | undefined, from: string, to: string): void {
   if (node?.op === 'id' && node.args === from) {
     node.args = to;
   }
 }
 
-const variable: Evaluate = (_evaluator, { args }, context) => context.getValue(String(args));
+const readVariable: Evaluate = (_evaluator, { args }, context) => context.getValue(String(args));
 
-function exactly(evaluate: Evaluate): Evaluate {
+function requireExact(evaluate: Evaluate): Evaluate {
   return (evaluator, node, context) => {
     const part = evaluate(evaluator, node, context);
     if (isInexact(part) && context.getValue('isExact') !== true) {
-      throw inexact;
+      throw inexactNumberError;
     }
     return part;
   };
 }
 
 /** Takes the place of the library's own, for which a missing field is an error. */
-function partOrNull(expression: string): Evaluate {
+function nullSafeAccess(expression: string): Evaluate {
   return (evaluator, node, context) => {
-    const [owner, name] = node.args as readonly [Node, string | Node];
-    const whole = evaluator.run(owner, context);
-    const at = typeof name === 'string' ? name : evaluator.run(name, context);
-    if (whole === null) {
+    const [owner, name] = node.args as readonly [CelNode, string | CelNode];
+    const container = evaluator.run(owner, context);
+    const index = typeof name === 'string' ? name : evaluator.run(name, context);
+    if (container === null) {
       return null;
     }
-    if (Array.isArray(whole) && typeof at !== 'string') {
-      return whole[Number(at)] ?? null;
+    if (Array.isArray(container) && typeof index !== 'string') {
+      return container[Number(index)] ?? null;
     }
-    if (typeof whole !== 'object' || Array.isArray(whole)) {
-      throw new WrongType(expression.slice(owner.start, owner.end), whole);
+    if (typeof container !== 'object' || Array.isArray(container)) {
+      throw new WrongTypeError(expression.slice(owner.start, owner.end), container);
     }
-    return isJsonObject(whole)
-      ? (fieldOf(whole, String(at)) ?? null)
-      : node.handle(whole, at, node, evaluator);
+    return isJsonObject(container)
+      ? (readField(container, String(index)) ?? null)
+      : node.handle(container, index, node, evaluator);
   };
 }
 
 /** Takes the place of the library's `has()`, for which `has(value.a.b)` is an error when there is no `a`. */
-function replaceHas(node: Node): void {
-  const [field] = nodesIn(node.args);
+function replaceHas(node: CelNode): void {
+  const [field] = childNodes(node.args);
   const { macro } = node.meta;
   if (macro !== undefined && field !== undefined && isPlainPath(field)) {
     const evaluate: Macro['evaluate'] = (evaluator, _macro, context) => {
-      const find = ({ args }: Node): unknown => {
-        const [owner, name] = args as readonly [Node, string];
-        const whole = owner.op === 'id' ? evaluator.run(owner, context) : find(owner);
-        return isJsonObject(whole) ? fieldOf(whole, name) : undefined;
+      const find = ({ args }: CelNode): unknown => {
+        const [owner, name] = args as readonly [CelNode, string];
+        const container = owner.op === 'id' ? evaluator.run(owner, context) : find(owner);
+        return isJsonObject(container) ? readField(container, name) : undefined;
       };
       return find(field) !== undefined;
     };
@@ -210,8 +213,8 @@ function replaceHas(node: Node): void {
 }
 
 /** `value.a.b`, without brackets or question marks. */
-function isPlainPath({ op, args }: Node): boolean {
-  const [owner] = nodesIn(args);
+function isPlainPath({ op, args }: CelNode): boolean {
+  const [owner] = childNodes(args);
   return op === '.' && owner !== undefined && (owner.op === 'id' || isPlainPath(owner));
 }
 
@@ -226,27 +229,27 @@ function isJsonObject(value: unknown): value is JsonObject {
 }
 
 /** undefined where there is none. */
-function fieldOf(whole: JsonObject, name: string): unknown {
-  if (whole instanceof Map) {
-    return whole.get(name);
+function readField(container: JsonObject, name: string): unknown {
+  if (container instanceof Map) {
+    return container.get(name);
   }
-  return Object.hasOwn(whole, name) ? (whole as Readonly<Record<string, unknown>>)[name] : undefined;
+  return Object.hasOwn(container, name) ? (container as Readonly<Record<string, unknown>>)[name] : undefined;
 }
 
-export function nodesIn(value: unknown): readonly Node[] {
+export function childNodes(value: unknown): readonly CelNode[] {
   if (Array.isArray(value)) {
-    return value.flatMap(nodesIn);
+    return value.flatMap(childNodes);
   }
-  return typeof value === 'object' && value !== null && 'op' in value ? [value as Node] : [];
+  return typeof value === 'object' && value !== null && 'op' in value ? [value as CelNode] : [];
 }
 
 /** `o` of `o.items[0].tags`; undefined for anything that is worked out. */
-export function rootOf(value: unknown): string | undefined {
-  const [node] = nodesIn(value);
+export function rootVariable(value: unknown): string | undefined {
+  const [node] = childNodes(value);
   if (node?.op === 'id') {
     return typeof node.args === 'string' ? node.args : undefined;
   }
-  return node !== undefined && partOperators.includes(node.op) && Array.isArray(node.args)
-    ? rootOf(node.args[0])
+  return node !== undefined && accessOperators.includes(node.op) && Array.isArray(node.args)
+    ? rootVariable(node.args[0])
     : undefined;
 }

@@ -6,15 +6,15 @@
 
 import { RE2JS } from 're2js';
 import { errorMessage } from '../base/errors.ts';
-import { textOf } from './bytes.ts';
-import type { Decoded } from './decoded.ts';
+import { decodeUtf8 } from './bytes.ts';
+import type { DecodedPayload } from './decoded.ts';
 import { compileExpression } from './expression.ts';
 import type { StoredRecord } from './message.ts';
-import type { Unjudged } from './unjudged.ts';
+import type { EvaluationFailure } from './unjudged.ts';
 
-const searched = 1024 * 1024;
+const maxSearchedBytes = 1024 * 1024;
 
-export interface RecordsFilter {
+export interface MessageFilter {
   /** Empty = everything is shown. */
   readonly text: string;
   readonly mode: 'text' | 'regex' | 'expression';
@@ -33,12 +33,12 @@ export interface FilterError {
  * True for a record that passes, false for one that does not, else why that cannot be told: compare with
  * `=== true`. It never throws.
  */
-export type RecordTest = (record: StoredRecord) => boolean | Unjudged;
+export type RecordTest = (record: StoredRecord) => boolean | EvaluationFailure;
 
 /** undefined as a test = everything passes. */
 export type CompiledFilter = { readonly test: RecordTest | undefined } | { readonly error: FilterError };
 
-export function compileFilter({ text, mode, matchCase }: RecordsFilter): CompiledFilter {
+export function compileFilter({ text, mode, matchCase }: MessageFilter): CompiledFilter {
   if (text.trim() === '') {
     return { test: undefined };
   }
@@ -52,18 +52,18 @@ export function compileFilter({ text, mode, matchCase }: RecordsFilter): Compile
   }
 }
 
-function contains(wanted: string): RecordTest {
-  return (record) => someText(record, (text) => text.includes(wanted));
+function contains(needle: string): RecordTest {
+  return (record) => matchesAnyField(record, (text) => text.includes(needle));
 }
 
-function containsIgnoringCase(wanted: string): RecordTest {
-  return (record) => someText(record, (text) => text.toLowerCase().includes(wanted));
+function containsIgnoringCase(needle: string): RecordTest {
+  return (record) => matchesAnyField(record, (text) => text.toLowerCase().includes(needle));
 }
 
 function compileRegex(text: string, matchCase: boolean): CompiledFilter {
   try {
     const regex = RE2JS.compile(text, matchCase ? 0 : RE2JS.CASE_INSENSITIVE);
-    return { test: (record) => someText(record, (field) => regex.test(field)) };
+    return { test: (record) => matchesAnyField(record, (field) => regex.test(field)) };
   } catch (error) {
     const message = errorMessage(error);
     return {
@@ -73,7 +73,10 @@ function compileRegex(text: string, matchCase: boolean): CompiledFilter {
 }
 
 /** Whether key, value, or the name or value of a header is such a text. */
-function someText({ key, value, headers, decoded }: StoredRecord, test: (text: string) => boolean): boolean {
+function matchesAnyField(
+  { key, value, headers, decoded }: StoredRecord,
+  test: (text: string) => boolean,
+): boolean {
   return (
     (value !== null && test(searchedText(value, decoded?.value))) ||
     (key !== null && test(searchedText(key, decoded?.key))) ||
@@ -81,6 +84,6 @@ function someText({ key, value, headers, decoded }: StoredRecord, test: (text: s
   );
 }
 
-function searchedText(bytes: Uint8Array, decoded?: Decoded): string {
-  return decoded?.json?.slice(0, searched) ?? textOf(bytes.subarray(0, searched));
+function searchedText(bytes: Uint8Array, decoded?: DecodedPayload): string {
+  return decoded?.json?.slice(0, maxSearchedBytes) ?? decodeUtf8(bytes.subarray(0, maxSearchedBytes));
 }

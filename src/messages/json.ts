@@ -4,7 +4,7 @@
 const longNumber = /([:,[]\s*)(-?(?:9\d{15}|\d{17,}))(?=\s*[,\]}])/;
 const longNumbers = new RegExp(longNumber, 'g');
 /** Before the digits of such a number, while it is a text. */
-const mark = '\u0001';
+const numberMarker = '\u0001';
 
 /** Whether something that `JSON.parse` gave has lost digits, or cannot be compared as a whole. */
 export function isInexact(parsed: unknown): boolean {
@@ -21,7 +21,7 @@ export function isInexact(parsed: unknown): boolean {
 }
 
 /** Throws where `JSON.parse` does. */
-export function parseExactly(text: string): unknown {
+export function parseExactJson(text: string): unknown {
   if (text.includes('constructor')) {
     return JSON.parse(text, revive);
   }
@@ -36,32 +36,32 @@ export function parseExactly(text: string): unknown {
 function parseLongNumbers(text: string): unknown {
   try {
     const parsed: unknown = JSON.parse(text.replace(longNumbers, '$1"\\u0001$2"'));
-    unmark(parsed as Record<string, unknown>);
+    restoreMarkedNumbers(parsed as Record<string, unknown>);
     return parsed;
   } catch {
     return JSON.parse(text, revive); // One of them was part of a text.
   }
 }
 
-function unmark(whole: Record<string, unknown>): void {
-  for (const name of Object.keys(whole)) {
-    const part = whole[name];
+function restoreMarkedNumbers(container: Record<string, unknown>): void {
+  for (const name of Object.keys(container)) {
+    const part = container[name];
     if (typeof part === 'object' && part !== null) {
-      unmark(part as Record<string, unknown>);
-    } else if (typeof part === 'string' && part.startsWith(mark)) {
-      whole[name] = wholeNumber(part.slice(1));
+      restoreMarkedNumbers(part as Record<string, unknown>);
+    } else if (typeof part === 'string' && part.startsWith(numberMarker)) {
+      container[name] = parseInteger(part.slice(1));
     }
   }
 }
 
 /** The number that a text such as "12.50" is; of a list, those of its items. All else stays. */
-export function unquoted(part: unknown): unknown {
-  if (Array.isArray(part)) return part.map(unquoted);
+export function unquoteNumbers(part: unknown): unknown {
+  if (Array.isArray(part)) return part.map(unquoteNumbers);
   if (typeof part !== 'string' || !/^-?\d{1,100}(?:\.\d+)?$/.test(part)) return part;
-  return part.includes('.') ? Number(part) : wholeNumber(part);
+  return part.includes('.') ? Number(part) : parseInteger(part);
 }
 
-function wholeNumber(digits: string): number | bigint {
+function parseInteger(digits: string): number | bigint {
   const double = Number(digits);
   return Number.isSafeInteger(double) ? double : BigInt(digits);
 }
@@ -69,7 +69,7 @@ function wholeNumber(digits: string): number | bigint {
 function revive(_name: string, value: unknown, context?: { readonly source?: string }): unknown {
   if (typeof value === 'number') {
     const source = context?.source ?? '';
-    return /^-?\d{16,}$/.test(source) ? wholeNumber(source) : value;
+    return /^-?\d{16,}$/.test(source) ? parseInteger(source) : value;
   }
   // The CEL library tells objects by their constructor, so that none may have a field of that name.
   return typeof value === 'object' && value !== null && Object.hasOwn(value, 'constructor')

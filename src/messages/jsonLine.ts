@@ -7,61 +7,63 @@
  */
 import { isObject } from '../base/isObject.ts';
 import type { RecordSide } from '../schema/wire.ts';
-import { bufferOf, exactText } from './bytes.ts';
+import { asBuffer, decodeLosslessText } from './bytes.ts';
 import { schemaFields } from './decoded.ts';
 import type { MessageToSend, ReceivedRecord, RecordHeader } from './message.ts';
-import { membersOf } from './rawJson.ts';
+import { rawJsonMembers } from './rawJson.ts';
 
 /** Why a text is no message: an English sentence with `{0}` for the first of the values, to be translated. */
-export interface Refusal {
+export interface MessageParseError {
   readonly template: string;
   readonly values: readonly string[];
 }
 
-export type ReadMessage = { readonly message: MessageToSend } | { readonly refusal: Refusal };
+export type MessageParseResult =
+  | { readonly message: MessageToSend }
+  | { readonly refusal: MessageParseError };
 
-export type Written = Pick<
+export type JsonLineRecord = Pick<
   ReceivedRecord,
   'partition' | 'offset' | 'timestamp' | 'key' | 'value' | 'headers' | 'decoded'
 >;
 
 /** Without a line end. */
-export function writeJsonLine(record: Written): string {
+export function writeJsonLine(record: JsonLineRecord): string {
   const { partition, offset, timestamp, headers } = record;
-  const written = headers.map((header) => `[${quoted(header.key)},${jsonOfBytes(header.value)}]`);
+  const headerPairs = headers.map((header) => `[${toJsonString(header.key)},${bytesToJson(header.value)}]`);
   const position = `"partition":${partition},"offset":${offset},"timestamp":${timestamp < 0 ? 'null' : timestamp}`;
-  return `{${position},${sideMembers(record, 'key')},${sideMembers(record, 'value')},"headers":[${written.join(',')}]}`;
+  return `{${position},${formatSideMembers(record, 'key')},${formatSideMembers(record, 'value')},"headers":[${headerPairs.join(',')}]}`;
 }
 
 /**
  * `"value":…`; of one that was decoded also its schema, and the bytes that are sent when the line is
  * published.
  */
-export function sideMembers(record: Written, side: RecordSide): string {
-  const exact = jsonOfBytes(record[side]);
+export function formatSideMembers(record: JsonLineRecord, side: RecordSide): string {
+  const exact = bytesToJson(record[side]);
   const decoded = record.decoded?.[side];
   if (decoded?.json === undefined) return `"${side}":${exact}`;
   const [schemaName, exactName] = side === 'key' ? ['keySchema', 'exactKey'] : ['schema', 'exactValue'];
   const schema = JSON.stringify(schemaFields(decoded.schema));
-  return `"${side}":${escaped(decoded.json)},"${schemaName}":${escaped(schema)},"${exactName}":${exact}`;
+  return `"${side}":${escapeUnsafeCharacters(decoded.json)},"${schemaName}":${escapeUnsafeCharacters(schema)},"${exactName}":${exact}`;
 }
 
-export function jsonOfBytes(bytes: Uint8Array | null): string {
+export function bytesToJson(bytes: Uint8Array | null): string {
   if (bytes === null) return 'null';
-  const text = exactText(bytes);
-  return text === undefined ? base64Json(bytes) : quoted(text);
+  const text = decodeLosslessText(bytes);
+  return text === undefined ? base64Json(bytes) : toJsonString(text);
 }
 
 export function base64Json(bytes: Uint8Array): string {
-  return `{"base64":"${bufferOf(bytes).toString('base64')}"}`;
+  return `{"base64":"${asBuffer(bytes).toString('base64')}"}`;
 }
 
-export function quoted(text: string): string {
-  return escaped(JSON.stringify(text));
+export function toJsonString(text: string): string {
+  return escapeUnsafeCharacters(JSON.stringify(text));
 }
 
 /** What some programs take for the end of a line, and terminals for commands, is written as `\u…`. */
-function escaped(json: string): string {
+function escapeUnsafeCharacters(json: string): string {
   return json.replace(
     /[\x7f-\x9f\u2028\u2029]/g,
     (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
@@ -73,7 +75,7 @@ function escaped(json: string): string {
  * is sent as it stands in the line, digit for digit. Headers may also be objects, one for each or for all,
  * and the timestamp a date.
  */
-export function readJsonLine(line: string): ReadMessage {
+export function readJsonLine(line: string): MessageParseResult {
   return readMessage(() => JSON.parse(line), line);
 }
 
@@ -84,7 +86,7 @@ export function isMessageLine(line: string): boolean {
     if (!isObject(parsed) || !('value' in parsed)) return false;
     // Many a value has a "schema" of its own.
     return Object.keys(parsed).every(
-      (name) => names.has(name) || (name === 'schema' && 'exactValue' in parsed),
+      (name) => exportFieldNames.has(name) || (name === 'schema' && 'exactValue' in parsed),
     );
   } catch {
     return false;
@@ -92,7 +94,7 @@ export function isMessageLine(line: string): boolean {
 }
 
 /** What exports write. */
-const names: ReadonlySet<string> = new Set([
+const exportFieldNames: ReadonlySet<string> = new Set([
   'topic',
   'partition',
   'offset',
@@ -108,11 +110,11 @@ const names: ReadonlySet<string> = new Set([
 ]);
 
 /** The same from an object; `line` is what it was parsed from, if it was. */
-export function readMessage(parse: () => unknown, line = ''): ReadMessage {
+export function readMessage(parse: () => unknown, line = ''): MessageParseResult {
   try {
-    return { message: messageOf(parse(), line) };
+    return { message: toMessage(parse(), line) };
   } catch (error) {
-    if (error instanceof Refused) return { refusal: error.refusal };
+    if (error instanceof InvalidMessageError) return { refusal: error.refusal };
     if (error instanceof SyntaxError)
       return { refusal: { template: 'This is not valid JSON: {0}', values: [error.message] } };
     throw error;
@@ -120,8 +122,8 @@ export function readMessage(parse: () => unknown, line = ''): ReadMessage {
 }
 
 /** Thrown and caught in this file only. */
-class Refused extends Error {
-  readonly refusal: Refusal;
+class InvalidMessageError extends Error {
+  readonly refusal: MessageParseError;
 
   constructor(template: string, ...values: readonly string[]) {
     super(template);
@@ -129,58 +131,62 @@ class Refused extends Error {
   }
 }
 
-function messageOf(parsed: unknown, line: string): MessageToSend {
-  if (!isObject(parsed)) throw new Refused('This is not an object with a "value".');
+function toMessage(parsed: unknown, line: string): MessageToSend {
+  if (!isObject(parsed)) throw new InvalidMessageError('This is not an object with a "value".');
   const { partition, timestamp, key, exactKey = key, value, exactValue = value, headers } = parsed;
-  if (value === undefined) throw new Refused('"value" is missing. Write null for a tombstone.');
+  if (value === undefined) throw new InvalidMessageError('"value" is missing. Write null for a tombstone.');
   return {
-    partition: partitionOf(partition),
-    timestamp: timestampOf(timestamp),
-    key: bytesOf(exactKey ?? null, 'key', line) ?? undefined,
-    value: bytesOf(exactValue, 'value', line),
-    headers: headersOf(headers),
+    partition: parsePartition(partition),
+    timestamp: parseTimestamp(timestamp),
+    key: parseBytes(exactKey ?? null, 'key', line) ?? undefined,
+    value: parseBytes(exactValue, 'value', line),
+    headers: parseHeaders(headers),
   };
 }
 
-function partitionOf(partition: unknown): number | undefined {
+function parsePartition(partition: unknown): number | undefined {
   if (partition === undefined || partition === null) return undefined;
   if (typeof partition === 'number' && Number.isInteger(partition) && partition >= 0) return partition;
-  throw new Refused('"{0}" must be a whole number from 0.', 'partition');
+  throw new InvalidMessageError('"{0}" must be a whole number from 0.', 'partition');
 }
 
 /** `null` says that the message has none, and nothing that it gets the time of sending. */
-function timestampOf(timestamp: unknown): number | undefined {
+function parseTimestamp(timestamp: unknown): number | undefined {
   if (timestamp === undefined) return undefined;
   if (timestamp === null) return -1;
   const time =
     typeof timestamp === 'string' && /^\d{4}-\d\d/.test(timestamp) ? Date.parse(timestamp) : timestamp;
   if (typeof time === 'number' && Number.isSafeInteger(time) && time >= -1) return time;
-  throw new Refused('"{0}" must be milliseconds since 1970, a date, or null.', 'timestamp');
+  throw new InvalidMessageError('"{0}" must be milliseconds since 1970, a date, or null.', 'timestamp');
 }
 
-function headersOf(headers: unknown): readonly RecordHeader[] {
+function parseHeaders(headers: unknown): readonly RecordHeader[] {
   if (headers === undefined || headers === null) return [];
   const items: readonly unknown[] = Array.isArray(headers) ? headers : Object.entries(headers);
   return items.map((item) => {
     const [key, value] = Array.isArray(item) ? item : isObject(item) ? [item.key, item.value] : [];
-    const isWritten = value === null || typeof value === 'string' || isBase64(value);
-    if (typeof key !== 'string' || !isWritten) {
-      throw new Refused('"{0}" must be a list of names and texts, such as [["source", "web"]].', 'headers');
+    const isValidValue = value === null || typeof value === 'string' || isBase64(value);
+    if (typeof key !== 'string' || !isValidValue) {
+      throw new InvalidMessageError(
+        '"{0}" must be a list of names and texts, such as [["source", "web"]].',
+        'headers',
+      );
     }
     checkText(key, 'headers');
-    return { key, value: bytesOf(value, 'headers', '') };
+    return { key, value: parseBytes(value, 'headers', '') };
   });
 }
 
-function bytesOf(value: unknown, name: string, line: string): Uint8Array | null {
+function parseBytes(value: unknown, name: string, line: string): Uint8Array | null {
   if (value === null) return null;
   if (typeof value === 'string') {
     checkText(value, name);
     return Buffer.from(value);
   }
-  if (!isBase64(value)) return Buffer.from(membersOf(line).get(name) ?? '');
+  if (!isBase64(value)) return Buffer.from(rawJsonMembers(line).get(name) ?? '');
   const bytes = Buffer.from(value.base64, 'base64');
-  if (bytes.toString('base64') !== value.base64) throw new Refused('"{0}" is not valid base64.', name);
+  if (bytes.toString('base64') !== value.base64)
+    throw new InvalidMessageError('"{0}" is not valid base64.', name);
   return bytes;
 }
 
@@ -188,7 +194,7 @@ function bytesOf(value: unknown, name: string, line: string): Uint8Array | null 
 function checkText(text: string, name: string): void {
   // Most texts have none, not even in pairs: that is seen sooner.
   if (/[\ud800-\udfff]/.test(text) && /\p{Surrogate}/u.test(text))
-    throw new Refused('"{0}" contains half a character (a lone surrogate).', name);
+    throw new InvalidMessageError('"{0}" contains half a character (a lone surrogate).', name);
 }
 
 export function isBase64(value: unknown): value is { readonly base64: string } {

@@ -3,14 +3,14 @@
  * copied byte for byte, without a string in between: that takes a third of the time.
  */
 import { isUtf8 } from 'node:buffer';
-import { exactText } from './bytes.ts';
-import { base64Json, quoted, type Written, writeJsonLine } from './jsonLine.ts';
+import { decodeLosslessText } from './bytes.ts';
+import { base64Json, type JsonLineRecord, toJsonString, writeJsonLine } from './jsonLine.ts';
 
 /** Bytes that are looked at between two looks for room. */
-const stretch = 16 * 1024;
+const chunkBytes = 16 * 1024;
 /** `\u0000` for one byte. */
-const longestEscape = 6;
-const mostNames = 200;
+const maxEscapeBytes = 6;
+const maxCachedNames = 200;
 const backslash = 0x5c;
 
 /**
@@ -18,50 +18,50 @@ const backslash = 0x5c;
  * part of a character.
  */
 const plain = 0;
-const lettered = 1;
-const numbered = 2;
-const never = 3;
-const character = 4;
-const letters = Uint8Array.from({ length: 0x80 }, (_, byte) => {
+const shortEscape = 1;
+const unicodeEscape = 2;
+const binary = 3;
+const multiByte = 4;
+const escapeLetters = Uint8Array.from({ length: 0x80 }, (_, byte) => {
   const [, letter] = JSON.stringify(String.fromCharCode(byte)).match(/^"\\([^u])"$/) ?? [];
   return letter?.charCodeAt(0) ?? 0;
 });
-const kinds = Uint8Array.from({ length: 0x100 }, (_, byte) => {
-  if (byte >= 0x80) return character;
-  if (exactText(Uint8Array.of(byte)) === undefined) return never;
-  if (letters[byte] !== 0) return lettered;
-  return byte < 0x20 || byte === 0x7f ? numbered : plain;
+const byteKinds = Uint8Array.from({ length: 0x100 }, (_, byte) => {
+  if (byte >= 0x80) return multiByte;
+  if (decodeLosslessText(Uint8Array.of(byte)) === undefined) return binary;
+  if (escapeLetters[byte] !== 0) return shortEscape;
+  return byte < 0x20 || byte === 0x7f ? unicodeEscape : plain;
 });
 
-export class JsonLines {
+export class JsonLinesWriter {
   #bytes: Buffer = Buffer.allocUnsafeSlow(256 * 1024);
   #length = 0;
   /** Headers have the same few names in most topics. */
   readonly #names = new Map<string, Buffer>();
 
-  add(record: Written): void {
+  add(record: JsonLineRecord): void {
     if (record.decoded !== undefined) {
-      this.#copy(Buffer.from(`${writeJsonLine(record)}\n`));
+      this.#writeBytes(Buffer.from(`${writeJsonLine(record)}\n`));
       return;
     }
     const { partition, offset, timestamp, key, value, headers } = record;
-    this.#ascii(
+    this.#writeAscii(
       `{"partition":${partition},"offset":${offset},"timestamp":${timestamp < 0 ? 'null' : timestamp},"key":`,
     );
-    this.#part(key);
-    this.#ascii(',"value":');
-    this.#part(value);
-    this.#ascii(',"headers":[');
+    this.#writeField(key);
+    this.#writeAscii(',"value":');
+    this.#writeField(value);
+    this.#writeAscii(',"headers":[');
     let separator = '[';
     for (const header of headers) {
-      this.#ascii(separator);
-      this.#copy(this.#nameOf(header.key));
-      this.#ascii(',');
-      this.#part(header.value);
-      this.#ascii(']');
+      this.#writeAscii(separator);
+      this.#writeBytes(this.#encodeHeaderName(header.key));
+      this.#writeAscii(',');
+      this.#writeField(header.value);
+      this.#writeAscii(']');
       separator = ',[';
     }
-    this.#ascii(']}\n');
+    this.#writeAscii(']}\n');
   }
 
   /** All lines since the last time. They hold until the next `add`. */
@@ -71,74 +71,74 @@ export class JsonLines {
     return taken;
   }
 
-  #nameOf(name: string): Buffer {
-    const known = this.#names.get(name) ?? Buffer.from(quoted(name));
-    if (this.#names.size >= mostNames) this.#names.clear();
-    this.#names.set(name, known);
-    return known;
+  #encodeHeaderName(name: string): Buffer {
+    const encoded = this.#names.get(name) ?? Buffer.from(toJsonString(name));
+    if (this.#names.size >= maxCachedNames) this.#names.clear();
+    this.#names.set(name, encoded);
+    return encoded;
   }
 
   /** Short texts sooner than by `Buffer.write`. */
-  #ascii(text: string): void {
-    this.#makeRoom(text.length);
+  #writeAscii(text: string): void {
+    this.#ensureCapacity(text.length);
     const out = this.#bytes;
     let length = this.#length;
-    for (let at = 0; at < text.length; at++) out[length++] = text.charCodeAt(at);
+    for (let index = 0; index < text.length; index++) out[length++] = text.charCodeAt(index);
     this.#length = length;
   }
 
-  #copy(bytes: Uint8Array): void {
-    this.#makeRoom(bytes.length);
+  #writeBytes(bytes: Uint8Array): void {
+    this.#ensureCapacity(bytes.length);
     const out = this.#bytes;
     let length = this.#length;
-    for (let at = 0; at < bytes.length; at++) out[length++] = bytes[at] as number;
+    for (let index = 0; index < bytes.length; index++) out[length++] = bytes[index] as number;
     this.#length = length;
   }
 
-  #part(bytes: Uint8Array | null): void {
+  #writeField(bytes: Uint8Array | null): void {
     if (bytes === null) {
-      this.#ascii('null');
+      this.#writeAscii('null');
       return;
     }
     const start = this.#length;
-    this.#ascii('"');
-    if (this.#text(bytes)) {
-      this.#ascii('"');
+    this.#writeAscii('"');
+    if (this.#writeText(bytes)) {
+      this.#writeAscii('"');
       return;
     }
     this.#length = start;
-    this.#copy(Buffer.from(base64Json(bytes)));
+    this.#writeBytes(Buffer.from(base64Json(bytes)));
   }
 
   /** False for bytes that are no text; some of them may have been written then. */
-  #text(bytes: Uint8Array): boolean {
+  #writeText(bytes: Uint8Array): boolean {
     let isChecked = false;
-    for (let at = 0; at < bytes.length; ) {
-      const until = Math.min(bytes.length, at + stretch);
-      this.#makeRoom((until - at) * longestEscape);
+    for (let index = 0; index < bytes.length; ) {
+      const chunkEnd = Math.min(bytes.length, index + chunkBytes);
+      this.#ensureCapacity((chunkEnd - index) * maxEscapeBytes);
       const out = this.#bytes;
       let length = this.#length;
-      while (at < until) {
-        const byte = bytes[at] as number;
-        const kind = kinds[byte];
-        if (kind === plain || kind === lettered) {
-          if (kind === lettered) out[length++] = backslash;
-          out[length++] = kind === lettered ? (letters[byte] as number) : byte;
-          at += 1;
+      while (index < chunkEnd) {
+        const byte = bytes[index] as number;
+        const kind = byteKinds[byte];
+        if (kind === plain || kind === shortEscape) {
+          if (kind === shortEscape) out[length++] = backslash;
+          out[length++] = kind === shortEscape ? (escapeLetters[byte] as number) : byte;
+          index += 1;
           continue;
         }
-        if (kind === never) return false;
-        if (kind === character && !isChecked) {
+        if (kind === binary) return false;
+        if (kind === multiByte && !isChecked) {
           if (!isUtf8(bytes)) return false;
           isChecked = true;
         }
-        const code = kind === numbered ? byte : unseen(bytes, at);
+        const code = kind === unicodeEscape ? byte : unsafeCodePointAt(bytes, index);
         if (code === undefined) {
           out[length++] = byte;
-          at += 1;
+          index += 1;
         } else {
           length += out.write(`\\u${code.toString(16).padStart(4, '0')}`, length, 'latin1');
-          at += code < 0x80 ? 1 : code < 0x800 ? 2 : 3;
+          index += code < 0x80 ? 1 : code < 0x800 ? 2 : 3;
         }
       }
       this.#length = length;
@@ -146,7 +146,7 @@ export class JsonLines {
     return true;
   }
 
-  #makeRoom(length: number): void {
+  #ensureCapacity(length: number): void {
     if (this.#length + length <= this.#bytes.length) return;
     const larger = Buffer.allocUnsafeSlow(Math.max(this.#bytes.length * 2, this.#length + length));
     this.#bytes.copy(larger, 0, 0, this.#length);
@@ -157,8 +157,8 @@ export class JsonLines {
 /**
  * What some programs take for the end of a line, and terminals for commands, if such a character begins here.
  */
-function unseen(bytes: Uint8Array, at: number): number | undefined {
-  const [first, second = 0, third = 0] = [bytes[at], bytes[at + 1], bytes[at + 2]];
+function unsafeCodePointAt(bytes: Uint8Array, index: number): number | undefined {
+  const [first, second = 0, third = 0] = [bytes[index], bytes[index + 1], bytes[index + 2]];
   if (first === 0xc2 && second < 0xa0) return second;
   if (first === 0xe2 && second === 0x80 && (third === 0xa8 || third === 0xa9)) return 0x2000 + (third & 0x3f);
   return undefined;

@@ -5,12 +5,18 @@
 
 import { errorMessage } from '../base/errors.ts';
 import { LineIndex, lineNumberAt } from '../base/lineIndex.ts';
-import { csvReader } from './csvRow.ts';
-import { rowsOf } from './csvText.ts';
-import { isMessageLine, type ReadMessage, type Refusal, readJsonLine, readMessage } from './jsonLine.ts';
-import { piecesOf } from './rawJson.ts';
+import { createCsvRowReader } from './csvRow.ts';
+import { parseCsvRows } from './csvText.ts';
+import {
+  isMessageLine,
+  type MessageParseError,
+  type MessageParseResult,
+  readJsonLine,
+  readMessage,
+} from './jsonLine.ts';
+import { topLevelRanges } from './rawJson.ts';
 
-export type FileMessage = ReadMessage & {
+export type FileMessage = MessageParseResult & {
   /** Where it begins, from 1. */
   readonly line: number;
 };
@@ -19,82 +25,84 @@ export type FileMessage = ReadMessage & {
  * One after the other, so that who reads a large file can stop in between. After a refusal nothing is certain
  * any more.
  */
-export function* messagesIn(text: string): Generator<FileMessage> {
+export function* parseMessageFile(text: string): Generator<FileMessage> {
   switch (/\S/.exec(text)?.[0]) {
     case '[':
-      return yield* inArray(text);
+      return yield* parseJsonArray(text);
     case '{':
-      return yield* inLines(text);
+      return yield* parseJsonLines(text);
     default:
-      return yield* inTable(text);
+      return yield* parseCsv(text);
   }
 }
 
-function* inArray(text: string): Generator<FileMessage> {
+function* parseJsonArray(text: string): Generator<FileMessage> {
   const lines = new LineIndex(text);
-  const fault = faultIn(text);
-  if (fault !== undefined) return yield { line: lines.lineAt(fault.place) + 1, refusal: fault.refusal };
-  let read: Reader | undefined;
-  for (const { start, end } of piecesOf(text)) {
+  const jsonError = findJsonError(text);
+  if (jsonError !== undefined)
+    return yield { line: lines.lineAt(jsonError.position) + 1, refusal: jsonError.refusal };
+  let read: ItemParser | undefined;
+  for (const { start, end } of topLevelRanges(text)) {
     const item = text.slice(start, end);
-    read ??= readerFor(item);
+    read ??= chooseParser(item);
     yield { line: lines.lineAt(start) + 1, ...read(item) };
   }
 }
 
-function* inLines(text: string): Generator<FileMessage> {
-  let read: Reader | undefined;
+function* parseJsonLines(text: string): Generator<FileMessage> {
+  let read: ItemParser | undefined;
   let line = 0;
-  for (const [whole] of text.matchAll(/[^\n]*\n?/g)) {
+  for (const [rawLine] of text.matchAll(/[^\n]*\n?/g)) {
     line += 1;
-    const item = whole.trim();
+    const item = rawLine.trim();
     if (item === '') continue;
-    if (read === undefined && (faultIn(item)?.place ?? 0) >= item.length) {
-      return yield onlyOne(text, line);
+    if (read === undefined && (findJsonError(item)?.position ?? 0) >= item.length) {
+      return yield parseSingleObject(text, line);
     }
-    read ??= readerFor(item);
+    read ??= chooseParser(item);
     yield { line, ...read(item) };
   }
 }
 
 /** An object over many lines. */
-function onlyOne(text: string, line: number): FileMessage {
-  const fault = faultIn(text);
-  if (fault !== undefined) return { line: lineNumberAt(text, fault.place), refusal: fault.refusal };
+function parseSingleObject(text: string, line: number): FileMessage {
+  const jsonError = findJsonError(text);
+  if (jsonError !== undefined)
+    return { line: lineNumberAt(text, jsonError.position), refusal: jsonError.refusal };
   const item = text.trim();
-  return { line, ...readerFor(item)(item) };
+  return { line, ...chooseParser(item)(item) };
 }
 
 /** The lines of a text that has a JSON object on each, at least two of them; undefined for any other text. */
-export function jsonLinesOf(text: string): readonly string[] | undefined {
+export function splitJsonLines(text: string): readonly string[] | undefined {
   const lines = text
     .split('\n')
     .map((line) => line.trim())
     .filter((line) => line !== '');
-  const isJson = lines.every((line) => line.startsWith('{') && faultIn(line) === undefined);
+  const isJson = lines.every((line) => line.startsWith('{') && findJsonError(line) === undefined);
   return isJson && lines.length > 1 ? lines : undefined;
 }
 
-type Reader = (item: string) => ReadMessage;
+type ItemParser = (item: string) => MessageParseResult;
 
-function readerFor(first: string): Reader {
+function chooseParser(first: string): ItemParser {
   return isMessageLine(first) ? readJsonLine : readValue;
 }
 
-function readValue(item: string): ReadMessage {
+function readValue(item: string): MessageParseResult {
   if (item.startsWith('"')) return readMessage(() => ({ value: JSON.parse(item) as unknown }));
-  return faultIn(item) ?? { message: { value: Buffer.from(item) } };
+  return findJsonError(item) ?? { message: { value: Buffer.from(item) } };
 }
 
-function* inTable(text: string): Generator<FileMessage> {
-  let read: ReturnType<typeof csvReader>;
-  for (const row of rowsOf(text)) {
+function* parseCsv(text: string): Generator<FileMessage> {
+  let read: ReturnType<typeof createCsvRowReader>;
+  for (const row of parseCsvRows(text)) {
     const { line } = row;
     if (read !== undefined) {
       yield { line, ...read(row) };
       continue;
     }
-    read = csvReader(row.cells);
+    read = createCsvRowReader(row.cells);
     if (read === undefined) {
       const template = 'A CSV file needs a first line that names its columns, one of them "value".';
       return yield { line, refusal: { template, values: [] } };
@@ -103,13 +111,15 @@ function* inTable(text: string): Generator<FileMessage> {
 }
 
 /** Why a text is no JSON, and where it ends to be. */
-function faultIn(text: string): { readonly refusal: Refusal; readonly place: number } | undefined {
+function findJsonError(
+  text: string,
+): { readonly refusal: MessageParseError; readonly position: number } | undefined {
   try {
     JSON.parse(text);
     return undefined;
   } catch (error) {
     const message = errorMessage(error);
-    const place = Number(/position (\d+)/.exec(message)?.[1] ?? text.length);
-    return { refusal: { template: 'This is not valid JSON: {0}', values: [message] }, place };
+    const position = Number(/position (\d+)/.exec(message)?.[1] ?? text.length);
+    return { refusal: { template: 'This is not valid JSON: {0}', values: [message] }, position };
   }
 }

@@ -2,13 +2,13 @@
 import type { StoredRecord } from './message.ts';
 import { keyAsJson, RecordFields } from './recordFields.ts';
 
-const deepest = 5;
-const mostPaths = 200;
+const maxDepth = 5;
+const maxPaths = 200;
 /** CEL's own words cannot stand behind a dot. */
 const plainName = /^(?!(?:in|true|false|null)$)[A-Za-z_]\w*$/;
 
 /** `names` begin with `key`, `value` or `headers`. */
-export function pathOf([root, ...names]: readonly (string | number)[]): string {
+export function formatFieldPath([root, ...names]: readonly (string | number)[]): string {
   const rest = names.map((name) =>
     typeof name === 'string' && plainName.test(name) ? `.${name}` : `[${JSON.stringify(name)}]`,
   );
@@ -16,13 +16,13 @@ export function pathOf([root, ...names]: readonly (string | number)[]): string {
 }
 
 /** The paths of all that is no object, as they are met; of lists those of the first item. */
-export function pathsIn(records: readonly StoredRecord[]): readonly string[] {
+export function collectFieldPaths(records: readonly StoredRecord[]): readonly string[] {
   const paths = new Set<string>();
-  const add = (names: readonly (string | number)[], part: unknown): void => {
-    if (typeof part !== 'object' || part === null) {
-      paths.add(pathOf(names));
-    } else if (names.length < deepest && paths.size < mostPaths) {
-      const entries = Array.isArray(part) ? part.slice(0, 1).entries() : Object.entries(part);
+  const add = (names: readonly (string | number)[], value: unknown): void => {
+    if (typeof value !== 'object' || value === null) {
+      paths.add(formatFieldPath(names));
+    } else if (names.length < maxDepth && paths.size < maxPaths) {
+      const entries = Array.isArray(value) ? value.slice(0, 1).entries() : Object.entries(value);
       for (const [name, inner] of entries) add([...names, name], inner);
     }
   };

@@ -8,7 +8,7 @@ import { escapeTemplate } from '../kafkaFile/literal.ts';
 import { createHeaderText, emptyFormat, type ProducerText } from '../kafkaFile/producerText.ts';
 import { type SchemaFormat, writeSchemaFormat } from '../kafkaFile/schemaFormat.ts';
 import type { RecordSide } from '../schema/wire.ts';
-import { bufferOf, exactText } from './bytes.ts';
+import { asBuffer, decodeLosslessText } from './bytes.ts';
 import type { RecordHeader } from './message.ts';
 
 interface Message {
@@ -18,10 +18,10 @@ interface Message {
   readonly headers: readonly RecordHeader[];
 }
 
-export function producerTextOf({ topic, key, value, headers }: Message): ProducerText {
+export function toProducerText({ topic, key, value, headers }: Message): ProducerText {
   const keyField =
-    key === null ? nothing : key.length === 0 ? { text: '', format: emptyFormat } : lineOf(key);
-  const valueField = value === null ? nothing : fieldOf(value, endsAlike);
+    key === null ? emptyField : key.length === 0 ? { text: '', format: emptyFormat } : toSingleLineField(key);
+  const valueField = value === null ? emptyField : toField(value, hasUniformLineEndings);
   return {
     topic,
     key: keyField.text,
@@ -30,7 +30,8 @@ export function producerTextOf({ topic, key, value, headers }: Message): Produce
     valueFormat: valueField.format,
     tombstone: value === null,
     headers: headers.map((header) => {
-      const field = header.value === null ? { text: '', format: nullFormat } : lineOf(header.value);
+      const field =
+        header.value === null ? { text: '', format: nullFormat } : toSingleLineField(header.value);
       return createHeaderText(header.key, field.text, field.format);
     }),
     partition: null,
@@ -45,9 +46,9 @@ export function withDecoded(
   text: ProducerText,
   side: RecordSide,
   json: string,
-  wanted: Omit<SchemaFormat, 'name'>,
+  schemaFormat: Omit<SchemaFormat, 'name'>,
 ): ProducerText {
-  const { format, schema } = writeSchemaFormat(wanted);
+  const { format, schema } = writeSchemaFormat(schemaFormat);
   return { ...text, [side]: escapeTemplate(json), [`${side}Format`]: format, [`${side}Schema`]: schema };
 }
 
@@ -56,22 +57,22 @@ interface Field {
   readonly format: string;
 }
 
-const nothing: Field = { text: '', format: '' };
+const emptyField: Field = { text: '', format: '' };
 
 /** A field of one line loses the ends of others. */
-function lineOf(bytes: Uint8Array): Field {
-  return fieldOf(bytes, (text) => !/[\r\n]/.test(text));
+function toSingleLineField(bytes: Uint8Array): Field {
+  return toField(bytes, (text) => !/[\r\n]/.test(text));
 }
 
 /** A field of many lines keeps their ends where all are the same. */
-function endsAlike(text: string): boolean {
+function hasUniformLineEndings(text: string): boolean {
   return !text.includes('\r') || text.split('\r\n').every((line) => !/[\r\n]/.test(line));
 }
 
 /** Text as text, with nothing in it taken for a template, and all else in base64. */
-function fieldOf(bytes: Uint8Array, fits: (text: string) => boolean): Field {
-  const text = exactText(bytes);
+function toField(bytes: Uint8Array, fits: (text: string) => boolean): Field {
+  const text = decodeLosslessText(bytes);
   return text !== undefined && fits(text)
     ? { text: escapeTemplate(text), format: '' }
-    : { text: bufferOf(bytes).toString('base64'), format: 'string(base64)' };
+    : { text: asBuffer(bytes).toString('base64'), format: 'string(base64)' };
 }

@@ -4,22 +4,22 @@
  */
 
 /** The members of an object; of several with one name the last, as `JSON.parse` has it. */
-export function membersOf(text: string): ReadonlyMap<string, string> {
+export function rawJsonMembers(text: string): ReadonlyMap<string, string> {
   const members = new Map<string, string>();
   let name: string | undefined;
-  for (const { start, end } of piecesOf(text)) {
-    const piece = text.slice(start, end);
+  for (const { start, end } of topLevelRanges(text)) {
+    const source = text.slice(start, end);
     if (name === undefined) {
-      name = JSON.parse(piece) as string;
+      name = JSON.parse(source) as string;
     } else {
-      members.set(name, piece);
+      members.set(name, source);
       name = undefined;
     }
   }
   return members;
 }
 
-interface Piece {
+interface TextRange {
   readonly start: number;
   readonly end: number;
 }
@@ -27,23 +27,23 @@ interface Piece {
 const token = /["[\]{},:]|[^\s"[\]{},:]+/g;
 
 /** What stands between the separators of the outermost brackets: of an object names and values in turn. */
-export function* piecesOf(text: string): Generator<Piece> {
+export function* topLevelRanges(text: string): Generator<TextRange> {
   const tokens = new RegExp(token);
   let depth = 0;
   let start = 0;
   for (let match = tokens.exec(text); match !== null; match = tokens.exec(text)) {
-    const [found] = match;
-    if (found === ',' || found === ':') continue;
-    if (found === ']' || found === '}') depth -= 1;
+    const [symbol] = match;
+    if (symbol === ',' || symbol === ':') continue;
+    if (symbol === ']' || symbol === '}') depth -= 1;
     else if (depth === 1) start = match.index;
-    if (found === '"') tokens.lastIndex = stringEnd(text, match.index);
-    if (found === '[' || found === '{') depth += 1;
+    if (symbol === '"') tokens.lastIndex = findStringEnd(text, match.index);
+    if (symbol === '[' || symbol === '{') depth += 1;
     else if (depth === 1) yield { start, end: tokens.lastIndex };
   }
 }
 
 /** By search and not by a pattern, which a string of megabytes is too much for. */
-function stringEnd(text: string, start: number): number {
+function findStringEnd(text: string, start: number): number {
   for (let end = text.indexOf('"', start + 1); ; end = text.indexOf('"', end + 1)) {
     let before = end - 1;
     while (text[before] === '\\') before -= 1;

@@ -2,13 +2,13 @@
  * What an expression may name of a message. Each is worked out when it is asked for: most expressions need no
  * JSON. Pure.
  */
-import { textOf } from './bytes.ts';
-import { type Decoded, isDecoded, schemaFields } from './decoded.ts';
-import { parseExactly } from './json.ts';
+import { decodeUtf8 } from './bytes.ts';
+import { type DecodedPayload, isDecoded, schemaFields } from './decoded.ts';
+import { parseExactJson } from './json.ts';
 import type { RecordHeader, StoredRecord } from './message.ts';
 
 /** Longer values are text to an expression, as is what is no JSON. */
-export const longestJson = 256 * 1024;
+export const maxJsonBytes = 256 * 1024;
 
 /** Names that no expression can contain: `expressionTree.ts` puts them there. */
 export const keyAsJson = 'key as JSON';
@@ -23,7 +23,7 @@ export class EveryHeader {
   }
 
   named(name: string): readonly (string | null)[] {
-    return this.#headers.filter(({ key }) => key === name).map(({ value }) => value && textOf(value));
+    return this.#headers.filter(({ key }) => key === name).map(({ value }) => value && decodeUtf8(value));
   }
 }
 
@@ -43,16 +43,16 @@ export class RecordFields {
   get key(): string | null {
     const { key, decoded } = this.#record;
     const json = decoded?.key?.json;
-    if (json === undefined) return key && textOf(key);
+    if (json === undefined) return key && decodeUtf8(key);
     return json.startsWith('"') ? (JSON.parse(json) as string) : json;
   }
 
   get [keyAsJson](): unknown {
-    return jsonOrText(this.#record.key, this.#record.decoded?.key, this.isExact);
+    return parseJsonOrText(this.#record.key, this.#record.decoded?.key, this.isExact);
   }
 
   get value(): unknown {
-    this.#value ??= jsonOrText(this.#record.value, this.#record.decoded?.value, this.isExact);
+    this.#value ??= parseJsonOrText(this.#record.value, this.#record.decoded?.value, this.isExact);
     return this.#value;
   }
 
@@ -68,7 +68,9 @@ export class RecordFields {
   }
 
   get headers(): Readonly<Record<string, string | null>> {
-    return Object.fromEntries(this.#record.headers.map(({ key, value }) => [key, value && textOf(value)]));
+    return Object.fromEntries(
+      this.#record.headers.map(({ key, value }) => [key, value && decodeUtf8(value)]),
+    );
   }
 
   get [everyHeader](): EveryHeader {
@@ -98,19 +100,23 @@ export class RecordFields {
   }
 }
 
-function jsonOrText(bytes: Uint8Array | null, decoded: Decoded | undefined, isExact: boolean): unknown {
+function parseJsonOrText(
+  bytes: Uint8Array | null,
+  decoded: DecodedPayload | undefined,
+  isExact: boolean,
+): unknown {
   if (decoded?.json !== undefined) {
-    return isExact ? parseExactly(decoded.json) : JSON.parse(decoded.json);
+    return isExact ? parseExactJson(decoded.json) : JSON.parse(decoded.json);
   }
   if (bytes === null) {
     return null;
   }
-  const text = textOf(bytes);
-  if (bytes.length > longestJson) {
+  const text = decodeUtf8(bytes);
+  if (bytes.length > maxJsonBytes) {
     return text;
   }
   try {
-    return (isExact ? parseExactly(text) : JSON.parse(text)) ?? text;
+    return (isExact ? parseExactJson(text) : JSON.parse(text)) ?? text;
   } catch {
     return text;
   }

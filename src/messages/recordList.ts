@@ -10,10 +10,10 @@ export interface RecordBounds {
 }
 
 /** Negative when `one` stands before `other`. */
-export type RecordOrder = (one: StoredRecord, other: StoredRecord) => number;
+export type RecordOrder = (a: StoredRecord, b: StoredRecord) => number;
 
 /** What a record takes in memory beside its bytes, about. */
-const recordOverhead = 300;
+const recordOverheadBytes = 300;
 
 export class RecordList {
   /**
@@ -27,15 +27,15 @@ export class RecordList {
    * All of them again: who leaves first stands first. That has nothing to do with the order they are shown
    * in.
    */
-  #leaving: StoredRecord[] = [];
+  #evictionQueue: StoredRecord[] = [];
   /**
    * How many of those have come one after the other; the rest was there before, is read in any order, and
    * leaves by age.
    */
-  #came = 0;
+  #liveCount = 0;
   #bytes = 0;
   /** True when the bound on bytes has made a record leave. */
-  byBytes = false;
+  evictedBySize = false;
 
   constructor(order: RecordOrder = byTime) {
     this.#order = order;
@@ -47,62 +47,62 @@ export class RecordList {
 
   /**
    * Takes records; `shown` are those of them that the filter lets through.
-   * @param came false for what was there before: it is read in any order
+   * @param isLive false for what was there before: it is read in any order
    */
-  add(records: readonly StoredRecord[], shown: readonly StoredRecord[], came = true): void {
-    if (came) this.#sortLeaving();
+  add(records: readonly StoredRecord[], shown: readonly StoredRecord[], isLive = true): void {
+    if (isLive) this.#sortEvictionQueue();
     for (const record of records) {
-      this.#bytes += costOf(record);
-      this.#leaving.push(record);
+      this.#bytes += memoryCost(record);
+      this.#evictionQueue.push(record);
     }
-    if (came) this.#came = this.#leaving.length;
-    const everything = this.shown === this.all && records.length === shown.length;
-    this.all = merged(this.all, records.toSorted(this.#order), this.#order);
-    this.shown = everything ? this.all : merged(this.shown, shown.toSorted(this.#order), this.#order);
+    if (isLive) this.#liveCount = this.#evictionQueue.length;
+    const showsAll = this.shown === this.all && records.length === shown.length;
+    this.all = mergeSorted(this.all, records.toSorted(this.#order), this.#order);
+    this.shown = showsAll ? this.all : mergeSorted(this.shown, shown.toSorted(this.#order), this.#order);
   }
 
   /** Takes in what another list holds, as what came after all that is here. */
   append(other: RecordList): void {
-    other.#sortLeaving();
-    this.add(other.#leaving, other.shown);
+    other.#sortEvictionQueue();
+    this.add(other.#evictionQueue, other.shown);
   }
 
   /** Lets the oldest go until the bounds hold; one record always stays. */
-  bound(bounds: RecordBounds): void {
-    if (!this.#isBeyond(bounds, this.all.length)) return;
-    this.#sortLeaving();
+  evict(bounds: RecordBounds): void {
+    if (!this.#exceeds(bounds, this.all.length)) return;
+    this.#sortEvictionQueue();
     let count = 0;
-    while (count < this.all.length - 1 && this.#isBeyond(bounds, this.all.length - count)) {
-      this.#bytes -= costOf(this.#leaving[count] as StoredRecord);
+    while (count < this.all.length - 1 && this.#exceeds(bounds, this.all.length - count)) {
+      this.#bytes -= memoryCost(this.#evictionQueue[count] as StoredRecord);
       count++;
     }
-    const gone = new Set(this.#leaving.splice(0, count));
-    this.#came = Math.max(0, this.#came - count);
-    this.#filter((record) => !gone.has(record));
+    const evicted = new Set(this.#evictionQueue.splice(0, count));
+    this.#liveCount = Math.max(0, this.#liveCount - count);
+    this.#filter((record) => !evicted.has(record));
   }
 
   /** Lets all go that are not to be kept. */
-  keep(test: (record: StoredRecord) => boolean): void {
-    this.#came = this.#leaving.slice(0, this.#came).filter(test).length;
-    this.#leaving = this.#leaving.filter(test);
+  retain(test: (record: StoredRecord) => boolean): void {
+    this.#liveCount = this.#evictionQueue.slice(0, this.#liveCount).filter(test).length;
+    this.#evictionQueue = this.#evictionQueue.filter(test);
     this.#filter(test);
-    this.#bytes = this.all.reduce((sum, record) => sum + costOf(record), 0);
+    this.#bytes = this.all.reduce((sum, record) => sum + memoryCost(record), 0);
   }
 
   /** Puts others of the same partition and offset in the place of records. */
-  replace(others: ReadonlyMap<StoredRecord, StoredRecord>): void {
-    const other = (record: StoredRecord): StoredRecord => others.get(record) ?? record;
-    this.#leaving = this.#leaving.map(other);
-    this.shown = this.shown.map(other);
-    this.all = this.all.map(other);
-    this.#bytes = this.all.reduce((sum, record) => sum + costOf(record), 0);
+  replace(replacements: ReadonlyMap<StoredRecord, StoredRecord>): void {
+    const substitute = (record: StoredRecord): StoredRecord => replacements.get(record) ?? record;
+    this.#evictionQueue = this.#evictionQueue.map(substitute);
+    this.shown = this.shown.map(substitute);
+    this.all = this.all.map(substitute);
+    this.#bytes = this.all.reduce((sum, record) => sum + memoryCost(record), 0);
   }
 
   sort(order: RecordOrder): void {
-    const everything = this.shown === this.all;
+    const showsAll = this.shown === this.all;
     this.#order = order;
     this.all = this.all.toSorted(order);
-    this.shown = everything ? this.all : this.shown.toSorted(order);
+    this.shown = showsAll ? this.all : this.shown.toSorted(order);
   }
 
   find(partition: number, offset: number): StoredRecord | undefined {
@@ -111,8 +111,8 @@ export class RecordList {
 
   /** Where a record stands among those shown, the highest being 0; -1 when it is not. */
   indexOf(record: StoredRecord): number {
-    const at = lowerBound(this.shown, record, this.#order);
-    return this.shown[at] === record ? this.shown.length - 1 - at : -1;
+    const index = lowerBound(this.shown, record, this.#order);
+    return this.shown[index] === record ? this.shown.length - 1 - index : -1;
   }
 
   /** Rows of those shown, the highest first. */
@@ -122,57 +122,57 @@ export class RecordList {
   }
 
   #filter(test: (record: StoredRecord) => boolean): void {
-    const everything = this.shown === this.all;
+    const showsAll = this.shown === this.all;
     this.all = this.all.filter(test);
-    this.shown = everything ? this.all : this.shown.filter(test);
+    this.shown = showsAll ? this.all : this.shown.filter(test);
   }
 
-  #sortLeaving(): void {
-    if (this.#came < this.#leaving.length) {
-      this.#leaving = this.#leaving.slice(0, this.#came).concat(byAge(this.#leaving.slice(this.#came)));
+  #sortEvictionQueue(): void {
+    if (this.#liveCount < this.#evictionQueue.length) {
+      this.#evictionQueue = this.#evictionQueue
+        .slice(0, this.#liveCount)
+        .concat(byAge(this.#evictionQueue.slice(this.#liveCount)));
     }
   }
 
-  #isBeyond({ records, bytes }: RecordBounds, length: number): boolean {
-    this.byBytes ||= length <= records && this.#bytes > bytes;
+  #exceeds({ records, bytes }: RecordBounds, length: number): boolean {
+    this.evictedBySize ||= length <= records && this.#bytes > bytes;
     return length > records || this.#bytes > bytes;
   }
 }
 
-function costOf({ size, decoded }: StoredRecord): number {
-  return size + (decoded?.key?.json?.length ?? 0) + (decoded?.value?.json?.length ?? 0) + recordOverhead;
+function memoryCost({ size, decoded }: StoredRecord): number {
+  return size + (decoded?.key?.json?.length ?? 0) + (decoded?.value?.json?.length ?? 0) + recordOverheadBytes;
 }
 
 /** By time, and records of one moment by partition and offset: a total order. */
-export function byTime(one: StoredRecord, other: StoredRecord): number {
-  return one.timestamp - other.timestamp || one.partition - other.partition || one.offset - other.offset;
+export function byTime(a: StoredRecord, b: StoredRecord): number {
+  return a.timestamp - b.timestamp || a.partition - b.partition || a.offset - b.offset;
 }
 
 /** By offset, whichever the partition: a total order, too. */
-export function byOffset(one: StoredRecord, other: StoredRecord): number {
-  return one.offset - other.offset || one.partition - other.partition;
+export function byOffset(a: StoredRecord, b: StoredRecord): number {
+  return a.offset - b.offset || a.partition - b.partition;
 }
 
-type Aged = Pick<StoredRecord, 'partition' | 'offset' | 'timestamp'>;
+type RecordPosition = Pick<StoredRecord, 'partition' | 'offset' | 'timestamp'>;
 
 /** The oldest first: by time, but never against the order of a partition, whatever its timestamps say. */
-export function byAge<R extends Aged>(records: readonly R[]): R[] {
-  const sorted = records.toSorted(
-    (one, other) => one.partition - other.partition || one.offset - other.offset,
-  );
+export function byAge<R extends RecordPosition>(records: readonly R[]): R[] {
+  const sorted = records.toSorted((a, b) => a.partition - b.partition || a.offset - b.offset);
   const times = new Map<R, number>();
-  let before: R | undefined;
+  let previous: R | undefined;
   let latest = 0;
   for (const record of sorted) {
-    latest = record.partition === before?.partition ? Math.max(latest, record.timestamp) : record.timestamp;
+    latest = record.partition === previous?.partition ? Math.max(latest, record.timestamp) : record.timestamp;
     times.set(record, latest);
-    before = record;
+    previous = record;
   }
-  return sorted.sort((one, other) => (times.get(one) ?? 0) - (times.get(other) ?? 0));
+  return sorted.sort((a, b) => (times.get(a) ?? 0) - (times.get(b) ?? 0));
 }
 
 /** Joins two sorted lists. The common case, everything new at the end, costs one copy. */
-function merged(
+function mergeSorted(
   older: readonly StoredRecord[],
   newer: readonly StoredRecord[],
   order: RecordOrder,
@@ -181,17 +181,17 @@ function merged(
   if (first === undefined) {
     return older;
   }
-  let at = lowerBound(older, first, order);
-  const result = older.slice(0, at);
+  let index = lowerBound(older, first, order);
+  const result = older.slice(0, index);
   for (const record of newer) {
-    for (let next = older[at]; next !== undefined && order(next, record) < 0; next = older[at]) {
+    for (let next = older[index]; next !== undefined && order(next, record) < 0; next = older[index]) {
       result.push(next);
-      at++;
+      index++;
     }
     result.push(record);
   }
-  for (; at < older.length; at++) {
-    result.push(older[at] as StoredRecord);
+  for (; index < older.length; index++) {
+    result.push(older[index] as StoredRecord);
   }
   return result;
 }

@@ -5,7 +5,7 @@
  */
 import type { StoredRecord } from './message.ts';
 
-interface Lane {
+interface PartitionQueue {
   /** What came and was not taken yet begins at `next`. */
   records: readonly StoredRecord[];
   next: number;
@@ -14,84 +14,84 @@ interface Lane {
 }
 
 /** What a message takes in memory beside its bytes, about. */
-const overhead = 300;
+const recordOverheadBytes = 300;
 
 export class TimeMerge {
-  readonly #lanes: Map<number, Lane>;
+  readonly #queues: Map<number, PartitionQueue>;
   /** Those that have a next message, the oldest last. */
-  readonly #order: Lane[] = [];
+  readonly #ready: PartitionQueue[] = [];
   /** How many have none, though there will be more of them. */
-  #awaited: number;
+  #emptyCount: number;
 
   constructor(partitions: readonly number[]) {
-    this.#lanes = new Map(partitions.map((partition) => [partition, { records: [], next: 0, bytes: 0 }]));
-    this.#awaited = this.#lanes.size;
+    this.#queues = new Map(partitions.map((partition) => [partition, { records: [], next: 0, bytes: 0 }]));
+    this.#emptyCount = this.#queues.size;
   }
 
   /** In order within each partition. */
   add(records: readonly StoredRecord[]): void {
     const byPartition = new Map<number, StoredRecord[]>();
     for (const record of records) {
-      const own = byPartition.get(record.partition);
-      if (own === undefined) byPartition.set(record.partition, [record]);
-      else own.push(record);
+      const partitionRecords = byPartition.get(record.partition);
+      if (partitionRecords === undefined) byPartition.set(record.partition, [record]);
+      else partitionRecords.push(record);
     }
-    for (const [partition, more] of byPartition) {
-      const lane = this.#lanes.get(partition);
-      if (lane === undefined) continue;
-      const left = lane.records.slice(lane.next);
-      lane.records = left.length === 0 ? more : left.concat(more);
-      lane.next = 0;
-      for (const { size } of more) lane.bytes += size + overhead;
-      if (left.length > 0) continue;
-      this.#awaited -= 1;
-      this.#insert(lane);
+    for (const [partition, added] of byPartition) {
+      const queue = this.#queues.get(partition);
+      if (queue === undefined) continue;
+      const remaining = queue.records.slice(queue.next);
+      queue.records = remaining.length === 0 ? added : remaining.concat(added);
+      queue.next = 0;
+      for (const { size } of added) queue.bytes += size + recordOverheadBytes;
+      if (remaining.length > 0) continue;
+      this.#emptyCount -= 1;
+      this.#insert(queue);
     }
   }
 
   /** Nothing more will come of a partition. */
   end(partition: number): void {
-    const lane = this.#lanes.get(partition);
-    this.#lanes.delete(partition);
-    if (lane !== undefined && lane.next === lane.records.length) this.#awaited -= 1;
+    const queue = this.#queues.get(partition);
+    this.#queues.delete(partition);
+    if (queue !== undefined && queue.next === queue.records.length) this.#emptyCount -= 1;
   }
 
   /** Bytes of a partition that wait for messages of others; 0 when there is something to take. */
-  waiting(partition: number): number {
-    return this.#awaited === 0 ? 0 : (this.#lanes.get(partition)?.bytes ?? 0);
+  blockedBytes(partition: number): number {
+    return this.#emptyCount === 0 ? 0 : (this.#queues.get(partition)?.bytes ?? 0);
   }
 
   /** What can be told now, the oldest first. */
   take(): readonly StoredRecord[] {
     const taken: StoredRecord[] = [];
-    while (this.#awaited === 0) {
-      const lane = this.#order.pop();
-      if (lane === undefined) break;
-      const record = lane.records[lane.next] as StoredRecord;
+    while (this.#emptyCount === 0) {
+      const queue = this.#ready.pop();
+      if (queue === undefined) break;
+      const record = queue.records[queue.next] as StoredRecord;
       taken.push(record);
-      lane.next += 1;
-      lane.bytes -= record.size + overhead;
-      if (lane.next < lane.records.length) this.#insert(lane);
-      else if (this.#isOpen(lane)) this.#awaited += 1;
+      queue.next += 1;
+      queue.bytes -= record.size + recordOverheadBytes;
+      if (queue.next < queue.records.length) this.#insert(queue);
+      else if (this.#isOpen(queue)) this.#emptyCount += 1;
     }
     return taken;
   }
 
-  #isOpen(lane: Lane): boolean {
-    const partition = lane.records[0]?.partition;
-    return partition !== undefined && this.#lanes.has(partition);
+  #isOpen(queue: PartitionQueue): boolean {
+    const partition = queue.records[0]?.partition;
+    return partition !== undefined && this.#queues.has(partition);
   }
 
-  #insert(lane: Lane): void {
-    const next = lane.records[lane.next] as StoredRecord;
-    let at = this.#order.length;
-    while (at > 0 && isOlder(this.#order[at - 1] as Lane, next)) at -= 1;
-    this.#order.splice(at, 0, lane);
+  #insert(queue: PartitionQueue): void {
+    const next = queue.records[queue.next] as StoredRecord;
+    let index = this.#ready.length;
+    while (index > 0 && isOlder(this.#ready[index - 1] as PartitionQueue, next)) index -= 1;
+    this.#ready.splice(index, 0, queue);
   }
 }
 
 /** Of one moment the lower partition comes first, so that the same messages always come in the same order. */
-function isOlder(lane: Lane, { timestamp, partition }: StoredRecord): boolean {
-  const next = lane.records[lane.next] as StoredRecord;
+function isOlder(queue: PartitionQueue, { timestamp, partition }: StoredRecord): boolean {
+  const next = queue.records[queue.next] as StoredRecord;
   return next.timestamp < timestamp || (next.timestamp === timestamp && next.partition < partition);
 }

@@ -4,57 +4,57 @@ import { EvaluationError } from '@marcbachmann/cel-js';
 import { errorMessage } from '../base/errors.ts';
 
 /** What a part of an expression is in a message. */
-export type PartType = 'null' | 'text' | 'number' | 'bool' | 'list' | 'object' | 'time';
+export type ValueType = 'null' | 'text' | 'number' | 'bool' | 'list' | 'object' | 'time';
 
-export interface TypedPart {
+export interface TypedOperand {
   /** As it stands in the expression: `value.items`. */
   readonly part: string;
-  readonly type: PartType;
+  readonly type: ValueType;
 }
 
-export interface Unjudged {
+export interface EvaluationFailure {
   /** In English: `value.items is a text`. */
   readonly reason: string;
   /** The same as data; empty where no type is in the way, but a division by zero or the like. */
-  readonly parts: readonly TypedPart[];
+  readonly parts: readonly TypedOperand[];
 }
 
 /** An operation of Eddy's own met a part that it cannot go on with. */
-export class WrongType extends Error {
-  readonly part: TypedPart;
+export class WrongTypeError extends Error {
+  readonly part: TypedOperand;
 
   constructor(part: string, value: unknown) {
-    const type = typeOf(value);
-    super(`${part} ${words[type]}`);
+    const type = detectValueType(value);
+    super(`${part} ${typeDescriptions[type]}`);
     this.part = { part, type };
   }
 }
 
 /** `expression` is what was being worked out. */
-export function whyUnjudged(error: unknown, expression: string): Unjudged {
-  if (error instanceof WrongType) {
-    return ofParts([error.part]);
+export function explainEvaluationError(error: unknown, expression: string): EvaluationFailure {
+  if (error instanceof WrongTypeError) {
+    return toFailure([error.part]);
   }
   if (!(error instanceof EvaluationError)) {
     return { reason: errorMessage(error), parts: [] };
   }
-  const nodes = operandsOf(error);
-  const parts = typesIn(error.summary).flatMap((name, index) => {
-    const type = types[name];
+  const nodes = failedOperands(error);
+  const parts = parseTypeNames(error.summary).flatMap((name, index) => {
+    const type = celTypes[name];
     const node = nodes[index];
     return type === undefined || node === undefined || node.op === 'value'
       ? []
       : [{ part: expression.slice(node.start, node.end), type }];
   });
-  return parts.length === 0 ? { reason: error.summary, parts } : ofParts(parts);
+  return parts.length === 0 ? { reason: error.summary, parts } : toFailure(parts);
 }
 
 /** Of a result that should have been true or false. */
-export function notTrueOrFalse(expression: string, result: unknown): Unjudged {
-  return ofParts([{ part: expression.trim(), type: typeOf(result) }]);
+export function nonBooleanFailure(expression: string, result: unknown): EvaluationFailure {
+  return toFailure([{ part: expression.trim(), type: detectValueType(result) }]);
 }
 
-const words: Readonly<Record<PartType, string>> = {
+const typeDescriptions: Readonly<Record<ValueType, string>> = {
   null: 'is null',
   text: 'is a text',
   number: 'is a number',
@@ -64,11 +64,11 @@ const words: Readonly<Record<PartType, string>> = {
   time: 'is a time',
 };
 
-function ofParts(parts: readonly TypedPart[]): Unjudged {
-  return { reason: parts.map(({ part, type }) => `${part} ${words[type]}`).join(', '), parts };
+function toFailure(parts: readonly TypedOperand[]): EvaluationFailure {
+  return { reason: parts.map(({ part, type }) => `${part} ${typeDescriptions[type]}`).join(', '), parts };
 }
 
-function typeOf(value: unknown): PartType {
+function detectValueType(value: unknown): ValueType {
   if (typeof value === 'object') {
     const isTime = value instanceof Date;
     return value === null ? 'null' : Array.isArray(value) ? 'list' : isTime ? 'time' : 'object';
@@ -77,7 +77,7 @@ function typeOf(value: unknown): PartType {
 }
 
 /** By the names that the library has for them. */
-const types: Readonly<Record<string, PartType | undefined>> = {
+const celTypes: Readonly<Record<string, ValueType | undefined>> = {
   null: 'null',
   string: 'text',
   int: 'number',
@@ -97,7 +97,7 @@ interface Node {
 }
 
 /** What the operator or function that failed was given, in order. */
-function operandsOf({ code, node }: EvaluationError): readonly Node[] {
+function failedOperands({ code, node }: EvaluationError): readonly Node[] {
   if (node === undefined) {
     return [];
   }
@@ -110,22 +110,22 @@ function operandsOf({ code, node }: EvaluationError): readonly Node[] {
 }
 
 /** `string` and `int` of `no such overload: dyn<string> > int`. */
-function typesIn(summary: string): readonly string[] {
-  const plain = withoutItems(summary);
+function parseTypeNames(summary: string): readonly string[] {
+  const plain = stripTypeArguments(summary);
   const [, only, left, right] =
     /^no such overload: (?:[-!]([\w.]+)|([\w.]+) \S+ ([\w.]+))$/.exec(plain) ?? [];
-  const [, receiver, given] =
+  const [, receiver, argumentTypes] =
     /^found no matching overload for '(?:([^(]+)\.)?\w+\((.*)\)'$/.exec(plain) ?? [];
   const [, range] = /^Expression of type '([\w.]+)' cannot be range/.exec(plain) ?? [];
-  return [only, left, right, receiver, ...(given?.split(', ') ?? []), range].filter(
+  return [only, left, right, receiver, ...(argumentTypes?.split(', ') ?? []), range].filter(
     (name) => name !== undefined,
   );
 }
 
 /** `list` for `dyn<list<string>>`. */
-function withoutItems(text: string): string {
+function stripTypeArguments(text: string): string {
   const shorter = text.replace(/(\w+)<([^<>]*)>/g, (_, outer: string, inner: string) =>
     outer === 'dyn' ? inner : outer,
   );
-  return shorter === text ? text : withoutItems(shorter);
+  return shorter === text ? text : stripTypeArguments(shorter);
 }

@@ -1,5 +1,5 @@
 /** Exports an audit as CSV or JSON. The export contains every name and is always in English. */
-import { cell } from '../messages/csvRow.ts';
+import { toCsvCell } from '../messages/csvRow.ts';
 import type { AuditedName, NamingAudit } from './audit.ts';
 import type { NamingConvention } from './convention.ts';
 
@@ -24,15 +24,15 @@ export function exportAudit(audit: NamingAudit, source: AuditSource, format: Aud
 /** Writes one row per finding, and one row for each name without findings. */
 function auditCsv({ names }: NamingAudit): string {
   const lines = names.flatMap(({ name, verdict, findings }) => {
-    if (findings.length === 0) return [[cell(name), verdict, '', '', '', '', ''].join(',')];
+    if (findings.length === 0) return [[toCsvCell(name), verdict, '', '', '', '', ''].join(',')];
     return findings.map(({ code, severity, segment, message, suggestion }) =>
       [
-        cell(name),
+        toCsvCell(name),
         verdict,
         code,
         severity,
         optionalCell(segment),
-        cell(message),
+        toCsvCell(message),
         optionalCell(suggestion),
       ].join(','),
     );
@@ -65,5 +65,5 @@ function jsonName({ name, verdict, findings }: AuditedName): unknown {
 }
 
 function optionalCell(text: string | undefined): string {
-  return text === undefined ? '' : cell(text);
+  return text === undefined ? '' : toCsvCell(text);
 }

@@ -5,7 +5,7 @@ import type { RecordDecoder } from '../client/schemas/recordDecoder.ts';
 import { type DataFormat, decode, plainText } from '../kafkaFile/formats.ts';
 import type { KafkaFileProblem } from '../kafkaFile/syntax.ts';
 import { maskSecrets, type RunVariables } from '../kafkaFile/variables/scope.ts';
-import { hexOf, isReadable } from '../messages/bytes.ts';
+import { formatHex, isReadableText } from '../messages/bytes.ts';
 import type { ReceivedRecord } from '../messages/message.ts';
 import type { RecordSide } from '../schema/wire.ts';
 
@@ -68,7 +68,7 @@ function formatKeyOrValue(
   const reason =
     decoded?.reason ??
     l10n.t('The bytes do not name a schema. Add "{0}-schema:" with a file or subject.', side);
-  const raw = isReadable(bytes) ? formatBytes(bytes, plainText, l10n) : hexOf(bytes, maxHexBytes);
+  const raw = isReadableText(bytes) ? formatBytes(bytes, plainText, l10n) : formatHex(bytes, maxHexBytes);
   return `${raw}\n${l10n.t('Not decoded: {0}', reason)}`;
 }
 

@@ -5,8 +5,8 @@
 import type { Localizer } from '../base/localizer.ts';
 import { escapeUnprintable } from '../base/textWidth.ts';
 import type { BlockResult } from '../kafkaFile/variables/scope.ts';
-import { isReadable, textOf } from '../messages/bytes.ts';
-import type { Decoded } from '../messages/decoded.ts';
+import { decodeUtf8, isReadableText } from '../messages/bytes.ts';
+import type { DecodedPayload } from '../messages/decoded.ts';
 import type { ReceivedRecord } from '../messages/message.ts';
 import type { RunAction } from './actions.ts';
 
@@ -55,9 +55,10 @@ export function messageLines(
 
 export function recordLines(record: ReceivedRecord, l10n: Localizer): readonly string[] {
   // Binary data is not shown as hex, because secrets could not be masked in it.
-  const format = (bytes: Uint8Array | null, decoded?: Decoded): string | null =>
+  const format = (bytes: Uint8Array | null, decoded?: DecodedPayload): string | null =>
     bytes &&
-    (decoded?.json ?? (isReadable(bytes) ? textOf(bytes) : l10n.t('(binary, bytes: {0})', bytes.length)));
+    (decoded?.json ??
+      (isReadableText(bytes) ? decodeUtf8(bytes) : l10n.t('(binary, bytes: {0})', bytes.length)));
   const { key, value, decoded } = record;
   const headers = record.headers.map((header) => ({ ...header, value: format(header.value) }));
   return messageLines(

@@ -10,7 +10,7 @@ import { type KafkaError, toKafkaError } from '../client/errors.ts';
 import type { SentRecord } from '../client/model.ts';
 import { Publisher } from '../client/produce/publisher.ts';
 import { type EncoderContext, type EncoderFailure, loadEncoder } from '../client/schemas/encoder.ts';
-import { failureOf } from '../connection/failure.ts';
+import { describeKafkaError } from '../connection/failure.ts';
 import { type ProducerPlan, planProducer } from '../kafkaFile/plan.ts';
 import type { KafkaFileProblem, ProducerBlock } from '../kafkaFile/syntax.ts';
 import {
@@ -183,7 +183,10 @@ async function describeError(
   const cluster =
     error.name === 'UNKNOWN_TOPIC_OR_PARTITION' ? await service.metadata().catch(() => undefined) : undefined;
   const topic = cluster?.topics.find(({ name }) => name === plan.topic.text);
-  return checkPartitionsExist(plan.partition, topic, l10n) ?? failureOf(error, plan.topic.text, l10n).message;
+  return (
+    checkPartitionsExist(plan.partition, topic, l10n) ??
+    describeKafkaError(error, plan.topic.text, l10n).message
+  );
 }
 
 async function renderMessages(

@@ -7,7 +7,7 @@ import { basename, resolve } from 'node:path';
 import { setImmediate as pause } from 'node:timers/promises';
 import { LineIndex, lineNumberAt } from '../base/lineIndex.ts';
 import type { Localizer } from '../base/localizer.ts';
-import { rowsOf } from '../messages/csvText.ts';
+import { parseCsvRows } from '../messages/csvText.ts';
 import { type JsonNode, type JsonString, objectNode, parseJson, stringNode } from '../schema/exactJson.ts';
 import { readTextFile } from './textFile.ts';
 
@@ -61,7 +61,7 @@ function* csvRows(text: string, l10n: Localizer): RowGenerator {
   // the header.
   const table = text.replace(/^sep=.(?=\r?\n)/, '').replace(/^\s*\n/, '');
   const skipped = lineNumberAt(text, text.length - table.length) - 1;
-  for (const { cells, isBroken, ...row } of rowsOf(table)) {
+  for (const { cells, isBroken, ...row } of parseCsvRows(table)) {
     const line = row.line + skipped;
     const texts = cells.map((cell) => cell.text);
     const cellCount = texts.findLastIndex((cell) => cell.trim() !== '') + 1;

@@ -14,7 +14,7 @@ import type { RunningActivity } from '../clusters/live/activities.ts';
 import type { ClusterReading } from '../clusters/live/clusterReading.ts';
 import type { KnownRegistry } from '../clusters/live/registryWatch.ts';
 import type { SavedCluster } from '../connection/savedCluster.ts';
-import { elsewhereText } from '../connection/savedPlace.ts';
+import { formatSavedElsewhere } from '../connection/savedPlace.ts';
 import type { NodeStatus } from '../server/control.ts';
 import { type AclsState, aclsNodes } from './aclItems.ts';
 import { activityRows } from './activityRows.ts';
@@ -152,7 +152,7 @@ function remoteRow(saved: SavedCluster, currentLocation: string, l10n: Formattin
       description,
       tooltip: [
         l10n.t('{0}\nSelect to switch to this cluster.', saved.bootstrapServers.join(',')),
-        elsewhereText(saved, currentLocation, l10n) ?? [],
+        formatSavedElsewhere(saved, currentLocation, l10n) ?? [],
       ]
         .flat()
         .join('\n'),
@@ -185,7 +185,7 @@ function remoteTree(
           l10n.t('Bootstrap servers: {0}', saved.bootstrapServers.join(',')),
           l10n.t('Cluster ID: {0}', reading.cluster.clusterId),
           l10n.t('Security protocol: {0}', saved.protocol),
-          elsewhereText(saved, state.currentLocation, l10n) ?? [],
+          formatSavedElsewhere(saved, state.currentLocation, l10n) ?? [],
         ]
           .flat()
           .join('\n'),

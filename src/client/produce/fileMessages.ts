@@ -4,10 +4,10 @@
  */
 import { setImmediate as turn } from 'node:timers/promises';
 import type { FormattingLocalizer } from '../../base/formattingLocalizer.ts';
-import { hexOf, isReadable, textOf, wholeCharacters } from '../../messages/bytes.ts';
-import type { Refusal } from '../../messages/jsonLine.ts';
+import { decodeUtf8, formatHex, isReadableText, trimPartialCharacter } from '../../messages/bytes.ts';
+import type { MessageParseError } from '../../messages/jsonLine.ts';
 import type { MessageToSend, RecordToSend } from '../../messages/message.ts';
-import { messagesIn } from '../../messages/messageFile.ts';
+import { parseMessageFile } from '../../messages/messageFile.ts';
 import type { ClusterService } from '../clusterService.ts';
 import { Publisher } from './publisher.ts';
 
@@ -20,12 +20,12 @@ export async function readMessages(
   signal: AbortSignal,
 ): Promise<
   | { readonly messages: readonly MessageToSend[] }
-  | { readonly line: number; readonly refusal: Refusal }
+  | { readonly line: number; readonly refusal: MessageParseError }
   | undefined
 > {
   const messages: MessageToSend[] = [];
   let sliceStartMs = performance.now();
-  for (const parsed of messagesIn(text)) {
+  for (const parsed of parseMessageFile(text)) {
     if ('refusal' in parsed) return parsed;
     messages.push(parsed.message);
     if (performance.now() - sliceStartMs > sliceMs) {
@@ -89,8 +89,8 @@ export function formatPreviewRows(messages: readonly MessageToSend[], l10n: Form
 }
 
 function formatPreview(bytes: Uint8Array): string {
-  const part = wholeCharacters(bytes.subarray(0, maxPreviewLength * 4));
-  const text = isReadable(part) ? textOf(part).replace(/\s+/g, ' ') : hexOf(bytes, 24);
+  const part = trimPartialCharacter(bytes.subarray(0, maxPreviewLength * 4));
+  const text = isReadableText(part) ? decodeUtf8(part).replace(/\s+/g, ' ') : formatHex(bytes, 24);
   if (text === '') return '""';
   return text.length > maxPreviewLength ? `${text.slice(0, maxPreviewLength)}…` : text;
 }

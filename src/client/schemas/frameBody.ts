@@ -1,6 +1,6 @@
 /** Extracts the payload from a framed key or value. For Protobuf, it also determines the message type. */
 import { inflateSync } from 'node:zlib';
-import { textOf } from '../../messages/bytes.ts';
+import { decodeUtf8 } from '../../messages/bytes.ts';
 import type { ProtobufSchema } from '../../schema/protobuf/protobuf.ts';
 import { type Schema, SchemaError } from '../../schema/schema.ts';
 import { readMessageIndexes, type SchemaFrame } from '../../schema/wire.ts';
@@ -75,7 +75,7 @@ function readGlueMessage(
 function readApicurioMessage({ messages }: ProtobufSchema, bytes: Uint8Array): NamedBody | undefined {
   const [length = 0, tag, nameLength] = bytes;
   if (tag !== 0x0a || nameLength !== length - 2) return undefined;
-  const shortName = textOf(bytes.subarray(3, 1 + length));
+  const shortName = decodeUtf8(bytes.subarray(3, 1 + length));
   const name = messages.find((full) => `.${full}`.endsWith(`.${shortName}`));
   return name === undefined ? undefined : { name, body: bytes.subarray(1 + length) };
 }

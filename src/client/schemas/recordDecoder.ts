@@ -5,8 +5,8 @@
 
 import { setImmediate as turn } from 'node:timers/promises';
 import { errorMessage } from '../../base/errors.ts';
-import { bufferOf, textOf } from '../../messages/bytes.ts';
-import type { Decoded } from '../../messages/decoded.ts';
+import { asBuffer, decodeUtf8 } from '../../messages/bytes.ts';
+import type { DecodedPayload } from '../../messages/decoded.ts';
 import type { ReceivedRecord } from '../../messages/message.ts';
 import { parseJson, printJson } from '../../schema/exactJson.ts';
 import type { SchemaOrigin } from '../../schema/origin.ts';
@@ -26,7 +26,7 @@ export interface DecoderOptions extends CacheOptions {
 
 /** A decoded key or value, with details that are too expensive to compute for every message. */
 export interface InspectedPayload {
-  readonly decoded: Decoded;
+  readonly decoded: DecodedPayload;
   /** The number of Protobuf fields that are not in the schema and therefore missing from the JSON. */
   readonly unknownFields: number;
   /** The message names of the Protobuf schema. */
@@ -42,7 +42,7 @@ export interface InspectedPayload {
 export const noDecodingChoice = { frame: 'none' } as const;
 
 interface DecodeAttempt {
-  readonly decoded: Decoded;
+  readonly decoded: DecodedPayload;
   readonly body?: FrameBody;
   readonly frame?: SchemaFrame | undefined;
 }
@@ -117,7 +117,7 @@ export class RecordDecoder {
     const reencoded = body.schema.encode(decoded.json);
     // A key must encode to the same bytes, or it would go to a different partition.
     const isSame =
-      reencoded.problems === undefined && (side === 'value' || bufferOf(reencoded.bytes).equals(body.bytes));
+      reencoded.problems === undefined && (side === 'value' || asBuffer(reencoded.bytes).equals(body.bytes));
     const origin = isSame && unknownFields === 0 ? await this.#findOrigin(record, side, result) : undefined;
     return { decoded, messages, unknownFields, origin };
   }
@@ -137,7 +137,7 @@ export class RecordDecoder {
     return readFrame(side, bytes, record.headers, registry?.idBytes);
   }
 
-  async #decodeForList(record: ReceivedRecord, side: RecordSide): Promise<Decoded | undefined> {
+  async #decodeForList(record: ReceivedRecord, side: RecordSide): Promise<DecodedPayload | undefined> {
     const { skipsLarge, l10n } = this.#options;
     const size = record[side]?.length ?? 0;
     if (!skipsLarge || size <= largeBytes || !this.#hasSchema(record, side)) {
@@ -245,12 +245,12 @@ function attempt(
 
 /** The payload of a JSON Schema message is plain JSON, which can be read without the schema. */
 function decodePlainJson({ body, json }: SchemaFrame): DecodeAttempt | undefined {
-  const node = body[0] === 0x7b && !json ? parseJson(textOf(body)).node : undefined;
+  const node = body[0] === 0x7b && !json ? parseJson(decodeUtf8(body)).node : undefined;
   return node && { decoded: { json: printJson(node), schema: { kind: 'JSON' } } };
 }
 
 function toSingleLineJson(json: Uint8Array): string {
-  const { node, problem } = parseJson(textOf(json));
+  const { node, problem } = parseJson(decodeUtf8(json));
   if (problem !== undefined) throw new SchemaError(problem.message);
   return printJson(node);
 }

@@ -11,13 +11,13 @@ import {
   usesTls,
 } from '../savedCluster.ts';
 import { importLogin } from './importLogin.ts';
-import { isOfRegistry } from './importRegistry.ts';
+import { isRegistryKey } from './importRegistry.ts';
 import { importTls } from './importTls.ts';
-import { keyword, type Oddity } from './oddValues.ts';
-import type { Settings } from './settings.ts';
+import { normalizeKeyword, type ValueOddity } from './oddValues.ts';
+import type { ClientSettings } from './settings.ts';
 
 /** What could not be taken over, or not as it stands; `key` is the setting that says it. */
-export type Note =
+export type ImportNote =
   /** Java's key stores cannot be read. */
   | {
       readonly kind: 'store';
@@ -39,7 +39,7 @@ export type Note =
   | {
       readonly kind: 'odd';
       readonly field: string;
-      readonly oddity: Oddity;
+      readonly oddity: ValueOddity;
       readonly key: string;
     }
   /** What `spring.config.import` names, and cannot be read. */
@@ -51,52 +51,52 @@ export type Note =
   /** They are the application's. */
   | { readonly kind: 'notConnection'; readonly keys: readonly string[] };
 
-type Connection = Omit<SavedCluster, 'id' | 'name' | 'readOnly'>;
+type ConnectionSettings = Omit<SavedCluster, 'id' | 'name' | 'readOnly'>;
 
 export interface ImportedCluster {
-  readonly connection: Connection;
+  readonly connection: ConnectionSettings;
   readonly secrets: SecretChanges;
-  readonly notes: readonly Note[];
+  readonly notes: readonly ImportNote[];
 }
 
 /** A part of a connection, and the settings that it was made of. */
 export interface ImportedPart {
-  readonly connection: Partial<Connection>;
+  readonly connection: Partial<ConnectionSettings>;
   readonly secrets: SecretChanges;
-  readonly notes: readonly Note[];
+  readonly notes: readonly ImportNote[];
   readonly used: readonly string[];
 }
 
 /** @param settings without placeholders */
-export function importCluster(settings: Settings): ImportedCluster {
-  const where = importWhere(settings);
+export function importCluster(settings: ClientSettings): ImportedCluster {
+  const endpoint = importEndpoint(settings);
   const parts = [
-    where,
-    ...(usesSasl(where.connection) ? [importLogin(settings)] : []),
-    ...(usesTls(where.connection) ? [importTls(settings)] : []),
+    endpoint,
+    ...(usesSasl(endpoint.connection) ? [importLogin(settings)] : []),
+    ...(usesTls(endpoint.connection) ? [importTls(settings)] : []),
   ];
   const used = new Set(parts.flatMap((part) => part.used));
   return {
-    connection: Object.assign({}, ...parts.map(({ connection }) => connection)) as Connection,
+    connection: Object.assign({}, ...parts.map(({ connection }) => connection)) as ConnectionSettings,
     secrets: Object.assign({}, ...parts.map(({ secrets }) => secrets)) as SecretChanges,
-    notes: [...parts.flatMap(({ notes }) => notes), ...leftOver(settings, used)],
+    notes: [...parts.flatMap(({ notes }) => notes), ...unusedKeyNotes(settings, used)],
   };
 }
 
 const serverKeys: readonly string[] = ['bootstrap.servers', 'metadata.broker.list'];
 
-type Where = Omit<ImportedPart, 'connection'> & {
-  readonly connection: Pick<Connection, 'bootstrapServers' | 'protocol'>;
+type EndpointPart = Omit<ImportedPart, 'connection'> & {
+  readonly connection: Pick<ConnectionSettings, 'bootstrapServers' | 'protocol'>;
 };
 
-function importWhere(settings: Settings): Where {
+function importEndpoint(settings: ClientSettings): EndpointPart {
   const [serversKey = 'bootstrap.servers'] = serverKeys.filter((key) => settings.has(key));
   const servers = settings.get(serversKey) ?? '';
   // The protocol of a listener may stand before its address, and quotes around anything.
   const bootstrapServers = parseServers(servers.replaceAll(/[A-Za-z_]+:\/\/|["'“”‘’]/g, ''));
   const protocolKey = 'security.protocol';
-  const written = keyword(settings.get(protocolKey) ?? 'PLAINTEXT');
-  const protocol = securityProtocols.find((one) => one === written);
+  const protocolName = normalizeKeyword(settings.get(protocolKey) ?? 'PLAINTEXT');
+  const protocol = securityProtocols.find((candidate) => candidate === protocolName);
   return {
     connection: { bootstrapServers: bootstrapServers ?? [], protocol: protocol ?? 'PLAINTEXT' },
     secrets: {},
@@ -104,29 +104,31 @@ function importWhere(settings: Settings): Where {
       ...(bootstrapServers === undefined
         ? [{ kind: 'servers', text: servers, key: serversKey } as const]
         : []),
-      ...(protocol === undefined ? [{ kind: 'protocol', text: written, key: protocolKey } as const] : []),
+      ...(protocol === undefined
+        ? [{ kind: 'protocol', text: protocolName, key: protocolKey } as const]
+        : []),
     ],
     used: [serversKey, protocolKey],
   };
 }
 
 /** They concern every connection, but nothing is lost without them. */
-const harmless =
+const ignorableKeys =
   /^(client\.dns\.lookup|client\.id|connections\.max\.idle\.ms|request\.timeout\.ms|reconnect\..*|retry\..*)$/;
-const ofConnection =
+const connectionKeys =
   /^(sasl\.|ssl\.|security\.|oauth\.|spring\.kafka\.(?:\w+\.)?(?:ssl|security)\.|enable\.ssl\.)/;
 
 /** Whether a setting says where a cluster is or how to get in. */
-export function isOfConnection(key: string): boolean {
-  return serverKeys.includes(key) || ofConnection.test(key);
+export function isConnectionKey(key: string): boolean {
+  return serverKeys.includes(key) || connectionKeys.test(key);
 }
 
-function leftOver(settings: Settings, used: ReadonlySet<string>): readonly Note[] {
+function unusedKeyNotes(settings: ClientSettings, used: ReadonlySet<string>): readonly ImportNote[] {
   const keys = [...settings.keys()].filter(
-    (key) => !used.has(key) && !harmless.test(key) && !isOfRegistry(key),
+    (key) => !used.has(key) && !ignorableKeys.test(key) && !isRegistryKey(key),
   );
-  const unsupported = keys.filter((key) => ofConnection.test(key));
-  const others = keys.filter((key) => !ofConnection.test(key));
+  const unsupported = keys.filter((key) => connectionKeys.test(key));
+  const others = keys.filter((key) => !connectionKeys.test(key));
   return [
     ...(unsupported.length === 0 ? [] : [{ kind: 'unsupported', keys: unsupported } as const]),
     ...(others.length === 0 ? [] : [{ kind: 'notConnection', keys: others } as const]),

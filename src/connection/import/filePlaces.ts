@@ -4,52 +4,54 @@
  */
 import { isAbsolute, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import type { ImportedCluster, Note } from './clientProperties.ts';
+import type { ImportedCluster, ImportNote } from './clientProperties.ts';
 import type { ImportedRegistry } from './importRegistry.ts';
 
-export interface Places {
+export interface FileSearchPaths {
   /** Of the configuration file. */
   readonly directory: string;
   /** The folders of the workspace. */
   readonly roots: readonly string[];
 }
 
-export type PlaceKind = 'file' | 'folder';
+export type PathKind = 'file' | 'folder';
 
 /** The same cluster or registry with the places of its files; what is found nowhere is told. */
 export async function locateFiles<Imported extends ImportedCluster | ImportedRegistry>(
   imported: Imported,
-  places: Places,
-  kindOf: (path: string) => Promise<PlaceKind | undefined>,
+  searchPaths: FileSearchPaths,
+  statKind: (path: string) => Promise<PathKind | undefined>,
 ): Promise<Imported> {
-  const found: { caFile?: string; certFile?: string; keyFile?: string } = {};
-  const notes: Note[] = [];
+  const located: { caFile?: string; certFile?: string; keyFile?: string } = {};
+  const notes: ImportNote[] = [];
   for (const field of ['caFile', 'certFile', 'keyFile'] as const) {
-    const named = imported.connection[field];
-    if (named === undefined) continue;
-    const candidates = placesOf(named, places);
-    const there = await Promise.all(candidates.map(kindOf));
-    const file = candidates[there.indexOf('file')];
-    if (field === 'caFile' && file === undefined && there.includes('folder')) {
-      notes.push({ kind: 'authorities', text: named });
+    const location = imported.connection[field];
+    if (location === undefined) continue;
+    const candidates = candidatePaths(location, searchPaths);
+    const kinds = await Promise.all(candidates.map(statKind));
+    const file = candidates[kinds.indexOf('file')];
+    if (field === 'caFile' && file === undefined && kinds.includes('folder')) {
+      notes.push({ kind: 'authorities', text: location });
       continue;
     }
-    found[field] = file ?? candidates[0] ?? named;
-    const isTold = notes.some((note) => note.kind === 'missingFile' && note.file === named);
-    if (file === undefined && !isTold) notes.push({ kind: 'missingFile', file: named });
+    located[field] = file ?? candidates[0] ?? location;
+    const isReported = notes.some((note) => note.kind === 'missingFile' && note.file === location);
+    if (file === undefined && !isReported) notes.push({ kind: 'missingFile', file: location });
   }
   const { caFile: _ca, certFile: _cert, keyFile: _key, ...others } = imported.connection;
   return {
     ...imported,
-    connection: { ...others, ...found },
+    connection: { ...others, ...located },
     notes: [...notes, ...imported.notes],
   };
 }
 
 /** In the order in which to look. */
-export function placesOf(named: string, { directory, roots }: Places): readonly string[] {
-  const path = /^file:\/\//i.test(named) ? pathOfUrl(named) : named.replace(/^(?:file|classpath):/i, '');
-  const isOnClassPath = /^classpath:/i.test(named);
+export function candidatePaths(location: string, { directory, roots }: FileSearchPaths): readonly string[] {
+  const path = /^file:\/\//i.test(location)
+    ? fileUrlToPath(location)
+    : location.replace(/^(?:file|classpath):/i, '');
+  const isOnClassPath = /^classpath:/i.test(location);
   if (isAbsolute(path) && !isOnClassPath) return [path];
   const resources = roots.map((root) => join(root, 'src', 'main', 'resources', path));
   return [
@@ -60,7 +62,7 @@ export function placesOf(named: string, { directory, roots }: Places): readonly 
 }
 
 /** What is no address of a file on this system is taken as it is written, and found nowhere. */
-function pathOfUrl(url: string): string {
+function fileUrlToPath(url: string): string {
   try {
     return fileURLToPath(url);
   } catch {

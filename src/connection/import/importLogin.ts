@@ -3,68 +3,85 @@
  */
 import { endpointProblem } from '../../client/auth/tokenEndpoint.ts';
 import { type SaslMechanism, saslMechanisms } from '../savedCluster.ts';
-import type { ImportedPart, Note } from './clientProperties.ts';
+import type { ImportedPart, ImportNote } from './clientProperties.ts';
 import { type LoginModule, readJaas } from './jaas.ts';
-import { keyword, oddityOf } from './oddValues.ts';
-import type { Settings } from './settings.ts';
+import { findOddity, normalizeKeyword } from './oddValues.ts';
+import type { ClientSettings } from './settings.ts';
 
-const modules: Readonly<Record<string, readonly SaslMechanism[]>> = {
+const mechanismsByModule: Readonly<Record<string, readonly SaslMechanism[]>> = {
   PlainLoginModule: ['PLAIN'],
   ScramLoginModule: ['SCRAM-SHA-256', 'SCRAM-SHA-512'],
   OAuthBearerLoginModule: ['OAUTHBEARER', 'AWS_MSK_IAM'],
   IAMLoginModule: ['AWS_MSK_IAM'],
 };
 
-export function importLogin(settings: Settings): ImportedPart {
+export function importLogin(settings: ClientSettings): ImportedPart {
   // Java's default is Kerberos.
-  const written = settings.get('sasl.mechanism') ?? settings.get('sasl.mechanisms') ?? 'GSSAPI';
-  const mechanism = signsTokens(settings)
+  const mechanismName = settings.get('sasl.mechanism') ?? settings.get('sasl.mechanisms') ?? 'GSSAPI';
+  const mechanism = usesIamTokens(settings)
     ? 'AWS_MSK_IAM'
-    : saslMechanisms.find((one) => one === keyword(written));
+    : saslMechanisms.find((candidate) => candidate === normalizeKeyword(mechanismName));
   const mechanismKeys = ['sasl.mechanism', 'sasl.mechanisms'];
   if (mechanism === undefined) {
     const used = [...mechanismKeys, 'sasl.jaas.config'];
     const key = 'sasl.mechanism';
-    return { connection: {}, secrets: {}, notes: [{ kind: 'mechanism', mechanism: written, key }], used };
+    return {
+      connection: {},
+      secrets: {},
+      notes: [{ kind: 'mechanism', mechanism: mechanismName, key }],
+      used,
+    };
   }
   const text = settings.get('sasl.jaas.config');
   const login = text === undefined ? undefined : readJaas(text);
-  const fits = login !== undefined && modules[login.name]?.includes(mechanism) === true;
+  const matchesMechanism =
+    login !== undefined && mechanismsByModule[login.name]?.includes(mechanism) === true;
   // The text may hold a password: only the module is told.
-  const strange = text === undefined || fits ? [] : [strangeModule(login)];
-  const options = fits ? login.options : new Map<string, string>();
-  const part = partOf(mechanism, settings, options);
+  const moduleNotes = text === undefined || matchesMechanism ? [] : [unexpectedModuleNote(login)];
+  const options = matchesMechanism ? login.options : new Map<string, string>();
+  const part = importMechanism(mechanism, settings, options);
   return {
     ...part,
-    notes: [...strange, ...part.notes, ...oddities(part, fits)],
+    notes: [...moduleNotes, ...part.notes, ...suspiciousValueNotes(part, matchesMechanism)],
     used: [...part.used, ...mechanismKeys, 'sasl.jaas.config'],
   };
 }
 
-function partOf(mechanism: SaslMechanism, settings: Settings, options: Settings): ImportedPart {
+function importMechanism(
+  mechanism: SaslMechanism,
+  settings: ClientSettings,
+  options: ClientSettings,
+): ImportedPart {
   switch (mechanism) {
     case 'OAUTHBEARER':
-      return tokenPart(settings, options);
+      return importOAuth(settings, options);
     case 'AWS_MSK_IAM':
-      return iamPart(options);
+      return importIam(options);
     default:
-      return passwordPart(settings, options, mechanism);
+      return importPassword(settings, options, mechanism);
   }
 }
 
-function strangeModule(login: LoginModule | undefined): Note {
+function unexpectedModuleNote(login: LoginModule | undefined): ImportNote {
   return { kind: 'loginModule', text: login?.name ?? 'sasl.jaas.config', key: 'sasl.jaas.config' };
 }
 
-function oddities({ connection, secrets }: ImportedPart, isInModule: boolean): readonly Note[] {
-  return Object.entries({ ...connection, ...secrets }).flatMap(([field, value]): Note[] => {
-    const oddity = typeof value === 'string' ? oddityOf(value) : undefined;
+function suspiciousValueNotes(
+  { connection, secrets }: ImportedPart,
+  isInModule: boolean,
+): readonly ImportNote[] {
+  return Object.entries({ ...connection, ...secrets }).flatMap(([field, value]): ImportNote[] => {
+    const oddity = typeof value === 'string' ? findOddity(value) : undefined;
     const key = isInModule ? 'sasl.jaas.config' : `sasl.${field}`;
     return oddity === undefined ? [] : [{ kind: 'odd', field, oddity, key }];
   });
 }
 
-function passwordPart(settings: Settings, options: Settings, mechanism: SaslMechanism): ImportedPart {
+function importPassword(
+  settings: ClientSettings,
+  options: ClientSettings,
+  mechanism: SaslMechanism,
+): ImportedPart {
   const username = options.get('username') ?? settings.get('sasl.username');
   const password = options.get('password') ?? settings.get('sasl.password');
   const others = [...options.keys()].filter((name) => name !== 'username' && name !== 'password');
@@ -79,12 +96,12 @@ function passwordPart(settings: Settings, options: Settings, mechanism: SaslMech
 const loginHandler = 'sasl.login.callback.handler.class';
 
 /** Amazon MSK also takes its signature as a token of OAUTHBEARER: the same login in other clothes. */
-function signsTokens(settings: Settings): boolean {
+function usesIamTokens(settings: ClientSettings): boolean {
   return settings.get(loginHandler)?.endsWith('.IAMOAuthBearerLoginCallbackHandler') === true;
 }
 
 /** Amazon's login module for Java. Without a profile it takes the same keys as Amazon's other tools. */
-function iamPart(options: Settings): ImportedPart {
+function importIam(options: ClientSettings): ImportedPart {
   const awsProfile = options.get('awsProfileName');
   const others = [...options.keys()].filter((name) => name !== 'awsProfileName');
   return {
@@ -118,7 +135,7 @@ const extensionPrefix = 'extension_';
 /** What does the fetching in Java: here the client does it itself. */
 const handlers = [loginHandler, 'sasl.oauthbearer.method'];
 
-function tokenPart(settings: Settings, options: Settings): ImportedPart {
+function importOAuth(settings: ClientSettings, options: ClientSettings): ImportedPart {
   const find = (field: keyof typeof tokenNames): string | undefined => {
     const [inOptions, inSettings] = tokenNames[field];
     const values = [
@@ -129,7 +146,7 @@ function tokenPart(settings: Settings, options: Settings): ImportedPart {
   };
   const endpoint = find('tokenEndpoint');
   const isUsable = endpoint === undefined || endpointProblem(endpoint) === undefined;
-  const open = {
+  const publicFields = {
     tokenEndpoint: isUsable ? endpoint : undefined,
     clientId: find('clientId'),
     scope: find('scope'),
@@ -137,19 +154,19 @@ function tokenPart(settings: Settings, options: Settings): ImportedPart {
   const secret = { clientSecret: find('clientSecret'), token: find('token') };
   const known = new Set<string>(Object.values(tokenNames).flatMap(([inOptions]) => inOptions));
   const others = [...options.keys()].filter((name) => !known.has(name) && !name.startsWith(extensionPrefix));
-  const written = extensionsIn(settings, options);
-  const extensions = written.filter(isSendable);
-  const unsendable = written.filter((one) => !isSendable(one));
+  const declared = readExtensions(settings, options);
+  const extensions = declared.filter(isSendable);
+  const unsendable = declared.filter((extension) => !isSendable(extension));
   return {
     connection: {
       mechanism: 'OAUTHBEARER',
-      ...present(open),
-      headerUrlencode: keyword(settings.get(urlencodeKey) ?? '') === 'TRUE',
+      ...omitUndefined(publicFields),
+      headerUrlencode: normalizeKeyword(settings.get(urlencodeKey) ?? '') === 'TRUE',
       ...(extensions.length === 0
         ? {}
         : { extensions: Object.fromEntries(extensions.map(({ name, value }) => [name, value])) }),
     },
-    secrets: present(secret),
+    secrets: omitUndefined(secret),
     notes: [
       ...(isUsable ? [] : [{ kind: 'endpoint', text: endpoint } as const]),
       ...unsupportedKeys([...others.map(optionKey), ...unsendable.map(({ key }) => key)]),
@@ -168,7 +185,7 @@ interface Extension {
   readonly key: string;
 }
 
-function extensionsIn(settings: Settings, options: Settings): readonly Extension[] {
+function readExtensions(settings: ClientSettings, options: ClientSettings): readonly Extension[] {
   const pairs = (settings.get(extensionsKey) ?? '').split(',').flatMap((pair) => pair.trim() || []);
   const inSettings = pairs.map((pair): Extension => {
     const [name = '', ...value] = pair.split('=');
@@ -187,7 +204,7 @@ function isSendable({ name, value }: Extension): boolean {
   return /^[A-Za-z]+$/.test(name) && name !== 'auth' && /^[\x20-\x7e\t\r\n]+$/.test(value);
 }
 
-function unsupportedKeys(keys: readonly string[]): readonly Note[] {
+function unsupportedKeys(keys: readonly string[]): readonly ImportNote[] {
   return keys.length === 0 ? [] : [{ kind: 'unsupported', keys }];
 }
 
@@ -195,9 +212,9 @@ function optionKey(name: string): string {
   return `sasl.jaas.config: ${name}`;
 }
 
-function present<Values extends Readonly<Record<string, string | undefined>>>(
+function omitUndefined<Values extends Readonly<Record<string, string | undefined>>>(
   values: Values,
 ): { readonly [Key in keyof Values]?: string } {
-  const there = Object.entries(values).filter(([, value]) => value !== undefined);
-  return Object.fromEntries(there) as { readonly [Key in keyof Values]?: string };
+  const defined = Object.entries(values).filter(([, value]) => value !== undefined);
+  return Object.fromEntries(defined) as { readonly [Key in keyof Values]?: string };
 }

@@ -10,8 +10,8 @@ import {
 } from '../savedRegistry.ts';
 import type { ImportedCluster } from './clientProperties.ts';
 import { importTls } from './importTls.ts';
-import { keyword } from './oddValues.ts';
-import type { Settings } from './settings.ts';
+import { normalizeKeyword } from './oddValues.ts';
+import type { ClientSettings } from './settings.ts';
 
 const prefix = 'schema.registry.';
 export const registryUrlKey = `${prefix}url`;
@@ -21,26 +21,29 @@ export interface ImportedRegistry extends Omit<ImportedCluster, 'connection'> {
   readonly connection: Partial<SavedRegistry>;
 }
 
-export function isOfRegistry(key: string): boolean {
+export function isRegistryKey(key: string): boolean {
   return /^(schema\.registry|basic\.auth|bearer\.auth)\./.test(key);
 }
 
 /** @param cluster what the same settings say of the brokers, whose login the registry may inherit */
-export function importRegistry(settings: Settings, cluster: ImportedCluster): ImportedRegistry {
+export function importRegistry(settings: ClientSettings, cluster: ImportedCluster): ImportedRegistry {
   // The servers of a list are one registry.
   const [first = ''] = (settings.get(registryUrlKey) ?? '')
     .replace(/^(["'])(.*)\1$/, '$2')
     .split(/,\s*(?=https?:|$)/i);
-  if (first.trim() === '') return nothing;
+  if (first.trim() === '') return noRegistry;
   const address = parseRegistryUrl(first);
-  if (address === undefined) return { ...nothing, notes: [{ kind: 'registryUrl', key: registryUrlKey }] };
-  const written = [...settings].filter(([key]) => isOfRegistry(key));
-  const own = new Map(written.map(([key, value]) => [key.replace(prefix, ''), value]));
-  const tls = importTls(address.url.startsWith('https:') ? own : new Map());
-  const login = bearerLogin(own, cluster) ?? basicLogin(own, address, cluster) ?? nothing;
-  const keys = written.flatMap(([key, value]) => {
+  if (address === undefined) return { ...noRegistry, notes: [{ kind: 'registryUrl', key: registryUrlKey }] };
+  const entries = [...settings].filter(([key]) => isRegistryKey(key));
+  const registrySettings = new Map(entries.map(([key, value]) => [key.replace(prefix, ''), value]));
+  const tls = importTls(address.url.startsWith('https:') ? registrySettings : new Map());
+  const login =
+    bearerLogin(registrySettings, cluster) ?? basicLogin(registrySettings, address, cluster) ?? noRegistry;
+  const keys = entries.flatMap(([key, value]) => {
     const name = key.replace(prefix, '');
-    const isKnown = name.endsWith('.credentials.source') ? sources.test(keyword(value)) : known.test(name);
+    const isKnown = name.endsWith('.credentials.source')
+      ? credentialSources.test(normalizeKeyword(value))
+      : supportedKeys.test(name);
     return isKnown || tls.used.includes(name) ? [] : [key];
   });
   return {
@@ -66,18 +69,19 @@ export function withRegistry(
   };
 }
 
-const nothing: ImportedRegistry = { connection: {}, secrets: {}, notes: [] };
-const sources = /^(URL|USER_INFO|SASL_INHERIT|STATIC_TOKEN|OAUTHBEARER|SASL_OAUTHBEARER_INHERIT)$/;
-const known =
+const noRegistry: ImportedRegistry = { connection: {}, secrets: {}, notes: [] };
+const credentialSources = /^(URL|USER_INFO|SASL_INHERIT|STATIC_TOKEN|OAUTHBEARER|SASL_OAUTHBEARER_INHERIT)$/;
+const supportedKeys =
   /^(url|basic\.auth\.user\.info|bearer\.auth\.(token|issuer\.endpoint\.url|client\.(id|secret)|scope|logical\.cluster|identity\.pool\.id))$/;
 
 function basicLogin(
-  own: Settings,
+  registrySettings: ClientSettings,
   { login }: RegistryAddress,
   cluster: ImportedCluster,
 ): ImportedRegistry | undefined {
-  const source = keyword(own.get('basic.auth.credentials.source') ?? '');
-  const info = source === 'URL' ? null : /^([^:]+):?(.*)$/s.exec(own.get('basic.auth.user.info') ?? '');
+  const source = normalizeKeyword(registrySettings.get('basic.auth.credentials.source') ?? '');
+  const info =
+    source === 'URL' ? null : /^([^:]+):?(.*)$/s.exec(registrySettings.get('basic.auth.user.info') ?? '');
   const [username, password] =
     source === 'SASL_INHERIT'
       ? [cluster.connection.username, cluster.secrets.password]
@@ -86,10 +90,13 @@ function basicLogin(
   return { connection: { auth: 'basic', username }, secrets: password ? { password } : {}, notes: [] };
 }
 
-function bearerLogin(own: Settings, cluster: ImportedCluster): ImportedRegistry | undefined {
-  const value = (name: string) => own.get(`bearer.auth.${name}`)?.trim() || undefined;
+function bearerLogin(
+  registrySettings: ClientSettings,
+  cluster: ImportedCluster,
+): ImportedRegistry | undefined {
+  const value = (name: string) => registrySettings.get(`bearer.auth.${name}`)?.trim() || undefined;
   const inherited =
-    keyword(value('credentials.source') ?? '') === 'SASL_OAUTHBEARER_INHERIT' ? cluster : undefined;
+    normalizeKeyword(value('credentials.source') ?? '') === 'SASL_OAUTHBEARER_INHERIT' ? cluster : undefined;
   const token = value('token');
   const tokenEndpoint = value('issuer.endpoint.url') ?? inherited?.connection.tokenEndpoint;
   const logicalCluster = value('logical.cluster');

@@ -2,12 +2,12 @@
  * Whom a Kafka client trusts and who it is, from its `ssl.*` settings: PEM can be taken over, Java's key
  * stores cannot. Pure.
  */
-import type { ImportedPart, Note } from './clientProperties.ts';
-import { keyword } from './oddValues.ts';
-import type { Settings } from './settings.ts';
+import type { ImportedPart, ImportNote } from './clientProperties.ts';
+import { normalizeKeyword } from './oddValues.ts';
+import type { ClientSettings } from './settings.ts';
 
-export function importTls(settings: Settings): ImportedPart {
-  const parts = [trustPart(settings), keyPart(settings), namePart(settings)];
+export function importTls(settings: ClientSettings): ImportedPart {
+  const parts = [importTrustStore(settings), importKeyStore(settings), importHostnameVerification(settings)];
   return {
     connection: Object.assign({}, ...parts.map(({ connection }) => connection)),
     secrets: Object.assign({}, ...parts.map(({ secrets }) => secrets)),
@@ -17,15 +17,15 @@ export function importTls(settings: Settings): ImportedPart {
 }
 
 /** Java's trust store, or the files and texts of librdkafka, which are always PEM. */
-function trustPart(settings: Settings): ImportedPart {
+function importTrustStore(settings: ClientSettings): ImportedPart {
   const text = value(settings, 'ssl.truststore.certificates') ?? value(settings, 'ssl.ca.pem');
   const store = file(settings, 'ssl.truststore.location');
-  const type = store === undefined ? 'PEM' : typeOf(store, settings.get('ssl.truststore.type'));
+  const type = store === undefined ? 'PEM' : detectStoreType(store, settings.get('ssl.truststore.type'));
   const location = file(settings, 'ssl.ca.location');
   // librdkafka then looks where systems usually have them.
   const isProbed = location === 'probe';
   const caFile = (isProbed ? undefined : location) ?? (type === 'PEM' ? store : undefined);
-  const notes: Note[] = [
+  const notes: ImportNote[] = [
     ...(store === undefined || type === 'PEM'
       ? []
       : [{ kind: 'store', file: store, type, holds: 'authority' } as const]),
@@ -34,7 +34,7 @@ function trustPart(settings: Settings): ImportedPart {
       : []),
   ];
   return {
-    connection: text === undefined ? (caFile === undefined ? {} : { caFile }) : { ca: normalPem(text) },
+    connection: text === undefined ? (caFile === undefined ? {} : { caFile }) : { ca: normalizePem(text) },
     secrets: {},
     notes,
     used: [
@@ -45,25 +45,25 @@ function trustPart(settings: Settings): ImportedPart {
   };
 }
 
-function keyPart(settings: Settings): ImportedPart {
+function importKeyStore(settings: ClientSettings): ImportedPart {
   const chain = value(settings, 'ssl.keystore.certificate.chain') ?? value(settings, 'ssl.certificate.pem');
   const key = value(settings, 'ssl.keystore.key') ?? value(settings, 'ssl.key.pem');
   const store = file(settings, 'ssl.keystore.location');
-  const type = store === undefined ? 'PEM' : typeOf(store, settings.get('ssl.keystore.type'));
-  const both = type === 'PEM' ? store : undefined;
-  const certFile = file(settings, 'ssl.certificate.location') ?? both;
-  const keyFile = file(settings, 'ssl.key.location') ?? both;
+  const type = store === undefined ? 'PEM' : detectStoreType(store, settings.get('ssl.keystore.type'));
+  const pemStore = type === 'PEM' ? store : undefined;
+  const certFile = file(settings, 'ssl.certificate.location') ?? pemStore;
+  const keyFile = file(settings, 'ssl.key.location') ?? pemStore;
   const passphrase = value(settings, 'ssl.key.password');
-  const notes: Note[] =
+  const notes: ImportNote[] =
     store === undefined || type === 'PEM' ? [] : [{ kind: 'store', file: store, type, holds: 'key' }];
   return {
     connection: {
-      ...(chain === undefined ? {} : { cert: normalPem(chain) }),
+      ...(chain === undefined ? {} : { cert: normalizePem(chain) }),
       ...(chain !== undefined || certFile === undefined ? {} : { certFile }),
       ...(key !== undefined || keyFile === undefined ? {} : { keyFile }),
     },
     secrets: {
-      ...(key === undefined ? {} : { key: normalPem(key) }),
+      ...(key === undefined ? {} : { key: normalizePem(key) }),
       ...(passphrase === undefined || notes.length > 0 ? {} : { passphrase }),
     },
     notes,
@@ -76,7 +76,7 @@ function keyPart(settings: Settings): ImportedPart {
 }
 
 /** Empty or `none`: the certificate's name is not looked at. */
-function namePart(settings: Settings): ImportedPart {
+function importHostnameVerification(settings: ClientSettings): ImportedPart {
   const key = 'ssl.endpoint.identification.algorithm';
   const algorithm = settings.get(key)?.trim().toLowerCase();
   const isOff = algorithm === '' || algorithm === 'none';
@@ -88,15 +88,15 @@ function namePart(settings: Settings): ImportedPart {
  * What nobody has named, or not by a name that exists, is Java's usual store, unless the file itself says
  * otherwise.
  */
-function typeOf(file: string, type: string | undefined): 'PEM' | 'JKS' | 'PKCS12' {
-  const named = keyword(type ?? '');
+function detectStoreType(file: string, type: string | undefined): 'PEM' | 'JKS' | 'PKCS12' {
+  const named = normalizeKeyword(type ?? '');
   if (named === 'PEM' || named === 'PKCS12' || named === 'JKS') return named;
   if (/\.(pem|crt|cer|key)$/i.test(file)) return 'PEM';
   return /\.(p12|pfx)$/i.test(file) ? 'PKCS12' : 'JKS';
 }
 
 /** In a setting a PEM text often stands on one line, which Java reads and OpenSSL does not. */
-function normalPem(text: string): string {
+function normalizePem(text: string): string {
   return text.replaceAll(
     /-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END \1-----/gs,
     (block: string, label: string, body: string) => {
@@ -108,11 +108,11 @@ function normalPem(text: string): string {
 }
 
 /** Quotes belong to no path, though some write them. */
-function file(settings: Settings, key: string): string | undefined {
+function file(settings: ClientSettings, key: string): string | undefined {
   return value(settings, key)?.replace(/^(["'])(.*)\1$/s, '$2');
 }
 
-function value(settings: Settings, key: string): string | undefined {
-  const found = settings.get(key);
-  return found === undefined || found.trim() === '' ? undefined : found;
+function value(settings: ClientSettings, key: string): string | undefined {
+  const text = settings.get(key);
+  return text === undefined || text.trim() === '' ? undefined : text;
 }

@@ -1,17 +1,17 @@
 /** What an import could not take over, in a sentence with the next step. Pure. */
 import type { Localizer } from '../../base/localizer.ts';
-import type { Note } from './clientProperties.ts';
+import type { ImportNote } from './clientProperties.ts';
 
 /** @param where file and line, where they are known */
-export function noteText(note: Note, l10n: Localizer, where?: string): string {
-  const sentence = sentenceOf(note, l10n);
-  return where === undefined || where === '' ? sentence : `${where}: ${sentence}`;
+export function formatImportNote(note: ImportNote, l10n: Localizer, where?: string): string {
+  const message = formatNoteMessage(note, l10n);
+  return where === undefined || where === '' ? message : `${where}: ${message}`;
 }
 
-function sentenceOf(note: Note, l10n: Localizer): string {
+function formatNoteMessage(note: ImportNote, l10n: Localizer): string {
   switch (note.kind) {
     case 'store':
-      return storeText(note, l10n);
+      return formatStoreNote(note, l10n);
     case 'mechanism':
       return l10n.t(
         'Authentication with {0} is not supported. Select another mechanism that the cluster supports.',
@@ -35,7 +35,7 @@ function sentenceOf(note: Note, l10n: Localizer): string {
         note.key,
       );
     case 'missingFile':
-      return missingFileText(note.file, l10n);
+      return formatMissingFile(note.file, l10n);
     case 'authorities':
       return l10n.t(
         '{0} was not imported because it is not a PEM file. The CAs that Node.js trusts are used instead. If the cluster has its own CA, select its PEM file.',
@@ -47,7 +47,7 @@ function sentenceOf(note: Note, l10n: Localizer): string {
         note.text,
       );
     case 'odd':
-      return oddText(note, l10n);
+      return formatSuspiciousValue(note, l10n);
     case 'notImported':
       return l10n.t('{0} is imported, but cannot be read here. Enter what is missing.', note.location);
     case 'cloudPlatform':
@@ -62,14 +62,17 @@ function sentenceOf(note: Note, l10n: Localizer): string {
   }
 }
 
-function missingFileText(file: string, l10n: Localizer): string {
+function formatMissingFile(file: string, l10n: Localizer): string {
   return /^[a-z]:[^\\/]/i.test(file)
     ? l10n.t('{0} is not a path. In a .properties file, write every backslash twice, or use slashes.', file)
     : l10n.t('File {0} was not found next to the configuration file or in the workspace.', file);
 }
 
 /** Such a value is taken over as it is. */
-function oddText({ field, oddity }: Extract<Note, { readonly kind: 'odd' }>, l10n: Localizer): string {
+function formatSuspiciousValue(
+  { field, oddity }: Extract<ImportNote, { readonly kind: 'odd' }>,
+  l10n: Localizer,
+): string {
   switch (oddity) {
     case 'blank':
       return l10n.t(
@@ -100,13 +103,13 @@ function oddText({ field, oddity }: Extract<Note, { readonly kind: 'odd' }>, l10
 }
 
 /** The commands are Java's and OpenSSL's own. */
-function storeText(
-  { file: written, type, holds }: Extract<Note, { readonly kind: 'store' }>,
+function formatStoreNote(
+  { file: location, type, holds }: Extract<ImportNote, { readonly kind: 'store' }>,
   l10n: Localizer,
 ): string {
-  const file = written.replace(/^(?:file:(?:\/\/)?|classpath:)/i, '');
+  const file = location.replace(/^(?:file:(?:\/\/)?|classpath:)/i, '');
   if (holds === 'authority') {
-    const command = `keytool -list -rfc -keystore ${quoted(file)} > ca.pem`;
+    const command = `keytool -list -rfc -keystore ${quotePath(file)} > ca.pem`;
     return l10n.t(
       'Cannot read trust store {0} ({1}). Convert it to a PEM file and select that file as the CA: {2}',
       file,
@@ -115,9 +118,9 @@ function storeText(
     );
   }
   const name = file.replace(/\.[^./\\]+$/, '');
-  const store = quoted(type === 'JKS' ? `${name}.p12` : file);
+  const store = quotePath(type === 'JKS' ? `${name}.p12` : file);
   const toPem = `openssl pkcs12 -in ${store} -out client.pem`;
-  const toPkcs12 = `keytool -importkeystore -srckeystore ${quoted(file)} -destkeystore ${store} -deststoretype PKCS12 && `;
+  const toPkcs12 = `keytool -importkeystore -srckeystore ${quotePath(file)} -destkeystore ${store} -deststoretype PKCS12 && `;
   return l10n.t(
     'Cannot read key store {0} ({1}). Convert it to a PEM file and select that file as the certificate and key: {2}',
     file,
@@ -127,6 +130,6 @@ function storeText(
 }
 
 /** As every shell takes it; a placeholder that nobody resolved stays as it is. */
-function quoted(path: string): string {
+function quotePath(path: string): string {
   return /^[\w./\\:-]+$/.test(path) ? path : `"${path}"`;
 }

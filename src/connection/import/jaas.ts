@@ -28,15 +28,15 @@ export function readJaas(text: string): LoginModule | undefined {
   const options = new Map<string, string>();
   const option = new RegExp(String.raw`\s*(${optionName})\s*=\s*(${optionValue})|\s*;`, 'gy');
   for (let match = option.exec(rest); match?.[1] !== undefined; match = option.exec(rest)) {
-    options.set(unquoted(match[1]), unquoted(match[2] ?? ''));
+    options.set(unquote(match[1]), unquote(match[2] ?? ''));
   }
   return { name: module.split('.').at(-1) ?? module, options };
 }
 
 /** The same text from its parts: Spring has them one by one. */
 export function writeJaas(module: string, options: ReadonlyMap<string, string>): string {
-  const written = [...options].map(([name, value]) => ` ${name}="${value.replaceAll(/["\\]/g, '\\$&')}"`);
-  return `${module} required${written.join('')};`;
+  const formatted = [...options].map(([name, value]) => ` ${name}="${value.replaceAll(/["\\]/g, '\\$&')}"`);
+  return `${module} required${formatted.join('')};`;
 }
 
 const escapes: Readonly<Record<string, string>> = {
@@ -50,7 +50,7 @@ const escapes: Readonly<Record<string, string>> = {
 };
 
 /** Java also takes up to three octal digits for a character. */
-function unquoted(text: string): string {
+function unquote(text: string): string {
   if (/^[“”„‘’‚]./.test(text)) return text.slice(1, -1);
   if (!/^["']/.test(text)) return text;
   return text

@@ -1,8 +1,8 @@
 /** `${NAME:default}` in a value: from what is known, else the default, else it has to be asked for. Pure. */
-import type { Document, Settings, Written } from './settings.ts';
+import type { ClientSettings, ConfigDocument, SettingValue } from './settings.ts';
 
-export interface Resolved {
-  readonly settings: Settings;
+export interface ResolvedSettings {
+  readonly settings: ClientSettings;
   /** What nobody knows, in the order in which it was met, with the setting that wants it. */
   readonly missing: readonly { readonly name: string; readonly key: string }[];
 }
@@ -10,7 +10,7 @@ export interface Resolved {
 /** Whose placeholders they are: in Kafka's, `env:` and the like name a configuration provider. */
 export type PlaceholderSyntax = 'kafka' | 'spring';
 
-interface Search {
+interface ResolveContext {
   known(name: string): string | undefined;
   readonly syntax: PlaceholderSyntax;
   /** What was not known. */
@@ -19,15 +19,15 @@ interface Search {
 
 /** @param known the value of a name; undefined = not known. What it gives may have placeholders itself. */
 export function resolvePlaceholders(
-  settings: Document,
+  settings: ConfigDocument,
   known: (name: string) => string | undefined,
   syntax: PlaceholderSyntax = 'kafka',
-): Resolved {
+): ResolvedSettings {
   const missing = new Map<string, string>();
   const resolved = new Map<string, string>();
   for (const [key, { text }] of settings) {
     const names: string[] = [];
-    resolved.set(key, replaced(withoutMaven(key, text), { known, syntax, missing: names }, 0));
+    resolved.set(key, substitute(convertMavenPlaceholders(key, text), { known, syntax, missing: names }, 0));
     for (const name of names) if (!missing.has(name)) missing.set(name, key);
   }
   return { settings: resolved, missing: [...missing].map(([name, key]) => ({ name, key })) };
@@ -38,67 +38,67 @@ export function resolvePlaceholders(
  * also MY_ITEMPRICE and MY_ITEM_PRICE there, and `my.itemPrice` in the file. Kafka's own configuration
  * providers are known by `env:NAME`; others, such as `file:…`, are not asked.
  */
-export function lookUp(
+export function lookUpPlaceholder(
   name: string,
   {
     typed,
     environment,
     file,
   }: {
-    readonly typed: Settings;
+    readonly typed: ClientSettings;
     readonly environment: Readonly<Record<string, string | undefined>>;
-    readonly file: Document;
+    readonly file: ConfigDocument;
   },
 ): string | undefined {
   const variable = name.replace(/^env:/, '');
   const inEnvironment = [variable, variable.replaceAll('-', ''), variable.replaceAll('-', '_')].map(
-    (one, index) => environment[index === 0 ? one : one.replaceAll('.', '_').toUpperCase()],
+    (candidate, index) => environment[index === 0 ? candidate : candidate.replaceAll('.', '_').toUpperCase()],
   );
-  const found = typed.get(name) ?? inEnvironment.find((value) => value !== undefined);
-  return found ?? (file.get(name) ?? relaxedIn(file, name))?.text;
+  const explicit = typed.get(name) ?? inEnvironment.find((value) => value !== undefined);
+  return explicit ?? (file.get(name) ?? findRelaxed(file, name))?.text;
 }
 
 /** Only a name in lower case with dashes stands for the others, too. */
-function relaxedIn(file: Document, name: string): Written | undefined {
+function findRelaxed(file: ConfigDocument, name: string): SettingValue | undefined {
   if (!/^[a-z0-9.-]+$/.test(name)) return undefined;
-  const uniform = (key: string): string => key.replaceAll(/[-_]/g, '').toLowerCase();
-  return [...file].findLast(([key]) => uniform(key) === uniform(name))?.[1];
+  const normalize = (key: string): string => key.replaceAll(/[-_]/g, '').toLowerCase();
+  return [...file].findLast(([key]) => normalize(key) === normalize(name))?.[1];
 }
 
 /**
  * Maven fills in `@name@` when it builds. A password may have such signs in it, the address of a server may
  * not.
  */
-function withoutMaven(key: string, text: string): string {
+function convertMavenPlaceholders(key: string, text: string): string {
   const filtered = key === 'bootstrap.servers' ? /@([\w.-]+)@/g : /^@([\w.-]+)@$/g;
   return text.replaceAll(filtered, (_, name: string) => `\${${name}}`);
 }
 
-const deepest = 10;
+const maxDepth = 10;
 
-function replaced(text: string, search: Search, depth: number): string {
-  let done = '';
+function substitute(text: string, context: ResolveContext, depth: number): string {
+  let result = '';
   for (let rest = text; ; ) {
     const start = rest.indexOf('${');
-    const end = start < 0 ? -1 : endOf(rest, start + 2);
-    if (end < 0 || depth > deepest) return done + rest;
-    const value = valueIn(rest.slice(start + 2, end), search, depth);
-    done += rest.slice(0, start) + value;
+    const end = start < 0 ? -1 : findClosingBrace(rest, start + 2);
+    if (end < 0 || depth > maxDepth) return result + rest;
+    const value = resolvePlaceholder(rest.slice(start + 2, end), context, depth);
+    result += rest.slice(0, start) + value;
     rest = rest.slice(end + 1);
   }
 }
 
-function valueIn(content: string, search: Search, depth: number): string {
-  const { name: written, fallback } = nameAndDefault(content, search.syntax);
-  const name = replaced(written, search, depth + 1);
-  const value = search.known(name) ?? fallback;
-  if (value !== undefined) return replaced(value, search, depth + 1);
-  search.missing.push(name);
+function resolvePlaceholder(content: string, context: ResolveContext, depth: number): string {
+  const { name: rawName, fallback } = splitNameAndDefault(content, context.syntax);
+  const name = substitute(rawName, context, depth + 1);
+  const value = context.known(name) ?? fallback;
+  if (value !== undefined) return substitute(value, context, depth + 1);
+  context.missing.push(name);
   return '';
 }
 
 /** `:-` is how a shell writes a default. */
-function nameAndDefault(
+function splitNameAndDefault(
   content: string,
   syntax: PlaceholderSyntax,
 ): { readonly name: string; readonly fallback: string | undefined } {
@@ -108,7 +108,7 @@ function nameAndDefault(
 }
 
 /** Where the brace closes that was opened before `from`; -1 when it does not. */
-function endOf(text: string, from: number): number {
+function findClosingBrace(text: string, from: number): number {
   let depth = 1;
   for (let index = from; index < text.length; index++) {
     if (text.startsWith('${', index)) depth += 1;

@@ -5,84 +5,86 @@ type Condition =
   | { readonly kind: 'not'; readonly inner: Condition }
   | { readonly kind: 'all' | 'any'; readonly parts: readonly Condition[] };
 
-const signs = /^[()&|!,]$/;
-const mostWays = 16;
+const operators = /^[()&|!,]$/;
+const maxCombinations = 16;
 
 /** Every profile that a condition names. */
-export function profilesIn(condition: string): readonly string[] {
-  return tokensOf(condition).filter((token) => !signs.test(token));
+export function listProfiles(condition: string): readonly string[] {
+  return tokenize(condition).filter((token) => !operators.test(token));
 }
 
 /** An empty condition accepts everything. A comma is a weak `|`. */
-export function accepts(condition: string, active: ReadonlySet<string>): boolean {
-  return holds(parse(condition), active);
+export function matchesProfiles(condition: string, active: ReadonlySet<string>): boolean {
+  return evaluate(parse(condition), active);
 }
 
 /**
  * The profiles that have to be active together, for each way in which a condition holds: `a & (b | c)` is
  * `a,b` or `a,c`.
  */
-export function waysIn(condition: string): readonly (readonly string[])[] {
+export function profileCombinations(condition: string): readonly (readonly string[])[] {
   const parsed = parse(condition);
-  return waysOf(parsed).filter((way) => holds(parsed, new Set(way)));
+  return expandCombinations(parsed).filter((combination) => evaluate(parsed, new Set(combination)));
 }
 
-function holds(condition: Condition, active: ReadonlySet<string>): boolean {
+function evaluate(condition: Condition, active: ReadonlySet<string>): boolean {
   switch (condition.kind) {
     case 'profile':
       return active.has(condition.name);
     case 'not':
-      return !holds(condition.inner, active);
+      return !evaluate(condition.inner, active);
     case 'all':
-      return condition.parts.every((part) => holds(part, active));
+      return condition.parts.every((part) => evaluate(part, active));
     case 'any':
-      return condition.parts.some((part) => holds(part, active));
+      return condition.parts.some((part) => evaluate(part, active));
   }
 }
 
-function waysOf(condition: Condition): readonly (readonly string[])[] {
+function expandCombinations(condition: Condition): readonly (readonly string[])[] {
   switch (condition.kind) {
     case 'profile':
       return [[condition.name]];
     case 'not':
       return [[]];
     case 'any':
-      return condition.parts.flatMap(waysOf).slice(0, mostWays);
+      return condition.parts.flatMap(expandCombinations).slice(0, maxCombinations);
     case 'all':
       return condition.parts
-        .map(waysOf)
+        .map(expandCombinations)
         .reduce(
-          (ways, more) =>
-            ways.flatMap((way) => more.map((one) => [...new Set([...way, ...one])])).slice(0, mostWays),
+          (combinations, more) =>
+            combinations
+              .flatMap((combination) => more.map((extra) => [...new Set([...combination, ...extra])]))
+              .slice(0, maxCombinations),
           [[]],
         );
   }
 }
 
 function parse(condition: string): Condition {
-  const tokens = tokensOf(condition);
-  const take = (sign: string): boolean => {
-    if (tokens[0] !== sign) return false;
+  const tokens = tokenize(condition);
+  const take = (operator: string): boolean => {
+    if (tokens[0] !== operator) return false;
     tokens.shift();
     return true;
   };
-  const one = (): Condition => {
-    if (take('!')) return { kind: 'not', inner: one() };
+  const parseOperand = (): Condition => {
+    if (take('!')) return { kind: 'not', inner: parseOperand() };
     if (!take('(')) return { kind: 'profile', name: tokens.shift() ?? '' };
-    const inside = several(',');
+    const inside = parseList(',');
     take(')');
     return inside;
   };
   /** What binds more strongly stands inside. */
-  const within = { ',': () => several('|'), '|': () => several('&'), '&': one } as const;
-  const several = (sign: keyof typeof within): Condition => {
-    const parts = [within[sign]()];
-    while (take(sign)) parts.push(within[sign]());
-    return { kind: sign === '&' ? 'all' : 'any', parts };
+  const parseTighter = { ',': () => parseList('|'), '|': () => parseList('&'), '&': parseOperand } as const;
+  const parseList = (operator: keyof typeof parseTighter): Condition => {
+    const parts = [parseTighter[operator]()];
+    while (take(operator)) parts.push(parseTighter[operator]());
+    return { kind: operator === '&' ? 'all' : 'any', parts };
   };
-  return tokens.length === 0 ? { kind: 'all', parts: [] } : several(',');
+  return tokens.length === 0 ? { kind: 'all', parts: [] } : parseList(',');
 }
 
-function tokensOf(condition: string): string[] {
+function tokenize(condition: string): string[] {
   return (condition.match(/[()&|!,]|[^()&|!,]+/g) ?? []).flatMap((token) => token.trim() || []);
 }

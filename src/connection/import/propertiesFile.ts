@@ -1,10 +1,10 @@
 /** Reads a `.properties` file as Spring documents, with the line of each value. Pure. */
 import { parseProperties } from '../../base/properties.ts';
-import type { ConfigFile, Document, Written } from './settings.ts';
+import type { ConfigDocument, ConfigFile, SettingValue } from './settings.ts';
 
 /** Returns at least one document. */
-export function readProperties({ name, text }: ConfigFile): readonly Document[] {
-  const documents: Map<string, Written>[] = [new Map()];
+export function readProperties({ name, text }: ConfigFile): readonly ConfigDocument[] {
+  const documents: Map<string, SettingValue>[] = [new Map()];
   let line = 1;
   let counted = 0;
   for (const { key, value, keyStart, document } of parseProperties(text)) {

@@ -2,9 +2,9 @@
 import type { TextEncoding } from '../../base/decodeText.ts';
 
 /** What a value is worth without its place. */
-export type Settings = ReadonlyMap<string, string>;
+export type ClientSettings = ReadonlyMap<string, string>;
 
-export interface Written {
+export interface SettingValue {
   readonly text: string;
   /** File and line, such as `application.yml:12`. */
   readonly where: string;
@@ -13,7 +13,7 @@ export interface Written {
 /**
  * One document of a file: Spring puts several into one. Of two settings with one key the later one counts.
  */
-export type Document = ReadonlyMap<string, Written>;
+export type ConfigDocument = ReadonlyMap<string, SettingValue>;
 
 export interface ConfigFile {
   /** Without the folder. */

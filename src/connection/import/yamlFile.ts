@@ -1,12 +1,12 @@
 /** YAML as flat settings, as Spring reads it: `a: {b: [c, d]}` is `a.b = c,d`. Pure. */
 import type { Document as YamlDocument } from 'yaml';
-import type { ConfigFile, Document, Written } from './settings.ts';
+import type { ConfigDocument, ConfigFile, SettingValue } from './settings.ts';
 
 /** Names, and numbers in lists. */
-type Path = readonly (string | number)[];
+type YamlPath = readonly (string | number)[];
 
 /** What is no YAML. The message names the place, too, and nothing that may be a password. */
-export class YamlFault extends Error {
+export class YamlSyntaxError extends Error {
   /** Without the folder. */
   readonly file: string;
   readonly line: number;
@@ -18,31 +18,31 @@ export class YamlFault extends Error {
   }
 }
 
-/** @throws {YamlFault} */
-export async function readYaml({ name, text }: ConfigFile): Promise<readonly Document[]> {
+/** @throws {YamlSyntaxError} */
+export async function readYaml({ name, text }: ConfigFile): Promise<readonly ConfigDocument[]> {
   const { LineCounter, parseAllDocuments, visit } = await import('yaml');
   const lineCounter = new LineCounter();
   // Nothing is taken for a number or a date: a password may look like one.
   const options = { schema: 'failsafe', merge: true, lineCounter } as const;
-  const plain = plainBlanks(text);
+  const plain = normalizeIndentation(text);
   const documents = parseAllDocuments(plain, options);
   if (!Array.isArray(documents)) return [new Map()];
   const fail = (message: string, offset: number): never => {
     const { line, col } = lineCounter.linePos(offset);
-    throw new YamlFault(`${message} at line ${line}, column ${col}`, name, line);
+    throw new YamlSyntaxError(`${message} at line ${line}, column ${col}`, name, line);
   };
   return documents.map((document) => {
-    const error = document.errors.find((one) => !isFilteredByMaven(plain, one));
+    const error = document.errors.find((candidate) => !isFilteredByMaven(plain, candidate));
     if (error !== undefined) fail(withoutContent(error.message), error.pos[0]);
     visit(document, {
       Alias: (_, alias) => {
         if (alias.resolve(document) === undefined) fail('Unresolved alias', alias.range?.[0] ?? 0);
       },
     });
-    const settings = new Map<string, Written>();
-    const where = (path: Path) => `${name}:${lineCounter.linePos(startOf(document, path)).line}`;
+    const settings = new Map<string, SettingValue>();
+    const where = (path: YamlPath) => `${name}:${lineCounter.linePos(findValueOffset(document, path)).line}`;
     flatten(document.toJS({ maxAliasCount: 100 }), [], (path, value) => {
-      settings.set(nameOf(path), { text: value, where: where(path) });
+      settings.set(pathToKey(path), { text: value, where: where(path) });
     });
     return settings;
   });
@@ -54,7 +54,7 @@ function withoutContent(message: string): string {
 }
 
 /** Web pages indent with spaces that do not break. */
-function plainBlanks(text: string): string {
+function normalizeIndentation(text: string): string {
   return text.replaceAll(/^[ \u00a0]+/gm, (blanks) => ' '.repeat(blanks.length));
 }
 
@@ -70,25 +70,25 @@ function isFilteredByMaven(
 }
 
 /** Of the value, or of what it stands in where an anchor has brought it. */
-function startOf(document: YamlDocument, path: Path): number {
+function findValueOffset(document: YamlDocument, path: YamlPath): number {
   const node = document.getIn(path, true) as { readonly range?: readonly number[] | null } | undefined;
-  return node?.range?.[0] ?? (path.length === 0 ? 0 : startOf(document, path.slice(0, -1)));
+  return node?.range?.[0] ?? (path.length === 0 ? 0 : findValueOffset(document, path.slice(0, -1)));
 }
 
-function nameOf(path: Path): string {
+function pathToKey(path: YamlPath): string {
   const parts = path.map((part) => (typeof part === 'number' ? `[${part}]` : `.${part.trim()}`));
   return parts.join('').replace(/^\./, '');
 }
 
 /** A list of texts is one value; others are known by their numbers. */
-function flatten(value: unknown, path: Path, found: (path: Path, value: string) => void): void {
-  if (Array.isArray(value) && value.every((one) => typeof one === 'string')) {
-    found(path, value.join(','));
+function flatten(value: unknown, path: YamlPath, emit: (path: YamlPath, value: string) => void): void {
+  if (Array.isArray(value) && value.every((item) => typeof item === 'string')) {
+    emit(path, value.join(','));
   } else if (Array.isArray(value)) {
-    for (const [index, one] of value.entries()) flatten(one, [...path, index], found);
+    for (const [index, item] of value.entries()) flatten(item, [...path, index], emit);
   } else if (typeof value === 'object' && value !== null) {
-    for (const [name, inner] of Object.entries(value)) flatten(inner, [...path, name], found);
+    for (const [name, inner] of Object.entries(value)) flatten(inner, [...path, name], emit);
   } else if (path.length > 0) {
-    found(path, value === null ? '' : String(value));
+    emit(path, value === null ? '' : String(value));
   }
 }

@@ -3,7 +3,7 @@
  */
 import { compileFilter, type RecordTest } from '../../messages/filter.ts';
 import type { StoredRecord } from '../../messages/message.ts';
-import type { Unjudged } from '../../messages/unjudged.ts';
+import type { EvaluationFailure } from '../../messages/unjudged.ts';
 import type { FilterError, RecordsFilter, UnevaluatedRecords } from './messagesProtocol.ts';
 
 const maxReasons = 3;
@@ -15,7 +15,7 @@ export class ActiveFilter {
   isFiltering = false;
   #test: RecordTest | undefined;
   #onlyUnevaluated = false;
-  #reasons = new WeakMap<StoredRecord, Unjudged>();
+  #reasons = new WeakMap<StoredRecord, EvaluationFailure>();
   #hasUnevaluated = false;
   /** The last summary and its input. Lists are immutable, so they can be compared by identity. */
   #cachedCount:
@@ -75,7 +75,7 @@ export class ActiveFilter {
   }
 
   #count(records: readonly StoredRecord[]): UnevaluatedRecords | null {
-    const byReason = new Map<string, { readonly reason: Unjudged; count: number }>();
+    const byReason = new Map<string, { readonly reason: EvaluationFailure; count: number }>();
     let count = 0;
     for (const record of this.#hasUnevaluated ? records : []) {
       const reason = this.#reasons.get(record);

@@ -1,9 +1,21 @@
 /** Writes records as JSON or CSV in chunks, so that the whole output is never in memory. */
 import { setImmediate as yieldToEventLoop } from 'node:timers/promises';
-import { exactText } from '../../messages/bytes.ts';
-import { csvHead, decodedCsvHead, isoTime, writeCsvRow, writeDecodedCsvRow } from '../../messages/csvRow.ts';
+import { decodeLosslessText } from '../../messages/bytes.ts';
+import {
+  csvHeader,
+  decodedCsvHeader,
+  formatIsoTime,
+  writeCsvRow,
+  writeDecodedCsvRow,
+} from '../../messages/csvRow.ts';
 import { isDecoded } from '../../messages/decoded.ts';
-import { isBase64, jsonOfBytes, quoted, sideMembers, writeJsonLine } from '../../messages/jsonLine.ts';
+import {
+  bytesToJson,
+  formatSideMembers,
+  isBase64,
+  toJsonString,
+  writeJsonLine,
+} from '../../messages/jsonLine.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { getUncommittedStatus } from './recordViews.ts';
 
@@ -56,7 +68,9 @@ const layouts = {
 
 /** Adds optional columns only if a record needs them, because scripts may rely on the number of columns. */
 function createCsvLayout(records: readonly StoredRecord[]): Layout {
-  const [head, row] = records.some(isDecoded) ? [decodedCsvHead, writeDecodedCsvRow] : [csvHead, writeCsvRow];
+  const [head, row] = records.some(isDecoded)
+    ? [decodedCsvHeader, writeDecodedCsvRow]
+    : [csvHeader, writeCsvRow];
   const hasUncommitted = records.some(getUncommittedStatus);
   return {
     head: `${byteOrderMark}${head}${hasUncommitted ? ',transaction' : ''}\r\n`,
@@ -87,18 +101,18 @@ export function formatRecordJson(record: StoredRecord): string {
   const fields = [
     `"partition":${partition}`,
     `"offset":${offset}`,
-    `"timestamp":${timestamp < 0 ? 'null' : JSON.stringify(isoTime(timestamp))}`,
-    sideMembers(record, 'key'),
-    ...(decoded?.value?.json === undefined ? formatValueFields(value) : [sideMembers(record, 'value')]),
-    `"headers":[${headers.map((header) => `{"key":${quoted(header.key)},"value":${jsonOfBytes(header.value)}}`).join(',')}]`,
+    `"timestamp":${timestamp < 0 ? 'null' : JSON.stringify(formatIsoTime(timestamp))}`,
+    formatSideMembers(record, 'key'),
+    ...(decoded?.value?.json === undefined ? formatValueFields(value) : [formatSideMembers(record, 'value')]),
+    `"headers":[${headers.map((header) => `{"key":${toJsonString(header.key)},"value":${bytesToJson(header.value)}}`).join(',')}]`,
     ...(uncommitted === null ? [] : [`"transaction":"${uncommitted}"`]),
   ];
   return `{${fields.join(',')}}`;
 }
 
 function formatValueFields(bytes: Uint8Array | null): readonly string[] {
-  const exact = jsonOfBytes(bytes);
-  const text = (bytes && exactText(bytes)) ?? '';
+  const exact = bytesToJson(bytes);
+  const text = (bytes && decodeLosslessText(bytes)) ?? '';
   const json = text.trim();
   const parsed = tryParseJson(json);
   if (parsed === undefined) return [`"value":${exact}`];

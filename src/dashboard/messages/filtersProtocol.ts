@@ -1,6 +1,6 @@
 /** The messages between the filter box and the host about saved and recent filters. */
 import * as z from 'zod/mini';
-import type { RecordsFilter } from '../../messages/filter.ts';
+import type { MessageFilter } from '../../messages/filter.ts';
 import { type Infer, request, resourceName } from '../requestSchema.ts';
 import { messagesFilter } from './messagesRequests.ts';
 
@@ -16,5 +16,5 @@ export const filtersRequest = z.discriminatedUnion('type', [
 /** A message from the host to the filter box. */
 export interface FiltersUpdate {
   readonly type: 'filterChosen';
-  readonly filter: RecordsFilter;
+  readonly filter: MessageFilter;
 }

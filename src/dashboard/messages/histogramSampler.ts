@@ -4,7 +4,7 @@
  * `histogramRange.ts` finds the time range.
  */
 import type { PartitionOffsets } from '../../client/model.ts';
-import { bordersOf, countsOf, stepFor } from '../../messages/buckets.ts';
+import { bucketBoundaries, chooseBucketMs, countPerBucket } from '../../messages/buckets.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { type FutureOutliers, findChartRange, recentWindowMs, sumCounts } from './histogramRange.ts';
 import type { Histogram, TimeRange } from './messagesProtocol.ts';
@@ -72,8 +72,8 @@ export class HistogramSampler {
     const chartRange = await findChartRange(this.#service, this.#samples, query, offsets, offsetsAtTime);
     if (chartRange === undefined) return null;
     const { range, live, future, early } = chartRange;
-    const stepMs = stepFor(range);
-    const times = bordersOf(range, stepMs);
+    const stepMs = chooseBucketMs(range);
+    const times = bucketBoundaries(range, stepMs);
     const boundaries: ReadonlyMap<number, number>[] = [];
     for (let start = 0; start < times.length; start += maxConcurrentRequests) {
       boundaries.push(
@@ -82,7 +82,7 @@ export class HistogramSampler {
     }
     this.#evictBoundaries();
     const from = times[0] ?? now;
-    const counts = [...countsOf(boundaries, partitions)];
+    const counts = [...countPerBucket(boundaries, partitions)];
     for (const { timestamp, count } of future.hidden) {
       const index = Math.floor((timestamp - from) / stepMs);
       if (index in counts) counts[index] = (counts[index] ?? 0) + count;

@@ -4,15 +4,15 @@
 import type { TimeRange } from '../../messages/buckets.ts';
 import type { SchemaInfo } from '../../messages/decoded.ts';
 import type { FilterError } from '../../messages/filter.ts';
-import type { Unjudged } from '../../messages/unjudged.ts';
+import type { EvaluationFailure } from '../../messages/unjudged.ts';
 import type { RecordSide } from '../../schema/wire.ts';
 import type { Draft } from '../publish/publishRequests.ts';
 import type { MessagesQuery, RecordPart, RecordPosition } from './messagesRequests.ts';
 
 export type { TimeRange } from '../../messages/buckets.ts';
 export type { SchemaInfo } from '../../messages/decoded.ts';
-export type { FilterError, RecordsFilter } from '../../messages/filter.ts';
-export type { Unjudged } from '../../messages/unjudged.ts';
+export type { FilterError, MessageFilter as RecordsFilter } from '../../messages/filter.ts';
+export type { EvaluationFailure as Unjudged } from '../../messages/unjudged.ts';
 export type { RecordSide as Side } from '../../schema/wire.ts';
 
 /** A message from the host to the Messages view. */
@@ -91,7 +91,7 @@ export interface MessagesState {
 export interface UnevaluatedRecords {
   readonly count: number;
   /** The most common reasons, in descending order of frequency. */
-  readonly reasons: readonly Unjudged[];
+  readonly reasons: readonly EvaluationFailure[];
   /** True if the list shows only these records. */
   readonly only: boolean;
 }

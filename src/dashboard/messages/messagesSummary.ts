@@ -34,7 +34,7 @@ export function summarizeMessages(input: SummaryInput): MessagesState {
     unsearched: reader?.unsearched ?? 0,
     limit: store.bounds.records,
     limitBytes: store.bounds.bytes,
-    isLimitedByBytes: list.byBytes || store.isFullOfBytes,
+    isLimitedByBytes: list.evictedBySize || store.isFullOfBytes,
     isPaused: store.isPaused,
     newer: store.newer,
     selected:

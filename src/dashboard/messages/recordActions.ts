@@ -1,8 +1,8 @@
 /** Actions on the records in the list: copy, edit and resend, and export. */
 import { type ProducerText, writeProducerText } from '../../kafkaFile/producerText.ts';
-import { exactText, hexOf } from '../../messages/bytes.ts';
+import { decodeLosslessText, formatHex } from '../../messages/bytes.ts';
 import type { StoredRecord } from '../../messages/message.ts';
-import { producerTextOf, withDecoded } from '../../messages/producerForm.ts';
+import { toProducerText, withDecoded } from '../../messages/producerForm.ts';
 import type { RecordList } from '../../messages/recordList.ts';
 import { parseJson, printJson } from '../../schema/exactJson.ts';
 import type { DashboardFrame } from '../viewSession.ts';
@@ -64,7 +64,7 @@ export class RecordActions {
  * message, and otherwise the raw bytes.
  */
 function toEditableText(record: StoredRecord, inspected: InspectedSides): ProducerText {
-  let text = producerTextOf(record);
+  let text = toProducerText(record);
   for (const side of ['key', 'value'] as const) {
     const { decoded, origin, messages = [] } = inspected[side] ?? {};
     if (decoded?.json === undefined || origin === undefined) continue;
@@ -81,9 +81,9 @@ function toEditableText(record: StoredRecord, inspected: InspectedSides): Produc
  * accepts it.
  */
 function formatForClipboard(record: StoredRecord, part: RecordPart, inspected: InspectedSides): string {
-  if (part === 'kafka') return writeProducerText(producerTextOf(record));
+  if (part === 'kafka') return writeProducerText(toProducerText(record));
   const bytes = record[part];
   return bytes === null
     ? ''
-    : (inspected[part]?.decoded.json ?? exactText(bytes) ?? hexOf(bytes, bytes.length));
+    : (inspected[part]?.decoded.json ?? decodeLosslessText(bytes) ?? formatHex(bytes, bytes.length));
 }

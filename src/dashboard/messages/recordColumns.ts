@@ -1,7 +1,7 @@
 /** The custom columns that the user added for a topic, and their cell values. */
-import { compilePart } from '../../messages/expression.ts';
+import { compileSelector } from '../../messages/expression.ts';
 import type { StoredRecord } from '../../messages/message.ts';
-import { pathOf, pathsIn } from '../../messages/partPath.ts';
+import { collectFieldPaths, formatFieldPath } from '../../messages/partPath.ts';
 import { type ColumnsRequest, columnPath } from './messagesRequests.ts';
 import type { WorkspaceState } from './savedFilters.ts';
 
@@ -56,9 +56,11 @@ export class RecordColumns {
     }
     const path =
       request.type === 'addColumn'
-        ? pathOf(request.names)
+        ? formatFieldPath(request.names)
         : await this.#deps.pickColumn(
-            pathsIn(records.slice(-sampleSize)).filter((candidate) => !this.#paths.includes(candidate)),
+            collectFieldPaths(records.slice(-sampleSize)).filter(
+              (candidate) => !this.#paths.includes(candidate),
+            ),
           );
     if (path !== undefined && !this.#paths.includes(path)) {
       await this.#save([...this.#paths, path].slice(-maxColumns));
@@ -76,7 +78,7 @@ export class RecordColumns {
 
   #setPaths(paths: readonly string[]): void {
     const compiled = paths.flatMap((path) => {
-      const part = compilePart(path);
+      const part = compileSelector(path);
       return 'read' in part ? [{ path, read: part.read }] : [];
     });
     this.#paths = compiled.map(({ path }) => path);

@@ -100,14 +100,14 @@ export class RecordStore {
     this.#newer = 0;
     this.#markNew(this.#buffered.all);
     this.list.append(this.#buffered);
-    this.list.bound(this.bounds);
+    this.list.evict(this.bounds);
     this.#buffered = new RecordList();
   }
 
   /** Removes all records that fail the test. */
   retain(test: (record: StoredRecord) => boolean): void {
-    this.list.keep(test);
-    this.#buffered.keep(test);
+    this.list.retain(test);
+    this.#buffered.retain(test);
     this.#newer = this.#buffered.shown.length;
   }
 
@@ -130,7 +130,7 @@ export class RecordStore {
       const replacements = new Map(before.map((record, index) => [record, after[index] ?? record]));
       for (const list of [this.list, this.#buffered]) {
         list.replace(replacements);
-        list.bound(this.bounds);
+        list.evict(this.bounds);
       }
     });
     await this.#queue;
@@ -161,7 +161,7 @@ export class RecordStore {
     const list = this.#isPaused ? this.#buffered : this.list;
     if (isLive && !this.#isPaused) this.#markNew(records);
     list.add(records, shown, isLive);
-    list.bound(this.bounds);
+    list.evict(this.bounds);
     this.#read += records.length;
     this.#newer += this.#isPaused ? shown.length : 0;
   }

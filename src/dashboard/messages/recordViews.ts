@@ -1,7 +1,7 @@
 /** Converts a record for the webview, either into a table row or into its full details. */
-import { hexOf, isReadable, textOf, wholeCharacters } from '../../messages/bytes.ts';
-import { originalTopicOf } from '../../messages/deadLetter.ts';
-import type { Decoded } from '../../messages/decoded.ts';
+import { decodeUtf8, formatHex, isReadableText, trimPartialCharacter } from '../../messages/bytes.ts';
+import { findOriginalTopic } from '../../messages/deadLetter.ts';
+import type { DecodedPayload } from '../../messages/decoded.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import type { InspectedSides } from './messagesDecoder.ts';
 import type {
@@ -32,20 +32,20 @@ export function toRecordRow(
   const key = previewDecoded(decoded?.key) ?? record.key;
   const value = previewDecoded(decoded?.value) ?? record.value;
   const undecoded = { key: decoded?.key?.reason, value: decoded?.value?.reason };
-  const binaryKey = key !== null && !isReadable(key);
+  const binaryKey = key !== null && !isReadableText(key);
   const kind = classifyValue(value);
   return {
     partition,
     offset,
     isNew,
     timestamp,
-    key: key === null ? null : binaryKey ? hexOf(key, maxHexBytes) : toSingleLine(key, maxKeyLength),
+    key: key === null ? null : binaryKey ? formatHex(key, maxHexBytes) : toSingleLine(key, maxKeyLength),
     binaryKey,
     value:
       value === null
         ? ''
         : kind === 'binary'
-          ? hexOf(value, maxHexBytes)
+          ? formatHex(value, maxHexBytes)
           : toSingleLine(value, maxValueLength),
     kind,
     ...((undecoded.key ?? undecoded.value) && { undecoded }),
@@ -85,13 +85,13 @@ export function toRecordDetail(
     headers: headers
       .slice(0, maxHeaders)
       .map(({ key, value }) => ({ key, value: value && formatHeaderValue(value) })),
-    originalTopic: originalTopicOf(record) ?? null,
+    originalTopic: findOriginalTopic(record) ?? null,
     moreHeaders: Math.max(0, headers.length - maxHeaders),
     value: record.value && toFieldBytes(record.value, inspected.value, maxBytes),
   };
 }
 
-function previewDecoded(decoded: Decoded | undefined): Uint8Array | undefined {
+function previewDecoded(decoded: DecodedPayload | undefined): Uint8Array | undefined {
   return decoded?.json === undefined ? undefined : Buffer.from(decoded.json.slice(0, maxValueLength));
 }
 
@@ -107,9 +107,9 @@ function toFieldBytes(bytes: Uint8Array, inspected: InspectedSides['key'], maxBy
 
 /** Formats a header value as text, or as hex if it is binary. */
 function formatHeaderValue(value: Uint8Array): string {
-  return isReadable(value)
-    ? textOf(wholeCharacters(value.subarray(0, maxHeaderBytes)))
-    : hexOf(value, maxHeaderBytes);
+  return isReadableText(value)
+    ? decodeUtf8(trimPartialCharacter(value.subarray(0, maxHeaderBytes)))
+    : formatHex(value, maxHeaderBytes);
 }
 
 /**
@@ -117,9 +117,9 @@ function formatHeaderValue(value: Uint8Array): string {
  * buffer.
  */
 function copyBytes(bytes: Uint8Array, maxBytes: number): RecordBytes {
-  const isText = isReadable(bytes);
+  const isText = isReadableText(bytes);
   const part = bytes.subarray(0, maxBytes);
-  const truncated = part.length < bytes.length && isText ? wholeCharacters(part) : part;
+  const truncated = part.length < bytes.length && isText ? trimPartialCharacter(part) : part;
   return { bytes: new Uint8Array(truncated), size: bytes.length, text: isText };
 }
 
@@ -127,10 +127,10 @@ function classifyValue(value: Uint8Array | null): ValueKind {
   if (value === null) {
     return 'tombstone';
   }
-  return value.length === 0 ? 'empty' : isReadable(value) ? 'text' : 'binary';
+  return value.length === 0 ? 'empty' : isReadableText(value) ? 'text' : 'binary';
 }
 
 function toSingleLine(bytes: Uint8Array, maxLength: number): string {
-  const text = textOf(wholeCharacters(bytes.subarray(0, maxLength * 3)));
+  const text = decodeUtf8(trimPartialCharacter(bytes.subarray(0, maxLength * 3)));
   return text.slice(0, maxLength).replace(/\s+/g, ' ');
 }

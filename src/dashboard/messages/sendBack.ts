@@ -4,7 +4,7 @@
  */
 
 import { type SendMessagesResult, sendMessages } from '../../client/produce/fileMessages.ts';
-import { originalTopicOf, sentBack, tellsOfError } from '../../messages/deadLetter.ts';
+import { findOriginalTopic, hasErrorHeaders, toRedeliveryMessage } from '../../messages/deadLetter.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import { byAge } from '../../messages/recordList.ts';
 import type { SessionConnection } from '../viewSession.ts';
@@ -74,7 +74,7 @@ export async function sendBack(
   const unsent = records.filter((record) => !selection.wasSent(record));
   const isResend = unsent.length === 0;
   const chosen = byAge(isResend ? records : unsent);
-  const unknownOrigin = chosen.filter((record) => originalTopicOf(record) === undefined);
+  const unknownOrigin = chosen.filter((record) => findOriginalTopic(record) === undefined);
   const topics = await fetchTopicNames(service);
   let fallbackTopic: string | null | undefined = null;
   if (unknownOrigin.length > 0) {
@@ -92,7 +92,7 @@ export async function sendBack(
     alreadySentCount: records.length - unsent.length,
     isResend,
     isPartial,
-    hasErrorHeaders: existingRoutes.some((route) => route.records.some(tellsOfError)),
+    hasErrorHeaders: existingRoutes.some((route) => route.records.some(hasErrorHeaders)),
   });
   if (confirmation === undefined) return;
   const currentTopics = await fetchTopicNames(service);
@@ -116,7 +116,7 @@ function groupByOriginalTopic(
 ): readonly RouteRecords[] {
   const routes = new Map<string, StoredRecord[]>();
   for (const record of records) {
-    const topic = originalTopicOf(record) ?? fallbackTopic;
+    const topic = findOriginalTopic(record) ?? fallbackTopic;
     if (topic === null) continue;
     const route = routes.get(topic) ?? [];
     route.push(record);
@@ -146,7 +146,7 @@ async function sendAll(
       const result = await sendMessages({
         service,
         topic,
-        messages: records.map((record) => sentBack(record, keepsError)),
+        messages: records.map((record) => toRedeliveryMessage(record, keepsError)),
         keepsPartitions: false,
         signal,
         onProgress: (sent) => onProgress(done + sent),

@@ -9,7 +9,7 @@ import {
 } from '../../kafkaFile/syntax.ts';
 import type { VariableScope } from '../../kafkaFile/variables/scope.ts';
 import { substituteText } from '../../kafkaFile/variables/substitute.ts';
-import { type Condition, compileConditions } from '../../messages/conditions.ts';
+import { compileConditions, type ExpressionCondition } from '../../messages/conditions.ts';
 import { compileExpression } from '../../messages/expression.ts';
 import type { FilterError } from '../../messages/filter.ts';
 
@@ -28,7 +28,7 @@ export function expressionProblems(file: KafkaFile): readonly KafkaFileProblem[]
 export function readConditions(
   expression: TextSpan,
   scope: VariableScope,
-): ValueOrProblem<readonly Condition[]> {
+): ValueOrProblem<readonly ExpressionCondition[]> {
   const substituted = substituteText(expression.text, scope, 'expression');
   if ('problem' in substituted) return substituted;
   const compiled = compileConditions(substituted.value);

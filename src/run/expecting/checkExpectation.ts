@@ -1,7 +1,7 @@
 /** Checks the expectation of a CONSUMER block against the messages that arrived since the run started. */
 import { toKafkaError } from '../../client/errors.ts';
 import type { PartitionOffset } from '../../client/model.ts';
-import { failureOf } from '../../connection/failure.ts';
+import { describeKafkaError } from '../../connection/failure.ts';
 import { hasExpectation, readExpectation } from '../../kafkaFile/expectation.ts';
 import { type ConsumerPlan, planConsumer } from '../../kafkaFile/plan.ts';
 import {
@@ -92,7 +92,7 @@ export async function checkExpectation(
   } catch (error) {
     throw error instanceof RunError
       ? error
-      : new RunError(failureOf(toKafkaError(error), topic, l10n).message);
+      : new RunError(describeKafkaError(toKafkaError(error), topic, l10n).message);
   }
   return {
     state: tally.isMet ? 'passed' : 'failed',

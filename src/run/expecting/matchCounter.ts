@@ -1,15 +1,15 @@
 /** Counts the messages that match an expectation, and explains a failure. It retains only a few messages. */
 import type { Localizer } from '../../base/localizer.ts';
 import type { Expectation } from '../../kafkaFile/expectation.ts';
-import { type Condition, fieldText } from '../../messages/conditions.ts';
+import { type ExpressionCondition, formatFieldValue } from '../../messages/conditions.ts';
 import type { StoredRecord } from '../../messages/message.ts';
-import { longestJson } from '../../messages/recordFields.ts';
+import { maxJsonBytes } from '../../messages/recordFields.ts';
 import { formatSeconds, maxReportedMessages, recordLines } from '../outcome.ts';
 
 type ExpectedCount = Pick<Expectation, 'count' | 'withinMs'>;
 
 export class MatchCounter {
-  readonly #conditions: readonly Condition[];
+  readonly #conditions: readonly ExpressionCondition[];
   readonly #expected: ExpectedCount;
   readonly #matches: StoredRecord[] = [];
   #readCount = 0;
@@ -19,7 +19,7 @@ export class MatchCounter {
   /** The first message for which a condition could not be evaluated and none was false. */
   #firstUndetermined: StoredRecord | undefined;
 
-  constructor(conditions: readonly Condition[], expected: ExpectedCount) {
+  constructor(conditions: readonly ExpressionCondition[], expected: ExpectedCount) {
     this.#conditions = conditions;
     this.#expected = expected;
   }
@@ -114,24 +114,28 @@ export class MatchCounter {
  * Returns true, false, or the reason why the condition cannot be evaluated. Undecoded bytes have no fields,
  * so `!has(value.error)` must not be true for them.
  */
-function evaluate({ test, fields }: Condition, record: StoredRecord): boolean | string {
+function evaluate({ test, fields }: ExpressionCondition, record: StoredRecord): boolean | string {
   for (const side of ['key', 'value'] as const) {
     const reason = record.decoded?.[side]?.reason;
     if (reason !== undefined && fields.some((field) => field.startsWith(side))) return reason;
   }
-  const isUnparsed = record.decoded?.value === undefined && (record.value?.length ?? 0) > longestJson;
+  const isUnparsed = record.decoded?.value === undefined && (record.value?.length ?? 0) > maxJsonBytes;
   if (isUnparsed && fields.some((field) => field.startsWith('value.')))
-    return `value > ${longestJson / 1024} KB`;
+    return `value > ${maxJsonBytes / 1024} KB`;
   const result = test(record);
   return typeof result === 'boolean' ? result : result.reason;
 }
 
-function explainMismatch(condition: Condition, record: StoredRecord, l10n: Localizer): string | undefined {
+function explainMismatch(
+  condition: ExpressionCondition,
+  record: StoredRecord,
+  l10n: Localizer,
+): string | undefined {
   const result = evaluate(condition, record);
   if (result === true) return undefined;
   if (result !== false) return l10n.t('cannot be evaluated: {0} ({1})', condition.text, result);
   const actualValues = condition.fields.flatMap((field) => {
-    const text = fieldText(field, record);
+    const text = formatFieldValue(field, record);
     return text === undefined ? [] : [l10n.t('{0} is {1}', field, text)];
   });
   return l10n.t(

@@ -2,7 +2,7 @@
 import type { Localizer } from '../../base/localizer.ts';
 import type { ClusterDraft } from '../../connection/clusterDraft.ts';
 import type { SavedCluster, SecretField } from '../../connection/savedCluster.ts';
-import { normalizeSecret, secretQuestion, withSecret } from '../../connection/secretQuestion.ts';
+import { chooseSecretPrompt, normalizeSecret, withSecret } from '../../connection/secretQuestion.ts';
 import {
   promptChoice,
   promptText,
@@ -64,7 +64,7 @@ export function secretStep(
 ): ClusterStep {
   const isRequired = labels.none === undefined;
   const run = async (draft: ClusterDraft, position: StepPosition): Promise<ClusterStepResult> => {
-    const question = secretQuestion(draft.secrets, field, draft.stored.has(field), isRequired);
+    const question = chooseSecretPrompt(draft.secrets, field, draft.stored.has(field), isRequired);
     if (question.kind === 'choice') {
       const choice = await promptForStoredSecret(labels, position, l10n);
       if (choice.kind !== 'next') return choice;

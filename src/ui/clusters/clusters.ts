@@ -6,7 +6,7 @@ import { errorMessage } from '../../base/errors.ts';
 import type { OwnCluster } from '../../clusters/embedded/ownCluster.ts';
 import { Selection } from '../../clusters/selection.ts';
 import type { SavedCluster } from '../../connection/savedCluster.ts';
-import { elsewhereText } from '../../connection/savedPlace.ts';
+import { formatSavedElsewhere } from '../../connection/savedPlace.ts';
 import type { BorrowedService, ClusterAccess, ClusterConnection } from './clusterAccess.ts';
 import { createConnection } from './createConnection.ts';
 import type { LocalCluster } from './localCluster.ts';
@@ -154,7 +154,7 @@ export class Clusters implements ClusterAccess, vscode.Disposable {
     const reason = errorMessage(error);
     this.#log.error(`${saved.name}: ${reason}`);
     const message = vscode.l10n.t('Cannot connect to {0}: {1}', saved.name, reason);
-    const locationHint = elsewhereText(saved, this.#remotes.currentLocation, vscode.l10n);
+    const locationHint = formatSavedElsewhere(saved, this.#remotes.currentLocation, vscode.l10n);
     void vscode.window.showErrorMessage([message, locationHint ?? []].flat().join(' '));
   }
 }

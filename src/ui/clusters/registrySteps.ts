@@ -7,7 +7,7 @@ import type { Localizer } from '../../base/localizer.ts';
 import { endpointProblem } from '../../client/auth/tokenEndpoint.ts';
 import {
   isApicurio,
-  registryDraft,
+  toRegistryDraft,
   withRegistryDraft,
   withRegistryUrl,
 } from '../../connection/registryDraft.ts';
@@ -45,9 +45,9 @@ export function registrySteps(l10n: Localizer): readonly ClusterStep[] {
 
 function adaptToRegistry(step: ClusterStep): ClusterStep {
   return {
-    isNeeded: (draft) => step.isNeeded?.(registryDraft(draft)) ?? true,
+    isNeeded: (draft) => step.isNeeded?.(toRegistryDraft(draft)) ?? true,
     run: async (draft, position) =>
-      mapStepResult(await step.run(registryDraft(draft), position), (updated) =>
+      mapStepResult(await step.run(toRegistryDraft(draft), position), (updated) =>
         withRegistryDraft(draft, updated),
       ),
   };

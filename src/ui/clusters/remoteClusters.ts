@@ -11,14 +11,14 @@ import { decodeText } from '../../base/decodeText.ts';
 import { Emitter } from '../../base/emitter.ts';
 import type { ClusterProfile } from '../../client/model.ts';
 import {
+  buildClusterProfile,
   type ClusterSecrets,
-  mergedSecrets,
-  profileOf,
+  mergeSecrets,
   type SavedCluster,
   type SecretChanges,
   type SecretField,
 } from '../../connection/savedCluster.ts';
-import { placeOf } from '../../connection/savedPlace.ts';
+import { windowLocation } from '../../connection/savedPlace.ts';
 
 const clustersKey = 'eddy.clusters';
 const secretKey = (id: string): string => `eddy.cluster.${id}`;
@@ -36,7 +36,7 @@ export class RemoteClusters {
     { globalState, secrets }: Pick<vscode.ExtensionContext, 'globalState' | 'secrets'>,
     remoteName: string | undefined,
   ) {
-    this.currentLocation = placeOf(remoteName, hostname());
+    this.currentLocation = windowLocation(remoteName, hostname());
     this.#globalState = globalState;
     this.#secrets = secrets;
   }
@@ -55,7 +55,7 @@ export class RemoteClusters {
    */
   async save(cluster: SavedCluster, changes: SecretChanges): Promise<void> {
     const saved = { ...cluster, savedIn: this.currentLocation };
-    const secrets = mergedSecrets(await this.#readSecrets(saved.id), changes);
+    const secrets = mergeSecrets(await this.#readSecrets(saved.id), changes);
     await this.#secrets.store(secretKey(saved.id), JSON.stringify(secrets));
     const { list } = this;
     const exists = list.some(({ id }) => id === saved.id);
@@ -87,8 +87,8 @@ export class RemoteClusters {
 
   /** @throws {Error} If a certificate file cannot be read. */
   async loadProfile(saved: SavedCluster, changes: SecretChanges = {}): Promise<ClusterProfile> {
-    const secrets = mergedSecrets(await this.#readSecrets(saved.id), changes);
-    return await profileOf(saved, secrets, readPem);
+    const secrets = mergeSecrets(await this.#readSecrets(saved.id), changes);
+    return await buildClusterProfile(saved, secrets, readPem);
   }
 
   #fireChange(): void {

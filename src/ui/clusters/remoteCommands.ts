@@ -5,9 +5,9 @@ import * as vscode from 'vscode';
 import { type ClusterDraft, isComplete } from '../../connection/clusterDraft.ts';
 import { testCluster } from '../../connection/examination.ts';
 import { formatFinding } from '../../connection/formatFinding.ts';
-import { registryDraft } from '../../connection/registryDraft.ts';
+import { toRegistryDraft } from '../../connection/registryDraft.ts';
 import type { SavedCluster, SecretField } from '../../connection/savedCluster.ts';
-import { elsewhereText } from '../../connection/savedPlace.ts';
+import { formatSavedElsewhere } from '../../connection/savedPlace.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { findSavedCluster } from '../commands/targets.ts';
@@ -81,7 +81,7 @@ async function importCluster(
   const imported = await importFromFile(blankCluster(), uri, log);
   if (imported === undefined) return;
   const wizard =
-    isComplete(imported) && isComplete(registryDraft(imported)) ? promptForNameAndAccess : undefined;
+    isComplete(imported) && isComplete(toRegistryDraft(imported)) ? promptForNameAndAccess : undefined;
   await saveNew(clusters, remotes, await promptAndTest(imported, true, runTest, wizard));
 }
 
@@ -222,7 +222,9 @@ async function testConnection(
     testCluster(() => remotes.loadProfile(saved, draft?.secrets)),
   );
   const isHealthy = findings.some(({ kind }) => kind === 'well');
-  const locationHint = isHealthy ? undefined : elsewhereText(saved, remotes.currentLocation, vscode.l10n);
+  const locationHint = isHealthy
+    ? undefined
+    : formatSavedElsewhere(saved, remotes.currentLocation, vscode.l10n);
   const lines = [
     ...findings.map((finding) => formatFinding(finding, vscode.l10n)),
     locationHint ?? [],

@@ -3,7 +3,7 @@
  * expression.
  */
 import * as vscode from 'vscode';
-import { compilePart } from '../../messages/expression.ts';
+import { compileSelector } from '../../messages/expression.ts';
 
 interface ColumnItem extends vscode.QuickPickItem {
   /** Undefined if the expression is invalid. */
@@ -39,7 +39,7 @@ export async function pickColumn(paths: readonly string[]): Promise<string | und
 }
 
 function expressionItem(input: string): ColumnItem {
-  const compiled = compilePart(input);
+  const compiled = compileSelector(input);
   return 'error' in compiled
     ? { label: input, description: compiled.error.detail, path: undefined, alwaysShow: true }
     : { label: input, description: vscode.l10n.t('as entered'), path: input, alwaysShow: true };

@@ -10,7 +10,7 @@ import { RecordDecoder } from '../../client/schemas/recordDecoder.ts';
 import type { RegistryService } from '../../client/schemas/registryService.ts';
 import type { TopicChoices } from '../../client/schemas/topicChoices.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
-import { failureOf } from '../../connection/failure.ts';
+import { describeKafkaError } from '../../connection/failure.ts';
 import { type ConsumerPlan, planConsumer } from '../../kafkaFile/plan.ts';
 import type { ConsumerBlock } from '../../kafkaFile/syntax.ts';
 import type { RunVariables, VariableScope } from '../../kafkaFile/variables/scope.ts';
@@ -224,7 +224,7 @@ export class Consumers implements vscode.Disposable {
       running.output.appendLine(vscode.l10n.t('{0}: {1}. Retrying…', error.name, reason));
       return;
     }
-    const failure = failureOf(error, running.topic, vscode.l10n);
+    const failure = describeKafkaError(error, running.topic, vscode.l10n);
     this.#finish(running, failure.message);
     void running.consumption?.close().catch(() => undefined);
     void this.#failures.show(failure, running.topic, () => void this.start(reference));

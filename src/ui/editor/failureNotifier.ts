@@ -6,7 +6,7 @@
 import * as vscode from 'vscode';
 import { type KafkaError, toKafkaError } from '../../client/errors.ts';
 import type { EncoderFailure } from '../../client/schemas/encoder.ts';
-import { type Failure, failureOf } from '../../connection/failure.ts';
+import { type ClusterFailure, describeKafkaError } from '../../connection/failure.ts';
 import type { KafkaFileBlock, KafkaFileProblem } from '../../kafkaFile/syntax.ts';
 import { localizeProblem } from '../../run/formatRecord.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
@@ -29,7 +29,7 @@ export class FailureNotifier {
   }
 
   /** Shows a failure. Calls `retry` if the user removes its cause, for example by creating the topic. */
-  async show(failure: Failure, topic: string, retry: () => void): Promise<void> {
+  async show(failure: ClusterFailure, topic: string, retry: () => void): Promise<void> {
     switch (failure.remedy) {
       case 'none':
         await vscode.window.showErrorMessage(failure.message);
@@ -61,7 +61,7 @@ export class FailureNotifier {
 
   async showError(error: unknown, topic: string, retry: () => void): Promise<void> {
     const kafkaError = toKafkaError(error);
-    const failure = failureOf(kafkaError, topic, vscode.l10n);
+    const failure = describeKafkaError(kafkaError, topic, vscode.l10n);
     if (kafkaError.name === 'CANCELLED') await vscode.window.showInformationMessage(failure.message);
     else await this.show(failure, topic, retry);
   }

@@ -6,7 +6,7 @@ import * as vscode from 'vscode';
 import type { SentRecord } from '../../client/model.ts';
 import { Publisher } from '../../client/produce/publisher.ts';
 import type { RecordToSend } from '../../messages/message.ts';
-import { jsonLinesOf } from '../../messages/messageFile.ts';
+import { splitJsonLines } from '../../messages/messageFile.ts';
 import { summarizeSent } from '../../run/sentSummary.ts';
 import type { ClusterConnection } from '../clusters/clusterAccess.ts';
 import { withDelayedProgress } from '../common/progress.ts';
@@ -93,7 +93,7 @@ function getSelectedTexts({ document, selections }: vscode.TextEditor): readonly
 /** Text with one JSON object per line can mean one message or several, so the user decides. */
 async function promptToSplitLines(values: readonly string[]): Promise<readonly string[] | undefined> {
   const [value, ...others] = values;
-  const lines = value === undefined || others.length > 0 ? undefined : jsonLinesOf(value);
+  const lines = value === undefined || others.length > 0 ? undefined : splitJsonLines(value);
   if (lines === undefined) return values;
   const choice = await vscode.window.showQuickPick(
     [

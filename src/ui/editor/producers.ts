@@ -7,7 +7,7 @@ import { every } from '../../base/every.ts';
 import { createFormattingLocalizer } from '../../base/formattingLocalizer.ts';
 import { PublishSchedule, type ScheduledSend } from '../../client/produce/publishSchedule.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
-import { unknownTopic } from '../../connection/failure.ts';
+import { unknownTopicFailure } from '../../connection/failure.ts';
 import { findAccidentalContent } from '../../kafkaFile/diagnose.ts';
 import { plainText } from '../../kafkaFile/formats.ts';
 import { type ProducerPlan, planProducer } from '../../kafkaFile/plan.ts';
@@ -265,7 +265,7 @@ export class Producers implements vscode.Disposable {
       return false;
     }
     if (topic === undefined && this.#topics.isLoaded && this.#autoCreatesTopics() === false) {
-      await this.#failures.show(unknownTopic(name, vscode.l10n), name, retry);
+      await this.#failures.show(unknownTopicFailure(name, vscode.l10n), name, retry);
       return false;
     }
     return true;

@@ -14,7 +14,7 @@ import {
   type SendMessagesResult,
   sendMessages,
 } from '../../client/produce/fileMessages.ts';
-import type { Refusal } from '../../messages/jsonLine.ts';
+import type { MessageParseError } from '../../messages/jsonLine.ts';
 import type { MessageToSend } from '../../messages/message.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { createCountReporter, withProgress } from '../common/progress.ts';
@@ -58,7 +58,7 @@ export async function publishFile(target: PublishTarget): Promise<void> {
 async function showParseError(
   uri: vscode.Uri,
   name: string,
-  { line, refusal }: { readonly line: number; readonly refusal: Refusal },
+  { line, refusal }: { readonly line: number; readonly refusal: MessageParseError },
   l10n: FormattingLocalizer,
 ): Promise<void> {
   const reason = l10n.t(refusal.template, ...refusal.values);

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
 import { testCluster } from '../../../src/connection/examination.ts';
 import { formatFinding } from '../../../src/connection/formatFinding.ts';
-import { profileOf, type SavedCluster } from '../../../src/connection/savedCluster.ts';
+import { buildClusterProfile, type SavedCluster } from '../../../src/connection/savedCluster.ts';
 import { words } from '../sidebar/support.ts';
 
 const saved: SavedCluster = {
@@ -18,7 +18,7 @@ const well = { kind: 'well', brokers: 1, clusterId: 'c' } as const;
 
 describe('the test of a cluster', () => {
   it('names the file that cannot be read', async () => {
-    const results = await testCluster(() => profileOf(saved, {}, (path) => readFile(path, 'utf8')));
+    const results = await testCluster(() => buildClusterProfile(saved, {}, (path) => readFile(path, 'utf8')));
     assert.deepEqual(results, [{ kind: 'unreadableFile', file: '/no/such/ca.pem', reason: 'ENOENT' }]);
     assert.match(results.map((one) => formatFinding(one, words)).join(), /\/no\/such\/ca\.pem.*ENOENT/);
   });

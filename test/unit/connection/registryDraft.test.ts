@@ -1,8 +1,12 @@
 /** What is answered about a registry stays apart from what was answered about the brokers. */
 import assert from 'node:assert/strict';
 import { type ClusterDraft, isComplete } from '../../../src/connection/clusterDraft.ts';
-import { registryDraft, withRegistryDraft, withRegistryUrl } from '../../../src/connection/registryDraft.ts';
-import { mergedSecrets } from '../../../src/connection/savedCluster.ts';
+import {
+  toRegistryDraft,
+  withRegistryDraft,
+  withRegistryUrl,
+} from '../../../src/connection/registryDraft.ts';
+import { mergeSecrets } from '../../../src/connection/savedCluster.ts';
 
 const cluster: ClusterDraft = {
   saved: {
@@ -21,11 +25,11 @@ const draft = withRegistryUrl(cluster, 'https://me:pasted@registry.example/');
 describe('draft of a registry', () => {
   it('moves the password of a URL to the secrets', () => {
     assert.doesNotMatch(JSON.stringify(draft.saved), /pasted/);
-    assert.deepEqual(registryDraft(draft).secrets, { password: 'pasted' });
+    assert.deepEqual(toRegistryDraft(draft).secrets, { password: 'pasted' });
   });
 
   it('changes nothing of the brokers', () => {
-    const saved = { ...registryDraft(draft).saved, username: 'other' };
+    const saved = { ...toRegistryDraft(draft).saved, username: 'other' };
     const next = withRegistryDraft(draft, { saved, secrets: { password: 'new' } });
     assert.deepEqual(next.saved, {
       ...cluster.saved,
@@ -36,12 +40,12 @@ describe('draft of a registry', () => {
 
   it('is complete without a registry, or with a password of its own', () => {
     const drafts = [cluster, draft, withRegistryDraft(draft, { secrets: {} })];
-    assert.deepEqual(drafts.map(registryDraft).map(isComplete), [true, true, false]);
+    assert.deepEqual(drafts.map(toRegistryDraft).map(isComplete), [true, true, false]);
   });
 
   it('forgets the secrets with the URL', () => {
     const { saved, secrets } = withRegistryUrl(draft, '');
     assert.deepEqual(saved, cluster.saved);
-    assert.deepEqual(mergedSecrets({ 'registry.token': 'old' }, secrets), cluster.secrets);
+    assert.deepEqual(mergeSecrets({ 'registry.token': 'old' }, secrets), cluster.secrets);
   });
 });

@@ -1,6 +1,10 @@
 /** What is kept of an added cluster, and the profile that it makes together with its secrets. */
 import assert from 'node:assert/strict';
-import { parseServers, profileOf, type SavedCluster } from '../../../src/connection/savedCluster.ts';
+import {
+  buildClusterProfile,
+  parseServers,
+  type SavedCluster,
+} from '../../../src/connection/savedCluster.ts';
 
 const base: SavedCluster = {
   id: 'x1',
@@ -26,7 +30,7 @@ describe('bootstrap servers', () => {
 
 describe('the profile of an added cluster', () => {
   it('has no security without TLS and login, whatever secrets are left from before', async () => {
-    const profile = await profileOf({ ...base, caFile: 'ca.pem' }, { password: 'p' }, files);
+    const profile = await buildClusterProfile({ ...base, caFile: 'ca.pem' }, { password: 'p' }, files);
     assert.deepEqual(profile.security, {});
     assert.equal(profile.readOnly, true);
   });
@@ -41,7 +45,7 @@ describe('the profile of an added cluster', () => {
       certFile: 'c.pem',
       keyFile: 'k.pem',
     };
-    const { security } = await profileOf(saved, { password: 'p', passphrase: 'q' }, files);
+    const { security } = await buildClusterProfile(saved, { password: 'p', passphrase: 'q' }, files);
     assert.deepEqual(security, {
       tls: { ca: 'text of ca.pem', cert: 'text of c.pem', key: 'text of k.pem', passphrase: 'q' },
       sasl: { mechanism: 'SCRAM-SHA-512', username: 'me', password: 'p' },
@@ -56,20 +60,20 @@ describe('the profile of an added cluster', () => {
       cert: 'C',
       serverName: 'kafka.internal',
     };
-    const { security } = await profileOf(saved, { key: 'K' }, files);
+    const { security } = await buildClusterProfile(saved, { key: 'K' }, files);
     assert.deepEqual(security, { tls: { ca: 'A', cert: 'C', key: 'K', serverName: 'kafka.internal' } });
-    const any = await profileOf({ ...base, protocol: 'SSL', anyName: true }, {}, files);
+    const any = await buildClusterProfile({ ...base, protocol: 'SSL', anyName: true }, {}, files);
     assert.deepEqual(any.security, { tls: { anyName: true } });
   });
 
   it('logs in with a token, or fetches one', async () => {
     const oauth: SavedCluster = { ...base, protocol: 'SASL_PLAINTEXT', mechanism: 'OAUTHBEARER' };
-    assert.deepEqual((await profileOf(oauth, { token: 't' }, files)).security?.sasl, {
+    assert.deepEqual((await buildClusterProfile(oauth, { token: 't' }, files)).security?.sasl, {
       mechanism: 'OAUTHBEARER',
       token: 't',
     });
     const fetched = { ...oauth, tokenEndpoint: 'https://x/token', clientId: 'c' };
-    assert.deepEqual((await profileOf(fetched, { clientSecret: 's' }, files)).security?.sasl, {
+    assert.deepEqual((await buildClusterProfile(fetched, { clientSecret: 's' }, files)).security?.sasl, {
       mechanism: 'OAUTHBEARER',
       tokenEndpoint: 'https://x/token',
       clientId: 'c',
@@ -80,11 +84,11 @@ describe('the profile of an added cluster', () => {
   it('logs in to Amazon MSK with a profile, or with keys from the secrets', async () => {
     const iam: SavedCluster = { ...base, protocol: 'SASL_SSL', mechanism: 'AWS_MSK_IAM' };
     const mechanism = 'AWS_MSK_IAM';
-    assert.deepEqual((await profileOf(iam, {}, files)).security?.sasl, { mechanism });
+    assert.deepEqual((await buildClusterProfile(iam, {}, files)).security?.sasl, { mechanism });
     const secrets = { accessKeyId: 'i', secretAccessKey: 's', sessionToken: 't' };
     const dev = { ...iam, awsProfile: 'dev', awsRegion: 'eu-west-1' };
     const region = 'eu-west-1';
-    assert.deepEqual((await profileOf(dev, secrets, files)).security?.sasl, {
+    assert.deepEqual((await buildClusterProfile(dev, secrets, files)).security?.sasl, {
       mechanism,
       profile: 'dev',
       region,
@@ -94,7 +98,7 @@ describe('the profile of an added cluster', () => {
       hasAwsKeys: true,
       bootstrapServers: ['b-1.x.kafka.eu-west-1.amazonaws.com:9098'],
     };
-    assert.deepEqual((await profileOf(typed, secrets, files)).security?.sasl, {
+    assert.deepEqual((await buildClusterProfile(typed, secrets, files)).security?.sasl, {
       mechanism,
       keys: secrets,
       region,
@@ -110,9 +114,13 @@ describe('the profile of an added cluster', () => {
       headerUrlencode: false,
       extensions,
     };
-    const pasted = await profileOf(oauth, { token: 't' }, files);
+    const pasted = await buildClusterProfile(oauth, { token: 't' }, files);
     assert.deepEqual(pasted.security?.sasl, { mechanism: 'OAUTHBEARER', token: 't', extensions });
-    const fetched = await profileOf({ ...oauth, tokenEndpoint: 'https://x/token', clientId: 'c' }, {}, files);
+    const fetched = await buildClusterProfile(
+      { ...oauth, tokenEndpoint: 'https://x/token', clientId: 'c' },
+      {},
+      files,
+    );
     assert.deepEqual(fetched.security?.sasl, {
       mechanism: 'OAUTHBEARER',
       tokenEndpoint: 'https://x/token',

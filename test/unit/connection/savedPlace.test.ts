@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { englishLocalizer as words } from '../../../src/base/localizer.ts';
 import type { SavedCluster } from '../../../src/connection/savedCluster.ts';
-import { elsewhereText, placeOf } from '../../../src/connection/savedPlace.ts';
+import { formatSavedElsewhere, windowLocation } from '../../../src/connection/savedPlace.ts';
 
 const cluster: SavedCluster = {
   id: 'x1',
@@ -14,9 +14,9 @@ const cluster: SavedCluster = {
 };
 
 describe('the place where a cluster was saved', () => {
-  const here = placeOf('ssh-remote', 'dev-box');
+  const here = windowLocation('ssh-remote', 'dev-box');
   const said = (change: Partial<SavedCluster>): string | undefined =>
-    elsewhereText({ ...cluster, savedIn: 'local', ...change }, here, words);
+    formatSavedElsewhere({ ...cluster, savedIn: 'local', ...change }, here, words);
 
   it('is told where it has files or addresses of its machine', () => {
     const machine = /^Saved in a local window\. File paths and 127\.0\.0\.1 refer to that machine\.$/;
@@ -25,18 +25,21 @@ describe('the place where a cluster was saved', () => {
     for (const server of ['127.0.0.1:9092', 'localhost:9092', '[::1]:9092']) {
       assert.match(said({ bootstrapServers: ['a:1', server] }) ?? '', machine);
     }
-    assert.match(said({ keyFile: 'k', savedIn: placeOf('wsl', 'x') }) ?? '', /remote window \(wsl\)/);
-    assert.match(said({ keyFile: 'k', savedIn: placeOf('ssh-remote', 'x') }) ?? '', /remote window \(x\)/);
+    assert.match(said({ keyFile: 'k', savedIn: windowLocation('wsl', 'x') }) ?? '', /remote window \(wsl\)/);
+    assert.match(
+      said({ keyFile: 'k', savedIn: windowLocation('ssh-remote', 'x') }) ?? '',
+      /remote window \(x\)/,
+    );
   });
 
   it('is not told where it makes no difference, or is not known', () => {
     assert.equal(said({}), undefined);
     assert.equal(said({ caFile: '/ca.pem', savedIn: here }), undefined);
     const { savedIn: _, ...old } = { ...cluster, savedIn: '', caFile: '/ca.pem' };
-    assert.equal(elsewhereText(old, here, words), undefined);
+    assert.equal(formatSavedElsewhere(old, here, words), undefined);
     for (const name of [undefined, 'wsl', 'dev-container'])
-      assert.equal(placeOf(name, 'x'), placeOf(name, 'y'));
+      assert.equal(windowLocation(name, 'x'), windowLocation(name, 'y'));
     // The same workbench at another address.
-    assert.equal(placeOf('localhost:8080', 'x'), placeOf('code.example.com', 'x'));
+    assert.equal(windowLocation('localhost:8080', 'x'), windowLocation('code.example.com', 'x'));
   });
 });

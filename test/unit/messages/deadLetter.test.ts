@@ -1,6 +1,6 @@
 /** Dead letters with the headers that each framework writes. */
 import assert from 'node:assert/strict';
-import { originalTopicOf, sentBack, tellsOfError } from '../../../src/messages/deadLetter.ts';
+import { findOriginalTopic, hasErrorHeaders, toRedeliveryMessage } from '../../../src/messages/deadLetter.ts';
 import type { RecordHeader } from '../../../src/messages/message.ts';
 
 type Value = string | Uint8Array | null;
@@ -61,23 +61,23 @@ const names = ({ headers = [] }: { readonly headers?: readonly RecordHeader[] })
 
 describe('dead letters', () => {
   it('say which topic they are from', () => {
-    assert.equal(originalTopicOf(letter(...spring('orders'))), 'orders');
-    assert.equal(originalTopicOf(letter(...retried)), 'orders');
-    assert.equal(originalTopicOf(letter(...connect)), 'payments');
-    assert.equal(originalTopicOf(letter(['x-original-topic', 'orders'])), 'orders');
-    assert.equal(originalTopicOf(letter(['__streams.errors.topic', 'orders'])), 'orders');
-    assert.equal(originalTopicOf(letter(['dead-letter-topic', 'orders'])), 'orders');
+    assert.equal(findOriginalTopic(letter(...spring('orders'))), 'orders');
+    assert.equal(findOriginalTopic(letter(...retried)), 'orders');
+    assert.equal(findOriginalTopic(letter(...connect)), 'payments');
+    assert.equal(findOriginalTopic(letter(['x-original-topic', 'orders'])), 'orders');
+    assert.equal(findOriginalTopic(letter(['__streams.errors.topic', 'orders'])), 'orders');
+    assert.equal(findOriginalTopic(letter(['dead-letter-topic', 'orders'])), 'orders');
   });
 
   it('go to the first topic when they failed more than once', () => {
-    assert.equal(originalTopicOf(letter(...spring('orders'), ...spring('orders-retry'))), 'orders');
-    assert.equal(originalTopicOf(letter(...connect, ...spring('orders-retry'))), 'payments');
+    assert.equal(findOriginalTopic(letter(...spring('orders'), ...spring('orders-retry'))), 'orders');
+    assert.equal(findOriginalTopic(letter(...connect, ...spring('orders-retry'))), 'payments');
   });
 
   it('are none without such a header, or in the original topic itself', () => {
-    assert.equal(originalTopicOf(letter(['source', 'app'])), undefined);
-    assert.equal(originalTopicOf(letter(['kafka_dlt-original-topic', null])), undefined);
-    assert.equal(originalTopicOf(letter(...spring('orders.DLT'))), undefined);
+    assert.equal(findOriginalTopic(letter(['source', 'app'])), undefined);
+    assert.equal(findOriginalTopic(letter(['kafka_dlt-original-topic', null])), undefined);
+    assert.equal(findOriginalTopic(letter(...spring('orders.DLT'))), undefined);
   });
 
   it('are sent again without what was added, and else as they were', () => {
@@ -89,24 +89,24 @@ describe('dead letters', () => {
     ] as const;
     for (const added of [spring('orders'), retried, connect]) {
       const message = letter(...own, ...added);
-      assert.ok(tellsOfError(message));
-      const { key, value, headers, partition, timestamp } = sentBack(message, false);
+      assert.ok(hasErrorHeaders(message));
+      const { key, value, headers, partition, timestamp } = toRedeliveryMessage(message, false);
       assert.deepEqual([key, value, headers], [message.key, message.value, letter(...own).headers]);
       assert.deepEqual([partition, timestamp], [undefined, undefined]);
     }
-    assert.ok(!tellsOfError(letter(...own)));
+    assert.ok(!hasErrorHeaders(letter(...own)));
   });
 
   it('keep the headers about the error when asked, but not the count of attempts', () => {
     const message = letter(...spring('orders'), ...retried);
     assert.deepEqual(
-      names(sentBack(message, true)),
+      names(toRedeliveryMessage(message, true)),
       names(message).filter((name) => !name.startsWith('retry_topic-')),
     );
   });
 
   it('may have no key and no value', () => {
-    const { key, value } = sentBack({ ...letter(), key: null, value: null }, false);
+    const { key, value } = toRedeliveryMessage({ ...letter(), key: null, value: null }, false);
     assert.deepEqual([key, value], [undefined, null]);
   });
 });

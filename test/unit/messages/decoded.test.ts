@@ -1,10 +1,10 @@
 /** Filters see what was decoded, and exports show it without losing the bytes. */
 import assert from 'node:assert/strict';
 import { writeRecords } from '../../../src/dashboard/messages/exportRecords.ts';
-import { compileFilter, type RecordsFilter } from '../../../src/messages/filter.ts';
+import { compileFilter, type MessageFilter } from '../../../src/messages/filter.ts';
 import { isMessageLine } from '../../../src/messages/jsonLine.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
-import { messagesIn } from '../../../src/messages/messageFile.ts';
+import { parseMessageFile } from '../../../src/messages/messageFile.ts';
 import { record } from '../dashboard/messages/story.ts';
 
 const json = '{"id":"9007199254740993","price":"12.50","low":"9","high":"10","ids":["7"],"name":"Kim"}';
@@ -19,7 +19,7 @@ const decoded: StoredRecord = {
   },
 };
 
-function verdict(text: string, one = decoded, mode: RecordsFilter['mode'] = 'expression'): unknown {
+function verdict(text: string, one = decoded, mode: MessageFilter['mode'] = 'expression'): unknown {
   const compiled = compileFilter({ text, mode, matchCase: false });
   return 'test' in compiled ? compiled.test?.(one) : compiled.error;
 }
@@ -51,7 +51,10 @@ describe('a decoded message', () => {
       const text = pieces.join('');
       assert.ok(text.replaceAll('""', '"').includes(json) && !text.includes('/home'));
       assert.deepEqual(
-        Array.from(messagesIn(text), (read) => 'message' in read && [read.message.key, read.message.value]),
+        Array.from(
+          parseMessageFile(text),
+          (read) => 'message' in read && [read.message.key, read.message.value],
+        ),
         records.map(({ key, value }) => [key, value]),
       );
     });

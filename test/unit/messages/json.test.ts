@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
-import { parseExactly } from '../../../src/messages/json.ts';
+import { parseExactJson } from '../../../src/messages/json.ts';
 
 describe('JSON for expressions', () => {
   it('keeps the digits of whole numbers wherever they stand', () => {
-    assert.deepEqual(parseExactly('{"a": [9007199254740993, -12345678901234567890], "b": 5}'), {
+    assert.deepEqual(parseExactJson('{"a": [9007199254740993, -12345678901234567890], "b": 5}'), {
       a: [9007199254740993n, -12345678901234567890n],
       b: 5,
     });
-    assert.equal(parseExactly(' 9007199254740993 '), 9007199254740993n);
-    assert.deepEqual(parseExactly('[9007199254740991, 12345678901234567.5, 12345678901234567e3]'), [
+    assert.equal(parseExactJson(' 9007199254740993 '), 9007199254740993n);
+    assert.deepEqual(parseExactJson('[9007199254740991, 12345678901234567.5, 12345678901234567e3]'), [
       9007199254740991,
       Number('12345678901234567.5'),
       Number('12345678901234567e3'),
@@ -18,7 +18,7 @@ describe('JSON for expressions', () => {
   it('leaves digits in texts alone', () => {
     const text =
       '{"note": "ids: 12345678901234567890, 1", "id": 12345678901234567890, "a": "\\"1234567890123456789"}';
-    assert.deepEqual(parseExactly(text), {
+    assert.deepEqual(parseExactJson(text), {
       note: 'ids: 12345678901234567890, 1',
       id: 12345678901234567890n,
       a: '"1234567890123456789',
@@ -27,7 +27,7 @@ describe('JSON for expressions', () => {
 
   it('refuses what is no JSON', () => {
     for (const text of ['', '{"a": 12345678901234567890', 'a: 12345678901234567890, b', '{"constructor"']) {
-      assert.throws(() => parseExactly(text), SyntaxError, text);
+      assert.throws(() => parseExactJson(text), SyntaxError, text);
     }
   });
 });

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { writeJsonLine } from '../../../src/messages/jsonLine.ts';
-import { JsonLines } from '../../../src/messages/jsonLines.ts';
+import { JsonLinesWriter } from '../../../src/messages/jsonLines.ts';
 import { anyMessage } from './randomMessages.ts';
 
 const message = { partition: 0, offset: 0, timestamp: 0, key: null, headers: [] };
@@ -11,7 +11,7 @@ describe('messages as lines of JSON', () => {
   it('are each as one by itself', () => {
     fc.assert(
       fc.property(fc.array(anyMessage, { maxLength: 8 }), (messages) => {
-        const lines = new JsonLines();
+        const lines = new JsonLinesWriter();
         for (const one of messages) lines.add(one);
         assert.equal(lines.take().toString(), messages.map((one) => `${writeJsonLine(one)}\n`).join(''));
       }),
@@ -20,7 +20,7 @@ describe('messages as lines of JSON', () => {
   });
 
   it('have every character as it is, also where a long value is written in parts', () => {
-    const lines = new JsonLines();
+    const lines = new JsonLinesWriter();
     const odd = '\x80\x9f\xa0\u2027\u2028\u2029\u202a주🎉"\\\x7f\x1b\t';
     for (let length = 16_380; length < 16_390; length++) {
       const value = Buffer.from(`${'a'.repeat(length)}${odd.repeat(3)}`);
@@ -30,7 +30,7 @@ describe('messages as lines of JSON', () => {
   });
 
   it('take a value that is no text only at its end for bytes', () => {
-    const lines = new JsonLines();
+    const lines = new JsonLinesWriter();
     const value = Buffer.concat([Buffer.alloc(1_000_000, 'a'), Buffer.from([0])]);
     lines.add({ ...message, value });
     lines.add({ ...message, value: Buffer.from('b') });

@@ -1,10 +1,10 @@
 /** Files that are published: what each line says, and why one is refused. */
 import assert from 'node:assert/strict';
-import { jsonLinesOf, messagesIn } from '../../../src/messages/messageFile.ts';
+import { parseMessageFile, splitJsonLines } from '../../../src/messages/messageFile.ts';
 
 /** `line key=value`, or `line` and why it is refused. */
 function read(...lines: readonly string[]): readonly string[] {
-  return [...messagesIn(lines.join('\n'))].map((found) => {
+  return [...parseMessageFile(lines.join('\n'))].map((found) => {
     if ('refusal' in found) return `${found.line} ${found.refusal.template}`;
     const { key, value } = found.message;
     return `${found.line} ${key === undefined ? 'none' : Buffer.from(key)}=${value === null ? 'null' : Buffer.from(value)}`;
@@ -42,9 +42,9 @@ describe('a file of messages', () => {
   });
 
   it('is known by its lines, where they could be one message or many', () => {
-    assert.deepEqual(jsonLinesOf('{"a":1}\r\n\r\n{"a":2}\r\n'), ['{"a":1}', '{"a":2}']);
+    assert.deepEqual(splitJsonLines('{"a":1}\r\n\r\n{"a":2}\r\n'), ['{"a":1}', '{"a":2}']);
     for (const one of ['{"a":1}\n', '{\n"a":1\n}', '{"a":1}\n{"a"', '1\n2', ''])
-      assert.equal(jsonLinesOf(one), undefined);
+      assert.equal(splitJsonLines(one), undefined);
   });
 
   it('is refused with the line and the reason', () => {

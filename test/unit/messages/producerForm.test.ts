@@ -9,7 +9,7 @@ import {
   writeProducerText,
 } from '../../../src/kafkaFile/producerText.ts';
 import { renderRecord } from '../../../src/kafkaFile/render.ts';
-import { producerTextOf } from '../../../src/messages/producerForm.ts';
+import { toProducerText } from '../../../src/messages/producerForm.ts';
 import { countingFunctions } from '../kafkaFile/functions.ts';
 
 type Bytes = string | Uint8Array | null;
@@ -17,7 +17,7 @@ type Bytes = string | Uint8Array | null;
 const bytes = (content: Bytes) => (typeof content === 'string' ? Buffer.from(content) : content);
 
 function form(value: Bytes, key: Bytes = null, ...headers: readonly (readonly [string, Bytes])[]) {
-  return producerTextOf({
+  return toProducerText({
     topic: 'a.b',
     key: bytes(key),
     value: bytes(value),

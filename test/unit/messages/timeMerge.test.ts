@@ -70,10 +70,10 @@ describe('a merge of partitions', () => {
   it('tells how much of a partition waits for others, and of none when there is something to take', () => {
     const merge = new TimeMerge([0, 1]);
     merge.add([record(0, 0, 1), record(0, 1, 2)]);
-    assert.ok(merge.waiting(0) > 0);
-    assert.equal(merge.waiting(1), 0);
+    assert.ok(merge.blockedBytes(0) > 0);
+    assert.equal(merge.blockedBytes(1), 0);
     merge.end(1);
-    assert.equal(merge.waiting(0), 0);
+    assert.equal(merge.blockedBytes(0), 0);
     assert.deepEqual(merge.take().map(placeOf), ['0:0', '0:1']);
   });
 });

@@ -14,11 +14,11 @@ import {
   writeProducerText,
 } from '../../../src/kafkaFile/producerText.ts';
 import { renderRecord } from '../../../src/kafkaFile/render.ts';
-import { csvHead, writeCsvRow } from '../../../src/messages/csvRow.ts';
+import { csvHeader, writeCsvRow } from '../../../src/messages/csvRow.ts';
 import { readJsonLine, writeJsonLine } from '../../../src/messages/jsonLine.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
-import { messagesIn } from '../../../src/messages/messageFile.ts';
-import { producerTextOf } from '../../../src/messages/producerForm.ts';
+import { parseMessageFile } from '../../../src/messages/messageFile.ts';
+import { toProducerText } from '../../../src/messages/producerForm.ts';
 import { record } from '../dashboard/messages/story.ts';
 import { countingFunctions } from '../kafkaFile/functions.ts';
 import { anyMessage, bytesOfMessage, type RandomMessage } from './randomMessages.ts';
@@ -34,27 +34,27 @@ const forms: Readonly<Record<string, (message: RandomMessage) => Parameters<type
   },
   'a file of JSON Lines': (message) => inFile(message, `${writeJsonLine(message)}\n`),
   'a JSON array': (message) => inFile(message, `[\n${formatRecordJson(stored(message))}\n]\n`),
-  'a CSV row': (message) => inFile(message, `\uFEFF${csvHead}\r\n${writeCsvRow(stored(message))}\r\n`),
+  'a CSV row': (message) => inFile(message, `\uFEFF${csvHeader}\r\n${writeCsvRow(stored(message))}\r\n`),
   'a .kafka block': (message) => {
-    const text = writeProducerText(producerTextOf({ ...message, topic: 'orders' }));
+    const text = writeProducerText(toProducerText({ ...message, topic: 'orders' }));
     const [one, ...others] = parseKafkaFile(text).blocks;
     assert.ok(one?.block.kind === 'producer' && others.length === 0, text);
     return sentBy(planProducer(one.block, countingFunctions()), text);
   },
   'a .kafka block in a file of Windows': (message) => {
-    const text = writeProducerText(producerTextOf({ ...message, topic: 'orders' })).replaceAll('\n', '\r\n');
+    const text = writeProducerText(toProducerText({ ...message, topic: 'orders' })).replaceAll('\n', '\r\n');
     const [one] = parseKafkaFile(text).blocks;
     assert.ok(one?.block.kind === 'producer', text);
     return sentBy(planProducer(one.block, countingFunctions()), text);
   },
   'a block in the Publish form': (message) => {
-    const text = writeProducerText(producerTextOf({ ...message, topic: 'orders' }));
+    const text = writeProducerText(toProducerText({ ...message, topic: 'orders' }));
     const form = readProducerText(text);
     assert.ok(form !== undefined);
     return sentBy(planProducerText(form, countingFunctions()), text);
   },
   'the Publish form': (message) => {
-    const form = producerTextOf({ ...message, topic: 'orders' });
+    const form = toProducerText({ ...message, topic: 'orders' });
     return sentBy(planProducerText(form, countingFunctions()), JSON.stringify(form));
   },
 };
@@ -63,7 +63,7 @@ const forms: Readonly<Record<string, (message: RandomMessage) => Parameters<type
 function inFile({ partition, timestamp }: RandomMessage, text: string) {
   const decoded = decodeText(Buffer.from(text));
   assert.equal(decoded?.encoding, 'utf8', text);
-  const [read, ...others] = messagesIn(decoded.text);
+  const [read, ...others] = parseMessageFile(decoded.text);
   assert.ok(
     read !== undefined && 'message' in read && others.length === 0,
     `${text}\n${JSON.stringify(read)}`,

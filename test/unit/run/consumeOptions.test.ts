@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
 import { KafkaError } from '../../../src/client/errors.ts';
-import { failureOf } from '../../../src/connection/failure.ts';
+import { describeKafkaError } from '../../../src/connection/failure.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
 import { type ConsumerPlan, planConsumer } from '../../../src/kafkaFile/plan.ts';
 import { describeConsumer, joinsGroup, toConsumeOptions } from '../../../src/run/consumeOptions.ts';
@@ -123,7 +123,7 @@ describe('preconditions', () => {
 
 describe('failures', () => {
   const failure = (name: string) =>
-    failureOf(
+    describeKafkaError(
       new KafkaError({ code: 1, name, retriable: false, message: 'why' }),
       'orders',
       englishLocalizer,

@@ -11,19 +11,19 @@ import type { Localizer } from '../../../base/localizer.ts';
 import type { ClusterDraft } from '../../../connection/clusterDraft.ts';
 import {
   type ImportedCluster,
+  type ImportNote,
   importCluster,
-  isOfConnection,
-  type Note,
+  isConnectionKey,
 } from '../../../connection/import/clientProperties.ts';
-import type { Candidate } from '../../../connection/import/configFile.ts';
-import { locateFiles, type Places } from '../../../connection/import/filePlaces.ts';
-import { importRegistry, isOfRegistry, withRegistry } from '../../../connection/import/importRegistry.ts';
-import { noteText } from '../../../connection/import/importWords.ts';
-import { letterOddityOf } from '../../../connection/import/oddValues.ts';
-import { lookUp, resolvePlaceholders } from '../../../connection/import/placeholders.ts';
-import type { ConfigFile, Settings } from '../../../connection/import/settings.ts';
-import { isSpring } from '../../../connection/import/springConfig.ts';
-import { YamlFault } from '../../../connection/import/yamlFile.ts';
+import type { ImportCandidate } from '../../../connection/import/configFile.ts';
+import { type FileSearchPaths, locateFiles } from '../../../connection/import/filePlaces.ts';
+import { importRegistry, isRegistryKey, withRegistry } from '../../../connection/import/importRegistry.ts';
+import { formatImportNote } from '../../../connection/import/importWords.ts';
+import { findEncodingOddity } from '../../../connection/import/oddValues.ts';
+import { lookUpPlaceholder, resolvePlaceholders } from '../../../connection/import/placeholders.ts';
+import type { ClientSettings, ConfigFile } from '../../../connection/import/settings.ts';
+import { hasSpringKafkaSettings } from '../../../connection/import/springConfig.ts';
+import { YamlSyntaxError } from '../../../connection/import/yamlFile.ts';
 import type { SavedCluster } from '../../../connection/savedCluster.ts';
 import { type OpenedConfig, openConfig, statKind, uriWithPath } from './openConfig.ts';
 import { showFileMessage } from './showFileMessage.ts';
@@ -63,7 +63,7 @@ export async function importFromFile(
   );
   const { connection, secrets } = imported;
   const notes = [...opened.notes, ...imported.notes, ...encodingNotes(imported, opened.file, settings)];
-  const messages = notes.map((note) => noteText(note, l10n, noteLocation(note, candidate)));
+  const messages = notes.map((note) => formatImportNote(note, l10n, noteLocation(note, candidate)));
   for (const sentence of messages) log.info(`${file}: ${sentence}`);
   const isFullyImported = notes.every(({ kind }) => kind === 'notConnection');
   if (isFullyImported) for (const sentence of messages) void vscode.window.showInformationMessage(sentence);
@@ -75,7 +75,7 @@ export async function importFromFile(
 async function openOrNotify(
   uri: vscode.Uri,
   file: string,
-  searchPaths: Places,
+  searchPaths: FileSearchPaths,
 ): Promise<OpenedConfig | undefined> {
   try {
     const opened = await openConfig(uri, searchPaths);
@@ -84,12 +84,12 @@ async function openOrNotify(
       'No Kafka cluster found in {0}. The file must contain bootstrap.servers or spring.kafka.bootstrap-servers.',
       file,
     );
-    const imports = opened.notes.map((note) => noteText(note, vscode.l10n, noteLocation(note)));
+    const imports = opened.notes.map((note) => formatImportNote(note, vscode.l10n, noteLocation(note)));
     void showFileMessage('warning', [notFoundMessage, ...imports].join(' '), { uri });
   } catch (error) {
     const reason = errorMessage(error);
     // The error can be in a base file or an imported file.
-    const location = error instanceof YamlFault ? error : { file, line: 1 };
+    const location = error instanceof YamlSyntaxError ? error : { file, line: 1 };
     const message = vscode.l10n.t('Cannot read {0}: {1}', location.file, reason);
     if (location.file === file) void showFileMessage('error', message, { uri, line: location.line });
     else void vscode.window.showErrorMessage(message);
@@ -98,7 +98,7 @@ async function openOrNotify(
 }
 
 /** Returns the file and line that a note refers to, if they are known. */
-function noteLocation(note: Note, candidate?: Candidate): string | undefined {
+function noteLocation(note: ImportNote, candidate?: ImportCandidate): string | undefined {
   if ('where' in note) return note.where;
   const settings = [...(candidate?.settings.values() ?? [])];
   if (note.kind === 'missingFile') return settings.find(({ text }) => text === note.file)?.where;
@@ -109,13 +109,13 @@ function noteLocation(note: Note, candidate?: Candidate): string | undefined {
 function encodingNotes(
   { connection, secrets }: ImportedCluster,
   file: ConfigFile,
-  settings: Settings,
-): readonly Note[] {
+  settings: ClientSettings,
+): readonly ImportNote[] {
   const { username } = connection;
   const { password } = secrets;
-  return Object.entries({ username, password }).flatMap(([field, value]): Note[] => {
+  return Object.entries({ username, password }).flatMap(([field, value]): ImportNote[] => {
     const key = settings.has('sasl.jaas.config') ? 'sasl.jaas.config' : `sasl.${field}`;
-    const issue = typeof value === 'string' ? letterOddityOf(file, value) : undefined;
+    const issue = typeof value === 'string' ? findEncodingOddity(file, value) : undefined;
     return issue === undefined ? [] : [{ kind: 'odd', field, oddity: issue, key }];
   });
 }
@@ -144,7 +144,10 @@ async function browse(): Promise<vscode.Uri | undefined> {
   return uri;
 }
 
-async function pickCandidate(candidates: readonly Candidate[], file: string): Promise<Candidate | undefined> {
+async function pickCandidate(
+  candidates: readonly ImportCandidate[],
+  file: string,
+): Promise<ImportCandidate | undefined> {
   if (candidates.length <= 1) return candidates[0];
   const items = candidates.map((candidate) => ({
     label: candidateLabel(candidate),
@@ -155,7 +158,7 @@ async function pickCandidate(candidates: readonly Candidate[], file: string): Pr
   return (await vscode.window.showQuickPick(items, { title, matchOnDescription: true }))?.candidate;
 }
 
-function candidateLabel({ profile, role }: Candidate): string {
+function candidateLabel({ profile, role }: ImportCandidate): string {
   const profileLabel =
     profile === undefined ? vscode.l10n.t('No profile') : vscode.l10n.t('Profile {0}', profile);
   return role === undefined ? profileLabel : `${profileLabel} · ${role}`;
@@ -165,16 +168,21 @@ function candidateLabel({ profile, role }: Candidate): string {
 const secretSettingPattern = /password|secret|jaas|\.key$|\.pem$|token|user\.info/i;
 
 async function fillPlaceholders(
-  { settings, file }: Candidate,
+  { settings, file }: ImportCandidate,
   l10n: Localizer,
-): Promise<Settings | undefined> {
+): Promise<ClientSettings | undefined> {
   const enteredValues = new Map<string, string>();
   // An untrusted file could send environment variables to an attacker's server.
   const environment = vscode.workspace.isTrusted ? process.env : {};
   for (;;) {
-    const resolveName = (name: string) => lookUp(name, { typed: enteredValues, environment, file });
-    const resolved = resolvePlaceholders(settings, resolveName, isSpring([file]) ? 'spring' : 'kafka');
-    const next = resolved.missing.find(({ key }) => isOfConnection(key) || isOfRegistry(key));
+    const resolveName = (name: string) =>
+      lookUpPlaceholder(name, { typed: enteredValues, environment, file });
+    const resolved = resolvePlaceholders(
+      settings,
+      resolveName,
+      hasSpringKafkaSettings([file]) ? 'spring' : 'kafka',
+    );
+    const next = resolved.missing.find(({ key }) => isConnectionKey(key) || isRegistryKey(key));
     if (next === undefined) return resolved.settings;
     const value = await vscode.window.showInputBox({
       title: l10n.t('Import Cluster'),

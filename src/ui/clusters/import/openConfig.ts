@@ -5,27 +5,31 @@
 import { basename, dirname } from 'node:path';
 import * as vscode from 'vscode';
 import { decodeText, encodingNames } from '../../../base/decodeText.ts';
-import type { Note } from '../../../connection/import/clientProperties.ts';
+import type { ImportNote } from '../../../connection/import/clientProperties.ts';
 import {
-  baseFiles,
-  type Candidate,
+  baseFileNames,
+  type ImportCandidate,
   type OpenImport,
   readCandidates,
 } from '../../../connection/import/configFile.ts';
-import { type PlaceKind, type Places, placesOf } from '../../../connection/import/filePlaces.ts';
+import {
+  candidatePaths,
+  type FileSearchPaths,
+  type PathKind,
+} from '../../../connection/import/filePlaces.ts';
 import type { ConfigFile } from '../../../connection/import/settings.ts';
 import { showFileMessage } from './showFileMessage.ts';
 
 export interface OpenedConfig {
   readonly file: ConfigFile;
-  readonly candidates: readonly Candidate[];
+  readonly candidates: readonly ImportCandidate[];
   /** Notes about imports that failed and settings that apply only on another platform. */
-  readonly notes: readonly Note[];
+  readonly notes: readonly ImportNote[];
 }
 
 /** @throws {Error} If the file is not a configuration file. */
-export async function openConfig(uri: vscode.Uri, searchPaths: Places): Promise<OpenedConfig> {
-  const notes: Note[] = [];
+export async function openConfig(uri: vscode.Uri, searchPaths: FileSearchPaths): Promise<OpenedConfig> {
+  const notes: ImportNote[] = [];
   const file = await readFile(uri);
   const resolveImport: OpenImport = async (location, where) => {
     const imported = await openImport(uri, location, searchPaths);
@@ -39,7 +43,7 @@ export async function openConfig(uri: vscode.Uri, searchPaths: Places): Promise<
 }
 
 /** Returns whether the URI is a file or a folder, or undefined if it does not exist. */
-export async function statKind(uri: vscode.Uri): Promise<PlaceKind | undefined> {
+export async function statKind(uri: vscode.Uri): Promise<PathKind | undefined> {
   return await vscode.workspace.fs.stat(uri).then(
     ({ type }) => ((type & vscode.FileType.Directory) === 0 ? 'file' : 'folder'),
     () => undefined,
@@ -71,7 +75,7 @@ async function readFile(uri: vscode.Uri, extensionHint = ''): Promise<ConfigFile
 }
 
 async function readBase(uri: vscode.Uri): Promise<ConfigFile | undefined> {
-  for (const name of baseFiles(basename(uri.fsPath))) {
+  for (const name of baseFileNames(basename(uri.fsPath))) {
     const base = vscode.Uri.joinPath(uri, '..', name);
     if ((await statKind(base)) === 'file') return await readFile(base);
   }
@@ -85,14 +89,14 @@ async function readBase(uri: vscode.Uri): Promise<ConfigFile | undefined> {
 async function openImport(
   from: vscode.Uri,
   location: string,
-  searchPaths: Places,
+  searchPaths: FileSearchPaths,
 ): Promise<ConfigFile | 'unreadable' | undefined> {
   const [, optional, importPath = '', extensionHint = ''] =
     /^(optional:)?(.*?)(?:\[(\.\w+)\])?$/i.exec(location) ?? [];
   const isFile = !/^(?!file:|classpath:)[a-z][\w.+-]+:/i.test(importPath) && !importPath.endsWith('/');
   // An untrusted file could send the contents of other files to an attacker's server.
   if (!isFile || !vscode.workspace.isTrusted) return 'unreadable';
-  for (const path of placesOf(importPath, { ...searchPaths, directory: dirname(from.fsPath) })) {
+  for (const path of candidatePaths(importPath, { ...searchPaths, directory: dirname(from.fsPath) })) {
     const uri = uriWithPath(from, path);
     if ((await statKind(uri)) === 'file') return await readFile(uri, extensionHint);
   }

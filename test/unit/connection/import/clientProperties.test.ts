@@ -3,8 +3,8 @@
  * librdkafka's.
  */
 import assert from 'node:assert/strict';
-import { importCluster, type Note } from '../../../../src/connection/import/clientProperties.ts';
-import { noteText } from '../../../../src/connection/import/importWords.ts';
+import { type ImportNote, importCluster } from '../../../../src/connection/import/clientProperties.ts';
+import { formatImportNote } from '../../../../src/connection/import/importWords.ts';
 import { readProperties } from '../../../../src/connection/import/propertiesFile.ts';
 import { words } from '../../sidebar/support.ts';
 import { textsOf } from './texts.ts';
@@ -12,8 +12,8 @@ import { textsOf } from './texts.ts';
 function read(text: string) {
   const [document = new Map()] = readProperties({ name: 'client.properties', text });
   const { connection, secrets, notes } = importCluster(textsOf(document));
-  const placeOf = (note: Note) => ('key' in note ? document.get(note.key)?.where : undefined);
-  return { connection, secrets, notes: notes.map((note) => noteText(note, words, placeOf(note))) };
+  const placeOf = (note: ImportNote) => ('key' in note ? document.get(note.key)?.where : undefined);
+  return { connection, secrets, notes: notes.map((note) => formatImportNote(note, words, placeOf(note))) };
 }
 
 const jaas = 'org.apache.kafka.common.security';
@@ -264,7 +264,10 @@ sasl.password="hidden"`);
     const { caFile = '' } = read(
       'bootstrap.servers=a:1\nsecurity.protocol=SSL\nssl.ca.location=C:\\certs\\ca.pem',
     ).connection;
-    assert.match(noteText({ kind: 'missingFile', file: caFile }, words), /write every backslash twice/);
+    assert.match(
+      formatImportNote({ kind: 'missingFile', file: caFile }, words),
+      /write every backslash twice/,
+    );
   });
 
   it('takes the login of Amazon MSK with its profile, under both of its names', () => {

@@ -2,11 +2,15 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the placeholders of Spring look like those of JavaScript.
 import assert from 'node:assert/strict';
 import { importCluster } from '../../../../src/connection/import/clientProperties.ts';
-import { baseFiles, type Candidate, readCandidates } from '../../../../src/connection/import/configFile.ts';
+import {
+  baseFileNames,
+  type ImportCandidate,
+  readCandidates,
+} from '../../../../src/connection/import/configFile.ts';
 import { textsOf } from './texts.ts';
 
 const yml = (text: string, name = 'application.yml') => ({ name, text });
-const serversOf = ({ profile, role, settings }: Candidate) => [
+const serversOf = ({ profile, role, settings }: ImportCandidate) => [
   profile,
   role,
   settings.get('bootstrap.servers')?.text,
@@ -131,8 +135,8 @@ spring.kafka:
   });
 
   it('of a profile in a file of its own builds on the common one', async () => {
-    assert.deepEqual(baseFiles('application.yml'), []);
-    assert.equal(baseFiles('application-prod.yml')[0], 'application.yml');
+    assert.deepEqual(baseFileNames('application.yml'), []);
+    assert.equal(baseFileNames('application-prod.yml')[0], 'application.yml');
     const base = yml(
       'spring.kafka: { bootstrap-servers: "localhost:9092", properties: { sasl.mechanism: PLAIN } }',
     );

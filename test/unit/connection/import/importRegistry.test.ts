@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { readClientConfig } from '../../../../src/cli/clientConfig.ts';
 import { readProperties } from '../../../../src/connection/import/propertiesFile.ts';
-import { springClients } from '../../../../src/connection/import/springConfig.ts';
+import { findSpringClients } from '../../../../src/connection/import/springConfig.ts';
 
 const url = 'schema.registry.url=https://registry.example';
 
@@ -89,7 +89,7 @@ describe('import of a schema registry', () => {
   it("gives the registry of Spring's consumers to the clients of the same servers", () => {
     const lines = ['bootstrap-servers=a:1', `consumer.properties.${url}`, 'admin.bootstrap-servers=b:1'];
     const text = lines.map((line) => `spring.kafka.${line}`).join('\n');
-    const clients = springClients(readProperties({ name: 'application.properties', text }));
+    const clients = findSpringClients(readProperties({ name: 'application.properties', text }));
     assert.deepEqual(
       clients.map(({ role, settings }) => [role, settings.has('schema.registry.url')]),
       [

@@ -1,12 +1,12 @@
 /** Placeholders: where their values come from, and which are asked for. */
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: the placeholders of Spring look like those of JavaScript.
 import assert from 'node:assert/strict';
-import { lookUp, resolvePlaceholders } from '../../../../src/connection/import/placeholders.ts';
-import type { Document } from '../../../../src/connection/import/settings.ts';
+import { lookUpPlaceholder, resolvePlaceholders } from '../../../../src/connection/import/placeholders.ts';
+import type { ConfigDocument } from '../../../../src/connection/import/settings.ts';
 
 const none = new Map<string, string>();
 
-function written(settings: Readonly<Record<string, string>>): Document {
+function written(settings: Readonly<Record<string, string>>): ConfigDocument {
   return new Map(Object.entries(settings).map(([key, text]) => [key, { text, where: '' }]));
 }
 
@@ -48,7 +48,7 @@ describe('a placeholder', () => {
   it('is looked up where Spring does: typed, environment, file', () => {
     const environment = { KAFKA_USER: 'env', HOME_SERVER: 'relaxed' };
     const file = written({ KAFKA_USER: 'file', 'app.kafka': 'own' });
-    const look = (name: string, typed = none) => lookUp(name, { typed, environment, file });
+    const look = (name: string, typed = none) => lookUpPlaceholder(name, { typed, environment, file });
     assert.equal(look('KAFKA_USER'), 'env');
     assert.equal(look('home.server'), 'relaxed');
     assert.equal(look('app.kafka'), 'own');
@@ -60,7 +60,7 @@ describe('a placeholder', () => {
   it('in lower case with dashes is also known by its relaxed names', () => {
     const environment = { DEMO_ITEMPRICE: '1', DEMO_OLD_WAY: '2' };
     const file = written({ 'demo.netPrice': '3', 'demo.item-price': '4' });
-    const look = (name: string) => lookUp(name, { typed: none, environment, file });
+    const look = (name: string) => lookUpPlaceholder(name, { typed: none, environment, file });
     assert.deepEqual(['demo.item-price', 'demo.old-way', 'demo.net-price'].map(look), ['1', '2', '3']);
     assert.equal(look('demo.net_price'), undefined);
   });

@@ -1,6 +1,6 @@
 /** Settings without the places where they stand. */
-import type { Document, Settings } from '../../../../src/connection/import/settings.ts';
+import type { ClientSettings, ConfigDocument } from '../../../../src/connection/import/settings.ts';
 
-export function textsOf(document: Document): Settings {
+export function textsOf(document: ConfigDocument): ClientSettings {
   return new Map([...document].map(([key, { text }]) => [key, text]));
 }

@@ -6,7 +6,7 @@ import {
 } from '../../../../src/dashboard/messages/exportRecords.ts';
 import type { MessagesActionResult } from '../../../../src/dashboard/messages/messagesProtocol.ts';
 import { runExport } from '../../../../src/dashboard/messages/runExport.ts';
-import { cell, writeCsvRow } from '../../../../src/messages/csvRow.ts';
+import { toCsvCell, writeCsvRow } from '../../../../src/messages/csvRow.ts';
 import { record } from './story.ts';
 
 const at = { timestamp: Date.UTC(2026, 10, 22, 5, 7, 21, 47) };
@@ -59,9 +59,9 @@ describe('an export', () => {
       '2026-11-22T05:07:21.047Z,0,5,"a""b","x,\ny","{""h"":""1""}",8',
     );
     for (const text of ['=1+1', '+1', '-1', '@x', '\t=1', '\r=1']) {
-      assert.equal(cell(text), `"'${text}"`);
+      assert.equal(toCsvCell(text), `"'${text}"`);
     }
-    assert.equal(cell('a=1'), '"a=1"');
+    assert.equal(toCsvCell('a=1'), '"a=1"');
     assert.equal(
       writeCsvRow(record(5, { ...at, key: null, value: null })),
       '2026-11-22T05:07:21.047Z,0,5,,,,0',

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { HistogramSampler } from '../../../../src/dashboard/messages/histogramSampler.ts';
-import { bordersOf, countsOf, stepFor } from '../../../../src/messages/buckets.ts';
+import { bucketBoundaries, chooseBucketMs, countPerBucket } from '../../../../src/messages/buckets.ts';
 import { FakeCluster } from '../fakeCluster.ts';
 import { record } from './story.ts';
 
@@ -9,14 +9,14 @@ const question = { topic: 'orders', partitions: [0, 1], range: null, live: true,
 
 describe('records over time', () => {
   it('are counted in steps a person would choose, at most about sixty', () => {
-    assert.equal(stepFor({ from: 0, until: 5 * 60_000 }), 5_000);
-    assert.equal(stepFor({ from: 0, until: 20_000 }), 1_000);
-    assert.equal(stepFor({ from: 0, until: 7 * 86_400_000 }), 3 * 3_600_000);
+    assert.equal(chooseBucketMs({ from: 0, until: 5 * 60_000 }), 5_000);
+    assert.equal(chooseBucketMs({ from: 0, until: 20_000 }), 1_000);
+    assert.equal(chooseBucketMs({ from: 0, until: 7 * 86_400_000 }), 3 * 3_600_000);
     for (const span of [1, 59_999, 3_600_000, 86_400_000, 3e11, 1.7e15]) {
       const range = { from: 123, until: 123 + span };
-      assert.ok(bordersOf(range, stepFor(range)).length <= 63, String(span));
+      assert.ok(bucketBoundaries(range, chooseBucketMs(range)).length <= 63, String(span));
     }
-    assert.deepEqual(bordersOf({ from: 1_500, until: 3_200 }, 1_000), [1_000, 2_000, 3_000, 4_000]);
+    assert.deepEqual(bucketBoundaries({ from: 1_500, until: 3_200 }, 1_000), [1_000, 2_000, 3_000, 4_000]);
   });
 
   it('are what lies between the offsets of two borders, of all partitions', () => {
@@ -31,7 +31,7 @@ describe('records over time', () => {
         [1, 6],
       ]),
     ];
-    assert.deepEqual(countsOf(borders, [0, 1]), [3, 4]);
+    assert.deepEqual(countPerBucket(borders, [0, 1]), [3, 4]);
   });
 
   it('are counted without reading; what is past is asked for once', async () => {

@@ -35,7 +35,7 @@ describe('the records of a reading', () => {
     await few.add([0, 1, 2, 3, 4].map((offset) => record(offset)));
     assert.deepEqual(offsetsOf(few.list.all), [2, 3, 4]);
     assert.equal(few.read, 5);
-    assert.equal(few.list.byBytes, false);
+    assert.equal(few.list.evictedBySize, false);
     const small = new RecordStore({ records: 100, bytes: 5_000 }, undefined);
     await small.add([
       record(0),
@@ -43,7 +43,7 @@ describe('the records of a reading', () => {
       record(2, { value: 'x'.repeat(9_000) }),
     ]);
     assert.deepEqual(offsetsOf(small.list.all), [2]);
-    assert.equal(small.list.byBytes, true);
+    assert.equal(small.list.evictedBySize, true);
     assert.equal(small.isFull, true);
   });
 

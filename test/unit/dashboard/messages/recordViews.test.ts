@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { previewBytes, toRecordDetail, toRecordRow } from '../../../../src/dashboard/messages/recordViews.ts';
-import { hexOf, isReadable, wholeCharacters } from '../../../../src/messages/bytes.ts';
+import { formatHex, isReadableText, trimPartialCharacter } from '../../../../src/messages/bytes.ts';
 import { record } from './story.ts';
 
 describe('a record as it is shown', () => {
@@ -23,18 +23,18 @@ describe('a record as it is shown', () => {
   });
 
   it('knows text by its bytes, wherever a long value is cut', () => {
-    assert.equal(isReadable(Buffer.from('김민준\n\ttext')), true);
-    assert.equal(isReadable(Buffer.from([0xc3])), true, 'the beginning of a character at the very end');
-    assert.equal(isReadable(Buffer.from([0xc3, 0x28])), false);
-    assert.equal(isReadable(Buffer.from('a\0b')), false);
+    assert.equal(isReadableText(Buffer.from('김민준\n\ttext')), true);
+    assert.equal(isReadableText(Buffer.from([0xc3])), true, 'the beginning of a character at the very end');
+    assert.equal(isReadableText(Buffer.from([0xc3, 0x28])), false);
+    assert.equal(isReadableText(Buffer.from('a\0b')), false);
     const korean = Buffer.from('김'.repeat(30_000));
-    assert.equal(isReadable(korean), true);
+    assert.equal(isReadableText(korean), true);
     for (const cut of [1, 2, 3, 4, 5, 6]) {
       assert.doesNotThrow(() =>
-        new TextDecoder('utf-8', { fatal: true }).decode(wholeCharacters(korean.subarray(0, cut))),
+        new TextDecoder('utf-8', { fatal: true }).decode(trimPartialCharacter(korean.subarray(0, cut))),
       );
     }
-    assert.equal(hexOf(Buffer.from([0, 255]), 9), '00 ff');
+    assert.equal(formatHex(Buffer.from([0, 255]), 9), '00 ff');
   });
 
   it('sends 256 KB of a huge value, and the rest when it is asked for', () => {
