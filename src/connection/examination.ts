@@ -1,6 +1,6 @@
 /**
- * A test of an added cluster: what is needed from this machine first, then what the doctor finds. It knows no
- * VS Code.
+ * Tests the connection to a saved cluster: it loads the local files and secrets, then diagnoses the brokers
+ * and the registry. It does not depend on VS Code.
  */
 import { errorMessage } from '../base/errors.ts';
 import { type CertificateFinding, type ConnectionFinding, diagnose } from '../client/doctor.ts';
@@ -16,10 +16,10 @@ export type ConnectionTestResult =
   | CertificateResult
   | { readonly kind: 'registry'; readonly subjects: number }
   | { readonly kind: 'registryFailed'; readonly reason: string }
-  /** Not the cluster's fault: the editor does not give its secrets, for example. */
+  /** A local failure that is unrelated to the cluster, such as an error from the editor's secret storage. */
   | { readonly kind: 'notTested'; readonly reason: string };
 
-/** @param loadProfile makes the profile; it may throw. Never throws itself. */
+/** Never throws. An error from `loadProfile` becomes a result. */
 export async function testCluster(
   loadProfile: () => Promise<ClusterProfile>,
   runDiagnosis: typeof diagnose = diagnose,

@@ -1,12 +1,12 @@
 /**
- * What went wrong between a `.kafka` file and a cluster, in a sentence that says what to do next.
- * Pure: the words come through the localizer that is handed in, and nothing is shown here.
+ * Converts a Kafka error from running a `.kafka` file to a localized message with a suggested fix. The caller
+ * displays it.
  */
 
 import type { Localizer } from '../base/localizer.ts';
 import type { KafkaError } from '../client/errors.ts';
 
-/** What the user can do about it with one press. */
+/** The quick action to offer with the message. */
 export type FailureRemedy = 'createTopic' | 'cluster' | 'none';
 
 export interface ClusterFailure {

@@ -1,6 +1,6 @@
 /**
- * A cluster's schema registry as a draft of its own, so that the questions about logins and certificates
- * serve both. Pure.
+ * Presents a cluster's schema registry as a `ClusterDraft`, so that the same login and certificate prompts
+ * work for both.
  */
 
 import type { ClusterDraft } from './clusterDraft.ts';
@@ -14,7 +14,8 @@ import {
 } from './savedRegistry.ts';
 
 /**
- * A user and password are asked for as for PLAIN, a token as for OAUTHBEARER. Without a registry nothing is.
+ * Basic authentication maps to PLAIN, and bearer authentication to OAUTHBEARER. Without a registry, nothing
+ * is prompted for.
  */
 export function toRegistryDraft({ saved, secrets, stored }: ClusterDraft): ClusterDraft {
   const { id, name, readOnly, bootstrapServers, schemaRegistry: registry } = saved;
@@ -31,7 +32,7 @@ export function toRegistryDraft({ saved, secrets, stored }: ClusterDraft): Clust
   };
 }
 
-/** The cluster's draft with what was answered about its `toRegistryDraft`. */
+/** Applies the changes from a registry draft to the cluster's draft. */
 export function withRegistryDraft(draft: ClusterDraft, changes: Partial<ClusterDraft>): ClusterDraft {
   const { saved, secrets } = { ...toRegistryDraft(draft), ...changes };
   const { id, name, readOnly, bootstrapServers, protocol, mechanism, ...registry } = saved;
@@ -43,9 +44,7 @@ export function withRegistryDraft(draft: ClusterDraft, changes: Partial<ClusterD
   };
 }
 
-/**
- * A login in the URL moves to the secrets. Without a URL the registry is given up, and its secrets with it.
- */
+/** Moves credentials in the URL to the secrets. Without a URL, the registry and its secrets are removed. */
 export function withRegistryUrl(draft: ClusterDraft, text: string): ClusterDraft {
   const { schemaRegistry: previous, ...saved } = draft.saved;
   const { url, login } = parseRegistryUrl(text) ?? {};

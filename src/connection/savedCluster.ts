@@ -1,6 +1,6 @@
 /**
- * A cluster that the user has added: what is kept of it in the open, which secrets go with it, and the
- * profile that both make. Pure but for the files of certificates, which `readFile` reads.
+ * A cluster that the user added: its stored settings, its secrets, and the profile that is built from both.
+ * The only I/O is reading certificate files through `readFile`.
  */
 
 import { parseMskRegion } from '../client/auth/mskLogin.ts';
@@ -26,53 +26,60 @@ export const saslMechanisms = [
 ] as const;
 export type SaslMechanism = (typeof saslMechanisms)[number];
 
-/** Kept in the open: nothing here may be secret. */
+/** Stored unencrypted, so it must not contain secrets. */
 export interface SavedCluster extends SavedAccess {
   readonly id: string;
   readonly name: string;
   readonly bootstrapServers: readonly string[];
   readonly readOnly: boolean;
-  /** The machine that its files and 127.0.0.1 are of, as `savedPlace.ts` names it. Older ones do not tell. */
+  /**
+   * The machine that the file paths and 127.0.0.1 refer to (see `savedLocation.ts`). Missing in older
+   * entries.
+   */
   readonly savedIn?: string;
   readonly protocol: SecurityProtocol;
-  /** With SASL. */
+  /** Used only with SASL. */
   readonly mechanism?: SaslMechanism;
-  /** What the broker is told beside the token, e.g. `logicalCluster`. */
+  /** SASL extensions that are sent with the token, e.g. `logicalCluster`. */
   readonly extensions?: Readonly<Record<string, string>>;
   /**
-   * AWS_MSK_IAM: the keys are among the secrets, or a profile has them; else they are those of the
+   * For AWS_MSK_IAM, true if the keys are stored as secrets. Otherwise, they come from `awsProfile` or the
    * environment.
    */
   readonly hasAwsKeys?: boolean;
   readonly awsProfile?: string;
-  /** Where the names of the bootstrap servers do not tell it. */
+  /** Used if the bootstrap server names do not contain a region. */
   readonly awsRegion?: string;
   readonly schemaRegistry?: SavedRegistry;
 }
 
-/** The login and the certificates, of brokers or of a schema registry. */
+/** The login and certificate settings of brokers or a schema registry. */
 export interface SavedAccess {
   readonly username?: string;
-  /** OAUTHBEARER by client credentials; without it the token itself is kept as a secret. */
+  /**
+   * The endpoint for OAUTHBEARER with client credentials. Without it, the token itself is stored as a secret.
+   */
   readonly tokenEndpoint?: string;
   readonly clientId?: string;
   readonly scope?: string;
-  /** Kafka's `sasl.oauthbearer.header.urlencode`. Clusters that were saved without it are used to true. */
+  /**
+   * Kafka's `sasl.oauthbearer.header.urlencode`. It defaults to true for clusters that were saved without it.
+   */
   readonly headerUrlencode?: boolean;
-  /** Paths of PEM files, read anew at each connection. */
+  /** Paths of PEM files, which are read again for each connection. */
   readonly caFile?: string;
   readonly certFile?: string;
   readonly keyFile?: string;
-  /** PEM texts, where an import brought no files. A certificate is no secret. */
+  /** PEM text from an import that had no files. Certificates are not secret. */
   readonly ca?: string;
   readonly cert?: string;
-  /** The name the certificate must have, where it is not the broker's address. */
+  /** The name expected in the certificate, if it differs from the broker's address. */
   readonly serverName?: string;
-  /** Kafka's empty `ssl.endpoint.identification.algorithm`. */
+  /** Skips host name verification, like an empty `ssl.endpoint.identification.algorithm` in Kafka. */
   readonly anyName?: boolean;
 }
 
-/** Kept in the editor's secret storage, and nowhere else. */
+/** Stored only in the editor's secret storage. */
 export interface ClusterSecrets extends RegistrySecrets {
   readonly password?: string;
   readonly token?: string;
@@ -80,21 +87,18 @@ export interface ClusterSecrets extends RegistrySecrets {
   readonly accessKeyId?: string;
   readonly secretAccessKey?: string;
   readonly sessionToken?: string;
-  /** The private key as a PEM text, where an import brought no file. */
+  /** The private key as PEM text, from an import that had no file. */
   readonly key?: string;
-  /** Of the private key. */
+  /** The passphrase of the private key. */
   readonly passphrase?: string;
 }
 
 export type SecretField = keyof ClusterSecrets;
 
-/**
- * What was answered about secrets: a text is stored, `null` forgets what is stored, the others stay as they
- * are.
- */
+/** Changes to secrets. A string is stored, `null` deletes the secret, and missing fields are unchanged. */
 export type SecretChanges = { readonly [Field in SecretField]?: string | null };
 
-/** What is to be stored from now on. */
+/** Applies the changes and returns the secrets to store. */
 export function mergeSecrets(stored: ClusterSecrets, changes: SecretChanges): ClusterSecrets {
   const all = Object.entries({ ...stored, ...changes });
   return Object.fromEntries(all.filter(([, value]) => typeof value === 'string' && value !== ''));
@@ -108,12 +112,12 @@ export function usesSasl({ protocol }: Pick<SavedCluster, 'protocol'>): boolean 
   return protocol.startsWith('SASL');
 }
 
-/** Where the brokers of Amazon MSK are, as far as is known. */
+/** Returns the region in the bootstrap server names, or else the configured one. */
 export function resolveAwsRegion({ bootstrapServers, awsRegion }: SavedCluster): string | undefined {
   return bootstrapServers.map(parseMskRegion).find((region) => region !== undefined) ?? awsRegion;
 }
 
-/** @throws what `readFile` throws for a file of the brokers that cannot be read */
+/** @throws the error of `readFile` if a certificate or key file for the brokers is unreadable */
 export async function buildClusterProfile(
   saved: SavedCluster,
   secrets: ClusterSecrets,
@@ -146,7 +150,7 @@ async function buildRegistryProfile(
   };
 }
 
-/** The brokers can be used without the registry. */
+/** An unreadable registry file is not fatal, because the brokers work without the registry. */
 function toTlsProblem({
   path = 'a PEM file',
   code,
@@ -211,11 +215,11 @@ function buildIamOptions(saved: SavedCluster, secrets: ClusterSecrets): IamOptio
 }
 
 /**
- * The bootstrap servers of a text such as `kafka-1:9092, [::1]:9093`: hosts with ports, separated by commas.
- * @returns undefined when one of them is not
+ * Parses comma-separated `host:port` addresses, such as `kafka-1:9092, [::1]:9093`.
+ * @returns undefined if the list is empty or any address is invalid
  */
 export function parseServers(text: string): readonly string[] | undefined {
-  // Kafka's clients pass over what is empty, as behind the last comma.
+  // Like Kafka's clients, this skips empty entries, such as after a trailing comma.
   const servers = text.split(',').flatMap((server) => server.trim() || []);
   const areValid = servers.every((server) => {
     const [, port] = /^(?:\[[0-9a-fA-F:]+\]|[^\s:/@]+):(\d{1,5})$/.exec(server) ?? [];

@@ -1,6 +1,6 @@
 /**
- * Where a cluster was saved: local and remote windows have one list, but each machine has its own files and
- * its own 127.0.0.1. Pure.
+ * Tracks the machine on which a cluster was saved. Local and remote windows share one cluster list, but file
+ * paths and 127.0.0.1 differ between machines.
  */
 import type { Localizer } from '../base/localizer.ts';
 import type { SavedCluster } from './savedCluster.ts';
@@ -8,11 +8,11 @@ import type { SavedCluster } from './savedCluster.ts';
 const local = 'local';
 
 /**
- * Names the place that a window works in, as it is kept with a cluster.
- * @param remoteName what VS Code calls the kind of remote, or the address of a workbench in a browser;
- * undefined in a local window
- * @param machine tells one host from another. Containers change their name whenever they are built, and
- * Windows has one Linux
+ * Returns the location of a window, as it is stored with a cluster.
+ * @param remoteName VS Code's remote name, or the address of a browser workbench. Undefined in a local
+ * window.
+ * @param machine the host name. It is not used for containers, whose names change with each build, or for
+ * WSL.
  */
 export function windowLocation(remoteName: string | undefined, machine: string): string {
   if (remoteName === undefined) return local;
@@ -20,8 +20,8 @@ export function windowLocation(remoteName: string | undefined, machine: string):
 }
 
 /**
- * What to know of a cluster that was saved elsewhere; undefined where that makes no difference, and for those
- * that do not tell.
+ * Returns a warning for a cluster that was saved on another machine. Returns undefined if that does not
+ * matter or the machine is unknown.
  */
 export function formatSavedElsewhere(
   saved: SavedCluster,

@@ -1,22 +1,19 @@
-/**
- * The schema registry of a cluster that the user has added: what is kept of it in the open, and how its URL
- * is read. Pure.
- */
+/** The stored settings of a saved cluster's schema registry, and the parser for its URL. */
 import { unescape as unescapeUrl } from 'node:querystring';
 import type { SavedAccess, SecretChanges, SecretField } from './savedCluster.ts';
 
-/** Kept in the open: nothing here may be secret. */
+/** Stored unencrypted, so it must not contain secrets. */
 export interface SavedRegistry extends SavedAccess {
   readonly url: string;
   readonly auth?: 'basic' | 'bearer' | undefined;
-  /** What Confluent Cloud requires beside a token. */
+  /** Confluent Cloud requires these in addition to a token. */
   readonly logicalCluster?: string;
   readonly identityPool?: string;
-  /** Apicurio 2 writes ids of 8 bytes. */
+  /** Apicurio 2 writes 8-byte schema IDs. */
   readonly idBytes?: 8 | undefined;
 }
 
-/** They are stored among the cluster's secrets, as `registry.password` and so on. */
+/** These are stored with the cluster's secrets under a prefix, such as `registry.password`. */
 export const registrySecretFields = ['password', 'token', 'clientSecret', 'key', 'passphrase'] as const;
 export type RegistrySecrets = {
   readonly [Field in (typeof registrySecretFields)[number] as `registry.${Field}`]?: string;
@@ -24,7 +21,7 @@ export type RegistrySecrets = {
 
 type Secrets<Value> = { readonly [Field in SecretField]?: Value };
 
-/** The registry's secrets among the cluster's, by their plain names. */
+/** Returns the registry's secrets without their `registry.` prefix. */
 export function pickRegistrySecrets<Value>(all: Secrets<Value>): Secrets<Value> {
   const entries = registrySecretFields.map((field) => [field, all[`registry.${field}`]]);
   return Object.fromEntries(entries.filter(([, value]) => value !== undefined));
@@ -35,16 +32,16 @@ export function asRegistrySecrets(changes: SecretChanges): SecretChanges {
 }
 
 export interface RegistryAddress {
-  /** Without credentials and without a slash at its end. */
+  /** The URL without credentials or a trailing slash. */
   readonly url: string;
   readonly login?: { readonly username: string; readonly password: string };
 }
 
-/** `user:password@` is taken out of the URL. Undefined when the text is no URL of HTTP or HTTPS. */
+/** Splits `user:password@` from the URL. Returns undefined unless the text is an HTTP or HTTPS URL. */
 export function parseRegistryUrl(text: string): RegistryAddress | undefined {
   if (!/^\s*https?:\/\//i.test(text) || !URL.canParse(text)) return undefined;
   const { origin, pathname, search, hash, username, password } = new URL(text);
-  // A password with a slash in it would otherwise be kept as a path.
+  // A password that contains a slash would otherwise be stored as part of the path.
   if (`${pathname}${search}${hash}`.includes('@')) return undefined;
   const url = origin + pathname.replace(/\/+$/, '');
   return username === ''

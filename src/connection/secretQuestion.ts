@@ -1,16 +1,16 @@
 /**
- * How a secret is asked for: what is stored can be kept, changed, and given up where it need not be. Pure.
+ * Chooses how to prompt for a secret. A stored secret can be kept, changed or, if it is optional, removed.
  */
 import type { SecretChanges, SecretField } from './savedCluster.ts';
 
 export type SecretPrompt =
   | { readonly kind: 'text'; readonly value: string; readonly mayBeEmpty: boolean }
-  /** Something is stored: which of these is to happen with it? */
+  /** A secret is stored, so the user chooses what to do with it. */
   | { readonly kind: 'choice'; readonly mayForget: boolean };
 
 /**
- * @param isRequired nobody logs in without it
- * @param isStored from before these questions
+ * @param isRequired true if the login needs the secret
+ * @param isStored true if the secret was stored before this edit
  */
 export function chooseSecretPrompt(
   changes: SecretChanges,
@@ -24,7 +24,7 @@ export function chooseSecretPrompt(
     : { kind: 'text', value: typed ?? '', mayBeEmpty: !isRequired };
 }
 
-/** An empty text says that there is no such secret. */
+/** An empty text removes the secret. */
 export function withSecret(changes: SecretChanges, field: SecretField, text: string): SecretChanges {
   return { ...changes, [field]: text === '' ? null : text };
 }

@@ -1,4 +1,4 @@
-/** Stretches of time for a histogram, of a length that a person would choose. Pure. */
+/** Divides a time range into histogram buckets of a round duration. */
 
 export interface TimeRange {
   /** Milliseconds since the epoch. */
@@ -20,7 +20,7 @@ const steps = [
   ...[1, 2, 7, 14, 30, 90, 365, 3_650].map((count) => count * day),
 ];
 
-/** The shortest length (ms) with which a range is no longer than 60 buckets. */
+/** Returns the shortest duration that covers the range with at most 60 buckets. */
 export function chooseBucketMs({ from, until }: TimeRange): number {
   const length = until - from;
   const century = 36_500 * day;
@@ -29,14 +29,14 @@ export function chooseBucketMs({ from, until }: TimeRange): number {
   );
 }
 
-/** Where buckets begin, multiples of the step, and last where the range has ended. */
+/** Returns the start of each bucket, followed by the end of the last one. All are multiples of `step`. */
 export function bucketBoundaries({ from, until }: TimeRange, step: number): readonly number[] {
   const first = Math.floor(from / step);
   const last = Math.max(first + 1, Math.ceil(until / step));
   return Array.from({ length: last - first + 1 }, (_, index) => (first + index) * step);
 }
 
-/** Records between one border and the next, from the offsets that each partition has there. */
+/** Counts the records in each bucket, from the partitions' offsets at each boundary. */
 export function countPerBucket(
   boundaries: readonly ReadonlyMap<number, number>[],
   partitions: Iterable<number>,

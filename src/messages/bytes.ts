@@ -1,19 +1,24 @@
-/** Bytes of keys, values and headers as something to read or to search. Pure. */
+/** Converts the bytes of keys, values and headers to text for display and search. */
 import { isUtf8 } from 'node:buffer';
 
-/** Bytes that are looked at to find out whether a long value is text. */
+/** Only this many bytes of a long value are checked to decide whether it is text. */
 const maxExaminedBytes = 64 * 1024;
-/** Control characters that no text has; tab, line feed, form feed and carriage return it has. */
+/**
+ * Control characters that indicate binary data. Tab, line feed, form feed, carriage return and escape are
+ * allowed.
+ */
 // biome-ignore lint/suspicious/noControlCharactersInRegex: these are what is looked for
 const controlCharacters = /[\0-\x08\x0b\x0e-\x1a\x1c-\x1f]/;
 
-/** True for UTF-8 that a person can read. */
+/** Returns true for UTF-8 without such control characters. */
 export function isReadableText(bytes: Uint8Array): boolean {
   const part = trimPartialCharacter(bytes.subarray(0, maxExaminedBytes));
   return isUtf8(part) && !controlCharacters.test(decodeUtf8(part));
 }
 
-/** The text of bytes that are one, and that come back from it as they are; undefined for any others. */
+/**
+ * Returns the text if the bytes are readable and encode back to the same bytes. Otherwise returns undefined.
+ */
 export function decodeLosslessText(bytes: Uint8Array): string | undefined {
   if (!isUtf8(bytes)) return undefined;
   const text = decodeUtf8(bytes);
@@ -24,7 +29,7 @@ export function decodeUtf8(bytes: Uint8Array): string {
   return asBuffer(bytes).toString('utf8');
 }
 
-/** `00 1f …`, at most so many bytes of it. */
+/** Formats at most `maxBytes` bytes as in `00 1f …`. */
 export function formatHex(bytes: Uint8Array, maxBytes: number): string {
   const shown = asBuffer(bytes.subarray(0, maxBytes))
     .toString('hex')
@@ -32,7 +37,7 @@ export function formatHex(bytes: Uint8Array, maxBytes: number): string {
   return bytes.length > maxBytes ? `${shown} …` : shown;
 }
 
-/** The bytes without the pieces of a character that was cut at their end. */
+/** Removes an incomplete UTF-8 character from the end. */
 export function trimPartialCharacter(bytes: Uint8Array): Uint8Array {
   const last = bytes.length - 1;
   for (let back = 0; back < 4 && back <= last; back++) {

@@ -1,6 +1,6 @@
 /**
- * An expression taken apart at its `&&`, to say which part is false of a message, and what the message has
- * there. Pure.
+ * Splits an expression at its top-level `&&`, to report which condition a message fails and what its values
+ * are.
  */
 import { compileExpression, compileSelector, parseExpression } from './expression.ts';
 import { type CelNode, childNodes, rootVariable } from './expressionTree.ts';
@@ -10,11 +10,11 @@ import type { StoredRecord } from './message.ts';
 export interface ExpressionCondition {
   readonly text: string;
   readonly test: RecordTest;
-  /** What it reads of a message, as it is written: `value.status`. */
+  /** The message fields that the condition reads, as written, such as `value.status`. */
   readonly fields: readonly string[];
 }
 
-/** All of them are true where the expression is. */
+/** The expression is true exactly if all conditions are true. */
 export function compileConditions(
   expression: string,
 ): { readonly conditions: readonly ExpressionCondition[] } | { readonly error: FilterError } {
@@ -31,7 +31,10 @@ export function compileConditions(
   return { conditions };
 }
 
-/** As JSON; undefined for what only has a meaning inside the condition, such as the variable of a loop. */
+/**
+ * Returns the field's value as JSON. Returns undefined for a name that exists only inside the condition, such
+ * as a loop variable.
+ */
 export function formatFieldValue(field: string, record: StoredRecord): string | undefined {
   const part = compileSelector(field);
   if ('error' in part) return undefined;
@@ -41,8 +44,8 @@ export function formatFieldValue(field: string, record: StoredRecord): string | 
 }
 
 /**
- * The tree's places leave out parentheses. An `&&` is at the top when the text before it is an expression by
- * itself.
+ * Splits the text, because AST ranges exclude parentheses. An `&&` is top-level if the text before it is a
+ * complete expression.
  */
 function splitAtAnd(expression: string): readonly string[] {
   for (const { index } of expression.matchAll(/&&/g)) {

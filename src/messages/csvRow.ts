@@ -1,6 +1,6 @@
 /**
- * A message as a row of CSV, and back, byte for byte: for spreadsheets, which must not take a text for a
- * formula. No quotes are null, and empty ones an empty text. Other bytes than text are `{"base64":"…"}`.
+ * Converts messages to CSV rows and back without loss. Text is escaped so that spreadsheets do not run it as
+ * a formula. An empty cell is null, `""` is an empty string, and binary data is `{"base64":"…"}`.
  */
 import { decodeLosslessText } from './bytes.ts';
 import type { CsvCell, CsvRow } from './csvText.ts';
@@ -15,7 +15,7 @@ type CsvRecord = Pick<
   'timestamp' | 'partition' | 'offset' | 'key' | 'value' | 'headers' | 'size'
 >;
 
-/** Without a line end. */
+/** The result has no line ending. */
 export function writeCsvRow({ timestamp, partition, offset, key, value, headers, size }: CsvRecord): string {
   const headersCell = headers.length === 0 ? '' : toCsvCell(formatHeaders(headers));
   return [
@@ -29,7 +29,7 @@ export function writeCsvRow({ timestamp, partition, offset, key, value, headers,
   ].join(',');
 }
 
-/** With JSON for what was decoded, and its bytes in two more cells. */
+/** Writes a decoded key or value as JSON, and its original bytes in two extra cells. */
 export function writeDecodedCsvRow(record: StoredRecord): string {
   const row = { ...record };
   const exact = { key: '', value: '' };
@@ -52,14 +52,14 @@ export function formatIsoTime(timestamp: number): string {
 function bytesCell(bytes: Uint8Array | null): string {
   if (bytes === null) return '';
   const text = decodeLosslessText(bytes);
-  // A carriage return alone is a line end of old Macs, and does not survive the reading of a file.
+  // A lone carriage return counts as a line ending and would be lost when the file is read.
   if (text !== undefined && !/\r(?!\n)/.test(text)) return toCsvCell(text);
   return quotedCell(base64Json(bytes));
 }
 
 /**
- * An object, unless that would lose a name or the order. V8 of Node 24 takes `"\t"` for `"\\"` as a name, and
- * only as a name.
+ * Writes an object, or a list of pairs if an object would lose a name or the order. Names with escapes also
+ * need the list, because V8 in Node 24 can parse the key `"\t"` as `"\\"`.
  */
 function formatHeaders(headers: readonly RecordHeader[]): string {
   const names = headers.map(({ key }) => toJsonString(key));
@@ -71,12 +71,13 @@ function formatHeaders(headers: readonly RecordHeader[]): string {
   return isObject ? `{${entries.join(',')}}` : `[${entries.join(',')}]`;
 }
 
-/** What a spreadsheet takes for a formula (OWASP, "CSV Injection"), and what this file takes for bytes. */
+/**
+ * Matches text that a spreadsheet would run as a formula (OWASP, "CSV Injection"), or that this module would
+ * read as base64.
+ */
 const needsEscape = /^'*(?:[=+\-@\t\r\n\uff0b\uff0d\uff1d\uff20]|\{"base64":)/;
 
-/**
- * In quotes; an empty text, too, so that it differs from none. An apostrophe before it keeps a text a text.
- */
+/** Always adds quotes, so an empty string differs from null. A leading apostrophe escapes special text. */
 export function toCsvCell(text: string): string {
   return quotedCell(needsEscape.test(text) ? `'${text}` : text);
 }
@@ -86,8 +87,8 @@ function quotedCell(text: string): string {
 }
 
 /**
- * Reads rows below a head that names the columns, in any order and case; undefined when `value` is none of
- * them.
+ * Creates a row parser from the header, whose columns can have any order and case. Returns undefined if there
+ * is no `value` column.
  */
 export function createCsvRowReader(
   header: readonly CsvCell[],
@@ -120,7 +121,7 @@ function parseBytesCell(csvCell: CsvCell | undefined): unknown {
   return needsEscape.test(csvCell.text) ? csvCell.text.replace(/^'/, '') : csvCell.text;
 }
 
-/** A spreadsheet may have put quotes around it. */
+/** Ignores quotes, which a spreadsheet may have added. */
 function parseScalarCell(csvCell: CsvCell | undefined): unknown {
   const text = csvCell?.text.trim() ?? '';
   if (text === '') return undefined;

@@ -1,6 +1,6 @@
 /**
- * Reads CSV as spreadsheets write it: commas, semicolons or tabs between cells, line breaks and doubled
- * quotes in quoted ones. Pure.
+ * Parses CSV as spreadsheets write it. Cells are separated by commas, semicolons or tabs, and quoted cells
+ * can contain line breaks and doubled quotes.
  */
 
 export interface CsvCell {
@@ -9,14 +9,14 @@ export interface CsvCell {
 }
 
 export interface CsvRow {
-  /** Where it begins, from 1. */
+  /** The first line of the row, starting at 1. */
   readonly line: number;
   readonly cells: readonly CsvCell[];
-  /** A quote is not closed, or has text behind it. */
+  /** True if a quote is not closed or is followed by text. */
   readonly isBroken: boolean;
 }
 
-/** Row by row; empty lines are none. */
+/** Yields the rows lazily and skips empty lines. */
 export function* parseCsvRows(text: string): Generator<CsvRow> {
   const separator = /^(?:"(?:[^"]|"")*"|[^,;\t"\r\n]*)([,;\t])/.exec(text)?.[1] ?? ',';
   const cellEnd = new RegExp(`${separator}|\\r\\n|\\n|\\r|$`, 'g');
@@ -46,7 +46,7 @@ export function* parseCsvRows(text: string): Generator<CsvRow> {
   }
 }
 
-/** Behind the quote that closes; undefined when none does. */
+/** Returns the index after the closing quote, or undefined if there is none. */
 function findQuotedEnd(text: string, open: number): number | undefined {
   for (
     let position = text.indexOf('"', open + 1);

@@ -1,12 +1,12 @@
 /**
- * Dead letters: messages that an application could not process and put into a topic of their own. Which topic
- * each is from, and what is sent there again. Pure.
+ * Dead letters are messages that an application failed to process and moved to a separate topic. This module
+ * finds their original topic and builds the message to send back.
  */
 import { decodeUtf8 } from './bytes.ts';
 import type { MessageToSend, RecordHeader } from './message.ts';
 
 interface DeadLetter {
-  /** Where it lies now. */
+  /** The topic that the message is in now. */
   readonly topic: string;
   readonly key: Uint8Array | null;
   readonly value: Uint8Array | null;
@@ -16,23 +16,26 @@ interface DeadLetter {
 /** Headers that name the original topic. */
 const originalTopicHeaders: ReadonlySet<string> = new Set([
   'kafka_dlt-original-topic', // Spring Kafka
-  'kafka_original-topic', // Spring Kafka, by way of retry topics
+  'kafka_original-topic', // Spring Kafka retry topics
   'x-original-topic', // Spring Cloud Stream
   '__connect.errors.topic', // Kafka Connect
   '__streams.errors.topic', // Kafka Streams (KIP-1034)
   'dead-letter-topic', // SmallRye, as in Quarkus
 ]);
 
-/** Headers that the same frameworks add about the error. */
+/** The headers in which these frameworks describe the error. */
 const errorHeaders =
   /^(kafka_(dlt-|original-|(key-)?exception-)|springDeserializerException|x-(original-(topic|partition|offset|timestamp)|exception-)|__(connect|streams)\.errors\.|dead-letter-)/;
 
-/** How often, and since when, Spring Kafka has tried. With these it might give up at the first failure. */
+/**
+ * Spring Kafka's retry count and timestamps. If they were sent back, it could give up after the first
+ * failure.
+ */
 const retryHeaders = /^retry_topic-/;
 
 /**
- * undefined where no header tells, and for a message that lies there already. Each further failure may add
- * headers of its own, with a retry topic or a dead letter topic in them: the first are the original ones.
+ * Returns undefined if no header names a topic, or if the message is already in it. Each further failure may
+ * add headers that name a retry or dead letter topic, so the first match is used.
  */
 export function findOriginalTopic({
   topic,
@@ -50,8 +53,8 @@ export function hasErrorHeaders({ headers }: Pick<DeadLetter, 'headers'>): boole
 }
 
 /**
- * A new message with the same key and value. The key finds the partition, as for any other message of that
- * topic, and the time is now: with its old one retention might delete it at once.
+ * Creates a new message with the same key and value. The key determines the partition. The timestamp is
+ * reset, because retention could otherwise delete the message immediately.
  */
 export function toRedeliveryMessage({ key, value, headers }: DeadLetter, keepsError: boolean): MessageToSend {
   const retained = headers.filter(

@@ -1,11 +1,11 @@
-/**
- * Arithmetic of doubles and whole numbers that keeps all digits: beyond 2^53 a whole number is a bigint.
- * Pure.
- */
+/** Arithmetic on doubles and integers without loss of digits. Integers beyond 2^53 are bigints. */
 
 export type Numeric = number | bigint;
 
-/** For a double and a whole number: JSON does not tell 5 from 5.0, so that both may be whole. */
+/**
+ * The operators for one double and one integer. JSON does not distinguish 5 from 5.0, so both operands may be
+ * integers.
+ */
 export const arithmetic: Readonly<Record<string, (left: Numeric, right: Numeric) => Numeric>> = {
   '+': (left, right) => withPrecision(Number(left) + Number(right), left, right, (a, b) => a + b),
   '-': (left, right) => withPrecision(Number(left) - Number(right), left, right, (a, b) => a - b),
@@ -14,7 +14,7 @@ export const arithmetic: Readonly<Record<string, (left: Numeric, right: Numeric)
   '/': (left, right) => Number(left) / Number(right),
 };
 
-/** What doubles give, unless a whole number is in it that is too long for them. */
+/** Returns the double result, unless the operands are integers and a value is too large for a double. */
 function withPrecision(
   result: number,
   left: Numeric,

@@ -1,7 +1,6 @@
 /**
- * Expressions over a record in CEL, the Common Expression Language:
- * `value.amount > 30000 && headers.source == "app"`. CEL has no loops but over lists there are, and no way
- * out of itself.
+ * Compiles filter expressions in CEL, the Common Expression Language:
+ * `value.amount > 30000 && headers.source == "app"`. CEL is sandboxed and can only loop over existing lists.
  */
 
 import { Environment } from '@marcbachmann/cel-js';
@@ -30,7 +29,9 @@ export function compileExpression(
     : { error: { kind: 'result', detail: type } };
 }
 
-/** Works out anything of a record, such as `value.orderId`; null where it cannot. */
+/**
+ * Compiles an expression of any type, such as `value.orderId`. `read` returns null if the evaluation fails.
+ */
 export function compileSelector(
   text: string,
 ): { readonly read: (record: StoredRecord) => unknown } | { readonly error: FilterError } {
@@ -48,13 +49,16 @@ export function compileSelector(
   return { read };
 }
 
-/** The tree as it is written. @throws for what does not compile */
+/**
+ * Returns the unmodified AST.
+ * @throws if the text cannot be parsed
+ */
 export function parseExpression(text: string): CelNode {
   return environment.parse(text).ast as unknown as CelNode;
 }
 
 interface CompiledExpression {
-  /** As the library calls it; `dyn` where only a message tells. */
+  /** The CEL type name. It is `dyn` if the type depends on the message. */
   readonly type: string;
   readonly evaluate: (record: StoredRecord) => unknown;
 }
@@ -72,7 +76,10 @@ function compile(text: string): CompiledExpression | { readonly error: FilterErr
   }
 }
 
-/** Begins with plain JSON; once a message needs all digits, it and those after it are read with them. */
+/**
+ * Starts with plain `JSON.parse`. Once a message needs exact numbers, it and all later messages use the exact
+ * parser.
+ */
 function createEvaluator(evaluate: (fields: RecordFields) => unknown): CompiledExpression['evaluate'] {
   let isExact = false;
   return (record) => {
@@ -89,7 +96,7 @@ function createEvaluator(evaluate: (fields: RecordFields) => unknown): CompiledE
 }
 
 function createRecordTest(text: string, evaluate: (record: StoredRecord) => unknown): RecordTest {
-  /** By the error's message: thousands of messages may have one reason. */
+  /** Cached by error message, because thousands of messages can fail for the same reason. */
   const reasons = new Map<string, EvaluationFailure>();
   return (record) => {
     try {
@@ -158,7 +165,7 @@ function matchesPattern(text: string, pattern: string): boolean {
   return compiled.test(text);
 }
 
-/** The library's messages go on with a drawing of the place; its first line says what is wrong. */
+/** Keeps only the first line of the library's message. The other lines draw the error position. */
 function toFilterError(error: unknown): { readonly error: FilterError } {
   const message = errorMessage(error);
   return { error: { kind: 'expression', detail: message.split('\n')[0] ?? '' } };

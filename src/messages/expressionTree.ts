@@ -1,13 +1,13 @@
 /**
- * What Eddy changes in a parsed expression before the library checks it: a field that is missing is null,
- * `key` is JSON where it is used as such, and so is a decoded number in quotes a number. Two things are
- * bounded: regular expressions go through RE2, and loops do not stand in each other but over parts of parts.
+ * Rewrites a CEL AST before type checking. A missing field becomes null, `key` is parsed as JSON where it is
+ * used as JSON, and quoted numbers in decoded data become numbers. To bound the run time, regular expressions
+ * use RE2, and a nested loop must iterate over a part of an outer loop's variable.
  */
 import { isInexact, unquoteNumbers } from './json.ts';
 import { everyHeader, keyAsJson } from './recordFields.ts';
 import { WrongTypeError } from './unjudged.ts';
 
-/** A node as the library has it; `meta` and `handle` are its own, and how it goes about a node. */
+/** An AST node of the CEL library. `meta` and `handle` are library internals that evaluate the node. */
 export interface CelNode {
   readonly op: string;
   args: unknown;
@@ -19,11 +19,12 @@ export interface CelNode {
 }
 
 /**
- * Thrown where an expression uses a number that has lost digits: then it wants `RecordFields` that are exact.
+ * Thrown when an expression uses a number that has lost digits. The caller then retries with exact
+ * `RecordFields`.
  */
 export const inexactNumberError = new Error('inexact JSON');
 
-/** What an expression is worked out with: `RecordFields`, and variables of loops. */
+/** The variables of an evaluation: `RecordFields` and loop variables. */
 interface Context {
   getValue(name: string): unknown;
 }
@@ -44,8 +45,8 @@ const numberOperators: readonly string[] = ['-', '-_', '*', '/', '%'];
 const comparisons: readonly string[] = ['==', '!=', '<', '<=', '>', '>='];
 
 /**
- * @param variables of the loops that the node stands in
- * @param isAccessTarget only a part of it is used
+ * @param variables the variables of the enclosing loops
+ * @param isAccessTarget true if only a field or item of the node's value is used
  */
 export function rewriteAst(
   node: CelNode,
@@ -80,7 +81,10 @@ export function rewriteAst(
   }
 }
 
-/** `value.id > 5` and `value.id == 5` do; `value.id == "5"` sees the text, as it is shown. */
+/**
+ * True for `value.id > 5` and `value.id == 5`. In `value.id == "5"`, the field is compared as the text that
+ * is displayed.
+ */
 function expectsNumbers({ op, args }: CelNode): boolean {
   const operands = childNodes(args);
   if (['==', '!=', 'in', '+'].includes(op)) return operands.some(isNumber);
@@ -88,7 +92,7 @@ function expectsNumbers({ op, args }: CelNode): boolean {
   return !hasText && (comparisons.includes(op) || numberOperators.includes(op));
 }
 
-/** Whether it can be seen to be a number, or a list with one. */
+/** Returns true if the node is statically a number, or a list that contains one. */
 function isNumber({ op, args }: CelNode): boolean {
   if (op === 'value') return typeof args === 'number' || typeof args === 'bigint';
   if (op === 'id') return args === 'offset' || args === 'partition' || args === 'size';
@@ -134,8 +138,8 @@ function rewriteMethodCall(call: unknown[], expression: string, variables: reado
 }
 
 /**
- * Keys were texts before they were JSON, and most are: `key == "7"` and `key.startsWith("7")` go on to see
- * the text.
+ * Most keys are text, so `key == "7"` and `key.startsWith("7")` use the text. Field access, loops and
+ * comparisons with non-strings use JSON.
  */
 function useJsonKey({ op, args }: CelNode): void {
   const [first, second] = childNodes(args);
@@ -149,7 +153,7 @@ function useJsonKey({ op, args }: CelNode): void {
   }
 }
 
-/** Whether it can be seen to be a number, true, false, null, a list or an object. */
+/** Returns true if the node is statically a number, boolean, null, list or map. */
 function isNonStringLiteral(node: CelNode | undefined): boolean {
   return node?.op === 'value'
     ? typeof node.args !== 'string'
@@ -174,7 +178,7 @@ function requireExact(evaluate: Evaluate): Evaluate {
   };
 }
 
-/** Takes the place of the library's own, for which a missing field is an error. */
+/** Replaces the library's field access, which throws for a missing field. */
 function nullSafeAccess(expression: string): Evaluate {
   return (evaluator, node, context) => {
     const [owner, name] = node.args as readonly [CelNode, string | CelNode];
@@ -195,7 +199,7 @@ function nullSafeAccess(expression: string): Evaluate {
   };
 }
 
-/** Takes the place of the library's `has()`, for which `has(value.a.b)` is an error when there is no `a`. */
+/** Replaces the library's `has()`, which throws for `has(value.a.b)` if `a` is missing. */
 function replaceHas(node: CelNode): void {
   const [field] = childNodes(node.args);
   const { macro } = node.meta;
@@ -212,7 +216,7 @@ function replaceHas(node: CelNode): void {
   }
 }
 
-/** `value.a.b`, without brackets or question marks. */
+/** Returns true for a path such as `value.a.b`, without brackets or optional access. */
 function isPlainPath({ op, args }: CelNode): boolean {
   const [owner] = childNodes(args);
   return op === '.' && owner !== undefined && (owner.op === 'id' || isPlainPath(owner));
@@ -228,7 +232,7 @@ function isJsonObject(value: unknown): value is JsonObject {
   );
 }
 
-/** undefined where there is none. */
+/** Returns undefined if the field does not exist. */
 function readField(container: JsonObject, name: string): unknown {
   if (container instanceof Map) {
     return container.get(name);
@@ -243,7 +247,7 @@ export function childNodes(value: unknown): readonly CelNode[] {
   return typeof value === 'object' && value !== null && 'op' in value ? [value as CelNode] : [];
 }
 
-/** `o` of `o.items[0].tags`; undefined for anything that is worked out. */
+/** Returns `o` for `o.items[0].tags`, and undefined for a computed value. */
 export function rootVariable(value: unknown): string | undefined {
   const [node] = childNodes(value);
   if (node?.op === 'id') {

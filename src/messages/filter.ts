@@ -1,7 +1,7 @@
 /**
- * Filters over key, value and headers: a text, a regular expression or an expression. Each is asked without a
- * pause, so none may take long: regular expressions run in linear time (RE2), and of a long value only the
- * first megabyte is searched.
+ * Filters messages by text, regular expression or CEL expression over the key, value and headers. Filters run
+ * synchronously and must be fast, so regular expressions use linear-time RE2 and only the first megabyte of a
+ * value is searched.
  */
 
 import { RE2JS } from 're2js';
@@ -15,27 +15,27 @@ import type { EvaluationFailure } from './unjudged.ts';
 const maxSearchedBytes = 1024 * 1024;
 
 export interface MessageFilter {
-  /** Empty = everything is shown. */
+  /** An empty text matches all messages. */
   readonly text: string;
   readonly mode: 'text' | 'regex' | 'expression';
-  /** Of text and regular expressions. */
+  /** Applies to the `text` and `regex` modes. */
   readonly matchCase: boolean;
 }
 
 export interface FilterError {
-  /** `result`: the expression gives something else than true or false, of the type `detail`. */
+  /** `result` means that the expression is not boolean. `detail` is then its type. */
   readonly kind: 'regex' | 'expression' | 'result';
-  /** In English, as the library says it. */
+  /** The library's English message. */
   readonly detail: string;
 }
 
 /**
- * True for a record that passes, false for one that does not, else why that cannot be told: compare with
+ * Returns whether a record matches, or the reason why it could not be evaluated. Compare the result with
  * `=== true`. It never throws.
  */
 export type RecordTest = (record: StoredRecord) => boolean | EvaluationFailure;
 
-/** undefined as a test = everything passes. */
+/** An undefined test matches all records. */
 export type CompiledFilter = { readonly test: RecordTest | undefined } | { readonly error: FilterError };
 
 export function compileFilter({ text, mode, matchCase }: MessageFilter): CompiledFilter {
@@ -72,7 +72,7 @@ function compileRegex(text: string, matchCase: boolean): CompiledFilter {
   }
 }
 
-/** Whether key, value, or the name or value of a header is such a text. */
+/** Tests the value, the key, and the name and value of each header. */
 function matchesAnyField(
   { key, value, headers, decoded }: StoredRecord,
   test: (text: string) => boolean,

@@ -1,12 +1,15 @@
-/** JSON whose whole numbers keep all their digits: those that a double cannot hold become bigint. Pure. */
+/** Parses JSON without losing digits. Integers that a double cannot represent become bigints. */
 
-/** Inside a list or an object, where it may also be part of a text. */
+/** Matches a long integer in a list or object. It can also match inside a string. */
 const longNumber = /([:,[]\s*)(-?(?:9\d{15}|\d{17,}))(?=\s*[,\]}])/;
 const longNumbers = new RegExp(longNumber, 'g');
-/** Before the digits of such a number, while it is a text. */
+/** Prefixes a long integer while it is temporarily a string. */
 const numberMarker = '\u0001';
 
-/** Whether something that `JSON.parse` gave has lost digits, or cannot be compared as a whole. */
+/**
+ * Returns true if a result of `JSON.parse` has lost digits, or contains a `constructor` field, which CEL
+ * cannot handle.
+ */
 export function isInexact(parsed: unknown): boolean {
   switch (typeof parsed) {
     case 'number':
@@ -20,7 +23,7 @@ export function isInexact(parsed: unknown): boolean {
   }
 }
 
-/** Throws where `JSON.parse` does. */
+/** Throws for the same input as `JSON.parse`. */
 export function parseExactJson(text: string): unknown {
   if (text.includes('constructor')) {
     return JSON.parse(text, revive);
@@ -32,14 +35,14 @@ export function parseExactJson(text: string): unknown {
   return typeof value === 'number' ? JSON.parse(text, revive) : value;
 }
 
-/** A reviver would take three times as long, and some topics have such a number in every message. */
+/** Avoids a reviver, which is three times slower. Some topics have a long integer in every message. */
 function parseLongNumbers(text: string): unknown {
   try {
     const parsed: unknown = JSON.parse(text.replace(longNumbers, '$1"\\u0001$2"'));
     restoreMarkedNumbers(parsed as Record<string, unknown>);
     return parsed;
   } catch {
-    return JSON.parse(text, revive); // One of them was part of a text.
+    return JSON.parse(text, revive); // A match was inside a string.
   }
 }
 
@@ -54,7 +57,7 @@ function restoreMarkedNumbers(container: Record<string, unknown>): void {
   }
 }
 
-/** The number that a text such as "12.50" is; of a list, those of its items. All else stays. */
+/** Converts a numeric string such as "12.50" to a number, also within lists. Other values are unchanged. */
 export function unquoteNumbers(part: unknown): unknown {
   if (Array.isArray(part)) return part.map(unquoteNumbers);
   if (typeof part !== 'string' || !/^-?\d{1,100}(?:\.\d+)?$/.test(part)) return part;
@@ -71,7 +74,8 @@ function revive(_name: string, value: unknown, context?: { readonly source?: str
     const source = context?.source ?? '';
     return /^-?\d{16,}$/.test(source) ? parseInteger(source) : value;
   }
-  // The CEL library tells objects by their constructor, so that none may have a field of that name.
+  // The CEL library identifies objects by their constructor, so an object with a field of that name becomes a
+  // Map.
   return typeof value === 'object' && value !== null && Object.hasOwn(value, 'constructor')
     ? new Map(Object.entries(value))
     : value;

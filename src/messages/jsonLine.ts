@@ -1,9 +1,9 @@
 /**
- * A message as one line of JSON, and back, byte for byte. The same line in exports, in files that are
- * published, and in the terminal:
- * `{"partition":0,"offset":7,"timestamp":1790000000000,"key":"a","value":"…","headers":[["source","web"]]}`.
- * A text is a string, other bytes are `{"base64":"…"}`, null is null. What was decoded stands there as JSON,
- * with its bytes beside it.
+ * Converts a message to one line of JSON and back without loss. Exports, published files and the command line
+ * share this format:
+ * `{"partition":0,"offset":7,"timestamp":1790000000000,"key":"a","value":"…","headers":[["source","web"]]}`
+ * Text is a string, and binary data is `{"base64":"…"}`. A decoded key or value is written as JSON, together
+ * with its bytes.
  */
 import { isObject } from '../base/isObject.ts';
 import type { RecordSide } from '../schema/wire.ts';
@@ -12,7 +12,10 @@ import { schemaFields } from './decoded.ts';
 import type { MessageToSend, ReceivedRecord, RecordHeader } from './message.ts';
 import { rawJsonMembers } from './rawJson.ts';
 
-/** Why a text is no message: an English sentence with `{0}` for the first of the values, to be translated. */
+/**
+ * The reason why a text is not a valid message. `template` is an English string for localization, with
+ * placeholders such as `{0}`.
+ */
 export interface MessageParseError {
   readonly template: string;
   readonly values: readonly string[];
@@ -27,7 +30,7 @@ export type JsonLineRecord = Pick<
   'partition' | 'offset' | 'timestamp' | 'key' | 'value' | 'headers' | 'decoded'
 >;
 
-/** Without a line end. */
+/** The result has no line ending. */
 export function writeJsonLine(record: JsonLineRecord): string {
   const { partition, offset, timestamp, headers } = record;
   const headerPairs = headers.map((header) => `[${toJsonString(header.key)},${bytesToJson(header.value)}]`);
@@ -36,8 +39,8 @@ export function writeJsonLine(record: JsonLineRecord): string {
 }
 
 /**
- * `"value":…`; of one that was decoded also its schema, and the bytes that are sent when the line is
- * published.
+ * Formats the `"key"` or `"value"` member. For decoded data, it adds the schema and the exact bytes, which
+ * are used for publishing.
  */
 export function formatSideMembers(record: JsonLineRecord, side: RecordSide): string {
   const exact = bytesToJson(record[side]);
@@ -62,7 +65,7 @@ export function toJsonString(text: string): string {
   return escapeUnsafeCharacters(JSON.stringify(text));
 }
 
-/** What some programs take for the end of a line, and terminals for commands, is written as `\u…`. */
+/** Escapes characters that some programs treat as line endings, or that terminals treat as commands. */
 function escapeUnsafeCharacters(json: string): string {
   return json.replace(
     /[\x7f-\x9f\u2028\u2029]/g,
@@ -71,20 +74,19 @@ function escapeUnsafeCharacters(json: string): string {
 }
 
 /**
- * Only `value` must be there, and names that are not known say nothing. A key or value that is any other JSON
- * is sent as it stands in the line, digit for digit. Headers may also be objects, one for each or for all,
- * and the timestamp a date.
+ * Only `value` is required, and unknown fields are ignored. A key or value of any other JSON type is sent
+ * exactly as written. Headers can also be one object or a list of objects, and the timestamp can be a date.
  */
 export function readJsonLine(line: string): MessageParseResult {
   return readMessage(() => JSON.parse(line), line);
 }
 
-/** Whether the line says what its parts are; else it is a value by itself. */
+/** Returns true if the line is in the message format. Otherwise, the whole line is a value. */
 export function isMessageLine(line: string): boolean {
   try {
     const parsed: unknown = JSON.parse(line);
     if (!isObject(parsed) || !('value' in parsed)) return false;
-    // Many a value has a "schema" of its own.
+    // Many values have their own "schema" field, so it counts only together with "exactValue".
     return Object.keys(parsed).every(
       (name) => exportFieldNames.has(name) || (name === 'schema' && 'exactValue' in parsed),
     );
@@ -93,7 +95,7 @@ export function isMessageLine(line: string): boolean {
   }
 }
 
-/** What exports write. */
+/** The fields that exports write. */
 const exportFieldNames: ReadonlySet<string> = new Set([
   'topic',
   'partition',
@@ -109,7 +111,7 @@ const exportFieldNames: ReadonlySet<string> = new Set([
   'transaction',
 ]);
 
-/** The same from an object; `line` is what it was parsed from, if it was. */
+/** Converts the result of `parse` to a message. `line` is its source text, if there is one. */
 export function readMessage(parse: () => unknown, line = ''): MessageParseResult {
   try {
     return { message: toMessage(parse(), line) };
@@ -121,7 +123,7 @@ export function readMessage(parse: () => unknown, line = ''): MessageParseResult
   }
 }
 
-/** Thrown and caught in this file only. */
+/** Thrown and caught only in this file. */
 class InvalidMessageError extends Error {
   readonly refusal: MessageParseError;
 
@@ -150,7 +152,7 @@ function parsePartition(partition: unknown): number | undefined {
   throw new InvalidMessageError('"{0}" must be a whole number from 0.', 'partition');
 }
 
-/** `null` says that the message has none, and nothing that it gets the time of sending. */
+/** `null` means that the message has no timestamp. A missing field means the time of sending. */
 function parseTimestamp(timestamp: unknown): number | undefined {
   if (timestamp === undefined) return undefined;
   if (timestamp === null) return -1;
@@ -190,9 +192,9 @@ function parseBytes(value: unknown, name: string, line: string): Uint8Array | nu
   return bytes;
 }
 
-/** Half a character has no bytes in UTF-8: another one would be sent. */
+/** A lone surrogate cannot be encoded in UTF-8, so a replacement character would be sent. */
 function checkText(text: string, name: string): void {
-  // Most texts have none, not even in pairs: that is seen sooner.
+  // The first test is faster and rules out most strings.
   if (/[\ud800-\udfff]/.test(text) && /\p{Surrogate}/u.test(text))
     throw new InvalidMessageError('"{0}" contains half a character (a lone surrogate).', name);
 }

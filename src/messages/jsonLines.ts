@@ -1,21 +1,21 @@
 /**
- * Many messages as lines of JSON, each the same as `writeJsonLine` gives it. What is text in a message is
- * copied byte for byte, without a string in between: that takes a third of the time.
+ * Writes many messages as JSON lines, with the same output as `writeJsonLine`. Text is copied as bytes
+ * without creating strings, which is three times faster.
  */
 import { isUtf8 } from 'node:buffer';
 import { decodeLosslessText } from './bytes.ts';
 import { base64Json, type JsonLineRecord, toJsonString, writeJsonLine } from './jsonLine.ts';
 
-/** Bytes that are looked at between two looks for room. */
+/** The number of bytes to process between capacity checks. */
 const chunkBytes = 16 * 1024;
-/** `\u0000` for one byte. */
+/** One byte expands to at most `\u0000`. */
 const maxEscapeBytes = 6;
 const maxCachedNames = 200;
 const backslash = 0x5c;
 
 /**
- * What a byte is to a text in JSON: as it is, a letter behind a backslash, a number, nothing a text has, or a
- * part of a character.
+ * How a byte is written in a JSON string: unchanged, as an escape like `\n`, as a `\u` escape, not at all
+ * (binary data), or as part of a multi-byte character.
  */
 const plain = 0;
 const shortEscape = 1;
@@ -36,7 +36,7 @@ const byteKinds = Uint8Array.from({ length: 0x100 }, (_, byte) => {
 export class JsonLinesWriter {
   #bytes: Buffer = Buffer.allocUnsafeSlow(256 * 1024);
   #length = 0;
-  /** Headers have the same few names in most topics. */
+  /** Cached, because most topics use the same few header names. */
   readonly #names = new Map<string, Buffer>();
 
   add(record: JsonLineRecord): void {
@@ -64,7 +64,7 @@ export class JsonLinesWriter {
     this.#writeAscii(']}\n');
   }
 
-  /** All lines since the last time. They hold until the next `add`. */
+  /** Returns the lines that were added since the last call. The buffer is valid until the next `add`. */
   take(): Buffer {
     const taken = this.#bytes.subarray(0, this.#length);
     this.#length = 0;
@@ -78,7 +78,7 @@ export class JsonLinesWriter {
     return encoded;
   }
 
-  /** Short texts sooner than by `Buffer.write`. */
+  /** For short strings, this loop is faster than `Buffer.write`. */
   #writeAscii(text: string): void {
     this.#ensureCapacity(text.length);
     const out = this.#bytes;
@@ -110,7 +110,7 @@ export class JsonLinesWriter {
     this.#writeBytes(Buffer.from(base64Json(bytes)));
   }
 
-  /** False for bytes that are no text; some of them may have been written then. */
+  /** Returns false if the bytes are not text. Some output may have been written by then. */
   #writeText(bytes: Uint8Array): boolean {
     let isChecked = false;
     for (let index = 0; index < bytes.length; ) {
@@ -155,7 +155,8 @@ export class JsonLinesWriter {
 }
 
 /**
- * What some programs take for the end of a line, and terminals for commands, if such a character begins here.
+ * Returns the code point at `index` if some programs treat it as a line ending or terminals treat it as a
+ * command.
  */
 function unsafeCodePointAt(bytes: Uint8Array, index: number): number | undefined {
   const [first, second = 0, third = 0] = [bytes[index], bytes[index + 1], bytes[index + 2]];

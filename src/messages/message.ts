@@ -1,21 +1,21 @@
-/** What a message is, as it is sent and as it is read: Kafka calls it a record. Plain data. */
+/** The data types for messages that are sent and received. Kafka calls a message a record. */
 import type { DecodedSides } from './decoded.ts';
 
-/** Several may have one name; their order counts. */
+/** Header names can repeat, and their order is significant. */
 export interface RecordHeader {
   readonly key: string;
   readonly value: Uint8Array | null;
 }
 
-/** A message that has no topic yet, as in a file. */
+/** A message without a topic, such as one from a file. */
 export interface MessageToSend {
-  /** undefined = chosen from the key as Kafka's default partitioner does (murmur2), else sticky. */
+  /** If undefined, Kafka's default partitioner is used: murmur2 of the key, or a sticky partition. */
   readonly partition?: number | undefined;
   readonly key?: Uint8Array | undefined;
-  /** null = tombstone. */
+  /** Null for a tombstone. */
   readonly value: Uint8Array | null;
   readonly headers?: readonly RecordHeader[];
-  /** Milliseconds since the epoch, -1 for none; now when absent. */
+  /** Milliseconds since the epoch, or -1 for none. Defaults to the current time. */
   readonly timestamp?: number | undefined;
 }
 
@@ -23,9 +23,9 @@ export interface RecordToSend extends MessageToSend {
   readonly topic: string;
 }
 
-/** What a batch says of all its records; one object a batch. */
+/** The properties of a batch. All records of the batch share one object. */
 export interface BatchInfo {
-  /** Epoch of the leader that wrote it; -1 when unknown. */
+  /** The epoch of the leader that wrote the batch, or -1 if unknown. */
   readonly leaderEpoch: number;
   readonly timestampType: 'CreateTime' | 'LogAppendTime';
   readonly compression: 'none' | 'gzip' | 'snappy' | 'lz4' | 'zstd' | 'unknown';
@@ -42,32 +42,32 @@ export interface ReceivedRecord {
   readonly value: Uint8Array | null;
   readonly headers: readonly RecordHeader[];
   readonly batch: BatchInfo;
-  /** Only where a decoder has looked at it. */
+  /** Set only after a decoder has processed the record. */
   readonly decoded?: DecodedSides | undefined;
 }
 
-/** The batch a record is stored in, as a whole. */
+/** The batch that a record is stored in. */
 export interface StoredBatch extends BatchInfo {
   readonly baseOffset: number;
   readonly lastOffset: number;
-  /** As stored, compressed, with its header. */
+  /** The stored size after compression, including the batch header. */
   readonly bytes: number;
-  /** Of an idempotent producer; undefined for any other. */
+  /** Set only for an idempotent producer. */
   readonly producerId: number | undefined;
 }
 
-/** Shared by its records in a partition: when it ends, they all say so. */
+/** All records of a transaction in a partition share this object, so they all see its outcome. */
 export interface Transaction {
   outcome: 'open' | 'committed' | 'aborted';
 }
 
-/** A record with what is known of how it is stored. */
+/** A record with details about its storage. */
 export interface StoredRecord extends ReceivedRecord {
-  /** Only where a reading asks for it, and not of records that are known to be committed. */
+  /** Set only if the read tracks transactions and the record is not known to be committed. */
   readonly transaction?: Transaction;
-  /** Bytes of key, value, and keys and values of headers. */
+  /** The total size of the key, the value and the headers, in bytes. */
   readonly size: number;
-  /** Bytes in its batch before compression. */
+  /** The record's size in its batch before compression, in bytes. */
   readonly storedSize: number;
   readonly batch: StoredBatch;
 }

@@ -1,6 +1,6 @@
 /**
- * The messages in a file's text: a JSON array, JSON Lines, or CSV whose first line names the columns. Exports
- * are read back as they were written. JSON that does not say what is key and value is a value by itself.
+ * Parses the messages in a file: a JSON array, JSON Lines, or CSV with a header row. Exports are read back
+ * without loss. JSON that is not in the message format is used as the value.
  */
 
 import { errorMessage } from '../base/errors.ts';
@@ -17,13 +17,12 @@ import {
 import { topLevelRanges } from './rawJson.ts';
 
 export type FileMessage = MessageParseResult & {
-  /** Where it begins, from 1. */
+  /** The first line of the message, starting at 1. */
   readonly line: number;
 };
 
 /**
- * One after the other, so that who reads a large file can stop in between. After a refusal nothing is certain
- * any more.
+ * Yields lazily, so that the caller can pause in a large file. Results after a parse error are unreliable.
  */
 export function* parseMessageFile(text: string): Generator<FileMessage> {
   switch (/\S/.exec(text)?.[0]) {
@@ -64,7 +63,7 @@ function* parseJsonLines(text: string): Generator<FileMessage> {
   }
 }
 
-/** An object over many lines. */
+/** Parses one object that spans several lines. */
 function parseSingleObject(text: string, line: number): FileMessage {
   const jsonError = findJsonError(text);
   if (jsonError !== undefined)
@@ -73,7 +72,7 @@ function parseSingleObject(text: string, line: number): FileMessage {
   return { line, ...chooseParser(item)(item) };
 }
 
-/** The lines of a text that has a JSON object on each, at least two of them; undefined for any other text. */
+/** Returns the lines if there are at least two and each is a JSON object. Otherwise returns undefined. */
 export function splitJsonLines(text: string): readonly string[] | undefined {
   const lines = text
     .split('\n')
@@ -110,7 +109,7 @@ function* parseCsv(text: string): Generator<FileMessage> {
   }
 }
 
-/** Why a text is no JSON, and where it ends to be. */
+/** Returns the syntax error and its position, or undefined if the text is valid JSON. */
 function findJsonError(
   text: string,
 ): { readonly refusal: MessageParseError; readonly position: number } | undefined {

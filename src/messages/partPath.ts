@@ -1,13 +1,13 @@
-/** The parts of a record as expressions name them: `value.customer.name`. Pure. */
+/** Builds the field paths that expressions use, such as `value.customer.name`. */
 import type { StoredRecord } from './message.ts';
 import { keyAsJson, RecordFields } from './recordFields.ts';
 
 const maxDepth = 5;
 const maxPaths = 200;
-/** CEL's own words cannot stand behind a dot. */
+/** CEL keywords cannot follow a dot. */
 const plainName = /^(?!(?:in|true|false|null)$)[A-Za-z_]\w*$/;
 
-/** `names` begin with `key`, `value` or `headers`. */
+/** The first name is `key`, `value` or `headers`. */
 export function formatFieldPath([root, ...names]: readonly (string | number)[]): string {
   const rest = names.map((name) =>
     typeof name === 'string' && plainName.test(name) ? `.${name}` : `[${JSON.stringify(name)}]`,
@@ -15,7 +15,7 @@ export function formatFieldPath([root, ...names]: readonly (string | number)[]):
   return `${root}${rest.join('')}`;
 }
 
-/** The paths of all that is no object, as they are met; of lists those of the first item. */
+/** Returns the paths of all leaf values in order of appearance. Only the first item of a list is visited. */
 export function collectFieldPaths(records: readonly StoredRecord[]): readonly string[] {
   const paths = new Set<string>();
   const add = (names: readonly (string | number)[], value: unknown): void => {

@@ -1,7 +1,7 @@
 /**
- * A message as a person can change it and send it again: what the Publish form holds, and a PRODUCER block
- * says. Sent as it is, it has the same key, value and headers, byte for byte. Partition and time are chosen
- * anew: with its old time a message might be deleted as soon as it is there.
+ * Converts a message to the editable text of the Publish form or a PRODUCER block. Sending it unchanged
+ * reproduces the key, value and headers exactly. The partition and timestamp are not copied, because
+ * retention could immediately delete a message with an old timestamp.
  */
 import { nullFormat } from '../kafkaFile/jsonPragmas.ts';
 import { escapeTemplate } from '../kafkaFile/literal.ts';
@@ -41,7 +41,7 @@ export function toProducerText({ topic, key, value, headers }: Message): Produce
   };
 }
 
-/** A key or value as the JSON that its schema has made of it, which is encoded anew when it is sent. */
+/** Replaces the key or value with its decoded JSON, which is encoded again when it is sent. */
 export function withDecoded(
   text: ProducerText,
   side: RecordSide,
@@ -59,17 +59,17 @@ interface Field {
 
 const emptyField: Field = { text: '', format: '' };
 
-/** A field of one line loses the ends of others. */
+/** A single-line field cannot hold line breaks. */
 function toSingleLineField(bytes: Uint8Array): Field {
   return toField(bytes, (text) => !/[\r\n]/.test(text));
 }
 
-/** A field of many lines keeps their ends where all are the same. */
+/** A multi-line field preserves line endings only if they are all the same. */
 function hasUniformLineEndings(text: string): boolean {
   return !text.includes('\r') || text.split('\r\n').every((line) => !/[\r\n]/.test(line));
 }
 
-/** Text as text, with nothing in it taken for a template, and all else in base64. */
+/** Returns text with template syntax escaped, or base64 for anything else. */
 function toField(bytes: Uint8Array, fits: (text: string) => boolean): Field {
   const text = decodeLosslessText(bytes);
   return text !== undefined && fits(text)

@@ -1,9 +1,9 @@
 /**
- * The pieces of a JSON text as they stand in it: a whole number keeps its digits and an object its blanks,
- * both of which are lost when JSON is parsed and written again. The text must be valid; `JSON.parse` tells.
+ * Extracts parts of a JSON text verbatim. This preserves the digits of long integers and whitespace, which
+ * parsing and serializing would lose. The text must be valid JSON.
  */
 
-/** The members of an object; of several with one name the last, as `JSON.parse` has it. */
+/** Returns the source text of each member of an object. As in `JSON.parse`, the last duplicate wins. */
 export function rawJsonMembers(text: string): ReadonlyMap<string, string> {
   const members = new Map<string, string>();
   let name: string | undefined;
@@ -26,7 +26,7 @@ interface TextRange {
 
 const token = /["[\]{},:]|[^\s"[\]{},:]+/g;
 
-/** What stands between the separators of the outermost brackets: of an object names and values in turn. */
+/** Yields the range of each top-level item. For an object, names and values alternate. */
 export function* topLevelRanges(text: string): Generator<TextRange> {
   const tokens = new RegExp(token);
   let depth = 0;
@@ -42,7 +42,7 @@ export function* topLevelRanges(text: string): Generator<TextRange> {
   }
 }
 
-/** By search and not by a pattern, which a string of megabytes is too much for. */
+/** Uses `indexOf`, because a regular expression cannot handle a string of several megabytes. */
 function findStringEnd(text: string, start: number): number {
   for (let end = text.indexOf('"', start + 1); ; end = text.indexOf('"', end + 1)) {
     let before = end - 1;

@@ -1,20 +1,20 @@
 /**
- * What an expression may name of a message. Each is worked out when it is asked for: most expressions need no
- * JSON. Pure.
+ * The message fields that expressions can use. They are computed lazily, because most expressions need no
+ * JSON parsing.
  */
 import { decodeUtf8 } from './bytes.ts';
 import { type DecodedPayload, isDecoded, schemaFields } from './decoded.ts';
 import { parseExactJson } from './json.ts';
 import type { RecordHeader, StoredRecord } from './message.ts';
 
-/** Longer values are text to an expression, as is what is no JSON. */
+/** Expressions see larger values, and invalid JSON, as text. */
 export const maxJsonBytes = 256 * 1024;
 
-/** Names that no expression can contain: `expressionTree.ts` puts them there. */
+/** Internal variable names that users cannot type. `expressionTree.ts` inserts them. */
 export const keyAsJson = 'key as JSON';
 export const everyHeader = 'every header';
 
-/** All headers, where `headers` holds the last of each name. */
+/** Gives access to repeated headers. `headers` holds only the last value of each name. */
 export class EveryHeader {
   readonly #headers: readonly RecordHeader[];
 
@@ -28,9 +28,7 @@ export class EveryHeader {
 }
 
 export class RecordFields {
-  /**
-   * Whole numbers in JSON have all their digits. That takes longer, and few expressions look at such numbers.
-   */
+  /** If true, JSON integers keep all their digits. This is slower, and few expressions need it. */
   readonly isExact: boolean;
   readonly #record: StoredRecord;
   #value: unknown;
@@ -56,13 +54,13 @@ export class RecordFields {
     return this.#value;
   }
 
-  /** The value's. */
+  /** The schema of the value. */
   get schema(): Readonly<Record<string, unknown>> | null {
     const schema = this.#record.decoded?.value?.schema;
     return schema === undefined ? null : schemaFields(schema);
   }
 
-  /** Decoded JSON has Protobuf's 64-bit integers and Avro's decimals in quotes. */
+  /** Decoded JSON represents Protobuf's 64-bit integers and Avro's decimals as strings. */
   get quotesNumbers(): boolean {
     return isDecoded(this.#record);
   }
@@ -85,7 +83,7 @@ export class RecordFields {
     return BigInt(this.#record.partition);
   }
 
-  /** -1 is Kafka's word for none. */
+  /** Kafka uses -1 for a missing timestamp. */
   get timestamp(): Date | null {
     const { timestamp } = this.#record;
     return timestamp === -1 ? null : new Date(timestamp);

@@ -1,40 +1,34 @@
-/**
- * Records in a chosen order, and of them those that a filter lets through; bounded in number and bytes. Pure.
- */
+/** A sorted list of records and the subset that matches a filter, limited by count and size. */
 import type { StoredRecord } from './message.ts';
 
 export interface RecordBounds {
   readonly records: number;
-  /** Bytes of keys, values and headers, with what a record costs beside them. */
+  /** The size of keys, values and headers, plus the overhead per record. */
   readonly bytes: number;
 }
 
-/** Negative when `one` stands before `other`. */
+/** Returns a negative number if `a` comes before `b`. */
 export type RecordOrder = (a: StoredRecord, b: StoredRecord) => number;
 
-/** What a record takes in memory beside its bytes, about. */
+/** The approximate memory use of a record in addition to its data. */
 const recordOverheadBytes = 300;
 
 export class RecordList {
   /**
-   * In order, the lowest first. Both are replaced, never changed in place, so that who walks over one is not
-   * disturbed.
+   * Sorted in ascending order. Both arrays are replaced and never mutated, so they are safe to iterate over.
    */
   all: readonly StoredRecord[] = [];
   shown: readonly StoredRecord[] = [];
   #order: RecordOrder;
-  /**
-   * All of them again: who leaves first stands first. That has nothing to do with the order they are shown
-   * in.
-   */
+  /** All records in eviction order, which is independent of the display order. */
   #evictionQueue: StoredRecord[] = [];
   /**
-   * How many of those have come one after the other; the rest was there before, is read in any order, and
-   * leaves by age.
+   * The length of the queue's prefix whose order is final. The rest is history that was read in any order,
+   * and is evicted by age.
    */
   #liveCount = 0;
   #bytes = 0;
-  /** True when the bound on bytes has made a record leave. */
+  /** True once the size limit has evicted a record. */
   evictedBySize = false;
 
   constructor(order: RecordOrder = byTime) {
@@ -46,8 +40,8 @@ export class RecordList {
   }
 
   /**
-   * Takes records; `shown` are those of them that the filter lets through.
-   * @param isLive false for what was there before: it is read in any order
+   * Adds records. `shown` is the subset that matches the filter.
+   * @param isLive false for existing records, which are read in any order
    */
   add(records: readonly StoredRecord[], shown: readonly StoredRecord[], isLive = true): void {
     if (isLive) this.#sortEvictionQueue();
@@ -61,13 +55,13 @@ export class RecordList {
     this.shown = showsAll ? this.all : mergeSorted(this.shown, shown.toSorted(this.#order), this.#order);
   }
 
-  /** Takes in what another list holds, as what came after all that is here. */
+  /** Adds the records of another list, as if they had arrived after all current ones. */
   append(other: RecordList): void {
     other.#sortEvictionQueue();
     this.add(other.#evictionQueue, other.shown);
   }
 
-  /** Lets the oldest go until the bounds hold; one record always stays. */
+  /** Evicts the oldest records until the bounds are met. At least one record remains. */
   evict(bounds: RecordBounds): void {
     if (!this.#exceeds(bounds, this.all.length)) return;
     this.#sortEvictionQueue();
@@ -81,7 +75,7 @@ export class RecordList {
     this.#filter((record) => !evicted.has(record));
   }
 
-  /** Lets all go that are not to be kept. */
+  /** Removes all records that fail the test. */
   retain(test: (record: StoredRecord) => boolean): void {
     this.#liveCount = this.#evictionQueue.slice(0, this.#liveCount).filter(test).length;
     this.#evictionQueue = this.#evictionQueue.filter(test);
@@ -89,7 +83,7 @@ export class RecordList {
     this.#bytes = this.all.reduce((sum, record) => sum + memoryCost(record), 0);
   }
 
-  /** Puts others of the same partition and offset in the place of records. */
+  /** Replaces records with others that have the same partition and offset. */
   replace(replacements: ReadonlyMap<StoredRecord, StoredRecord>): void {
     const substitute = (record: StoredRecord): StoredRecord => replacements.get(record) ?? record;
     this.#evictionQueue = this.#evictionQueue.map(substitute);
@@ -109,13 +103,15 @@ export class RecordList {
     return this.all.find((record) => record.offset === offset && record.partition === partition);
   }
 
-  /** Where a record stands among those shown, the highest being 0; -1 when it is not. */
+  /**
+   * Returns the row of a shown record, where row 0 is the last in sort order. Returns -1 if it is not shown.
+   */
   indexOf(record: StoredRecord): number {
     const index = lowerBound(this.shown, record, this.#order);
     return this.shown[index] === record ? this.shown.length - 1 - index : -1;
   }
 
-  /** Rows of those shown, the highest first. */
+  /** Returns shown records in descending order. */
   rows(first: number, count: number): readonly StoredRecord[] {
     const end = this.shown.length - first;
     return end <= 0 ? [] : this.shown.slice(Math.max(0, end - count), end).reverse();
@@ -145,19 +141,19 @@ function memoryCost({ size, decoded }: StoredRecord): number {
   return size + (decoded?.key?.json?.length ?? 0) + (decoded?.value?.json?.length ?? 0) + recordOverheadBytes;
 }
 
-/** By time, and records of one moment by partition and offset: a total order. */
+/** A total order by timestamp, then partition, then offset. */
 export function byTime(a: StoredRecord, b: StoredRecord): number {
   return a.timestamp - b.timestamp || a.partition - b.partition || a.offset - b.offset;
 }
 
-/** By offset, whichever the partition: a total order, too. */
+/** A total order by offset, then partition. */
 export function byOffset(a: StoredRecord, b: StoredRecord): number {
   return a.offset - b.offset || a.partition - b.partition;
 }
 
 type RecordPosition = Pick<StoredRecord, 'partition' | 'offset' | 'timestamp'>;
 
-/** The oldest first: by time, but never against the order of a partition, whatever its timestamps say. */
+/** Sorts oldest first by timestamp, but always keeps the offset order within a partition. */
 export function byAge<R extends RecordPosition>(records: readonly R[]): R[] {
   const sorted = records.toSorted((a, b) => a.partition - b.partition || a.offset - b.offset);
   const times = new Map<R, number>();
@@ -171,7 +167,7 @@ export function byAge<R extends RecordPosition>(records: readonly R[]): R[] {
   return sorted.sort((a, b) => (times.get(a) ?? 0) - (times.get(b) ?? 0));
 }
 
-/** Joins two sorted lists. The common case, everything new at the end, costs one copy. */
+/** Merges two sorted lists. In the common case, where all new records go at the end, it costs one copy. */
 function mergeSorted(
   older: readonly StoredRecord[],
   newer: readonly StoredRecord[],
@@ -196,7 +192,7 @@ function mergeSorted(
   return result;
 }
 
-/** The index of the first record that is not before the given one. */
+/** Returns the index of the first record that does not sort before `record`. */
 function lowerBound(records: readonly StoredRecord[], record: StoredRecord, order: RecordOrder): number {
   let low = 0;
   let high = records.length;

@@ -1,26 +1,25 @@
 /**
- * Brings the messages of several partitions into one order while they are read: the one comes next that is
- * the oldest of those that each partition has next. So a partition keeps its own order, whatever its
- * timestamps say. Pure.
+ * Merges partitions into one stream while they are read, by always taking the oldest of their next messages.
+ * Each partition keeps its offset order, whatever its timestamps are.
  */
 import type { StoredRecord } from './message.ts';
 
 interface PartitionQueue {
-  /** What came and was not taken yet begins at `next`. */
+  /** The pending records start at index `next`. */
   records: readonly StoredRecord[];
   next: number;
-  /** Of those. */
+  /** The size of the pending records. */
   bytes: number;
 }
 
-/** What a message takes in memory beside its bytes, about. */
+/** The approximate memory use of a message in addition to its data. */
 const recordOverheadBytes = 300;
 
 export class TimeMerge {
   readonly #queues: Map<number, PartitionQueue>;
-  /** Those that have a next message, the oldest last. */
+  /** The non-empty queues, with the oldest next message last. */
   readonly #ready: PartitionQueue[] = [];
-  /** How many have none, though there will be more of them. */
+  /** The number of unfinished partitions whose queue is empty. */
   #emptyCount: number;
 
   constructor(partitions: readonly number[]) {
@@ -28,7 +27,7 @@ export class TimeMerge {
     this.#emptyCount = this.#queues.size;
   }
 
-  /** In order within each partition. */
+  /** The records must be in offset order within each partition. */
   add(records: readonly StoredRecord[]): void {
     const byPartition = new Map<number, StoredRecord[]>();
     for (const record of records) {
@@ -49,19 +48,21 @@ export class TimeMerge {
     }
   }
 
-  /** Nothing more will come of a partition. */
+  /** Marks a partition as finished. */
   end(partition: number): void {
     const queue = this.#queues.get(partition);
     this.#queues.delete(partition);
     if (queue !== undefined && queue.next === queue.records.length) this.#emptyCount -= 1;
   }
 
-  /** Bytes of a partition that wait for messages of others; 0 when there is something to take. */
+  /**
+   * Returns the bytes of a partition that are waiting for other partitions, or 0 if `take` can make progress.
+   */
   blockedBytes(partition: number): number {
     return this.#emptyCount === 0 ? 0 : (this.#queues.get(partition)?.bytes ?? 0);
   }
 
-  /** What can be told now, the oldest first. */
+  /** Removes and returns the records whose order is certain, oldest first. */
   take(): readonly StoredRecord[] {
     const taken: StoredRecord[] = [];
     while (this.#emptyCount === 0) {
@@ -90,7 +91,7 @@ export class TimeMerge {
   }
 }
 
-/** Of one moment the lower partition comes first, so that the same messages always come in the same order. */
+/** Ties go to the lower partition, so that the order is deterministic. */
 function isOlder(queue: PartitionQueue, { timestamp, partition }: StoredRecord): boolean {
   const next = queue.records[queue.next] as StoredRecord;
   return next.timestamp < timestamp || (next.timestamp === timestamp && next.partition < partition);

@@ -1,25 +1,28 @@
-/** Why an expression says neither true nor false of a message, as the CEL library's errors tell it. Pure. */
+/**
+ * Converts errors of the CEL library to an explanation of why an expression could not be evaluated for a
+ * message.
+ */
 
 import { EvaluationError } from '@marcbachmann/cel-js';
 import { errorMessage } from '../base/errors.ts';
 
-/** What a part of an expression is in a message. */
+/** The type of a subexpression's value in a message. */
 export type ValueType = 'null' | 'text' | 'number' | 'bool' | 'list' | 'object' | 'time';
 
 export interface TypedOperand {
-  /** As it stands in the expression: `value.items`. */
+  /** The source text of the subexpression, such as `value.items`. */
   readonly part: string;
   readonly type: ValueType;
 }
 
 export interface EvaluationFailure {
-  /** In English: `value.items is a text`. */
+  /** An English explanation, such as `value.items is a text`. */
   readonly reason: string;
-  /** The same as data; empty where no type is in the way, but a division by zero or the like. */
+  /** The operands with unexpected types. Empty for other errors, such as a division by zero. */
   readonly parts: readonly TypedOperand[];
 }
 
-/** An operation of Eddy's own met a part that it cannot go on with. */
+/** Thrown when one of Eddy's own operations receives an operand of the wrong type. */
 export class WrongTypeError extends Error {
   readonly part: TypedOperand;
 
@@ -30,7 +33,7 @@ export class WrongTypeError extends Error {
   }
 }
 
-/** `expression` is what was being worked out. */
+/** `expression` is the source text that was being evaluated. */
 export function explainEvaluationError(error: unknown, expression: string): EvaluationFailure {
   if (error instanceof WrongTypeError) {
     return toFailure([error.part]);
@@ -49,7 +52,7 @@ export function explainEvaluationError(error: unknown, expression: string): Eval
   return parts.length === 0 ? { reason: error.summary, parts } : toFailure(parts);
 }
 
-/** Of a result that should have been true or false. */
+/** Returns the failure for a result that is not a boolean. */
 export function nonBooleanFailure(expression: string, result: unknown): EvaluationFailure {
   return toFailure([{ part: expression.trim(), type: detectValueType(result) }]);
 }
@@ -76,7 +79,7 @@ function detectValueType(value: unknown): ValueType {
   return typeof value === 'string' ? 'text' : typeof value === 'boolean' ? 'bool' : 'number';
 }
 
-/** By the names that the library has for them. */
+/** Keyed by the CEL library's type names. */
 const celTypes: Readonly<Record<string, ValueType | undefined>> = {
   null: 'null',
   string: 'text',
@@ -96,7 +99,7 @@ interface Node {
   readonly end: number;
 }
 
-/** What the operator or function that failed was given, in order. */
+/** Returns the operands of the failed operator or function, in order. */
 function failedOperands({ code, node }: EvaluationError): readonly Node[] {
   if (node === undefined) {
     return [];
@@ -109,7 +112,7 @@ function failedOperands({ code, node }: EvaluationError): readonly Node[] {
   return (isCall && Array.isArray(args) ? args.slice(1) : [args]).flat() as readonly Node[];
 }
 
-/** `string` and `int` of `no such overload: dyn<string> > int`. */
+/** Returns `string` and `int` for `no such overload: dyn<string> > int`. */
 function parseTypeNames(summary: string): readonly string[] {
   const plain = stripTypeArguments(summary);
   const [, only, left, right] =
@@ -122,7 +125,7 @@ function parseTypeNames(summary: string): readonly string[] {
   );
 }
 
-/** `list` for `dyn<list<string>>`. */
+/** Returns `list` for `dyn<list<string>>`. */
 function stripTypeArguments(text: string): string {
   const shorter = text.replace(/(\w+)<([^<>]*)>/g, (_, outer: string, inner: string) =>
     outer === 'dyn' ? inner : outer,

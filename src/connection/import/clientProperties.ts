@@ -1,6 +1,6 @@
 /**
- * What the settings of a Kafka client say about its connection, as a cluster to add. Java's names, and those
- * of librdkafka where they differ. What cannot be taken over is told. Pure.
+ * Converts Kafka client properties to a cluster connection. It accepts the Java and librdkafka names, and
+ * returns a note for everything that it cannot import.
  */
 import {
   parseServers,
@@ -16,9 +16,9 @@ import { importTls } from './importTls.ts';
 import { normalizeKeyword, type ValueOddity } from './oddValues.ts';
 import type { ClientSettings } from './settings.ts';
 
-/** What could not be taken over, or not as it stands; `key` is the setting that says it. */
+/** A setting that could not be imported, or that looks suspicious. `key` is the name of that setting. */
 export type ImportNote =
-  /** Java's key stores cannot be read. */
+  /** Java key stores are not supported. */
   | {
       readonly kind: 'store';
       readonly file: string;
@@ -29,26 +29,26 @@ export type ImportNote =
   | { readonly kind: 'loginModule'; readonly text: string; readonly key: string }
   | { readonly kind: 'protocol'; readonly text: string; readonly key: string }
   | { readonly kind: 'servers'; readonly text: string; readonly key: string }
-  /** The text is not told: it may hold a password. */
+  /** The value is omitted, because it may contain a password. */
   | { readonly kind: 'registryUrl'; readonly key: string }
   | { readonly kind: 'missingFile'; readonly file: string }
-  /** Whom to trust is said otherwise than by a file. */
+  /** The trusted CAs are not specified as a file. */
   | { readonly kind: 'authorities'; readonly text: string }
   | { readonly kind: 'endpoint'; readonly text: string }
-  /** A user name or a secret, by the name of its field. The value itself is never told. */
+  /** A suspicious user name or secret. Only the field name is reported, never the value. */
   | {
       readonly kind: 'odd';
       readonly field: string;
       readonly oddity: ValueOddity;
       readonly key: string;
     }
-  /** What `spring.config.import` names, and cannot be read. */
+  /** A `spring.config.import` location that cannot be read. */
   | { readonly kind: 'notImported'; readonly location: string; readonly where: string }
-  /** A part of Spring's configuration that holds on this cloud platform only. */
+  /** A Spring document that is active only on this cloud platform. */
   | { readonly kind: 'cloudPlatform'; readonly platform: string; readonly where: string }
-  /** They matter to the connection, and there is nothing like them here. */
+  /** Connection settings that Eddy does not support. */
   | { readonly kind: 'unsupported'; readonly keys: readonly string[] }
-  /** They are the application's. */
+  /** Application settings that do not affect the connection. */
   | { readonly kind: 'notConnection'; readonly keys: readonly string[] };
 
 type ConnectionSettings = Omit<SavedCluster, 'id' | 'name' | 'readOnly'>;
@@ -59,7 +59,7 @@ export interface ImportedCluster {
   readonly notes: readonly ImportNote[];
 }
 
-/** A part of a connection, and the settings that it was made of. */
+/** A part of a connection. `used` lists the settings that it was built from. */
 export interface ImportedPart {
   readonly connection: Partial<ConnectionSettings>;
   readonly secrets: SecretChanges;
@@ -67,7 +67,7 @@ export interface ImportedPart {
   readonly used: readonly string[];
 }
 
-/** @param settings without placeholders */
+/** @param settings with all placeholders resolved */
 export function importCluster(settings: ClientSettings): ImportedCluster {
   const endpoint = importEndpoint(settings);
   const parts = [
@@ -92,7 +92,7 @@ type EndpointPart = Omit<ImportedPart, 'connection'> & {
 function importEndpoint(settings: ClientSettings): EndpointPart {
   const [serversKey = 'bootstrap.servers'] = serverKeys.filter((key) => settings.has(key));
   const servers = settings.get(serversKey) ?? '';
-  // The protocol of a listener may stand before its address, and quotes around anything.
+  // Removes quotes and listener prefixes such as `SASL_SSL://`.
   const bootstrapServers = parseServers(servers.replaceAll(/[A-Za-z_]+:\/\/|["'“”‘’]/g, ''));
   const protocolKey = 'security.protocol';
   const protocolName = normalizeKeyword(settings.get(protocolKey) ?? 'PLAINTEXT');
@@ -112,13 +112,13 @@ function importEndpoint(settings: ClientSettings): EndpointPart {
   };
 }
 
-/** They concern every connection, but nothing is lost without them. */
+/** Connection settings that can be dropped without a note. */
 const ignorableKeys =
   /^(client\.dns\.lookup|client\.id|connections\.max\.idle\.ms|request\.timeout\.ms|reconnect\..*|retry\..*)$/;
 const connectionKeys =
   /^(sasl\.|ssl\.|security\.|oauth\.|spring\.kafka\.(?:\w+\.)?(?:ssl|security)\.|enable\.ssl\.)/;
 
-/** Whether a setting says where a cluster is or how to get in. */
+/** Returns true for settings of the cluster's address or security. */
 export function isConnectionKey(key: string): boolean {
   return serverKeys.includes(key) || connectionKeys.test(key);
 }

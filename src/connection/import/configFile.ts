@@ -1,6 +1,6 @@
 /**
- * A configuration file that names a Kafka cluster, or several: one for each profile and client that connects
- * in its own way. Pure.
+ * Finds the clusters in a configuration file. There is one candidate for each profile and client with
+ * distinct connection settings.
  */
 import { readProperties } from './propertiesFile.ts';
 import type { ConfigDocument, ConfigFile, SettingValue } from './settings.ts';
@@ -14,21 +14,21 @@ import {
 } from './springConfig.ts';
 import { readYaml } from './yamlFile.ts';
 
-/** One cluster as a file describes it, placeholders as they are. */
+/** A cluster as a file describes it, with unresolved placeholders. */
 export interface ImportCandidate {
   readonly profile: string | undefined;
   readonly role: SpringClientRole | undefined;
   readonly settings: ConfigDocument;
-  /** Everything that holds beside: placeholders may refer to it. */
+  /** All active settings of the file, which placeholders can refer to. */
   readonly file: ConfigDocument;
 }
 
-/** Opens what `spring.config.import` names; undefined when it cannot be read here. */
+/** Opens a `spring.config.import` location. Returns undefined if it cannot be read. */
 export type OpenImport = (location: string, where: string) => Promise<ConfigFile | undefined>;
 
 /**
- * Spring reads `application.yml` before `application-prod.yml`: the files that a file builds on, in the order
- * to look for them.
+ * Returns the possible base files of a profile file, in search order. Spring reads `application.yml` before
+ * `application-prod.yml`.
  */
 export function baseFileNames(name: string): readonly string[] {
   return profileFromFileName(name) === undefined
@@ -37,9 +37,9 @@ export function baseFileNames(name: string): readonly string[] {
 }
 
 /**
- * @param base the file that this one builds on
- * @param onSkipped hears of the parts with settings of Kafka that hold on a cloud platform only
- * @throws {Error} when it cannot be read
+ * @param base the file that this one extends
+ * @param onSkipped called for each document with Kafka settings that is active only on a cloud platform
+ * @throws {Error} if a file cannot be parsed
  */
 export async function readCandidates(
   file: ConfigFile,
@@ -61,10 +61,10 @@ export async function readCandidates(
   return profileClients.length === 0 ? clients : profileClients;
 }
 
-/** Files may import each other. */
+/** Limits the recursion, because files may import each other. */
 const maxImportDepth = 5;
 
-/** What a document imports comes behind it, and so counts more, as in Spring. */
+/** Imported documents follow the importing one and therefore override it, as in Spring. */
 async function readDocuments(
   file: ConfigFile,
   open: OpenImport,

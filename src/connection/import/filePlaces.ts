@@ -1,6 +1,6 @@
 /**
- * Where a file is that a configuration names: Java looks in the folder it runs in and on its class path,
- * which nobody knows here.
+ * Locates the files that a configuration refers to. Java uses its working directory and class path, which are
+ * unknown here, so likely folders are searched.
  */
 import { isAbsolute, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -8,15 +8,15 @@ import type { ImportedCluster, ImportNote } from './clientProperties.ts';
 import type { ImportedRegistry } from './importRegistry.ts';
 
 export interface FileSearchPaths {
-  /** Of the configuration file. */
+  /** The folder of the configuration file. */
   readonly directory: string;
-  /** The folders of the workspace. */
+  /** The workspace folders. */
   readonly roots: readonly string[];
 }
 
 export type PathKind = 'file' | 'folder';
 
-/** The same cluster or registry with the places of its files; what is found nowhere is told. */
+/** Resolves the file paths of an imported cluster or registry, and adds a note for each missing file. */
 export async function locateFiles<Imported extends ImportedCluster | ImportedRegistry>(
   imported: Imported,
   searchPaths: FileSearchPaths,
@@ -46,7 +46,7 @@ export async function locateFiles<Imported extends ImportedCluster | ImportedReg
   };
 }
 
-/** In the order in which to look. */
+/** Returns the possible paths in search order. */
 export function candidatePaths(location: string, { directory, roots }: FileSearchPaths): readonly string[] {
   const path = /^file:\/\//i.test(location)
     ? fileUrlToPath(location)
@@ -61,7 +61,7 @@ export function candidatePaths(location: string, { directory, roots }: FileSearc
   ];
 }
 
-/** What is no address of a file on this system is taken as it is written, and found nowhere. */
+/** An invalid file URL is returned unchanged, and is later reported as missing. */
 function fileUrlToPath(url: string): string {
   try {
     return fileURLToPath(url);

@@ -1,6 +1,4 @@
-/**
- * How a Kafka client logs in, from its settings: `sasl.*` and the login module in `sasl.jaas.config`. Pure.
- */
+/** Imports a client's SASL login from the `sasl.*` settings and the login module in `sasl.jaas.config`. */
 import { endpointProblem } from '../../client/auth/tokenEndpoint.ts';
 import { type SaslMechanism, saslMechanisms } from '../savedCluster.ts';
 import type { ImportedPart, ImportNote } from './clientProperties.ts';
@@ -36,7 +34,7 @@ export function importLogin(settings: ClientSettings): ImportedPart {
   const login = text === undefined ? undefined : readJaas(text);
   const matchesMechanism =
     login !== undefined && mechanismsByModule[login.name]?.includes(mechanism) === true;
-  // The text may hold a password: only the module is told.
+  // Only the module name is reported, because the text may contain a password.
   const moduleNotes = text === undefined || matchesMechanism ? [] : [unexpectedModuleNote(login)];
   const options = matchesMechanism ? login.options : new Map<string, string>();
   const part = importMechanism(mechanism, settings, options);
@@ -95,12 +93,12 @@ function importPassword(
 
 const loginHandler = 'sasl.login.callback.handler.class';
 
-/** Amazon MSK also takes its signature as a token of OAUTHBEARER: the same login in other clothes. */
+/** Amazon MSK also accepts an IAM signature as an OAUTHBEARER token, which is equivalent to AWS_MSK_IAM. */
 function usesIamTokens(settings: ClientSettings): boolean {
   return settings.get(loginHandler)?.endsWith('.IAMOAuthBearerLoginCallbackHandler') === true;
 }
 
-/** Amazon's login module for Java. Without a profile it takes the same keys as Amazon's other tools. */
+/** Imports Amazon's Java login module. Without a profile, it uses the default AWS credentials. */
 function importIam(options: ClientSettings): ImportedPart {
   const awsProfile = options.get('awsProfileName');
   const others = [...options.keys()].filter((name) => name !== 'awsProfileName');
@@ -112,7 +110,7 @@ function importIam(options: ClientSettings): ImportedPart {
   };
 }
 
-/** Where a value may stand: options of the login module (Kafka's and Strimzi's names), and settings. */
+/** The names of each value: first as login module options (Kafka's and Strimzi's), then as settings. */
 const tokenNames = {
   tokenEndpoint: [['oauth.token.endpoint.uri'], ['sasl.oauthbearer.token.endpoint.url']],
   clientId: [
@@ -128,11 +126,11 @@ const tokenNames = {
 } as const;
 
 const urlencodeKey = 'sasl.oauthbearer.header.urlencode';
-/** As librdkafka writes them: `logicalCluster=lkc-1,identityPoolId=pool-1`. */
+/** The librdkafka setting, in the format `logicalCluster=lkc-1,identityPoolId=pool-1`. */
 const extensionsKey = 'sasl.oauthbearer.extensions';
-/** Java has an option of the login module for each. */
+/** Java uses one login module option per extension. */
 const extensionPrefix = 'extension_';
-/** What does the fetching in Java: here the client does it itself. */
+/** These select the token fetcher in other clients. Eddy fetches tokens itself. */
 const handlers = [loginHandler, 'sasl.oauthbearer.method'];
 
 function importOAuth(settings: ClientSettings, options: ClientSettings): ImportedPart {
@@ -181,7 +179,7 @@ function importOAuth(settings: ClientSettings, options: ClientSettings): Importe
 interface Extension {
   readonly name: string;
   readonly value: string;
-  /** Where it stands. */
+  /** The setting that defines the extension. */
   readonly key: string;
 }
 
@@ -199,7 +197,7 @@ function readExtensions(settings: ClientSettings, options: ClientSettings): read
   return [...inSettings, ...inOptions];
 }
 
-/** RFC 7628, 3.1: a broker refuses the whole login because of any other. */
+/** Checks the syntax of RFC 7628, 3.1. One invalid extension makes the broker reject the whole login. */
 function isSendable({ name, value }: Extension): boolean {
   return /^[A-Za-z]+$/.test(name) && name !== 'auth' && /^[\x20-\x7e\t\r\n]+$/.test(value);
 }

@@ -1,5 +1,5 @@
 /**
- * What the settings of Confluent's serializers say about the schema registry: its URL, login and TLS. Pure.
+ * Imports the schema registry's URL, login and TLS settings from the properties of Confluent's serializers.
  */
 import { endpointProblem } from '../../client/auth/tokenEndpoint.ts';
 import {
@@ -17,7 +17,7 @@ const prefix = 'schema.registry.';
 export const registryUrlKey = `${prefix}url`;
 
 export interface ImportedRegistry extends Omit<ImportedCluster, 'connection'> {
-  /** Without a URL there is no registry. */
+  /** A missing URL means that there is no registry. */
   readonly connection: Partial<SavedRegistry>;
 }
 
@@ -25,9 +25,9 @@ export function isRegistryKey(key: string): boolean {
   return /^(schema\.registry|basic\.auth|bearer\.auth)\./.test(key);
 }
 
-/** @param cluster what the same settings say of the brokers, whose login the registry may inherit */
+/** @param cluster the imported brokers, whose login the registry may inherit */
 export function importRegistry(settings: ClientSettings, cluster: ImportedCluster): ImportedRegistry {
-  // The servers of a list are one registry.
+  // All URLs in a list belong to the same registry, so the first is used.
   const [first = ''] = (settings.get(registryUrlKey) ?? '')
     .replace(/^(["'])(.*)\1$/, '$2')
     .split(/,\s*(?=https?:|$)/i);

@@ -1,6 +1,6 @@
 /**
- * Whom a Kafka client trusts and who it is, from its `ssl.*` settings: PEM can be taken over, Java's key
- * stores cannot. Pure.
+ * Imports a client's trusted CAs and its own certificate from the `ssl.*` settings. PEM is supported, but
+ * Java key stores are not.
  */
 import type { ImportedPart, ImportNote } from './clientProperties.ts';
 import { normalizeKeyword } from './oddValues.ts';
@@ -16,13 +16,13 @@ export function importTls(settings: ClientSettings): ImportedPart {
   };
 }
 
-/** Java's trust store, or the files and texts of librdkafka, which are always PEM. */
+/** Reads Java's trust store settings, or librdkafka's CA settings, which are always PEM. */
 function importTrustStore(settings: ClientSettings): ImportedPart {
   const text = value(settings, 'ssl.truststore.certificates') ?? value(settings, 'ssl.ca.pem');
   const store = file(settings, 'ssl.truststore.location');
   const type = store === undefined ? 'PEM' : detectStoreType(store, settings.get('ssl.truststore.type'));
   const location = file(settings, 'ssl.ca.location');
-  // librdkafka then looks where systems usually have them.
+  // With `probe`, librdkafka searches the usual system locations.
   const isProbed = location === 'probe';
   const caFile = (isProbed ? undefined : location) ?? (type === 'PEM' ? store : undefined);
   const notes: ImportNote[] = [
@@ -75,7 +75,7 @@ function importKeyStore(settings: ClientSettings): ImportedPart {
   };
 }
 
-/** Empty or `none`: the certificate's name is not looked at. */
+/** An empty value or `none` turns host name verification off. */
 function importHostnameVerification(settings: ClientSettings): ImportedPart {
   const key = 'ssl.endpoint.identification.algorithm';
   const algorithm = settings.get(key)?.trim().toLowerCase();
@@ -84,10 +84,7 @@ function importHostnameVerification(settings: ClientSettings): ImportedPart {
   return { connection: isOff ? { anyName: true } : {}, secrets: {}, notes: [], used };
 }
 
-/**
- * What nobody has named, or not by a name that exists, is Java's usual store, unless the file itself says
- * otherwise.
- */
+/** If the type is missing or unknown, it is inferred from the file extension and defaults to JKS. */
 function detectStoreType(file: string, type: string | undefined): 'PEM' | 'JKS' | 'PKCS12' {
   const named = normalizeKeyword(type ?? '');
   if (named === 'PEM' || named === 'PKCS12' || named === 'JKS') return named;
@@ -95,7 +92,7 @@ function detectStoreType(file: string, type: string | undefined): 'PEM' | 'JKS' 
   return /\.(p12|pfx)$/i.test(file) ? 'PKCS12' : 'JKS';
 }
 
-/** In a setting a PEM text often stands on one line, which Java reads and OpenSSL does not. */
+/** Restores the line breaks. Java accepts PEM text on one line, but OpenSSL does not. */
 function normalizePem(text: string): string {
   return text.replaceAll(
     /-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END \1-----/gs,
@@ -107,7 +104,7 @@ function normalizePem(text: string): string {
   );
 }
 
-/** Quotes belong to no path, though some write them. */
+/** Removes the quotes that some users put around paths. */
 function file(settings: ClientSettings, key: string): string | undefined {
   return value(settings, key)?.replace(/^(["'])(.*)\1$/s, '$2');
 }

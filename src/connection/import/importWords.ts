@@ -1,8 +1,8 @@
-/** What an import could not take over, in a sentence with the next step. Pure. */
+/** Formats import notes as messages with a suggested fix. */
 import type { Localizer } from '../../base/localizer.ts';
 import type { ImportNote } from './clientProperties.ts';
 
-/** @param where file and line, where they are known */
+/** @param where the file and line, if known */
 export function formatImportNote(note: ImportNote, l10n: Localizer, where?: string): string {
   const message = formatNoteMessage(note, l10n);
   return where === undefined || where === '' ? message : `${where}: ${message}`;
@@ -68,7 +68,7 @@ function formatMissingFile(file: string, l10n: Localizer): string {
     : l10n.t('File {0} was not found next to the configuration file or in the workspace.', file);
 }
 
-/** Such a value is taken over as it is. */
+/** The value is still imported unchanged. */
 function formatSuspiciousValue(
   { field, oddity }: Extract<ImportNote, { readonly kind: 'odd' }>,
   l10n: Localizer,
@@ -102,7 +102,7 @@ function formatSuspiciousValue(
   }
 }
 
-/** The commands are Java's and OpenSSL's own. */
+/** Includes the `keytool` and `openssl` commands that convert the store to PEM. */
 function formatStoreNote(
   { file: location, type, holds }: Extract<ImportNote, { readonly kind: 'store' }>,
   l10n: Localizer,
@@ -129,7 +129,7 @@ function formatStoreNote(
   );
 }
 
-/** As every shell takes it; a placeholder that nobody resolved stays as it is. */
+/** Uses double quotes, which all shells accept. An unresolved placeholder is left unchanged. */
 function quotePath(path: string): string {
   return /^[\w./\\:-]+$/.test(path) ? path : `"${path}"`;
 }

@@ -1,4 +1,4 @@
-/** `sasl.jaas.config`: a login module and its options, in the syntax of Java's JAAS. Pure. */
+/** Parses and writes `sasl.jaas.config`: a login module and its options in Java's JAAS syntax. */
 
 const optionName = /[\w.-]+|"[^"]*"/.source;
 const optionValue = [
@@ -11,15 +11,14 @@ const optionValue = [
   .join('|');
 
 export interface LoginModule {
-  /** Without the package, e.g. `PlainLoginModule`. */
+  /** The class name without its package, e.g. `PlainLoginModule`. */
   readonly name: string;
   readonly options: ReadonlyMap<string, string>;
 }
 
 /**
- * Takes what Java refuses, too, where it can mean but one thing: quotes around everything, and those of a
- * word processor.
- * @returns undefined when the text is no login module
+ * Also accepts unambiguous input that Java rejects: quotes around the whole text, and typographic quotes.
+ * @returns undefined if the text is not a login module
  */
 export function readJaas(text: string): LoginModule | undefined {
   const [, module, rest = ''] =
@@ -33,7 +32,7 @@ export function readJaas(text: string): LoginModule | undefined {
   return { name: module.split('.').at(-1) ?? module, options };
 }
 
-/** The same text from its parts: Spring has them one by one. */
+/** Builds the JAAS text from a module and its options, which Spring configures separately. */
 export function writeJaas(module: string, options: ReadonlyMap<string, string>): string {
   const formatted = [...options].map(([name, value]) => ` ${name}="${value.replaceAll(/["\\]/g, '\\$&')}"`);
   return `${module} required${formatted.join('')};`;
@@ -49,7 +48,7 @@ const escapes: Readonly<Record<string, string>> = {
   v: '\v',
 };
 
-/** Java also takes up to three octal digits for a character. */
+/** As in Java, an escape can also be up to three octal digits. */
 function unquote(text: string): string {
   if (/^[“”„‘’‚]./.test(text)) return text.slice(1, -1);
   if (!/^["']/.test(text)) return text;

@@ -1,9 +1,12 @@
-/** Values that seldom are what somebody meant to write. Nobody sees it in them, and a login fails. Pure. */
+/**
+ * Detects values that are probably mistakes, such as invisible characters. They are hard to spot and make the
+ * login fail.
+ */
 import type { ConfigFile } from './settings.ts';
 
 /**
- * A word out of a list, as it was meant: in quotes, in the full-width letters of an input method, with a
- * period behind it.
+ * Normalizes an enum value: converts it to upper case, and removes quotes, full-width forms and a trailing
+ * period.
  */
 export function normalizeKeyword(text: string): string {
   const plain = text.normalize('NFKC').toUpperCase();
@@ -12,7 +15,7 @@ export function normalizeKeyword(text: string): string {
 
 export type ValueOddity = 'blank' | 'encoding' | 'invisible' | 'letters' | 'quotes';
 
-/** Of a user name or a secret, which are taken as they are. */
+/** Checks a user name or secret. These values are imported unchanged. */
 export function findOddity(value: string): ValueOddity | undefined {
   if (/[\u00a0\u00ad\u2000-\u200f\u2028-\u202f\u2060\u3000\ufeff]/.test(value)) return 'invisible';
   if (/^\s|\s$/.test(value)) return 'blank';
@@ -20,8 +23,8 @@ export function findOddity(value: string): ValueOddity | undefined {
 }
 
 /**
- * Whether the letters of a value depend on the file's encoding, and that is in doubt: Java takes .properties
- * files for ISO-8859-1, whatever they are. `\u00e9` is the same letter everywhere.
+ * Detects non-ASCII characters whose encoding is uncertain. Java always reads .properties files as
+ * ISO-8859-1. Escapes such as `\u00e9` are unambiguous.
  */
 export function findEncodingOddity(file: ConfigFile, value: string): 'encoding' | 'letters' | undefined {
   const letters = value.match(/[^\0-\x7f]/gu) ?? [];

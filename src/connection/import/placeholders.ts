@@ -1,23 +1,29 @@
-/** `${NAME:default}` in a value: from what is known, else the default, else it has to be asked for. Pure. */
+/**
+ * Resolves `${NAME:default}` placeholders from known values or their defaults. The remaining names are
+ * returned, so that the caller can prompt for them.
+ */
 import type { ClientSettings, ConfigDocument, SettingValue } from './settings.ts';
 
 export interface ResolvedSettings {
   readonly settings: ClientSettings;
-  /** What nobody knows, in the order in which it was met, with the setting that wants it. */
+  /** The unresolved names in order of appearance, each with the setting that uses it. */
   readonly missing: readonly { readonly name: string; readonly key: string }[];
 }
 
-/** Whose placeholders they are: in Kafka's, `env:` and the like name a configuration provider. */
+/** In Kafka's syntax, a prefix such as `env:` names a config provider and does not start a default. */
 export type PlaceholderSyntax = 'kafka' | 'spring';
 
 interface ResolveContext {
   known(name: string): string | undefined;
   readonly syntax: PlaceholderSyntax;
-  /** What was not known. */
+  /** Collects the unresolved names. */
   readonly missing: string[];
 }
 
-/** @param known the value of a name; undefined = not known. What it gives may have placeholders itself. */
+/**
+ * @param known returns the value of a name, or undefined if it is unknown. The value may contain further
+ * placeholders.
+ */
 export function resolvePlaceholders(
   settings: ConfigDocument,
   known: (name: string) => string | undefined,
@@ -34,9 +40,9 @@ export function resolvePlaceholders(
 }
 
 /**
- * As Spring looks a name up: what was typed, then the environment, then the file itself. `my.item-price` is
- * also MY_ITEMPRICE and MY_ITEM_PRICE there, and `my.itemPrice` in the file. Kafka's own configuration
- * providers are known by `env:NAME`; others, such as `file:…`, are not asked.
+ * Looks a name up like Spring: in the user's input, then the environment, then the file. `my.item-price` also
+ * matches MY_ITEMPRICE and MY_ITEM_PRICE in the environment, and `my.itemPrice` in the file. Of Kafka's
+ * config providers, only `env:NAME` is supported.
  */
 export function lookUpPlaceholder(
   name: string,
@@ -58,7 +64,7 @@ export function lookUpPlaceholder(
   return explicit ?? (file.get(name) ?? findRelaxed(file, name))?.text;
 }
 
-/** Only a name in lower case with dashes stands for the others, too. */
+/** Relaxed binding applies only to names in lowercase kebab case. */
 function findRelaxed(file: ConfigDocument, name: string): SettingValue | undefined {
   if (!/^[a-z0-9.-]+$/.test(name)) return undefined;
   const normalize = (key: string): string => key.replaceAll(/[-_]/g, '').toLowerCase();
@@ -66,8 +72,8 @@ function findRelaxed(file: ConfigDocument, name: string): SettingValue | undefin
 }
 
 /**
- * Maven fills in `@name@` when it builds. A password may have such signs in it, the address of a server may
- * not.
+ * Maven replaces `@name@` at build time. It must be the whole value, because a password may contain `@`. In
+ * `bootstrap.servers`, it can appear anywhere.
  */
 function convertMavenPlaceholders(key: string, text: string): string {
   const filtered = key === 'bootstrap.servers' ? /@([\w.-]+)@/g : /^@([\w.-]+)@$/g;
@@ -97,7 +103,7 @@ function resolvePlaceholder(content: string, context: ResolveContext, depth: num
   return '';
 }
 
-/** `:-` is how a shell writes a default. */
+/** Also accepts the shell's `:-` separator. */
 function splitNameAndDefault(
   content: string,
   syntax: PlaceholderSyntax,
@@ -107,7 +113,7 @@ function splitNameAndDefault(
   return { name: name.trim(), fallback };
 }
 
-/** Where the brace closes that was opened before `from`; -1 when it does not. */
+/** Returns the index of the brace that closes the one opened before `from`, or -1. */
 function findClosingBrace(text: string, from: number): number {
   let depth = 1;
   for (let index = from; index < text.length; index++) {

@@ -1,4 +1,4 @@
-/** In which profiles a part of Spring's configuration holds: `staging, prod & !eu`. Pure. */
+/** Parses and evaluates Spring profile expressions, such as `staging, prod & !eu`. */
 
 type Condition =
   | { readonly kind: 'profile'; readonly name: string }
@@ -8,19 +8,18 @@ type Condition =
 const operators = /^[()&|!,]$/;
 const maxCombinations = 16;
 
-/** Every profile that a condition names. */
+/** Returns every profile that a condition mentions. */
 export function listProfiles(condition: string): readonly string[] {
   return tokenize(condition).filter((token) => !operators.test(token));
 }
 
-/** An empty condition accepts everything. A comma is a weak `|`. */
+/** An empty condition always matches. A comma is an `|` with the lowest precedence. */
 export function matchesProfiles(condition: string, active: ReadonlySet<string>): boolean {
   return evaluate(parse(condition), active);
 }
 
 /**
- * The profiles that have to be active together, for each way in which a condition holds: `a & (b | c)` is
- * `a,b` or `a,c`.
+ * Returns the sets of active profiles that satisfy a condition. For `a & (b | c)`, they are `a,b` and `a,c`.
  */
 export function profileCombinations(condition: string): readonly (readonly string[])[] {
   const parsed = parse(condition);
@@ -75,7 +74,7 @@ function parse(condition: string): Condition {
     take(')');
     return inside;
   };
-  /** What binds more strongly stands inside. */
+  /** For each operator, the parser of the next higher precedence level. */
   const parseTighter = { ',': () => parseList('|'), '|': () => parseList('&'), '&': parseOperand } as const;
   const parseList = (operator: keyof typeof parseTighter): Condition => {
     const parts = [parseTighter[operator]()];

@@ -1,7 +1,7 @@
-/** Settings as files write them, and as they are once placeholders are gone. Types only. */
+/** The types for settings before and after their placeholders are resolved. */
 import type { TextEncoding } from '../../base/decodeText.ts';
 
-/** What a value is worth without its place. */
+/** Setting values by key, without their source locations. */
 export type ClientSettings = ReadonlyMap<string, string>;
 
 export interface SettingValue {
@@ -10,16 +10,14 @@ export interface SettingValue {
   readonly where: string;
 }
 
-/**
- * One document of a file: Spring puts several into one. Of two settings with one key the later one counts.
- */
+/** One document of a file. Spring files can contain several. If a key is repeated, the last value wins. */
 export type ConfigDocument = ReadonlyMap<string, SettingValue>;
 
 export interface ConfigFile {
-  /** Without the folder. */
+  /** The file name without its folder. */
   readonly name: string;
   readonly text: string;
-  /** Nothing says which encoding it has: letters outside ASCII may be wrong. */
+  /** True if the encoding was guessed, so non-ASCII characters may be wrong. */
   readonly isGuessed?: boolean;
   readonly encoding?: TextEncoding;
 }

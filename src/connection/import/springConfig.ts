@@ -1,5 +1,5 @@
 /**
- * What Spring Boot's `spring.kafka.*` means to a Kafka client, by profile and by client. Pure.
+ * Translates Spring Boot's `spring.kafka.*` settings to Kafka client properties, for each profile and client.
  */
 import { addTo } from '../../base/multimap.ts';
 import { isRegistryKey, registryUrlKey } from './importRegistry.ts';
@@ -9,21 +9,21 @@ import { lookUpPlaceholder, resolvePlaceholders } from './placeholders.ts';
 import { listProfiles, matchesProfiles, profileCombinations } from './profiles.ts';
 import type { ConfigDocument, SettingValue } from './settings.ts';
 
-/** Spring's clients, each with settings of its own over the common ones. */
+/** Spring's clients. Each can override the common settings. */
 const roles = ['consumer', 'producer', 'admin', 'streams'] as const;
 export type SpringClientRole = (typeof roles)[number];
 
 export interface SpringClient {
-  /** undefined = what holds without any profile; several at once are separated by commas. */
+  /** The active profiles, separated by commas. Undefined if no profile is active. */
   readonly profile: string | undefined;
-  /** undefined = the common settings. */
+  /** Undefined for the common settings. */
   readonly role: SpringClientRole | undefined;
   /**
-   * By Kafka's names, placeholders as they are. Settings of Spring that are none of the connection's keep
-   * Spring's names.
+   * The settings under Kafka's names, with unresolved placeholders. Settings that do not affect the
+   * connection keep their Spring names.
    */
   readonly settings: ConfigDocument;
-  /** Everything that the file says in this profile: placeholders may refer to it. */
+  /** All settings of the file in this profile, which placeholders can refer to. */
   readonly file: ConfigDocument;
 }
 
@@ -32,8 +32,8 @@ export function hasSpringKafkaSettings(documents: readonly ConfigDocument[]): bo
 }
 
 /**
- * Every client that has servers, those that connect in the same way once. The first are those that Spring
- * starts with: of the profiles that the file itself makes active, or without one.
+ * Returns the clients that have bootstrap servers, without duplicate connections. Those of the file's active
+ * profiles come first, followed by those without a profile.
  */
 export function findSpringClients(documents: readonly ConfigDocument[]): readonly SpringClient[] {
   const normalized = documents.map(normalizeKeys);
@@ -64,8 +64,8 @@ function isSpringKafkaKey(key: string): boolean {
 }
 
 /**
- * `bootstrapServers`, `bootstrap_servers` and `bootstrapservers` are `bootstrap-servers` (Spring calls it
- * relaxed binding); `a[x.y]` is `a.x.y`.
+ * Applies Spring's relaxed binding: `bootstrapServers`, `bootstrap_servers` and `bootstrapservers` become
+ * `bootstrap-servers`, and `a[x.y]` becomes `a.x.y`.
  */
 function normalizeKeys(document: ConfigDocument): ConfigDocument {
   const lists = new Map<string, SettingValue[]>();
@@ -84,7 +84,7 @@ function normalizeKeys(document: ConfigDocument): ConfigDocument {
 
 function normalizeKey(key: string): string {
   if (!/^spring\.(kafka|config|profiles)(\.|$)/i.test(key)) return key;
-  // Names of Kafka's own and of login options are not Spring's to change.
+  // Relaxed binding does not apply to raw Kafka properties and login options.
   const [, springPart = key, kafkaPart = ''] = /^(.*?\.(?:properties|options)\.)(.*)$/i.exec(key) ?? [];
   const kebab = springPart.replaceAll(/([a-z])([A-Z])/g, '$1-$2').replaceAll('_', '-');
   const parts = kebab.toLowerCase().split('.');
@@ -95,13 +95,13 @@ const activeKey = 'spring.profiles.active';
 const profileKeys = ['spring.config.activate.on-profile', 'spring.profiles'] as const;
 const platformKey = 'spring.config.activate.on-cloud-platform';
 
-/** In which profiles a document with normal names holds; undefined = always. */
+/** Returns the profile condition of a normalized document, or undefined if it is always active. */
 function profileCondition(document: ConfigDocument): string | undefined {
   const [condition] = profileKeys.flatMap((key) => document.get(key) ?? []);
   return condition?.text;
 }
 
-/** The same document, in these profiles only. */
+/** Adds a profile condition to a document. */
 export function restrictToProfiles(condition: string | undefined, document: ConfigDocument): ConfigDocument {
   if (condition === undefined) return document;
   const normalized = normalizeKeys(document);
@@ -110,13 +110,16 @@ export function restrictToProfiles(condition: string | undefined, document: Conf
   return new Map([...normalized, [profileKeys[0], { text, where: '' }]]);
 }
 
-/** The cloud platform without which a document does not hold: it never does on a developer's machine. */
+/**
+ * Returns the cloud platform that a document requires. Such a document is never active on a developer's
+ * machine.
+ */
 export function requiredCloudPlatform(document: ConfigDocument): SettingValue | undefined {
   const platform = normalizeKeys(document).get(platformKey);
   return platform === undefined || /^(NONE)?$/.test(normalizeKeyword(platform.text)) ? undefined : platform;
 }
 
-/** Other files that a document wants to be read, with the profiles in which it does. */
+/** Returns the files that a document imports, with the document's profile condition. */
 export function listConfigImports(document: ConfigDocument): readonly {
   readonly location: string;
   readonly where: string;
@@ -129,20 +132,20 @@ export function listConfigImports(document: ConfigDocument): readonly {
   return locations.filter(Boolean).map((location) => ({ location, where, condition }));
 }
 
-/** What Maven or the environment decides is not known here. */
+/** Ignores a value with a placeholder, because Maven or the environment sets it. */
 function activeProfiles(documents: readonly ConfigDocument[]): readonly string[] {
   const active = documents.findLast((document) => document.has(activeKey))?.get(activeKey)?.text ?? '';
   return active.trim() === '' || /[$@]/.test(active) ? [] : [active.replaceAll(/\s/g, '')];
 }
 
-/** Later documents say it better. */
+/** Later documents override earlier ones. */
 function mergeForProfile(documents: readonly ConfigDocument[], profile: string | undefined): ConfigDocument {
   const active = new Set((profile ?? 'default').split(','));
   const matching = documents.filter((document) => matchesProfiles(profileCondition(document) ?? '', active));
   return new Map(matching.flatMap((document) => [...document]));
 }
 
-/** Spring's names of what Kafka calls otherwise. */
+/** Maps Spring's setting names to Kafka's. */
 const kafkaNames: Readonly<Record<string, string>> = {
   'bootstrap-servers': 'bootstrap.servers',
   'client-id': 'client.id',
@@ -160,7 +163,7 @@ const kafkaNames: Readonly<Record<string, string>> = {
   'ssl.protocol': 'ssl.protocol',
 };
 
-/** Names with dashes by what they are without. */
+/** Maps each name without its dashes to its kebab-case form. */
 const kebabCaseNames: ReadonlyMap<string, string> = new Map(
   [...Object.keys(kafkaNames), 'login-module', 'on-profile', 'on-cloud-platform']
     .flatMap((name) => name.split('.'))
@@ -174,8 +177,8 @@ function clientSettings(file: ConfigDocument, role: SpringClientRole | undefined
 }
 
 /**
- * The registry is often set for consumers or producers only, yet it is that of every client of the same
- * servers.
+ * The registry is often configured only for consumers or producers, but it applies to all clients of the same
+ * cluster.
  */
 function withSharedRegistry(settings: ConfigDocument, file: ConfigDocument): ConfigDocument {
   if (settings.has(registryUrlKey)) return settings;
@@ -199,7 +202,7 @@ function kafkaSettings(file: ConfigDocument, keyPrefix: string): ConfigDocument 
   return settings;
 }
 
-/** `spring.kafka.jaas.*`: the parts of `sasl.jaas.config`. */
+/** Builds `sasl.jaas.config` from `spring.kafka.jaas.*`. */
 function jaasSettings(file: ConfigDocument): ConfigDocument {
   const module = file.get(`${prefix}jaas.login-module`);
   const isEnabled = /^(TRUE|ON|YES|1)$/.test(normalizeKeyword(file.get(`${prefix}jaas.enabled`)?.text ?? ''));
@@ -213,8 +216,8 @@ function jaasSettings(file: ConfigDocument): ConfigDocument {
 }
 
 /**
- * What two clients must have in common to be one cluster seen in the same way: also what a profile gives to a
- * placeholder.
+ * Returns the values that must be equal for two clients to have the same connection, including resolved
+ * placeholders.
  */
 function connectionFingerprint(settings: ConfigDocument, file: ConfigDocument): readonly string[] {
   const known = (name: string) => lookUpPlaceholder(name, { typed: new Map(), environment: {}, file });

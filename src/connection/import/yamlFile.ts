@@ -1,13 +1,13 @@
-/** YAML as flat settings, as Spring reads it: `a: {b: [c, d]}` is `a.b = c,d`. Pure. */
+/** Flattens YAML to settings as Spring does: `a: {b: [c, d]}` becomes `a.b = c,d`. */
 import type { Document as YamlDocument } from 'yaml';
 import type { ConfigDocument, ConfigFile, SettingValue } from './settings.ts';
 
-/** Names, and numbers in lists. */
+/** Mapping keys and list indexes. */
 type YamlPath = readonly (string | number)[];
 
-/** What is no YAML. The message names the place, too, and nothing that may be a password. */
+/** Invalid YAML. The message includes the position but no content, which could be a password. */
 export class YamlSyntaxError extends Error {
-  /** Without the folder. */
+  /** The file name without its folder. */
   readonly file: string;
   readonly line: number;
 
@@ -22,7 +22,7 @@ export class YamlSyntaxError extends Error {
 export async function readYaml({ name, text }: ConfigFile): Promise<readonly ConfigDocument[]> {
   const { LineCounter, parseAllDocuments, visit } = await import('yaml');
   const lineCounter = new LineCounter();
-  // Nothing is taken for a number or a date: a password may look like one.
+  // All scalars stay strings, because a password may look like a number or a date.
   const options = { schema: 'failsafe', merge: true, lineCounter } as const;
   const plain = normalizeIndentation(text);
   const documents = parseAllDocuments(plain, options);
@@ -48,20 +48,17 @@ export async function readYaml({ name, text }: ConfigFile): Promise<readonly Con
   });
 }
 
-/** The library shows the line in question, and behind a colon what it has found there. */
+/** Removes the source line and the offending token from the library's message. */
 function withoutContent(message: string): string {
   return message.replace(/ at line \d+, column \d+:\n.*$/s, '').replace(/: .*$/s, '');
 }
 
-/** Web pages indent with spaces that do not break. */
+/** Text that is copied from web pages is often indented with non-breaking spaces. */
 function normalizeIndentation(text: string): string {
   return text.replaceAll(/^[ \u00a0]+/gm, (blanks) => ' '.repeat(blanks.length));
 }
 
-/**
- * `name: @project.name@` is no YAML before Maven has put a value there, and stands in most projects that have
- * Maven.
- */
+/** `name: @project.name@` is invalid YAML until Maven replaces it, and it is common in Maven projects. */
 function isFilteredByMaven(
   text: string,
   { code, pos: [start] }: { readonly code: string; readonly pos: readonly [number, number] },
@@ -69,7 +66,7 @@ function isFilteredByMaven(
   return code === 'BAD_SCALAR_START' && text.startsWith('@', start);
 }
 
-/** Of the value, or of what it stands in where an anchor has brought it. */
+/** Returns the offset of a value. For a value from an anchor, it returns the offset of the nearest parent. */
 function findValueOffset(document: YamlDocument, path: YamlPath): number {
   const node = document.getIn(path, true) as { readonly range?: readonly number[] | null } | undefined;
   return node?.range?.[0] ?? (path.length === 0 ? 0 : findValueOffset(document, path.slice(0, -1)));
@@ -80,7 +77,7 @@ function pathToKey(path: YamlPath): string {
   return parts.join('').replace(/^\./, '');
 }
 
-/** A list of texts is one value; others are known by their numbers. */
+/** A list of strings becomes one value. Items of other lists are addressed by index. */
 function flatten(value: unknown, path: YamlPath, emit: (path: YamlPath, value: string) => void): void {
   if (Array.isArray(value) && value.every((item) => typeof item === 'string')) {
     emit(path, value.join(','));
