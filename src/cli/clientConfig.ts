@@ -13,9 +13,9 @@ import {
   importCluster,
   isConnectionKey,
 } from '../connection/import/clientProperties.ts';
-import { locateFiles, type PathKind } from '../connection/import/filePlaces.ts';
+import { formatImportNote } from '../connection/import/formatImportNote.ts';
 import { importRegistry, isRegistryKey, withRegistry } from '../connection/import/importRegistry.ts';
-import { formatImportNote } from '../connection/import/importWords.ts';
+import { locateFiles, type PathKind } from '../connection/import/locateFiles.ts';
 import { lookUpPlaceholder, resolvePlaceholders } from '../connection/import/placeholders.ts';
 import { readProperties } from '../connection/import/propertiesFile.ts';
 import type { ConfigDocument } from '../connection/import/settings.ts';

@@ -2,7 +2,7 @@
 
 import type { Localizer } from '../base/localizer.ts';
 import type { ProtocolFinding } from '../client/doctor.ts';
-import type { CertificateResult, ConnectionTestResult } from './examination.ts';
+import type { CertificateResult, ConnectionTestResult } from './testCluster.ts';
 
 export function formatFinding(finding: ConnectionTestResult, l10n: Localizer): string {
   switch (finding.kind) {

@@ -6,12 +6,12 @@
 import { Environment } from '@marcbachmann/cel-js';
 import { RE2JS } from 're2js';
 import { errorMessage } from '../base/errors.ts';
+import { type EvaluationFailure, explainEvaluationError, nonBooleanFailure } from './evaluationFailure.ts';
 import { arithmetic } from './exactNumbers.ts';
 import { type CelNode, inexactNumberError, rewriteAst } from './expressionTree.ts';
 import type { FilterError, RecordTest } from './filter.ts';
 import type { StoredRecord } from './message.ts';
 import { EveryHeader, everyHeader, keyAsJson, RecordFields } from './recordFields.ts';
-import { type EvaluationFailure, explainEvaluationError, nonBooleanFailure } from './unjudged.ts';
 
 const maxCachedPatterns = 20;
 const maxCachedReasons = 100;

@@ -3,9 +3,10 @@
  * used as JSON, and quoted numbers in decoded data become numbers. To bound the run time, regular expressions
  * use RE2, and a nested loop must iterate over a part of an outer loop's variable.
  */
+
+import { WrongTypeError } from './evaluationFailure.ts';
 import { isInexact, unquoteNumbers } from './json.ts';
 import { everyHeader, keyAsJson } from './recordFields.ts';
-import { WrongTypeError } from './unjudged.ts';
 
 /** An AST node of the CEL library. `meta` and `handle` are library internals that evaluate the node. */
 export interface CelNode {

@@ -8,9 +8,9 @@ import { RE2JS } from 're2js';
 import { errorMessage } from '../base/errors.ts';
 import { decodeUtf8 } from './bytes.ts';
 import type { DecodedPayload } from './decoded.ts';
+import type { EvaluationFailure } from './evaluationFailure.ts';
 import { compileExpression } from './expression.ts';
 import type { StoredRecord } from './message.ts';
-import type { EvaluationFailure } from './unjudged.ts';
 
 const maxSearchedBytes = 1024 * 1024;
 

@@ -14,7 +14,7 @@ import type { RunningActivity } from '../clusters/live/activities.ts';
 import type { ClusterReading } from '../clusters/live/clusterReading.ts';
 import type { KnownRegistry } from '../clusters/live/registryWatch.ts';
 import type { SavedCluster } from '../connection/savedCluster.ts';
-import { formatSavedElsewhere } from '../connection/savedPlace.ts';
+import { formatSavedElsewhere } from '../connection/savedLocation.ts';
 import type { NodeStatus } from '../server/control.ts';
 import { type AclsState, aclsNodes } from './aclItems.ts';
 import { activityRows } from './activityRows.ts';

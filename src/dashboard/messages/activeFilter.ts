@@ -1,9 +1,10 @@
 /**
  * The active filter of the Messages view, its validation error, and the records that it could not evaluate.
  */
+
+import type { EvaluationFailure } from '../../messages/evaluationFailure.ts';
 import { compileFilter, type RecordTest } from '../../messages/filter.ts';
 import type { StoredRecord } from '../../messages/message.ts';
-import type { EvaluationFailure } from '../../messages/unjudged.ts';
 import type { FilterError, RecordsFilter, UnevaluatedRecords } from './messagesProtocol.ts';
 
 const maxReasons = 3;

@@ -3,16 +3,16 @@
  */
 import type { TimeRange } from '../../messages/buckets.ts';
 import type { SchemaInfo } from '../../messages/decoded.ts';
+import type { EvaluationFailure } from '../../messages/evaluationFailure.ts';
 import type { FilterError } from '../../messages/filter.ts';
-import type { EvaluationFailure } from '../../messages/unjudged.ts';
 import type { RecordSide } from '../../schema/wire.ts';
 import type { Draft } from '../publish/publishRequests.ts';
 import type { MessagesQuery, RecordPart, RecordPosition } from './messagesRequests.ts';
 
 export type { TimeRange } from '../../messages/buckets.ts';
 export type { SchemaInfo } from '../../messages/decoded.ts';
+export type { EvaluationFailure as Unjudged } from '../../messages/evaluationFailure.ts';
 export type { FilterError, MessageFilter as RecordsFilter } from '../../messages/filter.ts';
-export type { EvaluationFailure as Unjudged } from '../../messages/unjudged.ts';
 export type { RecordSide as Side } from '../../schema/wire.ts';
 
 /** A message from the host to the Messages view. */

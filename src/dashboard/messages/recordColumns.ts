@@ -1,7 +1,7 @@
 /** The custom columns that the user added for a topic, and their cell values. */
 import { compileSelector } from '../../messages/expression.ts';
+import { collectFieldPaths, formatFieldPath } from '../../messages/fieldPath.ts';
 import type { StoredRecord } from '../../messages/message.ts';
-import { collectFieldPaths, formatFieldPath } from '../../messages/partPath.ts';
 import { type ColumnsRequest, columnPath } from './messagesRequests.ts';
 import type { WorkspaceState } from './savedFilters.ts';
 

@@ -2,7 +2,7 @@
 import type { Localizer } from '../../base/localizer.ts';
 import type { ClusterDraft } from '../../connection/clusterDraft.ts';
 import type { SavedCluster, SecretField } from '../../connection/savedCluster.ts';
-import { chooseSecretPrompt, normalizeSecret, withSecret } from '../../connection/secretQuestion.ts';
+import { chooseSecretPrompt, normalizeSecret, withSecret } from '../../connection/secretPrompt.ts';
 import {
   promptChoice,
   promptText,

@@ -6,7 +6,7 @@ import { errorMessage } from '../../base/errors.ts';
 import type { OwnCluster } from '../../clusters/embedded/ownCluster.ts';
 import { Selection } from '../../clusters/selection.ts';
 import type { SavedCluster } from '../../connection/savedCluster.ts';
-import { formatSavedElsewhere } from '../../connection/savedPlace.ts';
+import { formatSavedElsewhere } from '../../connection/savedLocation.ts';
 import type { BorrowedService, ClusterAccess, ClusterConnection } from './clusterAccess.ts';
 import { createConnection } from './createConnection.ts';
 import type { LocalCluster } from './localCluster.ts';

@@ -18,7 +18,7 @@ import {
   type SecretChanges,
   type SecretField,
 } from '../../connection/savedCluster.ts';
-import { windowLocation } from '../../connection/savedPlace.ts';
+import { windowLocation } from '../../connection/savedLocation.ts';
 
 const clustersKey = 'eddy.clusters';
 const secretKey = (id: string): string => `eddy.cluster.${id}`;

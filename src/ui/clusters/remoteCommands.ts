@@ -3,11 +3,11 @@
 import { nanoid } from 'nanoid';
 import * as vscode from 'vscode';
 import { type ClusterDraft, isComplete } from '../../connection/clusterDraft.ts';
-import { testCluster } from '../../connection/examination.ts';
 import { formatFinding } from '../../connection/formatFinding.ts';
 import { toRegistryDraft } from '../../connection/registryDraft.ts';
 import type { SavedCluster, SecretField } from '../../connection/savedCluster.ts';
-import { formatSavedElsewhere } from '../../connection/savedPlace.ts';
+import { formatSavedElsewhere } from '../../connection/savedLocation.ts';
+import { testCluster } from '../../connection/testCluster.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
 import { findSavedCluster } from '../commands/targets.ts';

@@ -16,9 +16,9 @@ import {
   isConnectionKey,
 } from '../../../connection/import/clientProperties.ts';
 import type { ImportCandidate } from '../../../connection/import/configFile.ts';
-import { type FileSearchPaths, locateFiles } from '../../../connection/import/filePlaces.ts';
+import { formatImportNote } from '../../../connection/import/formatImportNote.ts';
 import { importRegistry, isRegistryKey, withRegistry } from '../../../connection/import/importRegistry.ts';
-import { formatImportNote } from '../../../connection/import/importWords.ts';
+import { type FileSearchPaths, locateFiles } from '../../../connection/import/locateFiles.ts';
 import { findEncodingOddity } from '../../../connection/import/oddValues.ts';
 import { lookUpPlaceholder, resolvePlaceholders } from '../../../connection/import/placeholders.ts';
 import type { ClientSettings, ConfigFile } from '../../../connection/import/settings.ts';

@@ -16,7 +16,7 @@ import {
   candidatePaths,
   type FileSearchPaths,
   type PathKind,
-} from '../../../connection/import/filePlaces.ts';
+} from '../../../connection/import/locateFiles.ts';
 import type { ConfigFile } from '../../../connection/import/settings.ts';
 import { showFileMessage } from './showFileMessage.ts';
 

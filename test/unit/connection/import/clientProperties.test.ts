@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict';
 import { type ImportNote, importCluster } from '../../../../src/connection/import/clientProperties.ts';
-import { formatImportNote } from '../../../../src/connection/import/importWords.ts';
+import { formatImportNote } from '../../../../src/connection/import/formatImportNote.ts';
 import { readProperties } from '../../../../src/connection/import/propertiesFile.ts';
 import { words } from '../../sidebar/support.ts';
 import { textsOf } from './texts.ts';

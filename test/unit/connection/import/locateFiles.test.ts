@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { ImportedCluster } from '../../../../src/connection/import/clientProperties.ts';
-import { locateFiles } from '../../../../src/connection/import/filePlaces.ts';
+import { locateFiles } from '../../../../src/connection/import/locateFiles.ts';
 
 const root = join('/', 'work', 'shop');
 const directory = join(root, 'config');

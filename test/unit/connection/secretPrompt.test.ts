@@ -1,7 +1,7 @@
 /** What is asked about a secret, and what becomes of the answer. */
 import assert from 'node:assert/strict';
 import { mergeSecrets } from '../../../src/connection/savedCluster.ts';
-import { chooseSecretPrompt, normalizeSecret, withSecret } from '../../../src/connection/secretQuestion.ts';
+import { chooseSecretPrompt, normalizeSecret, withSecret } from '../../../src/connection/secretPrompt.ts';
 
 describe('the question for a secret', () => {
   it('wants a password where none is stored, also of a cluster that had no login so far', () => {

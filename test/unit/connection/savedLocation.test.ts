@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { englishLocalizer as words } from '../../../src/base/localizer.ts';
 import type { SavedCluster } from '../../../src/connection/savedCluster.ts';
-import { formatSavedElsewhere, windowLocation } from '../../../src/connection/savedPlace.ts';
+import { formatSavedElsewhere, windowLocation } from '../../../src/connection/savedLocation.ts';
 
 const cluster: SavedCluster = {
   id: 'x1',

@@ -1,9 +1,9 @@
 /** The test of a cluster says what is at fault: a file, this machine, or the cluster. */
 import assert from 'node:assert/strict';
 import { readFile } from 'node:fs/promises';
-import { testCluster } from '../../../src/connection/examination.ts';
 import { formatFinding } from '../../../src/connection/formatFinding.ts';
 import { buildClusterProfile, type SavedCluster } from '../../../src/connection/savedCluster.ts';
+import { testCluster } from '../../../src/connection/testCluster.ts';
 import { words } from '../sidebar/support.ts';
 
 const saved: SavedCluster = {
