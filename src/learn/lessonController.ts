@@ -101,7 +101,7 @@ export class LessonController {
     return this.#doneIds.includes(id);
   }
 
-  /** The topics created by lessons that still exist. */
+  /** The existing topics that lessons have created. */
   get topics(): readonly string[] {
     const existing = this.#deps.live.cluster?.topics.map(({ name }) => name) ?? [];
     return [...new Set([learnTopic, ...readStoredList(this.#deps.workspaceState, topicsKey)])].filter(

@@ -67,6 +67,11 @@ interface FirstMessages {
   readonly nonce: string;
 }
 
+/** Captures the authorization ID, the message without its GS2 header, the user name and the client nonce. */
+const clientFirstPattern = /^[ny],(?:a=([^,]*))?,(n=([^,]+),r=([\x21-\x2b\x2d-\x7e]+)(?:,.*)?)$/s;
+/** Captures the message without its proof, the nonce and the proof. */
+const clientFinalPattern = /^(c=[^,]*,r=([^,]*)(?:,[^p].*)?),p=([A-Za-z0-9+/=]+)$/s;
+
 class ScramExchange implements SaslExchange {
   readonly #options: ScramOptions;
   #first: FirstMessages | undefined;
@@ -83,7 +88,7 @@ class ScramExchange implements SaslExchange {
   }
 
   #handleClientFirst(message: string): SaslStep {
-    const match = /^[ny],(?:a=([^,]*))?,(n=([^,]+),r=([\x21-\x2b\x2d-\x7e]+)(?:,.*)?)$/s.exec(message);
+    const match = clientFirstPattern.exec(message);
     if (match === null) throw this.#failure();
     const [, authorizationId, clientFirstBare = '', name = '', clientNonce = ''] = match;
     const user = name.replaceAll('=2C', ',').replaceAll('=3D', '=');
@@ -99,7 +104,7 @@ class ScramExchange implements SaslExchange {
   }
 
   #handleClientFinal(message: string, first: FirstMessages): SaslStep {
-    const match = /^(c=[^,]*,r=([^,]*)(?:,[^p].*)?),p=([A-Za-z0-9+/=]+)$/s.exec(message);
+    const match = clientFinalPattern.exec(message);
     const credential = this.#credential;
     if (match === null || credential === undefined) throw this.#failure();
     const [, withoutProof = '', nonce, proof = ''] = match;

@@ -48,7 +48,7 @@ describe('Checks of the lessons', () => {
   it('take no old messages for new ones where a leader was away when the step opened', () => {
     const start = factsOf({ ends: [4, 5, 6] });
     const check = (...ends: readonly number[]) =>
-      checkOf(leader(englishLocalizer), 2, { ...runOf([{ ends: [4, 5] }, { ends }]), start });
+      checkOf(leaderLesson(englishLocalizer), 2, { ...runOf([{ ends: [4, 5] }, { ends }]), start });
     assert.equal(check(4, 5, 6), 'waiting: No message arrived.');
     assert.match(check(4, 5, 7), /^seen: Yes/);
   });
@@ -138,7 +138,7 @@ describe('Checks of the lessons', () => {
   it('tell the wrong broker from the right one, and a stop from a crash', () => {
     const down = (state: 'killed' | 'stopped', nodeId: number) =>
       ([1, 2, 3] as const).map((id) => (id === nodeId ? state : 'running'));
-    const lesson = leader(englishLocalizer);
+    const lesson = leaderLesson(englishLocalizer);
     assert.equal(
       checkOf(lesson, 1, runOf([{}, { nodes: down('killed', 2) }], [killed(2, 5)])),
       'astray: Broker 2 is down, not broker 1.',
