@@ -187,8 +187,9 @@ export class Connection {
       if (throttleTimeMs > 0) this.#mute(throttleTimeMs);
       if (response === undefined) this.#sendResponse(slot);
       else {
-        const throttled = throttleTimeMs === handlerThrottleMs ? response : { ...response, throttleTimeMs };
-        this.#sendResponse(slot, encodeResponseFrame(api, apiVersion, correlationId, throttled));
+        const finalResponse =
+          throttleTimeMs === handlerThrottleMs ? response : { ...response, throttleTimeMs };
+        this.#sendResponse(slot, encodeResponseFrame(api, apiVersion, correlationId, finalResponse));
       }
     };
     const context = this.#createContext(header, slot, stopwatch.elapsedMs);

@@ -106,7 +106,7 @@ function splitByPermission(
   const lists = itemAcls(acls).filter(({ requestField }) => Array.isArray(fields[requestField]));
   const emptied = { ...request, ...Object.fromEntries(lists.map(({ requestField }) => [requestField, []])) };
   const errorResponses: (Response | undefined)[] = [];
-  const left = lists.map(
+  const authorizedLists = lists.map(
     ({ requestField, responseField, required, allOrNothing, errorItem }): [string, unknown[]] => {
       const items = fields[requestField] as readonly unknown[];
       const errors = items.map((item) => {
@@ -130,8 +130,12 @@ function splitByPermission(
     },
   );
   if (errorResponses.length === 0) return { authorized: request, hasAuthorizedItems: true, errorResponses };
-  const hasAuthorizedItems = left.some(([, items]) => items.length > 0);
-  return { authorized: { ...request, ...Object.fromEntries(left) }, hasAuthorizedItems, errorResponses };
+  const hasAuthorizedItems = authorizedLists.some(([, items]) => items.length > 0);
+  return {
+    authorized: { ...request, ...Object.fromEntries(authorizedLists) },
+    hasAuthorizedItems,
+    errorResponses,
+  };
 }
 
 function itemAcls({ items = [] }: ApiAcls<Api>): readonly UntypedItemAcl[] {
