@@ -12,7 +12,7 @@ import type {
   RecogniserResult,
 } from '../scan/recogniser.ts';
 import { findRecogniser } from '../scan/recognisers.ts';
-import { moved } from '../scan/text/names.ts';
+import { shiftOccurrence } from '../scan/text/names.ts';
 import type { Parser } from './grammars.ts';
 
 /** The default limit in UTF-16 code units. Some file types have a smaller one. */
@@ -69,5 +69,5 @@ async function findNamesInExample(
   { path, text, start: offset }: CodeExample,
 ): Promise<readonly NameOccurrence[]> {
   const { names } = await findNamesInFile(parser, { path, text, topicProperties: new Set() });
-  return names.map((name) => ({ ...moved(name, offset), mention: true }));
+  return names.map((name) => ({ ...shiftOccurrence(name, offset), mention: true }));
 }

@@ -11,12 +11,12 @@ import { nearestFiles, ServiceResolver } from '../naming/services.ts';
 import { isTestPath } from '../naming/topicMap.ts';
 import { unknownPrefix } from '../scan/code/sections.ts';
 import type { NameOccurrence } from '../scan/recogniser.ts';
-import { type ConfigNode, settingsOf } from '../scan/text/configTree.ts';
-import { jsonTree } from '../scan/text/jsonTree.ts';
-import { environmentTree, propertiesTree } from '../scan/text/properties.ts';
+import { type ConfigNode, listSettings } from '../scan/text/configTree.ts';
+import { parseJsonTree } from '../scan/text/jsonTree.ts';
+import { parseEnvironmentTree, parsePropertiesTree } from '../scan/text/properties.ts';
 import { normaliseKey } from '../scan/text/topicProperties.ts';
-import { sourceEnd } from '../scan/text/writtenText.ts';
-import { yamlTrees } from '../scan/text/yamlTree.ts';
+import { getSourceEnd } from '../scan/text/writtenText.ts';
+import { parseYamlTrees } from '../scan/text/yamlTree.ts';
 import type { LocatedName } from './locatedName.ts';
 
 /** A setting whose value is a topic name. */
@@ -170,7 +170,7 @@ export function findTopicSettings(
 ): readonly TopicSetting[] {
   if (names.length === 0 || isTestPath(path)) return [];
   const settings = parseConfigTrees(path, text)
-    .flatMap((tree) => settingsOf(tree))
+    .flatMap((tree) => listSettings(tree))
     .sort((a, b) => a.text.start - b.text.start);
   const lines = new LineIndex(text);
   let index = 0;
@@ -179,7 +179,7 @@ export function findTopicSettings(
     .flatMap(({ name, start, end }) => {
       while ((settings[index + 1]?.text.start ?? Number.POSITIVE_INFINITY) <= start) index += 1;
       const setting = settings[index];
-      if (setting === undefined || start < setting.text.start || end > sourceEnd(setting.text)) return [];
+      if (setting === undefined || start < setting.text.start || end > getSourceEnd(setting.text)) return [];
       return [{ key: setting.path.join('.'), name, path, line: lines.lineAt(start) }];
     });
 }
@@ -197,10 +197,10 @@ export function withSettingKeys(text: string, names: readonly LocatedName[]): re
 }
 
 function parseConfigTrees(path: string, text: string): readonly ConfigNode[] {
-  if (/\.ya?ml/.test(path)) return yamlTrees(text);
-  if (/\.json/.test(path)) return [jsonTree(text) ?? []].flat();
-  if (/\.properties/.test(path)) return [propertiesTree(text)];
-  return /\.env|(?:^|\/)env\.\w+$/.test(path) ? [environmentTree(text)] : [];
+  if (/\.ya?ml/.test(path)) return parseYamlTrees(text);
+  if (/\.json/.test(path)) return [parseJsonTree(text) ?? []].flat();
+  if (/\.properties/.test(path)) return [parsePropertiesTree(text)];
+  return /\.env|(?:^|\/)env\.\w+$/.test(path) ? [parseEnvironmentTree(text)] : [];
 }
 
 function getFileName({ path }: TopicSetting): string {

@@ -2,15 +2,15 @@
  * Extracts the name that a module declares in its Spring configuration or manifest. Only the linter's bundle
  * may import it, because it needs YAML.
  */
-import { settingsOf } from './text/configTree.ts';
-import { propertiesTree } from './text/properties.ts';
-import { yamlTrees } from './text/yamlTree.ts';
+import { listSettings } from './text/configTree.ts';
+import { parsePropertiesTree } from './text/properties.ts';
+import { parseYamlTrees } from './text/yamlTree.ts';
 
 /** Returns `spring.application.name`, or its default if the value is a placeholder. */
 export function readSpringApplicationName(fileName: string, text: string): string | undefined {
-  const trees = fileName.endsWith('.properties') ? [propertiesTree(text)] : yamlTrees(text);
+  const trees = fileName.endsWith('.properties') ? [parsePropertiesTree(text)] : parseYamlTrees(text);
   const value = trees
-    .flatMap((tree) => settingsOf(tree))
+    .flatMap((tree) => listSettings(tree))
     .find(({ path }) => path.join('.') === 'spring.application.name')?.text.value;
   return asLiteralName(value?.replace(/^\$\{[^:}]+:(.*)\}$/, '$1'));
 }

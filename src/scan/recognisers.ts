@@ -29,25 +29,25 @@ import { tokenRecognisers } from './tokens/tokenRecognisers.ts';
 const jvm = {
   rules: jvmRules,
   libraries: jvmLibraries,
-  neutral: jvmNeutralModules,
+  neutralModules: jvmNeutralModules,
   expand: expandPlaceholders,
   clientTypes: /^KafkaTemplate$/,
   hasNoOptionObjects: true,
-  gate: /kafka|\.reactive\.messaging|cloud\.stream/i,
+  prefilter: /kafka|\.reactive\.messaging|cloud\.stream/i,
 };
 
 const typescript = {
   rules: typescriptRules,
   libraries: typescriptLibraries,
-  neutral: typescriptNeutralModules,
+  neutralModules: typescriptNeutralModules,
   projectWide: {
     module: /^@nestjs\/microservices\/kafka$/,
     said: /\bTransport\.KAFKA\b/,
-    gate: /\b(?:Event|Message)Pattern\(|\bClientProxy\b/,
+    prefilter: /\b(?:Event|Message)Pattern\(|\bClientProxy\b/,
     others: /\bTransport\.(?!KAFKA\b)[A-Z]+\b/,
   },
   clientTypes: /^(?:ClientKafka\w*|Producer)$/,
-  gate: /kafka/i,
+  prefilter: /kafka/i,
   syntax: typescriptSyntax,
 };
 

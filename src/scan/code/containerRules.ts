@@ -8,8 +8,8 @@ import { fromEnvironment } from './topicExtractors.ts';
 
 const environment = {
   hint: /KAFKA\w*TOPIC/,
-  pick: fromEnvironment,
-  saysKafka: true,
+  extract: fromEnvironment,
+  impliesKafka: true,
 } as const;
 
 export const containerRules: readonly LibraryRule[] = [
@@ -17,7 +17,7 @@ export const containerRules: readonly LibraryRule[] = [
     ...environment,
     form: 'call',
     name: /^(?:[wW]ithEnv(?:ironment)?|addEnv|with_envs?|with_env_var)$/,
-    places: ['0+'],
+    topicAt: ['0+'],
     arguments: [1, 2],
   },
 ];

@@ -27,25 +27,25 @@ const admin = /admin|kafka/i;
 
 /** Confluent.Kafka, and other code that uses its types. */
 const confluent: readonly LibraryRule[] = [
-  { form: 'call', name: /^Produce(?:Async)?$/, on: producer, places: ['0', 'topic'], arguments: [2, 4] },
-  { form: 'call', name: /^Subscribe$/, on: consumer, places: ['0', 'topic', 'topics'] },
+  { form: 'call', name: /^Produce(?:Async)?$/, on: producer, topicAt: ['0', 'topic'], arguments: [2, 4] },
+  { form: 'call', name: /^Subscribe$/, on: consumer, topicAt: ['0', 'topic', 'topics'] },
   {
     form: 'new',
     name: /^TopicPartition(?:Offset|Timestamp|OffsetError|Error|OffsetLeaderEpoch)?$/,
-    places: ['0', 'topic'],
+    topicAt: ['0', 'topic'],
   },
-  { form: 'new', name: /^TopicSpecification$/, places: ['Name'] },
-  { form: 'call', name: /^CreateTopicsAsync$/, places: ['Name'] },
-  { form: 'new', name: /^PartitionsSpecification$/, places: ['Topic'] },
+  { form: 'new', name: /^TopicSpecification$/, topicAt: ['Name'] },
+  { form: 'call', name: /^CreateTopicsAsync$/, topicAt: ['Name'] },
+  { form: 'new', name: /^PartitionsSpecification$/, topicAt: ['Topic'] },
   {
     form: 'new',
     name: /^(?:ConsumeResult|DeliveryResult|DeliveryReport|TopicMetadata)$/,
-    places: ['Topic', 'topic'],
+    topicAt: ['Topic', 'topic'],
   },
-  { form: 'call', name: /^DeleteTopicsAsync$/, places: ['0', 'topics'] },
-  { form: 'call', name: /^GetMetadata$/, on: admin, places: ['0', 'topic'], arguments: [2, 2] },
-  { form: 'call', name: /^OfTopicNames$/, on: /^TopicCollection$/, places: ['0'] },
-  { form: 'new', name: /^SerializationContext$/, places: ['1', 'topic'] },
+  { form: 'call', name: /^DeleteTopicsAsync$/, topicAt: ['0', 'topics'] },
+  { form: 'call', name: /^GetMetadata$/, on: admin, topicAt: ['0', 'topic'], arguments: [2, 2] },
+  { form: 'call', name: /^OfTopicNames$/, on: /^TopicCollection$/, topicAt: ['0'] },
+  { form: 'new', name: /^SerializationContext$/, topicAt: ['1', 'topic'] },
 ];
 
 /**
@@ -58,7 +58,7 @@ const mocks: readonly LibraryRule[] = [
     name: /^Produce(?:Async)?$/,
     on: /^(?:[a-z_]{1,2}|mock)$/,
     hint: /\bMock<IProducer</,
-    places: ['0'],
+    topicAt: ['0'],
     arguments: [3, 3],
     library: /^Confluent\.Kafka/,
   },
@@ -70,10 +70,14 @@ const wrappers: readonly LibraryRule[] = [
     form: 'call',
     name: /^(?:Publish|Send|SendMessage|PublishMessage)(?:Async)?$/,
     on: /kafka/i,
-    places: ['0', 'topic'],
+    topicAt: ['0', 'topic'],
     arguments: [2, 6],
   },
-  { form: 'annotation', name: /^Kafka(?:Topic|Consumer|Listener|Message)$/, places: ['0', 'topic', 'Topic'] },
+  {
+    form: 'annotation',
+    name: /^Kafka(?:Topic|Consumer|Listener|Message)$/,
+    topicAt: ['0', 'topic', 'Topic'],
+  },
 ];
 
 const streams: readonly LibraryRule[] = [
@@ -81,14 +85,14 @@ const streams: readonly LibraryRule[] = [
     form: 'call',
     name: /^(?:Stream|Table|GlobalTable)$/,
     on: /builder/i,
-    places: ['0', 'topic'],
+    topicAt: ['0', 'topic'],
     library: streamiz,
   },
-  { form: 'call', name: /^(?:To|Through|Repartition)$/, places: ['0', 'topicName'], library: streamiz },
+  { form: 'call', name: /^(?:To|Through|Repartition)$/, topicAt: ['0', 'topicName'], library: streamiz },
   {
     form: 'call',
     name: /^Create(?:Input|Output|MultiInput)Topic$/,
-    places: ['0', 'topicName'],
+    topicAt: ['0', 'topicName'],
     library: streamiz,
   },
 ];
@@ -97,18 +101,18 @@ const kafkaFlow: readonly LibraryRule[] = [
   {
     form: 'call',
     name: /^(?:Topics?|ManualAssignPartitions)$/,
-    places: ['0+'],
+    topicAt: ['0+'],
     library: flow,
     role: 'reads',
   },
-  { form: 'call', name: /^DefaultTopic$/, places: ['0+'], library: flow, role: 'writes' },
-  { form: 'call', name: /^CreateTopicIfNotExists$/, places: ['0'], library: flow },
+  { form: 'call', name: /^DefaultTopic$/, topicAt: ['0+'], library: flow, role: 'writes' },
+  { form: 'call', name: /^CreateTopicIfNotExists$/, topicAt: ['0'], library: flow },
   // In the overloads without a topic, the first argument is the key.
   {
     form: 'call',
     name: /^Produce(?:Async)?$/,
     on: /^IMessageProducer$|^GetProducer$/,
-    places: ['0', 'topic'],
+    topicAt: ['0', 'topic'],
     arguments: [3, 6],
     unless: /header/i,
     library: flow,
@@ -116,51 +120,51 @@ const kafkaFlow: readonly LibraryRule[] = [
 ];
 
 const massTransitRules: readonly LibraryRule[] = [
-  { form: 'call', name: /^AddProducer$/, places: ['0', 'topicName'], library: massTransit },
-  { form: 'call', name: /^TopicEndpoint$/, places: ['0', 'topicName'], library: massTransit, role: 'reads' },
+  { form: 'call', name: /^AddProducer$/, topicAt: ['0', 'topicName'], library: massTransit },
+  { form: 'call', name: /^TopicEndpoint$/, topicAt: ['0', 'topicName'], library: massTransit, role: 'reads' },
   // `topicProducerProvider.GetProducer<OrderPlaced>(new Uri("topic:orders"))`
-  { form: 'new', name: /^Uri$/, places: ['0'], separator: 'topic:', library: massTransit, role: 'writes' },
+  { form: 'new', name: /^Uri$/, topicAt: ['0'], separator: 'topic:', library: massTransit, role: 'writes' },
 ];
 
 /** Azure Functions. The first argument is the broker address. */
 const azure: readonly LibraryRule[] = [
-  { form: 'annotation', name: /^KafkaTrigger$/, places: ['1', 'topic', 'Topic'] },
-  { form: 'annotation', name: /^Kafka(?:Output)?$/, places: ['1', 'topic', 'Topic'], role: 'writes' },
+  { form: 'annotation', name: /^KafkaTrigger$/, topicAt: ['1', 'topic', 'Topic'] },
+  { form: 'annotation', name: /^Kafka(?:Output)?$/, topicAt: ['1', 'topic', 'Topic'], role: 'writes' },
 ];
 
 const wolverine: readonly LibraryRule[] = [
   {
     form: 'call',
     name: /^(?:ListenToKafkaTopics?|ToKafkaTopic|UseKafkaTopic)$/,
-    places: ['0+', 'topicName'],
+    topicAt: ['0+', 'topicName'],
   },
 ];
 
 /** Silverback, Akka.NET, Orleans, Brighter, CAP, SlimMessageBus, Rebus, KafkaNet. */
 const otherLibraries: readonly LibraryRule[] = [
-  { form: 'new', name: /^Kafka(?:Producer|Consumer)Endpoint$/, places: ['0+'], library: /^Silverback/ },
+  { form: 'new', name: /^Kafka(?:Producer|Consumer)Endpoint$/, topicAt: ['0+'], library: /^Silverback/ },
   {
     form: 'call',
     name: /^(?:ConsumeFrom|ProduceTo)$/,
-    places: ['0+'],
+    topicAt: ['0+'],
     library: /^Silverback.*Kafka|^AddKafka(?:Clients|Endpoints)$/,
   },
   {
     form: 'call',
     name: /^(?:Topics|Assignment)$/,
     on: /^Subscriptions$/,
-    places: ['0+'],
+    topicAt: ['0+'],
     library: /^Akka\./,
     role: 'reads',
   },
-  { form: 'new', name: /^ProducerRecord$/, places: ['0', 'topic'], library: /^Akka\./ },
-  { form: 'call', name: /^AddTopic$/, places: ['0'], library: /^Orleans\..*Kafka/ },
-  { form: 'new', name: /^RoutingKey$/, places: ['0'], library: /Brighter.*Kafka/ },
-  { form: 'annotation', name: /^CapSubscribe$/, places: ['0'], library: /^DotNetCore\.CAP/ },
-  { form: 'call', name: /^(?:Default)?Topic$/, places: ['0'], library: /^SlimMessageBus\.Host\.Kafka/ },
-  { form: 'call', name: /^UseKafka$/, places: ['1'], library: /^Rebus\./, role: 'reads' },
-  { form: 'call', name: /^SendMessageAsync$/, on: producer, places: ['0'], library: /^KafkaNet/ },
-  { form: 'new', name: /^ConsumerOptions$/, places: ['0'], library: /^KafkaNet/ },
+  { form: 'new', name: /^ProducerRecord$/, topicAt: ['0', 'topic'], library: /^Akka\./ },
+  { form: 'call', name: /^AddTopic$/, topicAt: ['0'], library: /^Orleans\..*Kafka/ },
+  { form: 'new', name: /^RoutingKey$/, topicAt: ['0'], library: /Brighter.*Kafka/ },
+  { form: 'annotation', name: /^CapSubscribe$/, topicAt: ['0'], library: /^DotNetCore\.CAP/ },
+  { form: 'call', name: /^(?:Default)?Topic$/, topicAt: ['0'], library: /^SlimMessageBus\.Host\.Kafka/ },
+  { form: 'call', name: /^UseKafka$/, topicAt: ['1'], library: /^Rebus\./, role: 'reads' },
+  { form: 'call', name: /^SendMessageAsync$/, on: producer, topicAt: ['0'], library: /^KafkaNet/ },
+  { form: 'new', name: /^ConsumerOptions$/, topicAt: ['0'], library: /^KafkaNet/ },
 ];
 
 /**
@@ -173,7 +177,7 @@ const optionSetter: LibraryRule = {
   on: /^(?:[a-z]|opts?|options|cfg|config)$/,
   hint: /AddKafka/,
   library: /^AddKafka(?:Consumer|Producer)$/,
-  places: ['0'],
+  topicAt: ['0'],
 };
 
 export const csharpRules: readonly LibraryRule[] = [

@@ -19,146 +19,152 @@ const saramaRules: readonly LibraryRule[] = [
   {
     form: 'struct',
     name: /^(?:Producer|Consumer)Message$|^AbortedTransaction$/,
-    places: ['Topic'],
+    topicAt: ['Topic'],
     library: sarama,
   },
-  { form: 'struct', name: /^ConfigResource$/, places: ['Name'], library: sarama },
+  { form: 'struct', name: /^ConfigResource$/, topicAt: ['Name'], library: sarama },
   {
     form: 'call',
     name: /^(?:ConsumePartition|ExpectConsumePartition|YieldMessage|Partitions|WritablePartitions|Leader|GetOffset|ManagePartition|MarkOffset|ResetOffset|CreateTopic|DeleteTopic|CreatePartitions|DeleteRecords|AlterPartitionReassignments|ListPartitionReassignments|Replicas|InSyncReplicas|RefreshMetadata|CreatePartition)$/,
     on: /consumer|client|admin|offset|session|sarama|broker|mock|^(?:c|m|s|sess|ca|pom)$/i,
-    places: ['0'],
+    topicAt: ['0'],
     library: sarama,
   },
   {
     form: 'call',
     name: /^(?:DescribeTopics|RefreshMetadata)$/,
     on: /client|admin|^c$/i,
-    places: ['0+'],
+    topicAt: ['0+'],
     library: sarama,
   },
-  { form: 'call', name: /^Consume$/, places: ['1'], arguments: [3, 3], library: sarama },
+  { form: 'call', name: /^Consume$/, topicAt: ['1'], arguments: [3, 3], library: sarama },
   {
     form: 'call',
     name: /^SetTopicMetadata$|^SetLeader$|^SetMessage$|^SetOffset$/,
-    places: ['0', '0.@keys'],
+    topicAt: ['0', '0.@keys'],
     library: sarama,
   },
-  { form: 'call', name: /^ListConsumerGroupOffsets$/, places: ['1.@keys'], library: sarama },
-  { form: 'call', name: /^NewConsumer$/, places: ['2'], arguments: [4, 4], library: sarama },
+  { form: 'call', name: /^ListConsumerGroupOffsets$/, topicAt: ['1.@keys'], library: sarama },
+  { form: 'call', name: /^NewConsumer$/, topicAt: ['2'], arguments: [4, 4], library: sarama },
 ];
 
 const kafkaGoRules: readonly LibraryRule[] = [
   {
     form: 'struct',
     name: /^(?:Writer|WriterConfig|ReaderConfig|TopicConfig|TopicPartition|TopicPartitionsConfig|OffsetFetchRequest|FetchRequest|ProduceRequest|Partition)$/,
-    places: ['Topic', 'GroupTopics', 'Name'],
+    topicAt: ['Topic', 'GroupTopics', 'Name'],
     library: kafkaGo,
   },
   // A program builds a message only to write it.
-  { form: 'struct', name: /^Message$/, places: ['Topic'], library: kafkaGo, role: 'writes' },
-  { form: 'struct', name: /^ConsumerGroupConfig$/, places: ['Topics'], library: kafkaGo },
+  { form: 'struct', name: /^Message$/, topicAt: ['Topic'], library: kafkaGo, role: 'writes' },
+  { form: 'struct', name: /^ConsumerGroupConfig$/, topicAt: ['Topics'], library: kafkaGo },
   {
     form: 'struct',
     name: /^(?:DeleteTopicsRequest|MetadataRequest|ListOffsetsRequest|OffsetCommitRequest|OffsetFetchRequest)$/,
-    places: ['Topics', 'Topics.@keys'],
+    topicAt: ['Topics', 'Topics.@keys'],
     library: kafkaGo,
   },
   {
     form: 'call',
     name: /^(?:DialLeader|DialPartition|LookupPartition|LookupLeader)$/,
-    places: ['3'],
+    topicAt: ['3'],
     library: kafkaGo,
   },
-  { form: 'call', name: /^(?:DeleteTopics|ReadPartitions)$/, places: ['0+'], library: kafkaGo },
-  { form: 'call', name: /^LookupPartitions$/, places: ['3'], library: kafkaGo },
+  { form: 'call', name: /^(?:DeleteTopics|ReadPartitions)$/, topicAt: ['0+'], library: kafkaGo },
+  { form: 'call', name: /^LookupPartitions$/, topicAt: ['3'], library: kafkaGo },
 ];
 
 const franzRules: readonly LibraryRule[] = [
-  { form: 'struct', name: /^Record$/, places: ['Topic'], library: franz, role: 'writes' },
-  { form: 'struct', name: /^FetchTopic$/, places: ['Topic'], library: franz },
+  { form: 'struct', name: /^Record$/, topicAt: ['Topic'], library: franz, role: 'writes' },
+  { form: 'struct', name: /^FetchTopic$/, topicAt: ['Topic'], library: franz },
   {
     form: 'call',
     name: /^(?:ConsumeTopics|AddConsumeTopics|DefaultProduceTopic|DefaultProduceTopicAlways|PauseFetchTopics|ResumeFetchTopics|PurgeTopicsFromClient|PurgeTopicsFromConsuming|PurgeTopicsFromProducing|SeedTopics)$/,
-    places: ['0+'],
+    topicAt: ['0+'],
     library: franz,
   },
   {
     form: 'call',
     name: /^(?:ConsumePartitions|AddConsumePartitions|PauseFetchPartitions|SetOffsets|RemoveConsumePartitions)$/,
-    places: ['0.@keys'],
+    topicAt: ['0.@keys'],
     library: franz,
   },
   // kadm
   {
     form: 'call',
     name: /^(?:CreateTopic|CreateTopics|ValidateCreateTopics)$/,
-    places: ['4+'],
+    topicAt: ['4+'],
     library: franz,
   },
   {
     form: 'call',
     name: /^(?:DeleteTopics|DeleteTopic|ListTopics|ListTopicsWithInternal|ListStartOffsets|ListEndOffsets|ListCommittedOffsets|DescribeTopicConfigs|Metadata|ListOffsetsAfterMilli)$/,
     on: /adm|client|^(?:cl|c|a)$/i,
-    places: ['1+'],
+    topicAt: ['1+'],
     library: franz,
   },
-  { form: 'call', name: /^(?:UpdatePartitions|CreatePartitions)$/, places: ['2+'], library: franz },
+  { form: 'call', name: /^(?:UpdatePartitions|CreatePartitions)$/, topicAt: ['2+'], library: franz },
 ];
 
 const confluentRules: readonly LibraryRule[] = [
-  { form: 'struct', name: /^Message$/, places: ['TopicPartition.Topic'], library: confluent, role: 'writes' },
+  {
+    form: 'struct',
+    name: /^Message$/,
+    topicAt: ['TopicPartition.Topic'],
+    library: confluent,
+    role: 'writes',
+  },
   {
     form: 'struct',
     name: /^(?:TopicPartition|TopicSpecification|PartitionsSpecification)$/,
-    places: ['Topic'],
+    topicAt: ['Topic'],
     library: confluent,
   },
-  { form: 'struct', name: /^ConfigResource$/, places: ['Name'], library: confluent },
+  { form: 'struct', name: /^ConfigResource$/, topicAt: ['Name'], library: confluent },
   {
     form: 'call',
     name: /^(?:Subscribe|SubscribeTopics)$/,
-    places: ['0'],
+    topicAt: ['0'],
     arguments: [2, 2],
     library: confluent,
   },
   {
     form: 'call',
     name: /^(?:GetMetadata|QueryWatermarkOffsets|GetWatermarkOffsets|CreateTopic)$/,
-    places: ['0'],
+    topicAt: ['0'],
     library: confluent,
   },
-  { form: 'call', name: /^DeleteTopics$/, places: ['1'], library: confluent },
-  { form: 'call', name: /^NewTopicCollectionOfTopicNames$/, places: ['0'], library: confluent },
+  { form: 'call', name: /^DeleteTopics$/, topicAt: ['1'], library: confluent },
+  { form: 'call', name: /^NewTopicCollectionOfTopicNames$/, topicAt: ['0'], library: confluent },
 ];
 
 const gokaRules: readonly LibraryRule[] = [
-  { form: 'call', name: /^(?:Stream|Table)$/, on: goka, places: ['0'], library: goka },
-  { form: 'call', name: /^(?:Input|Output|Join|Lookup|Visitor)$/, on: goka, places: ['0'], library: goka },
-  { form: 'call', name: /^Inputs$/, on: goka, places: ['0'], library: goka },
-  { form: 'call', name: /^(?:NewEmitter|NewView)$/, on: goka, places: ['1'], library: goka },
+  { form: 'call', name: /^(?:Stream|Table)$/, on: goka, topicAt: ['0'], library: goka },
+  { form: 'call', name: /^(?:Input|Output|Join|Lookup|Visitor)$/, on: goka, topicAt: ['0'], library: goka },
+  { form: 'call', name: /^Inputs$/, on: goka, topicAt: ['0'], library: goka },
+  { form: 'call', name: /^(?:NewEmitter|NewView)$/, on: goka, topicAt: ['1'], library: goka },
   {
     form: 'call',
     name: /^(?:EnsureStreamExists|EnsureTableExists|EnsureTopicExists|Consume|ConsumeString|NewQueueTracker)$/,
     on: /tester|manager|topic|^(?:gkt|tm|tt|tmgr|mgr)$/i,
-    places: ['0'],
+    topicAt: ['0'],
     library: goka,
   },
-  { form: 'call', name: /^Emit$/, on: /ctx|context/i, places: ['0'], library: goka },
+  { form: 'call', name: /^Emit$/, on: /ctx|context/i, topicAt: ['0'], library: goka },
 ];
 
 const watermillRules: readonly LibraryRule[] = [
-  { form: 'call', name: /^Publish$/, on: /pub/i, places: ['0'], library: watermill },
-  { form: 'call', name: /^Subscribe$/, on: /sub/i, places: ['1'], library: watermill },
+  { form: 'call', name: /^Publish$/, on: /pub/i, topicAt: ['0'], library: watermill },
+  { form: 'call', name: /^Subscribe$/, on: /sub/i, topicAt: ['1'], library: watermill },
   {
     form: 'call',
     name: /^(?:AddNoPublisherHandler|AddConsumerHandler)$/,
-    places: ['1'],
+    topicAt: ['1'],
     library: watermill,
     role: 'reads',
   },
-  { form: 'call', name: /^AddHandler$/, places: ['1'], library: watermill, role: 'reads' },
-  { form: 'call', name: /^AddHandler$/, places: ['3'], library: watermill, role: 'writes' },
+  { form: 'call', name: /^AddHandler$/, topicAt: ['1'], library: watermill, role: 'reads' },
+  { form: 'call', name: /^AddHandler$/, topicAt: ['3'], library: watermill, role: 'writes' },
 ];
 
 /** CloudEvents over Kafka. */
@@ -166,24 +172,24 @@ const cloudEventsRules: readonly LibraryRule[] = [
   {
     form: 'call',
     name: /^NewSender(?:FromClient|FromSyncProducer)?$/,
-    places: ['2'],
+    topicAt: ['2'],
     library: /cloudevents/,
     arguments: [3, 5],
   },
   {
     form: 'call',
     name: /^NewConsumer(?:FromClient)?$/,
-    places: ['3'],
+    topicAt: ['3'],
     library: /cloudevents/,
     arguments: [4, 5],
   },
-  { form: 'call', name: /^NewProtocol$/, places: ['2', '3'], library: /cloudevents/ },
-  { form: 'call', name: /^(?:WithSenderTopic|WithReceiverTopics)$/, places: ['0'], library: /cloudevents/ },
+  { form: 'call', name: /^NewProtocol$/, topicAt: ['2', '3'], library: /cloudevents/ },
+  { form: 'call', name: /^(?:WithSenderTopic|WithReceiverTopics)$/, topicAt: ['0'], library: /cloudevents/ },
 ];
 
 const goCdkRules: readonly LibraryRule[] = [
-  { form: 'call', name: /^OpenTopic$/, on: /^kafkapubsub$/, places: ['2'], role: 'writes' },
-  { form: 'call', name: /^OpenSubscription$/, on: /^kafkapubsub$/, places: ['3'], role: 'reads' },
+  { form: 'call', name: /^OpenTopic$/, on: /^kafkapubsub$/, topicAt: ['2'], role: 'writes' },
+  { form: 'call', name: /^OpenSubscription$/, on: /^kafkapubsub$/, topicAt: ['3'], role: 'reads' },
 ];
 
 /** Records and clients of the other libraries, and wrappers that look like them. */
@@ -191,12 +197,12 @@ const genericRules: readonly LibraryRule[] = [
   {
     form: 'struct',
     name: /^(?:ProducerMessage|ConsumerMessage|ReaderConfig|WriterConfig|TopicPartition|TopicSpecification)$/,
-    places: ['Topic', 'GroupTopics'],
+    topicAt: ['Topic', 'GroupTopics'],
   },
 ];
 
 /** Assignments to individual struct fields. */
-const setter = { form: 'call', name: /^(?:Topic|GroupTopics|Topics)=$/, places: ['0'] } as const;
+const setter = { form: 'call', name: /^(?:Topic|GroupTopics|Topics)=$/, topicAt: ['0'] } as const;
 const setters: readonly LibraryRule[] = [
   { ...setter, on: /Message$|Config$|^TopicPartition$|Writer$|Reader$|Record$|^TopicSpecification$/ },
   { ...setter, on: /^(?:ProducerMessage|Writer|WriterConfig)$/, role: 'writes' },

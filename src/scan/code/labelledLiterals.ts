@@ -4,7 +4,7 @@
  * elsewhere in the project.
  */
 import type { NameOccurrence } from '../recogniser.ts';
-import { saysOther, usesOtherBroker } from '../text/brokers.ts';
+import { mentionsOtherBroker, usesOtherBroker } from '../text/brokers.ts';
 
 const label = String.raw`topic(?:_?name|_[A-Z_]{1,60})?["']?\]?`;
 /**
@@ -28,7 +28,7 @@ export function findLabelledLiterals(text: string): readonly NameOccurrence[] {
     // A quoted key in lower case usually belongs to the body of a message or a response.
     if (/^topic["']/.test(match) || otherLabel.test(match.slice(0, -name.length))) continue;
     if (commentStart.test(before.slice(before.lastIndexOf('\n') + 1))) continue;
-    if (saysOther(before + text.slice(index, index + 200))) continue;
+    if (mentionsOtherBroker(before + text.slice(index, index + 200))) continue;
     const end = index + match.length - 1;
     if (literals.push({ name, start: end - name.length, end, tentative: 'label' }) === maxLiterals) break;
   }

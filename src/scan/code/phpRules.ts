@@ -12,10 +12,10 @@ const consumer = /consumer|kafka/i;
 
 /** php-rdkafka, and the SimpleKafkaClient extension. */
 const rdkafka: readonly LibraryRule[] = [
-  { form: 'call', name: /^(?:newTopic|getTopicHandle)$/, places: ['0'] },
-  { form: 'call', name: /^subscribe$/, on: consumer, places: ['0+'] },
-  { form: 'call', name: /^queryWatermarkOffsets$/, places: ['0'] },
-  { form: 'new', name: /^(?:TopicPartition|NewTopic)$/, places: ['0'] },
+  { form: 'call', name: /^(?:newTopic|getTopicHandle)$/, topicAt: ['0'] },
+  { form: 'call', name: /^subscribe$/, on: consumer, topicAt: ['0+'] },
+  { form: 'call', name: /^queryWatermarkOffsets$/, topicAt: ['0'] },
+  { form: 'new', name: /^(?:TopicPartition|NewTopic)$/, topicAt: ['0'] },
 ];
 
 /** longlang/phpkafka, which Hyperf also uses. */
@@ -24,18 +24,18 @@ const phpKafka: readonly LibraryRule[] = [
     form: 'call',
     name: /^(?:send|produce|publish)$/,
     on: producer,
-    places: ['0', 'topic'],
+    topicAt: ['0', 'topic'],
     arguments: [2, 8],
   },
-  { form: 'call', name: /^setTopics?$/, on: /config|consumer|producer|kafka/i, places: ['0'] },
-  { form: 'new', name: /^ProduceMessage$/, places: ['0', 'topic'] },
-  { form: 'annotation', name: /^Consumer$/, places: ['topic'] },
+  { form: 'call', name: /^setTopics?$/, on: /config|consumer|producer|kafka/i, topicAt: ['0'] },
+  { form: 'new', name: /^ProduceMessage$/, topicAt: ['0', 'topic'] },
+  { form: 'annotation', name: /^Consumer$/, topicAt: ['topic'] },
 ];
 
 /** nmred/kafka-php, which takes lists of records. */
 const kafkaPhp: readonly LibraryRule[] = [
-  { form: 'call', name: /^send$/, on: producer, places: ['topic'] },
-  { form: 'new', name: /^Producer$/, places: ['topic'] },
+  { form: 'call', name: /^send$/, on: producer, topicAt: ['topic'] },
+  { form: 'new', name: /^Producer$/, topicAt: ['topic'] },
 ];
 
 /** mateusjunges/laravel-kafka. */
@@ -43,30 +43,30 @@ const laravel: readonly LibraryRule[] = [
   {
     form: 'call',
     name: /^(?:onTopic|publishOn|assertPublishedOn|assertPublishedOnTimes|assertPublishedTimesOn|withDlq)$/,
-    places: ['0', 'topic'],
+    topicAt: ['0', 'topic'],
   },
-  { form: 'call', name: /^(?:consumer|createConsumer)$/, on: /^Kafka$/, places: ['0', 'topics'] },
-  { form: 'new', name: /^(?:Message|ConsumedMessage)$/, places: ['topicName'] },
+  { form: 'call', name: /^(?:consumer|createConsumer)$/, on: /^Kafka$/, topicAt: ['0', 'topics'] },
+  { form: 'new', name: /^(?:Message|ConsumedMessage)$/, topicAt: ['topicName'] },
 ];
 
 /** jobcloud/php-kafka-lib. */
 const jobcloud: readonly LibraryRule[] = [
-  { form: 'call', name: /^create$/, on: /^KafkaProducerMessage$/, places: ['0'] },
-  { form: 'call', name: /^with(?:Additional)?Subscription$/, places: ['0'] },
-  { form: 'new', name: /^TopicSubscription$/, places: ['0'] },
+  { form: 'call', name: /^create$/, on: /^KafkaProducerMessage$/, topicAt: ['0'] },
+  { form: 'call', name: /^with(?:Additional)?Subscription$/, topicAt: ['0'] },
+  { form: 'new', name: /^TopicSubscription$/, topicAt: ['0'] },
 ];
 
 /** Enqueue's transport, in which a queue is a topic, and Ecotone's attributes. */
 const frameworks: readonly LibraryRule[] = [
-  { form: 'call', name: /^create(?:Topic|Queue)$/, places: ['0'], library: /RdKafka/ },
-  { form: 'annotation', name: /^KafkaConsumer$/, places: ['1', 'topics'] },
+  { form: 'call', name: /^create(?:Topic|Queue)$/, topicAt: ['0'], library: /RdKafka/ },
+  { form: 'annotation', name: /^KafkaConsumer$/, topicAt: ['1', 'topics'] },
   {
     form: 'call',
     name: /^createWithDefaults$/,
     on: /^KafkaPublisherConfiguration$/,
-    places: ['0', 'topicName'],
+    topicAt: ['0', 'topicName'],
   },
-  { form: 'call', name: /^createWithReferenceName$/, on: /^TopicConfiguration$/, places: ['1'] },
+  { form: 'call', name: /^createWithReferenceName$/, on: /^TopicConfiguration$/, topicAt: ['1'] },
 ];
 
 export const phpRules: readonly LibraryRule[] = [

@@ -23,13 +23,13 @@ const admin = /admin|kafka|^a$/i;
 
 /** The constructors of kafka-python, confluent-kafka and aiokafka. */
 const constructors: readonly LibraryRule[] = [
-  { form: 'call', name: /^(?:KafkaConsumer|AIOKafkaConsumer)$/, places: ['0+'] },
-  { form: 'call', name: /^(?:TopicPartition|NewTopic|ClusterMetadata)$/, places: ['0', 'topic', 'name'] },
-  { form: 'call', name: /^NewPartitions$/, places: ['0', 'topic'], arguments: [2, 3] },
-  { form: 'call', name: /^(?:ConsumerRecord|ProducerRecord)$/, places: ['topic', '0'] },
-  { form: 'call', name: /^ConfigResource$/, places: ['1', 'name'], first: /TOPIC|^topic$/ },
-  { form: 'call', name: /^TopicCollection$/, places: ['0', 'topic_names'] },
-  { form: 'call', name: /^SerializationContext$/, places: ['0', 'topic'] },
+  { form: 'call', name: /^(?:KafkaConsumer|AIOKafkaConsumer)$/, topicAt: ['0+'] },
+  { form: 'call', name: /^(?:TopicPartition|NewTopic|ClusterMetadata)$/, topicAt: ['0', 'topic', 'name'] },
+  { form: 'call', name: /^NewPartitions$/, topicAt: ['0', 'topic'], arguments: [2, 3] },
+  { form: 'call', name: /^(?:ConsumerRecord|ProducerRecord)$/, topicAt: ['topic', '0'] },
+  { form: 'call', name: /^ConfigResource$/, topicAt: ['1', 'name'], first: /TOPIC|^topic$/ },
+  { form: 'call', name: /^TopicCollection$/, topicAt: ['0', 'topic_names'] },
+  { form: 'call', name: /^SerializationContext$/, topicAt: ['0', 'topic'] },
 ];
 
 /** The methods of the same libraries. */
@@ -38,30 +38,30 @@ const clients: readonly LibraryRule[] = [
     form: 'call',
     name: /^(?:produce|send|send_and_wait|asend|publish)$/,
     on: producer,
-    places: ['0', 'topic'],
+    topicAt: ['0', 'topic'],
   },
-  { form: 'call', name: /^send_batch$/, on: producer, places: ['1', 'topic'] },
-  { form: 'call', name: /^subscribe$/, on: consumer, places: ['0', 'topics'] },
+  { form: 'call', name: /^send_batch$/, on: producer, topicAt: ['1', 'topic'] },
+  { form: 'call', name: /^subscribe$/, on: consumer, topicAt: ['0', 'topics'] },
   {
     form: 'call',
     name: /^(?:partitions_for|partitions_for_topic|list_topics)$/,
     on: /producer|consumer|admin|kafka|client/i,
-    places: ['0', 'topic'],
+    topicAt: ['0', 'topic'],
   },
   {
     form: 'call',
     name: /^(?:create_topics|delete_topics|describe_topics)$/,
     on: /admin|kafka|client/i,
-    places: ['0', 'topics', 'new_topics'],
+    topicAt: ['0', 'topics', 'new_topics'],
   },
-  { form: 'call', name: /^create_partitions$/, on: admin, places: ['0.@keys'] },
-  { form: 'call', name: /^delete_topic$/, on: admin, places: ['0'] },
+  { form: 'call', name: /^create_partitions$/, on: admin, topicAt: ['0.@keys'] },
+  { form: 'call', name: /^delete_topic$/, on: admin, topicAt: ['0'] },
   {
     form: 'call',
     name: /^topics$/,
     on: /client|kafka/i,
     hint: /pykafka/,
-    places: ['0'],
+    topicAt: ['0'],
     library: /^pykafka/,
   },
 ];
@@ -72,11 +72,11 @@ const streams: readonly LibraryRule[] = [
     form: 'call',
     name: /^topic$/,
     on: /^_?app|application|faust/i,
-    places: ['0+', 'name'],
+    topicAt: ['0+', 'name'],
     library: /^faust|^quix/,
   },
-  { form: 'call', name: /^agent$/, on: /^_?app|faust/i, places: ['0'], library: /^faust/, role: 'reads' },
-  { form: 'call', name: /^send$/, on: /^_?app|faust/i, places: ['0'], library: /^faust/ },
+  { form: 'call', name: /^agent$/, on: /^_?app|faust/i, topicAt: ['0'], library: /^faust/, role: 'reads' },
+  { form: 'call', name: /^send$/, on: /^_?app|faust/i, topicAt: ['0'], library: /^faust/ },
 ];
 
 /** FastStream and FastKafka. */
@@ -85,35 +85,35 @@ const fastStream: readonly LibraryRule[] = [
     form: 'call',
     name: /^(?:subscriber|publisher)$/,
     on: /broker|router|kafka/i,
-    places: ['0+', 'topic'],
+    topicAt: ['0+', 'topic'],
     library: /^faststream/,
   },
   {
     form: 'call',
     name: /^(?:publish|request)$/,
     on: /broker|kafka|^br$/i,
-    places: ['1', 'topic'],
+    topicAt: ['1', 'topic'],
     library: /^faststream/,
   },
   {
     form: 'call',
     name: /^publish_batch$/,
     on: /broker|kafka|^br$/i,
-    places: ['topic'],
+    topicAt: ['topic'],
     library: /^faststream/,
   },
-  { form: 'call', name: /^(?:consumes|produces)$/, places: ['topic'], library: /^fastkafka/ },
+  { form: 'call', name: /^(?:consumes|produces)$/, topicAt: ['topic'], library: /^fastkafka/ },
 ];
 
 /** Spark, whose options are strings. `subscribePattern` is skipped, because it is a regular expression. */
-const sparkOption = { form: 'call', name: /^option$/, places: ['1'], library: /^spark\.kafka$/ } as const;
+const sparkOption = { form: 'call', name: /^option$/, topicAt: ['1'], library: /^spark\.kafka$/ } as const;
 const sparkOptions = { ...sparkOption, name: /^options$/, separator: ',' } as const;
 const spark: readonly LibraryRule[] = [
-  { ...sparkOption, first: /^assign$/, pick: fromSparkAssignment, role: 'reads' },
+  { ...sparkOption, first: /^assign$/, extract: fromSparkAssignment, role: 'reads' },
   { ...sparkOption, first: /^subscribe$/, separator: ',', role: 'reads' },
   { ...sparkOption, first: /^topic$/, separator: ',', role: 'writes' },
-  { ...sparkOptions, places: ['subscribe'], role: 'reads' },
-  { ...sparkOptions, places: ['topic'], role: 'writes' },
+  { ...sparkOptions, topicAt: ['subscribe'], role: 'reads' },
+  { ...sparkOptions, topicAt: ['topic'], role: 'writes' },
 ];
 
 /** Flink, Beam, Bytewax, Airflow, Pathway. */
@@ -123,41 +123,41 @@ const pipelines: readonly LibraryRule[] = [
     name: /^option$/,
     first: /^topic$/,
     chain: /\.for_connector\((?:upsert-)?kafka\)/,
-    places: ['1'],
+    topicAt: ['1'],
     separator: ';',
-    saysKafka: true,
+    impliesKafka: true,
   },
   {
     form: 'call',
     name: /^(?:read|write)$/,
     on: /^kafka$/,
     hint: /pathway/,
-    places: ['topic', 'topic_name'],
+    topicAt: ['topic', 'topic_name'],
     library: /^pathway/,
-    saysKafka: true,
+    impliesKafka: true,
   },
-  { form: 'call', name: /^set_topics$/, places: ['0+'], library: /^pyflink/, role: 'reads' },
-  { form: 'call', name: /^set_topic$/, places: ['0+'], library: /^pyflink/, role: 'writes' },
-  { form: 'call', name: /^FlinkKafka(?:Consumer|Producer)\w*$/, places: ['0', 'topics', 'topic'] },
-  { form: 'call', name: /^(?:ReadFromKafka|WriteToKafka)$/, places: ['topics', 'topic', '1'] },
+  { form: 'call', name: /^set_topics$/, topicAt: ['0+'], library: /^pyflink/, role: 'reads' },
+  { form: 'call', name: /^set_topic$/, topicAt: ['0+'], library: /^pyflink/, role: 'writes' },
+  { form: 'call', name: /^FlinkKafka(?:Consumer|Producer)\w*$/, topicAt: ['0', 'topics', 'topic'] },
+  { form: 'call', name: /^(?:ReadFromKafka|WriteToKafka)$/, topicAt: ['topics', 'topic', '1'] },
   {
     form: 'call',
     name: /^(?:KafkaSource|KafkaSink)$/,
-    places: ['1', 'topics', 'topic'],
+    topicAt: ['1', 'topics', 'topic'],
     library: /^bytewax/,
   },
-  { form: 'call', name: /^(?:input|output)$/, places: ['topics', 'topic'], library: /^bytewax/ },
+  { form: 'call', name: /^(?:input|output)$/, topicAt: ['topics', 'topic'], library: /^bytewax/ },
   {
     form: 'call',
     name: /^(?:ProduceToTopicOperator|ConsumeFromTopicOperator|AwaitMessage\w*)$/,
-    places: ['topic', 'topics'],
+    topicAt: ['topic', 'topics'],
   },
 ];
 
 /** Infrastructure as code: AWS CDK's event sources, Pulumi's topics. */
 const infrastructure: readonly LibraryRule[] = [
-  { form: 'call', name: /^(?:ManagedKafkaEventSource|SelfManagedKafkaEventSource)$/, places: ['topic'] },
-  { form: 'call', name: /^Topic$/, places: ['name'], library: /^pulumi_kafka/ },
+  { form: 'call', name: /^(?:ManagedKafkaEventSource|SelfManagedKafkaEventSource)$/, topicAt: ['topic'] },
+  { form: 'call', name: /^Topic$/, topicAt: ['name'], library: /^pulumi_kafka/ },
 ];
 
 /** The default of an option of argparse or Click. */
@@ -169,8 +169,14 @@ const topicOption = {
 } as const;
 
 const commandLine: readonly LibraryRule[] = [
-  { ...topicOption, places: ['default'], separator: ',' },
-  { ...topicOption, places: ['default', 'help'], separator: ',', pick: ifHelpMentionsKafka, saysKafka: true },
+  { ...topicOption, topicAt: ['default'], separator: ',' },
+  {
+    ...topicOption,
+    topicAt: ['default', 'help'],
+    separator: ',',
+    extract: ifHelpMentionsKafka,
+    impliesKafka: true,
+  },
 ];
 
 export const pythonRules: readonly LibraryRule[] = [

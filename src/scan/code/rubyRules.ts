@@ -23,25 +23,25 @@ const producers: readonly LibraryRule[] = [
     form: 'call',
     name: /^(?:produce|produce_a?sync|produce_many_a?sync|buffer|buffer_many|deliver|deliver_message|deliver_async!?|publish|async_publish)$/,
     on: producer,
-    bare: true,
-    places: ['topic'],
+    allowsNoReceiver: true,
+    topicAt: ['topic'],
   },
-  { form: 'call', name: /^(?:publish_list|async_publish_list)$/, on: producer, places: ['topic'] },
-  { form: 'call', name: /^call$/, on: /^(?:Sync|Async)Producer$/, places: ['topic'] },
-  { form: 'new', name: /^MessageToSend$/, places: ['0'], library: /^Poseidon$/ },
+  { form: 'call', name: /^(?:publish_list|async_publish_list)$/, on: producer, topicAt: ['topic'] },
+  { form: 'call', name: /^call$/, on: /^(?:Sync|Async)Producer$/, topicAt: ['topic'] },
+  { form: 'new', name: /^MessageToSend$/, topicAt: ['0'], library: /^Poseidon$/ },
 ];
 
 /** The consumers and partition lists of ruby-kafka and rdkafka. */
 const consumers: readonly LibraryRule[] = [
-  { form: 'call', name: /^subscribe$/, on: consumer, places: ['0+'] },
-  { form: 'call', name: /^(?:each_message|fetch_messages)$/, on: consumer, places: ['topic'] },
+  { form: 'call', name: /^subscribe$/, on: consumer, topicAt: ['0+'] },
+  { form: 'call', name: /^(?:each_message|fetch_messages)$/, on: consumer, topicAt: ['topic'] },
   {
     form: 'call',
     name: /^(?:pause|resume|paused\?|seek|query_watermark_offsets)$/,
     on: consumer,
-    places: ['0'],
+    topicAt: ['0'],
   },
-  { form: 'call', name: /^(?:add_topic|add_topic_and_partitions_with_offsets)$/, places: ['0'] },
+  { form: 'call', name: /^(?:add_topic|add_topic_and_partitions_with_offsets)$/, topicAt: ['0'] },
 ];
 
 const admins: readonly LibraryRule[] = [
@@ -49,23 +49,29 @@ const admins: readonly LibraryRule[] = [
     form: 'call',
     name: /^(?:create_topic|delete_topic|describe_topic|alter_topic|create_partitions|create_partitions_for|partitions_for|last_offset_for|read_topic|watermark_offsets|topic_info)$/,
     on: admin,
-    places: ['0'],
+    topicAt: ['0'],
   },
-  { form: 'call', name: /^partition_count$/, on: producer, places: ['0'] },
+  { form: 'call', name: /^partition_count$/, on: producer, topicAt: ['0'] },
 ];
 
 /** Karafka's routes and consumer tests. */
 const karafka: readonly LibraryRule[] = [
-  { form: 'call', name: /^(?:topic|active_job_topic)$/, on: noReceiver, bare: true, places: ['0'] },
-  { form: 'call', name: /^dead_letter_queue$/, places: ['topic'], role: 'writes' },
-  { form: 'call', name: /^consumer_for$/, on: /^karafka$/, places: ['0'], saysKafka: true },
-  { form: 'call', name: /^produce$/, on: /^karafka$/, places: ['topic'], saysKafka: true },
-  { form: 'new', name: /^Iterator$/, places: ['0'], library: /^Karafka$/ },
+  {
+    form: 'call',
+    name: /^(?:topic|active_job_topic)$/,
+    on: noReceiver,
+    allowsNoReceiver: true,
+    topicAt: ['0'],
+  },
+  { form: 'call', name: /^dead_letter_queue$/, topicAt: ['topic'], role: 'writes' },
+  { form: 'call', name: /^consumer_for$/, on: /^karafka$/, topicAt: ['0'], impliesKafka: true },
+  { form: 'call', name: /^produce$/, on: /^karafka$/, topicAt: ['topic'], impliesKafka: true },
+  { form: 'new', name: /^Iterator$/, topicAt: ['0'], library: /^Karafka$/ },
 ];
 
 /** Racecar consumers declare their topics in the class body. */
 const racecar: readonly LibraryRule[] = [
-  { form: 'call', name: /^subscribes_to$/, on: noReceiver, bare: true, places: ['0+'] },
+  { form: 'call', name: /^subscribes_to$/, on: noReceiver, allowsNoReceiver: true, topicAt: ['0+'] },
 ];
 
 export const rubyRules: readonly LibraryRule[] = [

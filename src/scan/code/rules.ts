@@ -68,20 +68,20 @@ export interface LibraryRule {
    */
   readonly on?: RegExp;
   /** With `on`, also matches a call without a receiver, as in a subclass of a library class. */
-  readonly bare?: true;
+  readonly allowsNoReceiver?: true;
   /**
    * Selectors for the topic arguments. `0` is the first argument, `1+` is the second and all later ones, and
    * `topic` is a named argument or a key of a mapping argument. A selector may continue with `.key` for one
    * value, `.*` for all values, or `.@keys` for the keys. Lists are flattened.
    */
-  readonly places: readonly string[];
+  readonly topicAt: readonly string[];
   /** The rule applies only in files that import a matching module. */
   readonly library?: RegExp;
   /**
    * The mapping with the topic must also have a matching key. This distinguishes a Kafka record from another
    * broker's message.
    */
-  readonly beside?: RegExp;
+  readonly siblingKey?: RegExp;
   /**
    * The first argument must be a matching literal or constant: `ConfigResource(RESOURCE_TOPIC, "orders")`.
    */
@@ -98,12 +98,12 @@ export interface LibraryRule {
    */
   readonly chain?: RegExp;
   /** Extracts the names from the selected arguments. */
-  readonly pick?: TopicExtractor;
+  readonly extract?: TopicExtractor;
   /**
    * True if the call itself identifies Kafka. The rule then also applies to multi-broker libraries, and in
    * files that import no Kafka library.
    */
-  readonly saysKafka?: true;
+  readonly impliesKafka?: true;
   /** For a common call name, additional text that a file must contain to be worth parsing. */
   readonly hint?: RegExp;
   /** The role, if it cannot be inferred from the call's name. */
@@ -153,7 +153,7 @@ export const topicComparisonRule: LibraryRule = {
   form: 'call',
   name: /^(?:==|equals(?:IgnoreCase)?)$/,
   on: /^topic$/i,
-  places: ['0'],
+  topicAt: ['0'],
 };
 
 /** Returns the topic sites that the rules of the program's libraries match. */
@@ -167,7 +167,7 @@ export function findTopicSites(
   const usesKafka = modules.some((module) => libraries.test(module));
   const matcher = new RuleMatcher(values, types, [libraries, neutralModules], hasNoOptionObjects);
   const activeRules = (
-    usesKafka ? [...rules, topicComparisonRule] : rules.filter(({ saysKafka }) => saysKafka)
+    usesKafka ? [...rules, topicComparisonRule] : rules.filter(({ impliesKafka }) => impliesKafka)
   ).filter(({ library }) => library === undefined || modules.some((module) => library.test(module)));
   const callsByName = groupByName(calls, types);
   return activeRules.flatMap((rule) => {
@@ -240,12 +240,12 @@ class RuleMatcher {
     }
     if (!this.#matchesCall(candidate, rule) || !matchesChain(candidate, rule)) return [];
     const args = this.#selectAll(candidate.arguments, rule);
-    return rule.pick?.(args, this.#values) ?? args;
+    return rule.extract?.(args, this.#values) ?? args;
   }
 
   #matchesCall(
     call: Call,
-    { form, on, bare, first, unless, saysKafka, arguments: count }: LibraryRule,
+    { form, on, allowsNoReceiver, first, unless, impliesKafka, arguments: count }: LibraryRule,
   ): boolean {
     if (call.form !== form) return false;
     if (first !== undefined && !first.test(expressionText(call.arguments[0]?.value ?? unknownValue)))
@@ -254,10 +254,12 @@ class RuleMatcher {
       return false;
     if (count !== undefined && (call.arguments.length < count[0] || call.arguments.length > count[1]))
       return false;
-    if (!saysKafka && this.#isFromOtherLibrary(call.callee)) return false;
+    if (!impliesKafka && this.#isFromOtherLibrary(call.callee)) return false;
     const isOnReceiver =
       on === undefined ||
-      (call.callee.kind === 'member' ? this.#matchesReceiver(call.callee.object, on) : bare === true);
+      (call.callee.kind === 'member'
+        ? this.#matchesReceiver(call.callee.object, on)
+        : allowsNoReceiver === true);
     return isOnReceiver && !this.#types.isProjectFunction(call.callee);
   }
 
@@ -282,11 +284,11 @@ class RuleMatcher {
     );
   }
 
-  #selectAll(args: readonly Argument[], { places, beside }: LibraryRule): readonly Expression[] {
-    return places.flatMap((selector) => {
+  #selectAll(args: readonly Argument[], { topicAt, siblingKey }: LibraryRule): readonly Expression[] {
+    return topicAt.flatMap((selector) => {
       const [first = '', ...path] = selector.split('.');
-      const start = this.#selectArguments(args, first, path.length === 0 ? beside : undefined);
-      return this.#followPath(start, path, beside);
+      const start = this.#selectArguments(args, first, path.length === 0 ? siblingKey : undefined);
+      return this.#followPath(start, path, siblingKey);
     });
   }
 

@@ -20,60 +20,60 @@ const admin = /admin|controller|kafka|^client$/i;
 
 /** rdkafka, and wrappers that use the same names. */
 const rdkafkaRules: readonly LibraryRule[] = [
-  { form: 'call', name: /^to$/, on: /^(?:Future|Base)Record$/, places: ['0'] },
-  { form: 'struct', name: /^(?:Future|Base)Record$/, places: ['topic'] },
-  { form: 'call', name: /^subscribe$/, on: consumer, places: ['0'] },
+  { form: 'call', name: /^to$/, on: /^(?:Future|Base)Record$/, topicAt: ['0'] },
+  { form: 'struct', name: /^(?:Future|Base)Record$/, topicAt: ['topic'] },
+  { form: 'call', name: /^subscribe$/, on: consumer, topicAt: ['0'] },
   {
     form: 'call',
     name: /^(?:add_partition|add_partition_offset|add_partition_range|add_topic_unassigned|set_partition_offset|find_partition|elements_for_topic)$/,
     on: /partition|assignment|^(?:tpl|list|offsets)$/i,
-    places: ['0'],
+    topicAt: ['0'],
   },
-  { form: 'call', name: /^new$/, on: /^New(?:Topic|Partitions)$/, places: ['0'] },
-  { form: 'struct', name: /^New(?:Topic|Partitions)$/, places: ['name', 'topic_name'] },
-  { form: 'call', name: /^Topic$/, on: /^(?:Owned)?ResourceSpecifier$/, places: ['0'] },
-  { form: 'call', name: /^delete_topics$/, on: admin, places: ['0'] },
+  { form: 'call', name: /^new$/, on: /^New(?:Topic|Partitions)$/, topicAt: ['0'] },
+  { form: 'struct', name: /^New(?:Topic|Partitions)$/, topicAt: ['name', 'topic_name'] },
+  { form: 'call', name: /^Topic$/, on: /^(?:Owned)?ResourceSpecifier$/, topicAt: ['0'] },
+  { form: 'call', name: /^delete_topics$/, on: admin, topicAt: ['0'] },
   {
     form: 'call',
     name: /^(?:fetch_metadata|fetch_watermarks|fetch_group_offsets|split_partition_queue|seek|store_offset)$/,
     on: /consumer|producer|client|kafka/i,
-    places: ['0'],
+    topicAt: ['0'],
     library: rdkafka,
   },
-  { form: 'call', name: /^create_topic$/, on: /mock|cluster/i, places: ['0'] },
-  { form: 'call', name: /^new$/, on: /^OwnedMessage$/, places: ['2'] },
+  { form: 'call', name: /^create_topic$/, on: /mock|cluster/i, topicAt: ['0'] },
+  { form: 'call', name: /^new$/, on: /^OwnedMessage$/, topicAt: ['2'] },
 ];
 
 /** The kafka crate, which does not use librdkafka. */
 const kafkaRust: readonly LibraryRule[] = [
-  { form: 'call', name: /^from_(?:key_)?value$/, on: /^Record$/, places: ['0'] },
-  { form: 'struct', name: /^Record$/, places: ['topic'] },
-  { form: 'call', name: /^with_topic(?:_partitions)?$/, places: ['0'] },
+  { form: 'call', name: /^from_(?:key_)?value$/, on: /^Record$/, topicAt: ['0'] },
+  { form: 'struct', name: /^Record$/, topicAt: ['topic'] },
+  { form: 'call', name: /^with_topic(?:_partitions)?$/, topicAt: ['0'] },
   {
     form: 'call',
     name: /^new$/,
     on: /^(?:ProduceMessage|FetchPartition|PartitionOffset|CommitOffset)$/,
-    places: ['0'],
+    topicAt: ['0'],
   },
   {
     form: 'call',
     name: /^(?:fetch_offsets|fetch_topic_offsets|load_metadata|consume_message|commit_offset)$/,
     on: /client|consumer|kafka/i,
-    places: ['0', '1'],
+    topicAt: ['0', '1'],
   },
 ];
 
 /** rskafka. */
 const rskafka: readonly LibraryRule[] = [
-  { form: 'call', name: /^partition_client$/, places: ['0'] },
-  { form: 'call', name: /^(?:create_topic|delete_topic)$/, on: admin, places: ['0'] },
+  { form: 'call', name: /^partition_client$/, topicAt: ['0'] },
+  { form: 'call', name: /^(?:create_topic|delete_topic)$/, on: admin, topicAt: ['0'] },
 ];
 
 /** samsa. */
 const samsaRules: readonly LibraryRule[] = [
-  { form: 'call', name: /^assign$/, on: /^TopicPartitionsBuilder$|^new$/, places: ['0'], library: samsa },
-  { form: 'struct', name: /^ProduceMessage$/, places: ['topic'], library: samsa },
-  { form: 'call', name: /^(?:create|delete)_topics?$/, places: ['1', '2'], library: samsa },
+  { form: 'call', name: /^assign$/, on: /^TopicPartitionsBuilder$|^new$/, topicAt: ['0'], library: samsa },
+  { form: 'struct', name: /^ProduceMessage$/, topicAt: ['topic'], library: samsa },
+  { form: 'call', name: /^(?:create|delete)_topics?$/, topicAt: ['1', '2'], library: samsa },
 ];
 
 /**
@@ -81,9 +81,9 @@ const samsaRules: readonly LibraryRule[] = [
  * sea-streamer.
  */
 const otherLibraries: readonly LibraryRule[] = [
-  { form: 'call', name: /^TopicName$/, places: ['0'], library: /^kafka_protocol/ },
-  { form: 'call', name: /^TopicNameStrategy(?:WithSchema)?$/, places: ['0'] },
-  { form: 'call', name: /^new$/, on: /^StreamKey$/, places: ['0'], library: /^sea_streamer.*kafka/i },
+  { form: 'call', name: /^TopicName$/, topicAt: ['0'], library: /^kafka_protocol/ },
+  { form: 'call', name: /^TopicNameStrategy(?:WithSchema)?$/, topicAt: ['0'] },
+  { form: 'call', name: /^new$/, on: /^StreamKey$/, topicAt: ['0'], library: /^sea_streamer.*kafka/i },
 ];
 
 /** Custom wrappers around a client, recognised by common names. */
@@ -92,7 +92,7 @@ const wrappers: readonly LibraryRule[] = [
     form: 'call',
     name: /^(?:publish|produce|send|send_message|send_event)$/,
     on: /kafka/i,
-    places: ['0'],
+    topicAt: ['0'],
     arguments: [2, 5],
   },
 ];

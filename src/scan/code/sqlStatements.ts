@@ -2,7 +2,7 @@
  * Finds topic names in the SQL strings of a program, where Flink, ksqlDB and ClickHouse create tables and
  * streams from topics.
  */
-import { sqlNames } from '../text/sql.ts';
+import { findSqlTopics } from '../text/sql.ts';
 import { namedChildren } from './nodes.ts';
 import type { StringLiteral } from './program.ts';
 import type { SyntaxNode } from './syntaxNode.ts';
@@ -30,7 +30,7 @@ export function findSqlTopicNames(file: SyntaxNode): readonly StringLiteral[] {
 
 function findNamesInString({ text, startIndex }: SyntaxNode): readonly StringLiteral[] {
   const code = text.replace(/(?<=\s)(?:\/\/|#|--).*|\/\*[^*]*\*\//g, (comment) => ' '.repeat(comment.length));
-  return sqlNames(code).flatMap(({ name, start, end }) => {
+  return findSqlTopics(code).flatMap(({ name, start, end }) => {
     const quoted = code.slice(code.lastIndexOf("'", start), code.indexOf("'", end) + 1);
     const isWhole = /^'[\w.,; -]+'$/.test(quoted);
     return isWhole ? [{ kind: 'text', value: name, start: startIndex + start, end: startIndex + end }] : [];

@@ -2,7 +2,7 @@
  * Extracts topic names that are only part of an argument, such as a URI, a JSON string or a command line. See
  * `LibraryRule.extract`.
  */
-import { isTuning } from '../text/topicKeys.ts';
+import { isTuningKey } from '../text/topicKeys.ts';
 import { type Expression, expressionText, type StringLiteral } from './program.ts';
 import type { ValueResolver } from './valueResolver.ts';
 
@@ -58,7 +58,7 @@ export const fromTestProperties: TopicExtractor = (args, values) =>
       if (
         !/topic|destination$/i.test(key) ||
         !/kafka|cloud\.stream/i.test(key) ||
-        isTuning(key.replace(/.*\./, ''))
+        isTuningKey(key.replace(/.*\./, ''))
       )
         return [];
       if (rest.length === 0) return findMatches(first, /(?<==\s?)(?!(?:true|false)$)[\w.-]+$/g, values);

@@ -29,49 +29,49 @@ const forwardingCall =
  * assertion.
  */
 const records: readonly LibraryRule[] = [
-  { form: 'call', name: forwardingCall, places: ['topic', 'topicMessages.topic'], beside: /^messages$/ },
+  { form: 'call', name: forwardingCall, topicAt: ['topic', 'topicMessages.topic'], siblingKey: /^messages$/ },
   {
     form: 'call',
     name: forwardingCall,
-    places: ['topic'],
-    beside: /^(?:partition|numPartitions|replicationFactor)$/,
+    topicAt: ['topic'],
+    siblingKey: /^(?:partition|numPartitions|replicationFactor)$/,
   },
   {
     form: 'struct',
     name: /^(?:Producer|Consumer)Record$|^TopicMessages$|^I?(?:TopicConfig|TopicPartition\w*|TopicMetadata)$|^ConsumerSubscribeTopic$|^EachMessagePayload$|^NewTopic$|^ProduceRequest$|^MessageToProduce$|^ProducerBatch$|^KafkaMessage$/,
-    places: ['topic', 'topicMessages.topic'],
+    topicAt: ['topic', 'topicMessages.topic'],
   },
-  { form: 'struct', name: /^ConsumerSubscribeTopics?$/, places: ['topics', 'topic'] },
+  { form: 'struct', name: /^ConsumerSubscribeTopics?$/, topicAt: ['topics', 'topic'] },
 ];
 
 /** KafkaJS, whose API @confluentinc/kafka-javascript also implements. */
 const kafkaJs: readonly LibraryRule[] = [
-  { form: 'call', name: /^(?:send|sendBatch)$/, on: producer, places: ['topic', 'topicMessages.topic'] },
-  { form: 'call', name: /^sendOffsets$/, on: producer, places: ['topics.topic'] },
-  { form: 'call', name: /^subscribe$/, on: consumer, places: ['topic', 'topics'] },
+  { form: 'call', name: /^(?:send|sendBatch)$/, on: producer, topicAt: ['topic', 'topicMessages.topic'] },
+  { form: 'call', name: /^sendOffsets$/, on: producer, topicAt: ['topics.topic'] },
+  { form: 'call', name: /^subscribe$/, on: consumer, topicAt: ['topic', 'topics'] },
   {
     form: 'call',
     name: /^(?:seek|pause|resume|paused|commitOffsets|assign|incrementalAssign|incrementalUnassign|committed|position|offsetsStore|commit|commitSync|commitMessage)$/,
     on: consumer,
-    places: ['topic'],
+    topicAt: ['topic'],
   },
-  { form: 'call', name: /^createTopics$/, on: anyClient, places: ['topics.topic'] },
-  { form: 'call', name: /^createPartitions$/, on: admin, places: ['topicPartitions.topic'] },
+  { form: 'call', name: /^createTopics$/, on: anyClient, topicAt: ['topics.topic'] },
+  { form: 'call', name: /^createPartitions$/, on: admin, topicAt: ['topicPartitions.topic'] },
   {
     form: 'call',
     name: /^(?:deleteTopics|fetchTopicMetadata|fetchOffsets)$/,
     on: admin,
-    places: ['topics', 'topics.topic', 'topic'],
+    topicAt: ['topics', 'topics.topic', 'topic'],
   },
   {
     form: 'call',
     name: /^(?:fetchTopicOffsets|fetchTopicOffsetsByTimestamp|fetchTopicOffsetsByTime)$/,
     on: admin,
-    places: ['0'],
+    topicAt: ['0'],
   },
-  { form: 'call', name: /^(?:resetOffsets|setOffsets|deleteTopicRecords)$/, on: admin, places: ['topic'] },
-  { form: 'call', name: /^alterPartitionReassignments$/, on: admin, places: ['topics.topic'] },
-  { form: 'call', name: /^(?:describeConfigs|alterConfigs)$/, on: admin, places: ['resources.name'] },
+  { form: 'call', name: /^(?:resetOffsets|setOffsets|deleteTopicRecords)$/, on: admin, topicAt: ['topic'] },
+  { form: 'call', name: /^alterPartitionReassignments$/, on: admin, topicAt: ['topics.topic'] },
+  { form: 'call', name: /^(?:describeConfigs|alterConfigs)$/, on: admin, topicAt: ['resources.name'] },
 ];
 
 /** Custom wrappers that are named after a client: `kafkaProducer.send("orders", event)`. */
@@ -80,63 +80,63 @@ const wrappers: readonly LibraryRule[] = [
     form: 'call',
     name: /^(?:send|sendMessage|produce|publish)$/,
     on: producer,
-    places: ['0', 'topic'],
+    topicAt: ['0', 'topic'],
     arguments: [2, 6],
   },
-  { form: 'call', name: /^(?:produce|publish|sendMessage)$/, on: producer, places: ['topic'] },
-  { form: 'call', name: /^(?:subscribe|consume)$/, on: consumer, places: ['0'] },
+  { form: 'call', name: /^(?:produce|publish|sendMessage)$/, on: producer, topicAt: ['topic'] },
+  { form: 'call', name: /^(?:subscribe|consume)$/, on: consumer, topicAt: ['0'] },
 ];
 
 /** @platformatic/kafka. */
 const platformatic: readonly LibraryRule[] = [
-  { form: 'call', name: /^send$/, on: producer, places: ['messages.topic'] },
+  { form: 'call', name: /^send$/, on: producer, topicAt: ['messages.topic'] },
   {
     form: 'call',
     name: /^(?:consume|listOffsets\w*|startLagMonitoring|getLag)$/,
     on: consumer,
-    places: ['topics'],
+    topicAt: ['topics'],
   },
-  { form: 'call', name: /^(?:commit)$/, on: consumer, places: ['offsets.topic'] },
+  { form: 'call', name: /^(?:commit)$/, on: consumer, topicAt: ['offsets.topic'] },
   {
     form: 'call',
     name: /^(?:createTopics|metadata|listOffsets)$/,
     on: anyClient,
-    places: ['topics', 'topics.name'],
+    topicAt: ['topics', 'topics.name'],
   },
 ];
 
 /** node-rdkafka, and the callback interface of @confluentinc/kafka-javascript. */
 const rdkafka: readonly LibraryRule[] = [
-  { form: 'call', name: /^(?:createReadStream)$/, places: ['topics', '2'] },
-  { form: 'call', name: /^createWriteStream$/, places: ['topic'] },
-  { form: 'call', name: /^createTopic$/, on: anyClient, places: ['topic'] },
-  { form: 'call', name: /^(?:deleteTopic|createPartitions|deleteTopicRecords)$/, on: admin, places: ['0'] },
-  { form: 'call', name: /^getMetadata$/, on: anyClient, places: ['topic'] },
-  { form: 'call', name: /^(?:queryWatermarkOffsets|getWatermarkOffsets)$/, on: anyClient, places: ['0'] },
-  { form: 'call', name: /^Topic$/, on: producer, places: ['0'] },
+  { form: 'call', name: /^(?:createReadStream)$/, topicAt: ['topics', '2'] },
+  { form: 'call', name: /^createWriteStream$/, topicAt: ['topic'] },
+  { form: 'call', name: /^createTopic$/, on: anyClient, topicAt: ['topic'] },
+  { form: 'call', name: /^(?:deleteTopic|createPartitions|deleteTopicRecords)$/, on: admin, topicAt: ['0'] },
+  { form: 'call', name: /^getMetadata$/, on: anyClient, topicAt: ['topic'] },
+  { form: 'call', name: /^(?:queryWatermarkOffsets|getWatermarkOffsets)$/, on: anyClient, topicAt: ['0'] },
+  { form: 'call', name: /^Topic$/, on: producer, topicAt: ['0'] },
 ];
 
 /** kafka-node. */
 const kafkaNode: readonly LibraryRule[] = [
-  { form: 'new', name: /^(?:Consumer|HighLevelConsumer)$/, places: ['1.topic'] },
-  { form: 'new', name: /^(?:ConsumerGroup|ConsumerGroupStream)$/, places: ['1'] },
-  { form: 'call', name: /^(?:addTopics)$/, on: consumer, places: ['0', '0.topic'] },
-  { form: 'call', name: /^(?:removeTopics|pauseTopics|resumeTopics)$/, on: consumer, places: ['0'] },
-  { form: 'call', name: /^setOffset$/, on: consumer, places: ['0'] },
-  { form: 'call', name: /^createTopics$/, on: anyClient, places: ['0', '0.topic'] },
+  { form: 'new', name: /^(?:Consumer|HighLevelConsumer)$/, topicAt: ['1.topic'] },
+  { form: 'new', name: /^(?:ConsumerGroup|ConsumerGroupStream)$/, topicAt: ['1'] },
+  { form: 'call', name: /^(?:addTopics)$/, on: consumer, topicAt: ['0', '0.topic'] },
+  { form: 'call', name: /^(?:removeTopics|pauseTopics|resumeTopics)$/, on: consumer, topicAt: ['0'] },
+  { form: 'call', name: /^setOffset$/, on: consumer, topicAt: ['0'] },
+  { form: 'call', name: /^createTopics$/, on: anyClient, topicAt: ['0', '0.topic'] },
   {
     form: 'call',
     name: /^(?:loadMetadataForTopics|topicExists|refreshMetadata)$/,
     on: anyClient,
-    places: ['0'],
+    topicAt: ['0'],
   },
   {
     form: 'call',
     name: /^(?:fetch|fetchLatestOffsets|fetchEarliestOffsets)$/,
     on: /offset/i,
-    places: ['0', '0.topic'],
+    topicAt: ['0', '0.topic'],
   },
-  { form: 'call', name: /^(?:commit|fetchCommits|fetchCommitsV1)$/, on: /offset/i, places: ['1.topic'] },
+  { form: 'call', name: /^(?:commit|fetchCommits|fetchCommitsV1)$/, on: /offset/i, topicAt: ['1.topic'] },
 ];
 
 /** Fastify's plugin, and k6's extension. */
@@ -146,11 +146,11 @@ const plugins: readonly LibraryRule[] = [
     name: /^push$/,
     on: /^kafka$/,
     hint: /\bkafka\.push/,
-    places: ['topic'],
-    beside: /^payload$/,
-    saysKafka: true,
+    topicAt: ['topic'],
+    siblingKey: /^payload$/,
+    impliesKafka: true,
   },
-  { form: 'new', name: /^(?:Writer|Reader)$/, places: ['topic', 'groupTopics'], library: /^k6\/x\/kafka/ },
+  { form: 'new', name: /^(?:Writer|Reader)$/, topicAt: ['topic', 'groupTopics'], library: /^k6\/x\/kafka/ },
 ];
 
 /** NestJS. */
@@ -158,17 +158,17 @@ const nest: readonly LibraryRule[] = [
   {
     form: 'call',
     name: /^(?:EventPattern|MessagePattern)$/,
-    places: ['0'],
+    topicAt: ['0'],
     unless: /Transport\.(?!KAFKA\b)/,
   },
-  { form: 'call', name: /^(?:SubscribeTo|KafkaSubscribe|KafkaListener)$/, places: ['0', 'topic', 'topics'] },
+  { form: 'call', name: /^(?:SubscribeTo|KafkaSubscribe|KafkaListener)$/, topicAt: ['0', 'topic', 'topics'] },
   {
     form: 'call',
     name: /^(?:emit|send)$/,
     on: /ClientKafka|kafka_?(?:client|proxy)|^kafka$/i,
-    places: ['0'],
+    topicAt: ['0'],
   },
-  { form: 'call', name: /^subscribeToResponseOf$/, places: ['0'] },
+  { form: 'call', name: /^subscribeToResponseOf$/, topicAt: ['0'] },
 ];
 
 /** Confluent's serializers, which derive the subject from the topic. */
@@ -177,7 +177,7 @@ const schemaRegistry: readonly LibraryRule[] = [
     form: 'call',
     name: /^(?:serialize|deserialize)$/,
     on: /serializer|serde/i,
-    places: ['0'],
+    topicAt: ['0'],
     arguments: [2, 3],
     library: /confluentinc/,
   },
@@ -185,17 +185,17 @@ const schemaRegistry: readonly LibraryRule[] = [
 
 /** kafka-streams, and the clients of sinek, which take their topics in the constructor. */
 const streams: readonly LibraryRule[] = [
-  { form: 'call', name: /^(?:getKStream|getKTable|getGKTable)$/, places: ['0'] },
-  { form: 'call', name: /^to$/, on: /stream|table/i, places: ['0'], library: /kafka-streams/ },
-  { form: 'new', name: /^NConsumer$/, places: ['0'] },
-  { form: 'new', name: /^NProducer$/, places: ['1'] },
+  { form: 'call', name: /^(?:getKStream|getKTable|getGKTable)$/, topicAt: ['0'] },
+  { form: 'call', name: /^to$/, on: /stream|table/i, topicAt: ['0'], library: /kafka-streams/ },
+  { form: 'new', name: /^NConsumer$/, topicAt: ['0'] },
+  { form: 'new', name: /^NProducer$/, topicAt: ['1'] },
 ];
 
 /** Infrastructure as code: AWS CDK's event sources, Pulumi's topics. */
 const infrastructure: readonly LibraryRule[] = [
-  { form: 'new', name: /^(?:ManagedKafkaEventSource|SelfManagedKafkaEventSource)$/, places: ['topic'] },
-  { form: 'new', name: /^Topic$/, places: ['1.name'], library: /^@pulumi\/kafka/ },
-  { form: 'new', name: /^KafkaTopic$/, places: ['1.topicName', '2.topicName'] },
+  { form: 'new', name: /^(?:ManagedKafkaEventSource|SelfManagedKafkaEventSource)$/, topicAt: ['topic'] },
+  { form: 'new', name: /^Topic$/, topicAt: ['1.name'], library: /^@pulumi\/kafka/ },
+  { form: 'new', name: /^KafkaTopic$/, topicAt: ['1.topicName', '2.topicName'] },
 ];
 
 export const typescriptRules: readonly LibraryRule[] = [

@@ -3,60 +3,64 @@
  * script is about Kafka, because the commands themselves have none.
  */
 import type { NameOccurrence } from '../recogniser.ts';
-import { saysOther } from './brokers.ts';
-import { isCommandOrFile, variableNames } from './environment.ts';
-import { isMessageFunction, namesOf, valuesOf } from './kafkaCommands.ts';
-import { nameAt } from './names.ts';
-import { type Command, commandsOf, pieces, Variables } from './shellWords.ts';
+import { mentionsOtherBroker } from './brokers.ts';
+import { findNamesInVariable, isCommandOrFile } from './environment.ts';
+import { findNamesInWord, findOptionValues, isMessageFunction } from './kafkaCommands.ts';
+import { toOccurrence } from './names.ts';
+import { parseCommands, type ShellCommand, ShellVariables, splitWord } from './shellWords.ts';
 import { isTopicKey } from './topicKeys.ts';
 
 /**
  * Programs that search or print their arguments, and those whose "topic" belongs to a repository or a chat.
  */
-const unrelated =
+const unrelatedProgram =
   /^(?:[ef]?grep|rg|awk|man|test|\[\[?|case|getopts?|gh|glab|git|gerrit|ntfy|ros2?|throw|die|fail|Write-\w+)$|:$/;
 const maxNesting = 3;
 
-/** @param known variables that the script gets from elsewhere */
-export function applicationNames(
+/** @param outerVariables variables that the script gets from elsewhere */
+export function findApplicationTopics(
   text: string,
-  known?: Variables,
+  outerVariables?: ShellVariables,
   start = 0,
   depth = 0,
 ): readonly NameOccurrence[] {
   if (!/topic/i.test(text)) return [];
-  const variables = new Variables(known);
-  const passed = commandsOf(text, variables, start).flatMap((command) => {
+  const variables = new ShellVariables(outerVariables);
+  const passed = parseCommands(text, variables, start).flatMap((command) => {
     // A line that starts with an option is a `case` pattern or a line of a help text.
     if (command[0]?.[0]?.text.startsWith('-') === true || !isApplication(command)) return [];
     const scripts = command.filter(
       (_, index) => depth < maxNesting && /^-l?c$/.test(command[index - 1]?.[0]?.text ?? ''),
     );
     return [
-      ...optionValues(command),
-      ...substitutions(command, variables),
+      ...findOptionTopics(command),
+      ...findSedTopics(command, variables),
       ...scripts.flatMap(([script]) =>
-        script === undefined ? [] : applicationNames(script.text, variables, script.start, depth + 1),
+        script === undefined ? [] : findApplicationTopics(script.text, variables, script.start, depth + 1),
       ),
     ];
   });
-  return [...passed, ...variableValues(variables), ...powerShellValues(text, start)];
+  return [...passed, ...findVariableTopics(variables), ...findPowerShellTopics(text, start)];
 }
 
 /**
  * Values of variables that are called "topic", wherever the script passes them:
  * `topics=(orders:3 payments:6)`.
  */
-function variableValues(variables: Variables): readonly NameOccurrence[] {
+function findVariableTopics(variables: ShellVariables): readonly NameOccurrence[] {
   return variables
-    .own()
+    .ownEntries()
     .flatMap(([name, values]) =>
       isTopicKey(name)
         ? values.flatMap(({ text, start, isUnknown }) =>
             isUnknown || !isList(name, text)
               ? []
-              : pieces({ text, start, isUnknown }).flatMap((word) =>
-                  variableNames(name, { value: word.text.replace(/[:|]\d.*/s, ''), start: word.start }, true),
+              : splitWord({ text, start, isUnknown }).flatMap((word) =>
+                  findNamesInVariable(
+                    name,
+                    { value: word.text.replace(/[:|]\d.*/s, ''), start: word.start },
+                    true,
+                  ),
                 ),
           )
         : [],
@@ -72,39 +76,46 @@ function isList(name: string, value: string): boolean {
  * `$topic = "orders"`, `$topics = @("orders", "payments")`,
  * `$topics = @(@{ Name = "orders"; Policy = "compact" })`.
  */
-function powerShellValues(text: string, start: number): readonly NameOccurrence[] {
+function findPowerShellTopics(text: string, start: number): readonly NameOccurrence[] {
   const assignment = /^[ \t]*(?:\[[\w[\]]{1,20}\] ?)?\$(?:env:)?(\w+)[ \t]*=[ \t]*(@?\([^()]*\)|["'].*)/gm;
-  return [...text.matchAll(assignment)].flatMap(({ 0: whole, 1: name = '', 2: list = '', index }) => {
+  return [...text.matchAll(assignment)].flatMap(({ 0: matchedText, 1: name = '', 2: list = '', index }) => {
     const item = list.includes('@{')
       ? /\b(?:name|topic)["']? *= *["']([^"'\s]+)(?=["'])/gi
       : /(?:^|[(,\n])[ \t]*["']([^"'\s]+)(?=["'][ \t]*(?:[,)#\r\n]|$))/g;
-    const listStart = start + index + whole.length - list.length;
-    return [...list.matchAll(item)].flatMap(({ 0: match, 1: value = '', index: at }) =>
+    const listStart = start + index + matchedText.length - list.length;
+    return [...list.matchAll(item)].flatMap(({ 0: match, 1: value = '', index: itemOffset }) =>
       isTopicKey(name)
-        ? variableNames(name, { value, start: listStart + at + match.length - value.length }, true)
+        ? findNamesInVariable(
+            name,
+            { value, start: listStart + itemOffset + match.length - value.length },
+            true,
+          )
         : [],
     );
   });
 }
 
 /** `--topic orders`, `--input-topic=orders`, Go's `-topic orders` and PowerShell's `-Topic "orders"`. */
-export function optionValues(command: Command): readonly NameOccurrence[] {
+export function findOptionTopics(command: ShellCommand): readonly NameOccurrence[] {
   const isTopicOption = (option: string) =>
-    /^--?[A-Za-z]/.test(option) && isTopicKey(option) && !saysOther(option) && !isSwitch.test(option);
-  return valuesOf(command, { test: isTopicOption })
+    /^--?[A-Za-z]/.test(option) &&
+    isTopicKey(option) &&
+    !mentionsOtherBroker(option) &&
+    !switchOption.test(option);
+  return findOptionValues(command, { test: isTopicOption })
     .flat()
     .filter(({ text }) => !text.startsWith('-'))
-    .flatMap(namesOf);
+    .flatMap(findNamesInWord);
 }
 
 /** Options that take no value, or whose value is no name. */
-const isSwitch =
+const switchOption =
   /^--?(?:list|all|no|skip|with|show|check|keep|reset|clean|describe|init|num|max|exclude)(?![a-z])/i;
 
-function isApplication(command: Command): boolean {
+function isApplication(command: ShellCommand): boolean {
   const program = command.find(([word]) => !/^(?:if|then|else|elif|do|while|!|\{)$/.test(word?.text ?? ''));
   const name = program?.[0]?.text ?? '';
-  return !unrelated.test(name) && !isMessageFunction(name);
+  return !unrelatedProgram.test(name) && !isMessageFunction(name);
 }
 
 /**
@@ -114,17 +125,19 @@ function isApplication(command: Command): boolean {
 const marker = /^(?:[\\$]*[<{%@_]+ ?(\w+?) ?[\\>}%@_]+|([A-Z_]+))$/;
 
 /** `sed "s/<TOPIC>/orders/"` fills a template. */
-function substitutions(command: Command, variables: Variables): readonly NameOccurrence[] {
+function findSedTopics(command: ShellCommand, variables: ShellVariables): readonly NameOccurrence[] {
   if (!command.some(([word]) => word?.text === 'sed')) return [];
   return command.flatMap(([word]) =>
     [...(word?.text ?? '').matchAll(/(?:^|;) ?s([/|#~])([^/|#~]{1,80})\1([^/|#~]{1,250})\1/g)].flatMap(
-      ({ 0: whole, 2: pattern = '', 3: value = '', index }) => {
+      ({ 0: matchedText, 2: pattern = '', 3: value = '', index }) => {
         const [, enclosed, bare] = marker.exec(pattern) ?? [];
         const key = (enclosed ?? bare ?? '').replace(/_?PLACEHOLDER_?/i, '');
-        if (!isTopicKey(key) || saysOther(key)) return [];
+        if (!isTopicKey(key) || mentionsOtherBroker(key)) return [];
         const variable = /^\$\{?(\w+)\}?$/.exec(value)?.[1];
-        const start = (word?.start ?? 0) + index + whole.length - 1 - value.length;
-        return variable === undefined ? nameAt({ value, start }) : variables.get(variable).flatMap(namesOf);
+        const start = (word?.start ?? 0) + index + matchedText.length - 1 - value.length;
+        return variable === undefined
+          ? toOccurrence({ value, start })
+          : variables.get(variable).flatMap(findNamesInWord);
       },
     ),
   );

@@ -4,11 +4,11 @@
  * does not understand becomes no name.
  */
 import type { ConfigEntry, ConfigMap, ConfigNode, ConfigText } from './configTree.ts';
-import { writtenText } from './writtenText.ts';
+import { decodeScalar } from './writtenText.ts';
 
 interface Token {
   readonly kind: 'text' | 'word' | 'mark';
-  readonly written: string;
+  readonly raw: string;
   readonly start: number;
 }
 
@@ -16,25 +16,27 @@ interface Token {
  * Texts and comments that are never closed take the rest, so that none is looked for in vain from each
  * beginning.
  */
-const token =
+const tokenPattern =
   /#[^\n]*|(?<!\S)\/\/[^\n]*|\/\*(?:[\s\S]*?\*\/|[\s\S]*)|(?<text>"""(?:[\s\S]*?"""|[\s\S]*)|'''(?:[\s\S]*?'''|[\s\S]*)|"(?:[^"\\\n]|\\.)*"?|'[^'\n]*'?)|(?<mark>\n|=>|\+=|[=:,;()[\]{}])|(?<word>(?:\$\{[^{}\n]*\}|[^\s"'=:,;()[\]{}#])+)/g;
 
-export function blockTree(text: string): ConfigMap {
-  const tokens = [...text.matchAll(token)].flatMap(({ groups = {}, 0: written, index: start }): Token[] => {
-    const kind = (['text', 'mark', 'word'] as const).find((one) => groups[one] !== undefined);
-    return kind === undefined ? [] : [{ kind, written, start }];
-  });
-  return new BlockReader(text, tokens).file();
+export function parseBlocks(text: string): ConfigMap {
+  const tokens = [...text.matchAll(tokenPattern)].flatMap(
+    ({ groups = {}, 0: raw, index: start }): Token[] => {
+      const kind = (['text', 'mark', 'word'] as const).find((candidate) => groups[candidate] !== undefined);
+      return kind === undefined ? [] : [{ kind, raw, start }];
+    },
+  );
+  return new BlockReader(text, tokens).readFile();
 }
 
 /** Deeper than anybody nests by hand. */
-const deepest = 60;
-const mostLabels = 3;
+const maxDepth = 60;
+const maxLabels = 3;
 
 class BlockReader {
   readonly #text: string;
   readonly #tokens: readonly Token[];
-  #at = 0;
+  #position = 0;
 
   constructor(text: string, tokens: readonly Token[]) {
     this.#text = text;
@@ -42,127 +44,129 @@ class BlockReader {
   }
 
   /** Entries, and the sections that `[name]` opens. */
-  file(): ConfigMap {
+  readFile(): ConfigMap {
     const entries: ConfigEntry[] = [];
     let section = entries;
-    while (this.#at < this.#tokens.length) {
-      section.push(...this.#entries(0));
-      const header = this.#is(/^\[$/) ? this.#header() : undefined;
+    while (this.#position < this.#tokens.length) {
+      section.push(...this.#readEntries(0));
+      const header = this.#isPunctuation(/^\[$/) ? this.#readHeader() : undefined;
       if (header !== undefined) {
         section = [];
         entries.push({ ...header, value: { kind: 'map', entries: section } });
       }
-      this.#at += 1;
+      this.#position += 1;
     }
     return { kind: 'map', entries };
   }
 
   /** `[name]` and `[[name]]`, up to the end of the line. */
-  #header(): Omit<ConfigEntry, 'value'> {
+  #readHeader(): Omit<ConfigEntry, 'value'> {
     const names: ConfigText[] = [];
-    for (; this.#at < this.#tokens.length && !this.#is(/^\n$/); this.#at += 1) {
-      const part = this.#tokens[this.#at];
-      if (part !== undefined && part.kind !== 'mark') names.push(textOf(part));
+    for (; this.#position < this.#tokens.length && !this.#isPunctuation(/^\n$/); this.#position += 1) {
+      const part = this.#tokens[this.#position];
+      if (part !== undefined && part.kind !== 'mark') names.push(toConfigText(part));
     }
     return { key: names.map(({ value }) => value).join(''), keyStart: names[0]?.start ?? 0 };
   }
 
   /** Up to what closes the block, or up to the header of a section. */
-  #entries(depth: number): ConfigEntry[] {
+  #readEntries(depth: number): ConfigEntry[] {
     const entries: ConfigEntry[] = [];
-    while (this.#at < this.#tokens.length && !this.#is(/^[\])}]$/)) {
-      const isFirst = this.#at === 0 || this.#is(/^\n$/, -1);
-      if (depth === 0 && isFirst && this.#is(/^\[$/)) break;
-      const entry = this.#entry(depth);
+    while (this.#position < this.#tokens.length && !this.#isPunctuation(/^[\])}]$/)) {
+      const isFirst = this.#position === 0 || this.#isPunctuation(/^\n$/, -1);
+      if (depth === 0 && isFirst && this.#isPunctuation(/^\[$/)) break;
+      const entry = this.#readEntry(depth);
       if (entry !== undefined) entries.push(entry);
     }
     return entries;
   }
 
   /** `key = value`, `key => value`, `key: value`, `key { … }`, `key "label" { … }`, `key(…)`. */
-  #entry(depth: number): ConfigEntry | undefined {
-    const first = this.#tokens[this.#at];
-    this.#at += 1;
+  #readEntry(depth: number): ConfigEntry | undefined {
+    const first = this.#tokens[this.#position];
+    this.#position += 1;
     if (first === undefined || first.kind === 'mark') return undefined;
-    if (/^(?:if|else|elsif)$/.test(first.written)) {
-      while (this.#at < this.#tokens.length && !this.#is(/^[\n{]$/)) this.#at += 1;
+    if (/^(?:if|else|elsif)$/.test(first.raw)) {
+      while (this.#position < this.#tokens.length && !this.#isPunctuation(/^[\n{]$/)) this.#position += 1;
     }
     let labels = 0;
-    while (labels < mostLabels && (this.#tokens[this.#at + labels]?.kind ?? 'mark') !== 'mark') labels += 1;
-    if (this.#is(/^\{$/, labels)) this.#at += labels;
-    else if (this.#is(/^(?:=>?|\+=|:)$/)) this.#at += 1;
-    else if (!this.#is(/^\($/)) return undefined;
-    const value = this.#value(depth + 1);
-    const { value: key, start: keyStart } = textOf(first);
+    while (labels < maxLabels && (this.#tokens[this.#position + labels]?.kind ?? 'mark') !== 'mark')
+      labels += 1;
+    if (this.#isPunctuation(/^\{$/, labels)) this.#position += labels;
+    else if (this.#isPunctuation(/^(?:=>?|\+=|:)$/)) this.#position += 1;
+    else if (!this.#isPunctuation(/^\($/)) return undefined;
+    const value = this.#readValue(depth + 1);
+    const { value: key, start: keyStart } = toConfigText(first);
     return value === undefined ? undefined : { key, keyStart, value };
   }
 
-  #value(depth: number): ConfigNode | undefined {
-    const first = this.#tokens[this.#at];
-    if (first === undefined || /^[\n,;)\]}]$/.test(first.written)) return undefined;
-    const isBracket = this.#is(/^[({[]$/);
-    if (isBracket && depth <= deepest) {
-      this.#at += 1;
-      const inside = first.written === '[' ? this.#list(depth) : this.#block(depth);
-      this.#at += 1;
-      return inside;
+  #readValue(depth: number): ConfigNode | undefined {
+    const first = this.#tokens[this.#position];
+    if (first === undefined || /^[\n,;)\]}]$/.test(first.raw)) return undefined;
+    const isBracket = this.#isPunctuation(/^[({[]$/);
+    if (isBracket && depth <= maxDepth) {
+      this.#position += 1;
+      const content = first.raw === '[' ? this.#readList(depth) : this.#readBlock(depth);
+      this.#position += 1;
+      return content;
     }
     let last = first;
     do {
       last = this.#skip();
     } while (!this.#isEndOfValue());
-    if (last === first) return textOf(first);
-    const end = last.start + last.written.length;
+    if (last === first) return toConfigText(first);
+    const end = last.start + last.raw.length;
     return { kind: 'text', value: this.#text.slice(first.start, end), start: first.start };
   }
 
-  #list(depth: number): ConfigNode {
+  #readList(depth: number): ConfigNode {
     const items: ConfigNode[] = [];
-    while (this.#at < this.#tokens.length && !this.#is(/^[\])}]$/)) {
-      const item = this.#value(depth + 1);
-      if (item === undefined) this.#at += 1;
+    while (this.#position < this.#tokens.length && !this.#isPunctuation(/^[\])}]$/)) {
+      const item = this.#readValue(depth + 1);
+      if (item === undefined) this.#position += 1;
       else items.push(item);
     }
     return { kind: 'list', items };
   }
 
   /** Between parentheses a text may stand alone: `topic("orders")`. */
-  #block(depth: number): ConfigNode {
-    const only = this.#tokens[this.#at];
-    if (only?.kind !== 'text' || !this.#is(/^\)$/, 1)) return { kind: 'map', entries: this.#entries(depth) };
-    this.#at += 1;
-    return textOf(only);
+  #readBlock(depth: number): ConfigNode {
+    const token = this.#tokens[this.#position];
+    if (token?.kind !== 'text' || !this.#isPunctuation(/^\)$/, 1))
+      return { kind: 'map', entries: this.#readEntries(depth) };
+    this.#position += 1;
+    return toConfigText(token);
   }
 
   /** Goes on behind the next token, or behind the bracket that it opens; gives the last one. */
   #skip(): Token {
-    let open = 0;
+    let depth = 0;
     do {
-      if (this.#is(/^[({[]$/)) open += 1;
-      else if (this.#is(/^[)}\]]$/)) open -= 1;
-      this.#at += 1;
-    } while (open > 0 && this.#at < this.#tokens.length);
-    return this.#tokens[this.#at - 1] as Token;
+      if (this.#isPunctuation(/^[({[]$/)) depth += 1;
+      else if (this.#isPunctuation(/^[)}\]]$/)) depth -= 1;
+      this.#position += 1;
+    } while (depth > 0 && this.#position < this.#tokens.length);
+    return this.#tokens[this.#position - 1] as Token;
   }
 
   /** A value ends with its line, at a mark, or before the next key of the line. */
   #isEndOfValue(): boolean {
     return (
-      this.#at >= this.#tokens.length ||
-      this.#is(/^[\n,;)\]}]$/) ||
-      (!this.#is(/./) && this.#is(/^(?:=>?|\+=)$/, 1))
+      this.#position >= this.#tokens.length ||
+      this.#isPunctuation(/^[\n,;)\]}]$/) ||
+      (!this.#isPunctuation(/./) && this.#isPunctuation(/^(?:=>?|\+=)$/, 1))
     );
   }
 
-  #is(mark: RegExp, further = 0): boolean {
-    const next = this.#tokens[this.#at + further];
-    return next?.kind === 'mark' && mark.test(next.written);
+  #isPunctuation(pattern: RegExp, lookahead = 0): boolean {
+    const next = this.#tokens[this.#position + lookahead];
+    return next?.kind === 'mark' && pattern.test(next.raw);
   }
 }
 
-function textOf({ kind, written, start }: Token): ConfigText {
-  const quote = kind === 'text' ? (/^(?:"""|'''|["'])/.exec(written)?.[0] ?? '') : '';
-  if (quote === '') return { kind: 'text', value: written, start };
-  const inside = written.slice(quote.length, written.length - quote.length);
-  return writtenText(inside, start + quote.length, quote === '"' ? 'double' : 'plain');
+function toConfigText({ kind, raw, start }: Token): ConfigText {
+  const quote = kind === 'text' ? (/^(?:"""|'''|["'])/.exec(raw)?.[0] ?? '') : '';
+  if (quote === '') return { kind: 'text', value: raw, start };
+  const content = raw.slice(quote.length, raw.length - quote.length);
+  return decodeScalar(content, start + quote.length, quote === '"' ? 'double' : 'plain');
 }

@@ -3,30 +3,30 @@
  * away.
  */
 
-const kafka =
+const kafkaKeywords =
   /kafka|redpanda|ksql|strimzi|debezium|confluent|\bkcat\b|schema[._-]?registry|bootstrap[._-]?servers?|AWS::MSK|aws[_-]msk|^msk$/im;
-const others =
+const otherBrokerKeywords =
   /mqtt|mosquitto|pub[-_/ ]?sub|\bsns\b|\bsqs\b|service[-_]?bus|pulsar|\bnats\b|jetstream|\bjms\b|activemq|artemis|event[-_]?grid|kinesis|\bros\b|zeromq|\bnsq\b|solace|rocketmq|(?:amqp|jms|nats|rabbitmq|redis|ros|sns)[-_]topic/i;
 /**
  * Systems whose settings are rarely called "topic", or that most services use for something else. They count
  * only in a key or above it, not for the whole file.
  */
-const incidental =
+const incidentalKeywords =
   /rabbit|amqp|topic[-_.]?exchange$|(?<![a-z])(?:redis|fcm|firebase|ntfy|stomp|websocket|sns|nats|jms)(?![a-z])/i;
 
 /** True where a key, a name or a text speaks of Kafka. */
-export function saysKafka(text: string): boolean {
-  return kafka.test(text);
+export function mentionsKafka(text: string): boolean {
+  return kafkaKeywords.test(text);
 }
 
 /** True where it speaks of another broker. */
-export function saysOther(text: string): boolean {
-  return others.test(text) || incidental.test(text);
+export function mentionsOtherBroker(text: string): boolean {
+  return otherBrokerKeywords.test(text) || incidentalKeywords.test(text);
 }
 
 /** Returns true if a whole file uses another broker. Redis or RabbitMQ next to Kafka does not count. */
 export function usesOtherBroker(text: string): boolean {
-  return others.test(text);
+  return otherBrokerKeywords.test(text);
 }
 
 /** Returns true for a text with Kafka's default port, such as `brokers: localhost:9092`. */
@@ -36,5 +36,5 @@ export function hasBrokerAddress(text: string): boolean {
 
 /** Whether a whole text is about Kafka and no other broker, so that a bare `topic` in it is Kafka's. */
 export function isAboutKafka(text: string): boolean {
-  return (saysKafka(text) || hasBrokerAddress(text)) && !usesOtherBroker(text);
+  return (mentionsKafka(text) || hasBrokerAddress(text)) && !usesOtherBroker(text);
 }

@@ -2,7 +2,7 @@
  * Configuration as a tree, whatever it is written in: what `yamlTree.ts`, `jsonTree.ts` and `properties.ts`
  * read.
  */
-import { type Holder, holderOf } from './holder.ts';
+import { type ConfigMapInfo, describeConfigMap } from './holder.ts';
 
 export type ConfigNode = ConfigMap | ConfigList | ConfigText;
 
@@ -32,78 +32,78 @@ export interface ConfigText {
    * For a text over several lines, or with escapes: where what follows each of them begins, in the text and
    * in the source.
    */
-  readonly lines?: readonly Line[];
+  readonly offsetMappings?: readonly OffsetMapping[];
 }
 
-export interface Line {
-  readonly from: number;
-  readonly source: number;
+export interface OffsetMapping {
+  readonly valueOffset: number;
+  readonly sourceOffset: number;
 }
 
 /** All keys and values, one a line: what a tree says, without its comments. */
-export function wordsOf(node: ConfigNode): string {
+export function flattenToText(node: ConfigNode): string {
   switch (node.kind) {
     case 'text':
       return node.value;
     case 'list':
-      return node.items.map(wordsOf).join('\n');
+      return node.items.map(flattenToText).join('\n');
     case 'map':
-      return node.entries.map(({ key, value }) => `${key}\n${wordsOf(value)}`).join('\n');
+      return node.entries.map(({ key, value }) => `${key}\n${flattenToText(value)}`).join('\n');
   }
 }
 
 /** What is said to people, who may speak of anything. */
-export function isProse(key: string): boolean {
+export function isProseKey(key: string): boolean {
   return /^(?:title|slug|label|headline|subject|summary|description|text|message|body|comment)$/i.test(key);
 }
 
 /** The same without what is said to people. */
-export function labelsOf(node: ConfigNode): string {
+export function flattenWithoutProse(node: ConfigNode): string {
   switch (node.kind) {
     case 'text':
       return /^\S+(?: \S+){2,}$/.test(node.value) ? '' : node.value;
     case 'list':
-      return node.items.map(labelsOf).join('\n');
+      return node.items.map(flattenWithoutProse).join('\n');
     case 'map':
       return node.entries
-        .map(({ key, value }) => `${key}\n${isProse(key) ? '' : labelsOf(value)}`)
+        .map(({ key, value }) => `${key}\n${isProseKey(key) ? '' : flattenWithoutProse(value)}`)
         .join('\n');
   }
 }
 
-export function entryOf(node: ConfigNode | undefined, key: string): ConfigNode | undefined {
+export function getEntry(node: ConfigNode | undefined, key: string): ConfigNode | undefined {
   return node?.kind === 'map' ? node.entries.find((entry) => entry.key === key)?.value : undefined;
 }
 
-export function textOf(node: ConfigNode | undefined, key: string): ConfigText | undefined {
-  const value = entryOf(node, key);
+export function getText(node: ConfigNode | undefined, key: string): ConfigText | undefined {
+  const value = getEntry(node, key);
   return value?.kind === 'text' ? value : undefined;
 }
 
 /** A value at a path of keys; a list's items have the path of the list. */
-export interface Setting {
+export interface ConfigSetting {
   readonly path: readonly string[];
   readonly text: ConfigText;
   /** The map that holds it, or that holds its list. */
-  readonly holder: Holder | undefined;
+  readonly parent: ConfigMapInfo | undefined;
 }
 
 /** Every text below the node, with dotted keys taken apart. */
-export function settingsOf(
+export function listSettings(
   node: ConfigNode,
   path: readonly string[] = [],
-  holder?: Holder,
-): readonly Setting[] {
+  parent?: ConfigMapInfo,
+): readonly ConfigSetting[] {
   switch (node.kind) {
     case 'text':
-      return [{ path, text: node, holder }];
+      return [{ path, text: node, parent }];
     case 'list':
-      return node.items.flatMap((item) => settingsOf(item, path, holder));
+      return node.items.flatMap((item) => listSettings(item, path, parent));
     case 'map': {
-      const completes = /^(?:properties|parameters)$/i.test(path.at(-1) ?? '');
-      const inside = holderOf(node, completes ? holder : undefined);
+      const extendsParent = /^(?:properties|parameters)$/i.test(path.at(-1) ?? '');
+      const mapInfo = describeConfigMap(node, extendsParent ? parent : undefined);
       return node.entries.flatMap(({ key, value }) =>
-        settingsOf(value, [...path, ...key.split('.')], inside),
+        listSettings(value, [...path, ...key.split('.')], mapInfo),
       );
     }
   }

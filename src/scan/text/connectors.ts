@@ -3,30 +3,30 @@
  * says Kafka. What belongs to that system says so in the key: `mqtt.topics`.
  */
 import type { NameOccurrence } from '../recogniser.ts';
-import { saysOther } from './brokers.ts';
+import { mentionsOtherBroker } from './brokers.ts';
 import {
   type ConfigEntry,
   type ConfigMap,
   type ConfigNode,
   type ConfigText,
-  entryOf,
-  textOf,
+  getEntry,
+  getText,
 } from './configTree.ts';
-import { nameAt } from './names.ts';
-import { inSource, namesInText } from './writtenText.ts';
+import { toOccurrence } from './names.ts';
+import { findNamesInScalar, mapToSource } from './writtenText.ts';
 
 /** The names in connectors anywhere below the node. */
-export function connectorNames(node: ConfigNode): readonly NameOccurrence[] {
+export function findConnectorTopics(node: ConfigNode): readonly NameOccurrence[] {
   if (node.kind === 'text') return [];
-  if (node.kind === 'list') return node.items.flatMap(connectorNames);
-  if (entryOf(node, 'connector.class') !== undefined) return namesOf(node);
-  const config = entryOf(node, 'config') ?? entryOf(node, 'configs');
+  if (node.kind === 'list') return node.items.flatMap(findConnectorTopics);
+  if (getEntry(node, 'connector.class') !== undefined) return findNamesInConnector(node);
+  const config = getEntry(node, 'config') ?? getEntry(node, 'configs');
   // As resources of an operator have it, the class stands beside the rest.
-  const isResource = /Connector$|^FileStreamS|Source$|Sink$/.test(textOf(node, 'class')?.value ?? '');
+  const isResource = /Connector$|^FileStreamS|Source$|Sink$/.test(getText(node, 'class')?.value ?? '');
   return [
-    ...(isResource && config?.kind === 'map' ? namesOf(config) : []),
+    ...(isResource && config?.kind === 'map' ? findNamesInConnector(config) : []),
     ...node.entries.flatMap(({ key, value }) =>
-      key === 'topicsPattern' ? valueNames(value, /[,|]/) : connectorNames(value),
+      key === 'topicsPattern' ? findNamesInValue(value, /[,|]/) : findConnectorTopics(value),
     ),
   ];
 }
@@ -41,58 +41,59 @@ const quotedPair = /(["'])([\w.-]{1,200})\\?\1\s{0,80}[:=]\s{0,80}\\?(["'])((?:(
  * Returns the names in connector definitions within a script or a statement. It reads pairs of strings
  * instead of parsing, because variables and nested quotes make such JSON invalid until the script runs.
  */
-export function inlineConnectorNames(text: string): readonly NameOccurrence[] {
+export function findInlineConnectorTopics(text: string): readonly NameOccurrence[] {
   if (!text.includes('connector.class')) return [];
   const code = text.replace(/^[ \t]*#.*/gm, (comment) => ' '.repeat(comment.length));
   const connectors: ConfigEntry[][] = [[]];
   let end = 0;
-  for (const { 0: whole, 2: key = '', 4: value = '', index } of code.matchAll(quotedPair)) {
+  for (const { 0: matchedText, 2: key = '', 4: value = '', index } of code.matchAll(quotedPair)) {
     // A brace between two pairs starts or ends an object, unless it belongs to a variable.
     if (/[{}]/.test(code.slice(end, index).replace(/\$\{[^{}]*\}/g, ''))) connectors.push([]);
-    end = index + whole.length;
-    const start = index + whole.length - value.length;
+    end = index + matchedText.length;
+    const start = index + matchedText.length - value.length;
     connectors.at(-1)?.push({ key, keyStart: index + 1, value: { kind: 'text', value, start } });
   }
-  return connectors.flatMap((entries) => connectorNames({ kind: 'map', entries }));
+  return connectors.flatMap((entries) => findConnectorTopics({ kind: 'map', entries }));
 }
 
 /** Keys whose value maps topics to tables or indexes: `orders:order_index,payments:payment_index`. */
 const topicMap = /(?:^|\.)topics?(?:2\w+|\.(?:to\.)?\w+)\.?map$/i;
 
-function namesOf({ entries }: ConfigMap): readonly NameOccurrence[] {
+function findNamesInConnector({ entries }: ConfigMap): readonly NameOccurrence[] {
   const texts = new Map(entries.flatMap(({ key, value }) => (value.kind === 'text' ? [[key, value]] : [])));
   const isSink = /Sink/.test(texts.get('connector.class')?.value ?? '');
   return entries.flatMap(({ key, value }) => {
-    if (topicMap.test(key)) return matchedNames(value, /(?:^|,)\s{0,80}([\w.-]+)(?=\s*[:#=])/g);
+    if (topicMap.test(key)) return findMatchedNames(value, /(?:^|,)\s{0,80}([\w.-]+)(?=\s*[:#=])/g);
     // Lenses' query language: a sink selects from a topic, and a source inserts into one.
     if (key.endsWith('.kcql'))
-      return matchedNames(
+      return findMatchedNames(
         value,
         isSink ? /\bFROM +`?([\w.-]+)(?![^\s;`])/gi : /\bINTO +`?([\w.-]+)(?![^\s;`])/gi,
       );
-    return isTopic(key, texts) ? valueNames(value, /,/) : [];
+    return isTopicSetting(key, texts) ? findNamesInValue(value, /,/) : [];
   });
 }
 
 /** Returns the first group of each match. The group must end the match. */
-function matchedNames(text: ConfigNode, pattern: RegExp): readonly NameOccurrence[] {
+function findMatchedNames(text: ConfigNode, pattern: RegExp): readonly NameOccurrence[] {
   if (text.kind !== 'text') return [];
-  const names = [...text.value.matchAll(pattern)].flatMap(({ 0: whole, 1: value = '', index }) =>
-    nameAt({ value, start: index + whole.length - value.length }),
+  const names = [...text.value.matchAll(pattern)].flatMap(({ 0: matchedText, 1: value = '', index }) =>
+    toOccurrence({ value, start: index + matchedText.length - value.length }),
   );
-  return inSource(text, names);
+  return mapToSource(text, names);
 }
 
 /** Settings of the systems that are connected, where the system's name is no broker's. */
-const foreign = /^(?:camel|connect|cps|ems|gcp|sol|wmq)\./;
+const externalSystemKey = /^(?:camel|connect|cps|ems|gcp|sol|wmq)\./;
 
-function isTopic(key: string, texts: ReadonlyMap<string, ConfigText>): boolean {
+function isTopicSetting(key: string, texts: ReadonlyMap<string, ConfigText>): boolean {
   const [, router] = /^(transforms\.[^.]+)\.(?:[\w.]*topic\.)?replacement$/.exec(key) ?? [];
   if (router !== undefined) return /Router$/.test(texts.get(`${router}.type`)?.value ?? '');
-  if (/^(?:transforms|predicates)\./.test(key) || saysOther(key) || foreign.test(key)) return false;
+  if (/^(?:transforms|predicates)\./.test(key) || mentionsOtherBroker(key) || externalSystemKey.test(key))
+    return false;
   return /(?:^|[._-])topics?(?:\.name)?$/.test(key);
 }
 
-function valueNames(value: ConfigNode, separator: RegExp): readonly NameOccurrence[] {
-  return value.kind === 'text' ? namesInText(value, separator) : [];
+function findNamesInValue(value: ConfigNode, separator: RegExp): readonly NameOccurrence[] {
+  return value.kind === 'text' ? findNamesInScalar(value, separator) : [];
 }

@@ -1,7 +1,7 @@
 /** Settings that make a framework read or write a topic without any call in the program. */
 import type { NameOccurrence, TopicRole } from '../recogniser.ts';
 
-const directed: readonly (readonly [path: RegExp, role: TopicRole])[] = [
+const rolesByKey: readonly (readonly [path: RegExp, role: TopicRole])[] = [
   [/^mp\.messaging\.incoming\.[^.]+\.topics?$/, 'reads'],
   [/^mp\.messaging\.incoming\.[^.]+\.(?:dead-letter-queue\.topic|delayed-retry-topic\.topics)$/, 'writes'],
   [/^mp\.messaging\.outgoing\.[^.]+\.topic$/, 'writes'],
@@ -9,9 +9,9 @@ const directed: readonly (readonly [path: RegExp, role: TopicRole])[] = [
 ];
 
 /** @param isReadByProgram a program uses the key itself, and so may pass the default topic to a listener */
-export function roleOfSetting(path: string, isReadByProgram: boolean): TopicRole | undefined {
+export function getSettingRole(path: string, isReadByProgram: boolean): TopicRole | undefined {
   if (/^spring\.kafka\.template\.default-?topic$/i.test(path)) return isReadByProgram ? undefined : 'writes';
-  return directed.find(([pattern]) => pattern.test(path))?.[1];
+  return rolesByKey.find(([pattern]) => pattern.test(path))?.[1];
 }
 
 /**

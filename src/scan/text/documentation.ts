@@ -12,30 +12,30 @@ import {
   findInXml,
   findInYaml,
 } from './configuration.ts';
-import { mentionsTool, shellNames } from './kafkaCommands.ts';
-import { distinct, moved } from './names.ts';
+import { findShellTopics, mentionsKafkaTool } from './kafkaCommands.ts';
+import { deduplicateNames, shiftOccurrence } from './names.ts';
 import { findInDockerfile, findInShell } from './shell.ts';
 import { findInSql } from './sql.ts';
 import { findInTerraform } from './terraform.ts';
 
-type Find = (text: string) => readonly NameOccurrence[];
+type NameFinder = (text: string) => readonly NameOccurrence[];
 
-const source = (text: string): RecogniserInput => ({ path: '', text, topicProperties: new Set() });
-const languages: readonly (readonly [language: RegExp, find: Find])[] = [
+const toInput = (text: string): RecogniserInput => ({ path: '', text, topicProperties: new Set() });
+const languages: readonly (readonly [language: RegExp, find: NameFinder])[] = [
   [
     /^(?:bash|sh|shell|shell-session|sh-session|console|zsh|powershell|ps1|bat|cmd|makefile)$/i,
-    (text) => findInShell(source(withoutPrompts(text))).names,
+    (text) => findInShell(toInput(withoutPrompts(text))).names,
   ],
-  [/^dockerfile$/i, (text) => findInDockerfile(source(text)).names],
-  [/^ya?ml$/i, (text) => findInYaml(source(text)).names],
-  [/^(?:json|jsonc|json5)$/i, (text) => findInJson(source(text)).names],
-  [/^properties$/i, (text) => findInProperties(source(text)).names],
-  [/^(?:ini|conf|hocon|logstash)$/i, (text) => findInSections(source(text)).names],
-  [/^(?:toml|alloy|river)$/i, (text) => findInBlocks(source(text)).names],
-  [/^xml$/i, (text) => findInXml(source(text)).names],
-  [/^(?:env|dotenv)$/i, (text) => findInEnvironment(source(text)).names],
-  [/^(?:k?sql)$/i, (text) => findInSql(source(text)).names],
-  [/^(?:hcl|tf|terraform)$/i, (text) => findInTerraform(source(text)).names],
+  [/^dockerfile$/i, (text) => findInDockerfile(toInput(text)).names],
+  [/^ya?ml$/i, (text) => findInYaml(toInput(text)).names],
+  [/^(?:json|jsonc|json5)$/i, (text) => findInJson(toInput(text)).names],
+  [/^properties$/i, (text) => findInProperties(toInput(text)).names],
+  [/^(?:ini|conf|hocon|logstash)$/i, (text) => findInSections(toInput(text)).names],
+  [/^(?:toml|alloy|river)$/i, (text) => findInBlocks(toInput(text)).names],
+  [/^xml$/i, (text) => findInXml(toInput(text)).names],
+  [/^(?:env|dotenv)$/i, (text) => findInEnvironment(toInput(text)).names],
+  [/^(?:k?sql)$/i, (text) => findInSql(toInput(text)).names],
+  [/^(?:hcl|tf|terraform)$/i, (text) => findInTerraform(toInput(text)).names],
 ];
 
 /** The lookahead takes all marks or none: a long row of them is not tried at each of its lengths. */
@@ -44,7 +44,7 @@ const fence =
 const sourceBlock = /^\[source,[ \t]*([\w-]+)[^\]\n]*\]\n(-{4,})\n([\s\S]*?)(?:\n\2[ \t]*$|(?![\s\S]))/gm;
 
 /** Programs, by the names that their languages go by. */
-const programs: Readonly<Record<string, string>> = {
+const extensionsByLanguage: Readonly<Record<string, string>> = {
   java: 'java',
   kotlin: 'kt',
   kt: 'kt',
@@ -72,42 +72,42 @@ const programs: Readonly<Record<string, string>> = {
 };
 
 export function findInDocumentation({ text }: RecogniserInput): RecogniserResult {
-  const blocks = [...blocksIn(text, fence, 2), ...blocksIn(text, sourceBlock, 1)];
-  const found = [...blocks.flatMap(namesIn), ...inline(text)];
+  const blocks = [...findCodeBlocks(text, fence, 2), ...findCodeBlocks(text, sourceBlock, 1)];
+  const names = [...blocks.flatMap(findNamesInBlock), ...findNamesInInlineCode(text)];
   return {
-    names: distinct(found).map((name) => ({ ...name, mention: true })),
+    names: deduplicateNames(names).map((name) => ({ ...name, mention: true })),
     examples: blocks.flatMap(({ language, body, start }): readonly CodeExample[] => {
-      const extension = programs[language.toLowerCase()];
+      const extension = extensionsByLanguage[language.toLowerCase()];
       return extension === undefined ? [] : [{ path: `example.${extension}`, text: body, start }];
     }),
   };
 }
 
-interface Block {
+interface CodeBlock {
   readonly language: string;
   readonly body: string;
   readonly start: number;
 }
 
-function blocksIn(text: string, pattern: RegExp, language: 1 | 2): readonly Block[] {
+function findCodeBlocks(text: string, pattern: RegExp, languageGroup: 1 | 2): readonly CodeBlock[] {
   return [...text.matchAll(pattern)].map((match) => {
     const body = match[3] ?? '';
-    const firstLine = language === 1 ? match[0].indexOf('\n') + 1 : 0;
+    const firstLine = languageGroup === 1 ? match[0].indexOf('\n') + 1 : 0;
     const start = match.index + match[0].indexOf('\n', firstLine) + 1;
-    return { language: match[language] ?? '', body, start };
+    return { language: match[languageGroup] ?? '', body, start };
   });
 }
 
-function namesIn({ language, body, start }: Block): readonly NameOccurrence[] {
+function findNamesInBlock({ language, body, start }: CodeBlock): readonly NameOccurrence[] {
   const [, find] = languages.find(([name]) => name.test(language)) ?? [];
-  return (find?.(body) ?? []).map((name) => moved(name, start));
+  return (find?.(body) ?? []).map((name) => shiftOccurrence(name, start));
 }
 
 /** `kcat -t orders` in a sentence. */
-function inline(text: string): readonly NameOccurrence[] {
+function findNamesInInlineCode(text: string): readonly NameOccurrence[] {
   return [...text.matchAll(/(?<!`)`([^`\n]+)`(?!`)/g)].flatMap((match) =>
-    mentionsTool(match[1] ?? '')
-      ? shellNames(match[1] ?? '').map((name) => moved(name, match.index + 1))
+    mentionsKafkaTool(match[1] ?? '')
+      ? findShellTopics(match[1] ?? '').map((name) => shiftOccurrence(name, match.index + 1))
       : [],
   );
 }

@@ -3,14 +3,14 @@
  * source.
  */
 import type { NameOccurrence } from '../recogniser.ts';
-import { applicationNames, optionValues } from './applicationCommands.ts';
-import { type ConfigNode, isProse } from './configTree.ts';
-import { inlineConnectorNames } from './connectors.ts';
-import { assignedNames, optionNames } from './environment.ts';
-import { commandNames, mentionsTool, shellNames } from './kafkaCommands.ts';
-import { moved } from './names.ts';
-import { sqlNames } from './sql.ts';
-import { inSource } from './writtenText.ts';
+import { findApplicationTopics, findOptionTopics } from './applicationCommands.ts';
+import { type ConfigNode, isProseKey } from './configTree.ts';
+import { findInlineConnectorTopics } from './connectors.ts';
+import { findAssignedTopics, findSettingOptionTopics } from './environment.ts';
+import { findCommandTopics, findShellTopics, mentionsKafkaTool } from './kafkaCommands.ts';
+import { shiftOccurrence } from './names.ts';
+import { findSqlTopics } from './sql.ts';
+import { mapToSource } from './writtenText.ts';
 
 const scriptKeys =
   /^(?:command|args|entrypoint|run|script|before_script|after_script|commands|shell|cmds?|commandLineArgs|test|exec|raw)$/i;
@@ -19,66 +19,70 @@ const scriptKeys =
  * Returns the names in scripts anywhere below the node.
  * @param aboutKafka the file is about Kafka, so an option `--topic` of any program takes a Kafka topic
  */
-export function scriptNames(node: ConfigNode, aboutKafka: boolean, key = ''): readonly NameOccurrence[] {
+export function findEmbeddedScriptTopics(
+  node: ConfigNode,
+  aboutKafka: boolean,
+  key = '',
+): readonly NameOccurrence[] {
   if (node.kind === 'map') {
-    const shared = node.entries.flatMap(({ key: name, value }) =>
+    const nested = node.entries.flatMap(({ key: name, value }) =>
       // The keys below `scripts` in a package.json are the names of the scripts.
-      scriptNames(value, aboutKafka, key === 'scripts' ? 'script' : name),
+      findEmbeddedScriptTopics(value, aboutKafka, key === 'scripts' ? 'script' : name),
     );
-    return [...shared, ...splitCommand(node)];
+    return [...nested, ...findEntrypointTopics(node)];
   }
   const isScript = scriptKeys.test(key);
   if (node.kind === 'text')
-    return isProse(key) || key === 'name'
+    return isProseKey(key) || key === 'name'
       ? []
-      : inSource(node, textNames(node.value, aboutKafka && isScript));
+      : mapToSource(node, findNamesInString(node.value, aboutKafka && isScript));
   const words = node.items.flatMap((item) =>
-    item.kind === 'text' && item.lines === undefined ? [item] : [],
+    item.kind === 'text' && item.offsetMappings === undefined ? [item] : [],
   );
   const isCommand = isScript && words.length === node.items.length;
   const command = words.map(({ value, start }) => [{ text: value, start, isUnknown: value.includes('$') }]);
-  const asWords = isCommand && words.length > 1 ? commandNames(command) : [];
-  if (asWords.length > 0) return asWords;
+  const commandTopics = isCommand && words.length > 1 ? findCommandTopics(command) : [];
+  if (commandTopics.length > 0) return commandTopics;
   return [
-    ...(isCommand && aboutKafka ? optionValues(command) : []),
-    ...node.items.flatMap((item) => scriptNames(item, aboutKafka, key)),
+    ...(isCommand && aboutKafka ? findOptionTopics(command) : []),
+    ...node.items.flatMap((item) => findEmbeddedScriptTopics(item, aboutKafka, key)),
   ];
 }
 
 /** Commands, and variables set for one: `KAFKA_TOPIC=orders node index.js`. */
-function textNames(text: string, isKafkaScript: boolean): readonly NameOccurrence[] {
-  const options = text.includes('=') ? optionNames(text) : [];
-  const statements = /\bCREATE\s/i.test(text) ? sqlNames(text) : [];
-  const commands = mentionsTool(text) ? shellNames(text) : [];
+function findNamesInString(text: string, isKafkaScript: boolean): readonly NameOccurrence[] {
+  const options = text.includes('=') ? findSettingOptionTopics(text) : [];
+  const statements = /\bCREATE\s/i.test(text) ? findSqlTopics(text) : [];
+  const commands = mentionsKafkaTool(text) ? findShellTopics(text) : [];
   // The arguments of an image's entry point have no program before them.
   const program = text.startsWith('-') ? 'run ' : '';
-  const applications = isKafkaScript ? applicationNames(program + text, undefined, -program.length) : [];
+  const applications = isKafkaScript ? findApplicationTopics(program + text, undefined, -program.length) : [];
   return [
     ...commands,
     ...applications,
-    ...assignedNames(text, isKafkaScript),
+    ...findAssignedTopics(text, isKafkaScript),
     ...options,
     ...statements,
-    ...inlineConnectorNames(text),
+    ...findInlineConnectorTopics(text),
   ];
 }
 
 /** `entrypoint: rpk` beside `command: topic create orders`. */
-function splitCommand(node: ConfigNode & { kind: 'map' }): readonly NameOccurrence[] {
-  const textAt = (key: RegExp) => node.entries.find((entry) => key.test(entry.key))?.value;
-  const entrypoint = textAt(/^entrypoint$/);
-  const command = textAt(/^(?:command|args)$/);
+function findEntrypointTopics(node: ConfigNode & { kind: 'map' }): readonly NameOccurrence[] {
+  const findValue = (key: RegExp) => node.entries.find((entry) => key.test(entry.key))?.value;
+  const entrypoint = findValue(/^entrypoint$/);
+  const command = findValue(/^(?:command|args)$/);
   const program = entrypoint?.kind === 'list' ? entrypoint.items[0] : entrypoint;
   if (
     program?.kind !== 'text' ||
     command?.kind !== 'text' ||
-    !mentionsTool(program.value) ||
-    mentionsTool(command.value)
+    !mentionsKafkaTool(program.value) ||
+    mentionsKafkaTool(command.value)
   )
     return [];
   const prefix = `${program.value} `;
-  return inSource(
+  return mapToSource(
     command,
-    shellNames(`${prefix}${command.value}`).map((name) => moved(name, -prefix.length)),
+    findShellTopics(`${prefix}${command.value}`).map((name) => shiftOccurrence(name, -prefix.length)),
   );
 }

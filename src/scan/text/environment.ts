@@ -3,33 +3,33 @@
  * these are set.
  */
 import type { NameOccurrence } from '../recogniser.ts';
-import { hasBrokerAddress, saysKafka, saysOther, usesOtherBroker } from './brokers.ts';
-import { type ConfigNode, type ConfigText, type Setting, textOf } from './configTree.ts';
-import { namesIn, type Piece, split } from './names.ts';
+import { hasBrokerAddress, mentionsKafka, mentionsOtherBroker, usesOtherBroker } from './brokers.ts';
+import { type ConfigNode, type ConfigSetting, type ConfigText, getText } from './configTree.ts';
+import { parseNames, splitSpan, type TextSpan } from './names.ts';
 import {
   isDeadLetterKey,
   isTopicKey,
   isTopicPrefixKey,
-  isTuningOf,
-  keyWords,
+  isTuningSetting,
   repeatsKey,
+  splitKeyWords,
 } from './topicKeys.ts';
-import type { TopicProperties } from './topicProperties.ts';
-import { inSource } from './writtenText.ts';
+import type { TopicKeyIndex } from './topicProperties.ts';
+import { mapToSource } from './writtenText.ts';
 
 /** Returns true for `KAFKA_TOPIC`, and for .NET's form of a nested key, `Kafka__Topics__Orders`. */
-export function isVariable(key: string): boolean {
+export function isEnvironmentVariable(key: string): boolean {
   return (
     (/^[A-Z][A-Z0-9_]*$/.test(key) && key.includes('_')) || (/^[A-Za-z]\w*$/.test(key) && key.includes('__'))
   );
 }
 
-export function environmentNames(
-  { path, text, holder }: Setting,
+export function findEnvironmentSettingTopics(
+  { path, text, parent }: ConfigSetting,
   aboutKafka: boolean,
 ): readonly NameOccurrence[] {
-  const isKafka = aboutKafka || holder?.isAboutKafka === true;
-  return inSource(text, variableNames(path.at(-1) ?? '', { value: text.value, start: 0 }, isKafka));
+  const isKafka = aboutKafka || parent?.isAboutKafka === true;
+  return mapToSource(text, findNamesInVariable(path.at(-1) ?? '', { value: text.value, start: 0 }, isKafka));
 }
 
 /**
@@ -43,39 +43,45 @@ export function isCommandOrFile(value: string): boolean {
 }
 
 /** Words before TOPIC that make the variable a switch or a part of a name. */
-const aside = /(?:^|_)(?:CREATE|DELETE|ENABLE|PREFIX|SUFFIX|PATTERN|REGEX|PARTITIONS?|MODEL)(?:_|$)/;
+const nonTopicPrefix = /(?:^|_)(?:CREATE|DELETE|ENABLE|PREFIX|SUFFIX|PATTERN|REGEX|PARTITIONS?|MODEL)(?:_|$)/;
 
 /**
  * Returns the names that a variable holds. Its key may be in any spelling: `Kafka__ReadTopic`, `kafka.topic`.
  * @param isKafka the variables or the file around it are about Kafka
  */
-export function variableNames(spelling: string, piece: Piece, isKafka: boolean): readonly NameOccurrence[] {
-  if (!/topic|destination|dl[qt]|dead/i.test(spelling)) return [];
-  const key = keyWords(spelling).join('_').toUpperCase();
+export function findNamesInVariable(
+  rawKey: string,
+  piece: TextSpan,
+  isKafka: boolean,
+): readonly NameOccurrence[] {
+  if (!/topic|destination|dl[qt]|dead/i.test(rawKey)) return [];
+  const key = splitKeyWords(rawKey).join('_').toUpperCase();
   // `KAFKA_FCM_TOPIC` is a Kafka topic for push notifications, and `FCM_TOPIC` belongs to Firebase.
-  const isKafkas = saysKafka(key)
-    ? !usesOtherBroker(spelling)
-    : isKafka && !saysOther(key) && !saysOther(spelling);
-  if (!isKafkas || isCommandOrFile(piece.value)) return [];
-  if (/^SPRING_CLOUD_STREAM_BINDINGS_.+_DESTINATION$/.test(key)) return namesIn(piece);
-  if (isDeadLetterKey(/(?:^|_)KAFKA_(.*)/.exec(key)?.[1] ?? '', piece.value)) return namesIn(piece);
+  const isKafkaVariable = mentionsKafka(key)
+    ? !usesOtherBroker(rawKey)
+    : isKafka && !mentionsOtherBroker(key) && !mentionsOtherBroker(rawKey);
+  if (!isKafkaVariable || isCommandOrFile(piece.value)) return [];
+  if (/^SPRING_CLOUD_STREAM_BINDINGS_.+_DESTINATION$/.test(key)) return parseNames(piece);
+  if (isDeadLetterKey(/(?:^|_)KAFKA_(.*)/.exec(key)?.[1] ?? '', piece.value)) return parseNames(piece);
   // `name:partitions:replicas:cleanup`, as the Docker images take them.
   if (/(?:^|_)CREATE_TOPICS?$|_TOPICS_CREATE$/.test(key)) {
-    return namesIn(piece).length === 1
-      ? namesIn(piece)
-      : split(piece, /[,\s]+/).flatMap(({ value, start }) =>
-          namesIn({ value: value.split(':')[0] ?? '', start }),
+    return parseNames(piece).length === 1
+      ? parseNames(piece)
+      : splitSpan(piece, /[,\s]+/).flatMap(({ value, start }) =>
+          parseNames({ value: value.split(':')[0] ?? '', start }),
         );
   }
   // `KAFKA_TOPICS_ORDERS_TOPICNAME` is Spring's spelling of `kafka.topics.orders.topic-name`.
-  const [whole, before = '', after = ''] =
+  const [matchedText, prefix = '', suffix = ''] =
     /^(?:(.*)_)?(?:DEFAULT)?TOPIC(?:S|NAMES?)?\d*(?:_(.*))?$/.exec(key) ?? [];
-  if (whole === undefined || isTuningOf(after, piece.value)) return [];
-  const asideWord = aside.exec(before)?.[0];
+  if (matchedText === undefined || isTuningSetting(suffix, piece.value)) return [];
+  const nonTopicWord = nonTopicPrefix.exec(prefix)?.[0];
   // In `CREATE_ORDER_TOPIC=create-order` the verb belongs to the subject of the topic.
   const isSubject =
-    /CREATE|DELETE|MODEL/.test(asideWord ?? '') && repeatsKey(asideWord ?? '', piece.value) && after === '';
-  return asideWord === undefined || isSubject ? namesIn(piece, /[,;\s]+/) : [];
+    /CREATE|DELETE|MODEL/.test(nonTopicWord ?? '') &&
+    repeatsKey(nonTopicWord ?? '', piece.value) &&
+    suffix === '';
+  return nonTopicWord === undefined || isSubject ? parseNames(piece, /[,;\s]+/) : [];
 }
 
 /**
@@ -83,21 +89,21 @@ export function variableNames(spelling: string, piece: Piece, isKafka: boolean):
  * `${KAFKA_TOPIC:-orders}`. Scripts also keep state in variables such as `TOPIC_STATUS`, so one that is not
  * exported needs a key or value that fits.
  */
-export function assignedNames(text: string, isKafka: boolean): readonly NameOccurrence[] {
+export function findAssignedTopics(text: string, isKafka: boolean): readonly NameOccurrence[] {
   if (!/[=$]/.test(text)) return [];
-  const given = /\$\{([A-Z][A-Z0-9_]*):[-=]([^{}$\n]*)\}/g;
-  const assigned =
+  const defaultPattern = /\$\{([A-Z][A-Z0-9_]*):[-=]([^{}$\n]*)\}/g;
+  const assignmentPattern =
     /(?<![\w${-])((?:export|ENV|ARG|set|SET|readonly|declare -x)[ \t]+)?([A-Z][A-Z0-9_]*)=("[^"\n]*"|'[^'\n]*'|[^\s#;&|"']*)/g;
   return [
-    ...[...text.matchAll(given)].flatMap(({ 0: whole, 1: key = '', 2: value = '', index }) =>
-      variableNames(key, { value, start: index + whole.length - 1 - value.length }, isKafka),
+    ...[...text.matchAll(defaultPattern)].flatMap(({ 0: matchedText, 1: key = '', 2: value = '', index }) =>
+      findNamesInVariable(key, { value, start: index + matchedText.length - 1 - value.length }, isKafka),
     ),
-    ...[...text.matchAll(assigned)].flatMap(
-      ({ 0: whole, 1: exported, 2: key = '', 3: value = '', index }) => {
+    ...[...text.matchAll(assignmentPattern)].flatMap(
+      ({ 0: matchedText, 1: exported, 2: key = '', 3: value = '', index }) => {
         const isSetting = exported !== undefined || isTopicKey(key) || isTopicPrefixKey(key, value);
-        return variableNames(
+        return findNamesInVariable(
           key,
-          { value, start: index + whole.length - value.length },
+          { value, start: index + matchedText.length - value.length },
           isKafka && isSetting,
         );
       },
@@ -109,54 +115,55 @@ export function assignedNames(text: string, isKafka: boolean): readonly NameOccu
  * Settings that a program is started with: `--kafka.producer.topic=orders`, `-Dkafka.topic=orders`,
  * `--set kafka.topic=orders`.
  */
-export function optionNames(text: string): readonly NameOccurrence[] {
+export function findSettingOptionTopics(text: string): readonly NameOccurrence[] {
   const option = /(?<!\S)["']?((?:--|-D)[\w.-]+|[\w-]+(?:\.[\w-]+)+)=("[^"\n]*"|'[^'\n]*'|[^\s"']+)/g;
-  return [...text.matchAll(option)].flatMap(({ 0: whole, 1: key = '', 2: value = '', index }) =>
-    saysKafka(key) && !saysOther(key) && isTopicKey(key.split('.').at(-1) ?? '')
-      ? namesIn({ value, start: index + whole.length - value.length })
+  return [...text.matchAll(option)].flatMap(({ 0: matchedText, 1: key = '', 2: value = '', index }) =>
+    mentionsKafka(key) && !mentionsOtherBroker(key) && isTopicKey(key.split('.').at(-1) ?? '')
+      ? parseNames({ value, start: index + matchedText.length - value.length })
       : [],
   );
 }
 
 /**
  * `env: [{name: KAFKA_TOPIC, value: orders}]` and `environment: ["KAFKA_TOPIC=orders"]`, at any depth.
- * @param wanted variables that a program of the folder has for topics
+ * @param topicKeys variables that a program of the folder has for topics
  */
-export function environmentLists(
+export function findEnvironmentListTopics(
   node: ConfigNode,
   aboutKafka: boolean,
-  wanted: TopicProperties,
+  topicKeys: TopicKeyIndex,
 ): readonly NameOccurrence[] {
   if (node.kind === 'text') return [];
   if (node.kind === 'map')
-    return node.entries.flatMap(({ value }) => environmentLists(value, aboutKafka, wanted));
-  const pairs = node.items.flatMap(pairOf);
-  const isKafka = aboutKafka || pairs.some(({ key, text }) => saysKafka(key) || hasBrokerAddress(text.value));
-  const namesOf = (key: string, piece: Piece): readonly NameOccurrence[] =>
-    wanted.hasVariable(key) ? namesIn(piece) : variableNames(key, piece, isKafka);
+    return node.entries.flatMap(({ value }) => findEnvironmentListTopics(value, aboutKafka, topicKeys));
+  const pairs = node.items.flatMap(parseAssignment);
+  const isKafka =
+    aboutKafka || pairs.some(({ key, text }) => mentionsKafka(key) || hasBrokerAddress(text.value));
+  const findNames = (key: string, piece: TextSpan): readonly NameOccurrence[] =>
+    topicKeys.hasVariable(key) ? parseNames(piece) : findNamesInVariable(key, piece, isKafka);
   return [
-    ...pairs.flatMap(({ key, text, from }) =>
-      inSource(text, namesOf(key, { value: text.value.slice(from), start: from })),
+    ...pairs.flatMap(({ key, text, valueOffset }) =>
+      mapToSource(text, findNames(key, { value: text.value.slice(valueOffset), start: valueOffset })),
     ),
-    ...node.items.flatMap((item) => environmentLists(item, aboutKafka, wanted)),
+    ...node.items.flatMap((item) => findEnvironmentListTopics(item, aboutKafka, topicKeys)),
   ];
 }
 
-interface Pair {
+interface VariableAssignment {
   readonly key: string;
   readonly text: ConfigText;
   /** Where the value begins in the text. */
-  readonly from: number;
+  readonly valueOffset: number;
 }
 
-function pairOf(item: ConfigNode): readonly Pair[] {
+function parseAssignment(item: ConfigNode): readonly VariableAssignment[] {
   if (item.kind === 'text') {
     const key = /^([A-Za-z][\w.:-]*)=/.exec(item.value)?.[1];
-    return key === undefined ? [] : [{ key, text: item, from: key.length + 1 }];
+    return key === undefined ? [] : [{ key, text: item, valueOffset: key.length + 1 }];
   }
-  const key = textOf(item, 'name')?.value;
-  const text = textOf(item, 'value');
-  return key === undefined || text === undefined || !(isVariable(key) || /^[A-Z]+$/.test(key))
+  const key = getText(item, 'name')?.value;
+  const text = getText(item, 'value');
+  return key === undefined || text === undefined || !(isEnvironmentVariable(key) || /^[A-Z]+$/.test(key))
     ? []
-    : [{ key, text, from: 0 }];
+    : [{ key, text, valueOffset: 0 }];
 }

@@ -1,45 +1,45 @@
 /** Here-documents of a shell script: `<<EOF` and all lines down to `EOF`. */
-import type { Piece } from './names.ts';
+import type { TextSpan } from './names.ts';
 
-export interface HereDocument extends Piece {
+export interface HereDocument extends TextSpan {
   /** The line that opens it. */
   readonly opening: string;
 }
 
 const opening = /<<-?[ \t]*(["']?)(\w+)\1/g;
 
-export function hereDocuments(text: string): readonly HereDocument[] {
-  const lines = linesOf(text);
+export function findHereDocuments(text: string): readonly HereDocument[] {
+  const lines = splitLines(text);
   // Tells at once that a document never ends: `1 << n` looks like the beginning of one, and may stand in
   // every line.
-  const lastAt = new Map(lines.map(({ value }, index) => [value.trim(), index]));
+  const lastLineIndex = new Map(lines.map(({ value }, index) => [value.trim(), index]));
   const documents: HereDocument[] = [];
   for (let index = 0; index < lines.length; index += 1) {
-    const ends = [...(lines[index]?.value.matchAll(opening) ?? [])].map((match) => match[2] ?? '');
-    const end = ends.find((one) => (lastAt.get(one) ?? 0) > index);
-    if (end === undefined) continue;
+    const delimiters = [...(lines[index]?.value.matchAll(opening) ?? [])].map((match) => match[2] ?? '');
+    const delimiter = delimiters.find((candidate) => (lastLineIndex.get(candidate) ?? 0) > index);
+    if (delimiter === undefined) continue;
     const line = lines[index]?.value ?? '';
-    const first = lines[index + 1]?.start ?? text.length;
+    const bodyStart = lines[index + 1]?.start ?? text.length;
     do index += 1;
-    while (lines[index]?.value.trim() !== end);
-    documents.push({ value: text.slice(first, lines[index]?.start), start: first, opening: line });
+    while (lines[index]?.value.trim() !== delimiter);
+    documents.push({ value: text.slice(bodyStart, lines[index]?.start), start: bodyStart, opening: line });
   }
   return documents;
 }
 
 /** The script without what it only shows, such as how it is called: `cat <<EOF` by itself. Offsets stay. */
-export function withoutPrinted(text: string): string {
-  let kept = '';
-  let at = 0;
-  for (const { value, start, opening: line } of hereDocuments(text)) {
+export function blankPrintedText(text: string): string {
+  let result = '';
+  let offset = 0;
+  for (const { value, start, opening: line } of findHereDocuments(text)) {
     if (!/^\s*cat\s*<<-?\s*["']?\w+["']?\s*$/.test(line)) continue;
-    kept += text.slice(at, start) + value.replace(/[^\n]/g, ' ');
-    at = start + value.length;
+    result += text.slice(offset, start) + value.replace(/[^\n]/g, ' ');
+    offset = start + value.length;
   }
-  return kept + text.slice(at);
+  return result + text.slice(offset);
 }
 
-function linesOf(text: string): readonly Piece[] {
+function splitLines(text: string): readonly TextSpan[] {
   return [...text.matchAll(/[^\n]+|(?<=\n)(?=\n)/g)].map((match) => ({
     value: match[0],
     start: match.index,

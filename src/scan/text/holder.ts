@@ -2,10 +2,10 @@
  * What a map of a configuration says of the broker that its values belong to. Gathered once for a map: in a
  * flat file thousands of keys ask the same one.
  */
-import { hasBrokerAddress, isAboutKafka, saysKafka, saysOther } from './brokers.ts';
+import { hasBrokerAddress, isAboutKafka, mentionsKafka, mentionsOtherBroker } from './brokers.ts';
 import type { ConfigEntry, ConfigMap } from './configTree.ts';
 
-export interface Holder {
+export interface ConfigMapInfo {
   /** The broker that `type`, `connector` or the like names. */
   readonly broker: 'kafka' | 'other' | undefined;
   /** Its keys or a broker address in it indicate Kafka, and no other broker. */
@@ -19,13 +19,13 @@ export interface Holder {
 /**
  * `above` is the map around it where this one only completes what that says: the `Properties` of a resource.
  */
-export function holderOf({ entries }: ConfigMap, above?: Holder): Holder {
+export function describeConfigMap({ entries }: ConfigMap, outer?: ConfigMapInfo): ConfigMapInfo {
   const labels = entries.map(keyAndAddress).join('\n');
   return {
-    broker: brokerIn(entries) ?? above?.broker,
-    isAboutKafka: isAboutKafka(labels) && !saysOther(labels),
+    broker: detectBroker(entries) ?? outer?.broker,
+    isAboutKafka: isAboutKafka(labels) && !mentionsOtherBroker(labels),
     isConnector: entries.some(({ key }) => key === 'connector.class'),
-    isWorkload: entries.some(({ key }) => workload.test(key)),
+    isWorkload: entries.some(({ key }) => workloadKey.test(key)),
   };
 }
 
@@ -33,23 +33,23 @@ function keyAndAddress({ key, value }: ConfigEntry): string {
   return value.kind === 'text' && hasBrokerAddress(value.value) ? `${key} ${value.value}` : key;
 }
 
-const workload =
+const workloadKey =
   /^(?:image|build|extends|command|entrypoint|container_name|runs-on|uses|stage|script|steps)$/;
 
-const namesBroker = /^(?:type|connector|binder|driver|provider|transport|kind|class|uri)$/i;
+const brokerTypeKey = /^(?:type|connector|binder|driver|provider|transport|kind|class|uri)$/i;
 /** What only triggers for Kafka have topics in. */
-const trigger = /^AWS::Lambda::EventSourceMapping$/;
+const lambdaTrigger = /^AWS::Lambda::EventSourceMapping$/;
 
 /** A plugin goes by its name alone where it says what it connects to; else a name may be anything. */
-const connects = /^(?:brokers?|bootstrap[._-]servers|match)$/i;
+const connectionKey = /^(?:brokers?|bootstrap[._-]servers|match)$/i;
 
-function brokerIn(entries: ConfigMap['entries']): Holder['broker'] {
-  const isPlugin = entries.some(({ key }) => connects.test(key));
+function detectBroker(entries: ConfigMap['entries']): ConfigMapInfo['broker'] {
+  const isPlugin = entries.some(({ key }) => connectionKey.test(key));
   for (const { key, value } of entries) {
     if (value.kind !== 'text' || /^https?:/.test(value.value)) continue;
-    if (!namesBroker.test(key) && !(isPlugin && /^name$/i.test(key))) continue;
-    if (saysOther(value.value)) return 'other';
-    if (saysKafka(value.value) || trigger.test(value.value)) return 'kafka';
+    if (!brokerTypeKey.test(key) && !(isPlugin && /^name$/i.test(key))) continue;
+    if (mentionsOtherBroker(value.value)) return 'other';
+    if (mentionsKafka(value.value) || lambdaTrigger.test(value.value)) return 'kafka';
   }
   return undefined;
 }

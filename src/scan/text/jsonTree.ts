@@ -1,38 +1,38 @@
 /** JSON, with comments and all, as a configuration tree. */
 import { type Node, parseTree } from 'jsonc-parser';
 import type { ConfigNode } from './configTree.ts';
-import { writtenText } from './writtenText.ts';
+import { decodeScalar } from './writtenText.ts';
 
-const deepest = 100;
+const maxDepth = 100;
 
-export function jsonTree(text: string): ConfigNode | undefined {
+export function parseJsonTree(text: string): ConfigNode | undefined {
   // No JSON has such comments, but files that a script strips of them do.
   const source = text.replace(/^[ \t]*#.*/gm, (line) => ' '.repeat(line.length));
   const root = parseTree(source, [], { allowTrailingComma: true });
-  return root === undefined ? undefined : read(root, source, 0);
+  return root === undefined ? undefined : convertNode(root, source, 0);
 }
 
-function read(node: Node, source: string, depth: number): ConfigNode | undefined {
-  if (depth > deepest) return undefined;
+function convertNode(node: Node, source: string, depth: number): ConfigNode | undefined {
+  if (depth > maxDepth) return undefined;
   switch (node.type) {
     case 'object':
       return {
         kind: 'map',
         entries: (node.children ?? []).flatMap(({ children }) => {
           const [key, value] = children ?? [];
-          const inside = value === undefined ? undefined : read(value, source, depth + 1);
-          return key === undefined || inside === undefined
+          const child = value === undefined ? undefined : convertNode(value, source, depth + 1);
+          return key === undefined || child === undefined
             ? []
-            : [{ key: String(key.value), keyStart: key.offset + 1, value: inside }];
+            : [{ key: String(key.value), keyStart: key.offset + 1, value: child }];
         }),
       };
     case 'array':
       return {
         kind: 'list',
-        items: (node.children ?? []).flatMap((child) => read(child, source, depth + 1) ?? []),
+        items: (node.children ?? []).flatMap((child) => convertNode(child, source, depth + 1) ?? []),
       };
     case 'string':
-      return writtenText(
+      return decodeScalar(
         source.slice(node.offset + 1, node.offset + node.length - 1),
         node.offset + 1,
         'double',

@@ -1,36 +1,43 @@
 /** Which words of a command are topics: Kafka's own scripts, kcat, rpk, kaf, kafkactl, Confluent's CLI. */
 import type { NameOccurrence } from '../recogniser.ts';
-import { namesIn } from './names.ts';
-import { handedTopics, substituted } from './shellFunctions.ts';
-import { type Alternatives, type Command, commandsOf, pieces, Variables, type Word } from './shellWords.ts';
+import { parseNames } from './names.ts';
+import { findFunctionTopicArguments, parseCommandSubstitutions } from './shellFunctions.ts';
+import {
+  parseCommands,
+  type ShellCommand,
+  ShellVariables,
+  type ShellWord,
+  splitWord,
+  type WordValues,
+} from './shellWords.ts';
 
 interface Tool {
   /** The program's name, without its folder. */
   readonly program: RegExp;
-  readonly topics: (words: Command) => readonly Alternatives[];
+  readonly topics: (words: ShellCommand) => readonly WordValues[];
 }
 
 const tools: readonly Tool[] = [
   {
     program: /^kafka-(?!configs)[a-z-]+(?:\.sh|\.bat)?$/,
     topics: (words) => [
-      ...valuesOf(words, /^--(?:topic|topics|input-topics?|output-topics?|intermediate-topics)$/),
+      ...findOptionValues(words, /^--(?:topic|topics|input-topics?|output-topics?|intermediate-topics)$/),
     ],
   },
   {
     program: /^kafka-configs(?:\.sh|\.bat)?$/,
     topics: (words) => [
-      ...valuesOf(words, /^--topic$/),
-      ...(valuesOf(words, /^--entity-type$/).some(([type]) => type?.text === 'topics')
-        ? valuesOf(words, /^--entity-name$/)
+      ...findOptionValues(words, /^--topic$/),
+      ...(findOptionValues(words, /^--entity-type$/).some(([type]) => type?.text === 'topics')
+        ? findOptionValues(words, /^--entity-name$/)
         : []),
     ],
   },
-  { program: /^(?:kcat|kafkacat)$/, topics: kcatTopics },
+  { program: /^(?:kcat|kafkacat)$/, topics: findKcatTopics },
   {
     program: /^rpk$/,
     topics: (words) =>
-      after(
+      findArgumentsAfter(
         words,
         /^topic$/,
         /^(?:create|produce|consume|describe|delete|alter-config|add-partitions|trim-prefix)$/,
@@ -39,53 +46,65 @@ const tools: readonly Tool[] = [
   {
     program: /^kaf$/,
     topics: (words) => [
-      ...after(words, /^topics?$/, /^(?:create|describe|delete|add-config|lag)$/).slice(0, 1),
-      ...after(words, /^(?:produce|consume)$/).slice(0, 1),
+      ...findArgumentsAfter(words, /^topics?$/, /^(?:create|describe|delete|add-config|lag)$/).slice(0, 1),
+      ...findArgumentsAfter(words, /^(?:produce|consume)$/).slice(0, 1),
     ],
   },
   {
     program: /^kafkactl$/,
     topics: (words) => [
-      ...after(words, /^(?:create|describe|delete|alter|clone)$/, /^topic$/).slice(0, 1),
-      ...after(words, /^(?:produce|consume)$/).slice(0, 1),
+      ...findArgumentsAfter(words, /^(?:create|describe|delete|alter|clone)$/, /^topic$/).slice(0, 1),
+      ...findArgumentsAfter(words, /^(?:produce|consume)$/).slice(0, 1),
     ],
   },
   {
     program: /^confluent$/,
     topics: (words) =>
-      after(words, /^topic$/, /^(?:create|produce|consume|describe|delete|update)$/).slice(0, 1),
+      findArgumentsAfter(words, /^topic$/, /^(?:create|produce|consume|describe|delete|update)$/).slice(0, 1),
   },
   {
     program: /^aws$/,
-    topics: (words) => (words[0]?.[0]?.text === 'kafka' ? valuesOf(words, /^--topic-name$/) : []),
+    topics: (words) => (words[0]?.[0]?.text === 'kafka' ? findOptionValues(words, /^--topic-name$/) : []),
   },
-  { program: /^curl$/, topics: restTopics },
-  { program: /^kaskade$|^plumber$|^zoe$/, topics: (words) => valuesOf(words, /^--topics?$/) },
+  { program: /^curl$/, topics: findRestProxyTopics },
+  { program: /^kaskade$|^plumber$|^zoe$/, topics: (words) => findOptionValues(words, /^--topics?$/) },
 ];
 
 /** The names in a script that begins at `start`; `known` are variables that it has from elsewhere. */
-export function shellNames(text: string, known?: Variables, start = 0, depth = 0): readonly NameOccurrence[] {
-  const variables = new Variables(known);
-  const commands = [...commandsOf(text, variables, start), ...substituted(text, variables, start)];
-  const handed = handedTopics(text, commands, variables, topicsOf);
+export function findShellTopics(
+  text: string,
+  outerVariables?: ShellVariables,
+  start = 0,
+  depth = 0,
+): readonly NameOccurrence[] {
+  const variables = new ShellVariables(outerVariables);
+  const commands = [
+    ...parseCommands(text, variables, start),
+    ...parseCommandSubstitutions(text, variables, start),
+  ];
+  const functionArguments = findFunctionTopicArguments(text, commands, variables, findTopicArguments);
   return [
-    ...commands.flatMap((command) => commandNames(command, variables, depth)),
-    ...handed.flatMap((words) => words.flatMap(namesOf)),
+    ...commands.flatMap((command) => findCommandTopics(command, variables, depth)),
+    ...functionArguments.flatMap((words) => words.flatMap(findNamesInWord)),
   ];
 }
 
 /** The names in one command, also where another program runs it: `docker exec …`. */
-export function commandNames(command: Command, variables?: Variables, depth = 0): readonly NameOccurrence[] {
-  if (!isRun(command)) return [];
+export function findCommandTopics(
+  command: ShellCommand,
+  variables?: ShellVariables,
+  depth = 0,
+): readonly NameOccurrence[] {
+  if (!executesTool(command)) return [];
   // A command may be handed to another shell in quotes.
   const scripts =
     depth > 3
       ? []
-      : command.flatMap((words) => words.filter(({ text }) => /\s/.test(text) && mentionsTool(text)));
+      : command.flatMap((words) => words.filter(({ text }) => /\s/.test(text) && mentionsKafkaTool(text)));
   return [
-    ...topicsOf(command).flatMap((words) => words.flatMap(namesOf)),
+    ...findTopicArguments(command).flatMap((words) => words.flatMap(findNamesInWord)),
     ...scripts.flatMap((script) =>
-      shellNames(withoutEscapedQuotes(script.text), variables, script.start, depth + 1),
+      findShellTopics(withoutEscapedQuotes(script.text), variables, script.start, depth + 1),
     ),
   ];
 }
@@ -101,68 +120,68 @@ const keyword = /^(?:if|then|else|elif|do|while|until|time|[!{([@&-]+)$/;
  * Programs that run others, by one word without any mark in it; any other such word begins a sentence or is
  * for searching.
  */
-const runner =
+const launcher =
   /^(?:sudo|doas|su|gosu|env|exec|eval|command|nohup|nice|timeout|watch|xargs|retry|run|call|start|cmd|kafka|bash|sh|zsh|ksh|ash|dash|ssh|docker|podman|nerdctl|kubectl|oc|k|minikube|vagrant|gcloud|aws|heroku|fly|npx|curl)$/;
 /** Functions that say something: `log_info "kafka-topics is missing"`. */
-const speaker =
+const messageFunction =
   /(?:^|[_-])(?:echo|print\w*|log|logger|info|warn\w*|err\w*|msg|say|usage|help|title|status)(?:$|[_-])/i;
 
 /**
  * Whether a command runs what it names, and does not speak of it: `echo "use kcat -t orders"`,
  * `apt-get install kcat`.
  */
-function isRun(command: Command): boolean {
+function executesTool(command: ShellCommand): boolean {
   const first = command.find((words) => !keyword.test(words[0]?.text ?? ''));
   return (first ?? []).some((word) => {
-    if (toolOf(word) !== undefined || /\s/.test(word.text)) return true;
+    if (findTool(word) !== undefined || /\s/.test(word.text)) return true;
     return /^[a-z]+$/i.test(word.text)
-      ? runner.test(word.text)
-      : !speaker.test(word.text) && !installer.test(word.text);
+      ? launcher.test(word.text)
+      : !messageFunction.test(word.text) && !installer.test(word.text);
   });
 }
 
 export function isMessageFunction(name: string): boolean {
-  return speaker.test(name);
+  return messageFunction.test(name);
 }
 
 const installer = /^(?:apt-get|Write-\w+)$/;
 
 /** The words of a command that are topics. */
-function topicsOf(words: Command): readonly Alternatives[] {
+function findTopicArguments(words: ShellCommand): readonly WordValues[] {
   // The program may be a variable that holds the start of a command: `$KAFKA_TOPICS --create`.
   const program = words.findIndex(([word]) => !keyword.test(word?.text ?? ''));
   const command = words.flatMap((values, index) =>
     index === program && values[0] !== undefined && /\s/.test(values[0].text)
-      ? pieces(values[0]).map((word) => [word])
+      ? splitWord(values[0]).map((word) => [word])
       : [values],
   );
-  const at = command.findIndex((words) => words.some((word) => toolOf(word) !== undefined));
+  const toolIndex = command.findIndex((words) => words.some((word) => findTool(word) !== undefined));
   // `$(RPK)` may stand for a whole command that ends with the tool.
-  const tool = command[at]?.map(toolOf).find((one) => one !== undefined);
-  return tool === undefined ? [] : tool.topics(command.slice(at + 1));
+  const tool = command[toolIndex]?.map(findTool).find((candidate) => candidate !== undefined);
+  return tool === undefined ? [] : tool.topics(command.slice(toolIndex + 1));
 }
 
 /** Cheap: without it no command in the text is one of Kafka's. */
-export function mentionsTool(text: string): boolean {
+export function mentionsKafkaTool(text: string): boolean {
   return /kafka-[a-z-]+|\bkcat\b|kafkacat|\brpk\b|\bkaf\b|kafkactl|\bconfluent\b|vnd\.kafka|\/v3\/clusters\/|\baws kafka\b/.test(
     text,
   );
 }
 
-function toolOf(word: Word | undefined): Tool | undefined {
+function findTool(word: ShellWord | undefined): Tool | undefined {
   const program = word?.text.split(/[/\\]/).at(-1) ?? '';
   return tools.find((tool) => tool.program.test(program));
 }
 
 /** `orders`, `orders:0,1` and lists of them. */
-export function namesOf(word: Word): readonly NameOccurrence[] {
+export function findNamesInWord(word: ShellWord): readonly NameOccurrence[] {
   if (word.isUnknown) return [];
-  const bare = word.text.replace(/:[\d,-]*$/, '');
-  return namesIn({ value: bare, start: word.start });
+  const withoutPartitions = word.text.replace(/:[\d,-]*$/, '');
+  return parseNames({ value: withoutPartitions, start: word.start });
 }
 
 /** `--topic orders` and `--topic=orders`. */
-export function valuesOf(words: Command, option: Pick<RegExp, 'test'>): readonly Alternatives[] {
+export function findOptionValues(words: ShellCommand, option: Pick<RegExp, 'test'>): readonly WordValues[] {
   return words.flatMap(([word], index) => {
     const text = word?.text ?? '';
     const [name = '', value] = text.split(/=(.*)/s);
@@ -181,15 +200,15 @@ export function valuesOf(words: Command, option: Pick<RegExp, 'test'>): readonly
 }
 
 /** What follows these words in this order, without options and their values. */
-function after(words: Command, ...path: readonly RegExp[]): readonly Alternatives[] {
-  let at = 0;
+function findArgumentsAfter(words: ShellCommand, ...path: readonly RegExp[]): readonly WordValues[] {
+  let position = 0;
   for (const step of path) {
-    const found = words.findIndex(([word], index) => index >= at && step.test(word?.text ?? ''));
-    if (found === -1) return [];
-    at = found + 1;
+    const matchIndex = words.findIndex(([word], index) => index >= position && step.test(word?.text ?? ''));
+    if (matchIndex === -1) return [];
+    position = matchIndex + 1;
   }
-  const rest: Alternatives[] = [];
-  for (let index = at; index < words.length; index += 1) {
+  const rest: WordValues[] = [];
+  for (let index = position; index < words.length; index += 1) {
     const text = words[index]?.[0]?.text ?? '';
     if (/^[<>]/.test(text)) break;
     // An option takes the next word unless it brings its value along, or is a switch.
@@ -204,7 +223,7 @@ function after(words: Command, ...path: readonly RegExp[]): readonly Alternative
 /**
  * Confluent's REST proxy: `/topics/orders` with its own content type, `/v3/clusters/…/topics/orders/records`.
  */
-function restTopics(words: Command): readonly Alternatives[] {
+function findRestProxyTopics(words: ShellCommand): readonly WordValues[] {
   const isRest = words.some(([word]) => /application\/vnd\.kafka|\/v3\/clusters\//.test(word?.text ?? ''));
   return !isRest
     ? []
@@ -217,7 +236,7 @@ function restTopics(words: Command): readonly Alternatives[] {
 }
 
 /** `-t orders`, `-torders`, `-G group orders payments`. */
-function kcatTopics(words: Command): readonly Alternatives[] {
+function findKcatTopics(words: ShellCommand): readonly WordValues[] {
   return words.flatMap(([word], index) => {
     const text = word?.text ?? '';
     if (text === '-t') return words.slice(index + 1, index + 2);

@@ -4,61 +4,63 @@
 import type { NameOccurrence } from '../recogniser.ts';
 
 /** A text and where it stands; its offsets are exact as long as it is written without escapes. */
-export interface Piece {
+export interface TextSpan {
   readonly value: string;
   readonly start: number;
 }
 
 /** Where some tools look a variable up is said before its name: `${env:TOPIC:-orders}`. */
-const source = '(?:env|sys|ctx|opt|self|param|ssm|file|secret):';
+const variableSource = '(?:env|sys|ctx|opt|self|param|ssm|file|secret):';
 /**
  * `${TOPIC:orders}`, `${TOPIC:-orders}`, `${TOPIC-orders}`, `${env:TOPIC, 'orders'}`. What a template fills
  * in, only it knows.
  */
 const placeholder = new RegExp(
-  `^\\$\\{(?:${source})?(?!${source})[\\w.\\-[\\]]+(?::(?!\\?)[-=]?|, *|(?<=\\{[A-Z][A-Z0-9_]*)-)([^{}]*)\\}$`,
+  `^\\$\\{(?:${variableSource})?(?!${variableSource})[\\w.\\-[\\]]+(?::(?!\\?)[-=]?|, *|(?<=\\{[A-Z][A-Z0-9_]*)-)([^{}]*)\\}$`,
 );
 
 /** The names in a value: one, or several with commas, semicolons or pipes between them. */
-export function namesIn(piece: Piece, separator: RegExp = /[,;]/): readonly NameOccurrence[] {
-  return split(withoutBrackets(withDefault(piece)), separator).flatMap((one) => nameAt(withDefault(one)));
+export function parseNames(span: TextSpan, separator: RegExp = /[,;]/): readonly NameOccurrence[] {
+  return splitSpan(withoutBrackets(withDefault(span)), separator).flatMap((item) =>
+    toOccurrence(withDefault(item)),
+  );
 }
 
 /** A text that is a name as it stands. */
-export function nameAt({ value, start }: Piece): readonly NameOccurrence[] {
-  return isName(value) ? [{ name: value, start, end: start + value.length }] : [];
+export function toOccurrence({ value, start }: TextSpan): readonly NameOccurrence[] {
+  return isPlausibleName(value) ? [{ name: value, start, end: start + value.length }] : [];
 }
 
 /** Each place once, in the order of the text. */
-export function distinct(names: readonly NameOccurrence[]): readonly NameOccurrence[] {
+export function deduplicateNames(names: readonly NameOccurrence[]): readonly NameOccurrence[] {
   const byStart = new Map<number, NameOccurrence>();
   // An occurrence has one role. If a setting is both read and written, the map shows the publisher.
   for (const name of names) {
-    const known = byStart.get(name.start)?.role;
-    if (known === undefined || name.role === 'writes') byStart.set(name.start, name);
+    const existingRole = byStart.get(name.start)?.role;
+    if (existingRole === undefined || name.role === 'writes') byStart.set(name.start, name);
   }
   return [...byStart.values()].sort((a, b) => a.start - b.start);
 }
 
 /** The occurrence in a text that begins so much further on. */
-export function moved(name: NameOccurrence, by: number): NameOccurrence {
-  return { ...name, start: name.start + by, end: name.end + by };
+export function shiftOccurrence(name: NameOccurrence, offset: number): NameOccurrence {
+  return { ...name, start: name.start + offset, end: name.end + offset };
 }
 
 /** The items of a JSON array in a variable: `["orders","payments"]`. */
-function withoutBrackets(piece: Piece): Piece {
-  const { value, start } = piece;
+function withoutBrackets(span: TextSpan): TextSpan {
+  const { value, start } = span;
   return /^\[\s*["']/.test(value) && value.endsWith(']')
     ? { value: value.slice(1, -1), start: start + 1 }
-    : piece;
+    : span;
 }
 
 /** The outer part of nested placeholders: `${ORDERS_TOPIC:${TOPIC:orders}}`. */
 const outerPlaceholder = /^\$\{[\w.-]+:[-=]?(?=\$\{[^}]*\}+\}$)/;
 const maxPlaceholderDepth = 4;
 
-function withDefault(piece: Piece, depth = 1): Piece {
-  const trimmed = trim(piece);
+function withDefault(span: TextSpan, depth = 1): TextSpan {
+  const trimmed = trim(span);
   const outer = depth < maxPlaceholderDepth ? outerPlaceholder.exec(trimmed.value)?.[0] : undefined;
   if (outer !== undefined)
     return withDefault(
@@ -71,21 +73,21 @@ function withDefault(piece: Piece, depth = 1): Piece {
   return trim({ value: fallback, start });
 }
 
-export function split(piece: Piece, separator: RegExp): readonly Piece[] {
-  const { value, start } = piece;
-  if (!separator.test(value)) return [trim(piece)];
-  const pieces: Piece[] = [];
-  let at = 0;
+export function splitSpan(span: TextSpan, separator: RegExp): readonly TextSpan[] {
+  const { value, start } = span;
+  if (!separator.test(value)) return [trim(span)];
+  const spans: TextSpan[] = [];
+  let offset = 0;
   for (const match of value.matchAll(new RegExp(separator, 'g'))) {
-    pieces.push({ value: value.slice(at, match.index), start: start + at });
-    at = match.index + match[0].length;
+    spans.push({ value: value.slice(offset, match.index), start: start + offset });
+    offset = match.index + match[0].length;
   }
-  pieces.push({ value: value.slice(at), start: start + at });
-  return pieces.map(trim);
+  spans.push({ value: value.slice(offset), start: start + offset });
+  return spans.map(trim);
 }
 
 /** Without the blanks and quotes around it. */
-function trim({ value, start }: Piece): Piece {
+function trim({ value, start }: TextSpan): TextSpan {
   const rest = value.replace(/^[\s"']+/, '');
   return { value: rest.replace(/(?<![\s"'])[\s"']+$/, ''), start: start + value.length - rest.length };
 }
@@ -94,7 +96,7 @@ function trim({ value, start }: Piece): Piece {
  * What may be meant as a name, even if Kafka refuses it: no number, switch, path, address, pattern, sentence
  * or word for a name.
  */
-export function isName(value: string): boolean {
+export function isPlausibleName(value: string): boolean {
   return (
     value.length > 0 &&
     value.length <= 300 &&

@@ -13,7 +13,7 @@ export function findInNotebook({ text }: RecogniserInput): RecogniserResult {
     const lines = source.children ?? [source];
     const [first, last] = [lines[0], lines.at(-1)];
     if (first === undefined || last === undefined) continue;
-    const code = unescaped(text.slice(first.offset + 1, last.offset + last.length - 1));
+    const code = unescapeLines(text.slice(first.offset + 1, last.offset + last.length - 1));
     program = program.padEnd(first.offset + 1, '\n') + code.replace(/^([ \t]*)[%!]/gm, '$1#');
   }
   return { names: [], examples: [{ path: 'notebook.py', text: program, start: 0 }] };
@@ -23,14 +23,14 @@ export function findInNotebook({ text }: RecogniserInput): RecogniserResult {
  * The end of a line, with Python's backslash before it and JSON's comma after it; a literal on one line; any
  * other escape.
  */
-const escaped =
+const escapeSequence =
   /((?:\\\\)?(?:\\r)?\\n(?:",\s*")?)|[bfru]{0,2}(?:\\"){3}|([bfru]{0,2}\\"(?:[^\\"]|\\\\(?:\\.|[^\\"]))*\\")|\\./g;
 
 /** Lines of JSON as Python of the same length, in which a name stands where it stands in the file. */
-function unescaped(lines: string): string {
-  return lines.replace(escaped, (written: string, lineEnd?: string, literal?: string) => {
-    if (lineEnd !== undefined) return (lineEnd.startsWith('\\\\') ? '\\\n' : '\n').padStart(written.length);
-    const read = written.replace(/\\(.)/g, (_, sign: string) => (sign === 't' ? '\t' : sign));
-    return (literal === undefined ? read : ` ${read}`).padEnd(written.length);
+function unescapeLines(lines: string): string {
+  return lines.replace(escapeSequence, (raw: string, lineEnd?: string, literal?: string) => {
+    if (lineEnd !== undefined) return (lineEnd.startsWith('\\\\') ? '\\\n' : '\n').padStart(raw.length);
+    const decoded = raw.replace(/\\(.)/g, (_, character: string) => (character === 't' ? '\t' : character));
+    return (literal === undefined ? decoded : ` ${decoded}`).padEnd(raw.length);
   });
 }

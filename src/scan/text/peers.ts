@@ -2,16 +2,16 @@
  * What the keys beside one say of it where they are lines of their own, as in properties: `….connector`,
  * `….type`, `….pattern`.
  */
-import { saysKafka, saysOther } from './brokers.ts';
-import type { Setting } from './configTree.ts';
-import { isNameKey, isTuningOf } from './topicKeys.ts';
+import { mentionsKafka, mentionsOtherBroker } from './brokers.ts';
+import type { ConfigSetting } from './configTree.ts';
+import { isNameKey, isTuningSetting } from './topicKeys.ts';
 
 type Broker = 'kafka' | 'other';
 
 /** A path of more keys than this is none that anybody has written. */
-const deepestPath = 64;
+const maxPathDepth = 64;
 
-export class Peers {
+export class SiblingKeys {
   /** For all that is below a path. */
   readonly #brokers = new Map<string, Broker>();
   /** For the keys of a path alone. */
@@ -19,53 +19,53 @@ export class Peers {
   readonly #patterns = new Set<string>();
   readonly #described = new Set<string>();
 
-  constructor(settings: readonly Setting[]) {
+  constructor(settings: readonly ConfigSetting[]) {
     for (const setting of settings) {
-      const { path, text, holder } = setting;
+      const { path, text, parent } = setting;
       const key = path.at(-1) ?? '';
-      if (/^topics?$/i.test(path.at(-3) ?? '') && (isNameKey(key) || isTuningOf(key, text.value))) {
-        this.#described.add(parentOf(path));
+      if (/^topics?$/i.test(path.at(-3) ?? '') && (isNameKey(key) || isTuningSetting(key, text.value))) {
+        this.#described.add(getParentPath(path));
       }
       if (!/^(?:connector|binder|pattern|type)$/i.test(key)) continue;
-      const broker = brokerIn(text.value);
+      const broker = detectBroker(text.value);
       if (/^(?:connector|binder)$/i.test(key) && broker !== undefined)
-        this.#brokers.set(parentOf(path), broker);
+        this.#brokers.set(getParentPath(path), broker);
       // A map that says its type itself is asked itself: others in its list have the same path.
-      if (key === 'type' && broker !== undefined && holder?.broker === undefined) {
-        this.#types.set(parentOf(path), broker);
+      if (key === 'type' && broker !== undefined && parent?.broker === undefined) {
+        this.#types.set(getParentPath(path), broker);
       }
-      if (key === 'pattern' && text.value === 'true') this.#patterns.add(parentOf(path));
+      if (key === 'pattern' && text.value === 'true') this.#patterns.add(getParentPath(path));
     }
   }
 
-  brokerOf(path: string): Broker | undefined {
-    const type = this.#types.size === 0 ? undefined : this.#types.get(parentOf(path.split('.')));
+  getBroker(path: string): Broker | undefined {
+    const type = this.#types.size === 0 ? undefined : this.#types.get(getParentPath(path.split('.')));
     if (type !== undefined) return type;
-    const keys = this.#brokers.size === 0 ? [] : path.split('.').slice(0, deepestPath);
+    const keys = this.#brokers.size === 0 ? [] : path.split('.').slice(0, maxPathDepth);
     for (let length = keys.length - 1; length > 0; length -= 1) {
-      const said = this.#brokers.get(keys.slice(0, length).join('.'));
-      if (said !== undefined) return said;
+      const broker = this.#brokers.get(keys.slice(0, length).join('.'));
+      if (broker !== undefined) return broker;
     }
     return undefined;
   }
 
   /** Whether the keys beside it tell how large a topic is, or what it is called. */
   isDescribed(path: string): boolean {
-    return this.#described.size > 0 && this.#described.has(parentOf(path.split('.')));
+    return this.#described.size > 0 && this.#described.has(getParentPath(path.split('.')));
   }
 
   isPattern(path: string): boolean {
-    return this.#patterns.size > 0 && this.#patterns.has(parentOf(path.split('.')));
+    return this.#patterns.size > 0 && this.#patterns.has(getParentPath(path.split('.')));
   }
 }
 
-function brokerIn(value: string): Broker | undefined {
-  if (saysOther(value)) return 'other';
-  return saysKafka(value) ? 'kafka' : undefined;
+function detectBroker(value: string): Broker | undefined {
+  if (mentionsOtherBroker(value)) return 'other';
+  return mentionsKafka(value) ? 'kafka' : undefined;
 }
 
 /** Without the profile that Quarkus puts before a key: `%dev.kafka.topic`. */
-function parentOf(path: readonly string[]): string {
+function getParentPath(path: readonly string[]): string {
   return path
     .slice(0, -1)
     .join('.')

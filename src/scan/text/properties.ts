@@ -3,20 +3,20 @@ import { parseProperties } from '../../base/properties.ts';
 import type { ConfigEntry, ConfigMap, ConfigNode } from './configTree.ts';
 
 /** Converts a `.properties` file. Trailing whitespace is not part of a name. */
-export function propertiesTree(text: string): ConfigMap {
+export function parsePropertiesTree(text: string): ConfigMap {
   const entries = parseProperties(text).map(({ key, keyStart, value, valueStart, offsets }): ConfigEntry => {
     const node = { kind: 'text', value: value.trimEnd(), start: valueStart } as const;
-    return { key, keyStart, value: offsets === undefined ? node : { ...node, lines: offsets } };
+    return { key, keyStart, value: offsets === undefined ? node : { ...node, offsetMappings: offsets } };
   });
   return { kind: 'map', entries };
 }
 
 /** INI values have no escapes. Line continuations become spaces, which keeps the positions. */
-function sectionTree(text: string, start = 0): ConfigMap {
+function parseIniSection(text: string, start = 0): ConfigMap {
   const entries = parseProperties(text).map(({ key, keyStart, valueStart, valueEnd }): ConfigEntry => {
     const value = text
       .slice(valueStart, valueEnd)
-      .replace(/\\\r?\n/g, (gap) => ' '.repeat(gap.length))
+      .replace(/\\\r?\n/g, (continuation) => ' '.repeat(continuation.length))
       .trimEnd();
     return { key, keyStart: start + keyStart, value: { kind: 'text', value, start: start + valueStart } };
   });
@@ -24,31 +24,35 @@ function sectionTree(text: string, start = 0): ConfigMap {
 }
 
 /** The same below `[section]`; a word alone in a line that is indented is one more value of the key above. */
-export function iniTree(text: string): ConfigMap {
+export function parseIniTree(text: string): ConfigMap {
   const source = text.replace(/\r?\n(?=[ \t]+[^\s=:;#[\]]+[ \t]*\r?$)/gm, (lineEnd) =>
     ','.padEnd(lineEnd.length),
   );
   const headers = [...source.matchAll(/^[ \t]*\[([^\]\n]+)\][ \t]*\r?$/gm)];
-  const top = sectionTree(source.slice(0, headers[0]?.index));
-  const sections = headers.map(({ 0: whole, 1: key = '', index }, at): ConfigEntry => {
-    const from = index + whole.length;
-    const value = sectionTree(source.slice(from, headers[at + 1]?.index), from);
-    return { key, keyStart: index + whole.indexOf(key), value };
+  const top = parseIniSection(source.slice(0, headers[0]?.index));
+  const sections = headers.map(({ 0: matchedText, 1: key = '', index }, position): ConfigEntry => {
+    const bodyStart = index + matchedText.length;
+    const value = parseIniSection(source.slice(bodyStart, headers[position + 1]?.index), bodyStart);
+    return { key, keyStart: index + matchedText.indexOf(key), value };
   });
   return { kind: 'map', entries: [...top.entries, ...sections] };
 }
 
 /** `KEY=value`, `export KEY="value"`; a comment may follow what is not quoted. */
-export function environmentTree(text: string): ConfigNode {
+export function parseEnvironmentTree(text: string): ConfigNode {
   const entries: ConfigEntry[] = [];
   const line =
     /^[ \t]*(?:export[ \t]+)?([A-Za-z_][\w.]*)[ \t]*=[ \t]*("[^"\n]*"|'[^'\n]*'|[^\n#]*(?:(?<=\S)#[^\n#]*)*)/gm;
   for (const match of text.matchAll(line)) {
-    const [whole, key = '', written = ''] = match;
-    const isQuoted = /^["']/.test(written);
-    const start = match.index + whole.length - written.length + (isQuoted ? 1 : 0);
-    const value = isQuoted ? written.slice(1, -1) : written.trimEnd();
-    entries.push({ key, keyStart: match.index + whole.indexOf(key), value: { kind: 'text', value, start } });
+    const [matchedText, key = '', raw = ''] = match;
+    const isQuoted = /^["']/.test(raw);
+    const start = match.index + matchedText.length - raw.length + (isQuoted ? 1 : 0);
+    const value = isQuoted ? raw.slice(1, -1) : raw.trimEnd();
+    entries.push({
+      key,
+      keyStart: match.index + matchedText.indexOf(key),
+      value: { kind: 'text', value, start },
+    });
   }
   return { kind: 'map', entries };
 }

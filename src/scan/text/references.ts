@@ -1,16 +1,16 @@
 /** Placeholders that refer to another key of the same file: `destination: ${app.orders}`. */
 import type { NameOccurrence, TopicRole } from '../recogniser.ts';
-import type { ConfigText, Setting } from './configTree.ts';
-import { namesInText } from './writtenText.ts';
+import type { ConfigSetting, ConfigText } from './configTree.ts';
+import { findNamesInScalar } from './writtenText.ts';
 
-const reference = /^\s*\$\{([\w.-]+)(?::[^{}]*)?\}\s*$/;
+const placeholder = /^\s*\$\{([\w.-]+)(?::[^{}]*)?\}\s*$/;
 
-export class References {
-  readonly #settings: readonly Setting[];
+export class KeyReferences {
+  readonly #settings: readonly ConfigSetting[];
   readonly #followed = new Set<string>();
   #byKey: Map<string, ConfigText[]> | undefined;
 
-  constructor(settings: readonly Setting[]) {
+  constructor(settings: readonly ConfigSetting[]) {
     this.#settings = settings;
   }
 
@@ -18,19 +18,19 @@ export class References {
    * Returns the names in a value and in the settings that it refers to. Each key is followed once for each
    * role, which ends cycles and keeps the work linear.
    */
-  namesOf(text: ConfigText, role: TopicRole | undefined): readonly NameOccurrence[] {
+  resolveNames(text: ConfigText, role: TopicRole | undefined): readonly NameOccurrence[] {
     const texts = [text];
     for (const { value } of texts)
       for (const part of value.split(',')) {
-        const key = reference.exec(part)?.[1];
+        const key = placeholder.exec(part)?.[1];
         if (key === undefined || this.#followed.has(`${role} ${key}`)) continue;
         this.#followed.add(`${role} ${key}`);
-        for (const target of this.#textsAt(key)) texts.push(target);
+        for (const target of this.#getValues(key)) texts.push(target);
       }
-    return texts.flatMap((target) => namesInText(target));
+    return texts.flatMap((target) => findNamesInScalar(target));
   }
 
-  #textsAt(key: string): readonly ConfigText[] {
+  #getValues(key: string): readonly ConfigText[] {
     if (this.#byKey === undefined) {
       this.#byKey = new Map();
       for (const { path, text } of this.#settings) {

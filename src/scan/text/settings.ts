@@ -4,30 +4,36 @@
  * like names are never taken.
  */
 import type { NameOccurrence } from '../recogniser.ts';
-import { hasBrokerAddress, saysKafka, saysOther, usesOtherBroker } from './brokers.ts';
-import { routeNames } from './camel.ts';
-import { type ConfigNode, labelsOf, type Setting, settingsOf, wordsOf } from './configTree.ts';
-import { connectorNames } from './connectors.ts';
-import { roleOfSetting } from './directions.ts';
-import { environmentNames, isVariable } from './environment.ts';
-import { Peers } from './peers.ts';
-import { References } from './references.ts';
+import { hasBrokerAddress, mentionsKafka, mentionsOtherBroker, usesOtherBroker } from './brokers.ts';
+import { findCamelRouteTopics } from './camel.ts';
+import {
+  type ConfigNode,
+  type ConfigSetting,
+  flattenToText,
+  flattenWithoutProse,
+  listSettings,
+} from './configTree.ts';
+import { findConnectorTopics } from './connectors.ts';
+import { getSettingRole } from './directions.ts';
+import { findEnvironmentSettingTopics, isEnvironmentVariable } from './environment.ts';
+import { SiblingKeys } from './peers.ts';
+import { KeyReferences } from './references.ts';
 import { StreamBindings } from './streamBindings.ts';
 import {
   isDeadLetterKey,
   isNameKey,
   isTopicKey,
   isTopicPrefixKey,
-  isTuning,
-  isTuningOf,
+  isTuningKey,
+  isTuningSetting,
   repeatsKey,
 } from './topicKeys.ts';
-import { mappedNames } from './topicMaps.ts';
-import { TopicProperties } from './topicProperties.ts';
-import { namesInText } from './writtenText.ts';
+import { findStructuredTopics } from './topicMaps.ts';
+import { TopicKeyIndex } from './topicProperties.ts';
+import { findNamesInScalar } from './writtenText.ts';
 
 /** Places that are Kafka's unless a binder or connector beside them is another's. */
-const certain: readonly RegExp[] = [
+const knownTopicKeys: readonly RegExp[] = [
   /^mp\.messaging\.(?:incoming|outgoing|connector)\.[^.]+\.(?:topics?|dead-letter-queue\.topic|delayed-retry-topic\.topics)$/i,
   /^spring\.cloud\.stream\.bindings\..+\.destination$/i,
   /^spring\.cloud\.stream\.default\.destination$/,
@@ -50,56 +56,62 @@ export interface SettingsContext {
  * Returns the topic names in the settings of a tree. Evidence near a key has priority over evidence in the
  * whole tree.
  */
-export function settingNames(
+export function findSettingTopics(
   tree: ConfigNode,
   topicProperties: ReadonlySet<string>,
   { mayBeDocument = false, isKafkaFile = false }: SettingsContext = {},
 ): readonly NameOccurrence[] {
-  const settings = settingsOf(tree);
-  const peers = new Peers(settings);
+  const settings = listSettings(tree);
+  const siblings = new SiblingKeys(settings);
   const bindings = new StreamBindings(settings);
-  const wanted = TopicProperties.of(topicProperties);
-  const words = wordsOf(tree);
+  const topicKeys = TopicKeyIndex.of(topicProperties);
+  const words = flattenToText(tree);
   const hasOtherBroker = usesOtherBroker(words);
   // A program passes one of these keys to Kafka, so the keys next to it that are called "topic" are Kafka's
   // too.
   const kafkaSections = new Set(
-    settings.filter(({ path }) => wanted.has(path.join('.'))).map(({ path }) => sectionOf(path)),
+    settings.filter(({ path }) => topicKeys.has(path.join('.'))).map(({ path }) => getSection(path)),
   );
-  const isKnown = isKafkaFile || kafkaSections.size > 0 || hasBrokerAddress(words);
-  const aboutKafka = !mayBeDocument && !hasOtherBroker && (isKnown || saysKafka(labelsOf(tree)));
-  const isKafkas = aboutKafka && (isKnown || isSetUpFor(tree));
-  const isMixed = saysOther(words);
-  const isOthers = (hasOtherBroker || /rabbit|amqp/i.test(words)) && !saysKafka(words) && !isKnown;
-  const references = new References(settings);
+  const hasStrongEvidence = isKafkaFile || kafkaSections.size > 0 || hasBrokerAddress(words);
+  const aboutKafka =
+    !mayBeDocument && !hasOtherBroker && (hasStrongEvidence || mentionsKafka(flattenWithoutProse(tree)));
+  const isKafkaConfig = aboutKafka && (hasStrongEvidence || configuresKafka(tree));
+  const isMixed = mentionsOtherBroker(words);
+  const isOtherBrokerConfig =
+    (hasOtherBroker || /rabbit|amqp/i.test(words)) && !mentionsKafka(words) && !hasStrongEvidence;
+  const references = new KeyReferences(settings);
   const names = settings.flatMap((setting) => {
     const path = setting.path.join('.').replace(/^%[\w,]+\./, '');
     const key = setting.path.at(-1) ?? '';
-    const isWanted = wanted.has(path);
-    if (!isWanted && wanted.hasVariable(key)) return namesInText(setting.text);
+    const isUsedByProgram = topicKeys.has(path);
+    if (!isUsedByProgram && topicKeys.hasVariable(key)) return findNamesInScalar(setting.text);
     const isListVariable = key === 'TOPICS' && /^env(?:ironment)?$/.test(setting.path.at(-2) ?? '');
-    if (!isWanted && (isVariable(key) || isListVariable)) return environmentNames(setting, aboutKafka);
+    if (!isUsedByProgram && (isEnvironmentVariable(key) || isListVariable))
+      return findEnvironmentSettingTopics(setting, aboutKafka);
     if (bindings.isForOtherBroker(path)) return [];
-    const isNearKafka = setting.path.length > 1 && kafkaSections.has(sectionOf(setting.path));
+    const isNearKafka = setting.path.length > 1 && kafkaSections.has(getSection(setting.path));
     // Next to Redis or RabbitMQ, evidence from the whole file is enough only for a value that looks like a
     // topic's name.
     const isLikelyKafka =
-      isKafkas && (!isMixed || isCompound(setting.text.value) || repeatsKey(key, setting.text.value));
-    if (!isWanted && (isOthers || !isTopic(path, setting, peers, isLikelyKafka, isNearKafka)))
-      return routeNames(setting);
+      isKafkaConfig && (!isMixed || isCompound(setting.text.value) || repeatsKey(key, setting.text.value));
+    if (
+      !isUsedByProgram &&
+      (isOtherBrokerConfig || !isTopicSetting(path, setting, siblings, isLikelyKafka, isNearKafka))
+    )
+      return findCamelRouteTopics(setting);
     const isForTests = setting.path[0] === '%test';
-    const role = isForTests ? undefined : (bindings.roleOf(path) ?? roleOfSetting(path, isWanted));
-    const found = references.namesOf(setting.text, role);
-    return role === undefined ? found : found.map((name) => ({ ...name, role }));
+    const role = isForTests ? undefined : (bindings.getRole(path) ?? getSettingRole(path, isUsedByProgram));
+    const resolved = references.resolveNames(setting.text, role);
+    return role === undefined ? resolved : resolved.map((name) => ({ ...name, role }));
   });
-  return [...names, ...mappedNames(tree, isKafkas), ...connectorNames(tree)];
+  return [...names, ...findStructuredTopics(tree, isKafkaConfig), ...findConnectorTopics(tree)];
 }
 
 function isCompound(value: string): boolean {
   return /\w[._-]\w|[a-z][A-Z]/.test(value);
 }
 
-function sectionOf(path: readonly string[]): string {
+function getSection(path: readonly string[]): string {
   return path.slice(0, -1).join('.');
 }
 
@@ -107,65 +119,73 @@ function sectionOf(path: readonly string[]): string {
  * Whether keys, addresses or classes say Kafka. A course, a blog or a repository may well be called so, and
  * has topics, too.
  */
-function isSetUpFor(node: ConfigNode): boolean {
+function configuresKafka(node: ConfigNode): boolean {
   if (node.kind === 'text')
     return /kafka[\w.-]{0,99}:\d|:\d?909[2-8]\b|\w\.kafka(?![-\w])|(?<![\w/])kafka\.[\w-]+\./i.test(
       node.value,
     );
-  if (node.kind === 'list') return node.items.some(isSetUpFor);
-  return node.entries.some(({ key, value }) => saysKafka(key) || isSetUpFor(value));
+  if (node.kind === 'list') return node.items.some(configuresKafka);
+  return node.entries.some(({ key, value }) => mentionsKafka(key) || configuresKafka(value));
 }
 
-function isTopic(
+function isTopicSetting(
   path: string,
-  setting: Setting,
-  peers: Peers,
+  setting: ConfigSetting,
+  siblings: SiblingKeys,
   aboutKafka: boolean,
   isNearKafka: boolean,
 ): boolean {
-  const broker = peers.brokerOf(path);
-  if (broker === 'other' || peers.isPattern(path) || setting.holder?.isConnector === true) return false;
-  if (certain.some((place) => place.test(path))) return true;
+  const broker = siblings.getBroker(path);
+  if (broker === 'other' || siblings.isPattern(path) || setting.parent?.isConnector === true) return false;
+  if (knownTopicKeys.some((pattern) => pattern.test(path))) return true;
   if (!/topic|dl[qt]|dead/i.test(path)) return false;
   const keys = path.replace(/\[\d+\]/g, '').split('.');
   const key = keys.at(-1) ?? '';
-  const above = keys.at(-2) ?? '';
+  const parentKey = keys.at(-2) ?? '';
   const { value } = setting.text;
   const isLogger = /^(?:logging|log4j\d?|loggers?)$/i.test(keys[0] ?? '') && keys[1] !== 'appender';
   if (isLogger || keys.includes('transforms')) return false;
-  const scope = broker ?? scopeOf(keys.slice(0, -1), setting);
-  if (scope === 'other' || (scope === undefined && saysOther(key) && !saysKafka(key))) return false;
-  const inKafka = scope === 'kafka' || isNearKafka || saysKafka(key);
+  const scope = broker ?? findNearestBroker(keys.slice(0, -1), setting);
+  if (scope === 'other' || (scope === undefined && mentionsOtherBroker(key) && !mentionsKafka(key)))
+    return false;
+  const inKafka = scope === 'kafka' || isNearKafka || mentionsKafka(key);
   if (isTopicKey(key) || isTopicPrefixKey(key.replace(/^transforms/i, ''), value))
-    return inKafka || (aboutKafka && keys.length <= 4 && !aside.test(above));
+    return inKafka || (aboutKafka && keys.length <= 4 && !unrelatedSection.test(parentKey));
   if (inKafka && isDeadLetterKey(key, value)) return true;
-  if (isNameKey(key) && (isTopicKey(keys.at(-3) ?? '') || (inKafka && isTopicPrefixKey(above, above))))
+  if (
+    isNameKey(key) &&
+    (isTopicKey(keys.at(-3) ?? '') || (inKafka && isTopicPrefixKey(parentKey, parentKey)))
+  )
     return inKafka || aboutKafka;
-  if (isTuningOf(key, value) || setting.holder?.isWorkload === true) return false;
+  if (isTuningSetting(key, value) || setting.parent?.isWorkload === true) return false;
   // `kafka.topics.order.created`: a group of topics, unless something else is said of `order`.
-  const isGroup = /^topics?$/i.test(keys.at(-3) ?? '') && !isTuning(above) && !peers.isDescribed(path);
-  if (isGroup && !isTopicKey(above))
+  const isGroup =
+    /^topics?$/i.test(keys.at(-3) ?? '') && !isTuningKey(parentKey) && !siblings.isDescribed(path);
+  if (isGroup && !isTopicKey(parentKey))
     return inKafka
       ? isCompound(value)
-      : aboutKafka && isCompound(value) && repeatsKey(`${above}-${key}`, value);
-  if (!isTopicKey(above.replace(/[-_]?map(?:pings?)?$/i, ''))) return false;
+      : aboutKafka && isCompound(value) && repeatsKey(`${parentKey}-${key}`, value);
+  if (!isTopicKey(parentKey.replace(/[-_]?map(?:pings?)?$/i, ''))) return false;
   if (inKafka || !aboutKafka) return inKafka;
-  const isNamed = (/topics$/i.test(above) && isCompound(value)) || repeatsKey(key, value);
-  const isTopLevelList = keys.length === 2 && /^topics$/i.test(above);
+  const isNamed = (/topics$/i.test(parentKey) && isCompound(value)) || repeatsKey(key, value);
+  const isTopLevelList = keys.length === 2 && /^topics$/i.test(parentKey);
   return isNamed || isTopLevelList || /^(?:names?|list|in|out|input|output|id)$/i.test(key);
 }
 
 /** Places in a file of Kafka's that speak of something else. */
-const aside = /^(?:labels|annotations|fields|tags|with|search|match\w*|rules)$/i;
+const unrelatedSection = /^(?:labels|annotations|fields|tags|with|search|match\w*|rules)$/i;
 
 /** The nearest word for a broker on the way to the key, or beside it. */
-function scopeOf(above: readonly string[], { holder }: Setting): 'kafka' | 'other' | undefined {
-  if (holder?.broker !== undefined) return holder.broker;
-  for (const [index, key] of [...above.entries()].reverse()) {
+function findNearestBroker(
+  parentKeys: readonly string[],
+  { parent }: ConfigSetting,
+): 'kafka' | 'other' | undefined {
+  if (parent?.broker !== undefined) return parent.broker;
+  for (const [index, key] of [...parentKeys.entries()].reverse()) {
     // In `kafka.topics.fcm.name`, the word after "topics" is the subject of a topic.
-    const isSubject = isTopicKey(above[index - 1] ?? '') && !usesOtherBroker(key);
-    if (saysOther(key) && !isSubject) return 'other';
-    if (saysKafka(key)) return 'kafka';
+    const isSubject = isTopicKey(parentKeys[index - 1] ?? '') && !usesOtherBroker(key);
+    if (mentionsOtherBroker(key) && !isSubject) return 'other';
+    if (mentionsKafka(key)) return 'kafka';
   }
-  return above.length > 0 && holder?.isAboutKafka === true ? 'kafka' : undefined;
+  return parentKeys.length > 0 && parent?.isAboutKafka === true ? 'kafka' : undefined;
 }

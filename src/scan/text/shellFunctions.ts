@@ -2,10 +2,10 @@
  * Functions that a script defines, as far as their arguments are topics:
  * `create() { kafka-topics.sh --topic "$1"; }`.
  */
-import { type Alternatives, type Command, commandsOf, Variables } from './shellWords.ts';
+import { parseCommands, type ShellCommand, ShellVariables, type WordValues } from './shellWords.ts';
 
 /** Stands for an argument while a function's body is read; no shell's word begins like this. */
-const mark = '\0';
+const parameterMarker = '\0';
 const positional = ['1', '2', '3', '4', '5', '6', '7', '8', '9', '@', '*'];
 const definition =
   /(?:^|\n)[ \t]*(?:function[ \t]+([\w-]+)[ \t]*(?:\(\))?|([\w-]+)[ \t]*\(\))\s*\{([\s\S]{0,4000}?)(?:\n\}|;[ \t]*\}[ \t]*(?=\n|$))/g;
@@ -14,43 +14,53 @@ const definition =
  * Words of a script's commands that stand where a function of the script has a topic; `topicsOf` tells those
  * of one command.
  */
-export function handedTopics(
+export function findFunctionTopicArguments(
   text: string,
-  commands: readonly Command[],
-  variables: Variables,
-  topicsOf: (command: Command) => readonly Alternatives[],
-): readonly Alternatives[] {
-  const places = new Map<string, readonly string[]>();
-  for (const [, spelled, plain, body = ''] of text.matchAll(definition)) {
-    const inside = new Variables(variables);
-    for (const name of positional) inside.add(name, [{ text: mark + name, start: 0, isUnknown: false }]);
-    const topics = commandsOf(body, inside).flatMap((command) => [
-      ...topicsOf(command),
-      ...passedTopics(command, places),
+  commands: readonly ShellCommand[],
+  variables: ShellVariables,
+  findTopicArguments: (command: ShellCommand) => readonly WordValues[],
+): readonly WordValues[] {
+  const topicParameters = new Map<string, readonly string[]>();
+  for (const [, keywordName, plainName, body = ''] of text.matchAll(definition)) {
+    const functionVariables = new ShellVariables(variables);
+    for (const name of positional)
+      functionVariables.add(name, [{ text: parameterMarker + name, start: 0, isUnknown: false }]);
+    const topics = parseCommands(body, functionVariables).flatMap((command) => [
+      ...findTopicArguments(command),
+      ...findPassedTopics(command, topicParameters),
     ]);
-    const names = topics.flat().flatMap((word) => (word.text.startsWith(mark) ? [word.text.slice(1)] : []));
-    if (names.length > 0) places.set(spelled ?? plain ?? '', [...new Set(names)]);
+    const names = topics
+      .flat()
+      .flatMap((word) => (word.text.startsWith(parameterMarker) ? [word.text.slice(1)] : []));
+    if (names.length > 0) topicParameters.set(keywordName ?? plainName ?? '', [...new Set(names)]);
   }
-  return commands.flatMap((command) => passedTopics(command, places));
+  return commands.flatMap((command) => findPassedTopics(command, topicParameters));
 }
 
-/** @param places the positional parameters that are topics, by the name of their function */
-function passedTopics(
-  command: Command,
-  places: ReadonlyMap<string, readonly string[]>,
-): readonly Alternatives[] {
-  if (places.size === 0) return [];
-  const at = command.findIndex(([word]) => places.has(word?.text ?? ''));
-  const given = command.slice(at + 1);
+/** @param topicParameters the positional parameters that are topics, by the name of their function */
+function findPassedTopics(
+  command: ShellCommand,
+  topicParameters: ReadonlyMap<string, readonly string[]>,
+): readonly WordValues[] {
+  if (topicParameters.size === 0) return [];
+  const functionIndex = command.findIndex(([word]) => topicParameters.has(word?.text ?? ''));
+  const args = command.slice(functionIndex + 1);
   // A definition is no call.
-  const isCall = at !== -1 && command[at - 1]?.[0]?.text !== 'function' && given[0]?.[0]?.text !== '{';
-  const names = isCall ? (places.get(command[at]?.[0]?.text ?? '') ?? []) : [];
-  return names.flatMap((name) => (/^\d$/.test(name) ? given.slice(Number(name) - 1, Number(name)) : given));
+  const isCall =
+    functionIndex !== -1 &&
+    command[functionIndex - 1]?.[0]?.text !== 'function' &&
+    args[0]?.[0]?.text !== '{';
+  const names = isCall ? (topicParameters.get(command[functionIndex]?.[0]?.text ?? '') ?? []) : [];
+  return names.flatMap((name) => (/^\d$/.test(name) ? args.slice(Number(name) - 1, Number(name)) : args));
 }
 
 /** Commands between `$(` and `)`. */
-export function substituted(text: string, variables: Variables, start: number): readonly Command[] {
-  return [...text.matchAll(/\$\(([^()]*)\)/g)].flatMap(({ 1: inside = '', index }) =>
-    commandsOf(inside, new Variables(variables), start + index + 2),
+export function parseCommandSubstitutions(
+  text: string,
+  variables: ShellVariables,
+  start: number,
+): readonly ShellCommand[] {
+  return [...text.matchAll(/\$\(([^()]*)\)/g)].flatMap(({ 1: body = '', index }) =>
+    parseCommands(body, new ShellVariables(variables), start + index + 2),
   );
 }

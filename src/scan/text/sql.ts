@@ -1,31 +1,31 @@
 /** SQL over streams: ksqlDB, Flink, RisingWave, Materialize, ClickHouse. */
 import type { NameOccurrence, RecogniserInput, RecogniserResult } from '../recogniser.ts';
-import { inlineConnectorNames } from './connectors.ts';
-import { distinct, moved, namesIn } from './names.ts';
+import { findInlineConnectorTopics } from './connectors.ts';
+import { deduplicateNames, parseNames, shiftOccurrence } from './names.ts';
 
 export function findInSql({ text }: RecogniserInput): RecogniserResult {
-  return { names: distinct(sqlNames(withoutComments(text))) };
+  return { names: deduplicateNames(findSqlTopics(withoutComments(text))) };
 }
 
 /**
  * The same for statements in another text, such as a command's: there `--` is a comment only before the rest
  * of a line.
  */
-export function sqlNames(text: string): readonly NameOccurrence[] {
+export function findSqlTopics(text: string): readonly NameOccurrence[] {
   if (!/kafka|connector/i.test(text)) return [];
   const code = text.replace(/^[ \t]*--[ \t].*/gm, (comment) => ' '.repeat(comment.length));
-  return statementsOf(code).flatMap(({ statement, start }) => [
-    ...topicTexts(statement).flatMap((piece) => namesIn({ ...piece, start: piece.start + start })),
-    ...inlineConnectorNames(statement).map((name) => moved(name, start)),
+  return splitStatements(code).flatMap(({ statement, start }) => [
+    ...findTopicValues(statement).flatMap((piece) => parseNames({ ...piece, start: piece.start + start })),
+    ...findInlineConnectorTopics(statement).map((name) => shiftOccurrence(name, start)),
   ]);
 }
 
-interface Place {
+interface TopicValue {
   readonly value: string;
   readonly start: number;
 }
 
-interface Pattern {
+interface TopicPattern {
   /** Group 1 ends where the topic begins, group 2 is the topic. */
   readonly pattern: RegExp;
   /** Says nothing without `connector = 'kafka'` in the same statement. */
@@ -33,7 +33,7 @@ interface Pattern {
 }
 
 /** Where statements say their topics. */
-const places: readonly Pattern[] = [
+const topicPatterns: readonly TopicPattern[] = [
   // ksqlDB; loads from Kafka in StarRocks and Doris.
   { pattern: /(\bKAFKA_TOPIC["']?\s*=\s*["'])([^"']*)["']/gi, needsConnector: false },
   // In capitals, as ksqlDB's users write it: other languages print, too.
@@ -53,21 +53,22 @@ const places: readonly Pattern[] = [
   { pattern: /(\bENGINE\s*=\s*Kafka\s*\(\s*'[^']*'\s*,\s*')([^']*)'/gi, needsConnector: false },
 ];
 
-function topicTexts(statement: string): readonly Place[] {
+function findTopicValues(statement: string): readonly TopicValue[] {
   // With `connector.class` it is Kafka Connect's own.
   const [, isConnect, connector] = /['"]?connector(\.class)?['"]?\s*=\s*'([^']*)'/i.exec(statement) ?? [];
-  const isKafkas = connector === undefined || isConnect !== undefined || /kafka|redpanda/i.test(connector);
-  return places
-    .filter(({ needsConnector }) => isKafkas && (!needsConnector || connector !== undefined))
+  const isKafkaConnector =
+    connector === undefined || isConnect !== undefined || /kafka|redpanda/i.test(connector);
+  return topicPatterns
+    .filter(({ needsConnector }) => isKafkaConnector && (!needsConnector || connector !== undefined))
     .flatMap(({ pattern }) =>
-      [...statement.matchAll(pattern)].map(({ 1: before = '', 2: value = '', index }) => ({
+      [...statement.matchAll(pattern)].map(({ 1: prefix = '', 2: value = '', index }) => ({
         value,
-        start: index + before.length,
+        start: index + prefix.length,
       })),
     );
 }
 
-function statementsOf(code: string): readonly { readonly statement: string; readonly start: number }[] {
+function splitStatements(code: string): readonly { readonly statement: string; readonly start: number }[] {
   return [...code.matchAll(/(?:'[^']*'|[^;'])+/g)].map((match) => ({
     statement: match[0],
     start: match.index,

@@ -1,8 +1,8 @@
 /** Spring Cloud Stream: the binder and the direction of each binding in a configuration file. */
 import type { TopicRole } from '../recogniser.ts';
-import { saysKafka, saysOther } from './brokers.ts';
-import type { Setting } from './configTree.ts';
-import { keyWords } from './topicKeys.ts';
+import { mentionsKafka, mentionsOtherBroker } from './brokers.ts';
+import type { ConfigSetting } from './configTree.ts';
+import { splitKeyWords } from './topicKeys.ts';
 
 const destination = /^spring\.cloud\.stream\.bindings\.(.+)\.destination$/i;
 /**
@@ -29,7 +29,7 @@ export class StreamBindings {
   /** The binding prefixes of the functions that are bound. Undefined if the file does not list them. */
   #functions: Set<string> | undefined;
 
-  constructor(settings: readonly Setting[]) {
+  constructor(settings: readonly ConfigSetting[]) {
     for (const { path, text } of settings)
       if (path[0] === 'spring' && path[1] === 'cloud') this.#add(path.join('.'), text.value);
   }
@@ -43,34 +43,34 @@ export class StreamBindings {
       binder === undefined
         ? [...(this.#sections.get(name) ?? [])]
         : [this.#binderTypes.get(binder) ?? binder];
-    return types.some(isOtherBinder) && !types.some(saysKafka);
+    return types.some(isOtherBinder) && !types.some(mentionsKafka);
   }
 
   /** Returns the direction of the binding whose destination is at `path`, if the file determines it. */
-  roleOf(path: string): TopicRole | undefined {
+  getRole(path: string): TopicRole | undefined {
     const name = destination.exec(path)?.[1];
     if (name === undefined) return undefined;
-    const [, function_, direction] = functionBinding.exec(this.#aliased.get(name) ?? name) ?? [];
+    const [, functionName, direction] = functionBinding.exec(this.#aliased.get(name) ?? name) ?? [];
     // StreamBridge sends to any output binding, but an input binding needs a bound function.
     if (direction === 'out') return 'writes';
-    if (function_ !== undefined) return this.#isBound(function_) ? 'reads' : undefined;
+    if (functionName !== undefined) return this.#isBound(functionName) ? 'reads' : undefined;
     const roles = this.#roles.get(name) ?? new Set();
-    return roleInName(name) ?? (roles.size === 1 ? [...roles][0] : undefined);
+    return inferRoleFromName(name) ?? (roles.size === 1 ? [...roles][0] : undefined);
   }
 
-  #isBound(function_: string): boolean {
-    return this.#functions?.has(function_.replace(/[^\w]/g, '')) ?? true;
+  #isBound(functionName: string): boolean {
+    return this.#functions?.has(functionName.replace(/[^\w]/g, '')) ?? true;
   }
 
   #add(path: string, value: string): void {
     const alias = /^spring\.cloud\.stream\.function\.bindings\.(.+)$/.exec(path)?.[1];
     const binder = /^spring\.cloud\.stream\.binders\.([^.]+)\.type$/.exec(path)?.[1];
-    const listed = /^spring\.cloud\.stream\.(in|out)put-?bindings$/i.exec(path)?.[1];
+    const listDirection = /^spring\.cloud\.stream\.(in|out)put-?bindings$/i.exec(path)?.[1];
     if (alias !== undefined) this.#aliased.set(value, alias);
     else if (binder !== undefined) this.#binderTypes.set(binder, value);
-    else if (listed !== undefined)
+    else if (listDirection !== undefined)
       for (const name of value.split(';'))
-        addTo(this.#roles, name.trim(), listed === 'in' ? 'reads' : 'writes');
+        addTo(this.#roles, name.trim(), listDirection === 'in' ? 'reads' : 'writes');
     else if (/^spring\.cloud\.stream\.default[-.]?binder$/i.test(path)) this.#defaultBinder = value;
     else if (/^spring\.cloud\.(?:stream\.)?function\.definition$/.test(path)) this.#addFunctions(value);
     else this.#addProperty(path, value);
@@ -80,7 +80,8 @@ export class StreamBindings {
   #addFunctions(definition: string): void {
     if (definition.includes('${')) return;
     this.#functions ??= new Set();
-    for (const function_ of definition.split(/[;,]/)) this.#functions.add(function_.replace(/[^\w]/g, ''));
+    for (const functionName of definition.split(/[;,]/))
+      this.#functions.add(functionName.replace(/[^\w]/g, ''));
   }
 
   #addProperty(path: string, value: string): void {
@@ -94,12 +95,12 @@ export class StreamBindings {
 }
 
 function isOtherBinder(type: string): boolean {
-  return saysOther(type) || /rocketmq|eventhubs/i.test(type);
+  return mentionsOtherBroker(type) || /rocketmq|eventhubs/i.test(type);
 }
 
 /** The convention of annotation-based bindings: `input`, `orders-out`, `outboundOrders`. */
-function roleInName(name: string): TopicRole | undefined {
-  const words = keyWords(name).filter((word) => !/^(?:channel|binding|\d+)$/.test(word));
+function inferRoleFromName(name: string): TopicRole | undefined {
+  const words = splitKeyWords(name).filter((word) => !/^(?:channel|binding|\d+)$/.test(word));
   const last =
     phrasalVerb.test(words.at(-2) ?? '') && /^(?:in|out)$/.test(words.at(-1) ?? '') ? '' : words.at(-1);
   const reads =

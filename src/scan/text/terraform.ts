@@ -4,13 +4,13 @@
  * the file.
  */
 import type { NameOccurrence, RecogniserInput, RecogniserResult } from '../recogniser.ts';
-import { isAboutKafka, saysKafka } from './brokers.ts';
+import { isAboutKafka, mentionsKafka } from './brokers.ts';
 import type { ConfigEntry, ConfigNode } from './configTree.ts';
-import { inlineConnectorNames } from './connectors.ts';
-import { variableNames } from './environment.ts';
-import { distinct, moved, namesIn } from './names.ts';
-import { settingNames } from './settings.ts';
-import { eachOf, TerraformValues } from './terraformValues.ts';
+import { findInlineConnectorTopics } from './connectors.ts';
+import { findNamesInVariable } from './environment.ts';
+import { deduplicateNames, parseNames, shiftOccurrence } from './names.ts';
+import { findSettingTopics } from './settings.ts';
+import { createEachBindings, TerraformValues } from './terraformValues.ts';
 
 /** Resource types, and the attribute that is the topic. */
 const topicAttributes: readonly (readonly [type: RegExp, attribute: RegExp])[] = [
@@ -28,7 +28,7 @@ const topicAttributes: readonly (readonly [type: RegExp, attribute: RegExp])[] =
   [/^aws_lambda_event_source_mapping$/, /^topics$/],
 ];
 
-interface Block {
+interface TerraformBlock {
   readonly labels: readonly string[];
   readonly body: string;
   readonly start: number;
@@ -36,181 +36,203 @@ interface Block {
 
 export function findInTerraform({ text }: RecogniserInput): RecogniserResult {
   const code = withoutComments(text);
-  const blocks = blocksOf(code);
-  const values = valuesOf(blocks);
+  const blocks = parseBlocks(code);
+  const values = collectValues(blocks);
   const isKafka = isAboutKafka(code);
   const names = blocks.flatMap((block) => [
-    ...resourceNames(block, values),
-    ...moduleNames(block, values),
-    ...declaredNames(block, isKafka),
-    ...manifestNames(block),
-    ...environment(block),
+    ...findResourceTopics(block, values),
+    ...findModuleTopics(block, values),
+    ...findVariableTopics(block, isKafka),
+    ...findManifestTopics(block),
+    ...findEnvironmentTopics(block),
   ]);
-  return { names: distinct(names) };
+  return { names: deduplicateNames(names) };
 }
 
-function resourceNames({ labels, body, start }: Block, values: TerraformValues): readonly NameOccurrence[] {
+function findResourceTopics(
+  { labels, body, start }: TerraformBlock,
+  values: TerraformValues,
+): readonly NameOccurrence[] {
   if (labels[0] !== 'resource') return [];
   const type = labels[1] ?? '';
-  if (type === 'aws_pipes_pipe') return pipeNames({ labels, body, start }, values);
+  if (type === 'aws_pipes_pipe') return findPipeTopics({ labels, body, start }, values);
   const [, attribute] = topicAttributes.find(([pattern]) => pattern.test(type)) ?? [];
   if (attribute === undefined) return [];
   // A trigger may be another service's; its own blocks say whose.
   if (type.startsWith('aws_lambda') && !/kafka|msk/i.test(body)) return [];
-  if (type.endsWith('kafka_acl') && !isOfTopic(body)) return [];
-  const attributes = attributesOf(body, start);
-  const loop = attributes.find(({ name }) => name === 'for_each');
-  const each = eachOf(loop && values.read({ value: loop.value, start: loop.at }));
+  if (type.endsWith('kafka_acl') && !isLiteralTopicAcl(body)) return [];
+  const attributes = parseAttributes(body, start);
+  const forEach = attributes.find(({ name }) => name === 'for_each');
+  const bindings = createEachBindings(
+    forEach && values.evaluate({ value: forEach.value, start: forEach.valueStart }),
+  );
   return attributes
     .filter(({ name }) => attribute.test(name))
-    .flatMap(({ value, at }) => textNames(values.read({ value, start: at }, each)));
+    .flatMap(({ value, valueStart }) =>
+      findNamesInValue(values.evaluate({ value, start: valueStart }, bindings)),
+    );
 }
 
 /** The source of a pipe of Amazon's is a block in a block. */
-function pipeNames({ body, start }: Block, values: TerraformValues): readonly NameOccurrence[] {
+function findPipeTopics({ body, start }: TerraformBlock, values: TerraformValues): readonly NameOccurrence[] {
   const source = /\b(?:managed_streaming|self_managed)_kafka_parameters\s*\{/g;
   return [...body.matchAll(source)].flatMap(({ 0: opening, index }) => {
-    const from = index + opening.length;
-    return attributesOf(bodyFrom(body, from), start + from)
+    const offset = index + opening.length;
+    return parseAttributes(readBody(body, offset), start + offset)
       .filter(({ name }) => name === 'topic_name')
-      .flatMap(({ value, at }) => textNames(values.read({ value, start: at })));
+      .flatMap(({ value, valueStart }) => findNamesInValue(values.evaluate({ value, start: valueStart })));
   });
 }
 
 /** An access rule of confluent's and Mongey's is for any kind of resource, by a prefix too. */
-function isOfTopic(body: string): boolean {
-  const says = (name: string) => new RegExp(`\\b${name}\\s*=\\s*"(\\w+)"`).exec(body)?.[1]?.toLowerCase();
-  const type = says('resource_type');
-  const pattern = says('pattern_type') ?? says('resource_pattern_type_filter') ?? 'literal';
+function isLiteralTopicAcl(body: string): boolean {
+  const readAttribute = (name: string) =>
+    new RegExp(`\\b${name}\\s*=\\s*"(\\w+)"`).exec(body)?.[1]?.toLowerCase();
+  const type = readAttribute('resource_type');
+  const pattern = readAttribute('pattern_type') ?? readAttribute('resource_pattern_type_filter') ?? 'literal';
   return type === undefined || (type === 'topic' && pattern === 'literal');
 }
 
 /** A resource of Strimzi's written out: `kind = "KafkaTopic"`. */
-function manifestNames({ labels, body, start }: Block): readonly NameOccurrence[] {
+function findManifestTopics({ labels, body, start }: TerraformBlock): readonly NameOccurrence[] {
   if (labels[1] !== 'kubernetes_manifest' || !/\bkind\s*=\s*"KafkaTopic"/.test(body)) return [];
-  const said =
+  const match =
     /\btopicName\s*=\s*("[^"]*")/.exec(body) ?? /\bmetadata\s*=\s*\{[^{}]*?\bname\s*=\s*("[^"]*")/.exec(body);
-  const value = said?.[1]?.slice(1, -1) ?? '';
-  return said === null
+  const value = match?.[1]?.slice(1, -1) ?? '';
+  return match === null
     ? []
-    : namesIn({ value, start: start + said.index + said[0].length - 1 - value.length });
+    : parseNames({ value, start: start + match.index + match[0].length - 1 - value.length });
 }
 
 interface Attribute {
   readonly name: string;
   readonly value: string;
   /** Where the value begins. */
-  readonly at: number;
+  readonly valueStart: number;
 }
 
 /** Attributes of a block itself, not of the blocks in it. */
-function attributesOf(body: string, start: number): readonly Attribute[] {
+function parseAttributes(body: string, start: number): readonly Attribute[] {
   const attributes: Attribute[] = [];
   const line = /(?:^|\n)[ \t]*(?:"([\w.-]+)"|([\w-]+))[ \t]*=[ \t]*/g;
-  let depthAt = 0;
+  let scannedTo = 0;
   let depth = 0;
   for (const match of body.matchAll(line)) {
-    depth += depthChange(body.slice(depthAt, match.index));
-    depthAt = match.index;
+    depth += depthChange(body.slice(scannedTo, match.index));
+    scannedTo = match.index;
     if (depth > 0) continue;
-    const from = match.index + match[0].length;
-    attributes.push({ name: match[1] ?? match[2] ?? '', value: valueFrom(body, from), at: start + from });
+    const offset = match.index + match[0].length;
+    attributes.push({
+      name: match[1] ?? match[2] ?? '',
+      value: readValue(body, offset),
+      valueStart: start + offset,
+    });
   }
   return attributes;
 }
 
 /** A value ends with its line, or with the bracket that it opens. */
-function valueFrom(body: string, from: number): string {
+function readValue(body: string, offset: number): string {
   let depth = 0;
-  for (const match of body.slice(from).matchAll(/"(?:[^"\\\n]|\\.)*"?|[[({]|[\])}]|\n/g)) {
+  for (const match of body.slice(offset).matchAll(/"(?:[^"\\\n]|\\.)*"?|[[({]|[\])}]|\n/g)) {
     if (/^[[({]$/.test(match[0])) depth += 1;
     else if (/^[\])}]$/.test(match[0])) depth -= 1;
-    if (depth < 0 || (match[0] === '\n' && depth === 0)) return body.slice(from, from + match.index);
+    if (depth < 0 || (match[0] === '\n' && depth === 0)) return body.slice(offset, offset + match.index);
   }
-  return body.slice(from);
+  return body.slice(offset);
 }
 
 function depthChange(text: string): number {
-  const bare = text.replace(/"(?:[^"\\\n]|\\.)*"?/g, '');
-  return (bare.match(/[{[(]/g)?.length ?? 0) - (bare.match(/[}\])]/g)?.length ?? 0);
+  const withoutStrings = text.replace(/"(?:[^"\\\n]|\\.)*"?/g, '');
+  return (withoutStrings.match(/[{[(]/g)?.length ?? 0) - (withoutStrings.match(/[}\])]/g)?.length ?? 0);
 }
 
-function valuesOf(blocks: readonly Block[]): TerraformValues {
+function collectValues(blocks: readonly TerraformBlock[]): TerraformValues {
   const values = new TerraformValues();
   for (const { labels, body, start } of blocks) {
-    for (const { name, value, at } of attributesOf(body, start)) {
-      if (labels[0] === 'locals') values.set(`local.${name}`, { value, start: at });
+    for (const { name, value, valueStart } of parseAttributes(body, start)) {
+      if (labels[0] === 'locals') values.set(`local.${name}`, { value, start: valueStart });
       if (labels[0] === 'variable' && name === 'default')
-        values.set(`var.${labels[1] ?? ''}`, { value, start: at });
+        values.set(`var.${labels[1] ?? ''}`, { value, start: valueStart });
     }
   }
   return values;
 }
 
 /** The names that a value may be: none of a map, whose keys say what is theirs. */
-function textNames(node: ConfigNode | undefined): readonly NameOccurrence[] {
+function findNamesInValue(node: ConfigNode | undefined): readonly NameOccurrence[] {
   if (node === undefined || node.kind === 'map') return [];
-  return node.kind === 'list' ? node.items.flatMap(textNames) : namesIn(node);
+  return node.kind === 'list' ? node.items.flatMap(findNamesInValue) : parseNames(node);
 }
 
 /**
  * A module is handed its topics by all kinds of keys: they count where it says Kafka, as in any
  * configuration.
  */
-function moduleNames({ labels, body, start }: Block, values: TerraformValues): readonly NameOccurrence[] {
-  if (labels[0] !== 'module' || !saysKafka(body)) return [];
-  const entries = attributesOf(body, start).flatMap(({ name, value, at }): ConfigEntry[] => {
-    const node = values.read({ value, start: at });
-    return node === undefined ? [] : [{ key: name, keyStart: at, value: node }];
+function findModuleTopics(
+  { labels, body, start }: TerraformBlock,
+  values: TerraformValues,
+): readonly NameOccurrence[] {
+  if (labels[0] !== 'module' || !mentionsKafka(body)) return [];
+  const entries = parseAttributes(body, start).flatMap(({ name, value, valueStart }): ConfigEntry[] => {
+    const node = values.evaluate({ value, start: valueStart });
+    return node === undefined ? [] : [{ key: name, keyStart: valueStart, value: node }];
   });
-  return settingNames({ kind: 'map', entries }, new Set());
+  return findSettingTopics({ kind: 'map', entries }, new Set());
 }
 
 /**
  * Defaults of variables, and locals, that are called "topics". The resources that use them are usually in
  * another file.
  */
-function declaredNames({ labels, body, start }: Block, isKafka: boolean): readonly NameOccurrence[] {
+function findVariableTopics(
+  { labels, body, start }: TerraformBlock,
+  isKafka: boolean,
+): readonly NameOccurrence[] {
   if (labels[0] !== 'variable' && labels[0] !== 'locals') return [];
   const isKafkaFile = isKafka || (labels[0] === 'variable' && isAboutKafka(body));
-  return attributesOf(body, start).flatMap(({ name, value, at }) => {
+  return parseAttributes(body, start).flatMap(({ name, value, valueStart }) => {
     const key = name === 'default' ? (labels[1] ?? '') : name;
     if ((labels[0] === 'variable' && name !== 'default') || !/topic/i.test(key)) return [];
     // A value that refers to others can be a large graph. Its literals are found where they are written.
-    const node = new TerraformValues().read({ value, start: at });
+    const node = new TerraformValues().evaluate({ value, start: valueStart });
     if (node === undefined) return [];
-    return settingNames({ kind: 'map', entries: [{ key, keyStart: at, value: node }] }, new Set(), {
-      isKafkaFile,
-    });
+    return findSettingTopics(
+      { kind: 'map', entries: [{ key, keyStart: valueStart, value: node }] },
+      new Set(),
+      {
+        isKafkaFile,
+      },
+    );
   });
 }
 
 /** Environment of a function or container in the file: `KAFKA_TOPIC = "orders"`. */
-function environment({ body, start, labels }: Block): readonly NameOccurrence[] {
+function findEnvironmentTopics({ body, start, labels }: TerraformBlock): readonly NameOccurrence[] {
   if (labels[0] !== 'resource' && labels[0] !== 'module') return [];
-  const isKafka = saysKafka(body);
+  const isKafka = mentionsKafka(body);
   const map = /^[ \t]*"?([A-Z][A-Z0-9_]*_?TOPICS?[A-Z0-9_]*)"?[ \t]*[=:][ \t]*("[^"\n]*")/gm;
   const pair = /name\s*[=:]\s*"([A-Z][A-Z0-9_]*)"\s*,?\s*value\s*[=:]\s*("[^"\n]*")/g;
-  const connected = inlineConnectorNames(body).map((name) => moved(name, start));
+  const connectorTopics = findInlineConnectorTopics(body).map((name) => shiftOccurrence(name, start));
   const variables = [map, pair].flatMap((pattern) =>
-    [...body.matchAll(pattern)].flatMap(({ 0: whole, 1: key = '', 2: value = '', index }) =>
-      variableNames(key, { value, start: start + index + whole.length - value.length }, isKafka),
+    [...body.matchAll(pattern)].flatMap(({ 0: matchedText, 1: key = '', 2: value = '', index }) =>
+      findNamesInVariable(key, { value, start: start + index + matchedText.length - value.length }, isKafka),
     ),
   );
-  return [...variables, ...connected];
+  return [...variables, ...connectorTopics];
 }
 
 /** Top-level blocks: `resource "type" "name" { … }`. */
-function blocksOf(code: string): readonly Block[] {
-  const blocks: Block[] = [];
+function parseBlocks(code: string): readonly TerraformBlock[] {
+  const blocks: TerraformBlock[] = [];
   const header = /^[ \t]*(\w+)((?:[ \t]+"[^"\n]*")*)[ \t]*\{/gm;
   for (let match = header.exec(code); match !== null; match = header.exec(code)) {
     const start = match.index + match[0].length;
-    const body = bodyFrom(code, start);
+    const body = readBody(code, start);
     blocks.push({
       labels: [
         match[1] ?? '',
-        ...(match[2]?.match(/(?<=")[^"]+(?=")/g) ?? []).filter((one) => one.trim() !== ''),
+        ...(match[2]?.match(/(?<=")[^"]+(?=")/g) ?? []).filter((label) => label.trim() !== ''),
       ],
       body,
       start,
@@ -220,11 +242,11 @@ function blocksOf(code: string): readonly Block[] {
   return blocks;
 }
 
-function bodyFrom(code: string, start: number): string {
+function readBody(code: string, start: number): string {
   let depth = 1;
-  const mark = /"(?:[^"\\\n]|\\.)*"?|[{}]/g;
-  mark.lastIndex = start;
-  for (let match = mark.exec(code); match !== null; match = mark.exec(code)) {
+  const tokenPattern = /"(?:[^"\\\n]|\\.)*"?|[{}]/g;
+  tokenPattern.lastIndex = start;
+  for (let match = tokenPattern.exec(code); match !== null; match = tokenPattern.exec(code)) {
     if (match[0] === '{') depth += 1;
     else if (match[0] === '}') depth -= 1;
     if (depth === 0) return code.slice(start, match.index);

@@ -4,28 +4,28 @@
  * a text, or a text with a gap, comes to nothing.
  */
 import type { ConfigEntry, ConfigNode } from './configTree.ts';
-import type { Piece } from './names.ts';
+import type { TextSpan } from './names.ts';
 
 /** Names that stand for a value in one place: `each.value`, the `t` of `for t in …`. */
-export type Bound = ReadonlyMap<string, ConfigNode>;
+export type TerraformBindings = ReadonlyMap<string, ConfigNode>;
 
 /** Deeper than anybody nests by hand; also where locals lead to each other. */
-const deepest = 60;
+const maxDepth = 60;
 
 export class TerraformValues {
-  readonly #written = new Map<string, Piece>();
-  readonly #known = new Map<string, ConfigNode | undefined>();
+  readonly #definitions = new Map<string, TextSpan>();
+  readonly #cache = new Map<string, ConfigNode | undefined>();
 
   /** `name` as it is asked for: `local.topics`, `var.topics`. */
-  set(name: string, piece: Piece): void {
-    this.#written.set(name, piece);
+  set(name: string, span: TextSpan): void {
+    this.#definitions.set(name, span);
   }
 
-  read(piece: Piece, bound: Bound = new Map(), depth = 0): ConfigNode | undefined {
-    const { value, start } = trimmed(piece);
-    const read = (inner: Piece): ConfigNode | undefined => this.read(inner, bound, depth + 1);
-    const inside = (from: number): Piece => ({ value: value.slice(from, -1), start: start + from });
-    if (depth > deepest || value === '') return undefined;
+  evaluate(span: TextSpan, bindings: TerraformBindings = new Map(), depth = 0): ConfigNode | undefined {
+    const { value, start } = trimSpan(span);
+    const read = (inner: TextSpan): ConfigNode | undefined => this.evaluate(inner, bindings, depth + 1);
+    const sliceInner = (from: number): TextSpan => ({ value: value.slice(from, -1), start: start + from });
+    if (depth > maxDepth || value === '') return undefined;
     const text = /^"((?:[^"\\\n]|\\.)*)"$/.exec(value)?.[1];
     if (text !== undefined) {
       const isReference = /^\$\{[^{}]*\}$/.test(text);
@@ -36,72 +36,82 @@ export class TerraformValues {
     const call = /^(\w*)[([{]/.exec(value);
     if (call !== null && isClosedAtEnd(value)) {
       const opening = call[0].length;
-      if (/^[[{]\s*for\s/.test(value)) return this.#made(inside(1), value.startsWith('{'), bound, depth);
-      if (value.startsWith('{')) return { kind: 'map', entries: entriesOf(inside(1), read) };
-      const parts = split(inside(opening), /,/).flatMap((part) => read(part) ?? []);
-      return value.startsWith('[') ? listOf(parts) : called(call[1] ?? '', parts);
+      if (/^[[{]\s*for\s/.test(value))
+        return this.#evaluateFor(sliceInner(1), value.startsWith('{'), bindings, depth);
+      if (value.startsWith('{')) return { kind: 'map', entries: parseEntries(sliceInner(1), read) };
+      const parts = splitTopLevel(sliceInner(opening), /,/).flatMap((part) => read(part) ?? []);
+      return value.startsWith('[') ? createList(parts) : evaluateCall(call[1] ?? '', parts);
     }
-    const [, ...branches] = split({ value, start }, /\?/).length === 2 ? split({ value, start }, /[?:]/) : [];
-    if (branches.length > 0) return listOf(branches.flatMap((branch) => read(branch) ?? []));
-    return this.#referred(value, bound, depth);
+    const [, ...branches] =
+      splitTopLevel({ value, start }, /\?/).length === 2 ? splitTopLevel({ value, start }, /[?:]/) : [];
+    if (branches.length > 0) return createList(branches.flatMap((branch) => read(branch) ?? []));
+    return this.#resolveReference(value, bindings, depth);
   }
 
   /** `local.topics`, `var.names["orders"]`, `each.value.name`, `local.names[count.index]`. */
-  #referred(value: string, bound: Bound, depth: number): ConfigNode | undefined {
+  #resolveReference(value: string, bindings: TerraformBindings, depth: number): ConfigNode | undefined {
     const [, name = '', path = ''] =
       /^((?:each|local|var)\.[\w-]+|\w+)((?:\.[\w-]+|\["[^"\]]*"\]|\[[\w.*]*\])*)$/.exec(value) ?? [];
-    let node = bound.get(name) ?? this.#lookUp(name, depth);
+    let node = bindings.get(name) ?? this.#lookUp(name, depth);
     for (const [step] of path.matchAll(/\.[\w-]+|\[[^\]]*\]/g)) {
       const key = /^(?:\.|\[")([\w.-]+)/.exec(step)?.[1];
-      node = node === undefined || key === undefined ? node : member(node, key);
+      node = node === undefined || key === undefined ? node : getMember(node, key);
     }
     return node;
   }
 
   #lookUp(name: string, depth: number): ConfigNode | undefined {
-    const written = this.#written.get(name);
-    if (written === undefined || this.#known.has(name)) return this.#known.get(name);
-    this.#known.set(name, undefined);
-    const node = this.read(written, new Map(), depth + 1);
-    this.#known.set(name, node);
+    const definition = this.#definitions.get(name);
+    if (definition === undefined || this.#cache.has(name)) return this.#cache.get(name);
+    this.#cache.set(name, undefined);
+    const node = this.evaluate(definition, new Map(), depth + 1);
+    this.#cache.set(name, node);
     return node;
   }
 
   /** `for t in local.topics : t.name`, between braces with `=> t` behind it. */
-  #made({ value, start }: Piece, isMap: boolean, bound: Bound, depth: number): ConfigNode | undefined {
+  #evaluateFor(
+    { value, start }: TextSpan,
+    isMap: boolean,
+    bindings: TerraformBindings,
+    depth: number,
+  ): ConfigNode | undefined {
     const [opening = '', first = '', second] = /^\s*for\s+(\w+)(?:\s*,\s*(\w+))?\s+in\s+/.exec(value) ?? [];
-    const [source, made] = split({ value: value.slice(opening.length), start: start + opening.length }, /:/);
-    const all = source === undefined ? undefined : this.read(source, bound, depth + 1);
-    if (all === undefined || made === undefined) return undefined;
-    const [key, item] = isMap ? split(made, /=>/) : [undefined, made];
-    const entries = pairsOf(all).flatMap((pair): ConfigEntry[] => {
-      const inner = new Map([...bound, [second ?? first, pair.value]]);
+    const [source, resultExpression] = splitTopLevel(
+      { value: value.slice(opening.length), start: start + opening.length },
+      /:/,
+    );
+    const collection = source === undefined ? undefined : this.evaluate(source, bindings, depth + 1);
+    if (collection === undefined || resultExpression === undefined) return undefined;
+    const [key, item] = isMap ? splitTopLevel(resultExpression, /=>/) : [undefined, resultExpression];
+    const entries = listPairs(collection).flatMap((pair): ConfigEntry[] => {
+      const inner = new Map([...bindings, [second ?? first, pair.value]]);
       if (second !== undefined) inner.set(first, pair.key);
-      const result = item === undefined ? undefined : this.read(item, inner, depth + 1);
-      const name = key === undefined ? pair.key : this.read(key, inner, depth + 1);
+      const result = item === undefined ? undefined : this.evaluate(item, inner, depth + 1);
+      const name = key === undefined ? pair.key : this.evaluate(key, inner, depth + 1);
       if (result === undefined || name?.kind !== 'text') return [];
       return [{ key: name.value, keyStart: name.start, value: result }];
     });
-    return isMap ? { kind: 'map', entries } : listOf(entries.map(({ value: one }) => one));
+    return isMap ? { kind: 'map', entries } : createList(entries.map(({ value: node }) => node));
   }
 }
 
 /** What `each` stands for in a resource that is made for all members of a value. */
-export function eachOf(all: ConfigNode | undefined): Bound {
-  const pairs = all === undefined ? [] : pairsOf(all);
+export function createEachBindings(collection: ConfigNode | undefined): TerraformBindings {
+  const pairs = collection === undefined ? [] : listPairs(collection);
   return new Map([
-    ['each.key', listOf(pairs.map(({ key }) => key))],
-    ['each.value', listOf(pairs.map(({ value }) => value))],
+    ['each.key', createList(pairs.map(({ key }) => key))],
+    ['each.value', createList(pairs.map(({ value }) => value))],
   ]);
 }
 
 /** Each member once: locals that hold others twice, and these again, would otherwise grow without end. */
-function listOf(items: readonly ConfigNode[]): ConfigNode {
+function createList(items: readonly ConfigNode[]): ConfigNode {
   return { kind: 'list', items: [...new Set(items)] };
 }
 
 /** A set's members are their own keys. */
-function pairsOf(node: ConfigNode): readonly { readonly key: ConfigNode; readonly value: ConfigNode }[] {
+function listPairs(node: ConfigNode): readonly { readonly key: ConfigNode; readonly value: ConfigNode }[] {
   if (node.kind === 'text') return [];
   if (node.kind === 'list') return node.items.map((value) => ({ key: value, value }));
   return node.entries.map(({ key, keyStart, value }) => ({
@@ -111,19 +121,19 @@ function pairsOf(node: ConfigNode): readonly { readonly key: ConfigNode; readonl
 }
 
 /** An entry of a map; of a list, that of all its members. */
-function member(node: ConfigNode, key: string): ConfigNode | undefined {
-  if (node.kind === 'list') return listOf(node.items.flatMap((item) => member(item, key) ?? []));
+function getMember(node: ConfigNode, key: string): ConfigNode | undefined {
+  if (node.kind === 'list') return createList(node.items.flatMap((item) => getMember(item, key) ?? []));
   return node.kind === 'map' ? node.entries.find((entry) => entry.key === key)?.value : undefined;
 }
 
 /** Functions that give what they are given. */
-function called(name: string, given: readonly ConfigNode[]): ConfigNode | undefined {
+function evaluateCall(name: string, args: readonly ConfigNode[]): ConfigNode | undefined {
   if (name === 'keys' || name === 'values') {
-    const pairs = given.flatMap(pairsOf);
-    return listOf(pairs.map(({ key, value }) => (name === 'keys' ? key : value)));
+    const pairs = args.flatMap(listPairs);
+    return createList(pairs.map(({ key, value }) => (name === 'keys' ? key : value)));
   }
   if (name === 'merge') {
-    return { kind: 'map', entries: given.flatMap((one) => (one.kind === 'map' ? one.entries : [])) };
+    return { kind: 'map', entries: args.flatMap((node) => (node.kind === 'map' ? node.entries : [])) };
   }
   if (
     !/^(?:|coalesce|compact|concat|distinct|flatten|nonsensitive|setunion|sort|tolist|tomap|toset|try)$/.test(
@@ -132,14 +142,17 @@ function called(name: string, given: readonly ConfigNode[]): ConfigNode | undefi
   ) {
     return undefined;
   }
-  const [only] = given;
-  if (given.length === 1) return only;
-  return listOf(given.flatMap((one) => (one.kind === 'list' ? one.items : [one])));
+  const [first] = args;
+  if (args.length === 1) return first;
+  return createList(args.flatMap((node) => (node.kind === 'list' ? node.items : [node])));
 }
 
-function entriesOf(inside: Piece, read: (piece: Piece) => ConfigNode | undefined): readonly ConfigEntry[] {
-  return split(inside, /[,\n]/).flatMap((part): ConfigEntry[] => {
-    const { value, start } = trimmed(part);
+function parseEntries(
+  body: TextSpan,
+  read: (span: TextSpan) => ConfigNode | undefined,
+): readonly ConfigEntry[] {
+  return splitTopLevel(body, /[,\n]/).flatMap((part): ConfigEntry[] => {
+    const { value, start } = trimSpan(part);
     const [opening, quoted, bare] = /^(?:"([^"$\n]*)"|([\w.-]+))\s*[=:]/.exec(value) ?? [];
     if (opening === undefined) return [];
     const entry = read({ value: value.slice(opening.length), start: start + opening.length });
@@ -149,35 +162,35 @@ function entriesOf(inside: Piece, read: (piece: Piece) => ConfigNode | undefined
   });
 }
 
-function trimmed({ value, start }: Piece): Piece {
+function trimSpan({ value, start }: TextSpan): TextSpan {
   const rest = value.trimStart();
   return { value: rest.trimEnd(), start: start + value.length - rest.length };
 }
 
-const marks = /"(?:[^"\\\n]|\\.)*"?|=>|[[({]|[\])}]|[,:?\n]/g;
+const punctuation = /"(?:[^"\\\n]|\\.)*"?|=>|[[({]|[\])}]|[,:?\n]/g;
 
 /** The parts between marks that no bracket and no text is around. */
-function split({ value, start }: Piece, mark: RegExp): readonly Piece[] {
-  const parts: Piece[] = [];
+function splitTopLevel({ value, start }: TextSpan, separator: RegExp): readonly TextSpan[] {
+  const parts: TextSpan[] = [];
   let depth = 0;
-  let at = 0;
-  for (const { 0: found, index } of value.matchAll(marks)) {
-    if (/^[[({]$/.test(found)) depth += 1;
-    else if (/^[\])}]$/.test(found)) depth -= 1;
-    else if (depth === 0 && !found.startsWith('"') && mark.test(found)) {
-      parts.push({ value: value.slice(at, index), start: start + at });
-      at = index + found.length;
+  let offset = 0;
+  for (const { 0: token, index } of value.matchAll(punctuation)) {
+    if (/^[[({]$/.test(token)) depth += 1;
+    else if (/^[\])}]$/.test(token)) depth -= 1;
+    else if (depth === 0 && !token.startsWith('"') && separator.test(token)) {
+      parts.push({ value: value.slice(offset, index), start: start + offset });
+      offset = index + token.length;
     }
   }
-  return [...parts, { value: value.slice(at), start: start + at }];
+  return [...parts, { value: value.slice(offset), start: start + offset }];
 }
 
 /** Whether the bracket that the value opens is closed by its last letter: `[a]`, but not `[a][0]`. */
 function isClosedAtEnd(value: string): boolean {
   let depth = 0;
-  for (const { 0: found, index } of value.matchAll(marks)) {
-    if (/^[[({]$/.test(found)) depth += 1;
-    else if (/^[\])}]$/.test(found)) depth -= 1;
+  for (const { 0: token, index } of value.matchAll(punctuation)) {
+    if (/^[[({]$/.test(token)) depth += 1;
+    else if (/^[\])}]$/.test(token)) depth -= 1;
     else continue;
     if (depth === 0) return index === value.length - 1;
   }

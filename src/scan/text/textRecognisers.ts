@@ -19,9 +19,9 @@ import { findInSql } from './sql.ts';
 import { findInTerraform } from './terraform.ts';
 import { findInTopicList } from './topicLists.ts';
 
-const topic = /topic|kafka|destination|kcat|\brpk\b/i;
+const topicKeywords = /topic|kafka|destination|kcat|\brpk\b/i;
 /** What stands in every configuration with a name; also in the scripts within it. */
-const configured = /topic|kafka|destination|kcat|\brpk\b|\bkaf\b/i;
+const configKeywords = /topic|kafka|destination|kcat|\brpk\b|\bkaf\b/i;
 
 /** Texts of a user interface, where `"topic": "Thema"` is a label. */
 const translations =
@@ -31,57 +31,79 @@ const translations =
 const maxLength = 512 * 1024;
 
 /** Files by how they end, also as templates and examples: `application.yml.j2`. */
-function called(ending: string): RegExp {
-  return new RegExp(`\\.(?:${ending})(?:\\.(?:dist|example|j2|jinja2?|sample|template|tm?pl))?$`, 'i');
+function withExtension(extensions: string): RegExp {
+  return new RegExp(`\\.(?:${extensions})(?:\\.(?:dist|example|j2|jinja2?|sample|template|tm?pl))?$`, 'i');
 }
 
 export const textRecognisers: readonly Recogniser[] = [
   { paths: /\.kafka$/, prefilter: /topic/, find: findInKafkaFile },
   { paths: translations, prefilter: /(?!)/, find: findInJson },
-  { paths: called('ya?ml'), prefilter: configured, maxLength, readsProperties: true, find: findInYaml },
+  {
+    paths: withExtension('ya?ml'),
+    prefilter: configKeywords,
+    maxLength,
+    readsProperties: true,
+    find: findInYaml,
+  },
   {
     paths: /(?:^|\/)(?:package-lock|npm-shrinkwrap|composer\.lock)\.json$/,
     prefilter: /(?!)/,
     find: findInJson,
   },
   { paths: /(?:^|\/)\.eddy\/schemas\.json$/, prefilter: /topic/, maxLength, find: findInSchemaChoices },
-  { paths: called('jsonc?'), prefilter: topic, maxLength, readsProperties: true, find: findInJson },
-  { paths: called('properties'), prefilter: configured, readsProperties: true, find: findInProperties },
   {
-    paths: called('ini|cfg|conf'),
-    prefilter: configured,
+    paths: withExtension('jsonc?'),
+    prefilter: topicKeywords,
+    maxLength,
+    readsProperties: true,
+    find: findInJson,
+  },
+  {
+    paths: withExtension('properties'),
+    prefilter: configKeywords,
+    readsProperties: true,
+    find: findInProperties,
+  },
+  {
+    paths: withExtension('ini|cfg|conf'),
+    prefilter: configKeywords,
     maxLength,
     readsProperties: true,
     find: findInSections,
   },
-  { paths: called('toml|alloy|river|hcl|nomad|tfvars'), prefilter: /topic/i, maxLength, find: findInBlocks },
-  { paths: called('xml|config'), prefilter: /topic|["']kafka:/i, maxLength, find: findInXml },
+  {
+    paths: withExtension('toml|alloy|river|hcl|nomad|tfvars'),
+    prefilter: /topic/i,
+    maxLength,
+    find: findInBlocks,
+  },
+  { paths: withExtension('xml|config'), prefilter: /topic|["']kafka:/i, maxLength, find: findInXml },
   {
     paths:
       /(?:^|\/)\.env(?:[._-][\w.-]+|rc)?$|\.env(?:\.(?:dist|example|sample|template))?$|(?:^|\/)env[._-](?:dev|development|local|docker|test|staging|prod|production|dist|example|sample|template)$/i,
-    prefilter: topic,
+    prefilter: topicKeywords,
     readsProperties: true,
     find: findInEnvironment,
   },
   { paths: /\.(?:http|rest)$/, prefilter: /topic/i, maxLength, hasLabels: true, find: findInHttpRequests },
   { paths: /(?:^|\/)kafka[-_./]topics\.(?:txt|list)$/i, prefilter: /\w/, maxLength, find: findInTopicList },
   { paths: /\.ipynb$/, prefilter: /kafka|faust|quixstreams/i, find: findInNotebook },
-  { paths: /\.(?:tf|tofu)$/, prefilter: topic, find: findInTerraform },
-  { paths: /\.(?:k?sql)$/i, prefilter: topic, hasLabels: true, find: findInSql },
+  { paths: /\.(?:tf|tofu)$/, prefilter: topicKeywords, find: findInTerraform },
+  { paths: /\.(?:k?sql)$/i, prefilter: topicKeywords, hasLabels: true, find: findInSql },
   {
     paths: /\.(?:sh|bash|zsh|ksh|bat|cmd|psm?1)$|(?:^|\/)(?:Jenkinsfile|Procfile)$/i,
-    prefilter: topic,
+    prefilter: topicKeywords,
     find: findInShell,
   },
   {
     paths: /(?:^|\/)(?:Dockerfile|Containerfile)(?:\.[\w.-]+)?$|\.Dockerfile$/i,
-    prefilter: topic,
+    prefilter: topicKeywords,
     find: findInDockerfile,
   },
   {
     paths: /(?:^|\/)(?:GNU)?[Mm]akefile(?:\.\w+)?$|\.mk$|(?:^|\/)justfile$/,
-    prefilter: topic,
+    prefilter: topicKeywords,
     find: findInMakefile,
   },
-  { paths: /\.(?:mdx?|markdown|adoc|asciidoc|rst)$/i, prefilter: topic, find: findInDocumentation },
+  { paths: /\.(?:mdx?|markdown|adoc|asciidoc|rst)$/i, prefilter: topicKeywords, find: findInDocumentation },
 ];

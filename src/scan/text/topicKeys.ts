@@ -2,25 +2,25 @@
 
 /** `topic`, `topics`, `order-topic`, `TopicName`, `inputTopics`, `topic2`. */
 export function isTopicKey(key: string): boolean {
-  return /(?:^|[-_a-z])topics?(?:[-_]?(?:names?|list))?(?:[-_]?\d{1,3})?$/i.test(key) && !action.test(key);
+  return /(?:^|[-_a-z])topics?(?:[-_]?(?:names?|list))?(?:[-_]?\d{1,3})?$/i.test(key) && !actionKey.test(key);
 }
 
 /** `auto-create-topics` is a switch and `create-topic` a job, but `order-create-topic` is a topic. */
-const action =
+const actionKey =
   /(?:create|missing|delete)[-_]?topics$|(?:^|auto|allow|kafka|init)[-_]?(?:create|missing|delete)[-_]?topic$/i;
 
 /** Returns true for `topic-orders: shop.orders`, where the key has the subject after the word "topic". */
 export function isTopicPrefixKey(key: string, value: string): boolean {
-  const words = keyWords(key);
+  const words = splitKeyWords(key);
   const subject = words.slice(words[0] === 'kafka' ? 2 : 1).filter((word) => word !== 'name');
   if (!/^(?:kafka )?topics? /.test(words.join(' '))) return false;
   // Debezium's router, in an application that registers the connector itself.
   if (subject.join() === 'replacement') return true;
   const rest = subject.join('-');
-  return !isTuningOf(rest, value) && (purpose.test(rest) || repeatsKey(rest, value));
+  return !isTuningSetting(rest, value) && (directionWord.test(rest) || repeatsKey(rest, value));
 }
 
-const purpose =
+const directionWord =
   /^(?:to-)?(?:in|out|input|output|source|sink|target|consumer?|producer?|publish|subscribe|read|write|dl[qt]|dead-letter)$/;
 
 /**
@@ -31,8 +31,8 @@ export function isDeadLetterKey(key: string, value: string): boolean {
   return (
     /(?:^|[-_])(?:dl[qt]|dead[-_]?letter(?:[-_]?queue)?)(?:[-_]?name)?$/i.test(key) &&
     /^(?:\$\{[\w.-]+:-?)?[a-z\d]/i.test(value) &&
-    literalWords(value).length > 1 &&
-    literalWords(value).some((word) => /^(?:dl[qt]|dead)/.test(word))
+    splitValueWords(value).length > 1 &&
+    splitValueWords(value).some((word) => /^(?:dl[qt]|dead)/.test(word))
   );
 }
 
@@ -49,36 +49,36 @@ export function isSizeKey(key: string): boolean {
 }
 
 /** What stands under `topic` beside names, as words of its key. */
-const tuning = new Set(
+const tuningWords = new Set(
   'partition partitions replica replicas replication retention count size enable enabled auto create config policy ms bytes prefix suffix pattern regex title color colour format class serializer deserializer serde group interval timeout min max factor description type schema field strategy key delay attempts backoff path model host port url arn reset bootstrap servers brokers username password protocol mechanism shape ref arg help doc documentation example examples'.split(
     ' ',
   ),
 );
 
-export function isTuning(key: string): boolean {
-  return keyWords(key).some((word) => tuning.has(word));
+export function isTuningKey(key: string): boolean {
+  return splitKeyWords(key).some((word) => tuningWords.has(word));
 }
 
 /** Words that end the key of a setting whatever its value is: `consumer-group: consumer-group`. */
-const attribute =
+const attributeWord =
   /^(?:prefix|suffix|pattern|regex|group|id|class|(?:de)?serializer|serde|strategy|host|url|path)$/;
 /** Words that may be a topic's whole subject: `create: order-create`. */
-const event = /^(?:create|reset|count|min|max|delay|timeout|config|policy|description)$/;
+const eventWord = /^(?:create|reset|count|min|max|delay|timeout|config|policy|description)$/;
 
 /** Values of Kafka's own settings. */
 const settingValue = /^(?:gzip|snappy|lz4|zstd|uncompressed|compact|delete|earliest|latest|all)$/;
 
 /**
- * Like `isTuning`, but uses the value too. Words such as "reset" and "max" also occur in the subjects of
+ * Like `isTuningKey`, but uses the value too. Words such as "reset" and "max" also occur in the subjects of
  * topics, and then the name repeats them: `password-reset: user.password-reset`.
  */
-export function isTuningOf(key: string, value: string): boolean {
+export function isTuningSetting(key: string, value: string): boolean {
   if ((key !== '' && settingValue.test(value)) || /client[-_]?id$/i.test(key)) return true;
-  if (!isTuning(key)) return false;
-  const words = keyWords(key).filter((word) => !/^(?:names?|kafka)$/.test(word));
+  if (!isTuningKey(key)) return false;
+  const words = splitKeyWords(key).filter((word) => !/^(?:names?|kafka)$/.test(word));
   const last = words.at(-1) ?? '';
-  if (words.length === 1 ? !event.test(last) : attribute.test(last)) return true;
-  const valueWords = literalWords(value);
+  if (words.length === 1 ? !eventWord.test(last) : attributeWord.test(last)) return true;
+  const valueWords = splitValueWords(value);
   return valueWords.length < 2 || !words.every((word) => hasStem(valueWords, word));
 }
 
@@ -87,12 +87,12 @@ export function isTuningOf(key: string, value: string): boolean {
  * `orders: shop.order.v1`.
  */
 export function repeatsKey(key: string, value: string): boolean {
-  const valueWords = literalWords(value);
-  return keyWords(key).some((word) => word.length > 2 && hasStem(valueWords, word));
+  const valueWords = splitValueWords(value);
+  return splitKeyWords(key).some((word) => word.length > 2 && hasStem(valueWords, word));
 }
 
 /** The words of a key in lower case: `readTopic`, `READ_TOPIC` and `read-topic` have the same. */
-export function keyWords(key: string): readonly string[] {
+export function splitKeyWords(key: string): readonly string[] {
   return key
     .replace(/([a-z0-9])(?=[A-Z])/g, '$1 ')
     .toLowerCase()
@@ -104,8 +104,8 @@ export function keyWords(key: string): readonly string[] {
 const maxNameLength = 249;
 
 /** The words of a value without the name of a placeholder, which repeats the key in any setting. */
-function literalWords(value: string): readonly string[] {
-  return keyWords(value.replace(/^\$\{[\w.-]*/, '').slice(0, maxNameLength));
+function splitValueWords(value: string): readonly string[] {
+  return splitKeyWords(value.replace(/^\$\{[\w.-]*/, '').slice(0, maxNameLength));
 }
 
 function hasStem(words: readonly string[], word: string): boolean {

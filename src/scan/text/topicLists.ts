@@ -3,7 +3,7 @@
  * `payments:3:1`.
  */
 import type { RecogniserInput, RecogniserResult } from '../recogniser.ts';
-import { nameAt } from './names.ts';
+import { toOccurrence } from './names.ts';
 
 export function findInTopicList({ text }: RecogniserInput): RecogniserResult {
   const lines = [...text.matchAll(/^[^#\s].*/gm)];
@@ -13,5 +13,5 @@ export function findInTopicList({ text }: RecogniserInput): RecogniserResult {
   }));
   // A line of any other form makes the file a note.
   if (names.some(({ value }) => value === undefined)) return { names: [] };
-  return { names: names.flatMap(({ value = '', start }) => nameAt({ value, start })) };
+  return { names: names.flatMap(({ value = '', start }) => toOccurrence({ value, start })) };
 }

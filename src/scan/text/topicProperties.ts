@@ -1,16 +1,16 @@
 /** An index of the keys that programs pass to Kafka as topics. See `Source.topicProperties`. */
 
 /** One set of keys serves all files of a scan, so it is indexed only once. */
-const indexes = new WeakMap<ReadonlySet<string>, TopicProperties>();
+const indexes = new WeakMap<ReadonlySet<string>, TopicKeyIndex>();
 
-export class TopicProperties {
+export class TopicKeyIndex {
   readonly #size: number;
   readonly #keys: ReadonlySet<string>;
   readonly #firstWords: RegExp | undefined;
 
-  static of(keys: ReadonlySet<string>): TopicProperties {
-    const known = indexes.get(keys);
-    const index = known !== undefined && known.#size === keys.size ? known : new TopicProperties(keys);
+  static of(keys: ReadonlySet<string>): TopicKeyIndex {
+    const cached = indexes.get(keys);
+    const index = cached !== undefined && cached.#size === keys.size ? cached : new TopicKeyIndex(keys);
     indexes.set(keys, index);
     return index;
   }

@@ -10,18 +10,18 @@ export function asPosixScript(path: string, text: string): string {
 
 function fromPowerShell(text: string): string {
   return text
-    .replace(/\$(\w+)[ \t]*=[ \t]*@\(([^(){}]*)\)/g, (whole, name: string, items: string) =>
-      `${name}=(${items.replaceAll(',', ' ')})`.padStart(whole.length),
+    .replace(/\$(\w+)[ \t]*=[ \t]*@\(([^(){}]*)\)/g, (matchedText, name: string, items: string) =>
+      `${name}=(${items.replaceAll(',', ' ')})`.padStart(matchedText.length),
     )
-    .replace(/\bforeach ?\(\$(\w+) in (\$\w+|@\([^(){}]*\))\)/gi, (whole, name: string, list: string) =>
-      `for ${name} in ${list.replace(/[@(),\r\n]/g, ' ')};`.padStart(whole.length),
+    .replace(/\bforeach ?\(\$(\w+) in (\$\w+|@\([^(){}]*\))\)/gi, (matchedText, name: string, list: string) =>
+      `for ${name} in ${list.replace(/[@(),\r\n]/g, ' ')};`.padStart(matchedText.length),
     );
 }
 
 function fromBatch(text: string): string {
   return text
-    .replace(/\bfor %%(\w) in \(([^()]*)\) do \(?/gi, (whole, name: string, list: string) =>
-      `for   ${name} in  ${list.replace(/[,\r\n]/g, ' ')};`.padEnd(whole.length),
+    .replace(/\bfor %%(\w) in \(([^()]*)\) do \(?/gi, (matchedText, name: string, list: string) =>
+      `for   ${name} in  ${list.replace(/[,\r\n]/g, ' ')};`.padEnd(matchedText.length),
     )
     .replace(/%%(\w)\b|%(\w+)%/g, (_, loop?: string, name?: string) =>
       loop === undefined ? `$${name} ` : `$${loop} `,

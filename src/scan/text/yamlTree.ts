@@ -3,26 +3,26 @@
  * them.
  */
 import { isAlias, isMap, isScalar, isSeq, type Node, type Pair, parseAllDocuments, Scalar } from 'yaml';
-import type { ConfigEntry, ConfigNode, Line } from './configTree.ts';
-import { type TextStyle, writtenText } from './writtenText.ts';
+import type { ConfigEntry, ConfigNode, OffsetMapping } from './configTree.ts';
+import { decodeScalar, type QuoteStyle } from './writtenText.ts';
 
 /** Deeper than anybody nests by hand, and aliases that stand for each other end here. */
-const deepest = 60;
+const maxDepth = 60;
 
 /** Only aliases of short scalars are resolved. Others could make the tree much larger than the text. */
 const maxAliasLength = 300;
 
-export function yamlTrees(text: string): readonly ConfigNode[] {
-  const source = withoutHoles(text);
+export function parseYamlTrees(text: string): readonly ConfigNode[] {
+  const source = maskTemplates(text);
   const documents = parseAllDocuments(source, { logLevel: 'silent', uniqueKeys: false, strict: false });
   if (!Array.isArray(documents)) return [];
   return documents.flatMap((document) => {
     const anchored = new Map<string, ConfigNode>();
     const read = (node: Node | null | undefined, depth: number): ConfigNode | undefined => {
-      if (node === null || node === undefined || depth > deepest) return undefined;
+      if (node === null || node === undefined || depth > maxDepth) return undefined;
       if (isAlias(node)) return anchored.get(node.source);
       if (isScalar(node)) {
-        const value = scalar(node, source);
+        const value = readScalar(node, source);
         if (node.anchor !== undefined && value?.kind === 'text' && value.value.length <= maxAliasLength)
           anchored.set(node.anchor, value);
         return value;
@@ -34,7 +34,7 @@ export function yamlTrees(text: string): readonly ConfigNode[] {
       if (!isMap(node)) return undefined;
       return {
         kind: 'map',
-        entries: node.items.flatMap((pair) => entry(pair, (value) => read(value, depth + 1))),
+        entries: node.items.flatMap((pair) => readEntry(pair, (value) => read(value, depth + 1))),
       };
     };
     const root = read(document.contents as Node | null, 0);
@@ -42,70 +42,70 @@ export function yamlTrees(text: string): readonly ConfigNode[] {
   });
 }
 
-function entry(
+function readEntry(
   { key, value }: Pair,
   read: (node: Node | null) => ConfigNode | undefined,
 ): readonly ConfigEntry[] {
   if (!isScalar(key)) return [];
   const node = read(value as Node | null);
-  const at = startOf(key);
-  return node === undefined ? [] : [{ key: String(key.value), keyStart: at, value: node }];
+  const keyStart = getContentStart(key);
+  return node === undefined ? [] : [{ key: String(key.value), keyStart, value: node }];
 }
 
-function scalar(node: Scalar, source: string): ConfigNode | undefined {
+function readScalar(node: Scalar, source: string): ConfigNode | undefined {
   const [from, to] = node.range ?? [0, 0];
   if (node.value === null) return undefined;
   if (node.type === Scalar.BLOCK_LITERAL || node.type === Scalar.BLOCK_FOLDED) {
-    return block(source, from, to, node.type === Scalar.BLOCK_FOLDED);
+    return readBlockScalar(source, from, to, node.type === Scalar.BLOCK_FOLDED);
   }
-  const style = styleOf(node);
+  const style = getQuoteStyle(node);
   return style === 'plain'
-    ? writtenText(source.slice(from, to), from, style)
-    : writtenText(source.slice(from + 1, to - 1), from + 1, style);
+    ? decodeScalar(source.slice(from, to), from, style)
+    : decodeScalar(source.slice(from + 1, to - 1), from + 1, style);
 }
 
-function styleOf({ type }: Scalar): TextStyle {
+function getQuoteStyle({ type }: Scalar): QuoteStyle {
   if (type === Scalar.QUOTE_DOUBLE) return 'double';
   return type === Scalar.QUOTE_SINGLE ? 'single' : 'plain';
 }
 
-function startOf(node: Scalar): number {
-  return (node.range?.[0] ?? 0) + (styleOf(node) === 'plain' ? 0 : 1);
+function getContentStart(node: Scalar): number {
+  return (node.range?.[0] ?? 0) + (getQuoteStyle(node) === 'plain' ? 0 : 1);
 }
 
 /** The lines of a block without their indentation; folded ones are one line, as in YAML. */
-function block(source: string, from: number, to: number, isFolded: boolean): ConfigNode {
+function readBlockScalar(source: string, from: number, to: number, isFolded: boolean): ConfigNode {
   const first = source.indexOf('\n', from) + 1;
   const raw = first === 0 || first > to ? [] : source.slice(first, to).split('\n');
-  const indent = indentOf(raw);
-  const lines: Line[] = [];
+  const indent = getCommonIndent(raw);
+  const offsetMappings: OffsetMapping[] = [];
   let value = '';
-  let at = first;
+  let lineStart = first;
   for (const line of raw) {
-    const cut = Math.min(indent, line.length);
-    lines.push({ from: value.length, source: at + cut });
+    const removed = Math.min(indent, line.length);
+    offsetMappings.push({ valueOffset: value.length, sourceOffset: lineStart + removed });
     // Folded, a comment would swallow the rest of a script. Its author means it to end with the line.
     const isJoined = isFolded && !/^\s*#/.test(line);
-    value += `${line.slice(cut).replace(/\r$/, ' ')}${isJoined ? ' ' : '\n'}`;
-    at += line.length + 1;
+    value += `${line.slice(removed).replace(/\r$/, ' ')}${isJoined ? ' ' : '\n'}`;
+    lineStart += line.length + 1;
   }
-  return { kind: 'text', value, start: first + indent, lines };
+  return { kind: 'text', value, start: first + indent, offsetMappings };
 }
 
 /** What all lines that say something are indented by; 0 when none does. */
-function indentOf(lines: readonly string[]): number {
-  let least = Number.POSITIVE_INFINITY;
+function getCommonIndent(lines: readonly string[]): number {
+  let minIndent = Number.POSITIVE_INFINITY;
   for (const line of lines) {
-    if (line.trim() !== '') least = Math.min(least, line.length - line.trimStart().length);
+    if (line.trim() !== '') minIndent = Math.min(minIndent, line.length - line.trimStart().length);
   }
-  return Number.isFinite(least) ? least : 0;
+  return Number.isFinite(minIndent) ? minIndent : 0;
 }
 
 /**
  * Helm's and Jinja's actions become blanks or marks of the same length, so that offsets stay and no value is
  * a name.
  */
-function withoutHoles(text: string): string {
+function maskTemplates(text: string): string {
   if (!/\{[{%]/.test(text)) return text;
   return text
     .replace(/^[ \t]*(?:\{\{[^\n]*\}\}|\{%[^\n]*%\})[ \t]*$/gm, (line) => ' '.repeat(line.length))
@@ -113,8 +113,8 @@ function withoutHoles(text: string): string {
       // Only up to the last end: what is never closed would be followed to the end of its line from each
       // beginning.
       const end = rest.lastIndexOf('}}') + 2;
-      const holes = end < 2 ? '' : rest.slice(0, end);
-      return holes.replace(/\{\{.*?\}\}/g, filled) + rest.slice(holes.length);
+      const templates = end < 2 ? '' : rest.slice(0, end);
+      return templates.replace(/\{\{.*?\}\}/g, maskTemplate) + rest.slice(templates.length);
     });
 }
 
@@ -122,9 +122,9 @@ function withoutHoles(text: string): string {
  * Keeps the literal of `{{ .Values.topic | default "orders" }}` at its offset, in the form
  * `${______:orders }`.
  */
-function filled(hole: string): string {
-  const [, before, name] =
-    /^(.{3,200}\| ?default[ (]["'])([\w.-]+)["']\)?(?: ?\| ?quote)? ?-?\}\}$/.exec(hole) ?? [];
-  if (before === undefined || name === undefined) return '%'.repeat(hole.length);
-  return `\${${'_'.repeat(before.length - 3)}:${name}`.padEnd(hole.length - 1).concat('}');
+function maskTemplate(template: string): string {
+  const [, prefix, name] =
+    /^(.{3,200}\| ?default[ (]["'])([\w.-]+)["']\)?(?: ?\| ?quote)? ?-?\}\}$/.exec(template) ?? [];
+  if (prefix === undefined || name === undefined) return '%'.repeat(template.length);
+  return `\${${'_'.repeat(prefix.length - 3)}:${name}`.padEnd(template.length - 1).concat('}');
 }

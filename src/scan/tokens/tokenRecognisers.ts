@@ -8,13 +8,13 @@ import { jvmLibraries, jvmNeutralModules, jvmRules } from '../code/jvmRules.ts';
 import type { LanguageRules } from '../code/rules.ts';
 import { expandPlaceholders } from '../code/springPlaceholder.ts';
 import type { NameOccurrence, Recogniser } from '../recogniser.ts';
-import { nameAt } from '../text/names.ts';
+import { toOccurrence } from '../text/names.ts';
 import { cRules } from './cRules.ts';
 import { erlangRules } from './erlangRules.ts';
-import { type Notation, tokenProgram } from './tokenProgram.ts';
-import { type Lexicon, type Token, tokensOf } from './tokens.ts';
+import { buildTokenProgram, type TokenSyntax } from './tokenProgram.ts';
+import { type Lexicon, type Token, tokenise } from './tokens.ts';
 
-interface TokenLanguage extends Notation, LanguageRules {
+interface TokenLanguage extends TokenSyntax, LanguageRules {
   readonly paths: RegExp;
   /** Matches the modules that a file uses; its group, if any, is the name that the file has for one. */
   readonly imports: RegExp;
@@ -27,7 +27,7 @@ function anyOf(...patterns: readonly RegExp[]): RegExp {
 // What is never closed goes to the end of its line or of the file, so that it is searched through only once.
 const quoted = /"(?:\\.|[^"\\\n])*"?/;
 const singleQuoted = /'(?:\\.|[^'\\\n])*'?/;
-const longText = /"""[\s\S]*?(?:"""|$)|'''[\s\S]*?(?:'''|$)/;
+const multilineString = /"""[\s\S]*?(?:"""|$)|'''[\s\S]*?(?:'''|$)/;
 const character = /'(?:\\.|[^'\\\n])'/;
 const comment = /\/\/.*|\/\*[\s\S]*?(?:\*\/|$)/;
 const typeArguments = /(?<=\w)(?:<[\w ,.:<>?*'[\]]{0,200}>|\[\])/;
@@ -52,7 +52,7 @@ const languages: readonly TokenLanguage[] = [
     ...erlang,
     paths: /\.exs?$/,
     skipped: /#.*/,
-    opaque: anyOf(longText, singleQuoted, /\?\\?\S/),
+    opaque: anyOf(multilineString, singleQuoted, /\?\\?\S/),
     text: quoted,
     word: /[:@]?\w+[?!]?/,
     member: /^\.$/,
@@ -62,7 +62,7 @@ const languages: readonly TokenLanguage[] = [
     ...erlang,
     paths: /\.[eh]rl$/,
     skipped: /%.*|\?/,
-    opaque: anyOf(longText, quoted, singleQuoted, /\$\\?./),
+    opaque: anyOf(multilineString, quoted, singleQuoted, /\$\\?./),
     text: /<<"[^"\n]*"(?:\/utf8)?>>/,
     word: /\w+/,
     member: /^:$/,
@@ -75,7 +75,7 @@ const languages: readonly TokenLanguage[] = [
     expand: expandPlaceholders,
     imports: /(?<=^import (?:static )?)[\w.]+\.(?:(\w+)|\*)/gm,
     skipped: anyOf(comment, typeArguments),
-    opaque: longText,
+    opaque: multilineString,
     text: anyOf(quoted, singleQuoted),
     word: /\w+/,
     member: /^\.$/,
@@ -89,20 +89,20 @@ const languages: readonly TokenLanguage[] = [
     expand: expandCsharpLiteral,
     imports: /(?<=\bopen )[\w.]+/g,
     skipped: anyOf(/\/\/.*|\(\*(?!\))[\s\S]*?(?:\*\)|$)/, typeArguments),
-    opaque: anyOf(longText, character),
+    opaque: anyOf(multilineString, character),
     text: quoted,
     word: /\w+/,
     member: /^\.$/,
   },
 ];
 
-function tokenRecogniser(language: TokenLanguage): Recogniser {
+function createTokenRecogniser(language: TokenLanguage): Recogniser {
   return {
     paths: language.paths,
     prefilter: /kafka|kaffe|\bbrod/i,
     find: ({ text }) => {
       const imports = [...text.matchAll(language.imports)].map(([module, local]) => ({ module, local }));
-      return findNames({ ...tokenProgram(text, language), imports }, language);
+      return findNames({ ...buildTokenProgram(text, language), imports }, language);
     },
   };
 }
@@ -115,20 +115,20 @@ const clojure: Lexicon = {
 };
 
 /** Jackdaw's topics and Kafka's own classes, where the name is written out. */
-function clojureNames(tokens: readonly Token[]): readonly NameOccurrence[] {
-  return tokens.flatMap(({ kind, text, start, inside }, index) => {
-    const before = tokens[index - 1]?.text ?? '';
-    if (kind !== 'text') return before === '#_' ? [] : clojureNames(inside);
-    const isTopic = /^(?::topic-name|(?:ProducerRecord|TopicPartition|NewTopic)\.)$/.test(before);
-    return isTopic ? nameAt({ value: text.slice(1, -1), start: start + 1 }) : [];
+function findClojureTopics(tokens: readonly Token[]): readonly NameOccurrence[] {
+  return tokens.flatMap(({ kind, text, start, children }, index) => {
+    const previous = tokens[index - 1]?.text ?? '';
+    if (kind !== 'text') return previous === '#_' ? [] : findClojureTopics(children);
+    const isTopic = /^(?::topic-name|(?:ProducerRecord|TopicPartition|NewTopic)\.)$/.test(previous);
+    return isTopic ? toOccurrence({ value: text.slice(1, -1), start: start + 1 }) : [];
   });
 }
 
 export const tokenRecognisers: readonly Recogniser[] = [
-  ...languages.map(tokenRecogniser),
+  ...languages.map(createTokenRecogniser),
   {
     paths: /\.cljc?$/,
     prefilter: /jackdaw\.|org\.apache\.kafka/,
-    find: ({ text }) => ({ names: clojureNames(tokensOf(text, clojure)) }),
+    find: ({ text }) => ({ names: findClojureTopics(tokenise(text, clojure)) }),
   },
 ];

@@ -5,7 +5,7 @@
  */
 import assert from 'node:assert/strict';
 import type { ConfigEntry } from '../../../../src/scan/text/configTree.ts';
-import { settingNames } from '../../../../src/scan/text/settings.ts';
+import { findSettingTopics } from '../../../../src/scan/text/settings.ts';
 import { namesInText } from './namesInText.ts';
 
 /** How often each key of a flat file with so many of them is read. */
@@ -22,7 +22,7 @@ function readsPerKey(count: number): number {
       value,
     };
   });
-  assert.equal(settingNames({ kind: 'map', entries }, new Set()).length, count);
+  assert.equal(findSettingTopics({ kind: 'map', entries }, new Set()).length, count);
   // What is read once for the whole file is nothing for a key.
   return Math.floor(reads / count);
 }
