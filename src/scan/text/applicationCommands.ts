@@ -1,6 +1,6 @@
 /**
- * Topics that a script passes to programs other than Kafka's tools. The caller must have evidence that the
- * script is about Kafka, because the commands themselves have none.
+ * Finds the topics that a script passes to programs other than Kafka's tools. The caller must have evidence
+ * that the script is about Kafka, because the commands themselves contain none.
  */
 import type { NameOccurrence } from '../recogniser.ts';
 import { mentionsOtherBroker } from './brokers.ts';
@@ -17,7 +17,7 @@ const unrelatedProgram =
   /^(?:[ef]?grep|rg|awk|man|test|\[\[?|case|getopts?|gh|glab|git|gerrit|ntfy|ros2?|throw|die|fail|Write-\w+)$|:$/;
 const maxNesting = 3;
 
-/** @param outerVariables variables that the script gets from elsewhere */
+/** @param outerVariables the variables that are defined outside the script */
 export function findApplicationTopics(
   text: string,
   outerVariables?: ShellVariables,
@@ -44,7 +44,7 @@ export function findApplicationTopics(
 }
 
 /**
- * Values of variables that are called "topic", wherever the script passes them:
+ * Returns the values of variables that are named like a topic, regardless of their use:
  * `topics=(orders:3 payments:6)`.
  */
 function findVariableTopics(variables: ShellVariables): readonly NameOccurrence[] {
@@ -73,7 +73,7 @@ function isList(name: string, value: string): boolean {
 }
 
 /**
- * `$topic = "orders"`, `$topics = @("orders", "payments")`,
+ * Finds the names in `$topic = "orders"`, `$topics = @("orders", "payments")` and
  * `$topics = @(@{ Name = "orders"; Policy = "compact" })`.
  */
 function findPowerShellTopics(text: string, start: number): readonly NameOccurrence[] {
@@ -95,7 +95,10 @@ function findPowerShellTopics(text: string, start: number): readonly NameOccurre
   });
 }
 
-/** `--topic orders`, `--input-topic=orders`, Go's `-topic orders` and PowerShell's `-Topic "orders"`. */
+/**
+ * Finds the names in `--topic orders`, `--input-topic=orders`, Go's `-topic orders` and PowerShell's
+ * `-Topic "orders"`.
+ */
 export function findOptionTopics(command: ShellCommand): readonly NameOccurrence[] {
   const isTopicOption = (option: string) =>
     /^--?[A-Za-z]/.test(option) &&
@@ -108,7 +111,7 @@ export function findOptionTopics(command: ShellCommand): readonly NameOccurrence
     .flatMap(findNamesInWord);
 }
 
-/** Options that take no value, or whose value is no name. */
+/** Options that take no value, or whose value is not a topic name. */
 const switchOption =
   /^--?(?:list|all|no|skip|with|show|check|keep|reset|clean|describe|init|num|max|exclude)(?![a-z])/i;
 
@@ -124,7 +127,7 @@ function isApplication(command: ShellCommand): boolean {
  */
 const marker = /^(?:[\\$]*[<{%@_]+ ?(\w+?) ?[\\>}%@_]+|([A-Z_]+))$/;
 
-/** `sed "s/<TOPIC>/orders/"` fills a template. */
+/** Finds the topics that `sed "s/<TOPIC>/orders/"` inserts into a template. */
 function findSedTopics(command: ShellCommand, variables: ShellVariables): readonly NameOccurrence[] {
   if (!command.some(([word]) => word?.text === 'sed')) return [];
   return command.flatMap(([word]) =>

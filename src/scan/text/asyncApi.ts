@@ -1,4 +1,7 @@
-/** AsyncAPI 2 and 3: the channels of a document that has a Kafka server, or bindings for Kafka. */
+/**
+ * Finds topics in AsyncAPI 2 and 3 documents. A channel is a topic if it has Kafka bindings or the document
+ * has a Kafka server.
+ */
 import type { NameOccurrence } from '../recogniser.ts';
 import { type ConfigNode, getEntry, getText } from './configTree.ts';
 import { toOccurrence } from './names.ts';
@@ -22,13 +25,13 @@ export function findChannelTopics(tree: ConfigNode): readonly NameOccurrence[] {
     const bindings = getEntry(getEntry(value, 'bindings'), 'kafka');
     const bindingTopic = getText(bindings, 'topic');
     const address = getText(value, 'address');
-    // The binding's topic is meant where the channel goes by another name.
+    // The binding's topic takes precedence. The address is reported too only if it is the same name.
     const isSame = address !== undefined && address.value === bindingTopic?.value;
     if (bindingTopic !== undefined)
       return [...(isSame ? toOccurrence(address) : []), ...toOccurrence(bindingTopic)];
     if (bindings === undefined && (!isKafka || isOtherBroker)) return [];
     if (address !== undefined) return toOccurrence(address);
-    // In version 3 a channel without an address gets one when the program runs.
+    // In version 3, a channel without an address gets one at run time.
     return version.startsWith('2') ? toOccurrence({ value: key, start: keyStart }) : [];
   });
 }

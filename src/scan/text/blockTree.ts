@@ -1,7 +1,7 @@
 /**
- * TOML, HOCON, HCL, and the settings of Telegraf, Logstash, Alloy, rsyslog and syslog-ng as a configuration
- * tree. All of them write keys, values, lists and blocks by the same few marks, so one reader does. What it
- * does not understand becomes no name.
+ * Parses TOML, HOCON, HCL, and the settings of Telegraf, Logstash, Alloy, rsyslog and syslog-ng into a
+ * configuration tree. One parser is enough, because they all use similar punctuation for keys, values, lists
+ * and blocks. Unknown syntax yields no names.
  */
 import type { ConfigEntry, ConfigMap, ConfigNode, ConfigText } from './configTree.ts';
 import { decodeScalar } from './writtenText.ts';
@@ -12,10 +12,7 @@ interface Token {
   readonly start: number;
 }
 
-/**
- * Texts and comments that are never closed take the rest, so that none is looked for in vain from each
- * beginning.
- */
+/** An unterminated string or comment consumes the remaining text, which avoids quadratic backtracking. */
 const tokenPattern =
   /#[^\n]*|(?<!\S)\/\/[^\n]*|\/\*(?:[\s\S]*?\*\/|[\s\S]*)|(?<text>"""(?:[\s\S]*?"""|[\s\S]*)|'''(?:[\s\S]*?'''|[\s\S]*)|"(?:[^"\\\n]|\\.)*"?|'[^'\n]*'?)|(?<mark>\n|=>|\+=|[=:,;()[\]{}])|(?<word>(?:\$\{[^{}\n]*\}|[^\s"'=:,;()[\]{}#])+)/g;
 
@@ -29,7 +26,7 @@ export function parseBlocks(text: string): ConfigMap {
   return new BlockReader(text, tokens).readFile();
 }
 
-/** Deeper than anybody nests by hand. */
+/** Handwritten files are never nested this deeply. */
 const maxDepth = 60;
 const maxLabels = 3;
 
@@ -43,7 +40,7 @@ class BlockReader {
     this.#tokens = tokens;
   }
 
-  /** Entries, and the sections that `[name]` opens. */
+  /** Reads the top-level entries and the `[name]` sections. */
   readFile(): ConfigMap {
     const entries: ConfigEntry[] = [];
     let section = entries;
@@ -59,7 +56,7 @@ class BlockReader {
     return { kind: 'map', entries };
   }
 
-  /** `[name]` and `[[name]]`, up to the end of the line. */
+  /** Reads `[name]` or `[[name]]`, up to the end of the line. */
   #readHeader(): Omit<ConfigEntry, 'value'> {
     const names: ConfigText[] = [];
     for (; this.#position < this.#tokens.length && !this.#isPunctuation(/^\n$/); this.#position += 1) {
@@ -69,7 +66,7 @@ class BlockReader {
     return { key: names.map(({ value }) => value).join(''), keyStart: names[0]?.start ?? 0 };
   }
 
-  /** Up to what closes the block, or up to the header of a section. */
+  /** Reads entries up to the end of the block or the next section header. */
   #readEntries(depth: number): ConfigEntry[] {
     const entries: ConfigEntry[] = [];
     while (this.#position < this.#tokens.length && !this.#isPunctuation(/^[\])}]$/)) {
@@ -81,7 +78,7 @@ class BlockReader {
     return entries;
   }
 
-  /** `key = value`, `key => value`, `key: value`, `key { … }`, `key "label" { … }`, `key(…)`. */
+  /** Reads `key = value`, `key => value`, `key: value`, `key { … }`, `key "label" { … }` or `key(…)`. */
   #readEntry(depth: number): ConfigEntry | undefined {
     const first = this.#tokens[this.#position];
     this.#position += 1;
@@ -129,7 +126,7 @@ class BlockReader {
     return { kind: 'list', items };
   }
 
-  /** Between parentheses a text may stand alone: `topic("orders")`. */
+  /** Reads a block, or a single string in parentheses as in `topic("orders")`. */
   #readBlock(depth: number): ConfigNode {
     const token = this.#tokens[this.#position];
     if (token?.kind !== 'text' || !this.#isPunctuation(/^\)$/, 1))
@@ -138,7 +135,7 @@ class BlockReader {
     return toConfigText(token);
   }
 
-  /** Goes on behind the next token, or behind the bracket that it opens; gives the last one. */
+  /** Skips one token or one bracketed group, and returns the last skipped token. */
   #skip(): Token {
     let depth = 0;
     do {
@@ -149,7 +146,10 @@ class BlockReader {
     return this.#tokens[this.#position - 1] as Token;
   }
 
-  /** A value ends with its line, at a mark, or before the next key of the line. */
+  /**
+   * A value ends at the end of the line, at a separator or closing bracket, or before the next key on the
+   * line.
+   */
   #isEndOfValue(): boolean {
     return (
       this.#position >= this.#tokens.length ||

@@ -1,7 +1,4 @@
-/**
- * Whose configuration it is: the words by which Kafka, and other brokers that have topics, give themselves
- * away.
- */
+/** Uses keywords to decide whether a configuration belongs to Kafka or to another broker that has topics. */
 
 const kafkaKeywords =
   /kafka|redpanda|ksql|strimzi|debezium|confluent|\bkcat\b|schema[._-]?registry|bootstrap[._-]?servers?|AWS::MSK|aws[_-]msk|^msk$/im;
@@ -9,17 +6,17 @@ const otherBrokerKeywords =
   /mqtt|mosquitto|pub[-_/ ]?sub|\bsns\b|\bsqs\b|service[-_]?bus|pulsar|\bnats\b|jetstream|\bjms\b|activemq|artemis|event[-_]?grid|kinesis|\bros\b|zeromq|\bnsq\b|solace|rocketmq|(?:amqp|jms|nats|rabbitmq|redis|ros|sns)[-_]topic/i;
 /**
  * Systems whose settings are rarely called "topic", or that most services use for something else. They count
- * only in a key or above it, not for the whole file.
+ * only in a key or its parent keys, not for the whole file.
  */
 const incidentalKeywords =
   /rabbit|amqp|topic[-_.]?exchange$|(?<![a-z])(?:redis|fcm|firebase|ntfy|stomp|websocket|sns|nats|jms)(?![a-z])/i;
 
-/** True where a key, a name or a text speaks of Kafka. */
+/** Returns true if a key, name or text contains a Kafka keyword. */
 export function mentionsKafka(text: string): boolean {
   return kafkaKeywords.test(text);
 }
 
-/** True where it speaks of another broker. */
+/** Returns true if a key, name or text contains the keyword of another broker. */
 export function mentionsOtherBroker(text: string): boolean {
   return otherBrokerKeywords.test(text) || incidentalKeywords.test(text);
 }
@@ -34,7 +31,10 @@ export function hasBrokerAddress(text: string): boolean {
   return /\w:[1-3]?9092\b/.test(text);
 }
 
-/** Whether a whole text is about Kafka and no other broker, so that a bare `topic` in it is Kafka's. */
+/**
+ * Returns true if a whole text is about Kafka and no other broker, so that a plain `topic` key refers to
+ * Kafka.
+ */
 export function isAboutKafka(text: string): boolean {
   return (mentionsKafka(text) || hasBrokerAddress(text)) && !usesOtherBroker(text);
 }

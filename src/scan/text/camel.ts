@@ -1,10 +1,10 @@
-/** Apache Camel's routes in YAML, XML and properties: `uri: kafka:orders?brokers=…`. */
+/** Finds topics in Apache Camel routes in YAML, XML and properties files: `uri: kafka:orders?brokers=…`. */
 import type { NameOccurrence } from '../recogniser.ts';
 import type { ConfigSetting } from './configTree.ts';
 import { parseNames } from './names.ts';
 import { mapToSource } from './writtenText.ts';
 
-/** Keys whose values are addresses of a route; elsewhere `kafka:latest` is an image. */
+/** The keys whose values are endpoint URIs. Under other keys, `kafka:latest` is a container image. */
 const uriKey = /^(?:uri|to|toD|from|wireTap|enrich|pollEnrich)$/;
 
 export function findCamelRouteTopics({ path, text }: ConfigSetting): readonly NameOccurrence[] {

@@ -1,6 +1,6 @@
 /**
- * Configuration as a tree, whatever it is written in: what `yamlTree.ts`, `jsonTree.ts` and `properties.ts`
- * read.
+ * The format-independent configuration tree that `yamlTree.ts`, `jsonTree.ts`, `properties.ts` and the other
+ * parsers build.
  */
 import { type ConfigMapInfo, describeConfigMap } from './holder.ts';
 
@@ -13,7 +13,7 @@ export interface ConfigMap {
 
 export interface ConfigEntry {
   readonly key: string;
-  /** Where the key's text begins. */
+  /** The source offset of the key. */
   readonly keyStart: number;
   readonly value: ConfigNode;
 }
@@ -26,11 +26,11 @@ export interface ConfigList {
 export interface ConfigText {
   readonly kind: 'text';
   readonly value: string;
-  /** Where the text begins, behind its quotes. */
+  /** The source offset of the value, after any opening quote. */
   readonly start: number;
   /**
-   * For a text over several lines, or with escapes: where what follows each of them begins, in the text and
-   * in the source.
+   * Maps offsets in the value to offsets in the source. There is one mapping after each line break or escape
+   * sequence.
    */
   readonly offsetMappings?: readonly OffsetMapping[];
 }
@@ -40,7 +40,7 @@ export interface OffsetMapping {
   readonly sourceOffset: number;
 }
 
-/** All keys and values, one a line: what a tree says, without its comments. */
+/** Returns all keys and values of a tree, one per line. Unlike the source text, this contains no comments. */
 export function flattenToText(node: ConfigNode): string {
   switch (node.kind) {
     case 'text':
@@ -52,12 +52,12 @@ export function flattenToText(node: ConfigNode): string {
   }
 }
 
-/** What is said to people, who may speak of anything. */
+/** Returns true for a key whose value is free text, which may mention anything. */
 export function isProseKey(key: string): boolean {
   return /^(?:title|slug|label|headline|subject|summary|description|text|message|body|comment)$/i.test(key);
 }
 
-/** The same without what is said to people. */
+/** Like `flattenToText`, but omits free text. */
 export function flattenWithoutProse(node: ConfigNode): string {
   switch (node.kind) {
     case 'text':
@@ -80,15 +80,15 @@ export function getText(node: ConfigNode | undefined, key: string): ConfigText |
   return value?.kind === 'text' ? value : undefined;
 }
 
-/** A value at a path of keys; a list's items have the path of the list. */
+/** A scalar value with its key path. The items of a list have the path of the list. */
 export interface ConfigSetting {
   readonly path: readonly string[];
   readonly text: ConfigText;
-  /** The map that holds it, or that holds its list. */
+  /** Information about the map that contains the value or its list. */
   readonly parent: ConfigMapInfo | undefined;
 }
 
-/** Every text below the node, with dotted keys taken apart. */
+/** Returns every scalar below the node. Dotted keys are split into their parts. */
 export function listSettings(
   node: ConfigNode,
   path: readonly string[] = [],

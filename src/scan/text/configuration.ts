@@ -1,5 +1,6 @@
 /**
- * YAML, JSON, properties and env files: how a whole file is read. The rules are in the files beside this one.
+ * The entry points for configuration files such as YAML, JSON, properties and `.env`. The rules are in the
+ * other files of this folder.
  */
 import type { NameOccurrence, RecogniserInput, RecogniserResult } from '../recogniser.ts';
 import { findChannelTopics, isAsyncApi } from './asyncApi.ts';
@@ -32,14 +33,14 @@ export function findInProperties(source: RecogniserInput): RecogniserResult {
   return findInConfig(source, parsePropertiesTree);
 }
 
-/** INI files, and all that is called `.conf`: some have brackets, others only lines. */
+/** Reads INI and `.conf` files. Some have blocks in brackets, and others have only lines. */
 export function findInSections(source: RecogniserInput): RecogniserResult {
   const hasBrackets = /[{[(][ \t]*(?:#.*)?$|=>?[ \t]*[[{]|^\w+\(/m.test(source.text);
   const { names } = findInConfig(source, hasBrackets ? parseBlocks : parseIniTree);
   return { names: deduplicateNames([...names, ...findLogstashConditionTopics(source.text)]) };
 }
 
-/** Conditions of Logstash: `if [@metadata][kafka][topic] == "orders"`. */
+/** Finds the topics in Logstash conditions: `if [@metadata][kafka][topic] == "orders"`. */
 function findLogstashConditionTopics(text: string): readonly NameOccurrence[] {
   return [
     ...text.matchAll(/^[ \t}]*(?:else )?if \[@metadata\]\[kafka\]\[topic\] ?[=!]= ?["']([\w.-]+)/gm),
@@ -56,7 +57,7 @@ export function findInEnvironment(source: RecogniserInput): RecogniserResult {
   return findInConfig(source, parseEnvironmentTree);
 }
 
-/** Documents are XML, too: only what stands beside a value says that it is Kafka's. */
+/** An XML file may be a document, so only the keys near a value count as evidence for Kafka. */
 export function findInXml({ text, topicProperties }: RecogniserInput): RecogniserResult {
   return {
     names: mentionsKafka(text)
@@ -65,17 +66,20 @@ export function findInXml({ text, topicProperties }: RecogniserInput): Recognise
   };
 }
 
-/** Texts for people, which speak of everything and name nothing. */
+/** Translation files, which can mention anything but declare no topics. */
 const translationFile =
   /(?:^|\/)(?:messages|labels|strings|i18n)[\w-]*\.(?:properties|json|ya?ml)$|(?:^|\/)(?:i18n|locales?|lang|translations)\//i;
 
-/** What may be a topic's: a key, a channel, a tool's word, an address. */
+/** Words that can introduce a topic, such as keys, channels, tool names and URIs. */
 const topicKeywords = /topic|dl[qt]|dead.?letter|bindings|channels|kcat|\brpk\b|\bkaf\b|\bkafka:[\w.-]/i;
-/** What has names in it without a word for Kafka: tools, and keys that only Kafka's users have. */
+/** Tools and keys that indicate Kafka even if the file does not mention it. */
 const impliedKafkaKeywords =
   /partitions|connector\.class|bindings|messaging|storage\.topic|projects|provisioning|EventSourceMapping|\bmsk\b|\brpk\b|\bkaf\b/i;
 
-/** Most files that speak of topics mean others: a look at their words is much cheaper than a tree. */
+/**
+ * Finds the names in a configuration file. It checks keywords before parsing, because most files that mention
+ * topics are not about Kafka.
+ */
 function findInConfig(
   source: RecogniserInput,
   parse: (text: string) => ConfigNode | readonly ConfigNode[],
@@ -97,7 +101,9 @@ function findInConfig(
   return { names: isOwnConfiguration(path) ? names : names.map(withoutRole) };
 }
 
-/** `kafka.properties`, `application-kafka.yml`, `kafka-topics.json`. Not `kafka-course.json`. */
+/**
+ * Matches `kafka.properties`, `application-kafka.yml` and `kafka-topics.json`, but not `kafka-course.json`.
+ */
 const kafkaFile =
   /(?:^|\/)(?:(?:application|appsettings|config|values|\.env)[._-])?kafka(?:[._-]?(?:topics?|config|settings|consumer|producer))?(?:\.\w+)?$/i;
 const springFile = /(?:^|\/)application[\w.-]*$/;
@@ -119,7 +125,8 @@ function findNamesInTree(
 }
 
 /**
- * Files within a file: the entries of a ConfigMap, the configuration that a chart or a variable passes on.
+ * Finds the names in embedded files, such as the entries of a ConfigMap or the configuration in a Helm value
+ * or variable.
  */
 function findNamesInEmbeddedFiles(
   node: ConfigNode,
@@ -134,7 +141,10 @@ function findNamesInEmbeddedFiles(
   return isProseKey(key) ? [] : mapToSource(node, findNamesInEmbeddedFile(key, node.value, topicProperties));
 }
 
-/** The names in a text that another file holds, by what it is called there, or else by what it looks like. */
+/**
+ * Finds the names in one embedded file. The format is chosen by the file name, or else guessed from the
+ * content.
+ */
 export function findNamesInEmbeddedFile(
   path: string,
   text: string,
@@ -155,7 +165,7 @@ function getFinder(name: string): ((source: RecogniserInput) => RecogniserResult
   return /\.env$/.test(name) ? findInEnvironment : undefined;
 }
 
-/** What a text without a file's name is written in, if all of its lines agree. */
+/** Guesses the format of a text without a file name. All of its lines must fit that format. */
 function guessFormat(text: string): 'env' | 'json' | 'properties' | 'yaml' | undefined {
   if (/^\s*\{\s*"/.test(text)) return 'json';
   const lines = text.split(/\r?\n/).filter((line) => !/^\s*(?:#|$)/.test(line));

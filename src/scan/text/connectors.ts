@@ -1,6 +1,6 @@
 /**
- * Kafka Connect: a connector's `topics` are Kafka's, whatever system it connects and whether or not a word
- * says Kafka. What belongs to that system says so in the key: `mqtt.topics`.
+ * Finds topics in Kafka Connect configurations. A connector's `topics` are always Kafka topics, even if Kafka
+ * is not mentioned. Settings of the connected system have that system in their key, as in `mqtt.topics`.
  */
 import type { NameOccurrence } from '../recogniser.ts';
 import { mentionsOtherBroker } from './brokers.ts';
@@ -15,13 +15,13 @@ import {
 import { toOccurrence } from './names.ts';
 import { findNamesInScalar, mapToSource } from './writtenText.ts';
 
-/** The names in connectors anywhere below the node. */
+/** Returns the names in all connectors below the node. */
 export function findConnectorTopics(node: ConfigNode): readonly NameOccurrence[] {
   if (node.kind === 'text') return [];
   if (node.kind === 'list') return node.items.flatMap(findConnectorTopics);
   if (getEntry(node, 'connector.class') !== undefined) return findNamesInConnector(node);
   const config = getEntry(node, 'config') ?? getEntry(node, 'configs');
-  // As resources of an operator have it, the class stands beside the rest.
+  // In an operator's custom resource, `class` is next to `config` and not inside it.
   const isResource = /Connector$|^FileStreamS|Source$|Sink$/.test(getText(node, 'class')?.value ?? '');
   return [
     ...(isResource && config?.kind === 'map' ? findNamesInConnector(config) : []),
@@ -31,10 +31,7 @@ export function findConnectorTopics(node: ConfigNode): readonly NameOccurrence[]
   ];
 }
 
-/**
- * A pair of strings in JSON, with or without escaped quotes, in SQL, in Terraform or in a hash table of
- * PowerShell.
- */
+/** A pair of quoted strings in JSON, SQL, Terraform or a PowerShell hash table. The quotes may be escaped. */
 const quotedPair = /(["'])([\w.-]{1,200})\\?\1\s{0,80}[:=]\s{0,80}\\?(["'])((?:(?!\\?\3)[^\n]){0,4000})/g;
 
 /**
@@ -64,7 +61,7 @@ function findNamesInConnector({ entries }: ConfigMap): readonly NameOccurrence[]
   const isSink = /Sink/.test(texts.get('connector.class')?.value ?? '');
   return entries.flatMap(({ key, value }) => {
     if (topicMap.test(key)) return findMatchedNames(value, /(?:^|,)\s{0,80}([\w.-]+)(?=\s*[:#=])/g);
-    // Lenses' query language: a sink selects from a topic, and a source inserts into one.
+    // In Lenses' query language, a sink selects from a topic and a source inserts into one.
     if (key.endsWith('.kcql'))
       return findMatchedNames(
         value,
@@ -83,7 +80,7 @@ function findMatchedNames(text: ConfigNode, pattern: RegExp): readonly NameOccur
   return mapToSource(text, names);
 }
 
-/** Settings of the systems that are connected, where the system's name is no broker's. */
+/** The key prefixes of connected systems that `mentionsOtherBroker` does not recognise. */
 const externalSystemKey = /^(?:camel|connect|cps|ems|gcp|sol|wmq)\./;
 
 function isTopicSetting(key: string, texts: ReadonlyMap<string, ConfigText>): boolean {

@@ -8,15 +8,18 @@ const rolesByKey: readonly (readonly [path: RegExp, role: TopicRole])[] = [
   [/^spring\.cloud\.stream\.kafka\..*dlq-?name$/i, 'writes'],
 ];
 
-/** @param isReadByProgram a program uses the key itself, and so may pass the default topic to a listener */
+/**
+ * @param isReadByProgram true if a program uses the key itself, and so may pass the default topic to a
+ * listener
+ */
 export function getSettingRole(path: string, isReadByProgram: boolean): TopicRole | undefined {
   if (/^spring\.kafka\.template\.default-?topic$/i.test(path)) return isReadByProgram ? undefined : 'writes';
   return rolesByKey.find(([pattern]) => pattern.test(path))?.[1];
 }
 
 /**
- * Returns true for a file that configures the service in whose folder it is. Deployment files and the files
- * of a configuration server configure other services, so a direction in them would draw a wrong arrow.
+ * Returns true for a file that configures the service that contains it. Deployment files and the files of a
+ * configuration server configure other services, so their roles would be attributed to the wrong service.
  */
 export function isOwnConfiguration(path: string): boolean {
   return (

@@ -1,6 +1,6 @@
 /**
- * Markdown and the like: names in fenced blocks and in commands between backticks, as hints. Prose names
- * nothing.
+ * Finds topic names in the code blocks and inline commands of Markdown and similar files. They are reported
+ * as mentions, and prose is ignored.
  */
 import type { CodeExample, NameOccurrence, RecogniserInput, RecogniserResult } from '../recogniser.ts';
 import {
@@ -38,12 +38,12 @@ const languages: readonly (readonly [language: RegExp, find: NameFinder])[] = [
   [/^(?:hcl|tf|terraform)$/i, (text) => findInTerraform(toInput(text)).names],
 ];
 
-/** The lookahead takes all marks or none: a long row of them is not tried at each of its lengths. */
+/** The lookahead matches the fence atomically, so a long run of backticks causes no backtracking. */
 const fence =
   /^[ \t>]*(?=(`{3,}|~{3,}))\1[ \t]*\{?\.?([\w-]*)[^\n]*\n([\s\S]*?)(?:^[ \t>]*\1[ \t]*$|(?![\s\S]))/gm;
 const sourceBlock = /^\[source,[ \t]*([\w-]+)[^\]\n]*\]\n(-{4,})\n([\s\S]*?)(?:\n\2[ \t]*$|(?![\s\S]))/gm;
 
-/** Programs, by the names that their languages go by. */
+/** The file extension for each language tag of a code block. */
 const extensionsByLanguage: Readonly<Record<string, string>> = {
   java: 'java',
   kotlin: 'kt',
@@ -103,7 +103,7 @@ function findNamesInBlock({ language, body, start }: CodeBlock): readonly NameOc
   return (find?.(body) ?? []).map((name) => shiftOccurrence(name, start));
 }
 
-/** `kcat -t orders` in a sentence. */
+/** Finds the names in inline code such as `kcat -t orders`. */
 function findNamesInInlineCode(text: string): readonly NameOccurrence[] {
   return [...text.matchAll(/(?<!`)`([^`\n]+)`(?!`)/g)].flatMap((match) =>
     mentionsKafkaTool(match[1] ?? '')

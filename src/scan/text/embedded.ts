@@ -1,6 +1,6 @@
 /**
- * What a text of a configuration may hold: a script, or a file of its own. Offsets are brought back to the
- * source.
+ * Finds topic names in the scripts and commands that configuration values contain, and maps their offsets
+ * back to the source.
  */
 import type { NameOccurrence } from '../recogniser.ts';
 import { findApplicationTopics, findOptionTopics } from './applicationCommands.ts';
@@ -16,8 +16,9 @@ const scriptKeys =
   /^(?:command|args|entrypoint|run|script|before_script|after_script|commands|shell|cmds?|commandLineArgs|test|exec|raw)$/i;
 
 /**
- * Returns the names in scripts anywhere below the node.
- * @param aboutKafka the file is about Kafka, so an option `--topic` of any program takes a Kafka topic
+ * Returns the names in all scripts below the node.
+ * @param aboutKafka true if the file is about Kafka, so that the `--topic` option of any program takes a
+ * Kafka topic
  */
 export function findEmbeddedScriptTopics(
   node: ConfigNode,
@@ -49,12 +50,15 @@ export function findEmbeddedScriptTopics(
   ];
 }
 
-/** Commands, and variables set for one: `KAFKA_TOPIC=orders node index.js`. */
+/**
+ * Finds the names in commands, SQL, connectors and variable assignments such as
+ * `KAFKA_TOPIC=orders node index.js`.
+ */
 function findNamesInString(text: string, isKafkaScript: boolean): readonly NameOccurrence[] {
   const options = text.includes('=') ? findSettingOptionTopics(text) : [];
   const statements = /\bCREATE\s/i.test(text) ? findSqlTopics(text) : [];
   const commands = mentionsKafkaTool(text) ? findShellTopics(text) : [];
-  // The arguments of an image's entry point have no program before them.
+  // The arguments for an image's entry point have no program name, so add a placeholder.
   const program = text.startsWith('-') ? 'run ' : '';
   const applications = isKafkaScript ? findApplicationTopics(program + text, undefined, -program.length) : [];
   return [
@@ -67,7 +71,7 @@ function findNamesInString(text: string, isKafkaScript: boolean): readonly NameO
   ];
 }
 
-/** `entrypoint: rpk` beside `command: topic create orders`. */
+/** Handles a command that is split across two keys: `entrypoint: rpk` and `command: topic create orders`. */
 function findEntrypointTopics(node: ConfigNode & { kind: 'map' }): readonly NameOccurrence[] {
   const findValue = (key: RegExp) => node.entries.find((entry) => key.test(entry.key))?.value;
   const entrypoint = findValue(/^entrypoint$/);

@@ -1,6 +1,6 @@
 /**
- * Topics in variables of the environment: `KAFKA_TOPIC`, `ORDERS_TOPIC`, `KAFKA_CREATE_TOPICS`, wherever
- * these are set.
+ * Finds topics in environment variables such as `KAFKA_TOPIC`, `ORDERS_TOPIC` and `KAFKA_CREATE_TOPICS`,
+ * wherever they are set.
  */
 import type { NameOccurrence } from '../recogniser.ts';
 import { hasBrokerAddress, mentionsKafka, mentionsOtherBroker, usesOtherBroker } from './brokers.ts';
@@ -42,12 +42,13 @@ export function isCommandOrFile(value: string): boolean {
   );
 }
 
-/** Words before TOPIC that make the variable a switch or a part of a name. */
+/** Words before TOPIC that show that the variable is a switch or only part of a name. */
 const nonTopicPrefix = /(?:^|_)(?:CREATE|DELETE|ENABLE|PREFIX|SUFFIX|PATTERN|REGEX|PARTITIONS?|MODEL)(?:_|$)/;
 
 /**
- * Returns the names that a variable holds. Its key may be in any spelling: `Kafka__ReadTopic`, `kafka.topic`.
- * @param isKafka the variables or the file around it are about Kafka
+ * Returns the names in the value of a variable. The key may have any spelling: `Kafka__ReadTopic`,
+ * `kafka.topic`.
+ * @param isKafka true if the surrounding variables or the file are about Kafka
  */
 export function findNamesInVariable(
   rawKey: string,
@@ -63,7 +64,7 @@ export function findNamesInVariable(
   if (!isKafkaVariable || isCommandOrFile(piece.value)) return [];
   if (/^SPRING_CLOUD_STREAM_BINDINGS_.+_DESTINATION$/.test(key)) return parseNames(piece);
   if (isDeadLetterKey(/(?:^|_)KAFKA_(.*)/.exec(key)?.[1] ?? '', piece.value)) return parseNames(piece);
-  // `name:partitions:replicas:cleanup`, as the Docker images take them.
+  // Docker images use the format `name:partitions:replicas:cleanup`.
   if (/(?:^|_)CREATE_TOPICS?$|_TOPICS_CREATE$/.test(key)) {
     return parseNames(piece).length === 1
       ? parseNames(piece)
@@ -76,7 +77,7 @@ export function findNamesInVariable(
     /^(?:(.*)_)?(?:DEFAULT)?TOPIC(?:S|NAMES?)?\d*(?:_(.*))?$/.exec(key) ?? [];
   if (matchedText === undefined || isTuningSetting(suffix, piece.value)) return [];
   const nonTopicWord = nonTopicPrefix.exec(prefix)?.[0];
-  // In `CREATE_ORDER_TOPIC=create-order` the verb belongs to the subject of the topic.
+  // In `CREATE_ORDER_TOPIC=create-order`, the verb is part of the topic's name.
   const isSubject =
     /CREATE|DELETE|MODEL/.test(nonTopicWord ?? '') &&
     repeatsKey(nonTopicWord ?? '', piece.value) &&
@@ -85,9 +86,9 @@ export function findNamesInVariable(
 }
 
 /**
- * Variables that a script sets, for itself or for what it starts: `export KAFKA_TOPIC=orders`,
- * `${KAFKA_TOPIC:-orders}`. Scripts also keep state in variables such as `TOPIC_STATUS`, so one that is not
- * exported needs a key or value that fits.
+ * Finds the topics in a script's variables: `export KAFKA_TOPIC=orders`, `${KAFKA_TOPIC:-orders}`. Scripts
+ * also keep state in variables such as `TOPIC_STATUS`, so a variable that is not exported needs a topic-like
+ * key or value.
  */
 export function findAssignedTopics(text: string, isKafka: boolean): readonly NameOccurrence[] {
   if (!/[=$]/.test(text)) return [];
@@ -112,7 +113,7 @@ export function findAssignedTopics(text: string, isKafka: boolean): readonly Nam
 }
 
 /**
- * Settings that a program is started with: `--kafka.producer.topic=orders`, `-Dkafka.topic=orders`,
+ * Finds the topics in settings on a command line: `--kafka.producer.topic=orders`, `-Dkafka.topic=orders`,
  * `--set kafka.topic=orders`.
  */
 export function findSettingOptionTopics(text: string): readonly NameOccurrence[] {
@@ -125,8 +126,9 @@ export function findSettingOptionTopics(text: string): readonly NameOccurrence[]
 }
 
 /**
- * `env: [{name: KAFKA_TOPIC, value: orders}]` and `environment: ["KAFKA_TOPIC=orders"]`, at any depth.
- * @param topicKeys variables that a program of the folder has for topics
+ * Finds the topics in `env: [{name: KAFKA_TOPIC, value: orders}]` and `environment: ["KAFKA_TOPIC=orders"]`,
+ * at any depth.
+ * @param topicKeys the keys that programs in the folder use as topics
  */
 export function findEnvironmentListTopics(
   node: ConfigNode,
@@ -152,7 +154,7 @@ export function findEnvironmentListTopics(
 interface VariableAssignment {
   readonly key: string;
   readonly text: ConfigText;
-  /** Where the value begins in the text. */
+  /** The offset of the variable's value in `text`. */
   readonly valueOffset: number;
 }
 

@@ -1,8 +1,8 @@
-/** Here-documents of a shell script: `<<EOF` and all lines down to `EOF`. */
+/** Finds the here-documents of a shell script, from `<<EOF` to the line `EOF`. */
 import type { TextSpan } from './names.ts';
 
 export interface HereDocument extends TextSpan {
-  /** The line that opens it. */
+  /** The line that opens the document. */
   readonly opening: string;
 }
 
@@ -10,8 +10,8 @@ const opening = /<<-?[ \t]*(["']?)(\w+)\1/g;
 
 export function findHereDocuments(text: string): readonly HereDocument[] {
   const lines = splitLines(text);
-  // Tells at once that a document never ends: `1 << n` looks like the beginning of one, and may stand in
-  // every line.
+  // This map shows in constant time that a delimiter never follows. `1 << n` looks like an opening, and may
+  // be on every line.
   const lastLineIndex = new Map(lines.map(({ value }, index) => [value.trim(), index]));
   const documents: HereDocument[] = [];
   for (let index = 0; index < lines.length; index += 1) {
@@ -27,7 +27,10 @@ export function findHereDocuments(text: string): readonly HereDocument[] {
   return documents;
 }
 
-/** The script without what it only shows, such as how it is called: `cat <<EOF` by itself. Offsets stay. */
+/**
+ * Replaces text that the script only prints with a plain `cat <<EOF`, such as its usage, with spaces. Offsets
+ * do not change.
+ */
 export function blankPrintedText(text: string): string {
   let result = '';
   let offset = 0;

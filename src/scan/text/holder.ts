@@ -1,24 +1,22 @@
 /**
- * What a map of a configuration says of the broker that its values belong to. Gathered once for a map: in a
- * flat file thousands of keys ask the same one.
+ * Determines which broker the values of a configuration map belong to. This is computed once per map, because
+ * a flat file can have thousands of keys in one map.
  */
 import { hasBrokerAddress, isAboutKafka, mentionsKafka, mentionsOtherBroker } from './brokers.ts';
 import type { ConfigEntry, ConfigMap } from './configTree.ts';
 
 export interface ConfigMapInfo {
-  /** The broker that `type`, `connector` or the like names. */
+  /** The broker that a key such as `type` or `connector` selects. */
   readonly broker: 'kafka' | 'other' | undefined;
-  /** Its keys or a broker address in it indicate Kafka, and no other broker. */
+  /** True if the keys or a broker address indicate Kafka and no other broker. */
   readonly isAboutKafka: boolean;
-  /** It is a connector of Kafka Connect: see `connectors.ts`. */
+  /** True for a Kafka Connect connector. See `connectors.ts`. */
   readonly isConnector: boolean;
-  /** It runs something: a service of Compose, a job of a pipeline. */
+  /** True for a map that runs something, such as a Compose service or a pipeline job. */
   readonly isWorkload: boolean;
 }
 
-/**
- * `above` is the map around it where this one only completes what that says: the `Properties` of a resource.
- */
+/** `outer` describes the enclosing map if this map only extends it, like the `Properties` of a resource. */
 export function describeConfigMap({ entries }: ConfigMap, outer?: ConfigMapInfo): ConfigMapInfo {
   const labels = entries.map(keyAndAddress).join('\n');
   return {
@@ -37,10 +35,10 @@ const workloadKey =
   /^(?:image|build|extends|command|entrypoint|container_name|runs-on|uses|stage|script|steps)$/;
 
 const brokerTypeKey = /^(?:type|connector|binder|driver|provider|transport|kind|class|uri)$/i;
-/** What only triggers for Kafka have topics in. */
+/** In this resource type, only Kafka triggers have topics. */
 const lambdaTrigger = /^AWS::Lambda::EventSourceMapping$/;
 
-/** A plugin goes by its name alone where it says what it connects to; else a name may be anything. */
+/** In a map with one of these keys, `name` identifies a plugin. Elsewhere a name can be anything. */
 const connectionKey = /^(?:brokers?|bootstrap[._-]servers|match)$/i;
 
 function detectBroker(entries: ConfigMap['entries']): ConfigMapInfo['broker'] {

@@ -1,6 +1,6 @@
 /**
- * Request files of the HTTP clients in VS Code and IntelliJ: connector definitions, and calls of the REST
- * proxy.
+ * Finds topics in the request files of the VS Code and IntelliJ HTTP clients, which may define connectors or
+ * call the REST proxy.
  */
 import type { NameOccurrence, RecogniserInput, RecogniserResult } from '../recogniser.ts';
 import { findNamesInEmbeddedFile } from './configuration.ts';

@@ -1,4 +1,4 @@
-/** JSON, with comments and all, as a configuration tree. */
+/** Parses JSON, which may have comments, into a configuration tree. */
 import { type Node, parseTree } from 'jsonc-parser';
 import type { ConfigNode } from './configTree.ts';
 import { decodeScalar } from './writtenText.ts';
@@ -6,7 +6,7 @@ import { decodeScalar } from './writtenText.ts';
 const maxDepth = 100;
 
 export function parseJsonTree(text: string): ConfigNode | undefined {
-  // No JSON has such comments, but files that a script strips of them do.
+  // JSON has no `#` comments, but some files are preprocessed by a script that removes them.
   const source = text.replace(/^[ \t]*#.*/gm, (line) => ' '.repeat(line.length));
   const root = parseTree(source, [], { allowTrailingComma: true });
   return root === undefined ? undefined : convertNode(root, source, 0);

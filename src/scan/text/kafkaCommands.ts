@@ -1,4 +1,4 @@
-/** Which words of a command are topics: Kafka's own scripts, kcat, rpk, kaf, kafkactl, Confluent's CLI. */
+/** Finds the topic arguments of Kafka's own scripts, kcat, rpk, kaf, kafkactl and the Confluent CLI. */
 import type { NameOccurrence } from '../recogniser.ts';
 import { parseNames } from './names.ts';
 import { findFunctionTopicArguments, parseCommandSubstitutions } from './shellFunctions.ts';
@@ -70,7 +70,10 @@ const tools: readonly Tool[] = [
   { program: /^kaskade$|^plumber$|^zoe$/, topics: (words) => findOptionValues(words, /^--topics?$/) },
 ];
 
-/** The names in a script that begins at `start`; `known` are variables that it has from elsewhere. */
+/**
+ * Returns the names in a script that starts at the offset `start`. `outerVariables` are defined outside the
+ * script.
+ */
 export function findShellTopics(
   text: string,
   outerVariables?: ShellVariables,
@@ -89,14 +92,14 @@ export function findShellTopics(
   ];
 }
 
-/** The names in one command, also where another program runs it: `docker exec …`. */
+/** Returns the names in one command, even if another program runs it, as in `docker exec …`. */
 export function findCommandTopics(
   command: ShellCommand,
   variables?: ShellVariables,
   depth = 0,
 ): readonly NameOccurrence[] {
   if (!executesTool(command)) return [];
-  // A command may be handed to another shell in quotes.
+  // A quoted argument may be a script for another shell.
   const scripts =
     depth > 3
       ? []
@@ -114,22 +117,19 @@ function withoutEscapedQuotes(script: string): string {
   return script.replace(/(?<=\s)\\"([^"\\]*)\\"/g, ' "$1" ');
 }
 
-/** Words of a shell's own before a command. */
+/** Shell keywords and prefixes that can precede a command. */
 const keyword = /^(?:if|then|else|elif|do|while|until|time|[!{([@&-]+)$/;
 /**
- * Programs that run others, by one word without any mark in it; any other such word begins a sentence or is
- * for searching.
+ * Programs that run other programs. Any other first word of only letters starts a sentence or is a search
+ * command.
  */
 const launcher =
   /^(?:sudo|doas|su|gosu|env|exec|eval|command|nohup|nice|timeout|watch|xargs|retry|run|call|start|cmd|kafka|bash|sh|zsh|ksh|ash|dash|ssh|docker|podman|nerdctl|kubectl|oc|k|minikube|vagrant|gcloud|aws|heroku|fly|npx|curl)$/;
-/** Functions that say something: `log_info "kafka-topics is missing"`. */
+/** Functions that print a message: `log_info "kafka-topics is missing"`. */
 const messageFunction =
   /(?:^|[_-])(?:echo|print\w*|log|logger|info|warn\w*|err\w*|msg|say|usage|help|title|status)(?:$|[_-])/i;
 
-/**
- * Whether a command runs what it names, and does not speak of it: `echo "use kcat -t orders"`,
- * `apt-get install kcat`.
- */
+/** Returns false if a command only mentions a tool: `echo "use kcat -t orders"`, `apt-get install kcat`. */
 function executesTool(command: ShellCommand): boolean {
   const first = command.find((words) => !keyword.test(words[0]?.text ?? ''));
   return (first ?? []).some((word) => {
@@ -146,7 +146,7 @@ export function isMessageFunction(name: string): boolean {
 
 const installer = /^(?:apt-get|Write-\w+)$/;
 
-/** The words of a command that are topics. */
+/** Returns the words of a command that are topics. */
 function findTopicArguments(words: ShellCommand): readonly WordValues[] {
   // The program may be a variable that holds the start of a command: `$KAFKA_TOPICS --create`.
   const program = words.findIndex(([word]) => !keyword.test(word?.text ?? ''));
@@ -156,12 +156,12 @@ function findTopicArguments(words: ShellCommand): readonly WordValues[] {
       : [values],
   );
   const toolIndex = command.findIndex((words) => words.some((word) => findTool(word) !== undefined));
-  // `$(RPK)` may stand for a whole command that ends with the tool.
+  // `$(RPK)` may expand to a whole command that ends with the tool.
   const tool = command[toolIndex]?.map(findTool).find((candidate) => candidate !== undefined);
   return tool === undefined ? [] : tool.topics(command.slice(toolIndex + 1));
 }
 
-/** Cheap: without it no command in the text is one of Kafka's. */
+/** A cheap prefilter. If it returns false, the text contains no Kafka command. */
 export function mentionsKafkaTool(text: string): boolean {
   return /kafka-[a-z-]+|\bkcat\b|kafkacat|\brpk\b|\bkaf\b|kafkactl|\bconfluent\b|vnd\.kafka|\/v3\/clusters\/|\baws kafka\b/.test(
     text,
@@ -173,14 +173,14 @@ function findTool(word: ShellWord | undefined): Tool | undefined {
   return tools.find((tool) => tool.program.test(program));
 }
 
-/** `orders`, `orders:0,1` and lists of them. */
+/** Parses `orders`, `orders:0,1` and lists of them. */
 export function findNamesInWord(word: ShellWord): readonly NameOccurrence[] {
   if (word.isUnknown) return [];
   const withoutPartitions = word.text.replace(/:[\d,-]*$/, '');
   return parseNames({ value: withoutPartitions, start: word.start });
 }
 
-/** `--topic orders` and `--topic=orders`. */
+/** Returns the values of an option, as in `--topic orders` and `--topic=orders`. */
 export function findOptionValues(words: ShellCommand, option: Pick<RegExp, 'test'>): readonly WordValues[] {
   return words.flatMap(([word], index) => {
     const text = word?.text ?? '';
@@ -199,7 +199,7 @@ export function findOptionValues(words: ShellCommand, option: Pick<RegExp, 'test
   });
 }
 
-/** What follows these words in this order, without options and their values. */
+/** Returns the positional arguments after a sequence of subcommands, without options and their values. */
 function findArgumentsAfter(words: ShellCommand, ...path: readonly RegExp[]): readonly WordValues[] {
   let position = 0;
   for (const step of path) {
@@ -211,7 +211,7 @@ function findArgumentsAfter(words: ShellCommand, ...path: readonly RegExp[]): re
   for (let index = position; index < words.length; index += 1) {
     const text = words[index]?.[0]?.text ?? '';
     if (/^[<>]/.test(text)) break;
-    // An option takes the next word unless it brings its value along, or is a switch.
+    // An option consumes the next word, unless it has an inline value or is a switch.
     if (text.startsWith('-'))
       index +=
         text.includes('=') || /^--?(?:if-not-exists|f|v|q|d|D|regex|quiet|help|verbose)$/.test(text) ? 0 : 1;
@@ -221,7 +221,8 @@ function findArgumentsAfter(words: ShellCommand, ...path: readonly RegExp[]): re
 }
 
 /**
- * Confluent's REST proxy: `/topics/orders` with its own content type, `/v3/clusters/…/topics/orders/records`.
+ * Finds the topics in URLs of Confluent's REST proxy: `/topics/orders` with its content type, or
+ * `/v3/clusters/…/topics/orders/records`.
  */
 function findRestProxyTopics(words: ShellCommand): readonly WordValues[] {
   const isRest = words.some(([word]) => /application\/vnd\.kafka|\/v3\/clusters\//.test(word?.text ?? ''));
@@ -235,7 +236,7 @@ function findRestProxyTopics(words: ShellCommand): readonly WordValues[] {
       });
 }
 
-/** `-t orders`, `-torders`, `-G group orders payments`. */
+/** Finds the topics in `-t orders`, `-torders` and `-G group orders payments`. */
 function findKcatTopics(words: ShellCommand): readonly WordValues[] {
   return words.flatMap(([word], index) => {
     const text = word?.text ?? '';

@@ -1,4 +1,7 @@
-/** The topics of a `.kafka` file; one with a template in it is known only when it runs. */
+/**
+ * Finds the topics of a `.kafka` file. A name with a template is skipped, because it is known only at run
+ * time.
+ */
 import { parseKafkaFile } from '../../kafkaFile/parse.ts';
 import type { RecogniserInput, RecogniserResult } from '../recogniser.ts';
 

@@ -1,13 +1,10 @@
-/**
- * Kubernetes resources that are topics, or that name some: the operators of Strimzi, Confluent, Redpanda,
- * Aiven.
- */
+/** Finds topics in the Kubernetes resources of the Strimzi, Confluent, Redpanda and Aiven operators. */
 import type { NameOccurrence } from '../recogniser.ts';
 import { mentionsKafka } from './brokers.ts';
 import { type ConfigNode, getEntry, getText } from './configTree.ts';
 import { toOccurrence } from './names.ts';
 
-/** The name of a topic resource: what its spec says, else what the resource is called. */
+/** Returns the topic name from the resource's spec, or else the name of the resource. */
 export function findKubernetesTopics(tree: ConfigNode): readonly NameOccurrence[] {
   const kind = getText(tree, 'kind')?.value ?? '';
   const group = getText(tree, 'apiVersion')?.value ?? '';
@@ -31,7 +28,7 @@ export function findKubernetesTopics(tree: ConfigNode): readonly NameOccurrence[
   );
 }
 
-/** Dapr's brokers are components of other files: only what this one is called may say which. */
+/** Dapr defines its brokers in other files, so only the name of the pub/sub component can indicate Kafka. */
 function findDaprSubscriptionTopic(spec: ConfigNode | undefined): readonly NameOccurrence[] {
   const topic = getText(spec, 'topic');
   const isKafka = mentionsKafka(getText(spec, 'pubsubname')?.value ?? '');

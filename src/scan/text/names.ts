@@ -1,37 +1,35 @@
-/**
- * From a value in a topic's place to the names in it: placeholders give their defaults, lists several names.
- */
+/** Extracts topic names from a value. A placeholder yields its default, and a list yields several names. */
 import type { NameOccurrence } from '../recogniser.ts';
 
-/** A text and where it stands; its offsets are exact as long as it is written without escapes. */
+/** A string and its source offset. Offsets within it are exact only if the source has no escape sequences. */
 export interface TextSpan {
   readonly value: string;
   readonly start: number;
 }
 
-/** Where some tools look a variable up is said before its name: `${env:TOPIC:-orders}`. */
+/** The prefixes with which some tools select the source of a variable: `${env:TOPIC:-orders}`. */
 const variableSource = '(?:env|sys|ctx|opt|self|param|ssm|file|secret):';
 /**
- * `${TOPIC:orders}`, `${TOPIC:-orders}`, `${TOPIC-orders}`, `${env:TOPIC, 'orders'}`. What a template fills
- * in, only it knows.
+ * Matches `${TOPIC:orders}`, `${TOPIC:-orders}`, `${TOPIC-orders}` and `${env:TOPIC, 'orders'}`. A default
+ * that is itself a template is unknown.
  */
 const placeholder = new RegExp(
   `^\\$\\{(?:${variableSource})?(?!${variableSource})[\\w.\\-[\\]]+(?::(?!\\?)[-=]?|, *|(?<=\\{[A-Z][A-Z0-9_]*)-)([^{}]*)\\}$`,
 );
 
-/** The names in a value: one, or several with commas, semicolons or pipes between them. */
+/** Returns the names in a value. By default, they are separated by commas or semicolons. */
 export function parseNames(span: TextSpan, separator: RegExp = /[,;]/): readonly NameOccurrence[] {
   return splitSpan(withoutBrackets(withDefault(span)), separator).flatMap((item) =>
     toOccurrence(withDefault(item)),
   );
 }
 
-/** A text that is a name as it stands. */
+/** Returns the span as an occurrence, or none if it cannot be a name. */
 export function toOccurrence({ value, start }: TextSpan): readonly NameOccurrence[] {
   return isPlausibleName(value) ? [{ name: value, start, end: start + value.length }] : [];
 }
 
-/** Each place once, in the order of the text. */
+/** Keeps one occurrence per offset, in source order. */
 export function deduplicateNames(names: readonly NameOccurrence[]): readonly NameOccurrence[] {
   const byStart = new Map<number, NameOccurrence>();
   // An occurrence has one role. If a setting is both read and written, the map shows the publisher.
@@ -42,12 +40,12 @@ export function deduplicateNames(names: readonly NameOccurrence[]): readonly Nam
   return [...byStart.values()].sort((a, b) => a.start - b.start);
 }
 
-/** The occurrence in a text that begins so much further on. */
+/** Returns the occurrence with `offset` added to its range. */
 export function shiftOccurrence(name: NameOccurrence, offset: number): NameOccurrence {
   return { ...name, start: name.start + offset, end: name.end + offset };
 }
 
-/** The items of a JSON array in a variable: `["orders","payments"]`. */
+/** Removes the brackets of a JSON array in a variable: `["orders","payments"]`. */
 function withoutBrackets(span: TextSpan): TextSpan {
   const { value, start } = span;
   return /^\[\s*["']/.test(value) && value.endsWith(']')
@@ -86,15 +84,15 @@ export function splitSpan(span: TextSpan, separator: RegExp): readonly TextSpan[
   return spans.map(trim);
 }
 
-/** Without the blanks and quotes around it. */
+/** Removes the surrounding whitespace and quotes. */
 function trim({ value, start }: TextSpan): TextSpan {
   const rest = value.replace(/^[\s"']+/, '');
   return { value: rest.replace(/(?<![\s"'])[\s"']+$/, ''), start: start + value.length - rest.length };
 }
 
 /**
- * What may be meant as a name, even if Kafka refuses it: no number, switch, path, address, pattern, sentence
- * or word for a name.
+ * Returns true if the value may be intended as a name, even if Kafka would reject it. Numbers, booleans,
+ * paths, addresses, patterns, sentences and dummy names are excluded.
  */
 export function isPlausibleName(value: string): boolean {
   return (

@@ -1,5 +1,5 @@
 /**
- * Jupyter notebooks: the code cells are one Python program, whose names are hints like those of any example.
+ * Converts the code cells of a Jupyter notebook to one Python example. Its names are reported as mentions.
  */
 import { findNodeAtLocation, parseTree } from 'jsonc-parser';
 import type { RecogniserInput, RecogniserResult } from '../recogniser.ts';
@@ -20,13 +20,15 @@ export function findInNotebook({ text }: RecogniserInput): RecogniserResult {
 }
 
 /**
- * The end of a line, with Python's backslash before it and JSON's comma after it; a literal on one line; any
- * other escape.
+ * Matches a line end (with Python's backslash before it and JSON's comma after it), a single-line literal, or
+ * any other escape sequence.
  */
 const escapeSequence =
   /((?:\\\\)?(?:\\r)?\\n(?:",\s*")?)|[bfru]{0,2}(?:\\"){3}|([bfru]{0,2}\\"(?:[^\\"]|\\\\(?:\\.|[^\\"]))*\\")|\\./g;
 
-/** Lines of JSON as Python of the same length, in which a name stands where it stands in the file. */
+/**
+ * Converts JSON strings to Python code of the same length, so that each name keeps its offset in the file.
+ */
 function unescapeLines(lines: string): string {
   return lines.replace(escapeSequence, (raw: string, lineEnd?: string, literal?: string) => {
     if (lineEnd !== undefined) return (lineEnd.startsWith('\\\\') ? '\\\n' : '\n').padStart(raw.length);

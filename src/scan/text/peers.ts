@@ -1,6 +1,6 @@
 /**
- * What the keys beside one say of it where they are lines of their own, as in properties: `….connector`,
- * `….type`, `….pattern`.
+ * Indexes sibling keys such as `….connector`, `….type` and `….pattern`, which determine the meaning of a
+ * setting in flat formats like properties files.
  */
 import { mentionsKafka, mentionsOtherBroker } from './brokers.ts';
 import type { ConfigSetting } from './configTree.ts';
@@ -8,13 +8,13 @@ import { isNameKey, isTuningSetting } from './topicKeys.ts';
 
 type Broker = 'kafka' | 'other';
 
-/** A path of more keys than this is none that anybody has written. */
+/** Handwritten keys never have more parts than this. */
 const maxPathDepth = 64;
 
 export class SiblingKeys {
-  /** For all that is below a path. */
+  /** The broker of all settings below a path. */
   readonly #brokers = new Map<string, Broker>();
-  /** For the keys of a path alone. */
+  /** The broker of the direct children of a path. */
   readonly #types = new Map<string, Broker>();
   readonly #patterns = new Set<string>();
   readonly #described = new Set<string>();
@@ -30,7 +30,7 @@ export class SiblingKeys {
       const broker = detectBroker(text.value);
       if (/^(?:connector|binder)$/i.test(key) && broker !== undefined)
         this.#brokers.set(getParentPath(path), broker);
-      // A map that says its type itself is asked itself: others in its list have the same path.
+      // Skip a map that declares its own broker, because the other maps in its list have the same path.
       if (key === 'type' && broker !== undefined && parent?.broker === undefined) {
         this.#types.set(getParentPath(path), broker);
       }
@@ -49,7 +49,7 @@ export class SiblingKeys {
     return undefined;
   }
 
-  /** Whether the keys beside it tell how large a topic is, or what it is called. */
+  /** Returns true if a sibling key has the name or a setting of a topic. */
   isDescribed(path: string): boolean {
     return this.#described.size > 0 && this.#described.has(getParentPath(path.split('.')));
   }
@@ -64,7 +64,7 @@ function detectBroker(value: string): Broker | undefined {
   return mentionsKafka(value) ? 'kafka' : undefined;
 }
 
-/** Without the profile that Quarkus puts before a key: `%dev.kafka.topic`. */
+/** Returns the parent path without a Quarkus profile prefix, as in `%dev.kafka.topic`. */
 function getParentPath(path: readonly string[]): string {
   return path
     .slice(0, -1)

@@ -1,4 +1,4 @@
-/** `.properties`, `.env` and INI files as configuration trees: lines of `key=value`. */
+/** Parses the `key=value` lines of `.properties`, `.env` and INI files into configuration trees. */
 import { parseProperties } from '../../base/properties.ts';
 import type { ConfigEntry, ConfigMap, ConfigNode } from './configTree.ts';
 
@@ -11,7 +11,10 @@ export function parsePropertiesTree(text: string): ConfigMap {
   return { kind: 'map', entries };
 }
 
-/** INI values have no escapes. Line continuations become spaces, which keeps the positions. */
+/**
+ * Parses the lines of one section. INI values have no escapes. Line continuations become spaces, which
+ * preserves the offsets.
+ */
 function parseIniSection(text: string, start = 0): ConfigMap {
   const entries = parseProperties(text).map(({ key, keyStart, valueStart, valueEnd }): ConfigEntry => {
     const value = text
@@ -23,7 +26,10 @@ function parseIniSection(text: string, start = 0): ConfigMap {
   return { kind: 'map', entries };
 }
 
-/** The same below `[section]`; a word alone in a line that is indented is one more value of the key above. */
+/**
+ * Parses an INI file with `[section]` headers. A single word on an indented line is another value of the
+ * previous key.
+ */
 export function parseIniTree(text: string): ConfigMap {
   const source = text.replace(/\r?\n(?=[ \t]+[^\s=:;#[\]]+[ \t]*\r?$)/gm, (lineEnd) =>
     ','.padEnd(lineEnd.length),
@@ -38,7 +44,7 @@ export function parseIniTree(text: string): ConfigMap {
   return { kind: 'map', entries: [...top.entries, ...sections] };
 }
 
-/** `KEY=value`, `export KEY="value"`; a comment may follow what is not quoted. */
+/** Parses `KEY=value` and `export KEY="value"`. An unquoted value may be followed by a comment. */
 export function parseEnvironmentTree(text: string): ConfigNode {
   const entries: ConfigEntry[] = [];
   const line =

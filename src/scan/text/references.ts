@@ -1,4 +1,4 @@
-/** Placeholders that refer to another key of the same file: `destination: ${app.orders}`. */
+/** Resolves placeholders that refer to another key of the same file: `destination: ${app.orders}`. */
 import type { NameOccurrence, TopicRole } from '../recogniser.ts';
 import type { ConfigSetting, ConfigText } from './configTree.ts';
 import { findNamesInScalar } from './writtenText.ts';

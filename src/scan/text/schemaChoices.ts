@@ -1,4 +1,4 @@
-/** The topics that `.eddy/schemas.json` gives a schema or subject. Patterns are no names. */
+/** Finds the topics that `.eddy/schemas.json` assigns a schema or subject to. Patterns are skipped. */
 import type { RecogniserInput, RecogniserResult } from '../recogniser.ts';
 import { getEntry, getText } from './configTree.ts';
 import { parseJsonTree } from './jsonTree.ts';

@@ -1,7 +1,7 @@
 /**
- * Which values of a configuration are topics. A key that says `topic` counts only where something says Kafka:
- * the path, what stands beside it, or the whole file where no other broker is in it. Values that merely look
- * like names are never taken.
+ * Decides which configuration values are topics. A key with `topic` in it counts only with evidence for Kafka
+ * in its path, in its sibling keys, or in a file that uses no other broker. A value never counts only because
+ * it looks like a name.
  */
 import type { NameOccurrence } from '../recogniser.ts';
 import { hasBrokerAddress, mentionsKafka, mentionsOtherBroker, usesOtherBroker } from './brokers.ts';
@@ -32,7 +32,7 @@ import { findStructuredTopics } from './topicMaps.ts';
 import { TopicKeyIndex } from './topicProperties.ts';
 import { findNamesInScalar } from './writtenText.ts';
 
-/** Places that are Kafka's unless a binder or connector beside them is another's. */
+/** Keys that hold Kafka topics, unless a sibling key selects the binder or connector of another broker. */
 const knownTopicKeys: readonly RegExp[] = [
   /^mp\.messaging\.(?:incoming|outgoing|connector)\.[^.]+\.(?:topics?|dead-letter-queue\.topic|delayed-retry-topic\.topics)$/i,
   /^spring\.cloud\.stream\.bindings\..+\.destination$/i,
@@ -46,9 +46,12 @@ const knownTopicKeys: readonly RegExp[] = [
 ];
 
 export interface SettingsContext {
-  /** The tree may be a document that mentions Kafka, so only the keys near a value count as evidence. */
+  /**
+   * True if the tree may be a document that mentions Kafka. Only the keys near a value then count as
+   * evidence.
+   */
   readonly mayBeDocument?: boolean;
-  /** There is evidence for Kafka outside the tree, such as the name of the file. */
+  /** True if there is evidence for Kafka outside the tree, such as the file name. */
   readonly isKafkaFile?: boolean;
 }
 
@@ -67,8 +70,7 @@ export function findSettingTopics(
   const topicKeys = TopicKeyIndex.of(topicProperties);
   const words = flattenToText(tree);
   const hasOtherBroker = usesOtherBroker(words);
-  // A program passes one of these keys to Kafka, so the keys next to it that are called "topic" are Kafka's
-  // too.
+  // If a program passes a key to Kafka, its sibling keys with "topic" in their name hold Kafka topics too.
   const kafkaSections = new Set(
     settings.filter(({ path }) => topicKeys.has(path.join('.'))).map(({ path }) => getSection(path)),
   );
@@ -90,8 +92,8 @@ export function findSettingTopics(
       return findEnvironmentSettingTopics(setting, aboutKafka);
     if (bindings.isForOtherBroker(path)) return [];
     const isNearKafka = setting.path.length > 1 && kafkaSections.has(getSection(setting.path));
-    // Next to Redis or RabbitMQ, evidence from the whole file is enough only for a value that looks like a
-    // topic's name.
+    // If the file also uses Redis or RabbitMQ, file-wide evidence is enough only for a value that looks like
+    // a topic name.
     const isLikelyKafka =
       isKafkaConfig && (!isMixed || isCompound(setting.text.value) || repeatsKey(key, setting.text.value));
     if (
@@ -116,8 +118,8 @@ function getSection(path: readonly string[]): string {
 }
 
 /**
- * Whether keys, addresses or classes say Kafka. A course, a blog or a repository may well be called so, and
- * has topics, too.
+ * Returns true if keys, addresses or class names indicate Kafka. A mention is not enough, because a course,
+ * blog or repository about Kafka has "topics" too.
  */
 function configuresKafka(node: ConfigNode): boolean {
   if (node.kind === 'text')
@@ -158,7 +160,8 @@ function isTopicSetting(
   )
     return inKafka || aboutKafka;
   if (isTuningSetting(key, value) || setting.parent?.isWorkload === true) return false;
-  // `kafka.topics.order.created`: a group of topics, unless something else is said of `order`.
+  // In `kafka.topics.order.created`, `order` is a group of topics, unless its other keys describe a single
+  // topic.
   const isGroup =
     /^topics?$/i.test(keys.at(-3) ?? '') && !isTuningKey(parentKey) && !siblings.isDescribed(path);
   if (isGroup && !isTopicKey(parentKey))
@@ -172,17 +175,17 @@ function isTopicSetting(
   return isNamed || isTopLevelList || /^(?:names?|list|in|out|input|output|id)$/i.test(key);
 }
 
-/** Places in a file of Kafka's that speak of something else. */
+/** Sections of a Kafka configuration in which "topic" means something else. */
 const unrelatedSection = /^(?:labels|annotations|fields|tags|with|search|match\w*|rules)$/i;
 
-/** The nearest word for a broker on the way to the key, or beside it. */
+/** Returns the broker that the sibling keys or the nearest parent key indicate. */
 function findNearestBroker(
   parentKeys: readonly string[],
   { parent }: ConfigSetting,
 ): 'kafka' | 'other' | undefined {
   if (parent?.broker !== undefined) return parent.broker;
   for (const [index, key] of [...parentKeys.entries()].reverse()) {
-    // In `kafka.topics.fcm.name`, the word after "topics" is the subject of a topic.
+    // In `kafka.topics.fcm.name`, the word after "topics" identifies a topic and not a broker.
     const isSubject = isTopicKey(parentKeys[index - 1] ?? '') && !usesOtherBroker(key);
     if (mentionsOtherBroker(key) && !isSubject) return 'other';
     if (mentionsKafka(key)) return 'kafka';

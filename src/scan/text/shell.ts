@@ -1,4 +1,4 @@
-/** Scripts, Dockerfiles and Makefiles: the commands in them, and the variables that they set for others. */
+/** Finds topics in the commands and variables of scripts, Dockerfiles and Makefiles. */
 import type { NameOccurrence, RecogniserInput, RecogniserResult } from '../recogniser.ts';
 import { findApplicationTopics } from './applicationCommands.ts';
 import { isAboutKafka } from './brokers.ts';
@@ -27,7 +27,7 @@ export function findInShell({ path, text }: RecogniserInput): RecogniserResult {
   return { names: deduplicateNames(names) };
 }
 
-/** `RUN` and `CMD` are commands, the JSON form of one with brackets and commas; `ENV` sets variables. */
+/** Reads `RUN` and `CMD` as commands, in both shell and JSON form, and `ENV` as variable assignments. */
 export function findInDockerfile({ text }: RecogniserInput): RecogniserResult {
   const toSpaces = (part: string) => ' '.repeat(part.length);
   const commands = text
@@ -57,7 +57,10 @@ export function findInDockerfile({ text }: RecogniserInput): RecogniserResult {
   };
 }
 
-/** Make sets variables with `:=` and `?=`, and writes `$(NAME)`, and `$$name` for the shell's. */
+/**
+ * Reads a Makefile. Make assigns with `:=` and `?=`, and writes `$(NAME)` for its own variables and `$$name`
+ * for shell variables.
+ */
 export function findInMakefile({ text }: RecogniserInput): RecogniserResult {
   const variables = new ShellVariables();
   for (const { 0: matchedText, 1: name = '', 2: value = '', index } of text.matchAll(
@@ -82,7 +85,10 @@ export function findInMakefile({ text }: RecogniserInput): RecogniserResult {
   };
 }
 
-/** Here-documents: files that the script writes, resources for kubectl, connectors for curl. */
+/**
+ * Finds the topics in here-documents, such as files that the script writes, resources for kubectl and
+ * connectors for curl.
+ */
 function findHereDocumentTopics(text: string): readonly NameOccurrence[] {
   return findHereDocuments(text).flatMap(({ value, start, opening }) => {
     const [, path = ''] = /(?:>|\btee(?:[ \t]+-a)?[ \t])[ \t]*["']?([^\s"'<>|;&]+)/.exec(opening) ?? [];

@@ -1,18 +1,19 @@
 /**
- * Functions that a script defines, as far as their arguments are topics:
- * `create() { kafka-topics.sh --topic "$1"; }`.
+ * Follows topics through the functions that a script defines: `create() { kafka-topics.sh --topic "$1"; }`.
  */
 import { parseCommands, type ShellCommand, ShellVariables, type WordValues } from './shellWords.ts';
 
-/** Stands for an argument while a function's body is read; no shell's word begins like this. */
+/**
+ * Marks a positional parameter while a function body is analysed. No shell word starts with this character.
+ */
 const parameterMarker = '\0';
 const positional = ['1', '2', '3', '4', '5', '6', '7', '8', '9', '@', '*'];
 const definition =
   /(?:^|\n)[ \t]*(?:function[ \t]+([\w-]+)[ \t]*(?:\(\))?|([\w-]+)[ \t]*\(\))\s*\{([\s\S]{0,4000}?)(?:\n\}|;[ \t]*\}[ \t]*(?=\n|$))/g;
 
 /**
- * Words of a script's commands that stand where a function of the script has a topic; `topicsOf` tells those
- * of one command.
+ * Returns the arguments that the script passes as topics to its own functions. `findTopicArguments` returns
+ * the topic arguments of one command.
  */
 export function findFunctionTopicArguments(
   text: string,
@@ -37,7 +38,7 @@ export function findFunctionTopicArguments(
   return commands.flatMap((command) => findPassedTopics(command, topicParameters));
 }
 
-/** @param topicParameters the positional parameters that are topics, by the name of their function */
+/** @param topicParameters the positional parameters that are topics, by function name */
 function findPassedTopics(
   command: ShellCommand,
   topicParameters: ReadonlyMap<string, readonly string[]>,
@@ -45,7 +46,7 @@ function findPassedTopics(
   if (topicParameters.size === 0) return [];
   const functionIndex = command.findIndex(([word]) => topicParameters.has(word?.text ?? ''));
   const args = command.slice(functionIndex + 1);
-  // A definition is no call.
+  // A function definition is not a call.
   const isCall =
     functionIndex !== -1 &&
     command[functionIndex - 1]?.[0]?.text !== 'function' &&
@@ -54,7 +55,7 @@ function findPassedTopics(
   return names.flatMap((name) => (/^\d$/.test(name) ? args.slice(Number(name) - 1, Number(name)) : args));
 }
 
-/** Commands between `$(` and `)`. */
+/** Parses the commands between `$(` and `)`. */
 export function parseCommandSubstitutions(
   text: string,
   variables: ShellVariables,

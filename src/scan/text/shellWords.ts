@@ -1,24 +1,27 @@
 /**
- * A shell script as commands of words: quotes taken off, comments left out, variables that the script sets
- * filled in.
+ * Splits a shell script into commands and words. It removes quotes and comments, and expands the variables
+ * that the script sets.
  */
 
-/** One word, or one of the values that a variable in its place may have. */
+/** A word, or one possible value of a word with a variable. */
 export interface ShellWord {
   readonly text: string;
   readonly start: number;
-  /** The text is not known: a variable from elsewhere is in it. */
+  /** True if the word contains a variable whose value is unknown. */
   readonly isUnknown: boolean;
 }
 
-/** A word by all its values. */
+/** All possible values of a word. */
 export type WordValues = readonly ShellWord[];
 export type ShellCommand = readonly WordValues[];
 
-/** A variable has so many values at most. */
+/** The maximum number of values per variable. */
 const maxValues = 200;
 
-/** What a script's variables may hold, in all of it; a script within it sees those around it. */
+/**
+ * The possible values of a script's variables, regardless of control flow. A nested script inherits the outer
+ * variables.
+ */
 export class ShellVariables {
   readonly #own = new Map<string, readonly ShellWord[]>();
   readonly #outer: ShellVariables | undefined;
@@ -36,7 +39,7 @@ export class ShellVariables {
     return [...this.#own];
   }
 
-  /** Each value once: `X="${X:-3}"` gives X what it has. */
+  /** Adds values without duplicates, because `X="${X:-3}"` assigns X its own values again. */
   add(name: string, values: readonly ShellWord[]): void {
     if (this.get(name).length >= maxValues) return;
     const merged = new Map(
@@ -46,7 +49,7 @@ export class ShellVariables {
   }
 }
 
-/** The commands of a text that begins at `start`; what it sets is added to the variables. */
+/** Parses a script that starts at the offset `start`, and adds its assignments to `variables`. */
 export function parseCommands(text: string, variables: ShellVariables, start = 0): readonly ShellCommand[] {
   const commands: ShellCommand[] = [];
   for (const raw of tokeniseCommands(text, start)) {
@@ -63,8 +66,8 @@ export function parseCommands(text: string, variables: ShellVariables, start = 0
 }
 
 /**
- * `read -ra TOPICS <<< "$LIST"` has all words; of `IFS=: read name partitions <<< "$entry"` the first
- * matters.
+ * Handles `read`. `read -ra TOPICS <<< "$LIST"` assigns all words. For
+ * `IFS=: read name partitions <<< "$entry"`, only the first variable is tracked.
  */
 function applyRead(words: readonly ShellWord[], variables: ShellVariables): void {
   const list = words.findIndex((word) => word.text === '<<<');
@@ -80,7 +83,10 @@ function applyRead(words: readonly ShellWord[], variables: ShellVariables): void
   );
 }
 
-/** `NAME=value`, `NAME=(a b)`, `NAME=([a]=3 [b]=6)`; a word that stays a word is none. */
+/**
+ * Handles `NAME=value`, `NAME=(a b)` and `NAME=([a]=3 [b]=6)`. Returns false if the word is not an
+ * assignment.
+ */
 function applyAssignment(word: ShellWord, variables: ShellVariables): boolean {
   // `NAME["a"]=3`
   const [, array, key] = /^([A-Za-z_]\w*)\[([\w.-]+)\]=/.exec(word.text) ?? [];
@@ -114,8 +120,8 @@ function unquoteValue(value: string, start: number): ShellWord {
 }
 
 /**
- * `$NAME`, `${NAME[@]}`, `${NAME:-orders}`, `${!NAME[@]}` for the keys, `${NAME%%:*}` for what is before the
- * colon.
+ * Matches `$NAME`, `${NAME[@]}`, `${NAME:-orders}`, `${!NAME[@]}` for the keys, and `${NAME%%:*}` for the
+ * part before a colon.
  */
 const expansion = /^\$?\$\{?(!?[A-Za-z_]\w*|\d|[@*])(?:\[[@*]\])?(?::[-=]([^{}]*)|%%?([^\w{}])\*)?\}?$/;
 
@@ -137,7 +143,7 @@ function expandWord(word: ShellWord, variables: ShellVariables): WordValues {
   return values.length === 0 ? [{ ...word, isUnknown: true }] : values;
 }
 
-/** A variable without quotes around it is as many words as it holds. */
+/** Splits a value at whitespace and commas, as for an unquoted variable. */
 export function splitWord(word: ShellWord): readonly ShellWord[] {
   return [...word.text.matchAll(/[^\s,]+/g)].map((match) => ({
     text: match[0],
@@ -147,8 +153,8 @@ export function splitWord(word: ShellWord): readonly ShellWord[] {
 }
 
 /**
- * What lies between blanks, quotes and separators, by a single pattern: linear in the length of the text.
- * Expansions have a longest length, since each that is never closed is looked for in vain up to there.
+ * Tokenises a script in linear time. Expansions have a maximum length, because each unterminated one is
+ * scanned up to that length.
  */
 const tokenPattern =
   /(?<comment>(?<=^|[\s;&|(])#[^\n]*|^[ \t]*(?:REM|::)[ \t][^\n]*)|(?<join>[\\^`]\r?\n)|(?<end>\r?\n|;|&&?|\|\|?)|(?<array>[A-Za-z_]\w*\+?=\((?:(?<=\s)#[^\n]{0,200}\n|(?!(?<=\s)#)[^()])*\))|(?<word>(?:"(?:[^"\\]|\\[\s\S])*"|'[^']*'|\$\{[^}\n]{0,200}\}|\$\([^()\n]{0,500}\)|`[^`\n]{0,500}`|\\.|[^\s;&|"'`\\()])+)|(?<other>[\s\S])/gm;
@@ -165,7 +171,10 @@ function tokeniseCommands(text: string, start: number): readonly (readonly Shell
   return commands.filter((command) => command.length > 0);
 }
 
-/** Offsets are exact where quotes surround the whole word, the key of an array, or what follows `=`. */
+/**
+ * Removes the quotes from a word. Offsets stay exact if the quotes surround the whole word, an array key, or
+ * the value after `=`.
+ */
 function unquoteWord(word: string, start: number): ShellWord {
   const isUnknown = /\$\(|`/.test(word);
   const hasQuotedKey = /^\w+\[["']/.test(word);

@@ -1,4 +1,4 @@
-/** SQL over streams: ksqlDB, Flink, RisingWave, Materialize, ClickHouse. */
+/** Finds topics in streaming SQL: ksqlDB, Flink, RisingWave, Materialize and ClickHouse. */
 import type { NameOccurrence, RecogniserInput, RecogniserResult } from '../recogniser.ts';
 import { findInlineConnectorTopics } from './connectors.ts';
 import { deduplicateNames, parseNames, shiftOccurrence } from './names.ts';
@@ -8,8 +8,8 @@ export function findInSql({ text }: RecogniserInput): RecogniserResult {
 }
 
 /**
- * The same for statements in another text, such as a command's: there `--` is a comment only before the rest
- * of a line.
+ * Finds the topics in SQL that may be embedded in other text, such as a command. Only a `--` at the start of
+ * a line begins a comment.
  */
 export function findSqlTopics(text: string): readonly NameOccurrence[] {
   if (!/kafka|connector/i.test(text)) return [];
@@ -26,17 +26,16 @@ interface TopicValue {
 }
 
 interface TopicPattern {
-  /** Group 1 ends where the topic begins, group 2 is the topic. */
+  /** Group 1 is the text before the topic, and group 2 is the topic. */
   readonly pattern: RegExp;
-  /** Says nothing without `connector = 'kafka'` in the same statement. */
+  /** True if the pattern applies only with `connector = 'kafka'` in the same statement. */
   readonly needsConnector: boolean;
 }
 
-/** Where statements say their topics. */
 const topicPatterns: readonly TopicPattern[] = [
-  // ksqlDB; loads from Kafka in StarRocks and Doris.
+  // ksqlDB, and Kafka loads in StarRocks and Doris.
   { pattern: /(\bKAFKA_TOPIC["']?\s*=\s*["'])([^"']*)["']/gi, needsConnector: false },
-  // In capitals, as ksqlDB's users write it: other languages print, too.
+  // Match only upper case, as is usual in ksqlDB, because other languages also have `print`.
   { pattern: /(\bPRINT\s+')([^']*)'/g, needsConnector: false },
   // Flink, RisingWave.
   {
@@ -54,7 +53,7 @@ const topicPatterns: readonly TopicPattern[] = [
 ];
 
 function findTopicValues(statement: string): readonly TopicValue[] {
-  // With `connector.class` it is Kafka Connect's own.
+  // `connector.class` indicates a Kafka Connect connector, whose topics are always Kafka topics.
   const [, isConnect, connector] = /['"]?connector(\.class)?['"]?\s*=\s*'([^']*)'/i.exec(statement) ?? [];
   const isKafkaConnector =
     connector === undefined || isConnect !== undefined || /kafka|redpanda/i.test(connector);
@@ -75,7 +74,7 @@ function splitStatements(code: string): readonly { readonly statement: string; r
   }));
 }
 
-/** Comments become blanks, so that offsets stay. */
+/** Replaces comments with spaces, which preserves the offsets. */
 function withoutComments(text: string): string {
   return text.replace(/'[^'\n]*'|--[^\n]*|\/\*[\s\S]*?(?:\*\/|$)/g, (part) =>
     part.startsWith("'") ? part : part.replace(/[^\n]/g, ' '),

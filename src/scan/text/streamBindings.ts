@@ -1,4 +1,4 @@
-/** Spring Cloud Stream: the binder and the direction of each binding in a configuration file. */
+/** Determines the binder and the direction of each Spring Cloud Stream binding in a configuration file. */
 import type { TopicRole } from '../recogniser.ts';
 import { mentionsKafka, mentionsOtherBroker } from './brokers.ts';
 import type { ConfigSetting } from './configTree.ts';
@@ -6,19 +6,20 @@ import { splitKeyWords } from './topicKeys.ts';
 
 const destination = /^spring\.cloud\.stream\.bindings\.(.+)\.destination$/i;
 /**
- * A property of a binding: the binder's own prefix, if any, the binding's name, and the first key below it.
+ * Matches a binding property. It captures the optional binder prefix, the binding name, and the first key
+ * below it.
  */
 const bindingProperty =
   /^spring\.cloud\.stream\.(?:([\w-]+)\.(?:streams\.)?)?bindings\.(.+?)\.(binder|group|consumer|producer)(?:\.|$)/i;
 const functionBinding = /^(.+)-(in|out)-\d+$/;
-/** Words that form a noun with "in" or "out". The binding `check-in` may well be an output. */
+/** Words that form a noun with "in" or "out". For example, the binding `check-in` may be an output. */
 const phrasalVerb =
   /^(?:check(?:ed)?|sign(?:ed)?|log(?:ged)?|opt(?:ed)?|clock(?:ed)?|stock|sold|time[d]?|pay|cash|plug|roll|lock(?:ed)?|drop|transfer)$/;
 
 export class StreamBindings {
   /** The binder that a binding selects, by the name of the binding. */
   readonly #binders = new Map<string, string>();
-  /** The types of the binders that the file defines under names of its own. */
+  /** The types of the custom binders that the file defines, by name. */
   readonly #binderTypes = new Map<string, string>();
   /** The binder-specific sections in which a binding has properties: `kafka`, `rabbit`. */
   readonly #sections = new Map<string, Set<string>>();
@@ -88,7 +89,7 @@ export class StreamBindings {
     const [, section, name, key] = bindingProperty.exec(path) ?? [];
     if (name === undefined) return;
     if (section !== undefined) addTo(this.#sections, name, section);
-    // `group` is no evidence: many files set it on outputs too, where it is ignored.
+    // `group` does not indicate an input, because many files also set it on outputs, where it is ignored.
     if (key === 'binder') this.#binders.set(name, value);
     else if (key !== 'group') addTo(this.#roles, name, key === 'consumer' ? 'reads' : 'writes');
   }
@@ -98,7 +99,7 @@ function isOtherBinder(type: string): boolean {
   return mentionsOtherBroker(type) || /rocketmq|eventhubs/i.test(type);
 }
 
-/** The convention of annotation-based bindings: `input`, `orders-out`, `outboundOrders`. */
+/** Applies the naming convention of annotation-based bindings: `input`, `orders-out`, `outboundOrders`. */
 function inferRoleFromName(name: string): TopicRole | undefined {
   const words = splitKeyWords(name).filter((word) => !/^(?:channel|binding|\d+)$/.test(word));
   const last =

@@ -1,7 +1,7 @@
 /**
- * Terraform and OpenTofu: topic resources, with the locals, defaults and literal sets of the same file. A
- * text ends with its quote or its line, so that one which is never closed is not looked through to the end of
- * the file.
+ * Finds topic resources in Terraform and OpenTofu, using the locals, defaults and literal sets of the same
+ * file. A string ends at its closing quote or at the end of the line, so an unterminated one is not scanned
+ * to the end of the file.
  */
 import type { NameOccurrence, RecogniserInput, RecogniserResult } from '../recogniser.ts';
 import { isAboutKafka, mentionsKafka } from './brokers.ts';
@@ -12,7 +12,7 @@ import { deduplicateNames, parseNames, shiftOccurrence } from './names.ts';
 import { findSettingTopics } from './settings.ts';
 import { createEachBindings, TerraformValues } from './terraformValues.ts';
 
-/** Resource types, and the attribute that is the topic. */
+/** The resource types, each with the attribute that holds the topic name. */
 const topicAttributes: readonly (readonly [type: RegExp, attribute: RegExp])[] = [
   [
     /^(?:kafka_topic|redpanda_topic|aws_msk_topic|openstack_kafka_topic|ibm_event_streams_topic|ovh_cloud_project_database_kafka_topic|scaleway_kafka_topic|digitalocean_database_kafka_topic|heroku_kafka_topic|upstash_kafka_topic)$/,
@@ -58,7 +58,7 @@ function findResourceTopics(
   if (type === 'aws_pipes_pipe') return findPipeTopics({ labels, body, start }, values);
   const [, attribute] = topicAttributes.find(([pattern]) => pattern.test(type)) ?? [];
   if (attribute === undefined) return [];
-  // A trigger may be another service's; its own blocks say whose.
+  // A Lambda trigger may belong to another service, so its body must mention Kafka.
   if (type.startsWith('aws_lambda') && !/kafka|msk/i.test(body)) return [];
   if (type.endsWith('kafka_acl') && !isLiteralTopicAcl(body)) return [];
   const attributes = parseAttributes(body, start);
@@ -73,7 +73,7 @@ function findResourceTopics(
     );
 }
 
-/** The source of a pipe of Amazon's is a block in a block. */
+/** Finds the source topic of an Amazon EventBridge pipe, which is in a nested block. */
 function findPipeTopics({ body, start }: TerraformBlock, values: TerraformValues): readonly NameOccurrence[] {
   const source = /\b(?:managed_streaming|self_managed)_kafka_parameters\s*\{/g;
   return [...body.matchAll(source)].flatMap(({ 0: opening, index }) => {
@@ -84,7 +84,10 @@ function findPipeTopics({ body, start }: TerraformBlock, values: TerraformValues
   });
 }
 
-/** An access rule of confluent's and Mongey's is for any kind of resource, by a prefix too. */
+/**
+ * Returns true if an ACL is for one topic. The Confluent and Mongey providers also support other resource
+ * types and prefixes.
+ */
 function isLiteralTopicAcl(body: string): boolean {
   const readAttribute = (name: string) =>
     new RegExp(`\\b${name}\\s*=\\s*"(\\w+)"`).exec(body)?.[1]?.toLowerCase();
@@ -93,7 +96,7 @@ function isLiteralTopicAcl(body: string): boolean {
   return type === undefined || (type === 'topic' && pattern === 'literal');
 }
 
-/** A resource of Strimzi's written out: `kind = "KafkaTopic"`. */
+/** Finds the topic of an inline Strimzi resource with `kind = "KafkaTopic"`. */
 function findManifestTopics({ labels, body, start }: TerraformBlock): readonly NameOccurrence[] {
   if (labels[1] !== 'kubernetes_manifest' || !/\bkind\s*=\s*"KafkaTopic"/.test(body)) return [];
   const match =
@@ -107,11 +110,10 @@ function findManifestTopics({ labels, body, start }: TerraformBlock): readonly N
 interface Attribute {
   readonly name: string;
   readonly value: string;
-  /** Where the value begins. */
   readonly valueStart: number;
 }
 
-/** Attributes of a block itself, not of the blocks in it. */
+/** Returns the attributes of a block, without those of nested blocks. */
 function parseAttributes(body: string, start: number): readonly Attribute[] {
   const attributes: Attribute[] = [];
   const line = /(?:^|\n)[ \t]*(?:"([\w.-]+)"|([\w-]+))[ \t]*=[ \t]*/g;
@@ -131,7 +133,7 @@ function parseAttributes(body: string, start: number): readonly Attribute[] {
   return attributes;
 }
 
-/** A value ends with its line, or with the bracket that it opens. */
+/** Reads a value up to the end of the line, or up to its closing bracket. */
 function readValue(body: string, offset: number): string {
   let depth = 0;
   for (const match of body.slice(offset).matchAll(/"(?:[^"\\\n]|\\.)*"?|[[({]|[\])}]|\n/g)) {
@@ -159,15 +161,18 @@ function collectValues(blocks: readonly TerraformBlock[]): TerraformValues {
   return values;
 }
 
-/** The names that a value may be: none of a map, whose keys say what is theirs. */
+/**
+ * Returns the possible names of a value. A map yields none, because the meaning of its values depends on
+ * their keys.
+ */
 function findNamesInValue(node: ConfigNode | undefined): readonly NameOccurrence[] {
   if (node === undefined || node.kind === 'map') return [];
   return node.kind === 'list' ? node.items.flatMap(findNamesInValue) : parseNames(node);
 }
 
 /**
- * A module is handed its topics by all kinds of keys: they count where it says Kafka, as in any
- * configuration.
+ * Finds the topics that are passed to a module. Its inputs can have any name, so the general rules for
+ * settings apply.
  */
 function findModuleTopics(
   { labels, body, start }: TerraformBlock,
@@ -182,8 +187,8 @@ function findModuleTopics(
 }
 
 /**
- * Defaults of variables, and locals, that are called "topics". The resources that use them are usually in
- * another file.
+ * Finds the topics in locals and variable defaults with "topic" in their name. The resources that use them
+ * are usually in another file.
  */
 function findVariableTopics(
   { labels, body, start }: TerraformBlock,
@@ -194,7 +199,8 @@ function findVariableTopics(
   return parseAttributes(body, start).flatMap(({ name, value, valueStart }) => {
     const key = name === 'default' ? (labels[1] ?? '') : name;
     if ((labels[0] === 'variable' && name !== 'default') || !/topic/i.test(key)) return [];
-    // A value that refers to others can be a large graph. Its literals are found where they are written.
+    // Do not follow references, because they can form a large graph. Their literals are found where they are
+    // declared.
     const node = new TerraformValues().evaluate({ value, start: valueStart });
     if (node === undefined) return [];
     return findSettingTopics(
@@ -207,7 +213,7 @@ function findVariableTopics(
   });
 }
 
-/** Environment of a function or container in the file: `KAFKA_TOPIC = "orders"`. */
+/** Finds the topics in the environment of a function or container: `KAFKA_TOPIC = "orders"`. */
 function findEnvironmentTopics({ body, start, labels }: TerraformBlock): readonly NameOccurrence[] {
   if (labels[0] !== 'resource' && labels[0] !== 'module') return [];
   const isKafka = mentionsKafka(body);
@@ -222,7 +228,7 @@ function findEnvironmentTopics({ body, start, labels }: TerraformBlock): readonl
   return [...variables, ...connectorTopics];
 }
 
-/** Top-level blocks: `resource "type" "name" { … }`. */
+/** Parses the top-level blocks: `resource "type" "name" { … }`. */
 function parseBlocks(code: string): readonly TerraformBlock[] {
   const blocks: TerraformBlock[] = [];
   const header = /^[ \t]*(\w+)((?:[ \t]+"[^"\n]*")*)[ \t]*\{/gm;

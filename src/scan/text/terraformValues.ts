@@ -1,22 +1,21 @@
 /**
- * What the values in a Terraform file come to, as far as the file itself says it: literals, lists, maps,
- * locals, the defaults of variables, and what a resource or an expression is made `for`. A call that changes
- * a text, or a text with a gap, comes to nothing.
+ * Evaluates Terraform expressions within one file: literals, lists, maps, locals, variable defaults, `for`
+ * expressions and `for_each`. The result of a string function or a template is unknown.
  */
 import type { ConfigEntry, ConfigNode } from './configTree.ts';
 import type { TextSpan } from './names.ts';
 
-/** Names that stand for a value in one place: `each.value`, the `t` of `for t in …`. */
+/** The locally bound names, such as `each.value` or the `t` in `for t in …`. */
 export type TerraformBindings = ReadonlyMap<string, ConfigNode>;
 
-/** Deeper than anybody nests by hand; also where locals lead to each other. */
+/** Handwritten files are never nested this deeply. The limit also applies to chains of locals. */
 const maxDepth = 60;
 
 export class TerraformValues {
   readonly #definitions = new Map<string, TextSpan>();
   readonly #cache = new Map<string, ConfigNode | undefined>();
 
-  /** `name` as it is asked for: `local.topics`, `var.topics`. */
+  /** Defines a value under the name that refers to it, such as `local.topics` or `var.topics`. */
   set(name: string, span: TextSpan): void {
     this.#definitions.set(name, span);
   }
@@ -48,7 +47,7 @@ export class TerraformValues {
     return this.#resolveReference(value, bindings, depth);
   }
 
-  /** `local.topics`, `var.names["orders"]`, `each.value.name`, `local.names[count.index]`. */
+  /** Resolves `local.topics`, `var.names["orders"]`, `each.value.name` or `local.names[count.index]`. */
   #resolveReference(value: string, bindings: TerraformBindings, depth: number): ConfigNode | undefined {
     const [, name = '', path = ''] =
       /^((?:each|local|var)\.[\w-]+|\w+)((?:\.[\w-]+|\["[^"\]]*"\]|\[[\w.*]*\])*)$/.exec(value) ?? [];
@@ -69,7 +68,7 @@ export class TerraformValues {
     return node;
   }
 
-  /** `for t in local.topics : t.name`, between braces with `=> t` behind it. */
+  /** Evaluates `for t in local.topics : t.name`. The map form is in braces and continues with `=> t`. */
   #evaluateFor(
     { value, start }: TextSpan,
     isMap: boolean,
@@ -96,7 +95,7 @@ export class TerraformValues {
   }
 }
 
-/** What `each` stands for in a resource that is made for all members of a value. */
+/** Returns the values of `each.key` and `each.value` in a resource with `for_each`. */
 export function createEachBindings(collection: ConfigNode | undefined): TerraformBindings {
   const pairs = collection === undefined ? [] : listPairs(collection);
   return new Map([
@@ -105,12 +104,15 @@ export function createEachBindings(collection: ConfigNode | undefined): Terrafor
   ]);
 }
 
-/** Each member once: locals that hold others twice, and these again, would otherwise grow without end. */
+/**
+ * Creates a list without duplicates. Locals that each include another one twice would otherwise grow
+ * exponentially.
+ */
 function createList(items: readonly ConfigNode[]): ConfigNode {
   return { kind: 'list', items: [...new Set(items)] };
 }
 
-/** A set's members are their own keys. */
+/** Returns the keys and values of a collection. The elements of a set are their own keys. */
 function listPairs(node: ConfigNode): readonly { readonly key: ConfigNode; readonly value: ConfigNode }[] {
   if (node.kind === 'text') return [];
   if (node.kind === 'list') return node.items.map((value) => ({ key: value, value }));
@@ -120,13 +122,13 @@ function listPairs(node: ConfigNode): readonly { readonly key: ConfigNode; reado
   }));
 }
 
-/** An entry of a map; of a list, that of all its members. */
+/** Returns the entry of a map. For a list, it returns that entry of every element. */
 function getMember(node: ConfigNode, key: string): ConfigNode | undefined {
   if (node.kind === 'list') return createList(node.items.flatMap((item) => getMember(item, key) ?? []));
   return node.kind === 'map' ? node.entries.find((entry) => entry.key === key)?.value : undefined;
 }
 
-/** Functions that give what they are given. */
+/** Evaluates the functions that return their arguments, or parts of them, unchanged. */
 function evaluateCall(name: string, args: readonly ConfigNode[]): ConfigNode | undefined {
   if (name === 'keys' || name === 'values') {
     const pairs = args.flatMap(listPairs);
@@ -156,7 +158,7 @@ function parseEntries(
     const [opening, quoted, bare] = /^(?:"([^"$\n]*)"|([\w.-]+))\s*[=:]/.exec(value) ?? [];
     if (opening === undefined) return [];
     const entry = read({ value: value.slice(opening.length), start: start + opening.length });
-    // What is not known is still there: its key may be a name.
+    // Keep an entry whose value is unknown, because its key may be a name.
     const node = entry ?? { kind: 'text', value: '', start: start + opening.length };
     return [{ key: quoted ?? bare ?? '', keyStart: start + (quoted === undefined ? 0 : 1), value: node }];
   });
@@ -169,7 +171,7 @@ function trimSpan({ value, start }: TextSpan): TextSpan {
 
 const punctuation = /"(?:[^"\\\n]|\\.)*"?|=>|[[({]|[\])}]|[,:?\n]/g;
 
-/** The parts between marks that no bracket and no text is around. */
+/** Splits at the separators that are outside all brackets and strings. */
 function splitTopLevel({ value, start }: TextSpan, separator: RegExp): readonly TextSpan[] {
   const parts: TextSpan[] = [];
   let depth = 0;
@@ -185,7 +187,7 @@ function splitTopLevel({ value, start }: TextSpan, separator: RegExp): readonly 
   return [...parts, { value: value.slice(offset), start: start + offset }];
 }
 
-/** Whether the bracket that the value opens is closed by its last letter: `[a]`, but not `[a][0]`. */
+/** Returns true if the first bracket is closed by the last character, as in `[a]` but not in `[a][0]`. */
 function isClosedAtEnd(value: string): boolean {
   let depth = 0;
   for (const { 0: token, index } of value.matchAll(punctuation)) {

@@ -1,4 +1,4 @@
-/** Configuration, scripts, infrastructure and documentation: which files are read how. */
+/** The recognisers for configuration, scripts, infrastructure code and documentation. */
 import type { Recogniser } from '../recogniser.ts';
 import {
   findInBlocks,
@@ -20,17 +20,17 @@ import { findInTerraform } from './terraform.ts';
 import { findInTopicList } from './topicLists.ts';
 
 const topicKeywords = /topic|kafka|destination|kcat|\brpk\b/i;
-/** What stands in every configuration with a name; also in the scripts within it. */
+/** Every configuration that contains a name matches this, even if the name is in an embedded script. */
 const configKeywords = /topic|kafka|destination|kcat|\brpk\b|\bkaf\b/i;
 
-/** Texts of a user interface, where `"topic": "Thema"` is a label. */
+/** Translation files, where `"topic": "Thema"` is a UI label. */
 const translations =
   /(?:^|\/)(?:i18n|l10n|locales|translations)\/(?:[^/]*[._])?[a-z]{2}(?:[-_][A-Z]{2})?(?:\/[^/]+)?\.(?:json|ya?ml|properties)$/;
 
-/** Configuration that is longer has been written by a program. */
+/** A longer configuration file is generated. */
 const maxLength = 512 * 1024;
 
-/** Files by how they end, also as templates and examples: `application.yml.j2`. */
+/** Matches files by extension, including templates and examples such as `application.yml.j2`. */
 function withExtension(extensions: string): RegExp {
   return new RegExp(`\\.(?:${extensions})(?:\\.(?:dist|example|j2|jinja2?|sample|template|tm?pl))?$`, 'i');
 }

@@ -1,6 +1,8 @@
-/** Which keys of a configuration say that their value is a topic, and which only speak of topics. */
+/** Distinguishes the configuration keys whose value is a topic name from those that only relate to topics. */
 
-/** `topic`, `topics`, `order-topic`, `TopicName`, `inputTopics`, `topic2`. */
+/**
+ * Returns true for keys such as `topic`, `topics`, `order-topic`, `TopicName`, `inputTopics` and `topic2`.
+ */
 export function isTopicKey(key: string): boolean {
   return /(?:^|[-_a-z])topics?(?:[-_]?(?:names?|list))?(?:[-_]?\d{1,3})?$/i.test(key) && !actionKey.test(key);
 }
@@ -9,7 +11,7 @@ export function isTopicKey(key: string): boolean {
 const actionKey =
   /(?:create|missing|delete)[-_]?topics$|(?:^|auto|allow|kafka|init)[-_]?(?:create|missing|delete)[-_]?topic$/i;
 
-/** Returns true for `topic-orders: shop.orders`, where the key has the subject after the word "topic". */
+/** Returns true for `topic-orders: shop.orders`, where "topic" comes first in the key. */
 export function isTopicPrefixKey(key: string, value: string): boolean {
   const words = splitKeyWords(key);
   const subject = words.slice(words[0] === 'kafka' ? 2 : 1).filter((word) => word !== 'name');
@@ -36,19 +38,19 @@ export function isDeadLetterKey(key: string, value: string): boolean {
   );
 }
 
-/** A topic's own name among what else is said of it. */
+/** Returns true for the key that holds the name among the settings of a topic. */
 export function isNameKey(key: string): boolean {
   return /^(?:name|topic|topic[-_]?name)$/i.test(key);
 }
 
-/** How large a topic is to be: who says so speaks of a topic of Kafka's. */
+/** Returns true for a partition, replication or retention setting, which indicates a Kafka topic. */
 export function isSizeKey(key: string): boolean {
   return /^(?:partitions?|num[-_.]?partitions|partition[-_]?count|replica\w*|replication[-_.]?factor|cleanup\.policy|retention\.ms)$/i.test(
     key,
   );
 }
 
-/** What stands under `topic` beside names, as words of its key. */
+/** Words in the keys below `topic` that hold settings and not names. */
 const tuningWords = new Set(
   'partition partitions replica replicas replication retention count size enable enabled auto create config policy ms bytes prefix suffix pattern regex title color colour format class serializer deserializer serde group interval timeout min max factor description type schema field strategy key delay attempts backoff path model host port url arn reset bootstrap servers brokers username password protocol mechanism shape ref arg help doc documentation example examples'.split(
     ' ',
@@ -59,18 +61,21 @@ export function isTuningKey(key: string): boolean {
   return splitKeyWords(key).some((word) => tuningWords.has(word));
 }
 
-/** Words that end the key of a setting whatever its value is: `consumer-group: consumer-group`. */
+/**
+ * A key that ends in one of these words is a setting, regardless of its value:
+ * `consumer-group: consumer-group`.
+ */
 const attributeWord =
   /^(?:prefix|suffix|pattern|regex|group|id|class|(?:de)?serializer|serde|strategy|host|url|path)$/;
-/** Words that may be a topic's whole subject: `create: order-create`. */
+/** Tuning words that can also identify a topic on their own: `create: order-create`. */
 const eventWord = /^(?:create|reset|count|min|max|delay|timeout|config|policy|description)$/;
 
 /** Values of Kafka's own settings. */
 const settingValue = /^(?:gzip|snappy|lz4|zstd|uncompressed|compact|delete|earliest|latest|all)$/;
 
 /**
- * Like `isTuningKey`, but uses the value too. Words such as "reset" and "max" also occur in the subjects of
- * topics, and then the name repeats them: `password-reset: user.password-reset`.
+ * Like `isTuningKey`, but also considers the value. Words such as "reset" and "max" can also identify a
+ * topic, and then the name repeats them: `password-reset: user.password-reset`.
  */
 export function isTuningSetting(key: string, value: string): boolean {
   if ((key !== '' && settingValue.test(value)) || /client[-_]?id$/i.test(key)) return true;
@@ -91,7 +96,7 @@ export function repeatsKey(key: string, value: string): boolean {
   return splitKeyWords(key).some((word) => word.length > 2 && hasStem(valueWords, word));
 }
 
-/** The words of a key in lower case: `readTopic`, `READ_TOPIC` and `read-topic` have the same. */
+/** Splits a key into lower-case words. `readTopic`, `READ_TOPIC` and `read-topic` give the same result. */
 export function splitKeyWords(key: string): readonly string[] {
   return key
     .replace(/([a-z0-9])(?=[A-Z])/g, '$1 ')
@@ -103,7 +108,10 @@ export function splitKeyWords(key: string): readonly string[] {
 /** No legal name is longer, and the limit keeps the comparison of words cheap. */
 const maxNameLength = 249;
 
-/** The words of a value without the name of a placeholder, which repeats the key in any setting. */
+/**
+ * Splits a value into words. It skips the variable name of a placeholder, which repeats the key in any kind
+ * of setting.
+ */
 function splitValueWords(value: string): readonly string[] {
   return splitKeyWords(value.replace(/^\$\{[\w.-]*/, '').slice(0, maxNameLength));
 }

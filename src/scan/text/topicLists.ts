@@ -1,6 +1,6 @@
 /**
- * Text files with one topic in each line, which a script reads to create the topics: `orders`,
- * `payments:3:1`.
+ * Reads text files with one topic per line, such as `orders` or `payments:3:1`, which a script uses to create
+ * the topics.
  */
 import type { RecogniserInput, RecogniserResult } from '../recogniser.ts';
 import { toOccurrence } from './names.ts';
@@ -11,7 +11,7 @@ export function findInTopicList({ text }: RecogniserInput): RecogniserResult {
     value: /^[\w.-]+(?=$|\s*$|[\s:,;|]+\d)/.exec(line)?.[0],
     start: index,
   }));
-  // A line of any other form makes the file a note.
+  // If any line has a different form, the file is not a topic list.
   if (names.some(({ value }) => value === undefined)) return { names: [] };
   return { names: names.flatMap(({ value = '', start }) => toOccurrence({ value, start })) };
 }

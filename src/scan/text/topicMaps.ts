@@ -1,5 +1,6 @@
 /**
- * Topics that are said by several keys together: in access rules, in lists with partitions, as keys of a map.
+ * Finds topics that only several keys together identify: in ACLs, in lists with partition counts, and as the
+ * keys of a map.
  */
 import type { NameOccurrence } from '../recogniser.ts';
 import { mentionsKafka } from './brokers.ts';
@@ -7,7 +8,7 @@ import { type ConfigMap, type ConfigNode, getEntry, getText } from './configTree
 import { parseNames, toOccurrence } from './names.ts';
 import { isNameKey, isSizeKey, isTopicKey, isTuningKey } from './topicKeys.ts';
 
-/** `aboutKafka` = the whole file is, so that nothing nearer has to say so. */
+/** @param aboutKafka true if the whole file is about Kafka, so that no evidence near the value is needed */
 export function findStructuredTopics(
   node: ConfigNode,
   aboutKafka: boolean,
@@ -37,7 +38,7 @@ export function findStructuredTopics(
   ];
 }
 
-/** `{type: topic, name: orders}`, as access rules have it, and `{resource: topic, name: orders}`. */
+/** Finds the topic in an ACL resource: `{type: topic, name: orders}` or `{resource: topic, name: orders}`. */
 function findAclTopic(map: ConfigMap): readonly NameOccurrence[] {
   const type = ['type', 'resource', 'resourceType'].map((key) => getText(map, key)?.value.toLowerCase());
   const name = getText(map, 'name') ?? getText(map, 'resourceName');
@@ -45,7 +46,10 @@ function findAclTopic(map: ConfigMap): readonly NameOccurrence[] {
   return type.includes('topic') && name !== undefined && /^literal$/i.test(pattern) ? toOccurrence(name) : [];
 }
 
-/** `topics: [{name: orders, partitions: 3}]`, and `[{name: topics, value: orders}]` as Dapr has it. */
+/**
+ * Finds the topics in `topics: [{name: orders, partitions: 3}]` and in Dapr's
+ * `[{name: topics, value: orders}]`.
+ */
 function findListItemTopics(
   item: ConfigMap,
   parentKey: string,
@@ -63,7 +67,7 @@ function findListItemTopics(
   return /topics$/i.test(parentKey) && keys.some(({ key }) => isSizeKey(key)) ? toOccurrence(name) : [];
 }
 
-/** `kafka_topics: {orders: 3, payments: 6}`: names, and how many partitions they have. */
+/** Returns true for a map from topic names to partition counts: `kafka_topics: {orders: 3, payments: 6}`. */
 function isPartitionCountMap({ entries }: ConfigMap, path: readonly string[], aboutKafka: boolean): boolean {
   return (
     entries.length > 0 &&
@@ -76,8 +80,8 @@ function isPartitionCountMap({ entries }: ConfigMap, path: readonly string[], ab
 }
 
 /**
- * `topic-partitions: {orders: 3}`, `topics: {orders: {partitions: 3}}` below something of Kafka's, or with
- * nothing else said.
+ * Returns true for `orders` in `topic-partitions: {orders: 3}` or `topics: {orders: {partitions: 3}}`. The
+ * map must be in a Kafka context, or be a top-level `topics` with partitions.
  */
 function isKeyATopicName(
   key: string,
@@ -90,7 +94,8 @@ function isKeyATopicName(
   const isKafka = aboutKafka || path.some(mentionsKafka);
   if (/topic-?partitions$/i.test(parentKey)) return isKafka;
   const keys = value.kind === 'map' ? value.entries.map(({ key }) => key) : [];
-  // Brokers that have partitions and are none of Kafka's kind are named.
+  // Accept top-level topics with partitions even without evidence for Kafka, because other partitioned
+  // brokers are usually named.
   if (!isKafka && (path.length > 1 || !keys.includes('partitions'))) return false;
   return /topics$/i.test(parentKey) && keys.some(isSizeKey) && !keys.some(isNameKey);
 }

@@ -1,4 +1,6 @@
-/** An index of the keys that programs pass to Kafka as topics. See `Source.topicProperties`. */
+/**
+ * An index of the setting keys that programs pass to Kafka as topics. See `RecogniserInput.topicProperties`.
+ */
 
 /** One set of keys serves all files of a scan, so it is indexed only once. */
 const indexes = new WeakMap<ReadonlySet<string>, TopicKeyIndex>();
@@ -28,7 +30,7 @@ export class TopicKeyIndex {
     return this.#size > 0 && this.#keys.has(normaliseKey(key));
   }
 
-  /** Tests the name of an environment variable, which means the same at any depth of a file. */
+  /** Tests the name of an environment variable, which matches at any nesting level of a file. */
   hasVariable(name: string): boolean {
     return (/^[A-Z][A-Z\d_]*$/.test(name) || name.includes('__')) && this.has(name);
   }
@@ -43,7 +45,8 @@ export class TopicKeyIndex {
 }
 
 /**
- * The same for `app.orderTopic`, `app.order-topic[0]` and `APP_ORDER_TOPIC`, as in Spring's relaxed binding.
+ * Returns the same key for `app.orderTopic`, `app.order-topic[0]` and `APP_ORDER_TOPIC`, as in Spring's
+ * relaxed binding.
  */
 export function normaliseKey(key: string): string {
   return key.replace(/\[\d+\]|[-_.:]/g, '').toLowerCase();

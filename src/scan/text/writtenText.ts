@@ -1,5 +1,5 @@
 /**
- * Texts that are not written as they read, with escapes or over several lines; and from what is found in them
+ * Decodes scalars that have escape sequences or span several lines, and maps offsets in the decoded value
  * back to the source.
  */
 import { partitionPoint } from '../../base/partitionPoint.ts';
@@ -9,7 +9,10 @@ import { parseNames } from './names.ts';
 
 export type QuoteStyle = 'double' | 'single' | 'plain';
 
-/** One line break, with the blanks around it, is a blank; each further one is a line break. */
+/**
+ * A folded line break with its surrounding whitespace becomes one space. Each further line break is
+ * preserved.
+ */
 const fold = '[ \\t]*(?:\\r?\\n[ \\t]*)+';
 const specialSequences: Readonly<Record<QuoteStyle, RegExp>> = {
   double: new RegExp(
@@ -28,7 +31,7 @@ const controlCharacters: Readonly<Record<string, string>> = {
   0: '\0',
 };
 
-/** What stands between quotes in JSON or YAML, or without them in YAML; `start` = where it begins. */
+/** Decodes the content of a JSON or YAML scalar. `start` is the source offset of `raw`. */
 export function decodeScalar(raw: string, start: number, style: QuoteStyle): ConfigText {
   if (!/[\\\n]|''/.test(raw)) return { kind: 'text', value: raw, start };
   const offsetMappings: OffsetMapping[] = [{ valueOffset: 0, sourceOffset: start }];
@@ -57,12 +60,12 @@ function decodeSequence(sequence: string): string {
   return controlCharacters[sequence.slice(1)] ?? sequence.slice(1);
 }
 
-/** The names in a text that stands in a topic's place. */
+/** Returns the names in a scalar that is known to hold topics. */
 export function findNamesInScalar(text: ConfigText, separator?: RegExp): readonly NameOccurrence[] {
   return mapToSource(text, parseNames({ value: text.value, start: 0 }, separator));
 }
 
-/** The occurrences within a text's value, by the offsets of the source. */
+/** Converts the offsets of occurrences from the decoded value to the source. */
 export function mapToSource(text: ConfigText, names: readonly NameOccurrence[]): readonly NameOccurrence[] {
   return names.map((name) => ({
     ...name,
@@ -71,7 +74,9 @@ export function mapToSource(text: ConfigText, names: readonly NameOccurrence[]):
   }));
 }
 
-/** The offset in the source at which the value ends. Escapes and line breaks make it longer there. */
+/**
+ * Returns the source offset at which the value ends. Escapes and line breaks make it longer in the source.
+ */
 export function getSourceEnd(text: ConfigText): number {
   return toSourceOffset(text, text.value.length - 1) + 1;
 }

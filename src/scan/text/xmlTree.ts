@@ -1,10 +1,10 @@
 /**
- * XML as a configuration tree: attributes and children are entries of their element, which is a text if it
- * has neither.
+ * Parses XML into a configuration tree. Attributes and children become the entries of their element, and an
+ * element without either becomes a scalar.
  */
 import type { ConfigEntry, ConfigMap, ConfigNode, ConfigText } from './configTree.ts';
 
-/** Comments that are never closed take the rest, so that none is looked for in vain from each beginning. */
+/** An unterminated comment consumes the remaining text, which avoids quadratic backtracking. */
 const tokenPattern =
   /<!--(?:[\s\S]*?-->|[\s\S]*)|<[?!][^<>]*>|<(?<end>\/)?(?<tag>[\w:.-]+)(?<attributes>(?![\w:.-])(?:[^<>"']|"[^"<]*"|'[^'<]*')*)>|(?<text>[^<]+)/g;
 const attribute = /(?<![\w:.-])([\w:.-]+)\s*=\s*(["'])([^"'<]*)\2/g;
@@ -36,7 +36,7 @@ export function parseXmlTree(source: string): ConfigMap {
   return { kind: 'map', entries: root.entries };
 }
 
-/** Deeper than anybody nests by hand. */
+/** Handwritten files are never nested this deeply. */
 const maxDepth = 60;
 
 function parseAttributes(raw: string, start: number): ConfigEntry[] {
@@ -47,15 +47,15 @@ function parseAttributes(raw: string, start: number): ConfigEntry[] {
   }));
 }
 
-/** The innermost element becomes an entry of the one around it. */
+/** Closes the innermost element, and adds it to its parent. */
 function closeElement(openElements: XmlElement[]): void {
   const element = openElements.pop();
   if (element !== undefined) openElements.at(-1)?.entries.push(toEntry(element));
 }
 
 /**
- * `<topic>a</topic>`; `<property name="topic" value="a"/>` and its like say a key and a value, not a property
- * and a name.
+ * Converts an element such as `<topic>a</topic>`. `<property name="topic" value="a"/>` and similar forms also
+ * become the entry `topic: a`.
  */
 function toEntry({ tag, start, entries, text }: XmlElement): ConfigEntry {
   const findText = (key: RegExp): ConfigText | undefined => {

@@ -1,12 +1,12 @@
 /**
- * YAML as configuration trees, one for a document. Holes of templates (`{{ … }}`) do not break what is around
- * them.
+ * Parses YAML into one configuration tree per document. Template actions (`{{ … }}`) do not break the
+ * surrounding structure.
  */
 import { isAlias, isMap, isScalar, isSeq, type Node, type Pair, parseAllDocuments, Scalar } from 'yaml';
 import type { ConfigEntry, ConfigNode, OffsetMapping } from './configTree.ts';
 import { decodeScalar, type QuoteStyle } from './writtenText.ts';
 
-/** Deeper than anybody nests by hand, and aliases that stand for each other end here. */
+/** Handwritten files are never nested this deeply. */
 const maxDepth = 60;
 
 /** Only aliases of short scalars are resolved. Others could make the tree much larger than the text. */
@@ -73,7 +73,7 @@ function getContentStart(node: Scalar): number {
   return (node.range?.[0] ?? 0) + (getQuoteStyle(node) === 'plain' ? 0 : 1);
 }
 
-/** The lines of a block without their indentation; folded ones are one line, as in YAML. */
+/** Reads a block scalar without its indentation. The lines of a folded scalar are joined, as in YAML. */
 function readBlockScalar(source: string, from: number, to: number, isFolded: boolean): ConfigNode {
   const first = source.indexOf('\n', from) + 1;
   const raw = first === 0 || first > to ? [] : source.slice(first, to).split('\n');
@@ -84,7 +84,8 @@ function readBlockScalar(source: string, from: number, to: number, isFolded: boo
   for (const line of raw) {
     const removed = Math.min(indent, line.length);
     offsetMappings.push({ valueOffset: value.length, sourceOffset: lineStart + removed });
-    // Folded, a comment would swallow the rest of a script. Its author means it to end with the line.
+    // Do not fold a comment line. It would comment out the rest of the script, which its author did not
+    // intend.
     const isJoined = isFolded && !/^\s*#/.test(line);
     value += `${line.slice(removed).replace(/\r$/, ' ')}${isJoined ? ' ' : '\n'}`;
     lineStart += line.length + 1;
@@ -92,7 +93,7 @@ function readBlockScalar(source: string, from: number, to: number, isFolded: boo
   return { kind: 'text', value, start: first + indent, offsetMappings };
 }
 
-/** What all lines that say something are indented by; 0 when none does. */
+/** Returns the smallest indentation of the non-blank lines, or 0 if there are none. */
 function getCommonIndent(lines: readonly string[]): number {
   let minIndent = Number.POSITIVE_INFINITY;
   for (const line of lines) {
@@ -102,16 +103,15 @@ function getCommonIndent(lines: readonly string[]): number {
 }
 
 /**
- * Helm's and Jinja's actions become blanks or marks of the same length, so that offsets stay and no value is
- * a name.
+ * Replaces Helm and Jinja actions with filler of the same length. This preserves the offsets, and the filler
+ * is never taken for a name.
  */
 function maskTemplates(text: string): string {
   if (!/\{[{%]/.test(text)) return text;
   return text
     .replace(/^[ \t]*(?:\{\{[^\n]*\}\}|\{%[^\n]*%\})[ \t]*$/gm, (line) => ' '.repeat(line.length))
     .replace(/\{\{.*/g, (rest) => {
-      // Only up to the last end: what is never closed would be followed to the end of its line from each
-      // beginning.
+      // Stop at the last `}}`. Otherwise each unterminated `{{` would be scanned to the end of the line.
       const end = rest.lastIndexOf('}}') + 2;
       const templates = end < 2 ? '' : rest.slice(0, end);
       return templates.replace(/\{\{.*?\}\}/g, maskTemplate) + rest.slice(templates.length);
@@ -119,7 +119,7 @@ function maskTemplates(text: string): string {
 }
 
 /**
- * Keeps the literal of `{{ .Values.topic | default "orders" }}` at its offset, in the form
+ * Masks one action. The default in `{{ .Values.topic | default "orders" }}` keeps its offset, in the form
  * `${______:orders }`.
  */
 function maskTemplate(template: string): string {

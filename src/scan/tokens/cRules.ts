@@ -1,4 +1,4 @@
-/** Where C and C++ programs name topics: librdkafka, cppkafka, modern-cpp-kafka. */
+/** Rules for C and C++ libraries: librdkafka, cppkafka and modern-cpp-kafka. */
 import type { LibraryRule } from '../code/rules.ts';
 
 const consumer = /^(?!.*(?:mqtt|amqp|pulsar|redis|nats|zmq|rocket)).*(?:consumer|kafka)/i;

@@ -1,8 +1,8 @@
-/** Where Erlang and Elixir programs name topics: brod, Broadway, Kaffe, KafkaEx. */
+/** Rules for Erlang and Elixir libraries: brod, Broadway, Kaffe and KafkaEx. */
 import type { LibraryRule } from '../code/rules.ts';
 
 export const erlangRules: readonly LibraryRule[] = [
-  // With fewer arguments they take a producer's process, and a key after it.
+  // The overloads with fewer arguments take a producer process and a key instead.
   {
     form: 'call',
     name: /^produce(?:_sync(?:_offset)?|_no_ack|_cb)?$/,
@@ -24,7 +24,7 @@ export const erlangRules: readonly LibraryRule[] = [
     topicAt: ['0'],
   },
   { form: 'call', name: /^produce$/, chain: /^Kaffe\.Producer$/, topicAt: ['0'] },
-  // Of two arguments the first may be a key.
+  // With two arguments, the first may be a key.
   { form: 'call', name: /^produce_sync$/, chain: /^Kaffe\.Producer$/, topicAt: ['0'], arguments: [3, 4] },
   {
     form: 'struct',

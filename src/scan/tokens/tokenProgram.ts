@@ -1,6 +1,6 @@
 /**
- * Reads calls, lists, settings and constants out of tokens, as the `Program` that rules are held against.
- * What has an operator in it is unknown, so that no part of a name is taken for a whole one.
+ * Builds a `Program` from tokens by reading calls, lists, settings and constants. An expression with an
+ * operator is unknown, so that part of a name is never mistaken for a whole name.
  */
 import { createCall, createMember, createReference } from '../code/expressionReaders.ts';
 import {
@@ -16,18 +16,18 @@ import {
 import { type Lexicon, type Token, tokenise } from './tokens.ts';
 
 export interface TokenSyntax extends Lexicon {
-  /** The sign between something and its member. */
+  /** The member access operator. */
   readonly member: RegExp;
-  /** A word and the one before it, where a value follows without `=`: `#define TOPIC`. */
+  /** Matches the two words that declare a constant without `=`, as in `#define TOPIC`. */
   readonly constant?: RegExp;
-  /** Types, in languages that write them before a variable. */
+  /** Matches type names, in languages that write the type before a variable. */
   readonly type?: RegExp;
 }
 
 /** An expression, and the index of the token after it. */
 type ParseResult = readonly [value: Expression, next: number];
 
-/** In tokens: a longer chain of calls is a machine's. */
+/** A longer call chain occurs only in generated code. */
 const maxChainTokens = 300;
 
 export function buildTokenProgram(text: string, syntax: TokenSyntax): Omit<Program, 'imports'> {
@@ -39,7 +39,7 @@ export function buildTokenProgram(text: string, syntax: TokenSyntax): Omit<Progr
 
 class TokenReader {
   readonly calls: Call[] = [];
-  /** Whatever has keys, by the type `Map`. */
+  /** All literals with keys. They get the type `Map`. */
   readonly structs: Mapping[] = [];
   readonly declarations = new Map<string, Declaration[]>();
   readonly #syntax: TokenSyntax;
@@ -48,7 +48,7 @@ class TokenReader {
     this.#syntax = syntax;
   }
 
-  /** Notes all that the tokens call and declare. @returns what stands between their commas */
+  /** Records the calls and declarations in the tokens, and returns their comma-separated items. */
   read(tokens: readonly Token[]): readonly Argument[] {
     const parts: Token[][] = [[]];
     for (const token of tokens) {
@@ -72,7 +72,7 @@ class TokenReader {
     return { name, value: argumentValue };
   }
 
-  /** Declares the name, if any, that is given the value at the index. */
+  /** Declares the name, if any, that the value at `index` is assigned to. */
   #declareAssignment(tokens: readonly Token[], index: number, value: Expression): void {
     const [name, previous] = [tokens[index - 2], tokens[index - 1]];
     if (previous === undefined) return;
@@ -92,14 +92,14 @@ class TokenReader {
     this.declarations.set(name, existing);
   }
 
-  /** `producer.send("orders").get()` */
+  /** Reads a chain of members and calls: `producer.send("orders").get()`. */
   #readChain(tokens: readonly Token[], from: number): ParseResult {
     const isNew = tokens[from]?.text === 'new';
     let index = isNew ? from + 1 : from;
     const first = tokens[index];
     if (first === undefined || first.kind === 'sign') return [unknownValue, index + 1];
     let value = this.#readToken(first);
-    // Elixir's pipe hands over the first argument.
+    // Elixir's pipe operator supplies the first argument.
     const piped = tokens[from - 1]?.text === '|>' ? [{ value: unknownValue }] : [];
     const form = tokens[from - 1]?.text === '@' ? 'annotation' : 'call';
     let next: Call['form'] = isNew ? 'new' : form;
@@ -127,7 +127,10 @@ class TokenReader {
     return call;
   }
 
-  /** What follows a type: `Consumer reader`, `string topic("orders")`, `vector topics{"orders"}`. */
+  /**
+   * Reads the declaration after a type: `Consumer reader`, `string topic("orders")`,
+   * `vector topics{"orders"}`.
+   */
   #readTypedVariable(
     typeExpression: Expression,
     tokens: readonly Token[],
@@ -174,7 +177,8 @@ function endsValue(next: Token | undefined): boolean {
 }
 
 /**
- * One with escapes, or with something filled in, is no name. Groovy fills nothing in between single quotes.
+ * Reads a string literal. One with escapes or interpolation is unknown. Groovy does not interpolate in single
+ * quotes.
  */
 function readLiteral(raw: string, offset: number): Expression {
   const [, typeExpression = '', quote, value = ''] = /^(<*(["']))(.*)\2/.exec(raw) ?? [];

@@ -1,6 +1,6 @@
 /**
- * The languages that are read by their tokens, each file by itself: C, C++, Elixir, Erlang, Groovy, F# and
- * Clojure.
+ * The recognisers for languages that are only tokenised, without cross-file analysis: C, C++, Elixir, Erlang,
+ * Groovy, F# and Clojure.
  */
 import { csharpRules, expandCsharpLiteral } from '../code/csharpRules.ts';
 import { findNames } from '../code/findNames.ts';
@@ -16,7 +16,7 @@ import { type Lexicon, type Token, tokenise } from './tokens.ts';
 
 interface TokenLanguage extends TokenSyntax, LanguageRules {
   readonly paths: RegExp;
-  /** Matches the modules that a file uses; its group, if any, is the name that the file has for one. */
+  /** Matches the modules that a file uses. The optional group captures the local name. */
   readonly imports: RegExp;
 }
 
@@ -24,7 +24,7 @@ function anyOf(...patterns: readonly RegExp[]): RegExp {
   return new RegExp(patterns.map(({ source }) => source).join('|'));
 }
 
-// What is never closed goes to the end of its line or of the file, so that it is searched through only once.
+// An unterminated token extends to the end of the line or file, so that the text is scanned only once.
 const quoted = /"(?:\\.|[^"\\\n])*"?/;
 const singleQuoted = /'(?:\\.|[^'\\\n])*'?/;
 const multilineString = /"""[\s\S]*?(?:"""|$)|'''[\s\S]*?(?:'''|$)/;
@@ -83,7 +83,7 @@ const languages: readonly TokenLanguage[] = [
   },
   {
     paths: /\.fsx?$/,
-    // F# makes objects with `new` or without.
+    // In F#, `new` is optional.
     rules: csharpRules.flatMap((rule) => (rule.form === 'new' ? [rule, { ...rule, form: 'call' }] : [rule])),
     libraries: /kafka/i,
     expand: expandCsharpLiteral,
@@ -114,7 +114,7 @@ const clojure: Lexicon = {
   word: /[^\s,;"()[\]{}]+/,
 };
 
-/** Jackdaw's topics and Kafka's own classes, where the name is written out. */
+/** Finds the literal names in Jackdaw topic definitions and in the constructors of Kafka's own classes. */
 function findClojureTopics(tokens: readonly Token[]): readonly NameOccurrence[] {
   return tokens.flatMap(({ kind, text, start, children }, index) => {
     const previous = tokens[index - 1]?.text ?? '';

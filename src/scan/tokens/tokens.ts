@@ -1,13 +1,13 @@
 /**
- * Cuts a program into words, texts, signs and brackets, for languages whose grammar the extension does not
- * carry.
+ * Splits a program into words, strings, operators and bracketed groups, for languages whose grammar is not
+ * bundled.
  */
 
-/** How a language is written. No pattern has a group that captures. */
+/** The token patterns of a language. They must not contain capturing groups. */
 export interface Lexicon {
-  /** Comments, and what else says nothing of a topic. */
+  /** Comments, and other syntax that is irrelevant to topics. */
   readonly skipped: RegExp;
-  /** Literals that are no names: characters, texts of several lines. */
+  /** Literals that cannot be names, such as characters and multi-line strings. */
   readonly opaque: RegExp;
   readonly text: RegExp;
   readonly word: RegExp;
@@ -15,23 +15,23 @@ export interface Lexicon {
 
 export interface Token {
   readonly kind: 'word' | 'text' | 'sign' | 'opaque' | 'group';
-  /** As it is written; of a group, its opening bracket. */
+  /** The source text. For a group, this is its opening bracket. */
   readonly text: string;
   readonly start: number;
   readonly startsLine: boolean;
-  /** What stands in the brackets of a group. */
+  /** The tokens inside a group. */
   readonly children: readonly Token[];
-  /** The lines around it that are indented as far as its own, within its brackets. */
+  /** The token's indentation block, which is limited to its enclosing brackets. */
   readonly block: { readonly end: number };
 }
 
 interface BracketLevel {
   readonly tokens: Token[];
-  /** Those that have not ended, the outermost first. */
+  /** The open indentation blocks, outermost first. */
   readonly blocks: { readonly indent: number; end: number }[];
 }
 
-/** Deeper brackets are a machine's, or were never closed: the rest of the text is not read. */
+/** Deeper brackets are generated or unbalanced, so the rest of the text is skipped. */
 const maxDepth = 100;
 const kinds = ['opaque', 'text', 'word', 'group', 'sign'] as const;
 
