@@ -14,8 +14,8 @@ import type { NameOccurrence } from '../scan/recogniser.ts';
 import { type ConfigNode, listSettings } from '../scan/text/configTree.ts';
 import { parseJsonTree } from '../scan/text/jsonTree.ts';
 import { parseEnvironmentTree, parsePropertiesTree } from '../scan/text/properties.ts';
-import { normaliseKey } from '../scan/text/topicProperties.ts';
-import { getSourceEnd } from '../scan/text/writtenText.ts';
+import { getSourceEnd } from '../scan/text/scalars.ts';
+import { normaliseKey } from '../scan/text/topicKeyIndex.ts';
 import { parseYamlTrees } from '../scan/text/yamlTree.ts';
 import type { LocatedName } from './locatedName.ts';
 

@@ -4,7 +4,7 @@
  * elsewhere in the project.
  */
 import type { NameOccurrence } from '../recogniser.ts';
-import { mentionsOtherBroker, usesOtherBroker } from '../text/brokers.ts';
+import { mentionsOtherBroker, usesOtherBroker } from '../text/brokerKeywords.ts';
 
 const label = String.raw`topic(?:_?name|_[A-Z_]{1,60})?["']?\]?`;
 /**

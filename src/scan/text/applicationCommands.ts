@@ -3,7 +3,7 @@
  * that the script is about Kafka, because the commands themselves contain none.
  */
 import type { NameOccurrence } from '../recogniser.ts';
-import { mentionsOtherBroker } from './brokers.ts';
+import { mentionsOtherBroker } from './brokerKeywords.ts';
 import { findNamesInVariable, isCommandOrFile } from './environment.ts';
 import { findNamesInWord, findOptionValues, isMessageFunction } from './kafkaCommands.ts';
 import { toOccurrence } from './names.ts';

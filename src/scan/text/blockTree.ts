@@ -4,7 +4,7 @@
  * and blocks. Unknown syntax yields no names.
  */
 import type { ConfigEntry, ConfigMap, ConfigNode, ConfigText } from './configTree.ts';
-import { decodeScalar } from './writtenText.ts';
+import { decodeScalar } from './scalars.ts';
 
 interface Token {
   readonly kind: 'text' | 'word' | 'mark';

@@ -2,7 +2,7 @@
 import type { NameOccurrence } from '../recogniser.ts';
 import type { ConfigSetting } from './configTree.ts';
 import { parseNames } from './names.ts';
-import { mapToSource } from './writtenText.ts';
+import { mapToSource } from './scalars.ts';
 
 /** The keys whose values are endpoint URIs. Under other keys, `kafka:latest` is a container image. */
 const uriKey = /^(?:uri|to|toD|from|wireTap|enrich|pollEnrich)$/;

@@ -2,7 +2,7 @@
  * The format-independent configuration tree that `yamlTree.ts`, `jsonTree.ts`, `properties.ts` and the other
  * parsers build.
  */
-import { type ConfigMapInfo, describeConfigMap } from './holder.ts';
+import { type ConfigMapInfo, describeConfigMap } from './configMapInfo.ts';
 
 export type ConfigNode = ConfigMap | ConfigList | ConfigText;
 

@@ -5,19 +5,19 @@
 import type { NameOccurrence, RecogniserInput, RecogniserResult } from '../recogniser.ts';
 import { findChannelTopics, isAsyncApi } from './asyncApi.ts';
 import { parseBlocks } from './blockTree.ts';
-import { hasBrokerAddress, isAboutKafka, mentionsKafka } from './brokers.ts';
+import { hasBrokerAddress, isAboutKafka, mentionsKafka } from './brokerKeywords.ts';
 import { type ConfigNode, flattenToText, flattenWithoutProse, isProseKey } from './configTree.ts';
-import { isOwnConfiguration, withoutRole } from './directions.ts';
-import { findEmbeddedScriptTopics } from './embedded.ts';
+import { findEmbeddedScriptTopics } from './embeddedScripts.ts';
 import { findEnvironmentListTopics } from './environment.ts';
 import { parseJsonTree } from './jsonTree.ts';
 import { findKubernetesTopics } from './kubernetes.ts';
 import { deduplicateNames, toOccurrence } from './names.ts';
 import { parseEnvironmentTree, parseIniTree, parsePropertiesTree } from './properties.ts';
+import { mapToSource } from './scalars.ts';
+import { isOwnConfiguration, withoutRole } from './settingRoles.ts';
 import { findSettingTopics, type SettingsContext } from './settings.ts';
 import { findInSql } from './sql.ts';
-import { TopicKeyIndex } from './topicProperties.ts';
-import { mapToSource } from './writtenText.ts';
+import { TopicKeyIndex } from './topicKeyIndex.ts';
 import { parseXmlTree } from './xmlTree.ts';
 import { parseYamlTrees } from './yamlTree.ts';
 

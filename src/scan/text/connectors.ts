@@ -3,7 +3,7 @@
  * is not mentioned. Settings of the connected system have that system in their key, as in `mqtt.topics`.
  */
 import type { NameOccurrence } from '../recogniser.ts';
-import { mentionsOtherBroker } from './brokers.ts';
+import { mentionsOtherBroker } from './brokerKeywords.ts';
 import {
   type ConfigEntry,
   type ConfigMap,
@@ -13,7 +13,7 @@ import {
   getText,
 } from './configTree.ts';
 import { toOccurrence } from './names.ts';
-import { findNamesInScalar, mapToSource } from './writtenText.ts';
+import { findNamesInScalar, mapToSource } from './scalars.ts';
 
 /** Returns the names in all connectors below the node. */
 export function findConnectorTopics(node: ConfigNode): readonly NameOccurrence[] {

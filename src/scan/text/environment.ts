@@ -3,9 +3,11 @@
  * wherever they are set.
  */
 import type { NameOccurrence } from '../recogniser.ts';
-import { hasBrokerAddress, mentionsKafka, mentionsOtherBroker, usesOtherBroker } from './brokers.ts';
+import { hasBrokerAddress, mentionsKafka, mentionsOtherBroker, usesOtherBroker } from './brokerKeywords.ts';
 import { type ConfigNode, type ConfigSetting, type ConfigText, getText } from './configTree.ts';
 import { parseNames, splitSpan, type TextSpan } from './names.ts';
+import { mapToSource } from './scalars.ts';
+import type { TopicKeyIndex } from './topicKeyIndex.ts';
 import {
   isDeadLetterKey,
   isTopicKey,
@@ -14,8 +16,6 @@ import {
   repeatsKey,
   splitKeyWords,
 } from './topicKeys.ts';
-import type { TopicKeyIndex } from './topicProperties.ts';
-import { mapToSource } from './writtenText.ts';
 
 /** Returns true for `KAFKA_TOPIC`, and for .NET's form of a nested key, `Kafka__Topics__Orders`. */
 export function isEnvironmentVariable(key: string): boolean {

@@ -1,7 +1,7 @@
 /** Parses JSON, which may have comments, into a configuration tree. */
 import { type Node, parseTree } from 'jsonc-parser';
 import type { ConfigNode } from './configTree.ts';
-import { decodeScalar } from './writtenText.ts';
+import { decodeScalar } from './scalars.ts';
 
 const maxDepth = 100;
 

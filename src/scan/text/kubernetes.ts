@@ -1,6 +1,6 @@
 /** Finds topics in the Kubernetes resources of the Strimzi, Confluent, Redpanda and Aiven operators. */
 import type { NameOccurrence } from '../recogniser.ts';
-import { mentionsKafka } from './brokers.ts';
+import { mentionsKafka } from './brokerKeywords.ts';
 import { type ConfigNode, getEntry, getText } from './configTree.ts';
 import { toOccurrence } from './names.ts';
 

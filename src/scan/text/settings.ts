@@ -4,7 +4,7 @@
  * it looks like a name.
  */
 import type { NameOccurrence } from '../recogniser.ts';
-import { hasBrokerAddress, mentionsKafka, mentionsOtherBroker, usesOtherBroker } from './brokers.ts';
+import { hasBrokerAddress, mentionsKafka, mentionsOtherBroker, usesOtherBroker } from './brokerKeywords.ts';
 import { findCamelRouteTopics } from './camel.ts';
 import {
   type ConfigNode,
@@ -14,11 +14,13 @@ import {
   listSettings,
 } from './configTree.ts';
 import { findConnectorTopics } from './connectors.ts';
-import { getSettingRole } from './directions.ts';
 import { findEnvironmentSettingTopics, isEnvironmentVariable } from './environment.ts';
-import { SiblingKeys } from './peers.ts';
-import { KeyReferences } from './references.ts';
+import { KeyReferences } from './keyReferences.ts';
+import { findNamesInScalar } from './scalars.ts';
+import { getSettingRole } from './settingRoles.ts';
+import { SiblingKeys } from './siblingKeys.ts';
 import { StreamBindings } from './streamBindings.ts';
+import { TopicKeyIndex } from './topicKeyIndex.ts';
 import {
   isDeadLetterKey,
   isNameKey,
@@ -29,8 +31,6 @@ import {
   repeatsKey,
 } from './topicKeys.ts';
 import { findStructuredTopics } from './topicMaps.ts';
-import { TopicKeyIndex } from './topicProperties.ts';
-import { findNamesInScalar } from './writtenText.ts';
 
 /** Keys that hold Kafka topics, unless a sibling key selects the binder or connector of another broker. */
 const knownTopicKeys: readonly RegExp[] = [

@@ -1,7 +1,7 @@
 /** Finds topics in the commands and variables of scripts, Dockerfiles and Makefiles. */
 import type { NameOccurrence, RecogniserInput, RecogniserResult } from '../recogniser.ts';
 import { findApplicationTopics } from './applicationCommands.ts';
-import { isAboutKafka } from './brokers.ts';
+import { isAboutKafka } from './brokerKeywords.ts';
 import { findNamesInEmbeddedFile } from './configuration.ts';
 import { findInlineConnectorTopics } from './connectors.ts';
 import { findAssignedTopics, findNamesInVariable, findSettingOptionTopics } from './environment.ts';

@@ -1,6 +1,6 @@
 /** Determines the binder and the direction of each Spring Cloud Stream binding in a configuration file. */
 import type { TopicRole } from '../recogniser.ts';
-import { mentionsKafka, mentionsOtherBroker } from './brokers.ts';
+import { mentionsKafka, mentionsOtherBroker } from './brokerKeywords.ts';
 import type { ConfigSetting } from './configTree.ts';
 import { splitKeyWords } from './topicKeys.ts';
 

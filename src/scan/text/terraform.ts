@@ -4,7 +4,7 @@
  * to the end of the file.
  */
 import type { NameOccurrence, RecogniserInput, RecogniserResult } from '../recogniser.ts';
-import { isAboutKafka, mentionsKafka } from './brokers.ts';
+import { isAboutKafka, mentionsKafka } from './brokerKeywords.ts';
 import type { ConfigEntry, ConfigNode } from './configTree.ts';
 import { findInlineConnectorTopics } from './connectors.ts';
 import { findNamesInVariable } from './environment.ts';

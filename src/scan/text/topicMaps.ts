@@ -3,7 +3,7 @@
  * keys of a map.
  */
 import type { NameOccurrence } from '../recogniser.ts';
-import { mentionsKafka } from './brokers.ts';
+import { mentionsKafka } from './brokerKeywords.ts';
 import { type ConfigMap, type ConfigNode, getEntry, getText } from './configTree.ts';
 import { parseNames, toOccurrence } from './names.ts';
 import { isNameKey, isSizeKey, isTopicKey, isTuningKey } from './topicKeys.ts';

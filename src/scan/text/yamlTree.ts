@@ -4,7 +4,7 @@
  */
 import { isAlias, isMap, isScalar, isSeq, type Node, type Pair, parseAllDocuments, Scalar } from 'yaml';
 import type { ConfigEntry, ConfigNode, OffsetMapping } from './configTree.ts';
-import { decodeScalar, type QuoteStyle } from './writtenText.ts';
+import { decodeScalar, type QuoteStyle } from './scalars.ts';
 
 /** Handwritten files are never nested this deeply. */
 const maxDepth = 60;

@@ -2,7 +2,7 @@
  * Indexes sibling keys such as `….connector`, `….type` and `….pattern`, which determine the meaning of a
  * setting in flat formats like properties files.
  */
-import { mentionsKafka, mentionsOtherBroker } from './brokers.ts';
+import { mentionsKafka, mentionsOtherBroker } from './brokerKeywords.ts';
 import type { ConfigSetting } from './configTree.ts';
 import { isNameKey, isTuningSetting } from './topicKeys.ts';
 

@@ -9,8 +9,8 @@ import { findInlineConnectorTopics } from './connectors.ts';
 import { findAssignedTopics, findSettingOptionTopics } from './environment.ts';
 import { findCommandTopics, findShellTopics, mentionsKafkaTool } from './kafkaCommands.ts';
 import { shiftOccurrence } from './names.ts';
+import { mapToSource } from './scalars.ts';
 import { findSqlTopics } from './sql.ts';
-import { mapToSource } from './writtenText.ts';
 
 const scriptKeys =
   /^(?:command|args|entrypoint|run|script|before_script|after_script|commands|shell|cmds?|commandLineArgs|test|exec|raw)$/i;

@@ -1,7 +1,7 @@
 /** Resolves placeholders that refer to another key of the same file: `destination: ${app.orders}`. */
 import type { NameOccurrence, TopicRole } from '../recogniser.ts';
 import type { ConfigSetting, ConfigText } from './configTree.ts';
-import { findNamesInScalar } from './writtenText.ts';
+import { findNamesInScalar } from './scalars.ts';
 
 const placeholder = /^\s*\$\{([\w.-]+)(?::[^{}]*)?\}\s*$/;
 

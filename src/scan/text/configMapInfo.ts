@@ -2,7 +2,7 @@
  * Determines which broker the values of a configuration map belong to. This is computed once per map, because
  * a flat file can have thousands of keys in one map.
  */
-import { hasBrokerAddress, isAboutKafka, mentionsKafka, mentionsOtherBroker } from './brokers.ts';
+import { hasBrokerAddress, isAboutKafka, mentionsKafka, mentionsOtherBroker } from './brokerKeywords.ts';
 import type { ConfigEntry, ConfigMap } from './configTree.ts';
 
 export interface ConfigMapInfo {
