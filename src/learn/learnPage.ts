@@ -44,7 +44,7 @@ function buildListPage(state: LearnState, l10n: Localizer): LearnPage {
 
 function buildLessonPage(state: LearnState, run: LessonRun, l10n: Localizer): OpenLesson {
   const { lesson, done, currentStep } = run;
-  const { question, answer, act } = lesson.why;
+  const { question, answer, action } = lesson.why;
   const index = state.lessons.indexOf(lesson);
   const next = currentStep === undefined ? state.lessons[index + 1] : undefined;
   const count = lesson.steps.length;
@@ -56,19 +56,19 @@ function buildLessonPage(state: LearnState, run: LessonRun, l10n: Localizer): Op
     warning: buildWarning(state, lesson, l10n),
     done,
     step: currentStep === undefined ? null : buildStep(run, currentStep),
-    why: { question, text: answer, button: actionButton('why', act) },
+    why: { question, text: answer, button: actionButton('why', action) },
     next: next === undefined ? null : startButton(state, next, l10n),
   };
 }
 
 function buildStep(
   run: LessonRun,
-  { task, act }: { task: string; act: LessonAction | undefined },
+  { task, action }: { task: string; action: LessonAction | undefined },
 ): OpenLesson['step'] {
   const { status, missing } = run;
   return {
     task,
-    button: act === undefined ? null : actionButton('step', act),
+    button: action === undefined ? null : actionButton('step', action),
     hint:
       status.kind === 'offTrack'
         ? { text: status.text, button: actionButton('undo', status.undo) }
@@ -91,7 +91,7 @@ function buildNotice({ failure, obstacle }: LearnState): LearnNotice | null {
   if (failure !== undefined) return { text: failure, button: null };
   return obstacle === undefined
     ? null
-    : { text: obstacle.text, button: actionButton('notice', obstacle.act) };
+    : { text: obstacle.text, button: actionButton('notice', obstacle.action) };
 }
 
 function startButton({ lessons }: LearnState, lesson: Lesson, l10n: Localizer): LearnButton {

@@ -77,7 +77,7 @@ export interface LessonAction {
 export interface LessonStep {
   task(history: StepHistory): string;
   /** Returns the action of the step's button, or undefined while the user only has to wait. */
-  act(history: StepHistory): LessonAction | undefined;
+  action(history: StepHistory): LessonAction | undefined;
   check(history: StepHistory): StepStatus;
 }
 
@@ -97,7 +97,7 @@ export interface Lesson {
   /** Runs once when the lesson starts, after the topic has been created. */
   setUp?(tools: LessonActions): Promise<unknown>;
   readonly steps: readonly LessonStep[];
-  readonly why: { readonly question: string; readonly answer: string; readonly act: LessonAction };
+  readonly why: { readonly question: string; readonly answer: string; readonly action: LessonAction };
 }
 
 /** The operations that lesson steps can perform on the cluster and in the editor. */

@@ -191,13 +191,13 @@ export class LessonController {
     const run = this.#run;
     switch (button) {
       case 'step':
-        return run?.currentStep?.act;
+        return run?.currentStep?.action;
       case 'undo':
         return run?.status.kind === 'offTrack' ? run.status.undo : undefined;
       case 'why':
-        return run?.lesson.why.act;
+        return run?.lesson.why.action;
       case 'notice':
-        return this.obstacle?.act;
+        return this.obstacle?.action;
     }
   }
 

@@ -36,9 +36,9 @@ export class LessonRun {
   }
 
   /** The task and button action of the current step, or undefined when all steps are done. */
-  get currentStep(): { readonly task: string; readonly act: LessonAction | undefined } | undefined {
+  get currentStep(): { readonly task: string; readonly action: LessonAction | undefined } | undefined {
     const step = this.lesson.steps[this.#done.length];
-    return step && { task: step.task(this.#history), act: step.act(this.#history) };
+    return step && { task: step.task(this.#history), action: step.action(this.#history) };
   }
 
   /** The status of the current step. */

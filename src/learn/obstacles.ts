@@ -6,7 +6,7 @@ import { topicPartitions } from './snapshotQueries.ts';
 
 export interface LessonObstacle {
   readonly text: string;
-  readonly act: LessonAction;
+  readonly action: LessonAction;
 }
 
 const requiredBrokers = 3;
@@ -23,14 +23,14 @@ export function findObstacle(
   if (snapshot === undefined) {
     return {
       text: l10n.t('Lessons run on the embedded cluster of this window.'),
-      act: { label: l10n.t('Start cluster'), run: (tools) => tools.startCluster() },
+      action: { label: l10n.t('Start cluster'), run: (tools) => tools.startCluster() },
     };
   }
   if (lesson === undefined) return findDownBroker(snapshot, l10n);
   if (lesson.killsBrokers && snapshot.nodes.length < requiredBrokers) {
     return {
       text: l10n.t('This lesson needs 3 brokers. Set eddy.cluster.brokers to 3, then restart the cluster.'),
-      act: {
+      action: {
         label: l10n.t('Open settings'),
         run: (tools) => tools.runCommand('workbench.action.openSettings', 'eddy.cluster.brokers'),
       },
@@ -39,7 +39,7 @@ export function findObstacle(
   if (lesson.usesTopic && topicPartitions(snapshot).length === 0) {
     return {
       text: l10n.t('The topic {0} was deleted.', learnTopic),
-      act: { label: l10n.t('Create it again'), run: (tools) => tools.createTopic() },
+      action: { label: l10n.t('Create it again'), run: (tools) => tools.createTopic() },
     };
   }
   return undefined;
@@ -52,5 +52,5 @@ export function findObstacle(
 function findDownBroker(snapshot: LessonSnapshot, l10n: Localizer): LessonObstacle | undefined {
   const [down] = downBrokers(snapshot);
   if (down === undefined) return undefined;
-  return { text: l10n.t('Broker {0} is down.', down), act: startBroker(l10n, down) };
+  return { text: l10n.t('Broker {0} is down.', down), action: startBroker(l10n, down) };
 }

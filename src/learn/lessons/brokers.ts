@@ -45,7 +45,7 @@ export function statusBeforeKill({ now }: StepHistory, targetId: number, l10n: L
 }
 
 /** The last step of a lesson that has killed brokers. */
-export function startDownBrokers(l10n: Localizer): Pick<LessonStep, 'task' | 'act'> {
+export function startDownBrokers(l10n: Localizer): Pick<LessonStep, 'task' | 'action'> {
   return {
     task: ({ before }) => {
       const down = downBrokers(before);
@@ -53,7 +53,7 @@ export function startDownBrokers(l10n: Localizer): Pick<LessonStep, 'task' | 'ac
         ? l10n.t('Start broker {0} again.', down[0] ?? 0)
         : l10n.t('Start all brokers again.');
     },
-    act: ({ now }) => {
+    action: ({ now }) => {
       const down = downBrokers(now);
       return down.length === 1
         ? startBroker(l10n, down[0] ?? 0)

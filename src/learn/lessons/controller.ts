@@ -20,7 +20,7 @@ export function controllerLesson(l10n: Localizer): Lesson {
     why: {
       question: l10n.t('Why do clusters have 3 controllers or more?'),
       answer: l10n.t('When one of 3 fails, the other two are still a majority.'),
-      act: openCluster(l10n),
+      action: openCluster(l10n),
     },
   };
 }
@@ -28,7 +28,7 @@ export function controllerLesson(l10n: Localizer): Lesson {
 export function killController(l10n: Localizer): LessonStep {
   return {
     task: ({ before }) => l10n.t('Kill broker {0}, the controller.', activeControllerId(before)),
-    act: ({ before, now }) => killBroker(l10n, now, activeControllerId(before)),
+    action: ({ before, now }) => killBroker(l10n, now, activeControllerId(before)),
     check: (history): StepStatus => {
       const previous = activeControllerId(history.before);
       const killed = nodeActions(history, 'killNode').find(({ nodeId }) => nodeId === previous);
@@ -46,7 +46,7 @@ export function killController(l10n: Localizer): LessonStep {
 function loseMajority(l10n: Localizer): LessonStep {
   return {
     task: () => l10n.t('Kill one more broker.'),
-    act: ({ now }) => {
+    action: ({ now }) => {
       const next = now.nodes.find(({ state }) => state === 'running')?.nodeId;
       return next === undefined || !hasMajority(now) ? undefined : killBroker(l10n, now, next);
     },

@@ -31,7 +31,7 @@ export function coordinatorLesson(l10n: Localizer): Lesson {
       answer: l10n.t(
         'Committed offsets are messages in the topic __consumer_offsets, and that has replicas.',
       ),
-      act: openCluster(l10n),
+      action: openCluster(l10n),
     },
   };
 }
@@ -39,7 +39,7 @@ export function coordinatorLesson(l10n: Localizer): Lesson {
 function leaveGroup(l10n: Localizer): LessonStep {
   return {
     task: () => l10n.t('Run 3 consumers, then stop one of them.'),
-    act: ({ now }) => {
+    action: ({ now }) => {
       const isFull = (stableMembers(now)?.length ?? 0) >= 3;
       return isFull
         ? { label: l10n.t('Stop 1 consumer'), run: (tools) => tools.setPracticeConsumers(2) }
@@ -67,7 +67,7 @@ function leaveGroup(l10n: Localizer): LessonStep {
 function killCoordinator(l10n: Localizer): LessonStep {
   return {
     task: ({ before }) => l10n.t('Kill broker {0}, the group coordinator.', coordinatorId(before)),
-    act: ({ before, now }) => killBroker(l10n, now, coordinatorId(before)),
+    action: ({ before, now }) => killBroker(l10n, now, coordinatorId(before)),
     check: (history): StepStatus => {
       const [previous, next] = [coordinatorId(history.before), coordinatorId(history.now)];
       if (nodeActions(history, 'killNode').some(({ nodeId }) => nodeId === previous)) {

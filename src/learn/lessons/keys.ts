@@ -27,7 +27,7 @@ export function keysLesson(l10n: Localizer): Lesson {
     why: {
       question: l10n.t('Why is there no order across partitions?'),
       answer: l10n.t('Each partition has its own leader and its own consumer, and none waits for another.'),
-      act: {
+      action: {
         label: l10n.t('Show messages'),
         run: (tools) => tools.show({ view: 'messages', topic: learnTopic }),
       },
@@ -38,7 +38,7 @@ export function keysLesson(l10n: Localizer): Lesson {
 function sameKey(l10n: Localizer): LessonStep {
   return {
     task: () => l10n.t('Publish 3 messages with the key {0}.', firstKey),
-    act: () => ({
+    action: () => ({
       label: l10n.t('Publish 3 messages'),
       run: (tools) => tools.publish(orderEvents(firstKey, messageCount)),
     }),
@@ -69,7 +69,7 @@ function sameKey(l10n: Localizer): LessonStep {
 function otherKey(l10n: Localizer): LessonStep {
   return {
     task: ({ before }) => l10n.t('Publish a message with the key {0}.', keyForOtherPartition(before)),
-    act: ({ before }) => ({
+    action: ({ before }) => ({
       label: l10n.t('Publish 1 message'),
       run: (tools) => tools.publish(ordersWithKeys([keyForOtherPartition(before)])),
     }),
@@ -97,7 +97,7 @@ function otherKey(l10n: Localizer): LessonStep {
 function ownKey(l10n: Localizer): LessonStep {
   return {
     task: () => l10n.t('Now use a key of your own: your name, for example.'),
-    act: () => ({
+    action: () => ({
       label: l10n.t('Open Publish'),
       run: (tools) => tools.show({ view: 'publish', topic: learnTopic }),
     }),

@@ -35,7 +35,7 @@ export function lagLesson(l10n: Localizer): Lesson {
       answer: l10n.t(
         'It shows how far your application is behind. The Groups view also shows it in seconds.',
       ),
-      act: openGroups(l10n),
+      action: openGroups(l10n),
     },
   };
 }
@@ -43,7 +43,7 @@ export function lagLesson(l10n: Localizer): Lesson {
 function traffic(l10n: Localizer): LessonStep {
   return {
     task: () => l10n.t('Let 30 messages arrive each second.'),
-    act: () => ({ label: l10n.t('Start traffic'), run: (tools) => tools.startTraffic() }),
+    action: () => ({ label: l10n.t('Start traffic'), run: (tools) => tools.startTraffic() }),
     check: (history): StepStatus => {
       const earlier = findSnapshotOlderThan(history, rateWindowMs);
       const arrived = sum(
@@ -63,7 +63,7 @@ function traffic(l10n: Localizer): LessonStep {
 function slowConsumer(l10n: Localizer): LessonStep {
   return {
     task: () => l10n.t('Read them with one slow consumer.'),
-    act: () => ({
+    action: () => ({
       label: l10n.t('Start a slow consumer'),
       run: (tools) => tools.setPracticeConsumers(1, slowRate),
     }),
@@ -90,7 +90,7 @@ function slowConsumer(l10n: Localizer): LessonStep {
 function fastConsumer(l10n: Localizer): LessonStep {
   return {
     task: () => l10n.t('Let the consumer read 50 messages each second.'),
-    act: () => openGroups(l10n),
+    action: () => openGroups(l10n),
     check: ({ snapshots, now }): StepStatus => {
       const lags = snapshots.map((snapshot) => ({ at: snapshot.at, lag: totalLag(snapshot) ?? 0 }));
       const highest = lags.reduce((max, sample) => (sample.lag >= max.lag ? sample : max));

@@ -31,7 +31,7 @@ export function leaderLesson(l10n: Localizer): Lesson {
     why: {
       question: l10n.t('Why does a partition need a leader?'),
       answer: l10n.t('One broker decides the order of the messages, so that all replicas are the same.'),
-      act: openCluster(l10n),
+      action: openCluster(l10n),
     },
   };
 }
@@ -39,7 +39,7 @@ export function leaderLesson(l10n: Localizer): Lesson {
 function killLeader(l10n: Localizer): LessonStep {
   return {
     task: ({ before }) => l10n.t('Kill broker {0}, the leader of partition 0.', firstPartitionLeader(before)),
-    act: ({ before, now }) => killBroker(l10n, now, firstPartitionLeader(before)),
+    action: ({ before, now }) => killBroker(l10n, now, firstPartitionLeader(before)),
     check: (history): StepStatus => {
       const previous = firstPartitionLeader(history.before);
       const killed = nodeActions(history, 'killNode').find(({ nodeId }) => nodeId === previous);
@@ -62,7 +62,7 @@ function killLeader(l10n: Localizer): LessonStep {
 function publishOne(l10n: Localizer): LessonStep {
   return {
     task: () => l10n.t('Publish a message. Does it still work?'),
-    act: () => ({
+    action: () => ({
       label: l10n.t('Publish 1 message'),
       run: (tools) => tools.publish(ordersWithKeys([`order-${Date.now() % 1_000}`])),
     }),

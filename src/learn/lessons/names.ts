@@ -12,7 +12,7 @@ export function namesLesson(l10n: Localizer, rules: TopicNameRules): Lesson {
     why: {
       question: l10n.t('Why does a name end with a version?'),
       answer: l10n.t('Messages with a new format can then have a topic beside the old one.'),
-      act: {
+      action: {
         label: l10n.t('Check Topic Names'),
         run: (tools) => tools.runCommand('eddy.naming.audit'),
       },
@@ -23,7 +23,7 @@ export function namesLesson(l10n: Localizer, rules: TopicNameRules): Lesson {
 function poorName(l10n: Localizer, rules: TopicNameRules): LessonStep {
   return {
     task: ({ start }) => l10n.t('Create a topic with the name {0}.', unusedPoorName(start)),
-    act: ({ start }) => createTopicAction(l10n, unusedPoorName(start)),
+    action: ({ start }) => createTopicAction(l10n, unusedPoorName(start)),
     check: ({ start, now }): StepStatus => {
       const name = unusedPoorName(start);
       const existing = topicNames(now).filter((topic) => topic !== name);
@@ -40,7 +40,7 @@ function poorName(l10n: Localizer, rules: TopicNameRules): LessonStep {
 function goodName(l10n: Localizer, rules: TopicNameRules): LessonStep {
   return {
     task: () => l10n.t('Create another topic with the suggested name.'),
-    act: ({ before }) =>
+    action: ({ before }) =>
       createTopicAction(
         l10n,
         rules.check(poorTopic, topicNames(before))?.suggestion ?? 'shop.payment.event.created.v1',
@@ -65,7 +65,7 @@ function goodName(l10n: Localizer, rules: TopicNameRules): LessonStep {
 function deletePoorlyNamed(l10n: Localizer): LessonStep {
   return {
     task: (history) => l10n.t('Delete the topic {0}.', poorlyNamedTopic(history) ?? poorTopic),
-    act: (history) => ({
+    action: (history) => ({
       label: l10n.t('Delete topic'),
       run: (tools) => tools.runCommand('eddy.topic.delete', { topic: poorlyNamedTopic(history) }),
     }),

@@ -23,7 +23,7 @@ export function partitionsLesson(l10n: Localizer): Lesson {
     why: {
       question: l10n.t('Why does a topic have several partitions?'),
       answer: l10n.t('Several consumers can read them at the same time.'),
-      act: showTopic(l10n),
+      action: showTopic(l10n),
     },
   };
 }
@@ -32,7 +32,7 @@ function createTopic(l10n: Localizer): LessonStep {
   const act: LessonAction = { label: l10n.t('Create topic'), run: (tools) => tools.createTopic() };
   return {
     task: () => l10n.t('Create the topic {0} with 3 partitions.', learnTopic),
-    act: () => act,
+    action: () => act,
     check: ({ now }) => {
       const existing = topicPartitions(now);
       if (existing.length === 0) return { kind: 'waiting', missing: l10n.t('The topic does not exist yet.') };
@@ -53,7 +53,7 @@ function publishOrders(l10n: Localizer): LessonStep {
   const keys = Array.from({ length: messageCount }, (_, index) => `order-${index + 1}`);
   return {
     task: () => l10n.t('Publish 12 messages, each with its own key.'),
-    act: () => ({
+    action: () => ({
       label: l10n.t('Publish 12 messages'),
       run: (tools) => tools.publish(ordersWithKeys(keys)),
     }),
@@ -78,7 +78,7 @@ function publishOrders(l10n: Localizer): LessonStep {
 function showMessages(l10n: Localizer): LessonStep {
   return {
     task: () => l10n.t('Open the messages of the topic.'),
-    act: () => showTopic(l10n),
+    action: () => showTopic(l10n),
     check: ({ now }: StepHistory) =>
       now.shown.view === 'messages' && now.shown.topic === learnTopic
         ? { kind: 'completed', text: l10n.t('Each partition has its own offsets, starting at 0.') }

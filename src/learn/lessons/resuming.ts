@@ -27,7 +27,7 @@ export function resumingLesson(l10n: Localizer): Lesson {
       answer: l10n.t(
         'A consumer that crashes cannot commit what it has read. Your code must tolerate repeated messages.',
       ),
-      act: {
+      action: {
         label: l10n.t('Open Groups'),
         run: (tools) => tools.show({ view: 'groups', topic: learnTopic, group: learnGroup }),
       },
@@ -38,7 +38,7 @@ export function resumingLesson(l10n: Localizer): Lesson {
 function stopAll(l10n: Localizer): LessonStep {
   return {
     task: () => l10n.t('Stop all consumers of the group {0}.', learnGroup),
-    act: ({ now }) => {
+    action: ({ now }) => {
       if (committedOffsets(now).size > 0) {
         return { label: l10n.t('Stop all consumers'), run: (tools) => tools.setPracticeConsumers(0) };
       }
@@ -62,7 +62,7 @@ function stopAll(l10n: Localizer): LessonStep {
 function runAgain(l10n: Localizer): LessonStep {
   return {
     task: () => l10n.t('Run 1 consumer again.'),
-    act: () => runOne(l10n),
+    action: () => runOne(l10n),
     check: ({ before, now }): StepStatus => {
       const committed = committedOffsets(before);
       const read = now.consumers.flatMap((consumer) => consumer.read);
@@ -80,7 +80,7 @@ function runAgain(l10n: Localizer): LessonStep {
 function killAndRun(l10n: Localizer): LessonStep {
   return {
     task: () => l10n.t('Kill the consumer, then run another one.'),
-    act: (history) => {
+    action: (history) => {
       const running = history.now.consumers.find(({ isKilled }) => !isKilled);
       if (running === undefined) return runOne(l10n);
       if (findKilledConsumer(history) !== undefined) return undefined;

@@ -41,7 +41,7 @@ export function sharingLesson(l10n: Localizer): Lesson {
     why: {
       question: l10n.t('Why does only one consumer of a group read a partition?'),
       answer: l10n.t('The partition has an order, and two readers would lose it.'),
-      act: {
+      action: {
         label: l10n.t('Show messages'),
         run: (tools) => tools.show({ view: 'messages', topic: learnTopic }),
       },
@@ -56,7 +56,7 @@ function runConsumers(
 ): LessonStep {
   return {
     task: () => (count === 1 ? l10n.t('Run 1 consumer.') : l10n.t('Run {0} consumers.', count)),
-    act: () => ({
+    action: () => ({
       label: count === 1 ? l10n.t('Run 1 consumer') : l10n.t('Run {0} consumers', count),
       run: (tools) => tools.setPracticeConsumers(count),
     }),
@@ -79,7 +79,7 @@ function killOne(l10n: Localizer): LessonStep {
       const { name, partitions } = firstAssignedMember(before);
       return l10n.t('Kill {0}. Which consumer gets partition {1}?', name, partitions[0] ?? 0);
     },
-    act: (history) => {
+    action: (history) => {
       const { name } = firstAssignedMember(history.before);
       if (findKilledConsumer(history) !== undefined) return undefined;
       return { label: l10n.t('Kill {0}', name), run: (tools) => tools.killConsumer(name) };

@@ -20,7 +20,7 @@ export function zookeeperLesson(l10n: Localizer): Lesson {
       answer: l10n.t(
         'It was a second system to run, and each new controller had to read all metadata from it.',
       ),
-      act: openCluster(l10n),
+      action: openCluster(l10n),
     },
   };
 }
@@ -28,7 +28,7 @@ export function zookeeperLesson(l10n: Localizer): Lesson {
 function openComparison(l10n: Localizer): LessonStep {
   return {
     task: () => l10n.t('Open the Cluster view, and select ZooKeeper there.'),
-    act: () => openCluster(l10n),
+    action: () => openCluster(l10n),
     check: ({ now }): StepStatus =>
       now.shown.comparedPartitions === undefined
         ? {
@@ -43,10 +43,10 @@ function openComparison(l10n: Localizer): LessonStep {
 }
 
 function killAndCompare(l10n: Localizer): LessonStep {
-  const { task, act, check } = killController(l10n);
+  const { task, action, check } = killController(l10n);
   return {
     task,
-    act,
+    action,
     check: (history) => {
       const killed = check(history);
       const played = killed.kind === 'completed' ? simulateLastFault(history) : undefined;
@@ -65,7 +65,7 @@ function choosePartitions(l10n: Localizer): LessonStep {
   const open: LessonAction = openCluster(l10n);
   return {
     task: () => l10n.t('In the row for a large cluster, select 100,000 partitions.'),
-    act: () => open,
+    action: () => open,
     check: ({ now }): StepStatus =>
       (now.shown.comparedPartitions ?? 0) < manyPartitions
         ? { kind: 'waiting', missing: l10n.t('Fewer partitions are selected.') }

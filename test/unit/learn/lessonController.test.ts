@@ -13,15 +13,15 @@ import { factsOf } from './classFacts.ts';
 
 describe('Learning', () => {
   const nothing = async (): Promise<void> => undefined;
-  const act = { label: 'Do it', run: nothing };
+  const action = { label: 'Do it', run: nothing };
   const lessonOf = (id: string, setUp: () => Promise<void>): Lesson => ({
     id,
     title: id,
     minutes: 1,
     hasTraffic: true,
     setUp,
-    steps: [{ task: () => 'Wait.', act: () => act, check: () => ({ kind: 'waiting' }) }],
-    why: { question: 'Why?', answer: 'Because.', act },
+    steps: [{ task: () => 'Wait.', action: () => action, check: () => ({ kind: 'waiting' }) }],
+    why: { question: 'Why?', answer: 'Because.', action },
   });
   let activities: Activities;
   let learning: LessonController;

@@ -8,7 +8,7 @@ import { LessonRun } from '../../../src/learn/lessonRun.ts';
 import { findObstacle } from '../../../src/learn/obstacles.ts';
 import { factsOf } from './classFacts.ts';
 
-const act: LessonAction = { label: 'Do it', run: () => undefined };
+const action: LessonAction = { label: 'Do it', run: () => undefined };
 
 /** Two steps, each done when the topic has got that many messages since it was opened. */
 const lesson: Lesson = {
@@ -18,7 +18,7 @@ const lesson: Lesson = {
   killsBrokers: true,
   steps: [3, 5].map((count) => ({
     task: () => `Send ${count}.`,
-    act: () => act,
+    action: () => action,
     check: ({ before, now }) => {
       const sent = (now.reading.offsets[0]?.high ?? 0) - (before.reading.offsets[0]?.high ?? 0);
       return sent < count
@@ -26,7 +26,7 @@ const lesson: Lesson = {
         : { kind: 'completed', text: `${sent} came.` };
     },
   })),
-  why: { question: 'Why?', answer: 'Because.', act },
+  why: { question: 'Why?', answer: 'Because.', action },
 };
 
 const moment = (seconds: number, end: number) => factsOf({ seconds, ends: [end] });
@@ -91,7 +91,7 @@ describe('The Learn view', () => {
   it('says what is in the way, with what helps', () => {
     const obstacle = (facts: Parameters<typeof findObstacle>[0], open?: Lesson) =>
       findObstacle(facts, open, englishLocalizer);
-    assert.equal(obstacle(undefined)?.act.label, 'Start cluster');
+    assert.equal(obstacle(undefined)?.action.label, 'Start cluster');
     assert.equal(obstacle(factsOf({ nodes: ['running', 'killed', 'running'] }))?.text, 'Broker 2 is down.');
     assert.equal(obstacle(factsOf({ nodes: ['running', 'killed', 'running'] }), lesson), undefined);
     assert.match(obstacle(factsOf({ nodes: ['running'] }), lesson)?.text ?? '', /needs 3 brokers/);
