@@ -36,7 +36,7 @@ function buildListPage(state: LearnState, l10n: Localizer): LearnPage {
       topics.length === 0
         ? null
         : {
-            text: l10n.t('Topics of the lessons: {0}.', topics.join(', ')),
+            text: l10n.t('Lesson topics: {0}.', topics.join(', ')),
             button: { label: l10n.t('Delete them'), request: { type: 'remove' } },
           },
   };
@@ -83,7 +83,7 @@ function buildStep(
 function buildWarning({ snapshot }: LearnState, { killsBrokers }: Lesson, l10n: Localizer): string | null {
   const clients = snapshot?.clients ?? [];
   if (!killsBrokers || clients.length === 0) return null;
-  return l10n.t('This lesson stops brokers that others are connected to: {0}.', clients.join(', '));
+  return l10n.t('This lesson stops brokers that other clients are connected to: {0}.', clients.join(', '));
 }
 
 /** A failure takes precedence, because it relates to the button that the user pressed last. */

@@ -149,7 +149,7 @@ function toMessage(parsed: unknown, line: string): MessageToSend {
 function parsePartition(partition: unknown): number | undefined {
   if (partition === undefined || partition === null) return undefined;
   if (typeof partition === 'number' && Number.isInteger(partition) && partition >= 0) return partition;
-  throw new InvalidMessageError('"{0}" must be a whole number from 0.', 'partition');
+  throw new InvalidMessageError('"{0}" must be 0 or a higher whole number.', 'partition');
 }
 
 /** `null` means that the message has no timestamp. A missing field means the time of sending. */
@@ -170,7 +170,7 @@ function parseHeaders(headers: unknown): readonly RecordHeader[] {
     const isValidValue = value === null || typeof value === 'string' || isBase64(value);
     if (typeof key !== 'string' || !isValidValue) {
       throw new InvalidMessageError(
-        '"{0}" must be a list of names and texts, such as [["source", "web"]].',
+        '"{0}" must be a list of name and value pairs, such as [["source", "web"]].',
         'headers',
       );
     }

@@ -67,7 +67,7 @@ function formatKeyOrValue(
   if (decoded?.json !== undefined) return formatBytes(Buffer.from(decoded.json), plainText, l10n);
   const reason =
     decoded?.reason ??
-    l10n.t('The bytes do not name a schema. Add "{0}-schema:" with a file or subject.', side);
+    l10n.t('The message has no schema ID. Add "{0}-schema:" with a file or subject.', side);
   const raw = isReadableText(bytes) ? formatBytes(bytes, plainText, l10n) : formatHex(bytes, maxHexBytes);
   return `${raw}\n${l10n.t('Not decoded: {0}', reason)}`;
 }

@@ -39,7 +39,7 @@ export function checkPartitionsExist(
   const missing = [requested].flat().filter((partition) => partition >= topic.partitions.length);
   if (missing.length === 0) return undefined;
   return l10n.t(
-    'Topic "{0}" has no partition {1}. It has {2} partitions, numbered from 0.',
+    'Topic "{0}" has no partition {1}. Its partition count is {2}, and partitions are numbered from 0.',
     topic.name,
     missing.join(', '),
     topic.partitions.length,

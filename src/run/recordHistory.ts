@@ -77,7 +77,7 @@ export class RecordHistory {
     const note =
       skipped === 0
         ? []
-        : [`— ${this.#l10n.t('{0} more messages arrived at once and are not shown.', skipped)}`];
+        : [`— ${this.#l10n.t('Messages not shown because too many arrived at once: {0}.', skipped)}`];
     this.#append([...note.map((text) => ({ text })), ...records.map((record) => this.#createEntry(record))]);
   }
 

@@ -21,8 +21,7 @@ export function summarizeSent(sent: readonly SentRecord[], l10n: Localizer): str
     const offsets = from === to ? String(from) : `${from}–${to}`;
     return `${partition}: ${offsets}`;
   });
-  const more =
-    ranges.length > maxPartitions ? [l10n.t('{0} more partitions', ranges.length - maxPartitions)] : [];
+  const more = ranges.length > maxPartitions ? [l10n.t('and {0} more', ranges.length - maxPartitions)] : [];
   return l10n.t('{0} messages, {1}', sent.length, [...labels, ...more].join(', '));
 }
 

@@ -25,7 +25,9 @@ export function aclsNodes(acls: AclsState, l10n: FormattingLocalizer): readonly 
       view: {
         label,
         description,
-        tooltip: hasFailed ? acls.message : l10n.t('Access rights that the cluster checks, by resource.'),
+        tooltip: hasFailed
+          ? acls.message
+          : l10n.t('Permissions that the cluster enforces, grouped by resource.'),
         icon: 'shield',
         context: 'acls',
         collapsible: 'collapsed',

@@ -188,8 +188,8 @@ function describeDownState(
       return {
         status: l10n.t('unreachable'),
         reason: isListed
-          ? l10n.t('The cluster lists it, but it cannot be reached from here.')
-          : l10n.t('Partitions have replicas on it, but the cluster does not list it.'),
+          ? l10n.t('The broker is in the cluster metadata, but Eddy cannot reach it.')
+          : l10n.t('The broker has partition replicas, but it is not in the cluster metadata.'),
       };
   }
 }

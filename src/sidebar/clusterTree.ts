@@ -346,7 +346,7 @@ function noMajorityRow(l10n: FormattingLocalizer): TreeNode {
   return noticeNode('majority', {
     label: noMajorityText(l10n),
     tooltip: l10n.t(
-      'More than half of the brokers that vote must be connected to each other. Start those that are down.',
+      'A majority of the voters must be connected to each other. Start the brokers that are down.',
     ),
     icon: 'error',
     color: 'list.errorForeground',

@@ -25,7 +25,7 @@ export function electionSummary(
   const sentences = [
     ...(items.length === 0
       ? []
-      : [l10n.t('Partitions led by their preferred leader again: {0}.', l10n.count(items.length))]),
+      : [l10n.t('Partitions moved back to their preferred leader: {0}.', l10n.count(items.length))]),
     ...(unavailable.length === 0
       ? []
       : [

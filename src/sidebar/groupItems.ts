@@ -83,8 +83,8 @@ function unknownMembersText(
   l10n: FormattingLocalizer,
 ): string {
   return name === 'GROUP_AUTHORIZATION_FAILED'
-    ? l10n.t('members not known: needs Describe on the group')
-    : l10n.t('members not known');
+    ? l10n.t('members unknown: needs Describe on the group')
+    : l10n.t('members unknown');
 }
 
 /** Returns undefined for ordinary consumer groups. */

@@ -40,7 +40,7 @@ export function lagTooltipLines(
   const { removed, beyondEnd } = totalLag(partitions);
   if (removed === 0 && beyondEnd === 0) return [];
   return [
-    ...(removed === 0 ? [] : [l10n.t('{0} removed before they were read.', l10n.count(removed))]),
+    ...(removed === 0 ? [] : [l10n.t('Messages removed before they were read: {0}.', l10n.count(removed))]),
     ...partitions
       .filter(isBeyondEnd)
       .slice(0, maxListedPartitions)

@@ -27,7 +27,7 @@ export function nextStepNodes(
       ...(isSecured
         ? { icon: 'code', command: 'eddy.cluster.showClientSetup' }
         : {
-            tooltip: l10n.t('Copies {0}. Your application needs them as bootstrap.servers.', servers),
+            tooltip: l10n.t('Copies {0}. Use this value as bootstrap.servers in your application.', servers),
             icon: 'copy',
             command: 'eddy.cluster.copyBootstrapServers',
           }),

@@ -106,7 +106,7 @@ export function messagesByTopic(offsets: readonly PartitionOffsets[]): ReadonlyM
 
 /** VS Code renders all children of an expanded row, so further topics are added only on request. */
 function moreNode(omittedCount: number, l10n: FormattingLocalizer): TreeNode {
-  const label = l10n.t('{0} more topics', l10n.count(omittedCount));
+  const label = l10n.t('More topics: {0}', l10n.count(omittedCount));
   const description = l10n.t('select to show more, or use the filter');
   return {
     id: 'topics more',
@@ -334,7 +334,7 @@ function findHealthProblem(
   if (partitions.some((partition) => unreachable.has(partition.leader))) {
     return {
       label: l10n.t('leader unreachable'),
-      explanation: l10n.t('The cluster lists its leader, but it cannot be reached from here.'),
+      explanation: l10n.t('The partition has a leader, but Eddy cannot reach it.'),
       icon: 'error',
       color: 'list.errorForeground',
     };
@@ -357,7 +357,7 @@ function findHealthProblem(
     );
     if (isDown) {
       return {
-        label: l10n.t('move to broker {0} waits', commaList(brokers)),
+        label: l10n.t('waiting to move to broker {0}', commaList(brokers)),
         explanation: l10n.t(
           'The new replica is on a broker that is down. Start the broker, or cancel the move.',
         ),
@@ -368,7 +368,7 @@ function findHealthProblem(
     return {
       label: l10n.t('moving to broker {0}', commaList(brokers)),
       explanation: l10n.t(
-        'The new replica fetches what there is. Until then the partition has one more than it will.',
+        'The new replica is catching up. Until it is in sync, the partition has an extra replica.',
       ),
       icon: 'arrow-swap',
       color: 'list.deemphasizedForeground',

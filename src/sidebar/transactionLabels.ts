@@ -9,7 +9,7 @@ export function transactionWaitText(
 ): string | undefined {
   return (
     blocked &&
-    l10n.t('waits for transaction of {0}, open for {1}', blocked.transactionalId, formatAge(blocked.seconds))
+    l10n.t('blocked by transaction of {0}, open for {1}', blocked.transactionalId, formatAge(blocked.seconds))
   );
 }
 

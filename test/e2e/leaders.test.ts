@@ -92,7 +92,7 @@ describe('leaders and topics that return, in the workbench', function () {
   });
 
   it('elects preferred leaders on request, and says what came of it', async () => {
-    const words = /Every partition already has its preferred leader|led by their preferred leader again/;
+    const words = /Every partition already has its preferred leader|moved back to their preferred leader/;
     for (const row of ['Embedded cluster', topic]) {
       await choose(page, row, 'Elect Preferred Leaders');
       const notice = page.locator('.notification-toast', { hasText: words });

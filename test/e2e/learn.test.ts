@@ -156,7 +156,7 @@ describe('the lessons', function () {
   it('leave nothing behind that is not deleted with them', async () => {
     await command(page, 'Eddy: Show All Lessons');
     await learn.getByRole('button', { name: 'Delete them' }).click();
-    await learn.getByText('Topics of the lessons').waitFor({ state: 'detached' });
+    await learn.getByText('Lesson topics').waitFor({ state: 'detached' });
     await page.getByRole('treeitem', { name: 'learn.order' }).waitFor({ state: 'detached' });
   });
 

@@ -97,7 +97,7 @@ describe("the panel's views", function () {
     const verdict = panel.locator('.reading');
     await verdict.getByText('Rebalancing').waitFor({ state: 'detached' });
     await panel.getByRole('button', { name: 'Kill practice-1' }).click();
-    await verdict.getByText('practice-1 stopped: its partitions wait up to 10 s').waitFor();
+    await verdict.getByText('practice-1 stopped: its partitions are reassigned within 10 s').waitFor();
     const parts = ['.practice', '.reading', '.chart', '.ptable'];
     const tops = await Promise.all(parts.map((part) => topOf(panel.locator(part))));
     assert.deepEqual(

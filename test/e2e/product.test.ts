@@ -187,7 +187,7 @@ describe('the packaged extension in the workbench', function () {
     await panel.getByRole('combobox', { name: 'Schedule' }).click();
     await panel.getByRole('option', { name: 'off' }).click();
     await panel.getByRole('button', { name: 'Publish', exact: true }).click();
-    const unconfirmed = 'Sent 1 messages. With acks=0, delivery is not confirmed.';
+    const unconfirmed = 'Messages sent: 1. With acks=0, delivery is not confirmed.';
     await panel.getByRole('tabpanel').getByText(unconfirmed).waitFor();
     await panel.getByText('offset unknown').waitFor();
     await panel.getByRole('combobox', { name: 'Schedule' }).click();

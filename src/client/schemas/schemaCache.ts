@@ -70,7 +70,9 @@ export class SchemaCache {
       };
     }
     if (registry === undefined) {
-      return { reason: l10n.t('The bytes name schema {0}, but no schema registry is configured.', id) };
+      return {
+        reason: l10n.t('The message refers to schema {0}, but no schema registry is configured.', id),
+      };
     }
     const key = `${subject} ${name.type} ${id}`;
     const cached = this.#getCached(key);

@@ -26,7 +26,7 @@ function formatNoteMessage(note: ImportNote, l10n: Localizer): string {
       return l10n.t('Unknown security protocol {0}. PLAINTEXT is used instead.', note.text);
     case 'servers':
       return l10n.t(
-        'The bootstrap servers "{0}" are not host:port, separated by commas. Enter them in the next step.',
+        'The bootstrap servers "{0}" are not a comma-separated list of host:port addresses. Enter them in the next step.',
         note.text,
       );
     case 'registryUrl':
@@ -49,10 +49,13 @@ function formatNoteMessage(note: ImportNote, l10n: Localizer): string {
     case 'odd':
       return formatSuspiciousValue(note, l10n);
     case 'notImported':
-      return l10n.t('{0} is imported, but cannot be read here. Enter what is missing.', note.location);
+      return l10n.t(
+        'The file imports {0}, which Eddy cannot read. Enter the missing settings.',
+        note.location,
+      );
     case 'cloudPlatform':
       return l10n.t(
-        'These settings were left out: Spring uses them only on the cloud platform {0}, not on this computer.',
+        'These settings were skipped because Spring uses them only on the cloud platform {0}, not on this computer.',
         note.platform,
       );
     case 'unsupported':
@@ -76,27 +79,27 @@ function formatSuspiciousValue(
   switch (oddity) {
     case 'blank':
       return l10n.t(
-        'The value of {0} begins or ends with a space. If the login is refused, enter it without the space.',
+        'The value of {0} begins or ends with a space. If authentication fails, enter it without the space.',
         field,
       );
     case 'invisible':
       return l10n.t(
-        'The value of {0} contains a non-breaking space or an invisible character. If the login is refused, enter it again.',
+        'The value of {0} contains a non-breaking space or an invisible character. If authentication fails, enter it again.',
         field,
       );
     case 'quotes':
       return l10n.t(
-        'The value of {0} includes the quotation marks around it. If the login is refused, enter it without them.',
+        'The value of {0} includes the quotation marks around it. If authentication fails, enter it without them.',
         field,
       );
     case 'encoding':
       return l10n.t(
-        'The value of {0} has letters outside ASCII, and the file is not valid UTF-8. If the login is refused, enter it again.',
+        'The value of {0} has non-ASCII characters, and the file is not valid UTF-8. If authentication fails, enter it again.',
         field,
       );
     case 'letters':
       return l10n.t(
-        'The value of {0} has letters outside ASCII, which Java clients read differently from a .properties file. If the login is refused, enter it again.',
+        'The value of {0} has non-ASCII characters, which Java clients read differently from a .properties file. If authentication fails, enter it again.',
         field,
       );
   }

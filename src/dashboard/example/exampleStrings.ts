@@ -13,7 +13,9 @@ export function exampleStrings(l10n: Localizer) {
     tryConsumer: l10n.t('Add a consumer'),
     tryConsumerWhy: l10n.t('Consumers share the partitions, so lag falls.'),
     tryKill: l10n.t('Kill a broker'),
-    tryKillWhy: l10n.t('In the Cluster view, from the menu of a broker. Others take over its partitions.'),
+    tryKillWhy: l10n.t(
+      'Use the menu of a broker in the Cluster view. Other brokers take over its partitions.',
+    ),
     tryConnect: l10n.t('Connect your application'),
     tryConnectWhy: l10n.t('Copies the bootstrap servers.'),
   };

@@ -126,7 +126,7 @@ function sending(l10n: Localizer) {
     sentOne: l10n.t('Published to partition {0}, offset {1}, in {2}'),
     sentManyToOne: l10n.t('Published {0} messages to partition {1} in {2}'),
     sentMany: l10n.t('Published {0} messages to {1} partitions in {2}'),
-    sentUnconfirmed: l10n.t('Sent {0} messages. With acks=0, delivery is not confirmed.'),
+    sentUnconfirmed: l10n.t('Messages sent: {0}. With acks=0, delivery is not confirmed.'),
     retriedFor: l10n.t('retries: {0} ({1})'),
     inSyncOf: l10n.t('ISR {0} of {1}'),
     inSyncNeeds: l10n.t('ISR {0}, min {1}'),

@@ -39,7 +39,10 @@ export function statusBeforeKill({ now }: StepHistory, targetId: number, l10n: L
   if (down === undefined) return { kind: 'waiting' };
   const text =
     down === targetId
-      ? l10n.t('Broker {0} was stopped, not killed: it handed over its work first.', down)
+      ? l10n.t(
+          'Broker {0} was stopped, not killed, so it moved its partition leaders to other brokers first.',
+          down,
+        )
       : l10n.t('Broker {0} is down, not broker {1}.', down, targetId);
   return { kind: 'offTrack', text, undo: startBroker(l10n, down) };
 }

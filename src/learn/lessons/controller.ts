@@ -54,7 +54,7 @@ function loseMajority(l10n: Localizer): LessonStep {
       const { nodes } = history.now;
       const running = nodes.length - downBrokers(history.now).length;
       if (hasMajority(history.now)) {
-        const missing = l10n.t('Brokers that run: {0} of {1}, still a majority.', running, nodes.length);
+        const missing = l10n.t('Running brokers: {0} of {1}, still a majority.', running, nodes.length);
         return { kind: 'waiting', missing };
       }
       const lost = history.snapshots.find((snapshot) => !hasMajority(snapshot));
@@ -62,7 +62,11 @@ function loseMajority(l10n: Localizer): LessonStep {
       if (history.now.at - since < noElectionMs || eventsSince(history, 'controller', since).length > 0) {
         return { kind: 'waiting' };
       }
-      const text = l10n.t('No controller can be elected: {0} of {1} is no majority.', running, nodes.length);
+      const text = l10n.t(
+        'No controller can be elected: {0} of {1} is not a majority.',
+        running,
+        nodes.length,
+      );
       return { kind: 'completed', text };
     },
   };

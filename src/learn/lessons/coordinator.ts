@@ -29,7 +29,7 @@ export function coordinatorLesson(l10n: Localizer): Lesson {
     why: {
       question: l10n.t('Why can another broker take over a group?'),
       answer: l10n.t(
-        'Committed offsets are messages in the topic __consumer_offsets, and that has replicas.',
+        'Committed offsets are stored in the topic __consumer_offsets, which is replicated to other brokers.',
       ),
       action: openCluster(l10n),
     },
@@ -52,11 +52,11 @@ function leaveGroup(l10n: Localizer): LessonStep {
           event.type === 'rebalance' && event.groupId === learnGroup && event.reason.type === 'memberLeft',
       );
       if (leaveEvent === undefined || members === undefined || members.length === 0) {
-        const missing = l10n.t('Members of the group: {0}. None has left it.', members?.length ?? 0);
+        const missing = l10n.t('Members of the group: {0}. No member has left yet.', members?.length ?? 0);
         return { kind: 'waiting', ...(leaveEvent === undefined && { missing }) };
       }
       const text = l10n.t(
-        'Broker {0}, the group coordinator, started a rebalance: the others have its partition now.',
+        'Broker {0}, the group coordinator, started a rebalance. The remaining consumers now read all partitions.',
         coordinatorId(history.now),
       );
       return { kind: 'completed', text };
@@ -90,7 +90,10 @@ function startAgain(l10n: Localizer): LessonStep {
       downBrokers(now).length === 0
         ? {
             kind: 'completed',
-            text: l10n.t('All brokers run. The group stays with broker {0}.', coordinatorId(now)),
+            text: l10n.t(
+              'All brokers are running. Broker {0} remains the group coordinator.',
+              coordinatorId(now),
+            ),
           }
         : { kind: 'waiting', missing: l10n.t('Brokers that are down: {0}.', downBrokers(now).join(', ')) },
   };

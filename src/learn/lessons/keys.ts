@@ -50,9 +50,7 @@ function sameKey(l10n: Localizer): LessonStep {
         return { kind: 'waiting', missing };
       }
       if (written.some(({ partition }) => partition !== first.partition)) {
-        const missing = l10n.t(
-          'They are in different partitions: somebody has chosen the partition by hand.',
-        );
+        const missing = l10n.t('They are in different partitions because a partition was selected manually.');
         return { kind: 'waiting', missing };
       }
       const offsets = written.map(({ offset }) => offset).join(', ');

@@ -42,7 +42,7 @@ export function lagLesson(l10n: Localizer): Lesson {
 
 function traffic(l10n: Localizer): LessonStep {
   return {
-    task: () => l10n.t('Let 30 messages arrive each second.'),
+    task: () => l10n.t('Publish 30 messages per second.'),
     action: () => ({ label: l10n.t('Start traffic'), run: (tools) => tools.startTraffic() }),
     check: (history): StepStatus => {
       const earlier = findSnapshotOlderThan(history, rateWindowMs);
@@ -53,9 +53,9 @@ function traffic(l10n: Localizer): LessonStep {
       return perSecond < minMessagesPerSecond
         ? {
             kind: 'waiting',
-            missing: l10n.t('Messages that arrive each second: {0}.', Math.round(perSecond)),
+            missing: l10n.t('Messages arriving per second: {0}.', Math.round(perSecond)),
           }
-        : { kind: 'completed', text: l10n.t('{0} messages arrive each second.', Math.round(perSecond)) };
+        : { kind: 'completed', text: l10n.t('{0} messages arrive per second.', Math.round(perSecond)) };
     },
   };
 }
@@ -80,16 +80,16 @@ function slowConsumer(l10n: Localizer): LessonStep {
       return perSecond >= 1 && to > highLag
         ? {
             kind: 'completed',
-            text: l10n.t('The lag grows by {0} messages each second.', Math.round(perSecond)),
+            text: l10n.t('The lag grows by {0} messages per second.', Math.round(perSecond)),
           }
-        : { kind: 'waiting', missing: l10n.t('The lag is {0}, and hardly grows.', to) };
+        : { kind: 'waiting', missing: l10n.t('The lag is {0} and is barely growing.', to) };
     },
   };
 }
 
 function fastConsumer(l10n: Localizer): LessonStep {
   return {
-    task: () => l10n.t('Let the consumer read 50 messages each second.'),
+    task: () => l10n.t('Speed up the consumer to 50 messages per second.'),
     action: () => openGroups(l10n),
     check: ({ snapshots, now }): StepStatus => {
       const lags = snapshots.map((snapshot) => ({ at: snapshot.at, lag: totalLag(snapshot) ?? 0 }));

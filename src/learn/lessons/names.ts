@@ -11,7 +11,7 @@ export function namesLesson(l10n: Localizer, rules: TopicNameRules): Lesson {
     steps: [poorName(l10n, rules), goodName(l10n, rules), deletePoorlyNamed(l10n)],
     why: {
       question: l10n.t('Why does a name end with a version?'),
-      answer: l10n.t('Messages with a new format can then have a topic beside the old one.'),
+      answer: l10n.t('Messages in a new format can then go to a new topic while the old topic stays in use.'),
       action: {
         label: l10n.t('Check Topic Names'),
         run: (tools) => tools.runCommand('eddy.naming.audit'),

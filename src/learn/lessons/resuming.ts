@@ -91,7 +91,7 @@ function killAndRun(l10n: Localizer): LessonStep {
       if (killed === undefined) return { kind: 'waiting' };
       const next = history.now.consumers.find(({ isKilled }) => !isKilled);
       if (next === undefined) {
-        return { kind: 'waiting', missing: l10n.t('No other consumer runs yet.') };
+        return { kind: 'waiting', missing: l10n.t('No other consumer is running yet.') };
       }
       const overlaps = killed.read.flatMap((range) => {
         const after = next.read.find(({ partition }) => partition === range.partition);

@@ -40,7 +40,7 @@ export function sharingLesson(l10n: Localizer): Lesson {
     ],
     why: {
       question: l10n.t('Why does only one consumer of a group read a partition?'),
-      answer: l10n.t('The partition has an order, and two readers would lose it.'),
+      answer: l10n.t('Messages in a partition are ordered. Two consumers could process them out of order.'),
       action: {
         label: l10n.t('Show messages'),
         run: (tools) => tools.show({ view: 'messages', topic: learnTopic }),
@@ -103,7 +103,9 @@ function checkHandOver(history: StepHistory, l10n: Localizer): StepStatus {
     const hasMemberLeft =
       (findLessonGroup(now)?.members.length ?? 0) < (findLessonGroup(before)?.members.length ?? 0);
     if (!hasMemberLeft) return checkRejoin(history, l10n);
-    const text = l10n.t('A consumer was stopped, not killed: it left the group, so nobody had to wait.');
+    const text = l10n.t(
+      'A consumer was stopped, not killed. It left the group, so the rebalance started immediately.',
+    );
     return { kind: 'offTrack', text, undo: runFive(l10n) };
   }
   const [partition] = assignedTo(killed.name, before);
@@ -138,7 +140,7 @@ function checkRejoin({ before, now }: StepHistory, l10n: Localizer): StepStatus 
   const rejoinedMember = findLessonGroup(now)?.members.find(({ memberId }) => !ids.has(memberId));
   if (rejoinedMember === undefined) return { kind: 'waiting' };
   const missing = l10n.t(
-    '{0} joined the group again, because it still runs. Kill it.',
+    '{0} rejoined the group because it is still running. Kill it.',
     rejoinedMember.clientId,
   );
   return { kind: 'waiting', missing };

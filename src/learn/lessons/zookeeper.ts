@@ -53,7 +53,7 @@ function killAndCompare(l10n: Localizer): LessonStep {
       if (played === undefined) return killed;
       const { initialReads } = played.zookeeper;
       const text = l10n.t(
-        'The new controller read nothing first. With ZooKeeper, it would read {0} entries.',
+        'The new controller needed no initial reads. With ZooKeeper, it would read {0} entries.',
         initialReads,
       );
       return { kind: 'completed', text };
@@ -83,7 +83,10 @@ function startAgain(l10n: Localizer): LessonStep {
     ...startDownBrokers(l10n),
     check: ({ now }): StepStatus =>
       downBrokers(now).length === 0
-        ? { kind: 'completed', text: l10n.t('All brokers run, and they keep the metadata themselves.') }
+        ? {
+            kind: 'completed',
+            text: l10n.t('All brokers are running, and they store the metadata themselves.'),
+          }
         : { kind: 'waiting', missing: l10n.t('Brokers that are down: {0}.', downBrokers(now).join(', ')) },
   };
 }

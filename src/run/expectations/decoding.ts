@@ -36,9 +36,7 @@ function applyFormat(
     decoded: { ...record.decoded, [side]: { reason } },
   });
   if (format.name === 'schema') {
-    return undecoded(
-      l10n.t('The bytes do not name a schema. Add "{0}-schema:" with a file or subject.', side),
-    );
+    return undecoded(l10n.t('The message has no schema ID. Add "{0}-schema:" with a file or subject.', side));
   }
   const result = decode(bytes, format);
   return 'value' in result

@@ -11,7 +11,7 @@ import { applyToDraft, type ClusterStep, secretStep } from './clusterStep.ts';
 export function awsSteps(l10n: Localizer): readonly ClusterStep[] {
   const hasKeys = (draft: ClusterDraft): boolean => isNeeded(draft) && draft.saved.hasAwsKeys === true;
   const tokenOptions = {
-    prompt: l10n.t('Session token of temporary keys; leave empty for others'),
+    prompt: l10n.t('Session token for temporary keys. Otherwise, leave it empty.'),
     none: l10n.t('No session token'),
   };
   return [
@@ -46,7 +46,7 @@ function sourceStep(l10n: Localizer): ClusterStep {
         },
         {
           label: l10n.t('Access keys'),
-          detail: l10n.t('Entered next, and kept in the secret storage of the editor'),
+          detail: l10n.t('You enter them in the next steps. They are saved in VS Code secret storage.'),
           value: { awsProfile: undefined, hasAwsKeys: true },
         },
         ...profiles.map((name) => ({

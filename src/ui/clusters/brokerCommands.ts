@@ -25,7 +25,7 @@ async function addLatency(clusters: Clusters, nodeId: number): Promise<void> {
   const input = await vscode.window.showInputBox({
     title: vscode.l10n.t('Add Network Latency to Broker {0}', nodeId),
     prompt: vscode.l10n.t(
-      'Milliseconds each message to or from another broker takes. At 200, acks=all is slow; from 250, another controller is elected; from 400, its partitions get other leaders.',
+      'Delay in milliseconds for each message to or from another broker. At 200, acks=all is slow. From 250, another controller is elected. From 400, other brokers lead its partitions.',
     ),
     value: String(usualDelayMs),
     validateInput: (text) => delayFault(text, vscode.l10n),

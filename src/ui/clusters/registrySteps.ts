@@ -60,7 +60,7 @@ function urlStep(l10n: Localizer): ClusterStep {
     validate: (text: string) =>
       text === '' || parseRegistryUrl(text) !== undefined
         ? undefined
-        : l10n.t('Enter a URL such as http://localhost:8081. The login follows in the next step.'),
+        : l10n.t('Enter a URL such as http://localhost:8081. You enter credentials in the next step.'),
   };
   return {
     run: async (draft, position) => {

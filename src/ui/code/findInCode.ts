@@ -33,7 +33,10 @@ export async function findInCode(sources: NameSources, topic: string): Promise<v
 async function pickLocation(topic: string, locations: readonly TopicOccurrence[]): Promise<void> {
   const picker = vscode.window.createQuickPick<LocationItem>();
   picker.title = vscode.l10n.t('{0} in Code', topic);
-  picker.placeholder = vscode.l10n.t('{0} references. Use the arrow keys to preview them.', locations.length);
+  picker.placeholder = vscode.l10n.t(
+    'References: {0}. Use the arrow keys to preview them.',
+    locations.length,
+  );
   picker.matchOnDescription = true;
   picker.items = locations.map((location) => {
     const path = vscode.workspace.asRelativePath(location.uri);

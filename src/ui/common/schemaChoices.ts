@@ -33,7 +33,7 @@ export async function saveWorkspaceSchemaChoice(
   if (folder === undefined) {
     void window.showErrorMessage(
       vscode.l10n.t(
-        '{0} can only name files of the workspace. Copy the schema file into it first.',
+        '{0} can refer only to files in the workspace. Copy the schema file into the workspace first.',
         choicesPath,
       ),
     );

@@ -305,7 +305,7 @@ async function confirmJoinGroup(group: string, unreadCount: number): Promise<boo
   const { t } = vscode.l10n;
   const question = t('Let practice consumers join {0}?', group);
   const detail = t(
-    'They are members like those of your application: they read its messages (up to {0} wait now) and commit them, and your application will not get those. For practice alone, choose a group of another name.',
+    'Practice consumers are real group members. They read and commit messages (current lag: {0}), so your application will not receive those messages. To practice safely, use another group name.',
     unreadCount,
   );
   const action = t('Join');

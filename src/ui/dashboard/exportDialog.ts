@@ -53,7 +53,7 @@ function exportItems({ shown, all, selected }: ExportChoices): readonly ExportIt
       scope,
       format: 'jsonl' as const,
       label,
-      description: vscode.l10n.t('as JSON Lines, one message a line'),
+      description: vscode.l10n.t('JSON Lines, one message per line'),
     },
     { scope, format: 'csv' as const, label, description: vscode.l10n.t('CSV, for spreadsheets') },
   ]);

@@ -15,7 +15,7 @@ export async function pickColumn(paths: readonly string[]): Promise<string | und
   const picker = vscode.window.createQuickPick<ColumnItem>();
   const fieldItems = paths.map((path) => ({ label: path, path }));
   picker.title = vscode.l10n.t('Add Column');
-  picker.placeholder = vscode.l10n.t('Choose a field, or enter an expression such as {0}', 'value.orderId');
+  picker.placeholder = vscode.l10n.t('Select a field, or enter an expression such as {0}', 'value.orderId');
   picker.items = fieldItems;
   return await new Promise((resolve) => {
     picker.onDidChangeValue((value) => {

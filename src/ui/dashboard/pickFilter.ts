@@ -55,7 +55,7 @@ async function applyAction({ action, saved }: FilterSelection, filters: SavedFil
 
 async function promptForName(value: string, text: string): Promise<string | undefined> {
   const name = await vscode.window.showInputBox({
-    title: vscode.l10n.t('Name of the Filter'),
+    title: vscode.l10n.t('Filter Name'),
     prompt: text,
     value,
     validateInput: (input) =>
@@ -71,8 +71,8 @@ async function showPicker(topic: string, items: readonly FilterItem[]): Promise<
   picker.title = vscode.l10n.t('Filters of {0}', topic);
   picker.placeholder =
     items.length === 0
-      ? vscode.l10n.t('No filter yet. Enter one in the Messages view: it is kept here.')
-      : vscode.l10n.t('Choose a filter');
+      ? vscode.l10n.t('No filters yet. Filters that you enter in the Messages view appear here.')
+      : vscode.l10n.t('Select a filter');
   picker.matchOnDescription = true;
   picker.items = items;
   return await new Promise((resolve) => {

@@ -33,7 +33,7 @@ async function chooseTopic(
   topics: readonly string[],
 ): Promise<string | null | undefined> {
   const skipItem: TopicItem = {
-    label: l10n.t('Leave them out'),
+    label: l10n.t('Skip these messages'),
     iconPath: new vscode.ThemeIcon('circle-slash'),
     topic: null,
   };
@@ -81,13 +81,13 @@ function describeSkipped({
 }: SendBackPlan): readonly string[] {
   return [
     ...missing.map(({ topic, count }) =>
-      l10n.t('Left out: {0}. Topic {1} does not exist. Create it first.', l10n.count(count), topic),
+      l10n.t('Skipped: {0}. Topic {1} does not exist. Create it first.', l10n.count(count), topic),
     ),
     ...(unknownOriginCount > 0
-      ? [l10n.t('Left out: {0}. No header names the original topic.', l10n.count(unknownOriginCount))]
+      ? [l10n.t('Skipped: {0}. No header names the original topic.', l10n.count(unknownOriginCount))]
       : []),
     ...(alreadySentCount > 0 && !isResend
-      ? [l10n.t('Left out: {0}. Already sent back.', l10n.count(alreadySentCount))]
+      ? [l10n.t('Skipped: {0}. Already sent back.', l10n.count(alreadySentCount))]
       : []),
   ];
 }
@@ -106,13 +106,13 @@ function showResults(results: readonly SendBackResult[]): void {
       ? []
       : [
           l10n.t(
-            'Not sent to {0}: {1}, because of an error: {2}',
+            'Messages not sent to {0}: {1}. Error: {2}',
             topic,
             l10n.count(count - done),
             failure.message,
           ),
           ...(failure.unsure > 0
-            ? [l10n.t('Of the next {0}, some may have arrived.', l10n.count(failure.unsure))]
+            ? [l10n.t('Unconfirmed messages that may have arrived: {0}.', l10n.count(failure.unsure))]
             : []),
         ],
   );

@@ -97,10 +97,10 @@ async function promptToSplitLines(values: readonly string[]): Promise<readonly s
   if (lines === undefined) return values;
   const choice = await vscode.window.showQuickPick(
     [
-      { label: vscode.l10n.t('{0} messages, one a line', lines.length), values: lines },
+      { label: vscode.l10n.t('{0} messages, one per line', lines.length), values: lines },
       { label: vscode.l10n.t('One message with all {0} lines', lines.length), values },
     ],
-    { title: vscode.l10n.t('Each line is a JSON object. What to produce?') },
+    { title: vscode.l10n.t('Each line is a JSON object. Select how to publish the lines') },
   );
   return choice?.values;
 }

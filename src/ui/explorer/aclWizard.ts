@@ -111,7 +111,7 @@ const effectStep: WizardStep<NewAcl> = {
       { label: vscode.l10n.t('Allow'), value: false },
       {
         label: vscode.l10n.t('Deny'),
-        detail: vscode.l10n.t('Takes precedence over ACLs that allow'),
+        detail: vscode.l10n.t('Takes precedence over Allow ACLs'),
         value: true,
       },
     ];

@@ -29,7 +29,7 @@ async function pickBroker(
   if (first === undefined) return undefined;
   const allBrokersItem = { label: l10n.t('All brokers'), owner: clusterConfigOwner(first.id) };
   const items = [allBrokersItem, ...brokers.map(({ id }) => brokerItem(id, l10n))];
-  return await vscode.window.showQuickPick(items, { title: l10n.t('Select whose configs to change') });
+  return await vscode.window.showQuickPick(items, { title: l10n.t('Select the broker to configure') });
 }
 
 function brokerItem(broker: number, l10n: FormattingLocalizer): BrokerItem {

@@ -24,7 +24,7 @@ async function pickMoves(
   { service, topic, partition, l10n }: TargetOf<'cluster'>,
 ): Promise<readonly PartitionReassignmentInfo[]> {
   if (moves.length === 0) {
-    void vscode.window.showInformationMessage(l10n.t('No partition is being moved.'));
+    void vscode.window.showInformationMessage(l10n.t('No partition reassignments are in progress.'));
     return [];
   }
   const items = moves.map((move) => ({
@@ -34,13 +34,13 @@ async function pickMoves(
     move,
   }));
   items.sort((a, b) => Number(b.picked) - Number(a.picked));
-  const title = l10n.t('Partitions That Are Being Moved');
+  const title = l10n.t('Partition Reassignments');
   const { readOnly, name } = service.profile;
   if (readOnly === true) {
     await vscode.window.showQuickPick(items, { title, placeHolder: readOnlyReason(name) });
     return [];
   }
-  const placeHolder = l10n.t('Select the moves to cancel');
+  const placeHolder = l10n.t('Select the reassignments to cancel');
   const selected = await vscode.window.showQuickPick(items, { title, placeHolder, canPickMany: true });
   return selected?.map(({ move }) => move) ?? [];
 }

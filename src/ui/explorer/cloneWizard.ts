@@ -34,8 +34,8 @@ export async function runCloneWizard(clusters: ClusterAccess, source: CloneSourc
     if (name === undefined) return;
     const { records, cancelled } = await copyWithProgress(source, { service: target.service, topic: name });
     const message = cancelled
-      ? l10n.t('Stopped. Copied {0} messages from {1} to {2}.', l10n.count(records), topic, name)
-      : l10n.t('Copied {0} messages to {1}.', l10n.count(records), name);
+      ? l10n.t('Stopped. Messages copied from {1} to {2}: {0}.', l10n.count(records), topic, name)
+      : l10n.t('Messages copied to {1}: {0}.', l10n.count(records), name);
     void vscode.window.showInformationMessage(message);
   } finally {
     await target.close();

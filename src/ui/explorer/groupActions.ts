@@ -31,7 +31,7 @@ async function resetOffsets({ service, group, topic: requestedTopic, l10n }: Gro
   const detail = await service.describeGroup(group);
   if (detail.members.length > 0) {
     const message = l10n.t(
-      '{0} has {1} active members. Stop its consumers before you reset offsets.',
+      '{0} has active members ({1}). Stop its consumers before you reset offsets.',
       group,
       detail.members.length,
     );
@@ -54,7 +54,7 @@ async function resetOffsets({ service, group, topic: requestedTopic, l10n }: Gro
       : await admin.alterGroupOffsets(group, offsets);
   if (failures[0] !== undefined) throw failures[0].error;
   void vscode.window.showInformationMessage(
-    l10n.t('Offsets were reset for {0} partitions.', selected.length),
+    l10n.t('Offsets were reset. Partitions affected: {0}.', selected.length),
   );
 }
 

@@ -33,7 +33,7 @@ export async function publishFile(target: PublishTarget): Promise<void> {
   const [uri] =
     (await vscode.window.showOpenDialog({
       title: l10n.t('Publish Messages from a File to {0}', topic),
-      openLabel: l10n.t('Read the File'),
+      openLabel: l10n.t('Select File'),
       filters: { 'JSON Lines, JSON, CSV': ['jsonl', 'ndjson', 'json', 'csv', 'tsv', 'txt'], '*': ['*'] },
     })) ?? [];
   if (uri === undefined) return;
@@ -62,7 +62,7 @@ async function showParseError(
   l10n: FormattingLocalizer,
 ): Promise<void> {
   const reason = l10n.t(refusal.template, ...refusal.values);
-  const open = l10n.t('Open the File');
+  const open = l10n.t('Open File');
   const text = l10n.t('{0}, line {1}: {2} Nothing was sent.', name, line, ensurePeriod(reason));
   if ((await vscode.window.showErrorMessage(text, open)) !== open) return;
   const start = new vscode.Position(line - 1, 0);
@@ -88,7 +88,7 @@ async function confirmPublish(
   const publish = l10n.t('Publish');
   const keep = l10n.t('Publish, Keep Partitions');
   const encodingNote = l10n.t(
-    '{0} was read as {1}. If letters are wrong, save it as UTF-8 first.',
+    '{0} was read as {1}. If characters look wrong, save it as UTF-8 first.',
     name,
     encodingNames[encoding],
   );
@@ -126,7 +126,7 @@ function notifyResult(
   const [done, total] = [l10n.count(sent), l10n.count(messageCount)];
   if (failure !== undefined) {
     const text = l10n.t(
-      'Sent {0} of {1} messages to {2}, then it failed: {3}',
+      'Sent {0} of {1} messages to {2}, then failed: {3}',
       done,
       total,
       topic,
@@ -136,12 +136,8 @@ function notifyResult(
     const [first, last] = [sent - failure.acknowledged + 1, sent + failure.unsure];
     const unsure =
       failure.acknowledged === 0
-        ? l10n.t('Of the next {0}, some may have arrived.', l10n.count(failure.unsure))
-        : l10n.t(
-            'Of the messages {0} to {1}, only some were acknowledged.',
-            l10n.count(first),
-            l10n.count(last),
-          );
+        ? l10n.t('Unconfirmed messages that may have arrived: {0}.', l10n.count(failure.unsure))
+        : l10n.t('Only some of messages {0} to {1} were acknowledged.', l10n.count(first), l10n.count(last));
     void vscode.window.showErrorMessage(`${text} ${unsure}`);
   } else if (sent < messageCount) {
     showInfo(l10n.t('Cancelled. Sent {0} of {1} messages to {2}.', done, total, topic));

@@ -173,7 +173,7 @@ function notifyCommandLimitations(
       : [l10n.t('The command reads client.properties. Put these settings there: {0}', settings.join(', '))]),
     ...(empty.length === 0
       ? []
-      : [l10n.t('kafka-topics.sh accepts no empty values. Left out: {0}', empty.join(', '))]),
+      : [l10n.t('kafka-topics.sh does not accept empty values. Omitted configs: {0}', empty.join(', '))]),
   ];
   for (const message of messages) void vscode.window.showInformationMessage(message);
 }

@@ -24,7 +24,7 @@ export class TopicRecreationNotice implements vscode.Disposable {
             client === undefined
               ? vscode.l10n.t('The topic {0} exists again, with another topic ID.', topic)
               : vscode.l10n.t(
-                  'The topic {0} was created again by client {1}. To delete it for good, stop that client first.',
+                  'The topic {0} was created again by client {1}. To delete it permanently, stop that client first.',
                   topic,
                   client,
                 ),

@@ -47,7 +47,7 @@ export async function adoptConvention({ names, conventions }: NameSources, resou
     existingNames.length === 0
       ? vscode.l10n.t('Naming convention adopted. Commit {0} to share it with your team.', teamConfigPath)
       : vscode.l10n.t(
-          'Naming convention adopted. It applies to new names only; {0} existing names are excluded. Commit {1} to share it with your team.',
+          'Naming convention adopted. It applies to new names only (existing names excluded: {0}). Commit {1} to share it with your team.',
           existingNames.length,
           teamConfigPath,
         ),

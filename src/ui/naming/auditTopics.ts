@@ -122,7 +122,7 @@ function auditWithProgress(
   rules: NamingPolicy,
   cluster: string,
 ): Thenable<NamingAudit | undefined> {
-  const title = vscode.l10n.t('Checking {0} topic names on {1}', names.length, cluster);
+  const title = vscode.l10n.t('Checking topic names on {1} ({0} in total)', names.length, cluster);
   const options = { location: vscode.ProgressLocation.Notification, title, cancellable: true };
   return vscode.window.withProgress(options, async (progress, token) => {
     const task = auditNames(names, rules);
@@ -156,5 +156,5 @@ async function save(text: string, format: AuditFormat, cluster: string): Promise
 
 async function copy(text: string, nameCount: number): Promise<void> {
   await vscode.env.clipboard.writeText(text);
-  vscode.window.setStatusBarMessage(vscode.l10n.t('Copied {0} topic names', nameCount), 3_000);
+  vscode.window.setStatusBarMessage(vscode.l10n.t('Topic names copied: {0}', nameCount), 3_000);
 }

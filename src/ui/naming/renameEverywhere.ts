@@ -54,7 +54,7 @@ export async function renameEverywhere(
   if (skippedCount > 0) {
     void vscode.window.showWarningMessage(
       vscode.l10n.t(
-        '{0} references were not changed, because the code builds the name {1} from several parts.',
+        'References not changed: {0}. The code builds the name {1} from several parts.',
         skippedCount,
         oldName,
       ),

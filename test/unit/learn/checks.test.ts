@@ -82,15 +82,15 @@ describe('Checks of the lessons', () => {
     });
     assert.equal(
       checkOf(lesson, 1, runOf([at(0, 0, 0), at(2, 60, 0)])),
-      'waiting: Messages that arrive each second: 0.',
+      'waiting: Messages arriving per second: 0.',
     );
     assert.equal(
       checkOf(lesson, 1, runOf([at(0, 0, 0), at(4, 120, 0)])),
-      'seen: 30 messages arrive each second.',
+      'seen: 30 messages arrive per second.',
     );
     assert.equal(
       checkOf(lesson, 2, runOf([at(0, 0, 0), at(4, 120, 40)])),
-      'seen: The lag grows by 20 messages each second.',
+      'seen: The lag grows by 20 messages per second.',
     );
     assert.match(checkOf(lesson, 3, runOf([at(0, 120, 40), at(4, 240, 160)])), /^waiting: The lag is 80/);
     assert.equal(
@@ -179,7 +179,7 @@ describe('Checks of the lessons', () => {
     assert.equal(checkOf(lesson, 2, runOf([{}, { seconds: 1, nodes }, { seconds: 2, nodes }])), 'waiting: ');
     assert.equal(
       checkOf(lesson, 2, runOf([{}, { seconds: 1, nodes }, { seconds: 5, nodes }])),
-      'seen: No controller can be elected: 1 of 3 is no majority.',
+      'seen: No controller can be elected: 1 of 3 is not a majority.',
     );
   });
 

@@ -74,7 +74,7 @@ describe('The Learn view', () => {
     const page = buildLearnPage(state(undefined), englishLocalizer);
     assert.ok(page.kind === 'list');
     assert.deepEqual(page.lessons, [{ id: 'counting', title: '1. Counting', state: 'next', note: '1 min' }]);
-    assert.equal(page.leftovers?.text, 'Topics of the lessons: learn.');
+    assert.equal(page.leftovers?.text, 'Lesson topics: learn.');
   });
 
   it('names who is connected before a broker is killed', () => {

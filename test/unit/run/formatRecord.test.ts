@@ -95,10 +95,7 @@ describe('sent records', () => {
   it('one has a place, many have ranges', () => {
     assert.equal(sent([0, 12]), 'partition 0, offset 12');
     assert.equal(sent([2, 7], [0, 5], [2, 8], [2, 9]), '4 messages, 0: 5, 2: 7–9');
-    assert.equal(
-      sent([0, 1], [1, 1], [2, 1], [3, 1], [4, 1]),
-      '5 messages, 0: 1, 1: 1, 2: 1, 2 more partitions',
-    );
+    assert.equal(sent([0, 1], [1, 1], [2, 1], [3, 1], [4, 1]), '5 messages, 0: 1, 1: 1, 2: 1, and 2 more');
     assert.equal(sent(), 'nothing sent');
   });
 

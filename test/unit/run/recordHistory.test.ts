@@ -53,7 +53,7 @@ describe('the history of a consumer', () => {
     const history = new RecordHistory(formats, englishLocalizer);
     for (let offset = 0; offset < 10_000; offset += 1) history.add(record(offset));
     const lines = await summary(history);
-    assert.equal(lines[0], '— 9800 more messages arrived at once and are not shown.');
+    assert.equal(lines[0], '— Messages not shown because too many arrived at once: 9800.');
     assert.deepEqual([lines.length, lines[1], lines.at(-1)], [201, '9800', '9999']);
   });
 

@@ -62,7 +62,7 @@ describe('cluster tree', () => {
       const transactions = { at: 0, open: [], held: [{ ...heldPartition, seconds }] };
       return node(`topic ${orders}`, draw({ reading: reading({ transactions }) })).view;
     };
-    assert.match(view(47).description ?? '', / · waits for transaction of billing-1, open for 40 s$/);
+    assert.match(view(47).description ?? '', / · blocked by transaction of billing-1, open for 40 s$/);
     assert.match(view(200).description ?? '', /open for 3 min$/);
     assert.equal(view(47).icon, 'watch');
   });
@@ -178,7 +178,7 @@ describe('cluster tree', () => {
     const roots = draw({ status: attached, reading: reading({ cluster: { ...cluster, brokers } }) });
     assert.equal(node('brokers', roots).view.description, '1 of 3');
     assert.equal(node('broker 2', roots).view.description, 'unreachable');
-    assert.match(node('broker 2', roots).view.tooltip ?? '', /cannot be reached from here/);
+    assert.match(node('broker 2', roots).view.tooltip ?? '', /Eddy cannot reach it/);
     assert.equal(node('broker 3', roots).view.description, 'unreachable');
     assert.match(
       node(`partition ${orders}/1`, roots).view.description ?? '',

@@ -19,7 +19,7 @@ describe('an election of preferred leaders in words', () => {
 
   it('says how many partitions have another leader now', () => {
     assert.deepEqual(electionSummary({ items: moved, failures: [] }, words), {
-      text: 'Partitions led by their preferred leader again: 2.',
+      text: 'Partitions moved back to their preferred leader: 2.',
       isWarning: false,
     });
   });
@@ -29,7 +29,7 @@ describe('an election of preferred leaders in words', () => {
     assert.equal(isWarning, true);
     assert.equal(
       text,
-      'Partitions led by their preferred leader again: 2. ' +
+      'Partitions moved back to their preferred leader: 2. ' +
         'The preferred leader is down or not in sync: bills-0, bills-1, bills-2 and 2 more. Start its broker, or try again when it is in sync.',
     );
   });

@@ -76,7 +76,7 @@ describe('groups tree', () => {
       node('group billing', {
         transactions: { at: 0, open: [], held: [{ ...heldPartition, stableEnd }] },
       }).view.description;
-    assert.match(description(1000) ?? '', /waits for transaction of billing-1, open for 40 s/);
+    assert.match(description(1000) ?? '', /blocked by transaction of billing-1, open for 40 s/);
     assert.doesNotMatch(description(1001) ?? '', /waits/);
   });
 
@@ -137,10 +137,10 @@ describe('groups tree', () => {
       return node('group billing', { groups });
     };
     const { view, children } = drawn('GROUP_AUTHORIZATION_FAILED');
-    assert.equal(view.description, 'members not known: needs Describe on the group');
+    assert.equal(view.description, 'members unknown: needs Describe on the group');
     assert.deepEqual([view.collapsible, children], ['none', []]);
     assert.ok(view.tooltip?.endsWith(message) && !view.tooltip.includes('Nobody reads'));
-    assert.equal(drawn('UNSUPPORTED').view.description, 'members not known');
+    assert.equal(drawn('UNSUPPORTED').view.description, 'members unknown');
   });
 
   it('calls nobody idle while the group rebalances', () => {

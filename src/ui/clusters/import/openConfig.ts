@@ -65,7 +65,7 @@ async function readFile(uri: vscode.Uri, extensionHint = ''): Promise<ConfigFile
   if (decoded.isGuessed) {
     const { encoding } = decoded;
     const message = vscode.l10n.t(
-      '{0} is not valid UTF-8 and was read as {1}. If letters are wrong, save it as UTF-8 and import it again.',
+      '{0} is not valid UTF-8 and was read as {1}. If characters look wrong, save it as UTF-8 and import it again.',
       name,
       encodingNames[encoding],
     );

@@ -255,8 +255,8 @@ sasl.username=me\x20
 sasl.password="hidden"`);
     assert.deepEqual([connection.username, secrets.password], ['me ', '"hidden"']);
     assert.deepEqual(notes, [
-      'client.properties:4: The value of username begins or ends with a space. If the login is refused, enter it without the space.',
-      'client.properties:5: The value of password includes the quotation marks around it. If the login is refused, enter it without them.',
+      'client.properties:4: The value of username begins or ends with a space. If authentication fails, enter it without the space.',
+      'client.properties:5: The value of password includes the quotation marks around it. If authentication fails, enter it without them.',
     ]);
   });
 
@@ -302,7 +302,7 @@ security.protocol=SASL_TLS
 sasl.jaas.config=some nonsense password="hunter2"`);
     assert.deepEqual(connection, { bootstrapServers: [], protocol: 'PLAINTEXT' });
     assert.equal(notes.length, 3);
-    assert.match(notes.join('\n'), /"b-1\.example\.com" are not host:port/);
+    assert.match(notes.join('\n'), /"b-1\.example\.com" are not a comma-separated list of host:port/);
     assert.match(notes.join('\n'), /Unknown security protocol SASL_TLS\./);
     const kerberos = read(
       'bootstrap.servers=b:9098\nsecurity.protocol=SASL_SSL\nsasl.kerberos.service.name=kafka',

@@ -82,7 +82,7 @@ describe('the timeline', () => {
     assert.equal(said(fenced), 'Broker: Broker 1 fenced; broker 1 sent no heartbeat in time');
     assert.equal(
       said(leader),
-      'Leader: a-0 and 1 more partitions: broker 2 is now the leader; broker 1 sent no heartbeat in time',
+      'Leader: a-0 and 1 more: broker 2 is now the leader; broker 1 sent no heartbeat in time',
     );
     assert.equal(
       said({ ...leader, leader: 1, before: 2, why: 'preferred', partitions: ['a-0'] }),

@@ -72,7 +72,7 @@ describe('the sentence of a reading', () => {
   it('says why partitions wait or are handed out again', () => {
     assert.equal(
       said({ kind: 'killed', consumer: 'practice-1', seconds: 10 }),
-      'practice-1 stopped: its partitions wait up to 10 s, until its session times out.',
+      'practice-1 stopped: its partitions are reassigned within 10 s, when its session times out.',
     );
     const reason = { type: 'memberLeft', memberIds: ['practice-2'], clientReason: null } as const;
     const open = { at: 1, kind: 'rebalance', from: 3, to: null, reason, joined: [], left: [] } as const;

@@ -204,7 +204,7 @@ describe('a send in words', () => {
   });
 
   it('claims nothing of what nobody has confirmed', () => {
-    const line = 'Sent 10 messages. With acks=0, delivery is not confirmed.';
+    const line = 'Messages sent: 10. With acks=0, delivery is not confirmed.';
     assert.equal(describePublishResult({ ...many, acks: '0' }, strings, numbers), line);
     assert.equal(getResultStyle({ ...many, acks: '0' }).className, 'muted');
     assert.equal(describeHistoryDetail({ ...many, acks: '0' }, strings, numbers), many.topic);
