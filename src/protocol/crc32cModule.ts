@@ -6,8 +6,8 @@
  * ```
  * (import "host" "memory") ;; tables at 0, followed by the input
  * (func (export "update") (param $crc $position $end) (result i32)
- * while ($end - $position >= 16) { fold 16 bytes with tables 15…0 }
- * while ($position < $end) { fold one byte with table 0 })
+ *   while ($end - $position >= 16) { fold 16 bytes with tables 15…0 }
+ *   while ($position < $end) { fold one byte with table 0 })
  * ```
  */
 
