@@ -47,15 +47,15 @@ export function findLessonGroup({ reading }: LessonSnapshot): GroupDetail | unde
 }
 
 /** Returns the group's lag on the lesson topic, or undefined if it is unknown for any partition. */
-export function totalLag(facts: LessonSnapshot): number | undefined {
-  const partitions = findLessonGroup(facts)?.partitions.filter(({ topic }) => topic === learnTopic) ?? [];
+export function totalLag(snapshot: LessonSnapshot): number | undefined {
+  const partitions = findLessonGroup(snapshot)?.partitions.filter(({ topic }) => topic === learnTopic) ?? [];
   const lags = partitions.flatMap(({ lag }) => lag ?? []);
   return lags.length === 0 || lags.length < partitions.length ? undefined : sum(lags);
 }
 
 /** Returns the group's committed offsets by partition. */
-export function committedOffsets(facts: LessonSnapshot): ReadonlyMap<number, number> {
-  const partitions = findLessonGroup(facts)?.partitions.filter(({ topic }) => topic === learnTopic) ?? [];
+export function committedOffsets(snapshot: LessonSnapshot): ReadonlyMap<number, number> {
+  const partitions = findLessonGroup(snapshot)?.partitions.filter(({ topic }) => topic === learnTopic) ?? [];
   return new Map(
     partitions.flatMap(({ partition, committed }) =>
       committed === undefined ? [] : [[partition, committed] as const],
@@ -69,8 +69,8 @@ export interface LessonMember {
 }
 
 /** Returns the group's members with their partitions, or undefined unless the group is stable. */
-export function stableMembers(facts: LessonSnapshot): readonly LessonMember[] | undefined {
-  const group = findLessonGroup(facts);
+export function stableMembers(snapshot: LessonSnapshot): readonly LessonMember[] | undefined {
+  const group = findLessonGroup(snapshot);
   return group?.state === 'Stable' ? group.members.map(toLessonMember) : undefined;
 }
 

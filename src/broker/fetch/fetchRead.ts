@@ -52,14 +52,14 @@ export class FetchRead {
     session: FetchSession,
     {
       includesLeaderHints,
-      rights,
-    }: { readonly includesLeaderHints: boolean; readonly rights: ClientPermissions },
+      permissions,
+    }: { readonly includesLeaderHints: boolean; readonly permissions: ClientPermissions },
   ) {
     this.#broker = broker;
     this.#request = request;
     this.#session = session;
     this.#includesLeaderHints = includesLeaderHints;
-    this.#permissions = rights;
+    this.#permissions = permissions;
     this.#isFull = request.sessionEpoch <= 0;
     const updated = session.update(request, broker.timers.now);
     if (!this.#isFollower) return;

@@ -46,7 +46,7 @@ export const fetch = handler({
     const bounded = { ...request, maxBytes, minBytes: Math.min(request.minBytes, maxBytes) };
     const read = new FetchRead(broker, bounded, session, {
       includesLeaderHints: context.apiVersion >= leaderHintVersion,
-      rights: context.permissions,
+      permissions: context.permissions,
     });
     const sendResponse = (): void => {
       const result = read.readAll();

@@ -36,7 +36,7 @@ export const listTransactions = handler({
     respond({
       errorCode: errorCodes.NONE,
       unknownStateFilters: stateFilters.filter(
-        (state) => !transactionStates.some((known) => known === state),
+        (state) => !transactionStates.some((validState) => validState === state),
       ),
       transactionStates: listed.map(({ transactionalId, producerId, state }) => ({
         transactionalId,

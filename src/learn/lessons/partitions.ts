@@ -29,16 +29,20 @@ export function partitionsLesson(l10n: Localizer): Lesson {
 }
 
 function createTopic(l10n: Localizer): LessonStep {
-  const act: LessonAction = { label: l10n.t('Create topic'), run: (tools) => tools.createTopic() };
+  const createAction: LessonAction = { label: l10n.t('Create topic'), run: (tools) => tools.createTopic() };
   return {
     task: () => l10n.t('Create the topic {0} with 3 partitions.', learnTopic),
-    action: () => act,
+    action: () => createAction,
     check: ({ now }) => {
       const existing = topicPartitions(now);
       if (existing.length === 0) return { kind: 'waiting', missing: l10n.t('The topic does not exist yet.') };
       if (existing.length < requiredPartitions) {
         const text = l10n.t('The topic has too few partitions: {0}.', existing.length);
-        return { kind: 'offTrack', text, undo: { ...act, label: l10n.t('Delete and create again') } };
+        return {
+          kind: 'offTrack',
+          text,
+          undo: { ...createAction, label: l10n.t('Delete and create again') },
+        };
       }
       const leaders = new Set(existing.map(({ leader }) => leader));
       if (leaders.has(-1)) {
