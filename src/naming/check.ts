@@ -105,7 +105,7 @@ function verdictFromFindings(
     return 'ignored';
   }
   const template = getNameTemplate(convention);
-  const first = findings.find((finding) => finding.severity === 'error' || finding.severity === 'warning');
+  const first = findings.find(({ severity }) => severity === 'error' || severity === 'warning');
   if (first === undefined) {
     return template === undefined || isIgnored(name, convention, context) ? 'ignored' : 'conforming';
   }

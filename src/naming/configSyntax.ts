@@ -93,9 +93,9 @@ const conventionKeys: Readonly<Record<string, Validator>> = {
 };
 
 const fileKeys: Readonly<Record<string, Validator>> = {
-  $schema: text,
+  $schema: checkString,
   ...conventionKeys,
-  service: text,
+  service: checkString,
   enforce: checkBoolean,
   // `objectProblems` validates the elements.
   overrides: (value) => (Array.isArray(value) ? undefined : sentence('Expected an array of objects.')),
@@ -153,7 +153,7 @@ function checkBoolean(value: unknown): Sentence | undefined {
   return typeof value === 'boolean' ? undefined : sentence('Expected true or false.');
 }
 
-function text(value: unknown): Sentence | undefined {
+function checkString(value: unknown): Sentence | undefined {
   return typeof value === 'string' ? undefined : sentence('Expected a string in quotes.');
 }
 

@@ -29,20 +29,20 @@ export interface NameTemplate {
   readonly segments: readonly SegmentRule[];
 }
 
-const templateCache = new WeakMap<NamingConvention, { readonly shape: NameTemplate | undefined }>();
+const templateCache = new WeakMap<NamingConvention, { readonly template: NameTemplate | undefined }>();
 
 /**
  * Returns the parsed template of a convention. Returns undefined if it has no segments, segments without a
  * separator, duplicate segment names or mixed separators.
  */
 export function getNameTemplate(convention: NamingConvention): NameTemplate | undefined {
-  const cached = templateCache.get(convention) ?? { shape: parseNameTemplate(convention) };
+  const cached = templateCache.get(convention) ?? { template: parseNameTemplate(convention) };
   templateCache.set(convention, cached);
-  return cached.shape;
+  return cached.template;
 }
 
 function parseNameTemplate(convention: NamingConvention): NameTemplate | undefined {
-  const { template: source } = convention;
+  const source = convention.template;
   const separator = /\}([._-])/.exec(source)?.[1] ?? /([._-])\{/.exec(source)?.[1] ?? '.';
   const parts = source.split(separator);
   if (!source.includes('{') || new Set(parts).size !== parts.length) {

@@ -182,11 +182,11 @@ function completeFormatArgument(
 /** Suggests the topics of the cluster, followed by the topics that only appear in the file. */
 function completeTopics(
   context: CursorContext,
-  { topics: completeTopics = [] }: ServiceData,
+  { topics = [] }: ServiceData,
 ): readonly CompletionSuggestion[] {
   const span = context.part;
   return [
-    ...completeTopics.map(
+    ...topics.map(
       (topic): CompletionSuggestion => ({
         label: topic.name,
         kind: 'name',
@@ -209,7 +209,7 @@ function completeHeaders(
     ...valuesInOtherBlocks(context, 'headers').flatMap(pairs),
     // Skip headers that the `headers:` syntax cannot express.
     ...messages
-      .flatMap(({ headers: completeHeaders }) => completeHeaders)
+      .flatMap(({ headers }) => headers)
       .filter((pair) => !/[,\p{Cc}\uFFFD]|\{\{/u.test(pair.join(''))),
   ];
   const item = expandSpan(part, offset, /[^,]/);
@@ -248,12 +248,12 @@ function valuesInOtherBlocks({ file, block: currentBlock }: CursorContext, name:
 }
 
 function completeFiles(
-  { files: completeFiles = [] }: ServiceData,
+  { files = [] }: ServiceData,
   extension: RegExp,
   span: Span,
 ): readonly CompletionSuggestion[] {
   return toSuggestions(
-    completeFiles.filter((path) => extension.test(path)),
+    files.filter((path) => extension.test(path)),
     'file',
     span,
   );

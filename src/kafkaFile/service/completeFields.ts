@@ -32,9 +32,9 @@ export function completeJson(
   const suffix = /^\s*:/.test(json.slice(token.end)) ? '' : ': ';
   return fields(token.path)
     .filter(({ name }) => !present.has(name))
-    .map(({ name, type, symbols: completeSymbols }) => {
+    .map(({ name, type, symbols }) => {
       const label = JSON.stringify(name);
-      const retriggers = suffix !== '' && facts.schema !== undefined && completeSymbols.length > 0;
+      const retriggers = suffix !== '' && facts.schema !== undefined && symbols.length > 0;
       return {
         label,
         kind: 'field',
@@ -94,7 +94,7 @@ function completeSymbols(
 ): readonly CompletionSuggestion[] {
   return fields(path.slice(0, -1))
     .filter(({ name }) => name === path.at(-1))
-    .flatMap(({ symbols: completeSymbols }) => completeSymbols)
+    .flatMap(({ symbols }) => symbols)
     .map((symbol) => ({ label: JSON.stringify(symbol), kind: 'value', span }));
 }
 

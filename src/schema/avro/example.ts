@@ -60,7 +60,7 @@ class ExampleBuilder {
         if (type.size > maxNodes) throw new SchemaError(`would have ${type.size} bytes in ${type.name}`);
         return decodeAvro(type, new Uint8Array(type.size));
       default:
-        return primitive(type);
+        return primitiveExample(type);
     }
   }
 
@@ -88,7 +88,7 @@ class ExampleBuilder {
   }
 }
 
-function primitive(primitive: AvroPrimitive): JsonNode {
+function primitiveExample(primitive: AvroPrimitive): JsonNode {
   const { type, logical } = primitive;
   const time = sampleTime(logical);
   if (time !== undefined) return stringNode(time);
