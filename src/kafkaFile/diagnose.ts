@@ -35,7 +35,7 @@ import { consumerProperties } from './vocabulary.ts';
  * Returns all problems in text order. If `functions` is passed, calls to unknown template functions are also
  * reported.
  */
-export function diagnose(file: KafkaFile, functions?: TemplateFunctions): readonly KafkaFileProblem[] {
+export function diagnoseFile(file: KafkaFile, functions?: TemplateFunctions): readonly KafkaFileProblem[] {
   const problems: KafkaFileProblem[] = [];
   for (const { start, block } of file.blocks) {
     for (const problem of diagnoseBlock(block, functions)) problems.push(shiftProblem(problem, start));

@@ -7,7 +7,7 @@ import { formatNameByKind, parseSchemaOrigin } from '../schema/origin.ts';
 import type { Schema } from '../schema/schema.ts';
 import { readSchemaFormat, type SchemaFormat } from './schemaFormat.ts';
 import { createProblem, truncateText, type ValueOrProblem } from './syntax.ts';
-import { formats } from './vocabulary.ts';
+import { formatValues } from './vocabulary.ts';
 
 export const encodings = ['utf8', 'utf16le', 'base64', 'latin1', 'hex', 'ascii'] as const;
 /** Alternative encoding names that Node accepts. */
@@ -66,7 +66,7 @@ export function readFormat(text: string, forConsumer: boolean): ValueOrProblem<D
     case 'json-schema':
       return readSchemaFormat(text, 'JSON');
   }
-  const supported = formats
+  const supported = formatValues
     .flatMap(({ text, only }) => (forConsumer || only === undefined ? text : []))
     .join(', ');
   return {
@@ -110,7 +110,7 @@ function readEncoding(text: string, argument: string): ValueOrProblem<DataFormat
 }
 
 /** Encodes text in a format, or returns a problem if the format cannot represent it. */
-export function encode(
+export function encodeWithFormat(
   text: string,
   format: DataFormat,
   encoder?: SchemaEncoder,
@@ -208,7 +208,7 @@ function encodingError(text: string, formatName: string): ValueOrProblem<Uint8Ar
 /**
  * Decodes bytes to text, or returns a problem if they do not match the format. The format `none` returns ''.
  */
-export function decode(bytes: Uint8Array, format: DataFormat): ValueOrProblem<string> {
+export function decodeWithFormat(bytes: Uint8Array, format: DataFormat): ValueOrProblem<string> {
   const buffer = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   switch (format.name) {
     // Bytes that were not already decoded with their schema are shown as hex.

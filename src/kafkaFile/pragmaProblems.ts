@@ -11,9 +11,9 @@ import {
   type TextSpan,
 } from './syntax.ts';
 import { findSimilarName, normalizeLookalikes } from './typos.ts';
-import { pragmas, type SyntaxLocation } from './vocabulary.ts';
+import { pragmaTerms, type SyntaxLocation } from './vocabulary.ts';
 
-const names = pragmas.map(({ name }) => name);
+const names = pragmaTerms.map(({ name }) => name);
 const criticalPragmas = /^(?:cluster|expect|do$)/;
 
 const misplacedMessages: Readonly<Record<SyntaxLocation, string>> = {
@@ -27,7 +27,7 @@ export function pragmaProblems(
   location: SyntaxLocation,
 ): readonly KafkaFileProblem[] {
   return parsedPragmas.flatMap(({ name }) => {
-    const places = pragmas.find((term) => term.name === name.text)?.locations;
+    const places = pragmaTerms.find((term) => term.name === name.text)?.locations;
     if (places === undefined) return unknownPragmaProblem(name);
     if (places.includes(location)) return [];
     const severity = criticalPragmas.test(name.text) ? 'error' : 'warning';

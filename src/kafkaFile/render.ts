@@ -1,5 +1,5 @@
 /** Creates a record from a plan. It renders the key, value and headers as text and then encodes them. */
-import { type DataFormat, encode, type SchemaEncoder } from './formats.ts';
+import { type DataFormat, encodeWithFormat, type SchemaEncoder } from './formats.ts';
 import type { FileRecord, ProducerPlan } from './plan.ts';
 import type { ValueOrProblem } from './syntax.ts';
 import { renderTemplate, type Template, type TemplateFunctions, tryRendering } from './template.ts';
@@ -44,7 +44,8 @@ export function encodeRecord(plan: ProducerPlan, text: MessageText): ValueOrProb
     part: string | null,
     format: DataFormat,
     encoder?: SchemaEncoder,
-  ): ValueOrProblem<Uint8Array | null> => (part === null ? { value: null } : encode(part, format, encoder));
+  ): ValueOrProblem<Uint8Array | null> =>
+    part === null ? { value: null } : encodeWithFormat(part, format, encoder);
   const key = encodePart(text.key, plan.keyFormat, plan.encoders?.key);
   if ('problem' in key) return key;
   const value = encodePart(text.value, plan.valueFormat, plan.encoders?.value);

@@ -25,7 +25,7 @@ export interface TermValue {
 const inBlocks: readonly SyntaxLocation[] = ['producer', 'consumer'];
 const anywhere: readonly SyntaxLocation[] = [...inBlocks, 'outside'];
 
-export const formats: readonly TermValue[] = [
+export const formatValues: readonly TermValue[] = [
   { text: 'string', description: 'Text in UTF-8, or in the encoding in parentheses.' },
   { text: 'double', description: '8-byte floating-point number, big-endian.' },
   { text: 'float', description: '4-byte floating-point number, big-endian.' },
@@ -68,7 +68,7 @@ function examples(...texts: readonly string[]): readonly TermValue[] {
   return texts.map((text) => ({ text }));
 }
 
-export const keywords: readonly LanguageTerm[] = [
+export const keywordTerms: readonly LanguageTerm[] = [
   {
     name: 'PRODUCER',
     locations: ['outside', 'consumer'],
@@ -92,7 +92,7 @@ export const clockVariables = [
   { text: '$date.unix', description: 'The current time in epoch seconds.' },
 ] as const;
 
-export const properties: readonly LanguageTerm[] = [
+export const propertyTerms: readonly LanguageTerm[] = [
   {
     name: 'topic',
     locations: inBlocks,
@@ -124,14 +124,14 @@ export const properties: readonly LanguageTerm[] = [
     locations: inBlocks,
     example: 'key-format: long',
     description: 'How the key is encoded. The default is string.',
-    choices: formats,
+    choices: formatValues,
   },
   {
     name: 'value-format',
     locations: inBlocks,
     example: 'value-format: string(base64)',
     description: 'How the value is encoded. The default is string.',
-    choices: formats,
+    choices: formatValues,
   },
   {
     name: 'key-schema',
@@ -161,7 +161,7 @@ export const properties: readonly LanguageTerm[] = [
   },
 ];
 
-export const pragmas: readonly LanguageTerm[] = [
+export const pragmaTerms: readonly LanguageTerm[] = [
   {
     name: 'cluster',
     locations: anywhere,
@@ -270,5 +270,5 @@ export function termsAt(terms: readonly LanguageTerm[], location: SyntaxLocation
   return terms.filter(({ locations }) => locations.includes(location));
 }
 
-export const producerProperties = termsAt(properties, 'producer').map(({ name }) => name);
-export const consumerProperties = termsAt(properties, 'consumer').map(({ name }) => name);
+export const producerProperties = termsAt(propertyTerms, 'producer').map(({ name }) => name);
+export const consumerProperties = termsAt(propertyTerms, 'consumer').map(({ name }) => name);

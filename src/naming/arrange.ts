@@ -18,7 +18,7 @@ export interface SegmentSlot extends RulerSegment {
   readonly source: NamePart | undefined;
 }
 
-export interface Arrangement {
+export interface TemplateMatch {
   readonly slots: readonly SegmentSlot[];
   readonly environments: readonly NamePart[];
   /** The joined texts of the slots. This equals the name if it conforms. */
@@ -38,19 +38,23 @@ const failureMarkers = [
  * Matches a name against the template. A dead-letter or retry marker is preserved and moves to the end of the
  * suggestion.
  */
-export function arrange(name: string, shape: NameTemplate, callerContext: NameContext): Arrangement {
+export function matchTemplate(
+  name: string,
+  template: NameTemplate,
+  callerContext: NameContext,
+): TemplateMatch {
   const context =
     callerContext.origin?.isPrefix === true
       ? { ...callerContext, service: effectiveService(callerContext) }
       : callerContext;
-  const whole = arrangeSegments(name, shape, context);
+  const fullMatch = buildMatch(name, template, context);
   const marker = failureMarkers.map((pattern) => pattern.exec(name)).find((match) => match !== null);
-  if (marker === undefined || whole.suggestion === name) return whole;
+  if (marker === undefined || fullMatch.suggestion === name) return fullMatch;
   const [{ length }] = marker;
   // Replace the marker with separators, so that the other parts keep their offsets.
   const withoutMarker =
-    name.slice(0, marker.index) + shape.separator.repeat(length) + name.slice(marker.index + length);
-  const { slots, ...rest } = arrangeSegments(withoutMarker, shape, context);
+    name.slice(0, marker.index) + template.separator.repeat(length) + name.slice(marker.index + length);
+  const { slots, ...rest } = buildMatch(withoutMarker, template, context);
   const last = slots.at(-1);
   const end = `${marker.groups?.joiner}${marker.groups?.word}`;
   return {
@@ -60,14 +64,14 @@ export function arrange(name: string, shape: NameTemplate, callerContext: NameCo
   };
 }
 
-function arrangeSegments(name: string, shape: NameTemplate, context: NameContext): Arrangement {
-  const all = splitAtSeparator(name, shape.separator).map((piece) => ({ ...piece, whole: true }));
-  const { sources, environments } = matchSegments(all, shape, context);
+function buildMatch(name: string, template: NameTemplate, context: NameContext): TemplateMatch {
+  const all = splitAtSeparator(name, template.separator).map((piece) => ({ ...piece, whole: true }));
+  const { sources, environments } = matchSegments(all, template, context);
   const slots = withPastOutcome(
-    shape.segments.map((rule) => createSlot(rule, sources.get(rule), shape, context, sources)),
+    template.segments.map((rule) => createSlot(rule, sources.get(rule), template, context, sources)),
     sources,
   );
-  return { slots, environments, suggestion: slots.map((slot) => slot.text).join(shape.separator) };
+  return { slots, environments, suggestion: slots.map((slot) => slot.text).join(template.separator) };
 }
 
 /**
@@ -102,24 +106,27 @@ interface SegmentMatch {
   readonly environments: readonly NamePart[];
 }
 
-function matchSegments(all: readonly NamePart[], shape: NameTemplate, context: NameContext): SegmentMatch {
-  const byPosition = matchByPosition(all, shape);
+function matchSegments(all: readonly NamePart[], template: NameTemplate, context: NameContext): SegmentMatch {
+  const byPosition = matchByPosition(all, template);
   if (byPosition !== undefined) {
     const hides = ([rule, part]: readonly [SegmentRule, NamePart]) =>
-      hidesEnvironment(rule, part.text, shape);
+      hidesEnvironment(rule, part.text, template);
     const environments = [...byPosition].filter(hides).map(([, part]) => part);
     return { environments, sources: new Map([...byPosition].filter((entry) => !hides(entry))) };
   }
   const { environments, parts } = withoutEnvironments(all);
-  return { environments, sources: matchByPosition(parts, shape) ?? matchByContent(parts, shape, context) };
+  return {
+    environments,
+    sources: matchByPosition(parts, template) ?? matchByContent(parts, template, context),
+  };
 }
 
 /**
  * Returns true if a namespace segment, such as the service or domain, is an environment name. A description
  * may be `test`.
  */
-function hidesEnvironment(rule: SegmentRule, text: string, shape: NameTemplate): boolean {
-  return isEnvironment(text) && isNamespace(rule, shape) && !rule.values.includes(text);
+function hidesEnvironment(rule: SegmentRule, text: string, template: NameTemplate): boolean {
+  return isEnvironment(text) && isNamespace(rule, template) && !rule.values.includes(text);
 }
 
 type SegmentSources = ReadonlyMap<SegmentRule, NamePart>;
@@ -128,18 +135,18 @@ type SegmentSources = ReadonlyMap<SegmentRule, NamePart>;
  * Assigns parts to segments by position. This requires one part per segment, with the version, fixed and type
  * parts in the right positions.
  */
-function matchByPosition(parts: readonly NamePart[], shape: NameTemplate): SegmentSources | undefined {
-  if (parts.length !== shape.segments.length) {
+function matchByPosition(parts: readonly NamePart[], template: NameTemplate): SegmentSources | undefined {
+  if (parts.length !== template.segments.length) {
     return undefined;
   }
-  const type = shape.segments.findIndex((segment) => segment.kind === 'type');
+  const type = template.segments.findIndex((segment) => segment.kind === 'type');
   // The parts are shifted if another part is the type or a noise word, or if the part at the type's position
   // belongs to the description.
   const shifted = parts.some(({ text }, index) =>
-    index === type ? isAction(text.toLowerCase()) : shape.segments[type]?.allows(text) || isNoise(text),
+    index === type ? isAction(text.toLowerCase()) : template.segments[type]?.allows(text) || isNoise(text),
   );
   const sources = new Map<SegmentRule, NamePart>();
-  for (const [index, rule] of shape.segments.entries()) {
+  for (const [index, rule] of template.segments.entries()) {
     const part = parts[index];
     const isConstrained =
       rule.kind === 'version' || rule.kind === 'fixed' || (rule.kind === 'type' && shifted);
@@ -156,12 +163,12 @@ function matchByPosition(parts: readonly NamePart[], shape: NameTemplate): Segme
 
 function matchByContent(
   parts: readonly NamePart[],
-  shape: NameTemplate,
+  template: NameTemplate,
   context: NameContext,
 ): SegmentSources {
-  const extracted = extractKnownParts(parts, shape);
-  const sources = new Map(assignFreeSegments(extracted, shape, context));
-  for (const rule of shape.segments) {
+  const extracted = extractKnownParts(parts, template);
+  const sources = new Map(assignFreeSegments(extracted, template, context));
+  for (const rule of template.segments) {
     const match =
       rule.kind === 'version'
         ? extracted.version
@@ -180,7 +187,7 @@ function matchByContent(
 function createSlot(
   rule: SegmentRule,
   source: NamePart | undefined,
-  shape: NameTemplate,
+  template: NameTemplate,
   context: NameContext,
   sources: SegmentSources,
 ): SegmentSlot {
@@ -194,8 +201,8 @@ function createSlot(
     segment === 'service' && !source.whole ? source.text.replaceAll('_', rule.joiner) : source.text;
   const repaired = rule.repair(words) ?? guessSegment(rule, {}, sources);
   // A word such as `test` is not a service or a domain, so treat the segment as missing.
-  if (repaired !== undefined && hidesEnvironment(rule, repaired, shape)) {
-    return createSlot(rule, undefined, shape, context, sources);
+  if (repaired !== undefined && hidesEnvironment(rule, repaired, template)) {
+    return createSlot(rule, undefined, template, context, sources);
   }
   if (repaired === undefined) {
     return { rule, segment, source, text: `<${segment}>`, state: 'wrong' };

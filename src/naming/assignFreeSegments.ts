@@ -13,32 +13,32 @@ export type SegmentAssignment = ReadonlyMap<SegmentRule, NamePart>;
 
 export function assignFreeSegments(
   extracted: ExtractedParts,
-  shape: NameTemplate,
+  template: NameTemplate,
   context: NameContext,
 ): SegmentAssignment {
   const { before, after, type } = extracted;
-  const free = shape.segments.filter((segment) => segment.kind === 'free');
+  const free = template.segments.filter((segment) => segment.kind === 'free');
   const all = [...before, ...after];
   if (type?.whole !== true || before.length === 0 || all.length === free.length) {
-    return assign(all, free, { free, shape, context });
+    return assign(all, free, { free, template, context });
   }
-  const typeIndex = shape.segments.findIndex((segment) => segment.kind === 'type');
-  const head = free.filter((segment) => shape.segments.indexOf(segment) < typeIndex);
-  const tail = free.filter((segment) => shape.segments.indexOf(segment) > typeIndex);
+  const typeIndex = template.segments.findIndex((segment) => segment.kind === 'type');
+  const head = free.filter((segment) => template.segments.indexOf(segment) < typeIndex);
+  const tail = free.filter((segment) => template.segments.indexOf(segment) > typeIndex);
   if (after.length > 0 && tail.length > 0) {
-    const assignmentContext = { free, shape, context };
+    const assignmentContext = { free, shape: template, context };
     return new Map([...assign(before, head, assignmentContext), ...assign(after, tail, assignmentContext)]);
   }
   // In `shop.order.event`, the parts are already in position and only the description is missing.
   const isCommand = /^(?:cmd|command)/i.test(type.text);
   const inPlace =
     after.length === 0 && before.length === head.length && !endsInAction(before.at(-1), isCommand);
-  return inPlace ? zip(before, head) : assign(all, free, { free, shape, context });
+  return inPlace ? zip(before, head) : assign(all, free, { free, template, context });
 }
 
 interface AssignmentContext {
   readonly free: readonly SegmentRule[];
-  readonly shape: NameTemplate;
+  readonly template: NameTemplate;
   readonly context: NameContext;
 }
 
@@ -86,7 +86,7 @@ function assign(
     if (includesDescription && /^(?:com|org|io|net)$/.test(parts[0]?.text ?? ''))
       return assign(parts.slice(2), slots, assignmentContext);
     return zip(
-      mergeSurplusParts(parts, slots.length, includesDescription, assignmentContext.shape.separator),
+      mergeSurplusParts(parts, slots.length, includesDescription, assignmentContext.template.separator),
       slots,
     );
   }

@@ -35,7 +35,7 @@ export function formatAuditReport(
   const ignored = names.filter(({ verdict }) => verdict === 'ignored').map(({ name }) => name);
   const sections = [
     summarySection(audit, header, l10n),
-    findings(names, l10n),
+    findingsSection(names, l10n),
     section(l10n.t('Colliding names'), groupLines(collisions, l10n), [
       l10n.t(
         'Kafka replaces "." with "_" in metric names, so it does not allow topics that differ only in these characters.',
@@ -76,9 +76,9 @@ function summarySection(
   );
 }
 
-function findings(names: readonly AuditedName[], l10n: FormattingLocalizer): string {
-  const rows = names.flatMap(({ name, findings }) =>
-    findings
+function findingsSection(names: readonly AuditedName[], l10n: FormattingLocalizer): string {
+  const rows = names.flatMap(({ name, findings: findingsSection }) =>
+    findingsSection
       .filter(({ code: findingCode }) => !similarNameCodes.has(findingCode))
       .map((finding) => [
         inlineCode(name),

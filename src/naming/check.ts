@@ -2,7 +2,7 @@
  * Checks one topic name for validity in Kafka, for collisions and against the convention. `.kafka` files,
  * Create Topic, the tree view and the command line all use it. It does not search text for names.
  */
-import { type Arrangement, arrange, type SegmentSlot } from './arrange.ts';
+import { matchTemplate, type SegmentSlot, type TemplateMatch } from './arrange.ts';
 import type {
   FindingCode,
   FindingSeverity,
@@ -49,17 +49,17 @@ export function checkTopicName(
   if (convention.severity === 'off' || template === undefined || isIgnored(name, convention, context)) {
     return findings;
   }
-  const arrangement = arrange(name, template, context);
+  const match = matchTemplate(name, template, context);
   const derivation = context.origin === undefined ? explainDerivedName(name) : context.origin.derivation;
-  if (derivation !== undefined && arrangement.suggestion !== name) {
+  if (derivation !== undefined && match.suggestion !== name) {
     const base = { level: 'convention', severity: convention.severity, start: 0, end: name.length } as const;
-    return [...findings, finding({ ...base, code: 'derived-name', sentence: derivation })];
+    return [...findings, createFinding({ ...base, code: 'derived-name', sentence: derivation })];
   }
   return [
     ...findings,
-    ...segmentFindings(name, arrangement, template, convention.severity),
-    ...tenseFindings(name, arrangement, template),
-    ...similarNameFindings(name, arrangement.suggestion, context),
+    ...segmentFindings(name, match, template, convention.severity),
+    ...tenseFindings(name, match, template),
+    ...similarNameFindings(name, match.suggestion, context),
   ];
 }
 
@@ -129,7 +129,11 @@ export function getRulerSegments(
   ) {
     return [];
   }
-  return arrange(name, template, context).slots.map(({ segment, text, state }) => ({ segment, text, state }));
+  return matchTemplate(name, template, context).slots.map(({ segment, text, state }) => ({
+    segment,
+    text,
+    state,
+  }));
 }
 
 /** Returns false if the suggestion contains a placeholder, as in `<service>.order.event.created.v1`. */
@@ -152,7 +156,7 @@ interface FindingFields {
   readonly suggestion?: string | undefined;
 }
 
-function finding(fields: FindingFields): NamingFinding {
+function createFinding(fields: FindingFields): NamingFinding {
   const { segment, suggestion, ...rest } = fields;
   return {
     ...rest,
@@ -169,7 +173,7 @@ function illegalFinding(
   context: NameContext,
 ): NamingFinding {
   const suggestion = legalSuggestion(name, convention, context);
-  return finding({
+  return createFinding({
     code: 'illegal',
     level: 'illegal',
     severity: 'error',
@@ -193,7 +197,7 @@ function legalSuggestion(
     return legal === '' ? undefined : legal;
   }
   // The module's service is not used, because a project without a convention only needs a valid name.
-  const { suggestion } = arrange(legal, template, { service: context.service });
+  const { suggestion } = matchTemplate(legal, template, { service: context.service });
   return isCompleteSuggestion(suggestion) && validateTopicName(suggestion) === undefined ? suggestion : legal;
 }
 
@@ -208,20 +212,22 @@ function collisionFindings(name: string, context: NameContext): readonly NamingF
     other,
   );
   const span = { start: 0, end: name.length };
-  return [finding({ code: 'collision', level: 'collision', severity: 'warning', ...span, sentence: text })];
+  return [
+    createFinding({ code: 'collision', level: 'collision', severity: 'warning', ...span, sentence: text }),
+  ];
 }
 
 function segmentFindings(
   name: string,
-  arrangement: Arrangement,
+  match: TemplateMatch,
   template: NameTemplate,
   severity: FindingSeverity,
 ): readonly NamingFinding[] {
-  const { slots, environments, suggestion } = arrangement;
+  const { slots, environments, suggestion } = match;
   const base = { level: 'convention', severity, suggestion } as const;
   const whole = { start: 0, end: name.length };
   const findings: NamingFinding[] = environments.map(({ text, start, end }) =>
-    finding({
+    createFinding({
       ...base,
       code: 'environment',
       segment: 'environment',
@@ -242,13 +248,19 @@ function segmentFindings(
       template.source,
     );
     const segment = missing[0]?.segment;
-    findings.push(finding({ ...base, code: 'missing-segment', segment, ...whole, sentence: text }));
+    findings.push(createFinding({ ...base, code: 'missing-segment', segment, ...whole, sentence: text }));
   }
   for (const { source, state, segment, rule } of slots) {
     if (state === 'wrong' && source !== undefined) {
       const span = { start: source.start, end: source.end };
       findings.push(
-        finding({ ...base, code: 'wrong-segment', segment, ...span, sentence: rule.explain(source.text) }),
+        createFinding({
+          ...base,
+          code: 'wrong-segment',
+          segment,
+          ...span,
+          sentence: rule.explain(source.text),
+        }),
       );
     }
   }
@@ -258,7 +270,7 @@ function segmentFindings(
       name,
       template.source,
     );
-    findings.push(finding({ ...base, code: 'segment-order', ...whole, sentence: text }));
+    findings.push(createFinding({ ...base, code: 'segment-order', ...whole, sentence: text }));
   }
   return findings;
 }
@@ -271,21 +283,17 @@ function segmentNames(slots: readonly SegmentSlot[]): string {
  * Reports an event that reads like a command, or the reverse. This only applies to names that otherwise
  * conform.
  */
-function tenseFindings(
-  name: string,
-  arrangement: Arrangement,
-  template: NameTemplate,
-): readonly NamingFinding[] {
-  const slot = arrangement.slots.find(({ segment }) => segment === 'description');
-  const type = arrangement.slots.find(({ rule }) => rule.kind === 'type');
-  if (slot?.source === undefined || type === undefined || arrangement.suggestion !== name) {
+function tenseFindings(name: string, match: TemplateMatch, template: NameTemplate): readonly NamingFinding[] {
+  const slot = match.slots.find(({ segment }) => segment === 'description');
+  const type = match.slots.find(({ rule }) => rule.kind === 'type');
+  if (slot?.source === undefined || type === undefined || match.suggestion !== name) {
     return [];
   }
   const joiner = slot.rule.joiner;
   const words = slot.text.split(joiner);
   const change = (from: (word: string) => boolean, to: (word: string) => string | undefined) => {
     const changed = words.map((word) => (from(word) ? to(word) : word));
-    const texts = arrangement.slots.map((other) => (other === slot ? changed.join(joiner) : other.text));
+    const texts = match.slots.map((other) => (other === slot ? changed.join(joiner) : other.text));
     return changed.includes(undefined) ? undefined : texts.join(template.separator);
   };
   const span = { start: slot.source.start, end: slot.source.end };
@@ -301,7 +309,7 @@ function tenseFindings(
       slot.text,
     );
     const suggestion = change((word) => word === words[0], toPastTense);
-    return [finding({ ...base, code: 'event-imperative', sentence: text, suggestion })];
+    return [createFinding({ ...base, code: 'event-imperative', sentence: text, suggestion })];
   }
   if (isCommand && isPastTense(words.at(-1) ?? '')) {
     const text = sentence(
@@ -309,7 +317,7 @@ function tenseFindings(
       slot.text,
     );
     const suggestion = change(isPastTense, toImperative);
-    return [finding({ ...base, code: 'command-past-tense', sentence: text, suggestion })];
+    return [createFinding({ ...base, code: 'command-past-tense', sentence: text, suggestion })];
   }
   return [];
 }
@@ -329,7 +337,7 @@ function similarNameFindings(
     ...(duplicate === undefined || duplicate === suggestion
       ? []
       : [
-          finding({
+          createFinding({
             ...base,
             code: 'near-duplicate',
             sentence: sentence(
@@ -345,7 +353,7 @@ function similarNameFindings(
     ...(version === undefined
       ? []
       : [
-          finding({
+          createFinding({
             ...base,
             code: 'several-versions',
             sentence: sentence('Another version of "{1}" is also in use: "{0}".', version, name),

@@ -42,21 +42,21 @@ export function withoutEnvironments(parts: readonly NamePart[]): {
  * Returns true for all free segments except the last one, which is the description. Only these are checked
  * for environment names.
  */
-export function isNamespace(rule: SegmentRule, shape: NameTemplate): boolean {
-  const free = shape.segments.filter((segment) => segment.kind === 'free');
+export function isNamespace(rule: SegmentRule, template: NameTemplate): boolean {
+  const free = template.segments.filter((segment) => segment.kind === 'free');
   return rule.kind === 'free' && rule !== free.at(-1);
 }
 
 /** Splits the parts of a name into version, type and the rest. */
-export function extractKnownParts(allParts: readonly NamePart[], shape: NameTemplate): ExtractedParts {
-  const { version, rest: unversioned } = takeVersion(withoutNoise(allParts), findRule(shape, 'version'));
-  const rule = findRule(shape, 'type');
-  const fixed = shape.segments.filter((segment) => segment.kind === 'fixed');
+export function extractKnownParts(allParts: readonly NamePart[], template: NameTemplate): ExtractedParts {
+  const { version, rest: unversioned } = takeVersion(withoutNoise(allParts), findRule(template, 'version'));
+  const rule = findRule(template, 'type');
+  const fixed = template.segments.filter((segment) => segment.kind === 'fixed');
   const parts = unversioned.filter((part) => !fixed.some((segment) => segment.allows(part.text)));
   if (rule === undefined) {
     return { version, type: undefined, before: parts, after: [] };
   }
-  const index = typeIndex(parts, rule, shape);
+  const index = typeIndex(parts, rule, template);
   const whole = parts[index];
   if (whole !== undefined) {
     return {
@@ -79,8 +79,8 @@ export function wordsToPart(words: readonly NameSpan[]): NamePart | undefined {
   return { text: words.map((word) => word.text).join('_'), start: first.start, end: last.end, whole: false };
 }
 
-function findRule(shape: NameTemplate, kind: SegmentRule['kind']): SegmentRule | undefined {
-  return shape.segments.find((segment) => segment.kind === kind);
+function findRule(template: NameTemplate, kind: SegmentRule['kind']): SegmentRule | undefined {
+  return template.segments.find((segment) => segment.kind === kind);
 }
 
 function withoutEnvironmentWord(part: NamePart): {
@@ -151,8 +151,8 @@ function takeVersion(
  * Returns the index of the part that is the type. A misspelled type is only accepted at its position in the
  * template.
  */
-function typeIndex(parts: readonly NamePart[], rule: SegmentRule, shape: NameTemplate): number {
-  const expected = shape.segments.indexOf(rule);
+function typeIndex(parts: readonly NamePart[], rule: SegmentRule, template: NameTemplate): number {
+  const expected = template.segments.indexOf(rule);
   const atExpectedIndex = parts[expected];
   if (atExpectedIndex !== undefined && rule.allows(atExpectedIndex.text)) {
     return expected;

@@ -4,7 +4,7 @@
  */
 import type { KafkaFile, PositionedBlock } from '../kafkaFile/syntax.ts';
 import { referenceAt } from '../kafkaFile/variables/reference.ts';
-import { maskSecrets, type RunVariables, scopeAt } from '../kafkaFile/variables/scope.ts';
+import { createBlockScope, maskSecrets, type RunVariables } from '../kafkaFile/variables/scope.ts';
 import { substituteText } from '../kafkaFile/variables/substitute.ts';
 
 export function getDebugVariables(
@@ -13,7 +13,7 @@ export function getDebugVariables(
   variables: RunVariables,
 ): ReadonlyMap<string, string> {
   // Use a copy, so that inspecting a variable does not fix its value for the run.
-  const scope = scopeAt(file, block, { ...variables, generated: new Map(variables.generated) });
+  const scope = createBlockScope(file, block, { ...variables, generated: new Map(variables.generated) });
   const text = file.text.slice(block.start, block.end);
   const names = [
     ...[...text.matchAll(/\{\{/g)].flatMap(({ index }) => referenceAt(text, index)?.source ?? []),

@@ -2,7 +2,7 @@
 
 import type { Localizer } from '../base/localizer.ts';
 import type { RecordDecoder } from '../client/schemas/recordDecoder.ts';
-import { type DataFormat, decode, plainText } from '../kafkaFile/formats.ts';
+import { type DataFormat, decodeWithFormat, plainText } from '../kafkaFile/formats.ts';
 import type { KafkaFileProblem } from '../kafkaFile/syntax.ts';
 import { maskSecrets, type RunVariables } from '../kafkaFile/variables/scope.ts';
 import { formatHex, isReadableText } from '../messages/bytes.ts';
@@ -74,7 +74,7 @@ function formatKeyOrValue(
 
 function formatBytes(bytes: Uint8Array, format: DataFormat, l10n: Localizer): string {
   const isLong = format.name === 'string' && bytes.length > maxTextBytes;
-  const result = decode(isLong ? bytes.subarray(0, maxTextBytes) : bytes, format);
+  const result = decodeWithFormat(isLong ? bytes.subarray(0, maxTextBytes) : bytes, format);
   if ('problem' in result) {
     return localizeProblem(result.problem, l10n);
   }

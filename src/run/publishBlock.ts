@@ -86,7 +86,9 @@ export async function publishBlock(
   options?: PublishOptions,
 ): Promise<BlockPublishResult> {
   const prepared = await prepareProducer(block, scope, context);
-  return 'failure' in prepared ? { sent: [], messages: [], ...prepared } : await publish(prepared, options);
+  return 'failure' in prepared
+    ? { sent: [], messages: [], ...prepared }
+    : await publishPrepared(prepared, options);
 }
 
 export async function prepareProducer(
@@ -121,7 +123,7 @@ export async function prepareProducer(
  * Publishes a prepared block. Never rejects. All rows are encoded before the first is sent, so an invalid row
  * publishes nothing.
  */
-export async function publish(
+export async function publishPrepared(
   prepared: PreparedProducer,
   options: PublishOptions = {},
 ): Promise<BlockPublishResult> {

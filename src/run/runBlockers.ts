@@ -3,7 +3,7 @@
  * would cause part of the file to be skipped.
  */
 import { LineIndex } from '../base/lineIndex.ts';
-import { diagnose } from '../kafkaFile/diagnose.ts';
+import { diagnoseFile } from '../kafkaFile/diagnose.ts';
 import { isExpectation } from '../kafkaFile/expectation.ts';
 import { readStep } from '../kafkaFile/steps.ts';
 import type { KafkaFile, KafkaFileProblem, ProblemCode } from '../kafkaFile/syntax.ts';
@@ -39,7 +39,7 @@ export function findRunBlockers(
   const { l10n, variables } = context;
   const lines = LineIndex.forEditor(file.text);
   const problems = [
-    ...diagnose(file, variables.functions),
+    ...diagnoseFile(file, variables.functions),
     ...expressionProblems(file),
     ...missingVariables(file, variables),
   ]

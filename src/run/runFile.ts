@@ -9,7 +9,7 @@ import type { PartitionOffset } from '../client/model.ts';
 import { diagnoseBlock } from '../kafkaFile/diagnose.ts';
 import { readStep } from '../kafkaFile/steps.ts';
 import type { KafkaFile, ProducerBlock } from '../kafkaFile/syntax.ts';
-import { maskSecrets, scopeAt, type VariableScope } from '../kafkaFile/variables/scope.ts';
+import { createBlockScope, maskSecrets, type VariableScope } from '../kafkaFile/variables/scope.ts';
 import { listActions, type RunAction } from './actions.ts';
 import { captureStartOffsets, checkExpectation } from './expecting/checkExpectation.ts';
 import { RunFaults } from './faults.ts';
@@ -112,7 +112,7 @@ async function performAction(action: RunAction, run: RunState): Promise<ActionOu
   }
   if (action.kind === 'consumer') return createOutcome('skipped', l10n.t('The block has no expectation.'));
   const { block } = action.placed;
-  const scope = scopeAt(file, action.placed, variables);
+  const scope = createBlockScope(file, action.placed, variables);
   const outcome =
     block.kind === 'producer'
       ? await produce(block, scope, context)

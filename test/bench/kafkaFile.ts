@@ -3,10 +3,10 @@
  * file is measured at 0.5 and at 5 MB, so that time which grows with the square shows as a factor of a
  * hundred where ten is honest.
  */
-import { diagnose } from '../../src/kafkaFile/diagnose.ts';
+import { diagnoseFile } from '../../src/kafkaFile/diagnose.ts';
 import { parseKafkaFile } from '../../src/kafkaFile/parse.ts';
-import { complete } from '../../src/kafkaFile/service/complete.ts';
-import { contextAt } from '../../src/kafkaFile/service/cursorContext.ts';
+import { getCompletions } from '../../src/kafkaFile/service/complete.ts';
+import { getCursorContext } from '../../src/kafkaFile/service/cursorContext.ts';
 import { shop } from '../unit/kafkaFile/service/support.ts';
 import { heading, median, milliseconds, say, sayGrowth } from './say.ts';
 
@@ -38,7 +38,7 @@ heading('Parsing 5,000 lines and completing at their end', 'first', 'median');
 const above = `${head}headers: source=web\n${json}\n###\n`.repeat(1000) + head;
 for (const typed of ['ke', 'topic: ', 'headers: ', '{ "customer": { "', 'key: {{']) {
   const text = above + typed;
-  const run = () => complete(contextAt(parseKafkaFile(text), text.length), shop);
+  const run = () => getCompletions(getCursorContext(parseKafkaFile(text), text.length), shop);
   const times = Array.from({ length: rounds }, () => timeOf(run).milliseconds);
   say(typed, milliseconds(times[0] ?? 0), milliseconds(median(times)));
 }
@@ -68,7 +68,7 @@ function measure(text: string): { readonly first: number; readonly edit: number 
 
 function look(text: string, before?: ReturnType<typeof parseKafkaFile>): ReturnType<typeof parseKafkaFile> {
   const file = parseKafkaFile(text, before);
-  diagnose(file);
+  diagnoseFile(file);
   return file;
 }
 

@@ -5,7 +5,7 @@
 import { encodings } from '../formats.ts';
 import { findProperty, type Span } from '../syntax.ts';
 import { readHeaders } from '../values.ts';
-import { keywords, type LanguageTerm, pragmas, properties, termsAt } from '../vocabulary.ts';
+import { keywordTerms, type LanguageTerm, pragmaTerms, propertyTerms, termsAt } from '../vocabulary.ts';
 import { completeFilter, completeJson } from './completeFields.ts';
 import { completeTemplate } from './completeTemplate.ts';
 import { type CursorContext, expandSpan, findTerm, sliceSpan, textBefore } from './cursorContext.ts';
@@ -13,9 +13,9 @@ import { describeTopicLayout } from './hover.ts';
 import type { ServiceData } from './serviceData.ts';
 import type { CompletionSuggestion } from './suggestion.ts';
 
-export function complete(context: CursorContext, facts: ServiceData): readonly CompletionSuggestion[] {
+export function getCompletions(context: CursorContext, data: ServiceData): readonly CompletionSuggestion[] {
   const labels = new Set<string>();
-  return suggestionsAt(context, facts).filter(({ label }) => !labels.has(label) && labels.add(label));
+  return suggestionsAt(context, data).filter(({ label }) => !labels.has(label) && labels.add(label));
 }
 
 export const triggerCharacters = ['@', '{', '.', '"', '(', '=', ' '] as const;
@@ -32,17 +32,17 @@ export function shouldTriggerCompletion({ kind, owner, part }: CursorContext, ch
   );
 }
 
-function suggestionsAt(context: CursorContext, facts: ServiceData): readonly CompletionSuggestion[] {
+function suggestionsAt(context: CursorContext, data: ServiceData): readonly CompletionSuggestion[] {
   const { kind, part, location, line } = context;
   switch (kind) {
     case 'name':
       return completeLineStart(context);
     case 'pragma':
-      return termsAt(pragmas, location).map((term) => termSuggestion(term, '', context));
+      return termsAt(pragmaTerms, location).map((term) => termSuggestion(term, '', context));
     case 'label':
-      return location === 'consumer' ? toSuggestions(facts.groups, 'name', part) : [];
+      return location === 'consumer' ? toSuggestions(data.groups, 'name', part) : [];
     case 'setting': {
-      const suggestions = completeSetting(context, facts);
+      const suggestions = completeSetting(context, data);
       if (!textBefore(line, context.offset).endsWith(':') || part.text !== '') return suggestions;
       return suggestions.map((suggestion) => ({
         ...suggestion,
@@ -50,9 +50,9 @@ function suggestionsAt(context: CursorContext, facts: ServiceData): readonly Com
       }));
     }
     case 'template':
-      return completeTemplate(context, facts);
+      return completeTemplate(context, data);
     case 'value':
-      return completeJson(context, facts, 'value');
+      return completeJson(context, data, 'value');
     case 'keyword':
     case 'comment':
       return [];
@@ -61,7 +61,7 @@ function suggestionsAt(context: CursorContext, facts: ServiceData): readonly Com
 
 function completeLineStart(context: CursorContext): readonly CompletionSuggestion[] {
   const { block, part, location, line } = context;
-  const names = termsAt(properties, location)
+  const names = termsAt(propertyTerms, location)
     .filter(
       ({ name }) => name === part.text || block === undefined || findProperty(block, name) === undefined,
     )
@@ -69,7 +69,7 @@ function completeLineStart(context: CursorContext): readonly CompletionSuggestio
   if (line.text !== part.text) return names;
   return [
     ...names,
-    ...termsAt(keywords, location).map(
+    ...termsAt(keywordTerms, location).map(
       ({ name, description }): CompletionSuggestion => ({
         label: name,
         kind: 'keyword',
@@ -77,7 +77,7 @@ function completeLineStart(context: CursorContext): readonly CompletionSuggestio
         documentation: [description],
       }),
     ),
-    ...termsAt(pragmas, location).map((term) => termSuggestion(term, '-- @', context)),
+    ...termsAt(pragmaTerms, location).map((term) => termSuggestion(term, '-- @', context)),
   ];
 }
 
@@ -112,33 +112,33 @@ function termSuggestion(
 /** The properties and pragmas whose values are not listed in the vocabulary. */
 const dynamicValueNames = new Set(['topic', 'key-schema', 'value-schema', 'cluster', 'group', 'expect']);
 
-function completeSetting(context: CursorContext, facts: ServiceData): readonly CompletionSuggestion[] {
+function completeSetting(context: CursorContext, data: ServiceData): readonly CompletionSuggestion[] {
   const { owner, part, block } = context;
   switch (owner) {
     case 'topic':
-      return completeTopics(context, facts);
+      return completeTopics(context, data);
     case 'key':
-      return completeJson(context, facts, 'key');
+      return completeJson(context, data, 'key');
     case 'headers':
-      return completeHeaders(context, facts);
+      return completeHeaders(context, data);
     case 'key-format':
     case 'value-format':
-      return completeFormatArgument(context, facts) ?? completeChoices(context);
+      return completeFormatArgument(context, data) ?? completeChoices(context);
     case 'key-schema':
     case 'value-schema': {
       const format =
         block && findProperty(block, owner.replace('schema', 'format'))?.value.text.split('(')[0];
       const extension = schemaExtensions.get(format) ?? /\.(avsc|proto)$/i;
-      return [...completeFiles(facts, extension, part), ...toSuggestions(facts.subjects, 'name', part)];
+      return [...completeFiles(data, extension, part), ...toSuggestions(data.subjects, 'name', part)];
     }
     case '@cluster':
-      return toSuggestions(facts.clusters, 'name', part);
+      return toSuggestions(data.clusters, 'name', part);
     case '@group':
-      return toSuggestions(facts.groups, 'name', part);
+      return toSuggestions(data.groups, 'name', part);
     case '@messages':
-      return [...completeChoices(context), ...completeFiles(facts, /\.(csv|tsv|jsonl|ndjson)$/i, part)];
+      return [...completeChoices(context), ...completeFiles(data, /\.(csv|tsv|jsonl|ndjson)$/i, part)];
     case '@expect':
-      return completeFilter(context, facts);
+      return completeFilter(context, data);
     default:
       return completeChoices(context);
   }
@@ -164,7 +164,7 @@ const schemaExtensions = new Map<string | undefined, RegExp>([
 /** Completes the argument of a format. Returns undefined if the cursor is before the parenthesis. */
 function completeFormatArgument(
   { part, offset }: CursorContext,
-  facts: ServiceData,
+  data: ServiceData,
 ): readonly CompletionSuggestion[] | undefined {
   const [, format, argument = ''] = /^([\w-]+)\s*\((.*)/.exec(textBefore(part, offset)) ?? [];
   if (format === undefined) return undefined;
@@ -172,7 +172,7 @@ function completeFormatArgument(
   const span = expandSpan(part, offset, /[^(),]/);
   const extension = schemaExtensions.get(format);
   const suggestions = extension
-    ? completeFiles(facts, extension, span)
+    ? completeFiles(data, extension, span)
     : toSuggestions(format === 'string' ? encodings : [], 'value', span);
   return span.end < part.end
     ? suggestions

@@ -12,7 +12,7 @@ import type { CompletionSuggestion } from './suggestion.ts';
 
 export function completeJson(
   context: CursorContext,
-  facts: ServiceData,
+  data: ServiceData,
   side: RecordSide,
 ): readonly CompletionSuggestion[] {
   const { part, offset } = context;
@@ -25,7 +25,7 @@ export function completeJson(
   // An unterminated string token also includes the text that follows it.
   const isUnterminated = /^"(?:.*[^"]|.*,\s*")$/.test(token.text);
   const span = shiftSpan({ start: token.start, end: isUnterminated ? at : token.end - 1 }, part.start);
-  const fields = (path: readonly string[]) => fieldsAt(context, facts, side, path);
+  const fields = (path: readonly string[]) => fieldsAt(context, data, side, path);
   if (!token.isName) return completeSymbols(fields, token.path, span);
   const siblings = tokens.filter((other) => other !== token && other.isName && other.parent === token.parent);
   const present = new Set(siblings.map(({ text }) => unquote(text)));
@@ -34,7 +34,7 @@ export function completeJson(
     .filter(({ name }) => !present.has(name))
     .map(({ name, type, symbols }) => {
       const label = JSON.stringify(name);
-      const retriggers = suffix !== '' && facts.schema !== undefined && symbols.length > 0;
+      const retriggers = suffix !== '' && data.schema !== undefined && symbols.length > 0;
       return {
         label,
         kind: 'field',
@@ -48,14 +48,14 @@ export function completeJson(
 
 const filterRoots = ['value', 'key', 'headers', 'partition', 'offset', 'timestamp', 'size'];
 
-export function completeFilter(context: CursorContext, facts: ServiceData): readonly CompletionSuggestion[] {
+export function completeFilter(context: CursorContext, data: ServiceData): readonly CompletionSuggestion[] {
   const { part, offset } = context;
   const before = textBefore(part, offset);
   const fields = ([root, ...path]: readonly string[]): readonly SchemaField[] => {
     if (root === undefined) return filterRoots.map((name) => ({ name, type: '', symbols: [] }));
-    if (root === 'value') return fieldsAt(context, facts, root, path);
-    if (root === 'key') return fieldsAt(context, { messages: facts.messages }, root, path);
-    const headers = (facts.messages ?? []).map(({ headers }) => JSON.stringify(Object.fromEntries(headers)));
+    if (root === 'value') return fieldsAt(context, data, root, path);
+    if (root === 'key') return fieldsAt(context, { messages: data.messages }, root, path);
+    const headers = (data.messages ?? []).map(({ headers }) => JSON.stringify(Object.fromEntries(headers)));
     return root === 'headers' ? inferFields(headers, path) : [];
   };
   const [, compared, typed = ''] = /(?<![\w.])([\w.]+)\s*[=!]=\s*("[^"]*)?$/.exec(before) ?? [];

@@ -16,26 +16,23 @@ import type { CompletionSuggestion } from './suggestion.ts';
 
 type TemplateSuggestion = Omit<CompletionSuggestion, 'span'>;
 
-export function completeTemplate(
-  context: CursorContext,
-  facts: ServiceData,
-): readonly CompletionSuggestion[] {
+export function completeTemplate(context: CursorContext, data: ServiceData): readonly CompletionSuggestion[] {
   const { line, part } = context;
   const rest = sliceSpan(line, part.end).text;
   const hasArgumentsOrIndex = /^[([]/.test(rest);
   const closing = hasArgumentsOrIndex || rest.startsWith('}}') ? '' : '}}';
-  const entries: readonly TemplateSuggestion[] = [
-    ...completeVariables(context, facts),
-    ...(facts.columns ?? []).map(
+  const suggestions: readonly TemplateSuggestion[] = [
+    ...completeVariables(context, data),
+    ...(data.columns ?? []).map(
       (name): TemplateSuggestion => ({ label: `row${pathSegment(name)}`, kind: 'field' }),
     ),
     ...completeResults(context),
-    ...completeCalls(facts, hasArgumentsOrIndex),
+    ...completeCalls(data, hasArgumentsOrIndex),
   ];
-  return entries.map((entry) => ({
-    ...entry,
+  return suggestions.map((suggestion) => ({
+    ...suggestion,
     span: part,
-    insertText: (entry.insertText ?? entry.label) + (entry.retriggers ? '' : closing),
+    insertText: (suggestion.insertText ?? suggestion.label) + (suggestion.retriggers ? '' : closing),
   }));
 }
 
@@ -85,8 +82,8 @@ function pathSegment(name: string): string {
   return /^[\p{L}\p{N}_-]+$/u.test(name) ? `.${name}` : `['${name}']`;
 }
 
-function completeCalls(facts: ServiceData, hasArguments: boolean): readonly TemplateSuggestion[] {
-  const entry = (label: string, example: string | undefined): TemplateSuggestion => ({
+function completeCalls(data: ServiceData, hasArguments: boolean): readonly TemplateSuggestion[] {
+  const suggestion = (label: string, example: string | undefined): TemplateSuggestion => ({
     label,
     kind: 'function',
     insertText: hasArguments ? label : label + (sampleArguments[label] ?? ''),
@@ -95,12 +92,12 @@ function completeCalls(facts: ServiceData, hasArguments: boolean): readonly Temp
   return [
     ...clockVariables.map(
       ({ text, description }): TemplateSuggestion => ({
-        ...entry(text, renderExample(`{{${text}}}`, facts)),
+        ...suggestion(text, renderExample(`{{${text}}}`, data)),
         documentation: [description],
       }),
     ),
-    ...Array.from(facts.functions ? getFunctionExamples(facts.functions) : [], ([name, example]) =>
-      entry(name, example),
+    ...Array.from(data.functions ? getFunctionExamples(data.functions) : [], ([name, example]) =>
+      suggestion(name, example),
     ),
   ];
 }

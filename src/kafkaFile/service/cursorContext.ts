@@ -4,7 +4,7 @@
  */
 import { readPragma } from '../parse.ts';
 import type { KafkaFile, KafkaFileBlock, PositionedBlock, TextSpan } from '../syntax.ts';
-import { type LanguageTerm, pragmas, properties, type SyntaxLocation } from '../vocabulary.ts';
+import { type LanguageTerm, pragmaTerms, propertyTerms, type SyntaxLocation } from '../vocabulary.ts';
 
 /** The element at the cursor and its surroundings. Offsets are relative to the file. */
 export interface CursorContext extends CursorTarget {
@@ -29,7 +29,7 @@ interface CursorTarget {
   readonly owner?: string;
 }
 
-export function contextAt(file: KafkaFile, offset: number): CursorContext {
+export function getCursorContext(file: KafkaFile, offset: number): CursorContext {
   const next = file.blocks.findIndex(({ end }) => offset <= end);
   const candidate = file.blocks[next];
   const at = candidate !== undefined && candidate.start <= offset ? candidate : undefined;
@@ -50,7 +50,9 @@ export function contextAt(file: KafkaFile, offset: number): CursorContext {
 
 /** Returns the vocabulary entry for a name such as `topic` or `@expect`. */
 export function findTerm(owner = ''): LanguageTerm | undefined {
-  return properties.find(({ name }) => name === owner) ?? pragmas.find(({ name }) => `@${name}` === owner);
+  return (
+    propertyTerms.find(({ name }) => name === owner) ?? pragmaTerms.find(({ name }) => `@${name}` === owner)
+  );
 }
 
 /** Returns the longest run of matching characters around the offset. */

@@ -5,8 +5,8 @@
 import { type KafkaFile, type KafkaFileProblem, type QuickFix, replacementFix } from '../syntax.ts';
 import type { TemplateFunctions } from '../template.ts';
 import { findSimilarName } from '../typos.ts';
-import { complete } from './complete.ts';
-import { contextAt } from './cursorContext.ts';
+import { getCompletions } from './complete.ts';
+import { getCursorContext } from './cursorContext.ts';
 
 export function getQuickFixes(
   file: KafkaFile,
@@ -23,7 +23,7 @@ function fixInContext(
   { code, start, end }: KafkaFileProblem,
   functions?: TemplateFunctions,
 ): QuickFix | undefined {
-  const context = contextAt(file, file.text.startsWith('{{', start) ? start + 2 : start);
+  const context = getCursorContext(file, file.text.startsWith('{{', start) ? start + 2 : start);
   const { kind, line, part } = context;
   if (code === 'topic-missing' && kind === 'keyword') {
     return { start: line.end, end: line.end, newText: '\ntopic: ', title: 'Add "{0}"', values: ['topic:'] };
@@ -34,7 +34,7 @@ function fixInContext(
   const typed = file.text.slice(span.start, span.end);
   const intended = findSimilarName(
     typed,
-    complete(context, { functions }).map(({ label }) => label),
+    getCompletions(context, { functions }).map(({ label }) => label),
   )?.name;
   return intended === undefined || intended === typed ? undefined : replacementFix(span, intended);
 }

@@ -3,7 +3,7 @@ import { type Span, shiftSpan } from '../syntax.ts';
 import { parseTemplate } from '../template.ts';
 import { definitionsAt } from '../variables/definitions.ts';
 import type { VariableReference } from '../variables/reference.ts';
-import { clockVariables, keywords, type LanguageTerm } from '../vocabulary.ts';
+import { clockVariables, keywordTerms, type LanguageTerm } from '../vocabulary.ts';
 import { type CursorContext, findTerm, sliceSpan } from './cursorContext.ts';
 import { renderExample } from './examples.ts';
 import type { HoveredTopic, LocalizableText, ServiceData, TopicLayout } from './serviceData.ts';
@@ -15,7 +15,7 @@ export interface HoverInfo {
   readonly code?: string;
 }
 
-export function getHover(context: CursorContext, facts: ServiceData): HoverInfo | undefined {
+export function getHover(context: CursorContext, data: ServiceData): HoverInfo | undefined {
   const { kind, part: span, owner, location, line } = context;
   const explain = (term: LanguageTerm | undefined): HoverInfo | undefined =>
     term?.locations.includes(location)
@@ -23,7 +23,7 @@ export function getHover(context: CursorContext, facts: ServiceData): HoverInfo 
       : undefined;
   switch (kind) {
     case 'keyword': {
-      const term = keywords.find(({ name }) => name === span.text);
+      const term = keywordTerms.find(({ name }) => name === span.text);
       return term && { span, sentences: [[term.description]] };
     }
     case 'name':
@@ -31,9 +31,9 @@ export function getHover(context: CursorContext, facts: ServiceData): HoverInfo 
     case 'pragma':
       return explain(findTerm(`@${span.text}`));
     case 'template':
-      return templateHover(context, facts);
+      return templateHover(context, data);
     case 'setting': {
-      if (owner === 'topic') return facts.topic && { span, sentences: describeTopic(facts.topic) };
+      if (owner === 'topic') return data.topic && { span, sentences: describeTopic(data.topic) };
       const firstWord = (text: string) => text.split(/[\s(]/)[0];
       const description = findTerm(owner)?.choices?.find(
         ({ text }) => firstWord(text) === firstWord(span.text),
@@ -60,16 +60,16 @@ function describeTopic({ name, cluster, layout, lines }: HoveredTopic): readonly
 
 const maxExampleLength = 300;
 
-function templateHover(context: CursorContext, facts: ServiceData): HoverInfo | undefined {
+function templateHover(context: CursorContext, data: ServiceData): HoverInfo | undefined {
   const { text, start } = sliceSpan(context.line, context.part.start - 2);
   const [call] = parseTemplate(text, true).calls;
   if (call?.start !== 0 || call.kind === 'literal') return undefined;
   const span = shiftSpan({ start: 0, end: call.end }, start);
   if (call.kind === 'reference') {
-    const info = referenceHover(call, context, facts);
+    const info = referenceHover(call, context, data);
     return info && { span, ...info };
   }
-  const code = renderExample(text.slice(0, call.end), facts)?.slice(0, maxExampleLength);
+  const code = renderExample(text.slice(0, call.end), data)?.slice(0, maxExampleLength);
   const clock = clockVariables.find((candidate) => candidate.text === context.part.text);
   const sentence: LocalizableText = clock
     ? [clock.description]

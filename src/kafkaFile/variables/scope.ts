@@ -56,7 +56,11 @@ export interface VariableScope {
   readonly row?: JsonNode | undefined;
 }
 
-export function scopeAt(file: KafkaFile, block: PositionedBlock, variables: RunVariables): VariableScope {
+export function createBlockScope(
+  file: KafkaFile,
+  block: PositionedBlock,
+  variables: RunVariables,
+): VariableScope {
   return {
     variables,
     definitions: definitionsAt(file, block),

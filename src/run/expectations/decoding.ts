@@ -5,7 +5,7 @@
 
 import type { Localizer } from '../../base/localizer.ts';
 import { RecordDecoder } from '../../client/schemas/recordDecoder.ts';
-import { type DataFormat, decode } from '../../kafkaFile/formats.ts';
+import { type DataFormat, decodeWithFormat } from '../../kafkaFile/formats.ts';
 import type { ConsumerPlan } from '../../kafkaFile/plan.ts';
 import type { StoredRecord } from '../../messages/message.ts';
 import type { RecordSide } from '../../schema/wire.ts';
@@ -38,7 +38,7 @@ function applyFormat(
   if (format.name === 'schema') {
     return undecoded(l10n.t('The message has no schema ID. Add "{0}-schema:" with a file or subject.', side));
   }
-  const result = decode(bytes, format);
+  const result = decodeWithFormat(bytes, format);
   return 'value' in result
     ? { ...record, [side]: Buffer.from(result.value) }
     : undecoded(l10n.t(result.problem.template, ...result.problem.values));

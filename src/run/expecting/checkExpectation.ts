@@ -10,7 +10,7 @@ import {
   type KafkaFile,
   type ValueOrProblem,
 } from '../../kafkaFile/syntax.ts';
-import { scopeAt, type VariableScope } from '../../kafkaFile/variables/scope.ts';
+import { createBlockScope, type VariableScope } from '../../kafkaFile/variables/scope.ts';
 import { substituteText } from '../../kafkaFile/variables/substitute.ts';
 import { createDecoder } from '../expectations/decoding.ts';
 import { readConditions } from '../expectations/expressions.ts';
@@ -33,7 +33,7 @@ export async function captureStartOffsets(file: KafkaFile, context: RunContext):
     .map((placed) =>
       substituteText(
         findProperty(placed.block, 'topic')?.value.text ?? '',
-        scopeAt(file, placed, context.variables),
+        createBlockScope(file, placed, context.variables),
       ),
     );
   return await fetchCurrentOffsets(

@@ -6,7 +6,7 @@
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
 import { forEachInSlices } from '../../base/slices.ts';
-import { callsFunctions, diagnose, diagnoseBlock } from '../../kafkaFile/diagnose.ts';
+import { callsFunctions, diagnoseBlock, diagnoseFile } from '../../kafkaFile/diagnose.ts';
 import { getQuickFixes } from '../../kafkaFile/service/fixes.ts';
 import {
   findProperty,
@@ -61,7 +61,7 @@ export class KafkaFileDiagnostics implements vscode.CodeActionProvider, vscode.D
     _range: vscode.Range,
     { diagnostics }: vscode.CodeActionContext,
   ): vscode.CodeAction[] {
-    const problems = diagnose(parseDocument(document), this.#templates.loaded);
+    const problems = diagnoseFile(parseDocument(document), this.#templates.loaded);
     return diagnostics
       .filter((diagnostic) => diagnostic.source === source)
       .flatMap((diagnostic) =>
@@ -94,7 +94,7 @@ export class KafkaFileDiagnostics implements vscode.CodeActionProvider, vscode.D
       await forEachInSlices(file.blocks, ({ block }) => diagnoseBlock(block, functions), isCurrent);
       if (!isCurrent()) return;
     }
-    const problems = limitProblems([...diagnose(file, functions), ...expressionProblems(file)]);
+    const problems = limitProblems([...diagnoseFile(file, functions), ...expressionProblems(file)]);
     const diagnostics = problems.map((problem) => toDiagnostic(document, problem));
     this.#collection.set(document.uri, [...diagnostics, ...this.#unknownTopicDiagnostics(document, file)]);
   }

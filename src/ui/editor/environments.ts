@@ -12,8 +12,8 @@ import { clusterAt } from '../../kafkaFile/variables/definitions.ts';
 import { mayHaveVariables } from '../../kafkaFile/variables/reference.ts';
 import {
   type BlockResult,
+  createBlockScope,
   type RunVariables,
-  scopeAt,
   type VariableScope,
 } from '../../kafkaFile/variables/scope.ts';
 import { referencedSecrets } from '../../kafkaFile/variables/secrets.ts';
@@ -93,7 +93,7 @@ export class WorkspaceEnvironments implements vscode.Disposable {
     }
     const declared = createRunVariables({ environment });
     const requiredSecrets = (block === undefined ? file.blocks : [block]).flatMap((entry) =>
-      referencedSecrets(file.text.slice(entry.start, entry.end), scopeAt(file, entry, declared)),
+      referencedSecrets(file.text.slice(entry.start, entry.end), createBlockScope(file, entry, declared)),
     );
     const storedSecrets = new Map<string, string>();
     for (const name of environment.secrets) {
@@ -126,7 +126,7 @@ export class WorkspaceEnvironments implements vscode.Disposable {
       return undefined;
     }
     const variables = await this.createVariables(located.document, profile, located);
-    return variables && scopeAt(located.file, located, variables);
+    return variables && createBlockScope(located.file, located, variables);
   }
 
   /** Prompts for a secret and stores it. Empty input deletes the stored value. */

@@ -21,7 +21,7 @@ import {
   type PublishFailure,
   type PublishOptions,
   prepareProducer,
-  publish,
+  publishPrepared,
 } from '../../run/publishBlock.ts';
 import { summarizeSent } from '../../run/sentSummary.ts';
 import type { ClusterAccess, ClusterConnection } from '../clusters/clusterAccess.ts';
@@ -296,7 +296,7 @@ export class Producers implements vscode.Disposable {
   ): Promise<BlockPublishResult> {
     const topic = prepared.plan.topic.text;
     const time = prepared.plan.timestamp ?? Date.now();
-    const published = await publish(prepared, options);
+    const published = await publishPrepared(prepared, options);
     const { sent, failure } = published;
     if (sent.length > 0) {
       const lastResult = summarizeSent(sent, vscode.l10n);

@@ -3,9 +3,14 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { faker } from '@faker-js/faker/locale/en';
-import { diagnose } from '../../../src/kafkaFile/diagnose.ts';
+import { diagnoseFile } from '../../../src/kafkaFile/diagnose.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
-import { clockVariables, keywords, pragmas, properties } from '../../../src/kafkaFile/vocabulary.ts';
+import {
+  clockVariables,
+  keywordTerms,
+  pragmaTerms,
+  propertyTerms,
+} from '../../../src/kafkaFile/vocabulary.ts';
 import { createTemplateFunctions } from '../../../src/run/templateFunctions.ts';
 
 interface Snippet {
@@ -38,7 +43,7 @@ describe('snippets', () => {
   for (const snippet of snippets) {
     it(`${snippet.prefix} inserts a file without problems`, () => {
       const file = parseKafkaFile(inserted(snippet));
-      assert.deepEqual(diagnose(file, createTemplateFunctions(faker)), []);
+      assert.deepEqual(diagnoseFile(file, createTemplateFunctions(faker)), []);
       const isBlock = !['comment', 'separator'].includes(snippet.prefix);
       assert.equal(file.blocks.length, isBlock ? 1 : 0);
     });
@@ -54,7 +59,7 @@ describe('snippets', () => {
 });
 
 describe('the table of words', () => {
-  const words = [...properties, ...pragmas];
+  const words = [...propertyTerms, ...pragmaTerms];
 
   it('is in the manual, row by row', () => {
     const manual = readFileSync(join(media, '..', 'docs', 'kafka-files.md'), 'utf8');
@@ -70,7 +75,12 @@ describe('the table of words', () => {
 
   it('is in Korean', () => {
     const korean = Object(read('../l10n/bundle.l10n.ko.json'));
-    const all = [...keywords, ...clockVariables, ...words, ...words.flatMap(({ choices = [] }) => choices)];
+    const all = [
+      ...keywordTerms,
+      ...clockVariables,
+      ...words,
+      ...words.flatMap(({ choices = [] }) => choices),
+    ];
     assert.deepEqual(
       all.filter(({ description }) => description !== undefined && !(description in korean)),
       [],
@@ -79,7 +89,7 @@ describe('the table of words', () => {
 
   it('has a colour for each property', () => {
     const { repository } = Object(read('kafka.tmLanguage.json'));
-    for (const { example, locations } of properties) {
+    for (const { example, locations } of propertyTerms) {
       for (const place of locations) {
         const patterns: readonly { readonly begin: string }[] = repository[`${place}-property`].patterns;
         assert.ok(

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { fillPlaceholders } from '../../../src/base/localizer.ts';
-import { callsFunctions, diagnose } from '../../../src/kafkaFile/diagnose.ts';
+import { callsFunctions, diagnoseFile } from '../../../src/kafkaFile/diagnose.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
 import type { KafkaFileProblem } from '../../../src/kafkaFile/syntax.ts';
 import { checkTopicName } from '../../../src/naming/check.ts';
@@ -10,7 +10,7 @@ import { defaultConvention } from '../../../src/naming/convention.ts';
 import { countingFunctions } from './functions.ts';
 
 function found(text: string): readonly KafkaFileProblem[] {
-  return diagnose(parseKafkaFile(text), countingFunctions());
+  return diagnoseFile(parseKafkaFile(text), countingFunctions());
 }
 
 /** `severity code "text at the place"` */
@@ -117,8 +117,8 @@ describe('diagnostics of producers', () => {
 
   it('knows unknown functions only once it has the functions', () => {
     const file = parseKafkaFile([...producer, '{{nope.x}}'].join('\n'));
-    assert.deepEqual(diagnose(file), []);
-    assert.equal(diagnose(file, countingFunctions()).length, 1);
+    assert.deepEqual(diagnoseFile(file), []);
+    assert.equal(diagnoseFile(file, countingFunctions()).length, 1);
     assert.ok(callsFunctions(file));
     assert.ok(!callsFunctions(parseKafkaFile([...producer, '{{$timestamp}}'].join('\n'))));
   });

@@ -3,14 +3,14 @@
  * stay in peace.
  */
 import assert from 'node:assert/strict';
-import { diagnose } from '../../../src/kafkaFile/diagnose.ts';
+import { diagnoseFile } from '../../../src/kafkaFile/diagnose.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
 import type { QuickFix } from '../../../src/kafkaFile/syntax.ts';
 
 const block = (...lines: readonly string[]): string => ['PRODUCER p', 'topic: a', ...lines].join('\n');
 
 function warnings(text: string) {
-  return diagnose(parseKafkaFile(text)).filter(
+  return diagnoseFile(parseKafkaFile(text)).filter(
     ({ severity, code }) => severity === 'warning' || code === 'block-keyword',
   );
 }
@@ -195,7 +195,7 @@ describe('mistyped properties of a consumer', () => {
   for (const [typed, meant] of mistakes) {
     it(`${typed} → ${meant}`, () => {
       const text = `CONSUMER g\ntopic: a\n${typed}`;
-      const [found] = diagnose(parseKafkaFile(text));
+      const [found] = diagnoseFile(parseKafkaFile(text));
       assert.equal(applied(text, found?.fix), `CONSUMER g\ntopic: a\n${meant}`);
     });
   }

@@ -3,7 +3,12 @@
 import assert from 'node:assert/strict';
 import fastCheck from 'fast-check';
 import { fillPlaceholders } from '../../../src/base/localizer.ts';
-import { type DataFormat, decode, encode, readFormat } from '../../../src/kafkaFile/formats.ts';
+import {
+  type DataFormat,
+  decodeWithFormat,
+  encodeWithFormat,
+  readFormat,
+} from '../../../src/kafkaFile/formats.ts';
 import type { KafkaFileProblem, ValueOrProblem } from '../../../src/kafkaFile/syntax.ts';
 import {
   readAcks,
@@ -151,7 +156,7 @@ describe('formats', () => {
     return read.value;
   };
   const hex = (text: string, name: string): string => {
-    const read = encode(text, format(name));
+    const read = encodeWithFormat(text, format(name));
     return 'problem' in read ? sentence(read.problem) : Buffer.from(read.value).toString('hex');
   };
 
@@ -205,16 +210,16 @@ describe('formats', () => {
   });
 
   it('says when the bytes are of another size', () => {
-    const read = decode(Buffer.from('abc'), { name: 'long' });
+    const read = decodeWithFormat(Buffer.from('abc'), { name: 'long' });
     assert.equal(outcome(read), 'A long value must be 8 bytes long, but this one has 3.');
-    assert.equal(outcome(decode(Buffer.from('abc'), { name: 'none' })), '');
+    assert.equal(outcome(decodeWithFormat(Buffer.from('abc'), { name: 'none' })), '');
   });
 
   it('reads what it has written', () => {
     const roundTrip = (name: string, text: string): void => {
-      const bytes = encode(text, format(name));
+      const bytes = encodeWithFormat(text, format(name));
       assert.ok('value' in bytes, `${name} ${text}`);
-      assert.equal(outcome(decode(bytes.value, format(name))), text);
+      assert.equal(outcome(decodeWithFormat(bytes.value, format(name))), text);
     };
     fastCheck.assert(
       fastCheck.property(

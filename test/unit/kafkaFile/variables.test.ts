@@ -1,7 +1,7 @@
 /** What is said of variables before a file runs, and how consumers and expectations are filled in. */
 import assert from 'node:assert/strict';
 import { faker } from '@faker-js/faker/locale/en';
-import { diagnose } from '../../../src/kafkaFile/diagnose.ts';
+import { diagnoseFile } from '../../../src/kafkaFile/diagnose.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
 import { planConsumer } from '../../../src/kafkaFile/plan.ts';
 import {
@@ -9,7 +9,7 @@ import {
   unknownColumnProblems,
 } from '../../../src/kafkaFile/variables/problems.ts';
 import { referenceAt } from '../../../src/kafkaFile/variables/reference.ts';
-import { scopeAt } from '../../../src/kafkaFile/variables/scope.ts';
+import { createBlockScope } from '../../../src/kafkaFile/variables/scope.ts';
 import { substituteText } from '../../../src/kafkaFile/variables/substitute.ts';
 import { createTemplateFunctions } from '../../../src/run/templateFunctions.ts';
 import { createRunVariables } from '../../../src/run/variables.ts';
@@ -20,7 +20,7 @@ const head = 'PRODUCER created\ntopic: t\n';
 function problems(text: string): string {
   const file = parseKafkaFile(text);
   return [
-    ...diagnose(file, countingFunctions()),
+    ...diagnoseFile(file, countingFunctions()),
     ...undefinedVariableProblems(file, ['region']),
     ...file.blocks.flatMap((at) => unknownColumnProblems(at, ['name'])),
   ]
@@ -54,7 +54,7 @@ describe('variables', () => {
   );
   const [at] = file.blocks;
   assert.ok(at);
-  const scope = scopeAt(file, at, createRunVariables());
+  const scope = createBlockScope(file, at, createRunVariables());
 
   it('are filled into a consumer', () => {
     assert.ok(at.block.kind === 'consumer');

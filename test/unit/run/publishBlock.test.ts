@@ -9,7 +9,7 @@ import { englishLocalizer } from '../../../src/base/localizer.ts';
 import { localError } from '../../../src/client/errors.ts';
 import { SendError } from '../../../src/client/produce/sendError.ts';
 import { parseKafkaFile } from '../../../src/kafkaFile/parse.ts';
-import { scopeAt } from '../../../src/kafkaFile/variables/scope.ts';
+import { createBlockScope } from '../../../src/kafkaFile/variables/scope.ts';
 import type { RecordToSend } from '../../../src/messages/message.ts';
 import {
   type BlockPublishResult,
@@ -61,7 +61,7 @@ async function run(text: string, options: RunOptions = {}) {
   const published: BlockPublishResult[] = [];
   for (const at of file.blocks) {
     assert.ok(at.block.kind === 'producer');
-    published.push(await publishBlock(at.block, scopeAt(file, at, variables), context, options));
+    published.push(await publishBlock(at.block, createBlockScope(file, at, variables), context, options));
   }
   const texts = (side: 'key' | 'value') =>
     records.map((one) => one[side] && Buffer.from(one[side]).toString());

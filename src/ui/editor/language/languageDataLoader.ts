@@ -18,7 +18,7 @@ import type { FullServiceData, ServiceData } from '../../../kafkaFile/service/se
 import { findProperty } from '../../../kafkaFile/syntax.ts';
 import { clusterAt } from '../../../kafkaFile/variables/definitions.ts';
 import { findRowFile } from '../../../kafkaFile/variables/rows.ts';
-import { scopeAt } from '../../../kafkaFile/variables/scope.ts';
+import { createBlockScope } from '../../../kafkaFile/variables/scope.ts';
 import { substituteText } from '../../../kafkaFile/variables/substitute.ts';
 import { readRowFile } from '../../../run/rowFile.ts';
 import { createRunVariables } from '../../../run/variables.ts';
@@ -195,7 +195,7 @@ export class LanguageDataLoader implements vscode.Disposable {
     const rawTopic = entry && findProperty(entry.block, 'topic')?.value.text;
     if (entry === undefined || !rawTopic) return undefined;
     const variables = createRunVariables({ environment: await this.#environments.load(uri, cluster) });
-    const filled = substituteText(rawTopic, scopeAt(file, entry, variables));
+    const filled = substituteText(rawTopic, createBlockScope(file, entry, variables));
     return 'value' in filled ? filled.value : undefined;
   }
 

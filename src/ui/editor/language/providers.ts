@@ -3,8 +3,12 @@
  */
 
 import * as vscode from 'vscode';
-import { complete, shouldTriggerCompletion, triggerCharacters } from '../../../kafkaFile/service/complete.ts';
-import { contextAt } from '../../../kafkaFile/service/cursorContext.ts';
+import {
+  getCompletions,
+  shouldTriggerCompletion,
+  triggerCharacters,
+} from '../../../kafkaFile/service/complete.ts';
+import { getCursorContext } from '../../../kafkaFile/service/cursorContext.ts';
 import { getHover } from '../../../kafkaFile/service/hover.ts';
 import {
   dataNeededForCompletion,
@@ -62,13 +66,13 @@ async function provideCompletions(
   trigger: string | undefined,
   loader: LanguageDataLoader,
 ): Promise<vscode.CompletionList | undefined> {
-  const context = contextAt(parseDocument(document), document.offsetAt(position));
+  const context = getCursorContext(parseDocument(document), document.offsetAt(position));
   if (trigger !== undefined && !shouldTriggerCompletion(context, trigger)) return undefined;
   const { facts, timedOut } = await loader.load(document.uri, context, dataNeededForCompletion(context));
   // The document may have changed during the load, and VS Code expects ranges in the text at the time of the
   // request.
   const toPosition = (offset: number) => position.translate(0, offset - context.offset);
-  const items = complete(context, facts).map((suggestion, index) =>
+  const items = getCompletions(context, facts).map((suggestion, index) =>
     toCompletionItem(
       suggestion,
       new vscode.Range(toPosition(suggestion.span.start), toPosition(suggestion.span.end)),
@@ -120,7 +124,7 @@ async function provideHover(
   position: vscode.Position,
   loader: LanguageDataLoader,
 ): Promise<vscode.Hover | undefined> {
-  const context = contextAt(parseDocument(document), document.offsetAt(position));
+  const context = getCursorContext(parseDocument(document), document.offsetAt(position));
   const { facts } = await loader.load(document.uri, context, dataNeededForHover(context), hoverTimeoutMs);
   const result = getHover(context, facts);
   if (result === undefined) return undefined;

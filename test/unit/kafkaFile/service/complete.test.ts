@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { parseKafkaFile } from '../../../../src/kafkaFile/parse.ts';
-import { complete, shouldTriggerCompletion } from '../../../../src/kafkaFile/service/complete.ts';
-import { contextAt } from '../../../../src/kafkaFile/service/cursorContext.ts';
+import { getCompletions, shouldTriggerCompletion } from '../../../../src/kafkaFile/service/complete.ts';
+import { getCursorContext } from '../../../../src/kafkaFile/service/cursorContext.ts';
 import { sampleArguments } from '../../../../src/kafkaFile/service/examples.ts';
 import { getHover } from '../../../../src/kafkaFile/service/hover.ts';
 import { dataNeededForCompletion } from '../../../../src/kafkaFile/service/serviceData.ts';
@@ -11,7 +11,7 @@ import { readSchema } from '../../../../src/schema/kinds.ts';
 import { at, consumer, only, producer, shop } from './support.ts';
 
 const offered = (text: string, facts = shop) =>
-  complete(at(text), only(dataNeededForCompletion(at(text)), facts));
+  getCompletions(at(text), only(dataNeededForCompletion(at(text)), facts));
 const labels = (text: string, facts = shop) => offered(text, facts).map(({ label }) => label);
 
 describe('completion', () => {
@@ -147,8 +147,8 @@ describe('completion', () => {
     const holds = (parts: readonly string[]): void => {
       const file = parseKafkaFile(parts.join(''));
       for (let offset = 0; offset <= file.text.length; offset += 1) {
-        const context = contextAt(file, offset);
-        for (const { span } of [...complete(context, facts), getHover(context, facts) ?? []].flat()) {
+        const context = getCursorContext(file, offset);
+        for (const { span } of [...getCompletions(context, facts), getHover(context, facts) ?? []].flat()) {
           assert.ok(
             context.line.start <= span.start &&
               span.start <= offset &&

@@ -3,18 +3,18 @@
  * hold.
  */
 import assert from 'node:assert/strict';
-import { diagnose } from '../../../../src/kafkaFile/diagnose.ts';
-import { encode, readFormat } from '../../../../src/kafkaFile/formats.ts';
+import { diagnoseFile } from '../../../../src/kafkaFile/diagnose.ts';
+import { encodeWithFormat, readFormat } from '../../../../src/kafkaFile/formats.ts';
 import { legacyFunctionNames } from '../../../../src/kafkaFile/legacyFunctions.ts';
 import { parseKafkaFile } from '../../../../src/kafkaFile/parse.ts';
 import { planConsumer, planProducer } from '../../../../src/kafkaFile/plan.ts';
 import { renderExample } from '../../../../src/kafkaFile/service/examples.ts';
 import { getQuickFixes } from '../../../../src/kafkaFile/service/fixes.ts';
-import { scopeAt } from '../../../../src/kafkaFile/variables/scope.ts';
+import { createBlockScope } from '../../../../src/kafkaFile/variables/scope.ts';
 import { createRunVariables } from '../../../../src/run/variables.ts';
 import { consumer, functions, producer } from './support.ts';
 
-const problems = (text: string) => diagnose(parseKafkaFile(text), functions);
+const problems = (text: string) => diagnoseFile(parseKafkaFile(text), functions);
 const severities = (text: string) =>
   problems(text)
     .map(({ severity }) => severity)
@@ -53,7 +53,7 @@ describe('pragmas without effect', () => {
   const runs = (text: string) => {
     const file = parseKafkaFile(text);
     return file.blocks.map((at) => {
-      const scope = scopeAt(file, at, createRunVariables());
+      const scope = createBlockScope(file, at, createRunVariables());
       return (
         'plan' in
         (at.block.kind === 'producer'
@@ -96,7 +96,9 @@ describe('files of Tools for Apache Kafka', () => {
   it('may name encodings as Node does', () => {
     for (const name of ['ascii', 'utf-8', 'ucs2', 'binary'] as const) {
       const format = readFormat(`string(${name})`, false);
-      assert.deepEqual('value' in format && encode('aé', format.value), { value: Buffer.from('aé', name) });
+      assert.deepEqual('value' in format && encodeWithFormat('aé', format.value), {
+        value: Buffer.from('aé', name),
+      });
     }
   });
 

@@ -1,7 +1,7 @@
 /** Texts with `|` for the cursor, and facts of a small shop. */
 import { faker } from '@faker-js/faker/locale/en';
 import { parseKafkaFile } from '../../../../src/kafkaFile/parse.ts';
-import { type CursorContext, contextAt } from '../../../../src/kafkaFile/service/cursorContext.ts';
+import { type CursorContext, getCursorContext } from '../../../../src/kafkaFile/service/cursorContext.ts';
 import type { ServiceData } from '../../../../src/kafkaFile/service/serviceData.ts';
 import { createTemplateFunctions } from '../../../../src/run/templateFunctions.ts';
 
@@ -38,7 +38,7 @@ export const shop: ServiceData = {
 };
 
 export function at(marked: string): CursorContext {
-  return contextAt(parseKafkaFile(marked.replace('|', '')), marked.indexOf('|'));
+  return getCursorContext(parseKafkaFile(marked.replace('|', '')), marked.indexOf('|'));
 }
 
 /** As the editor hands them in: only those that were asked for. */
