@@ -2,7 +2,7 @@
  * Checks one topic name for validity in Kafka, for collisions and against the convention. `.kafka` files,
  * Create Topic, the tree view and the command line all use it. It does not search text for names.
  */
-import { matchTemplate, type SegmentSlot, type TemplateMatch } from './arrange.ts';
+
 import type {
   FindingCode,
   FindingSeverity,
@@ -13,6 +13,7 @@ import type {
 } from './convention.ts';
 import { explainDerivedName } from './derivedNames.ts';
 import { isIgnored } from './ignored.ts';
+import { matchTemplate, type SegmentSlot, type TemplateMatch } from './matchTemplate.ts';
 import { getNameTemplate, type NameTemplate } from './nameTemplate.ts';
 import { type Sentence, sentence, toEnglish } from './sentence.ts';
 import { findNearDuplicate, findOtherVersion } from './similarNames.ts';
