@@ -22,9 +22,14 @@ export const routedValue = '[\\w-]+';
 const connectorPath =
   /connect|debezium|dbz|cdc|outbox|(?<!re)source|regist|compose|postgres|mysql|mongo|mirror/i;
 const configFile = /\.(?:json|ya?ml|properties|sh|k?sql|tf)(?:\.\w+)?$/;
+const settingName = /topic\.prefix|database\.server\.name|source\.cluster\.alias|route\.topic\.replacement/;
+const assignment = /\\?["']?\s*[:=]\s*\\?["']?/;
+const settingValue = /(?:\\\$|[\w.${}-])+/;
 /** Matches JSON, YAML, properties and SQL, also inside a quoted shell argument. */
-const namingSetting =
-  /\b(topic\.prefix|database\.server\.name|source\.cluster\.alias|route\.topic\.replacement)\\?["']?\s*[:=]\s*\\?["']?((?:\\\$|[\w.${}-])+)/g;
+const namingSetting = new RegExp(
+  `\\b(${settingName.source})${assignment.source}(${settingValue.source})`,
+  'g',
+);
 
 /** Tests only the path, so that most files do not have to be read. */
 export function mayDefineConnector(path: string): boolean {

@@ -27,6 +27,9 @@ const frameworkNames: readonly RegExp[] = [
   /^strimzi-/,
 ];
 
+const genericDatabaseWords = 'db|database|dbserver|server|cdc|dbz|debezium';
+const databaseProducts = 'mysql|mariadb|postgres|postgresql|pg|oracle|sqlserver|mssql|mongo|mongodb';
+
 /**
  * Debezium's `<prefix>.<schema>.<table>` names, recognized by a default database schema, Oracle's uppercase
  * names or a database-like prefix.
@@ -34,7 +37,10 @@ const frameworkNames: readonly RegExp[] = [
 const debeziumNames: readonly RegExp[] = [
   /^[\w-]+(?:\.[\w-]+)?\.(?:public|dbo)\.[\w$]+$/,
   /^[a-z][a-z0-9_-]*\.[A-Z0-9_$]+\.[A-Z0-9_$]+$/,
-  /^(?:[\w-]*[_-])?(?:db|database|dbserver|server|cdc|dbz|debezium|mysql|mariadb|postgres|postgresql|pg|oracle|sqlserver|mssql|mongo|mongodb)\d*\.[\w-]+\.[\w$]+$/i,
+  new RegExp(
+    String.raw`^(?:[\w-]*[_-])?(?:${genericDatabaseWords}|${databaseProducts})\d*\.[\w-]+\.[\w$]+$`,
+    'i',
+  ),
 ];
 
 /** Returns true if the name belongs to a framework or matches one of the team's ignore globs. */

@@ -1,11 +1,22 @@
 /** Maps files to services. A file belongs to the nearest ancestor folder that contains a build manifest. */
 
-const manifest =
-  /(?:^|\/)(?:package\.json|project\.json|pom\.xml|build\.gradle(?:\.kts)?|go\.mod|[^/]+\.csproj|pyproject\.toml|build\.sbt|Cargo\.toml|composer\.json|Gemfile)$/;
+const manifestNames: ReadonlySet<string> = new Set([
+  'package.json',
+  'project.json',
+  'pom.xml',
+  'build.gradle',
+  'build.gradle.kts',
+  'go.mod',
+  'pyproject.toml',
+  'build.sbt',
+  'Cargo.toml',
+  'composer.json',
+  'Gemfile',
+]);
 
 /** Returns true if the file is a build manifest, which marks its folder as a project. */
 export function isManifest(path: string): boolean {
-  return manifest.test(path);
+  return manifestNames.has(path.slice(path.lastIndexOf('/') + 1)) || /[^/]\.csproj$/.test(path);
 }
 
 export class ServiceResolver {

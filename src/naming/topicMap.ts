@@ -135,16 +135,19 @@ export function serviceNamesIn(locations: readonly { readonly service: string }[
   return [...new Set(locations.map(({ service }) => service))].sort();
 }
 
+const testPathPatterns: readonly RegExp[] = [
+  // Folders.
+  /(?:^|\/)(?:tests?|__tests__|specs?|e2e|testing|testdata|fixtures|testFixtures)\//i,
+  /(?:^|\/)(?:(?:android|integration|functional)-?tests?|[\w.]+\.\w*tests?)\//i,
+  // File names.
+  /[._-](?:test|spec)s?\.\w+$/,
+  /(?:Tests?|IT|Spec)\.(?:java|kt|cs|php|scala)$/,
+  /(?:^|\/)(?:test_[^/]*|conftest)\.py$/,
+];
+
 /** Returns true for test files. Their use of a topic is not part of the application's behavior. */
 export function isTestPath(path: string): boolean {
-  return (
-    /(?:^|\/)(?:tests?|__tests__|specs?|e2e|testing|testdata|fixtures|testFixtures|(?:android|integration|functional)-?tests?|[\w.]+\.\w*tests?)\//i.test(
-      path,
-    ) ||
-    /(?:[._-](?:test|spec)s?\.\w+|(?:Tests?|IT|Spec)\.(?:java|kt|cs|php|scala)|(?:^|\/)test_[^/]*\.py|(?:^|\/)conftest\.py)$/.test(
-      path,
-    )
-  );
+  return testPathPatterns.some((pattern) => pattern.test(path));
 }
 
 export function isConfigPath(path: string): boolean {

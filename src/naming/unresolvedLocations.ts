@@ -2,12 +2,18 @@
 import { isConfigPath, isTestPath, type TopicLocation, type UsedTopic } from './topicMap.ts';
 
 /** Scripts and infrastructure create or inspect topics. They are not services that use them. */
-const tooling =
-  /\.(?:sh|bash|zsh|ksh|bat|cmd|ps1|tf|tofu|tfvars|hcl|k?sql|kafka|mk|ipynb)$|(?:^|\/)(?:(?:docker|container|jenkins|make|just)file[^/]*|[^/]*compose[^/]*\.ya?ml)$|(?:^|\/)(?:scripts?|\.eddy|\.github)\//i;
-const deployment = /(?:^|\/)(?:k8s|kubernetes|helm|charts|deploy(?:ments?)?|infra(?:structure)?)\//i;
+const toolingPaths: readonly RegExp[] = [
+  /\.(?:sh|bash|zsh|ksh|bat|cmd|ps1|tf|tofu|tfvars|hcl|k?sql|kafka|mk|ipynb)$/i,
+  /(?:^|\/)(?:(?:docker|container|jenkins|make|just)file[^/]*|[^/]*compose[^/]*\.ya?ml)$/i,
+  /(?:^|\/)(?:scripts?|\.eddy|\.github)\//i,
+];
+const deploymentPath = /(?:^|\/)(?:k8s|kubernetes|helm|charts|deploy(?:ments?)?|infra(?:structure)?)\//i;
 /** File names such as `KafkaAdmin.java`, `KafkaTopicConfig.kt` and `create_topics.py`. */
-const administration =
-  /(?:kafka[_-]?admin|topics?[_-]?(?:admin|config|creat|init|manager|provision|setup)|(?:create|ensure|init|setup)[_-]?topics?)[^/]*$|(?:^|\/)admin\.\w+$/i;
+const administrationPaths: readonly RegExp[] = [
+  /(?:kafka[_-]?admin|topics?[_-]?(?:admin|config|creat|init|manager|provision|setup))[^/]*$/i,
+  /(?:create|ensure|init|setup)[_-]?topics?[^/]*$/i,
+  /(?:^|\/)admin\.\w+$/i,
+];
 
 /**
  * Returns the locations with the act `unknown`, and those that publish to or read a topic with the name ''.
@@ -25,5 +31,7 @@ export function unresolvedLocations(uses: readonly UsedTopic[]): readonly TopicL
 }
 
 function isManagement(path: string): boolean {
-  return tooling.test(path) || (isConfigPath(path) ? deployment : administration).test(path);
+  const matches = (pattern: RegExp) => pattern.test(path);
+  if (toolingPaths.some(matches)) return true;
+  return isConfigPath(path) ? matches(deploymentPath) : administrationPaths.some(matches);
 }

@@ -30,8 +30,15 @@ export function lineNumber(text: string, offset: number): number {
 }
 
 const whitespaceAndComments = /(?:[\s\uFEFF]+|\/\/[^\n]*|\/\*[\s\S]*?\*\/)*/y;
-const tokenPattern =
-  /([A-Za-z_]\w*)|(0[xX][0-9a-fA-F]+|(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+)?)(?![\w.])|("(?:[^"\\\n]|\\[^\n])*"|'(?:[^'\\\n]|\\[^\n])*')|((?!\/\*)[{}[\]()<>=;,:/+.-])/y;
+const nameToken = /([A-Za-z_]\w*)/;
+const numberToken = /(0[xX][0-9a-fA-F]+|(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][+-]?\d+)?)(?![\w.])/;
+const stringToken = /("(?:[^"\\\n]|\\[^\n])*"|'(?:[^'\\\n]|\\[^\n])*')/;
+const symbolToken = /((?!\/\*)[{}[\]()<>=;,:/+.-])/;
+/** Matches one token. It has one capture group for each kind. */
+const tokenPattern = new RegExp(
+  [nameToken, numberToken, stringToken, symbolToken].map(({ source }) => source).join('|'),
+  'y',
+);
 
 export class ProtoTokenizer {
   readonly #text: string;
