@@ -31,7 +31,7 @@ const codes = {
 } as const;
 
 export class Refusal extends Error {
-  override readonly name = 'Refusal';
+  override readonly name = 'RegistryApiError';
   readonly code: number;
 
   constructor(reason: keyof typeof codes, message: string) {

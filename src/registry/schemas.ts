@@ -76,7 +76,7 @@ export class Schemas {
 
   get #tools(): SchemaTools {
     if (this.#loaded === undefined)
-      throw new Error('A route parses schemas, and needsTools does not say so.');
+      throw new Error('This route parses schemas, but needsSchemaTools returned false.');
     return this.#loaded;
   }
 
