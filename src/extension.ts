@@ -6,7 +6,7 @@
 import { join } from 'node:path';
 import * as vscode from 'vscode';
 import { every } from './base/every.ts';
-import { placesIn } from './clusters/embedded/dataPlaces.ts';
+import { resolveDataPaths } from './clusters/embedded/dataPlaces.ts';
 import { serveClusterRequests } from './clusters/embedded/handOver.ts';
 import { Activities } from './clusters/live/activities.ts';
 import { LiveCluster } from './clusters/live/liveCluster.ts';
@@ -70,7 +70,7 @@ export function activate(context: vscode.ExtensionContext): void {
   const explorer = new Explorer(live, clusters, remotes, naming, activities, context.globalState);
   const recreationNotice = new TopicRecreationNotice(live, clusters);
   const templates = new TemplateFunctionLoader();
-  const topicsChanged = () => live.now();
+  const topicsChanged = () => live.refresh();
   const practice = new PracticePool(activities, live);
   const example = new Example({
     clusters,
@@ -165,7 +165,7 @@ function openNamingSettings(): void {
 function createLocalCluster(context: vscode.ExtensionContext, keys: KeyStore, log: vscode.LogOutputChannel) {
   return new LocalCluster({
     workerFile: bundlePath(context, 'worker'),
-    storagePaths: placesIn((context.storageUri ?? context.globalStorageUri).fsPath),
+    storagePaths: resolveDataPaths((context.storageUri ?? context.globalStorageUri).fsPath),
     workspaceState: context.workspaceState,
     log,
     readSecurity: () => readSecurity(keys),

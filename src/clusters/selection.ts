@@ -7,10 +7,10 @@ interface Closable {
   close(): Promise<void>;
 }
 
-export class Selection<Item extends Closable> {
+export class AsyncSelection<Item extends Closable> {
   #current: Item | undefined;
-  #asked = 0;
-  #settled = 0;
+  #latestRequestId = 0;
+  #settledRequestId = 0;
 
   get current(): Item | undefined {
     return this.#current;
@@ -18,7 +18,7 @@ export class Selection<Item extends Closable> {
 
   /** Whether another one is being opened. */
   get isOpening(): boolean {
-    return this.#settled !== this.#asked;
+    return this.#settledRequestId !== this.#latestRequestId;
   }
 
   /**
@@ -27,12 +27,12 @@ export class Selection<Item extends Closable> {
    * @throws what `open` throws, unless nobody waits for it any more; the current one stays
    */
   async select(open: (() => Promise<Item>) | undefined): Promise<boolean> {
-    this.#asked += 1;
-    const ticket = this.#asked;
-    const isLast = (): boolean => ticket === this.#asked;
+    this.#latestRequestId += 1;
+    const requestId = this.#latestRequestId;
+    const isLatest = (): boolean => requestId === this.#latestRequestId;
     try {
       const item = await open?.();
-      if (!isLast()) {
+      if (!isLatest()) {
         void item?.close();
         return false;
       }
@@ -40,19 +40,19 @@ export class Selection<Item extends Closable> {
       this.#current = item;
       return true;
     } catch (error) {
-      if (isLast()) throw error;
+      if (isLatest()) throw error;
       return false;
     } finally {
-      if (isLast()) this.#settled = ticket;
+      if (isLatest()) this.#settledRequestId = requestId;
     }
   }
 
   /** The end: what is still being opened is closed as soon as it is there. */
   async close(): Promise<void> {
-    const last = this.#current;
-    this.#asked += 1;
-    this.#settled = this.#asked;
+    const current = this.#current;
+    this.#latestRequestId += 1;
+    this.#settledRequestId = this.#latestRequestId;
     this.#current = undefined;
-    await last?.close();
+    await current?.close();
   }
 }

@@ -11,7 +11,7 @@ const frameMagic = 0x184d2204;
 const frameHeader = Buffer.from([0x04, 0x22, 0x4d, 0x18, 0x60, 0x40, 0x82]);
 const frameBlockSize = 64 * 1024;
 const uncompressedBit = 0x80000000;
-const shortestMatch = 4;
+const minMatchLength = 4;
 
 /** @throws RangeError on malformed input or when the output would exceed `maxBytes` */
 export function decompressLz4(source: Buffer, maxBytes: number): Buffer {
@@ -24,16 +24,16 @@ export function decompressLz4(source: Buffer, maxBytes: number): Buffer {
 
 /** One frame of independent 64 KB blocks, as the Java client makes it. */
 export function compressLz4(source: Buffer): Buffer {
-  const pieces: Buffer[] = [frameHeader];
+  const chunks: Buffer[] = [frameHeader];
   for (let start = 0; start < source.length; start += frameBlockSize) {
     const end = Math.min(source.length, start + frameBlockSize);
     const block = compressBlock(source, start, end);
     const isSmaller = block.length < end - start;
-    pieces.push(uint32(isSmaller ? block.length : end - start + uncompressedBit));
-    pieces.push(isSmaller ? block : source.subarray(start, end));
+    chunks.push(encodeUint32(isSmaller ? block.length : end - start + uncompressedBit));
+    chunks.push(isSmaller ? block : source.subarray(start, end));
   }
-  pieces.push(uint32(0));
-  return Buffer.concat(pieces);
+  chunks.push(encodeUint32(0));
+  return Buffer.concat(chunks);
 }
 
 /** @returns the position after the frame */
@@ -81,16 +81,16 @@ function decompressBlock(source: Buffer, output: WindowOutput): void {
     if (position + 2 > source.length) throw new RangeError('LZ4 block ends inside a distance');
     const distance = source.readUInt16LE(position);
     position += 2;
-    output.copy(distance, readLength(token & 15) + shortestMatch);
+    output.copy(distance, readLength(token & 15) + minMatchLength);
   }
 }
 
 function compressBlock(source: Buffer, start: number, end: number): Buffer {
   const target: number[] = [];
   const tail = forEachMatch(source, start, end, (literalStart, matchStart, length, distance) => {
-    pushSequence(target, source, literalStart, matchStart, length - shortestMatch);
+    pushSequence(target, source, literalStart, matchStart, length - minMatchLength);
     target.push(distance & 255, distance >> 8);
-    pushExtraLength(target, length - shortestMatch);
+    pushExtraLength(target, length - minMatchLength);
   });
   pushSequence(target, source, tail, end, 0);
   return Buffer.from(target);
@@ -121,7 +121,7 @@ function readUint32(source: Buffer, position: number): number {
   return source.readUInt32LE(position);
 }
 
-function uint32(value: number): Buffer {
+function encodeUint32(value: number): Buffer {
   const bytes = Buffer.alloc(4);
   bytes.writeUInt32LE(value);
   return bytes;

@@ -26,7 +26,7 @@ export class WindowOutput {
 
   literal(source: Buffer, start: number, length: number): void {
     if (length > source.length - start) throw new RangeError('Compressed data ends inside a literal');
-    this.#makeRoom(length);
+    this.#ensureCapacity(length);
     this.#length += source.copy(this.#buffer, this.#length, start, start + length);
   }
 
@@ -34,7 +34,7 @@ export class WindowOutput {
   copy(distance: number, length: number): void {
     if (distance < 1 || distance > this.#length)
       throw new RangeError('Compressed data refers to before its beginning');
-    this.#makeRoom(length);
+    this.#ensureCapacity(length);
     const buffer = this.#buffer;
     let to = this.#length;
     this.#length += length;
@@ -45,7 +45,7 @@ export class WindowOutput {
     for (let from = to - distance; to < this.#length; from++, to++) buffer[to] = buffer[from] ?? 0;
   }
 
-  #makeRoom(length: number): void {
+  #ensureCapacity(length: number): void {
     const needed = this.#length + length;
     if (needed > this.#limit) throw new RangeError(`Decompressed data exceeds ${this.#limit} bytes`);
     if (needed <= this.#buffer.length) return;
@@ -62,8 +62,8 @@ export class WindowOutput {
 type OnMatch = (literalStart: number, matchStart: number, length: number, distance: number) => void;
 
 /** Both formats can express distances up to this. */
-const farthest = 65_535;
-const shortestMatch = 4;
+const maxDistance = 65_535;
+const minMatchLength = 4;
 /** lz4 must end in literals: no match begins in the last 12 bytes or covers the last 5. */
 const matchFreeTail = 12;
 const literalTail = 5;
@@ -82,11 +82,11 @@ export function forEachMatch(source: Buffer, start: number, end: number, onMatch
     const hash = Math.imul(word, 0x9e3779b1) >>> (32 - hashBits);
     const candidate = lastSeen[hash] ?? -1;
     lastSeen[hash] = position;
-    if (candidate < 0 || position - candidate > farthest || source.readInt32LE(candidate) !== word) {
+    if (candidate < 0 || position - candidate > maxDistance || source.readInt32LE(candidate) !== word) {
       position++;
       continue;
     }
-    let length = shortestMatch;
+    let length = minMatchLength;
     while (position + length < end - literalTail && source[candidate + length] === source[position + length])
       length++;
     onMatch(literalStart, position, length, position - candidate);

@@ -31,14 +31,14 @@ export function decompressSnappy(source: Buffer, maxBytes: number): Buffer {
 
 /** Frames of 32 KB blocks, as snappy-java makes them. */
 export function compressSnappy(source: Buffer): Buffer {
-  const pieces: Buffer[] = [frameHeader];
+  const chunks: Buffer[] = [frameHeader];
   for (let start = 0; start < source.length; start += frameBlockSize) {
     const block = compressBlock(source, start, Math.min(source.length, start + frameBlockSize));
     const size = Buffer.alloc(4);
     size.writeInt32BE(block.length);
-    pieces.push(size, block);
+    chunks.push(size, block);
   }
-  return Buffer.concat(pieces);
+  return Buffer.concat(chunks);
 }
 
 function decompressBlock(source: Buffer, output: WindowOutput): void {

@@ -1,12 +1,12 @@
 /** Builds the cluster summary for the dashboard frame: the name, broker counts, topics and groups. */
 import type { ClusterInfo, TopicInfo } from '../client/model.ts';
-import type { KnownGroup } from '../clusters/live/clusterReading.ts';
+import type { GroupSnapshot } from '../clusters/live/clusterReading.ts';
 import type { ClusterSummary } from './dashboardProtocol.ts';
 
 interface SummaryInput {
   readonly name: string;
   readonly cluster: ClusterInfo;
-  readonly groups: readonly KnownGroup[];
+  readonly groups: readonly GroupSnapshot[];
   readonly withoutMajority: boolean;
 }
 

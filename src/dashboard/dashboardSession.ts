@@ -7,7 +7,7 @@ import type { Disposable } from '../base/disposable.ts';
 import { toKafkaError } from '../client/errors.ts';
 import type { ClusterInfo } from '../client/model.ts';
 import type { LiveCluster } from '../clusters/live/liveCluster.ts';
-import { withPatience } from '../clusters/live/patience.ts';
+import { withSlowWarning } from '../clusters/live/patience.ts';
 import { type ClusterDependencies, ClusterSession } from './cluster/clusterSession.ts';
 import { summarizeCluster } from './clusterSummary.ts';
 import { type ComparisonDependencies, ComparisonSession } from './comparison/comparisonSession.ts';
@@ -188,7 +188,7 @@ export class DashboardSession implements DashboardFrame {
 
   async refreshMetadata(): Promise<void> {
     this.#deps.refreshExplorer();
-    await this.#deps.live.now();
+    await this.#deps.live.refresh();
     await this.poll();
   }
 
@@ -215,7 +215,7 @@ export class DashboardSession implements DashboardFrame {
       return;
     }
     try {
-      await withPatience(this.#refreshViews(), (timeoutError) => this.#setError('poll', timeoutError));
+      await withSlowWarning(this.#refreshViews(), (timeoutError) => this.#setError('poll', timeoutError));
       this.#setError('poll', this.#deps.live.failure);
     } catch (error) {
       this.#setError('poll', error);
@@ -225,7 +225,7 @@ export class DashboardSession implements DashboardFrame {
   async #refreshViews(): Promise<void> {
     const { live } = this.#deps;
     // Refresh immediately while an error is shown, so that it disappears as soon as the cluster recovers.
-    if (live.reading === undefined || live.failure !== undefined) await live.now();
+    if (live.snapshot === undefined || live.failure !== undefined) await live.refresh();
     this.#postClusterSummary();
     await Promise.all(this.#views.map((view) => view.poll?.()));
   }
@@ -289,9 +289,9 @@ export class DashboardSession implements DashboardFrame {
   }
 
   #postClusterSummary(): void {
-    const { reading } = this.#deps.live;
-    if (reading === undefined || this.#connection === undefined || !this.#isCurrent) return;
-    const input = { name: this.#connection.service.profile.name, ...reading };
+    const { snapshot } = this.#deps.live;
+    if (snapshot === undefined || this.#connection === undefined || !this.#isCurrent) return;
+    const input = { name: this.#connection.service.profile.name, ...snapshot };
     this.postIfChanged({ type: 'cluster', cluster: summarizeCluster(input) });
     for (const view of this.#views) {
       view.onMetadataUpdate?.();

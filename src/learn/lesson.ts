@@ -3,7 +3,7 @@
  * complete when its check finds the expected result, regardless of who caused it or how.
  */
 
-import type { ClusterReading } from '../clusters/live/clusterReading.ts';
+import type { ClusterSnapshot } from '../clusters/live/clusterReading.ts';
 import type { CommandId } from '../commands/table.ts';
 import type { DashboardViewId } from '../dashboard/dashboardProtocol.ts';
 import type { DashboardViewState } from '../dashboard/dashboardViewState.ts';
@@ -18,7 +18,7 @@ export const learnGroup = 'learn';
 export interface LessonSnapshot {
   /** Milliseconds since the epoch. */
   readonly at: number;
-  readonly reading: ClusterReading;
+  readonly reading: ClusterSnapshot;
   readonly nodes: readonly NodeStatus[];
   /** The practice consumers of `learnGroup`, including killed ones. */
   readonly consumers: readonly ConsumerProgress[];

@@ -79,11 +79,11 @@ export class LessonController {
    */
   get snapshot(): LessonSnapshot | undefined {
     const embedded = this.#deps.embeddedCluster();
-    const { reading } = this.#deps.live;
-    if (embedded === undefined || reading === undefined) return undefined;
+    const { snapshot } = this.#deps.live;
+    if (embedded === undefined || snapshot === undefined) return undefined;
     return {
       at: this.#deps.now(),
-      reading,
+      reading: snapshot,
       nodes: embedded.nodes,
       consumers: this.#deps.practice.listConsumers(learnGroup),
       clients: embedded.clients.filter((id) => !isOwnClient(id)),
@@ -160,13 +160,13 @@ export class LessonController {
     await this.#close();
     await this.#runAndReport(async () => {
       if (this.#deps.embeddedCluster() === undefined) await this.#tools.startCluster();
-      await this.#deps.live.now();
+      await this.#deps.live.refresh();
       if (lesson.usesTopic && !this.topics.includes(learnTopic)) await this.#tools.createTopic();
       if (lesson.hasTraffic) this.#tools.startTraffic();
       await lesson.setUp?.(this.#tools);
       const connection = this.#deps.connection();
       if (lesson.readsMessages && connection) await this.#written.start(connection.service);
-      await this.#deps.live.now();
+      await this.#deps.live.refresh();
       const { snapshot } = this;
       if (snapshot !== undefined) this.#run = new LessonRun(lesson, snapshot);
     });

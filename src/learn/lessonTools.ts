@@ -4,7 +4,7 @@
  */
 
 import type { ClusterService } from '../client/clusterService.ts';
-import type { OwnCluster } from '../clusters/embedded/ownCluster.ts';
+import type { EmbeddedClusterControl } from '../clusters/embedded/ownCluster.ts';
 import type { Activities } from '../clusters/live/activities.ts';
 import type { CommandId } from '../commands/table.ts';
 import { removeGroup } from '../dashboard/example/example.ts';
@@ -25,7 +25,7 @@ export interface LessonToolDependencies {
    * selected.
    */
   connection(): LessonConnection | undefined;
-  embeddedCluster(): OwnCluster | undefined;
+  embeddedCluster(): EmbeddedClusterControl | undefined;
   startCluster(): Promise<unknown>;
   readonly practice: PracticePool;
   readonly activities: Activities;
@@ -86,14 +86,14 @@ export class LessonTools implements LessonActions {
     if (this.#stopTrafficTimer !== undefined) return;
     this.#stopTrafficTimer = this.#deps.every(sendIntervalMs, () => void this.#send());
     const activity = { kind: 'example', messagesPerSecond: trafficRate } as const;
-    this.#deps.activities.begin(activityId, activity, () => void this.stopTraffic());
+    this.#deps.activities.add(activityId, activity, () => void this.stopTraffic());
   }
 
   /** Stops the traffic and waits for the send that is in flight. */
   async stopTraffic(): Promise<void> {
     this.#stopTrafficTimer?.();
     this.#stopTrafficTimer = undefined;
-    this.#deps.activities.end(activityId);
+    this.#deps.activities.remove(activityId);
     await this.#sending;
   }
 

@@ -15,7 +15,7 @@ import type {
 import type { Cluster, Fault } from './index.d.cts';
 
 /** Felt in every acknowledgement, and not yet taken for a failure. */
-const usualDelayMs = 200;
+const defaultDelayMs = 200;
 /**
  * A restarted broker may have to wait until its previous session expires, so `startTimeoutMs` cannot lower
  * this.
@@ -27,7 +27,7 @@ export class RunningCluster implements Cluster {
   readonly #worker: Worker;
   readonly #channel: ControlChannel;
   /** How many wait for the thread. */
-  #waiting = 0;
+  #pendingCount = 0;
   #isStopped = false;
   #brokerTimeoutMs = minBrokerTimeoutMs;
   #schemaRegistryUrl: string | undefined;
@@ -49,13 +49,13 @@ export class RunningCluster implements Cluster {
   async open(options: ServerOptions, timeoutMs: number): Promise<void> {
     this.#brokerTimeoutMs = Math.max(minBrokerTimeoutMs, timeoutMs);
     let timer: NodeJS.Timeout | undefined;
-    const late = new Promise<never>((_, reject) => {
+    const timeout = new Promise<never>((_, reject) => {
       const reason = `The cluster did not start within ${timeoutMs} ms.`;
       timer = setTimeout(() => reject(new Error(reason)), timeoutMs);
     });
     try {
-      const started = this.#ask({ type: 'start', options }, 'listening');
-      const { brokers, schemaRegistry } = await Promise.race([started, late]);
+      const started = this.#request({ type: 'start', options }, 'listening');
+      const { brokers, schemaRegistry } = await Promise.race([started, timeout]);
       this.#schemaRegistryUrl = schemaRegistry?.url;
       this.brokers = brokers.map(({ host, port }) => `${options.advertisedHost ?? host}:${port}`);
     } catch (error) {
@@ -76,15 +76,15 @@ export class RunningCluster implements Cluster {
   }
 
   async kill(broker: number): Promise<void> {
-    await this.#ask({ type: 'killNode', nodeId: broker }, 'done');
+    await this.#request({ type: 'killNode', nodeId: broker }, 'done');
   }
 
   async start(broker: number): Promise<void> {
-    await this.#ask({ type: 'startNode', nodeId: broker }, 'done');
-    const status = () => this.#ask({ type: 'status' }, 'status');
+    await this.#request({ type: 'startNode', nodeId: broker }, 'done');
+    const status = () => this.#request({ type: 'status' }, 'status');
     const isSettled = async (): Promise<boolean> => {
       const { nodes, isReady } = await status();
-      return isReady || !canServe(nodes);
+      return isReady || !canBecomeReady(nodes);
     };
     const timeoutMs = this.#brokerTimeoutMs;
     // No cancellation is needed: after `stop`, the status request rejects.
@@ -97,12 +97,12 @@ export class RunningCluster implements Cluster {
 
   async stop(broker?: number): Promise<void> {
     if (broker !== undefined) {
-      await this.#ask({ type: 'stopNode', nodeId: broker }, 'done');
+      await this.#request({ type: 'stopNode', nodeId: broker }, 'done');
       return;
     }
     if (this.#isStopped) return;
     this.#isStopped = true;
-    await this.#whileAlive(() => this.#channel.stop());
+    await this.#keepProcessAlive(() => this.#channel.stop());
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -110,52 +110,53 @@ export class RunningCluster implements Cluster {
   }
 
   async isolate(broker: number): Promise<void> {
-    await this.#ask({ type: 'isolateNode', nodeId: broker }, 'done');
+    await this.#request({ type: 'isolateNode', nodeId: broker }, 'done');
   }
 
-  async slow(broker: number, delayMs: number = usualDelayMs): Promise<void> {
-    await this.#ask({ type: 'slowNode', nodeId: broker, delayMs }, 'done');
+  async slow(broker: number, delayMs: number = defaultDelayMs): Promise<void> {
+    await this.#request({ type: 'slowNode', nodeId: broker, delayMs }, 'done');
   }
 
   async fault(fault: Fault): Promise<void> {
     const { api, times, broker } = fault;
-    const injected = { api, effect: effectOf(fault), ...(times === undefined ? {} : { times }) };
+    const injected = { api, effect: toFaultEffect(fault), ...(times === undefined ? {} : { times }) };
     const nodeIds = broker === undefined ? this.brokers.map((_, index) => index + 1) : [broker];
-    for (const nodeId of nodeIds) await this.#ask({ type: 'injectFault', nodeId, fault: injected }, 'done');
+    for (const nodeId of nodeIds)
+      await this.#request({ type: 'injectFault', nodeId, fault: injected }, 'done');
   }
 
   async heal(broker?: number): Promise<void> {
-    await this.#ask(
+    await this.#request(
       broker === undefined ? { type: 'healAll' } : { type: 'healNode', nodeId: broker },
       'done',
     );
   }
 
   async advance(duration: string | number): Promise<void> {
-    await this.#ask({ type: 'advance', by: duration }, 'done');
+    await this.#request({ type: 'advance', by: duration }, 'done');
   }
 
-  #ask<Type extends ControlEvent['type']>(
+  #request<Type extends ControlEvent['type']>(
     request: ControlRequest,
     expected: Type,
   ): Promise<Extract<ControlEvent, { readonly type: Type }>> {
-    return this.#whileAlive(() => this.#channel.request(request, expected));
+    return this.#keepProcessAlive(() => this.#channel.request(request, expected));
   }
 
-  async #whileAlive<Result>(wait: () => Promise<Result>): Promise<Result> {
+  async #keepProcessAlive<Result>(action: () => Promise<Result>): Promise<Result> {
     this.#worker.ref();
-    this.#waiting += 1;
+    this.#pendingCount += 1;
     try {
-      return await wait();
+      return await action();
     } finally {
-      this.#waiting -= 1;
-      if (this.#waiting === 0) this.#worker.unref();
+      this.#pendingCount -= 1;
+      if (this.#pendingCount === 0) this.#worker.unref();
     }
   }
 }
 
 /** Without a majority, or with a broker that the others do not hear, there is nothing to wait for. */
-function canServe(nodes: readonly NodeStatus[]): boolean {
+function canBecomeReady(nodes: readonly NodeStatus[]): boolean {
   const running = nodes.filter(({ state }) => state === 'running');
   return running.length > nodes.length / 2 && running.every(({ drill }) => drill?.kind !== 'isolated');
 }
@@ -172,15 +173,15 @@ function notReadyError(broker: number, timeoutMs: number, nodes: readonly NodeSt
 }
 
 /** @throws TypeError unless the fault says one thing */
-function effectOf({ error, cut, lostAnswer, delayMs }: Fault): FaultEffect {
+function toFaultEffect({ error, cut, lostAnswer, delayMs }: Fault): FaultEffect {
   const effects: FaultEffect[] = [
     ...(error === undefined ? [] : [{ kind: 'error', error: error as never } as const]),
     ...(cut === true ? [{ kind: 'cut' } as const] : []),
     ...(lostAnswer === true ? [{ kind: 'lostAnswer' } as const] : []),
     ...(delayMs === undefined ? [] : [{ kind: 'delay', delayMs } as const]),
   ];
-  const [effect, ...more] = effects;
-  if (effect === undefined || more.length > 0)
+  const [effect, ...otherEffects] = effects;
+  if (effect === undefined || otherEffects.length > 0)
     throw new TypeError('A fault needs one of error, cut, lostAnswer and delayMs.');
   return effect;
 }

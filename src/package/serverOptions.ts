@@ -5,22 +5,22 @@
 import type { ListenerSecurity, ServerOptions, TokenSettings } from '../server/control.ts';
 import type { ClusterOptions, SaslOptions, TopicOptions } from './index.d.cts';
 
-const mostBrokers = 9;
-const leastMemory = 16;
+const maxBrokers = 9;
+const minMemoryMebibytes = 16;
 
 /** @throws RangeError for what makes no sense */
-export function serverOptions(options: ClusterOptions): ServerOptions {
+export function parseClusterOptions(options: ClusterOptions): ServerOptions {
   const { brokers = 3, topics = {}, defaultPartitions = 3, memoryLimit = 1024, dataDirectory } = options;
-  check('brokers', brokers, 1, mostBrokers);
-  check('defaultPartitions', defaultPartitions, 1);
-  check('memoryLimit', memoryLimit, leastMemory);
+  checkRange('brokers', brokers, 1, maxBrokers);
+  checkRange('defaultPartitions', defaultPartitions, 1);
+  checkRange('memoryLimit', memoryLimit, minMemoryMebibytes);
   const { defaultReplicationFactor = Math.min(3, brokers), flush = 'os', advertisedHost } = options;
-  check('defaultReplicationFactor', defaultReplicationFactor, 1, brokers);
+  checkRange('defaultReplicationFactor', defaultReplicationFactor, 1, brokers);
   if (dataDirectory === undefined && options.flush !== undefined)
     throw new RangeError('flush needs dataDirectory.');
   const { schemaRegistry = false } = options;
   if (typeof schemaRegistry !== 'boolean') throw new RangeError('schemaRegistry must be true or false.');
-  const security = securityOf(options);
+  const security = toListenerSecurity(options);
   return {
     ports: Array.from({ length: brokers }, () => 0),
     ...(schemaRegistry ? { schemaRegistryPort: 0 } : {}),
@@ -28,14 +28,14 @@ export function serverOptions(options: ClusterOptions): ServerOptions {
     defaultPartitions,
     defaultReplicationFactor,
     memoryLimitMebibytes: memoryLimit,
-    topics: Object.entries(topics).map(([name, topic]) => topicOf(name, topic, defaultPartitions)),
+    topics: Object.entries(topics).map(([name, topic]) => toInitialTopic(name, topic, defaultPartitions)),
     ...(dataDirectory === undefined ? {} : { storage: { directory: dataDirectory, flush } }),
     ...(security === undefined ? {} : { security }),
     ...(advertisedHost === undefined ? {} : { advertisedHost }),
   };
 }
 
-function topicOf(
+function toInitialTopic(
   name: string,
   topic: TopicOptions,
   defaultPartitions: number,
@@ -49,26 +49,26 @@ function topicOf(
   };
 }
 
-function securityOf({ tls, sasl, authorizer }: ClusterOptions): ListenerSecurity | undefined {
+function toListenerSecurity({ tls, sasl, authorizer }: ClusterOptions): ListenerSecurity | undefined {
   if (tls === undefined && sasl === undefined && authorizer === undefined) return undefined;
   const { superUsers = [], allowEveryoneIfNoAclFound = false } = authorizer ?? {};
   const principals = superUsers.map((user) => (user.startsWith('User:') ? user : `User:${user}`));
   return {
     ...(tls === undefined ? {} : { tls }),
-    ...(sasl === undefined ? {} : { sasl: saslOf(sasl) }),
+    ...(sasl === undefined ? {} : { sasl: toSaslSettings(sasl) }),
     ...(authorizer === undefined
       ? {}
       : { authorizer: { superUsers: principals, allowsWithoutAcl: allowEveryoneIfNoAclFound } }),
   };
 }
 
-function saslOf({
+function toSaslSettings({
   mechanisms,
   users = {},
   maxReauthMs = 0,
   tokens,
 }: SaslOptions): NonNullable<ListenerSecurity['sasl']> {
-  const takesTokens = mechanisms.includes('OAUTHBEARER');
+  const acceptsTokens = mechanisms.includes('OAUTHBEARER');
   if (mechanisms.length === 0) throw new RangeError('sasl.mechanisms is empty.');
   if (Object.keys(users).length === 0 && mechanisms.some((mechanism) => mechanism !== 'OAUTHBEARER'))
     throw new RangeError(`sasl.users is empty: nobody can log in by ${mechanisms.join(', ')}.`);
@@ -76,12 +76,12 @@ function saslOf({
     mechanisms,
     users: Object.entries(users).map(([name, password]) => ({ name, password })),
     maxReauthMs,
-    ...(takesTokens ? { tokens: (tokens ?? {}) as TokenSettings } : {}),
+    ...(acceptsTokens ? { tokens: (tokens ?? {}) as TokenSettings } : {}),
   };
 }
 
-function check(option: string, value: number, least: number, most = Number.MAX_SAFE_INTEGER): void {
-  if (Number.isInteger(value) && value >= least && value <= most) return;
-  const range = most === Number.MAX_SAFE_INTEGER ? `of ${least} or more` : `from ${least} to ${most}`;
+function checkRange(option: string, value: number, min: number, max = Number.MAX_SAFE_INTEGER): void {
+  if (Number.isInteger(value) && value >= min && value <= max) return;
+  const range = max === Number.MAX_SAFE_INTEGER ? `of ${min} or more` : `from ${min} to ${max}`;
   throw new RangeError(`${option} must be a whole number ${range}, not ${value}.`);
 }

@@ -3,15 +3,15 @@ import { fileURLToPath } from 'node:url';
 import { createClusterWorker } from '../host/controlChannel.ts';
 import type { startCluster as StartCluster } from './index.d.cts';
 import { RunningCluster } from './runningCluster.ts';
-import { serverOptions } from './serverOptions.ts';
+import { parseClusterOptions } from './serverOptions.ts';
 
-const usualStartTimeoutMs = 10_000;
+const defaultStartTimeoutMs = 10_000;
 
 export const startCluster: typeof StartCluster = async (options = {}) => {
-  const { log = () => {}, startTimeoutMs = usualStartTimeoutMs } = options;
-  const asked = serverOptions(options);
+  const { log = () => {}, startTimeoutMs = defaultStartTimeoutMs } = options;
+  const serverOptions = parseClusterOptions(options);
   const worker = createClusterWorker(fileURLToPath(new URL('../worker.cjs', import.meta.url)));
   const cluster = new RunningCluster(worker, log);
-  await cluster.open(asked, startTimeoutMs);
+  await cluster.open(serverOptions, startTimeoutMs);
   return cluster;
 };

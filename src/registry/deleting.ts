@@ -1,6 +1,12 @@
 /** The handlers that delete: first softly, so that old messages stay readable, and only then permanently. */
-import { type Call, isSet, type Outcome, subjectIn, versionIn } from './call.ts';
-import type { Version } from './model.ts';
+import {
+  getSubjectParam,
+  getVersionParam,
+  type HandlerContext,
+  type HandlerResult,
+  isFlagSet,
+} from './call.ts';
+import type { SchemaVersion } from './model.ts';
 import {
   highestIdRecord,
   levelRecord,
@@ -9,56 +15,63 @@ import {
   versionRecord,
   versionTombstone,
 } from './records.ts';
-import { Refusal } from './refusal.ts';
+import { RegistryApiError } from './refusal.ts';
 
-const softFirst = 'must be soft-deleted first. Delete it without permanent=true.';
-const softAlready = 'is already soft-deleted. Use permanent=true to delete it permanently.';
+const softDeleteFirstHint = 'must be soft-deleted first. Delete it without permanent=true.';
+const alreadySoftDeletedHint = 'is already soft-deleted. Use permanent=true to delete it permanently.';
 
-export function deleteSubject(call: Call): Outcome {
-  const subject = subjectIn(call);
-  const isPermanent = isSet(call, 'permanent');
-  const all = call.store.existingVersions(subject, true);
-  const live = call.store.versions(subject);
-  if (isPermanent && live.length > 0)
-    throw new Refusal('subjectNotSoftDeleted', `Subject '${subject}' ${softFirst}`);
-  if (!isPermanent && live.length === 0)
-    throw new Refusal('subjectSoftDeleted', `Subject '${subject}' ${softAlready}`);
-  const versions = isPermanent ? all : live;
-  refuseReferenced(call, versions);
+export function deleteSubject(context: HandlerContext): HandlerResult {
+  const subject = getSubjectParam(context);
+  const isPermanent = isFlagSet(context, 'permanent');
+  const allVersions = context.store.existingVersions(subject, true);
+  const liveVersions = context.store.versions(subject);
+  if (isPermanent && liveVersions.length > 0)
+    throw new RegistryApiError('subjectNotSoftDeleted', `Subject '${subject}' ${softDeleteFirstHint}`);
+  if (!isPermanent && liveVersions.length === 0)
+    throw new RegistryApiError('subjectSoftDeleted', `Subject '${subject}' ${alreadySoftDeletedHint}`);
+  const versions = isPermanent ? allVersions : liveVersions;
+  checkNotReferenced(context, versions);
   const records = [
-    ...(isPermanent ? removal(call, versions) : []),
-    subjectDeletionRecord(subject, live.at(-1)?.version),
+    ...(isPermanent ? hardDeleteRecords(context, versions) : []),
+    subjectDeletionRecord(subject, liveVersions.at(-1)?.version),
     levelRecord(subject, undefined),
   ];
   return { response: versions.map(({ version }) => version), records };
 }
 
-export function deleteVersion(call: Call): Outcome {
-  const [subject, number] = [subjectIn(call), versionIn(call)];
-  const isPermanent = isSet(call, 'permanent');
-  const found = call.store.version(subject, number, isPermanent || number !== -1);
-  const name = `Version ${found.version} of subject '${subject}'`;
-  if (isPermanent && !found.deleted) throw new Refusal('versionNotSoftDeleted', `${name} ${softFirst}`);
-  if (!isPermanent && found.deleted) throw new Refusal('versionSoftDeleted', `${name} ${softAlready}`);
-  refuseReferenced(call, [found]);
-  const records = isPermanent ? removal(call, [found]) : [versionRecord({ ...found, deleted: true })];
-  return { response: found.version, records };
+export function deleteVersion(context: HandlerContext): HandlerResult {
+  const [subject, versionNumber] = [getSubjectParam(context), getVersionParam(context)];
+  const isPermanent = isFlagSet(context, 'permanent');
+  const target = context.store.version(subject, versionNumber, isPermanent || versionNumber !== -1);
+  const name = `Version ${target.version} of subject '${subject}'`;
+  if (isPermanent && !target.deleted)
+    throw new RegistryApiError('versionNotSoftDeleted', `${name} ${softDeleteFirstHint}`);
+  if (!isPermanent && target.deleted)
+    throw new RegistryApiError('versionSoftDeleted', `${name} ${alreadySoftDeletedHint}`);
+  checkNotReferenced(context, [target]);
+  const records = isPermanent
+    ? hardDeleteRecords(context, [target])
+    : [versionRecord({ ...target, deleted: true })];
+  return { response: target.version, records };
 }
 
-function removal({ store }: Call, versions: readonly Version[]): readonly RegistryRecord[] {
+function hardDeleteRecords(
+  { store }: HandlerContext,
+  versions: readonly SchemaVersion[],
+): readonly RegistryRecord[] {
   return [highestIdRecord(store.highestId), ...versions.map(versionTombstone)];
 }
 
 /** A soft-deleted schema still decodes messages, so what it refers to cannot be deleted permanently. */
-function refuseReferenced(call: Call, versions: readonly Version[]): void {
-  const remains = (other: Version): boolean =>
-    !versions.includes(other) && (isSet(call, 'permanent') || !other.deleted);
-  for (const each of versions) {
-    const referrer = call.store.referrers(each).find(remains);
+function checkNotReferenced(context: HandlerContext, versions: readonly SchemaVersion[]): void {
+  const remains = (other: SchemaVersion): boolean =>
+    !versions.includes(other) && (isFlagSet(context, 'permanent') || !other.deleted);
+  for (const version of versions) {
+    const referrer = context.store.referrers(version).find(remains);
     if (referrer === undefined) continue;
-    throw new Refusal(
+    throw new RegistryApiError(
       'referenced',
-      `Version ${each.version} of subject '${each.subject}' is referenced by version ${referrer.version} of '${referrer.subject}'. ` +
+      `Version ${version.version} of subject '${version.subject}' is referenced by version ${referrer.version} of '${referrer.subject}'. ` +
         `Delete that ${referrer.deleted ? 'permanently ' : ''}first.`,
     );
   }

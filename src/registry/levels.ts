@@ -1,21 +1,25 @@
 /** The handlers of `/config`: the compatibility level of a subject, or without a subject the global one. */
-import { type Call, isSet, type Outcome } from './call.ts';
+import { type HandlerContext, type HandlerResult, isFlagSet } from './call.ts';
 import { readFields, readLevel } from './model.ts';
 import { levelRecord } from './records.ts';
-import { Refusal } from './refusal.ts';
+import { RegistryApiError } from './refusal.ts';
 
-export function getLevel(call: Call): Outcome {
-  const [subject = null] = call.parameters;
-  if (subject !== null && call.store.ownLevel(subject) === undefined && !isSet(call, 'defaultToGlobal'))
-    throw new Refusal('noLevel', `Subject '${subject}' has no compatibility level of its own.`);
-  return { response: { compatibilityLevel: call.store.level(subject) } };
+export function getLevel(context: HandlerContext): HandlerResult {
+  const [subject = null] = context.parameters;
+  if (
+    subject !== null &&
+    context.store.ownLevel(subject) === undefined &&
+    !isFlagSet(context, 'defaultToGlobal')
+  )
+    throw new RegistryApiError('noLevel', `Subject '${subject}' has no compatibility level of its own.`);
+  return { response: { compatibilityLevel: context.store.level(subject) } };
 }
 
-export function setLevel({ parameters: [subject], body }: Call): Outcome {
+export function setLevel({ parameters: [subject], body }: HandlerContext): HandlerResult {
   const compatibility = readLevel(readFields(body).compatibility);
   return { response: { compatibility }, records: [levelRecord(subject ?? null, compatibility)] };
 }
 
-export function deleteLevel(call: Call): Outcome {
-  return { ...getLevel(call), records: [levelRecord(call.parameters[0] ?? null, undefined)] };
+export function deleteLevel(context: HandlerContext): HandlerResult {
+  return { ...getLevel(context), records: [levelRecord(context.parameters[0] ?? null, undefined)] };
 }

@@ -6,7 +6,7 @@
 import { errorMessage } from '../base/errors.ts';
 import { isObject } from '../base/isObject.ts';
 import type { SchemaKind } from '../schema/schema.ts';
-import { Refusal } from './refusal.ts';
+import { RegistryApiError } from './refusal.ts';
 
 export const schemaTypes: readonly SchemaKind[] = ['JSON', 'PROTOBUF', 'AVRO'];
 
@@ -20,21 +20,21 @@ const levels = [
   'FULL_TRANSITIVE',
 ] as const;
 
-export type Level = (typeof levels)[number];
+export type CompatibilityLevel = (typeof levels)[number];
 
-export interface Reference {
+export interface SchemaReference {
   readonly name: string;
   readonly subject: string;
   readonly version: number;
 }
 
-export interface Definition {
+export interface SchemaDefinition {
   readonly schemaType: SchemaKind;
   readonly schema: string;
-  readonly references: readonly Reference[];
+  readonly references: readonly SchemaReference[];
 }
 
-export interface Version extends Definition {
+export interface SchemaVersion extends SchemaDefinition {
   readonly subject: string;
   readonly version: number;
   readonly id: number;
@@ -44,42 +44,53 @@ export interface Version extends Definition {
   readonly deleted: boolean;
 }
 
-export type Fields = Readonly<Record<string, unknown>>;
+export type JsonFields = Readonly<Record<string, unknown>>;
 
-/** @throws {Refusal} unless the text is a JSON object */
-export function readFields(text: string): Fields {
+/** @throws {RegistryApiError} unless the text is a JSON object */
+export function readFields(text: string): JsonFields {
   let parsed: unknown;
   try {
     parsed = JSON.parse(text);
   } catch (error) {
-    throw new Refusal('badRequest', `The body is not valid JSON: ${errorMessage(error)}`);
+    throw new RegistryApiError('badRequest', `The body is not valid JSON: ${errorMessage(error)}`);
   }
   if (isObject(parsed)) return parsed;
-  throw new Refusal('badRequest', 'The body must be a JSON object.');
+  throw new RegistryApiError('badRequest', 'The body must be a JSON object.');
 }
 
-/** Clients send null for what they leave out. @throws {Refusal} */
-export function readDefinition(fields: Fields): Definition {
+/** Clients send null for what they leave out. @throws {RegistryApiError} */
+export function readDefinition(fields: JsonFields): SchemaDefinition {
   const { schema } = fields;
   if (typeof schema !== 'string' || schema.trim() === '')
-    throw new Refusal('invalidSchema', '"schema" must be a string that contains the text of the schema.');
+    throw new RegistryApiError(
+      'invalidSchema',
+      '"schema" must be a string that contains the text of the schema.',
+    );
   const schemaType = schemaTypes.find((type) => type === (fields.schemaType || 'AVRO'));
   if (schemaType === undefined)
-    throw new Refusal('invalidSchema', `"schemaType" must be one of ${schemaTypes.join(', ')}.`);
+    throw new RegistryApiError('invalidSchema', `"schemaType" must be one of ${schemaTypes.join(', ')}.`);
   const references = fields.references ?? [];
-  if (!Array.isArray(references)) throw new Refusal('invalidSchema', '"references" must be a list.');
+  if (!Array.isArray(references)) throw new RegistryApiError('invalidSchema', '"references" must be a list.');
   return { schemaType, schema, references: references.map(readReference) };
 }
 
-/** @throws {Refusal} */
-export function readLevel(value: unknown): Level {
-  const level = levels.find((each) => typeof value === 'string' && each === value.toUpperCase());
+/** @throws {RegistryApiError} */
+export function readLevel(value: unknown): CompatibilityLevel {
+  const level = levels.find((candidate) => typeof value === 'string' && candidate === value.toUpperCase());
   if (level !== undefined) return level;
-  throw new Refusal('invalidLevel', `"compatibility" must be one of ${levels.join(', ')}.`);
+  throw new RegistryApiError('invalidLevel', `"compatibility" must be one of ${levels.join(', ')}.`);
 }
 
 /** As responses and records have it: AVRO and an empty list of references are left out. */
-export function fieldsOf({ subject, version, id, guid, schemaType, references, schema }: Version): Fields {
+export function toJsonFields({
+  subject,
+  version,
+  id,
+  guid,
+  schemaType,
+  references,
+  schema,
+}: SchemaVersion): JsonFields {
   return {
     subject,
     version,
@@ -92,13 +103,16 @@ export function fieldsOf({ subject, version, id, guid, schemaType, references, s
 }
 
 /** Ids and versions are positive 32-bit integers. */
-export function isSerial(value: unknown): value is number {
+export function isPositiveInt32(value: unknown): value is number {
   return typeof value === 'number' && Number.isInteger(value) && value >= 1 && value < 2 ** 31;
 }
 
-function readReference(value: unknown): Reference {
-  const { name, subject, version } = (value ?? {}) as Fields;
-  if (typeof name === 'string' && typeof subject === 'string' && (isSerial(version) || version === -1))
+function readReference(value: unknown): SchemaReference {
+  const { name, subject, version } = (value ?? {}) as JsonFields;
+  if (typeof name === 'string' && typeof subject === 'string' && (isPositiveInt32(version) || version === -1))
     return { name, subject, version };
-  throw new Refusal('invalidSchema', 'Each reference needs a "name", a "subject" and a "version" number.');
+  throw new RegistryApiError(
+    'invalidSchema',
+    'Each reference needs a "name", a "subject" and a "version" number.',
+  );
 }

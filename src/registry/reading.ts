@@ -1,76 +1,96 @@
 /** The handlers that read subjects, versions and ids. */
-import { type Call, isSet, type Outcome, subjectIn, versionIn } from './call.ts';
-import { fieldsOf, type Version } from './model.ts';
-import { Refusal } from './refusal.ts';
+import {
+  getSubjectParam,
+  getVersionParam,
+  type HandlerContext,
+  type HandlerResult,
+  isFlagSet,
+} from './call.ts';
+import { type SchemaVersion, toJsonFields } from './model.ts';
+import { RegistryApiError } from './refusal.ts';
 
-type Find = (call: Call) => Version;
+type VersionFinder = (context: HandlerContext) => SchemaVersion;
 
-export function listSubjects(call: Call): Outcome {
+export function listSubjects(context: HandlerContext): HandlerResult {
   // `:*:` stands for all contexts, and there is only one.
-  const prefix = (call.query.get('subjectPrefix') ?? '').replace(/^:\*:/, '');
-  return { response: subjectsOf(listed(call, call.store.all)).filter((name) => name.startsWith(prefix)) };
+  const prefix = (context.query.get('subjectPrefix') ?? '').replace(/^:\*:/, '');
+  return {
+    response: distinctSubjects(filterByDeletedFlags(context, context.store.all)).filter((name) =>
+      name.startsWith(prefix),
+    ),
+  };
 }
 
-export function listVersions(call: Call): Outcome {
-  const withDeleted = isSet(call, 'deleted') || isSet(call, 'deletedOnly');
-  const versions = listed(call, call.store.existingVersions(subjectIn(call), withDeleted));
+export function listVersions(context: HandlerContext): HandlerResult {
+  const withDeleted = isFlagSet(context, 'deleted') || isFlagSet(context, 'deletedOnly');
+  const versions = filterByDeletedFlags(
+    context,
+    context.store.existingVersions(getSubjectParam(context), withDeleted),
+  );
   return { response: versions.map(({ version }) => version) };
 }
 
-export function listReferrers(call: Call): Outcome {
-  const referrers = listed(call, call.store.referrers(byVersion(call)));
+export function listReferrers(context: HandlerContext): HandlerResult {
+  const referrers = filterByDeletedFlags(context, context.store.referrers(findByVersion(context)));
   return { response: [...new Set(referrers.map(({ id }) => id))] };
 }
 
-export function listSubjectsOfId(call: Call): Outcome {
-  return { response: subjectsOf(versionsOfId(call)) };
+export function listSubjectsOfId(context: HandlerContext): HandlerResult {
+  return { response: distinctSubjects(findVersionsWithId(context)) };
 }
 
-export function listVersionsOfId(call: Call): Outcome {
-  return { response: versionsOfId(call).map(({ subject, version }) => ({ subject, version })) };
+export function listVersionsOfId(context: HandlerContext): HandlerResult {
+  return { response: findVersionsWithId(context).map(({ subject, version }) => ({ subject, version })) };
 }
 
 /** The handler that responds with what `find` finds. */
-export function describing(find: Find): (call: Call) => Outcome {
-  return (call) => ({ response: fieldsOf(formatted(call, find(call))) });
+export function respondWithVersion(find: VersionFinder): (context: HandlerContext) => HandlerResult {
+  return (context) => ({ response: toJsonFields(applyFormat(context, find(context))) });
 }
 
 /** The handler that responds with only the text of that. */
-export function textOf(find: Find): (call: Call) => Outcome {
-  return (call) => ({ response: formatted(call, find(call)).schema });
+export function respondWithSchemaText(find: VersionFinder): (context: HandlerContext) => HandlerResult {
+  return (context) => ({ response: applyFormat(context, find(context)).schema });
 }
 
-export function byVersion(call: Call): Version {
-  return call.store.version(subjectIn(call), versionIn(call), isSet(call, 'deleted'));
+export function findByVersion(context: HandlerContext): SchemaVersion {
+  return context.store.version(
+    getSubjectParam(context),
+    getVersionParam(context),
+    isFlagSet(context, 'deleted'),
+  );
 }
 
 /** By id or GUID. Of several versions, one in the subject that is asked for, then one that is not deleted. */
-export function byId({ store, query, parameters: [name = ''] }: Call): Version {
-  const all = store.all.filter(({ id, guid }) => String(id) === name || guid === name.toLowerCase());
-  const found =
-    all.findLast(({ subject }) => subject === query.get('subject')) ??
-    all.find(({ deleted }) => !deleted) ??
-    all[0];
-  if (found === undefined) throw new Refusal('noSchema', `Schema ${name} not found.`);
-  return found;
+export function findById({ store, query, parameters: [name = ''] }: HandlerContext): SchemaVersion {
+  const matches = store.all.filter(({ id, guid }) => String(id) === name || guid === name.toLowerCase());
+  const match =
+    matches.findLast(({ subject }) => subject === query.get('subject')) ??
+    matches.find(({ deleted }) => !deleted) ??
+    matches[0];
+  if (match === undefined) throw new RegistryApiError('noSchema', `Schema ${name} not found.`);
+  return match;
 }
 
-function versionsOfId(call: Call): readonly Version[] {
-  const { id } = byId(call);
-  return listed(call, call.store.all).filter((version) => version.id === id);
+function findVersionsWithId(context: HandlerContext): readonly SchemaVersion[] {
+  const { id } = findById(context);
+  return filterByDeletedFlags(context, context.store.all).filter((version) => version.id === id);
 }
 
-function listed(call: Call, versions: readonly Version[]): readonly Version[] {
-  if (isSet(call, 'deletedOnly')) return versions.filter(({ deleted }) => deleted);
-  return isSet(call, 'deleted') ? versions : versions.filter(({ deleted }) => !deleted);
+function filterByDeletedFlags(
+  context: HandlerContext,
+  versions: readonly SchemaVersion[],
+): readonly SchemaVersion[] {
+  if (isFlagSet(context, 'deletedOnly')) return versions.filter(({ deleted }) => deleted);
+  return isFlagSet(context, 'deleted') ? versions : versions.filter(({ deleted }) => !deleted);
 }
 
-function subjectsOf(versions: readonly Version[]): readonly string[] {
+function distinctSubjects(versions: readonly SchemaVersion[]): readonly string[] {
   return [...new Set(versions.map(({ subject }) => subject))].sort();
 }
 
 /** Clients without a `.proto` parser ask for the descriptor. */
-function formatted({ query, schemas }: Call, version: Version): Version {
-  const wantsDescriptor = version.schemaType === 'PROTOBUF' && query.get('format') === 'serialized';
-  return wantsDescriptor ? { ...version, schema: schemas.descriptor(version) } : version;
+function applyFormat({ query, schemas }: HandlerContext, version: SchemaVersion): SchemaVersion {
+  const isDescriptorRequested = version.schemaType === 'PROTOBUF' && query.get('format') === 'serialized';
+  return isDescriptorRequested ? { ...version, schema: schemas.descriptor(version) } : version;
 }

@@ -2,24 +2,24 @@
  * The records of `_schemas`, with the keys of Confluent's registry. Each sets or removes one key, so writing
  * it twice does no harm.
  */
-import { fieldsOf, type Level, type Version } from './model.ts';
+import { type CompatibilityLevel, type SchemaVersion, toJsonFields } from './model.ts';
 
 export interface RegistryRecord {
   readonly key: string;
   readonly value: string | null;
 }
 
-export function versionRecord(version: Version): RegistryRecord {
-  const value = JSON.stringify({ ...fieldsOf(version), deleted: version.deleted });
+export function versionRecord(version: SchemaVersion): RegistryRecord {
+  const value = JSON.stringify({ ...toJsonFields(version), deleted: version.deleted });
   return { ...versionTombstone(version), value };
 }
 
-export function versionTombstone({ subject, version }: Version): RegistryRecord {
+export function versionTombstone({ subject, version }: SchemaVersion): RegistryRecord {
   return { key: JSON.stringify({ keytype: 'SCHEMA', subject, version, magic: 1 }), value: null };
 }
 
 /** @param subject null for the global level @param level undefined removes it */
-export function levelRecord(subject: string | null, level: Level | undefined): RegistryRecord {
+export function levelRecord(subject: string | null, level: CompatibilityLevel | undefined): RegistryRecord {
   return {
     key: JSON.stringify({ keytype: 'CONFIG', subject, magic: 0 }),
     value: level === undefined ? null : JSON.stringify({ compatibilityLevel: level }),

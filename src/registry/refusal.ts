@@ -30,7 +30,7 @@ const codes = {
   timeout: 50002,
 } as const;
 
-export class Refusal extends Error {
+export class RegistryApiError extends Error {
   override readonly name = 'RegistryApiError';
   readonly code: number;
 

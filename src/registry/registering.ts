@@ -1,31 +1,43 @@
 /** The handlers that are sent a schema: to register it, to look it up, or to check it. */
-import { type Call, isSet, type Outcome, subjectIn, versionIn } from './call.ts';
 import {
-  type Definition,
-  type Fields,
-  fieldsOf,
-  isSerial,
+  getSubjectParam,
+  getVersionParam,
+  type HandlerContext,
+  type HandlerResult,
+  isFlagSet,
+} from './call.ts';
+import {
+  isPositiveInt32,
+  type JsonFields,
   readDefinition,
   readFields,
-  type Version,
+  type SchemaDefinition,
+  type SchemaVersion,
+  toJsonFields,
 } from './model.ts';
 import { versionRecord } from './records.ts';
-import { Refusal } from './refusal.ts';
+import { RegistryApiError } from './refusal.ts';
 
 /** The same schema again is the same version; in another subject it has the same id. */
-export function register(call: Call): Outcome {
-  const { store, schemas } = call;
-  const subject = subjectIn(call);
+export function register(context: HandlerContext): HandlerResult {
+  const { store, schemas } = context;
+  const subject = getSubjectParam(context);
   if (subject.trim() === '' || /\p{Cc}/u.test(subject))
-    throw new Refusal('invalidSubject', 'A subject must not be empty or contain control characters.');
-  const fields = readFields(call.body);
-  refuseRules(fields);
-  const definition = schemas.accept(readDefinition(fields));
-  const known = schemas.find(definition, store.versions(subject));
-  if (known !== undefined) return { response: fieldsOf(known) };
-  if (isSerial(fields.id))
-    throw new Refusal('notPermitted', 'This registry has no IMPORT mode and assigns all ids. Remove "id".');
-  refuseIncompatible(call, definition);
+    throw new RegistryApiError(
+      'invalidSubject',
+      'A subject must not be empty or contain control characters.',
+    );
+  const fields = readFields(context.body);
+  rejectRuleSet(fields);
+  const definition = schemas.normalize(readDefinition(fields));
+  const existing = schemas.find(definition, store.versions(subject));
+  if (existing !== undefined) return { response: toJsonFields(existing) };
+  if (isPositiveInt32(fields.id))
+    throw new RegistryApiError(
+      'notPermitted',
+      'This registry has no IMPORT mode and assigns all ids. Remove "id".',
+    );
+  checkCompatibility(context, definition);
   const schema = schemas.find(definition, store.all) ?? {
     ...definition,
     id: store.highestId + 1,
@@ -33,67 +45,78 @@ export function register(call: Call): Outcome {
   };
   const version = (store.versions(subject, true).at(-1)?.version ?? 0) + 1;
   const added = { ...schema, subject, version, deleted: false };
-  return { response: fieldsOf(added), records: [versionRecord(added)] };
+  return { response: toJsonFields(added), records: [versionRecord(added)] };
 }
 
-export function byText(call: Call): Version {
-  const versions = call.store.existingVersions(subjectIn(call), isSet(call, 'deleted'));
-  const definition = definitionIn(call);
-  const found = call.schemas.find(definition, versions) ?? call.schemas.findEquivalent(definition, versions);
-  if (found === undefined) throw new Refusal('noSchema', `Schema not found in subject '${subjectIn(call)}'.`);
-  return found;
+export function findBySchemaText(context: HandlerContext): SchemaVersion {
+  const versions = context.store.existingVersions(getSubjectParam(context), isFlagSet(context, 'deleted'));
+  const definition = readRequestDefinition(context);
+  const match =
+    context.schemas.find(definition, versions) ?? context.schemas.findEquivalent(definition, versions);
+  if (match === undefined)
+    throw new RegistryApiError('noSchema', `Schema not found in subject '${getSubjectParam(context)}'.`);
+  return match;
 }
 
 /** Whether `register` would accept it. */
-export function checkForSubject(call: Call): Outcome {
-  const definition = definitionIn(call);
-  const isKnown = call.schemas.find(definition, call.store.versions(subjectIn(call))) !== undefined;
-  return verdict(call, isKnown ? [] : incompatibilities(call, definition, comparedVersions(call)));
+export function checkForSubject(context: HandlerContext): HandlerResult {
+  const definition = readRequestDefinition(context);
+  const isRegistered =
+    context.schemas.find(definition, context.store.versions(getSubjectParam(context))) !== undefined;
+  return compatibilityResponse(
+    context,
+    isRegistered ? [] : findIncompatibilities(context, definition, getVersionsToCompare(context)),
+  );
 }
 
-export function checkAgainstVersion(call: Call): Outcome {
-  const [subject, number] = [subjectIn(call), versionIn(call)];
+export function checkAgainstVersion(context: HandlerContext): HandlerResult {
+  const [subject, versionNumber] = [getSubjectParam(context), getVersionParam(context)];
   const earlier =
-    number === -1 ? call.store.versions(subject).slice(-1) : [call.store.version(subject, number)];
-  return verdict(call, incompatibilities(call, definitionIn(call), earlier));
+    versionNumber === -1
+      ? context.store.versions(subject).slice(-1)
+      : [context.store.version(subject, versionNumber)];
+  return compatibilityResponse(
+    context,
+    findIncompatibilities(context, readRequestDefinition(context), earlier),
+  );
 }
 
-function definitionIn({ schemas, body }: Call): Definition {
-  return schemas.accept(readDefinition(readFields(body)));
+function readRequestDefinition({ schemas, body }: HandlerContext): SchemaDefinition {
+  return schemas.normalize(readDefinition(readFields(body)));
 }
 
 /** Rules can encrypt fields: dropping them silently would publish those fields in plain text. */
-function refuseRules({ ruleSet }: Fields): void {
+function rejectRuleSet({ ruleSet }: JsonFields): void {
   if (Object.values(ruleSet ?? {}).some((rules) => Array.isArray(rules) && rules.length > 0))
-    throw new Refusal('notPermitted', 'This registry does not support rules. Remove "ruleSet".');
+    throw new RegistryApiError('notPermitted', 'This registry does not support rules. Remove "ruleSet".');
 }
 
-function refuseIncompatible(call: Call, definition: Definition): void {
-  const messages = incompatibilities(call, definition, comparedVersions(call));
+function checkCompatibility(context: HandlerContext, definition: SchemaDefinition): void {
+  const messages = findIncompatibilities(context, definition, getVersionsToCompare(context));
   if (messages.length === 0) return;
-  const subject = subjectIn(call);
-  const what = `The schema is incompatible with subject '${subject}' (${call.store.level(subject)}).`;
-  const next = 'Change the schema, or set the compatibility level to NONE to turn off the check.';
-  throw new Refusal('incompatible', [what, ...messages, next].join(' '));
+  const subject = getSubjectParam(context);
+  const summary = `The schema is incompatible with subject '${subject}' (${context.store.level(subject)}).`;
+  const hint = 'Change the schema, or set the compatibility level to NONE to turn off the check.';
+  throw new RegistryApiError('incompatible', [summary, ...messages, hint].join(' '));
 }
 
-function comparedVersions(call: Call): readonly Version[] {
-  const subject = subjectIn(call);
-  const versions = call.store.versions(subject);
-  return call.store.level(subject).endsWith('_TRANSITIVE') ? versions : versions.slice(-1);
+function getVersionsToCompare(context: HandlerContext): readonly SchemaVersion[] {
+  const subject = getSubjectParam(context);
+  const versions = context.store.versions(subject);
+  return context.store.level(subject).endsWith('_TRANSITIVE') ? versions : versions.slice(-1);
 }
 
 /** With the newest of the earlier versions that it does not fit: older ones mostly repeat the reasons. */
-function incompatibilities(
-  call: Call,
-  definition: Definition,
-  earlier: readonly Version[],
+function findIncompatibilities(
+  context: HandlerContext,
+  definition: SchemaDefinition,
+  earlier: readonly SchemaVersion[],
 ): readonly string[] {
-  const level = call.store.level(subjectIn(call));
+  const level = context.store.level(getSubjectParam(context));
   if (level === 'NONE') return [];
   for (const old of earlier.toReversed()) {
-    const backward = level.startsWith('FORWARD') ? [] : call.schemas.whyUnreadable(definition, old);
-    const forward = level.startsWith('BACKWARD') ? [] : call.schemas.whyUnreadable(old, definition);
+    const backward = level.startsWith('FORWARD') ? [] : context.schemas.findReadProblems(definition, old);
+    const forward = level.startsWith('BACKWARD') ? [] : context.schemas.findReadProblems(old, definition);
     const messages = [
       ...backward.map((reason) => `Reading version ${old.version} with the new schema: ${reason}`),
       ...forward.map((reason) => `Reading the new schema with version ${old.version}: ${reason}`),
@@ -103,6 +126,8 @@ function incompatibilities(
   return [];
 }
 
-function verdict(call: Call, messages: readonly string[]): Outcome {
-  return { response: { is_compatible: messages.length === 0, ...(isSet(call, 'verbose') && { messages }) } };
+function compatibilityResponse(context: HandlerContext, messages: readonly string[]): HandlerResult {
+  return {
+    response: { is_compatible: messages.length === 0, ...(isFlagSet(context, 'verbose') && { messages }) },
+  };
 }

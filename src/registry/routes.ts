@@ -3,25 +3,25 @@
  * changes nothing itself.
  */
 import { SchemaError } from '../schema/schema.ts';
-import type { Call, Outcome } from './call.ts';
+import type { HandlerContext, HandlerResult } from './call.ts';
 import { deleteSubject, deleteVersion } from './deleting.ts';
 import { deleteLevel, getLevel, setLevel } from './levels.ts';
 import { schemaTypes } from './model.ts';
 import {
-  byId,
-  byVersion,
-  describing,
+  findById,
+  findByVersion,
   listReferrers,
   listSubjects,
   listSubjectsOfId,
   listVersions,
   listVersionsOfId,
-  textOf,
+  respondWithSchemaText,
+  respondWithVersion,
 } from './reading.ts';
-import { Refusal } from './refusal.ts';
-import { byText, checkAgainstVersion, checkForSubject, register } from './registering.ts';
-import { Schemas, type SchemaTools } from './schemas.ts';
-import type { Store } from './store.ts';
+import { RegistryApiError } from './refusal.ts';
+import { checkAgainstVersion, checkForSubject, findBySchemaText, register } from './registering.ts';
+import { SchemaInspector, type SchemaTools } from './schemas.ts';
+import type { RegistryStore } from './store.ts';
 
 export interface RegistryRequest {
   readonly method: string;
@@ -31,75 +31,79 @@ export interface RegistryRequest {
   readonly body: string;
 }
 
-type Handler = (call: Call) => Outcome;
+type Handler = (context: HandlerContext) => HandlerResult;
 
-const always =
+const respondWith =
   (response: unknown): Handler =>
   () => ({ response });
 
 const routes: Readonly<Record<string, Readonly<Record<string, Handler>>>> = {
-  '/': { GET: always({}) },
-  '/contexts': { GET: always(['.']) },
-  '/mode': { GET: always({ mode: 'READWRITE' }) },
-  '/mode/*': { GET: always({ mode: 'READWRITE' }) },
+  '/': { GET: respondWith({}) },
+  '/contexts': { GET: respondWith(['.']) },
+  '/mode': { GET: respondWith({ mode: 'READWRITE' }) },
+  '/mode/*': { GET: respondWith({ mode: 'READWRITE' }) },
   '/config': { GET: getLevel, PUT: setLevel, DELETE: deleteLevel },
   '/config/*': { GET: getLevel, PUT: setLevel, DELETE: deleteLevel },
   '/subjects': { GET: listSubjects },
-  '/subjects/*': { POST: describing(byText), DELETE: deleteSubject },
+  '/subjects/*': { POST: respondWithVersion(findBySchemaText), DELETE: deleteSubject },
   '/subjects/*/versions': { GET: listVersions, POST: register },
-  '/subjects/*/versions/*': { GET: describing(byVersion), DELETE: deleteVersion },
-  '/subjects/*/versions/*/schema': { GET: textOf(byVersion) },
+  '/subjects/*/versions/*': { GET: respondWithVersion(findByVersion), DELETE: deleteVersion },
+  '/subjects/*/versions/*/schema': { GET: respondWithSchemaText(findByVersion) },
   '/subjects/*/versions/*/referencedby': { GET: listReferrers },
-  '/schemas/types': { GET: always(schemaTypes) },
-  '/schemas/guids/*': { GET: describing(byId) },
-  '/schemas/ids/*': { GET: describing(byId) },
-  '/schemas/ids/*/schema': { GET: textOf(byId) },
+  '/schemas/types': { GET: respondWith(schemaTypes) },
+  '/schemas/guids/*': { GET: respondWithVersion(findById) },
+  '/schemas/ids/*': { GET: respondWithVersion(findById) },
+  '/schemas/ids/*/schema': { GET: respondWithSchemaText(findById) },
   '/schemas/ids/*/subjects': { GET: listSubjectsOfId },
   '/schemas/ids/*/versions': { GET: listVersionsOfId },
   '/compatibility/subjects/*/versions': { POST: checkForSubject },
   '/compatibility/subjects/*/versions/*': { POST: checkAgainstVersion },
 };
 
-/** Whether `handle` may have to parse a schema. */
-export function needsTools({ method, query }: RegistryRequest): boolean {
+/** Whether `handleRegistryRequest` may have to parse a schema. */
+export function needsSchemaTools({ method, query }: RegistryRequest): boolean {
   return method === 'POST' || query.has('format');
 }
 
-/** @param tools required where `needsTools` says so @throws {Refusal} */
-export function handle(request: RegistryRequest, store: Store, tools: SchemaTools | undefined): Outcome {
-  const { handler, parameters } = route(request);
+/** @param tools required where `needsSchemaTools` says so @throws {RegistryApiError} */
+export function handleRegistryRequest(
+  request: RegistryRequest,
+  store: RegistryStore,
+  tools: SchemaTools | undefined,
+): HandlerResult {
+  const { handler, parameters } = matchRoute(request);
   try {
-    return handler({ ...request, store, parameters, schemas: new Schemas(store, tools) });
+    return handler({ ...request, store, parameters, schemas: new SchemaInspector(store, tools) });
   } catch (error) {
     throw error instanceof SchemaError
-      ? new Refusal('invalidSchema', `Invalid schema: ${error.message}`)
+      ? new RegistryApiError('invalidSchema', `Invalid schema: ${error.message}`)
       : error;
   }
 }
 
-function route({ method, path }: RegistryRequest): { handler: Handler; parameters: readonly string[] } {
-  const segments = segmentsOf(path);
+function matchRoute({ method, path }: RegistryRequest): { handler: Handler; parameters: readonly string[] } {
+  const segments = splitPath(path);
   for (const [pattern, handlers] of Object.entries(routes)) {
-    const parts = segmentsOf(pattern);
-    const fits = (part: string, index: number): boolean => part === '*' || part === segments[index];
-    if (parts.length !== segments.length || !parts.every(fits)) continue;
+    const parts = splitPath(pattern);
+    const matches = (part: string, index: number): boolean => part === '*' || part === segments[index];
+    if (parts.length !== segments.length || !parts.every(matches)) continue;
     const handler = handlers[method];
-    if (handler === undefined) throw new Refusal('noMethod', 'HTTP 405 Method Not Allowed');
-    return { handler, parameters: segments.filter((_, index) => parts[index] === '*').map(decode) };
+    if (handler === undefined) throw new RegistryApiError('noMethod', 'HTTP 405 Method Not Allowed');
+    return { handler, parameters: segments.filter((_, index) => parts[index] === '*').map(decodeSegment) };
   }
   // Newer clients ask for `/associations` first, and rely on this response.
-  throw new Refusal('noRoute', 'HTTP 404 Not Found');
+  throw new RegistryApiError('noRoute', 'HTTP 404 Not Found');
 }
 
 /** A base URL that ends with a slash makes some clients send two. */
-function segmentsOf(path: string): readonly string[] {
+function splitPath(path: string): readonly string[] {
   return path.replace(/^\/+|\/$/g, '').split('/');
 }
 
-function decode(segment: string): string {
+function decodeSegment(segment: string): string {
   try {
     return decodeURIComponent(segment);
   } catch {
-    throw new Refusal('badRequest', `'${segment}' is not a valid part of a URL. Write % as %25.`);
+    throw new RegistryApiError('badRequest', `'${segment}' is not a valid part of a URL. Write % as %25.`);
   }
 }

@@ -4,9 +4,9 @@
  */
 import type { SchemaKinds } from '../schema/kinds.ts';
 import { SchemaError, type SchemaSource } from '../schema/schema.ts';
-import type { Definition, Reference, Version } from './model.ts';
-import { Refusal } from './refusal.ts';
-import type { Store } from './store.ts';
+import type { SchemaDefinition, SchemaReference, SchemaVersion } from './model.ts';
+import { RegistryApiError } from './refusal.ts';
+import type { RegistryStore } from './store.ts';
 
 export interface SchemaTools {
   readonly kinds: SchemaKinds;
@@ -15,30 +15,31 @@ export interface SchemaTools {
 }
 
 /** Each stored version is parsed once for all comparisons. */
-const fingerprints = new WeakMap<Definition, string>();
+const fingerprints = new WeakMap<SchemaDefinition, string>();
 
-export class Schemas {
-  readonly #store: Store;
-  readonly #loaded: SchemaTools | undefined;
+export class SchemaInspector {
+  readonly #store: RegistryStore;
+  readonly #loadedTools: SchemaTools | undefined;
 
-  constructor(store: Store, tools: SchemaTools | undefined) {
+  constructor(store: RegistryStore, tools: SchemaTools | undefined) {
     this.#store = store;
-    this.#loaded = tools;
+    this.#loadedTools = tools;
   }
 
   /**
    * As it is stored: with numbered references, and Protobuf as text.
-   * @throws {Refusal} when it is not valid
+   * @throws {RegistryApiError} when it is not valid
    */
-  accept(sent: Definition): Definition {
+  normalize(sent: SchemaDefinition): SchemaDefinition {
     const { kinds } = this.#tools;
-    const references = sent.references.map((each) => ({
-      ...each,
-      version: this.#resolve(each, false).version,
+    const references = sent.references.map((reference) => ({
+      ...reference,
+      version: this.#resolve(reference, false).version,
     }));
-    const source = this.#source({ ...sent, references });
+    const source = this.#toSource({ ...sent, references });
     const [problem] = kinds.findSchemaProblems(source);
-    if (problem !== undefined) throw new Refusal('invalidSchema', `Invalid schema: ${problem.message}`);
+    if (problem !== undefined)
+      throw new RegistryApiError('invalidSchema', `Invalid schema: ${problem.message}`);
     return {
       ...sent,
       references,
@@ -47,43 +48,47 @@ export class Schemas {
   }
 
   /** The newest of these that is the same schema, and may share its id. */
-  find(definition: Definition, among: readonly Version[]): Version | undefined {
-    const isAlike = (version: Version): boolean => hasMapEntries(version) === hasMapEntries(definition);
-    return this.findEquivalent(definition, among.filter(isAlike));
+  find(definition: SchemaDefinition, candidates: readonly SchemaVersion[]): SchemaVersion | undefined {
+    const hasSameMapForm = (version: SchemaVersion): boolean =>
+      hasMapEntries(version) === hasMapEntries(definition);
+    return this.findEquivalent(definition, candidates.filter(hasSameMapForm));
   }
 
   /** The newest of these that means the same. */
-  findEquivalent(definition: Definition, among: readonly Version[]): Version | undefined {
-    return among.findLast((version) => this.#fingerprint(version) === this.#fingerprint(definition));
+  findEquivalent(
+    definition: SchemaDefinition,
+    candidates: readonly SchemaVersion[],
+  ): SchemaVersion | undefined {
+    return candidates.findLast((version) => this.#fingerprint(version) === this.#fingerprint(definition));
   }
 
   /** It depends on the content only. */
-  guid(definition: Definition): string {
+  guid(definition: SchemaDefinition): string {
     const digest = this.#tools.digest(`${this.#fingerprint(definition)} ${hasMapEntries(definition)}`);
     return digest.replace(/(.{8})(.{4})(.{4})(.{4})(.{12}).*/, '$1-$2-$3-$4-$5');
   }
 
-  whyUnreadable(reader: Definition, writer: Definition): readonly string[] {
+  findReadProblems(reader: SchemaDefinition, writer: SchemaDefinition): readonly string[] {
     return this.#tools.kinds
-      .findIncompatibilities(this.#source(reader), this.#source(writer))
+      .findIncompatibilities(this.#toSource(reader), this.#toSource(writer))
       .map(({ message }) => message);
   }
 
   /** Of a Protobuf schema, in base64. */
-  descriptor(definition: Definition): string {
-    return this.#tools.kinds.protobufDescriptor(this.#source(definition));
+  descriptor(definition: SchemaDefinition): string {
+    return this.#tools.kinds.protobufDescriptor(this.#toSource(definition));
   }
 
   get #tools(): SchemaTools {
-    if (this.#loaded === undefined)
+    if (this.#loadedTools === undefined)
       throw new Error('This route parses schemas, but needsSchemaTools returned false.');
-    return this.#loaded;
+    return this.#loadedTools;
   }
 
-  #fingerprint(definition: Definition): string {
+  #fingerprint(definition: SchemaDefinition): string {
     let fingerprint = fingerprints.get(definition);
     if (fingerprint === undefined) {
-      const references = definition.references.map((each) => JSON.stringify(each)).sort();
+      const references = definition.references.map((reference) => JSON.stringify(reference)).sort();
       fingerprint = this.#tools.digest(
         [definition.schemaType, ...references, this.#canonicalText(definition)].join('\n'),
       );
@@ -93,24 +98,24 @@ export class Schemas {
   }
 
   /** A broken schema that a client has published to `_schemas` must not stop all registrations. */
-  #canonicalText(definition: Definition): string {
+  #canonicalText(definition: SchemaDefinition): string {
     try {
-      return this.#tools.kinds.canonicalText(this.#source(definition));
+      return this.#tools.kinds.canonicalText(this.#toSource(definition));
     } catch (error) {
-      if (error instanceof SchemaError || error instanceof Refusal) return definition.schema;
+      if (error instanceof SchemaError || error instanceof RegistryApiError) return definition.schema;
       throw error;
     }
   }
 
   /** Where two references have one name, the nearer one counts. */
-  #source({ schemaType, schema, references }: Definition): SchemaSource {
+  #toSource({ schemaType, schema, references }: SchemaDefinition): SchemaSource {
     const texts = new Map<string, string>();
     const pending = [...references];
     for (const reference of pending) {
       if (texts.has(reference.name)) continue;
-      const found = this.#resolve(reference, true);
-      texts.set(reference.name, found.schema);
-      pending.push(...found.references);
+      const referenced = this.#resolve(reference, true);
+      texts.set(reference.name, referenced.schema);
+      pending.push(...referenced.references);
     }
     return {
       kind: schemaType,
@@ -119,13 +124,13 @@ export class Schemas {
     };
   }
 
-  #resolve({ name, subject, version }: Reference, withDeleted: boolean): Version {
+  #resolve({ name, subject, version }: SchemaReference, withDeleted: boolean): SchemaVersion {
     try {
       return this.#store.version(subject, version, withDeleted);
     } catch (error) {
-      throw new Refusal(
+      throw new RegistryApiError(
         'invalidSchema',
-        `Invalid reference "${name}": ${(error as Refusal).message} Register it first.`,
+        `Invalid reference "${name}": ${(error as RegistryApiError).message} Register it first.`,
       );
     }
   }
@@ -135,6 +140,6 @@ export class Schemas {
  * A text that was made from a descriptor has a message for each map. Clients that parse the text then see a
  * list, and count other message indexes. So whoever registers `map<…>` must get that back.
  */
-function hasMapEntries({ schemaType, schema }: Definition): boolean {
+function hasMapEntries({ schemaType, schema }: SchemaDefinition): boolean {
   return schemaType === 'PROTOBUF' && /\bmap_entry\s*=\s*true/.test(schema);
 }

@@ -1,21 +1,21 @@
 /** The registry's state: what the records of `_schemas` add up to. Only `replay` changes it. */
 import {
-  type Fields,
-  isSerial,
-  type Level,
+  type CompatibilityLevel,
+  isPositiveInt32,
+  type JsonFields,
   readDefinition,
   readFields,
   readLevel,
-  type Version,
+  type SchemaVersion,
 } from './model.ts';
 import type { RegistryRecord } from './records.ts';
-import { Refusal } from './refusal.ts';
+import { RegistryApiError } from './refusal.ts';
 
-export class Store {
+export class RegistryStore {
   /** Oldest version first. */
-  readonly #subjects = new Map<string, readonly Version[]>();
+  readonly #subjects = new Map<string, readonly SchemaVersion[]>();
   /** The global level is under null. */
-  readonly #levels = new Map<string | null, Level>();
+  readonly #levels = new Map<string | null, CompatibilityLevel>();
   #highestId = 0;
 
   get highestId(): number {
@@ -23,43 +23,43 @@ export class Store {
   }
 
   /** Of all subjects, with the soft-deleted ones. */
-  get all(): readonly Version[] {
+  get all(): readonly SchemaVersion[] {
     return [...this.#subjects.values()].flat();
   }
 
   /** Oldest first; none of an unknown subject. */
-  versions(subject: string, withDeleted = false): readonly Version[] {
+  versions(subject: string, withDeleted = false): readonly SchemaVersion[] {
     return (this.#subjects.get(subject) ?? []).filter(({ deleted }) => withDeleted || !deleted);
   }
 
-  /** @throws {Refusal} where `versions` has none */
-  existingVersions(subject: string, withDeleted = false): readonly Version[] {
+  /** @throws {RegistryApiError} where `versions` has none */
+  existingVersions(subject: string, withDeleted = false): readonly SchemaVersion[] {
     const versions = this.versions(subject, withDeleted);
-    if (versions.length === 0) throw new Refusal('noSubject', `Subject '${subject}' not found.`);
+    if (versions.length === 0) throw new RegistryApiError('noSubject', `Subject '${subject}' not found.`);
     return versions;
   }
 
-  /** @param number -1 for the latest @throws {Refusal} */
-  version(subject: string, number: number, withDeleted = false): Version {
+  /** @param versionNumber -1 for the latest @throws {RegistryApiError} */
+  version(subject: string, versionNumber: number, withDeleted = false): SchemaVersion {
     const versions = this.existingVersions(subject, withDeleted);
-    const found = versions.findLast(({ version }) => number === -1 || version === number);
-    if (found !== undefined) return found;
-    throw new Refusal('noVersion', `Version ${number} of subject '${subject}' not found.`);
+    const match = versions.findLast(({ version }) => versionNumber === -1 || version === versionNumber);
+    if (match !== undefined) return match;
+    throw new RegistryApiError('noVersion', `Version ${versionNumber} of subject '${subject}' not found.`);
   }
 
   /** The versions that refer to this one, with the soft-deleted ones. */
-  referrers({ subject, version }: Version): readonly Version[] {
+  referrers({ subject, version }: SchemaVersion): readonly SchemaVersion[] {
     return this.all.filter(({ references }) =>
       references.some((reference) => reference.subject === subject && reference.version === version),
     );
   }
 
-  ownLevel(subject: string | null): Level | undefined {
+  ownLevel(subject: string | null): CompatibilityLevel | undefined {
     return this.#levels.get(subject);
   }
 
   /** The level that applies. */
-  level(subject: string | null): Level {
+  level(subject: string | null): CompatibilityLevel {
     return this.ownLevel(subject) ?? this.ownLevel(null) ?? 'BACKWARD';
   }
 
@@ -68,36 +68,36 @@ export class Store {
     try {
       return this.#apply(readFields(key), value === null ? undefined : readFields(value));
     } catch (error) {
-      if (error instanceof Refusal) return false;
+      if (error instanceof RegistryApiError) return false;
       throw error;
     }
   }
 
-  #apply({ keytype, subject, version }: Fields, value: Fields | undefined): boolean {
+  #apply({ keytype, subject, version }: JsonFields, value: JsonFields | undefined): boolean {
     const name = typeof subject === 'string' ? subject : null;
     switch (keytype) {
       case 'SCHEMA':
-        return name !== null && isSerial(version) && this.#setVersion(name, version, value);
+        return name !== null && isPositiveInt32(version) && this.#setVersion(name, version, value);
       case 'CONFIG':
         if (value === undefined) this.#levels.delete(name);
         else this.#levels.set(name, readLevel(value.compatibilityLevel));
         return true;
       case 'DELETE_SUBJECT':
-        if (name !== null && isSerial(value?.version)) this.#softDelete(name, value.version);
+        if (name !== null && isPositiveInt32(value?.version)) this.#softDelete(name, value.version);
         return true;
       case 'NOOP':
-        if (isSerial(value?.highestId)) this.#highestId = Math.max(this.#highestId, value.highestId);
+        if (isPositiveInt32(value?.highestId)) this.#highestId = Math.max(this.#highestId, value.highestId);
         return true;
       default:
         return false;
     }
   }
 
-  #setVersion(subject: string, version: number, value: Fields | undefined): boolean {
-    const versions = this.versions(subject, true).filter((other) => other.version !== version);
+  #setVersion(subject: string, version: number, value: JsonFields | undefined): boolean {
+    const versions = this.versions(subject, true).filter((b) => b.version !== version);
     if (value !== undefined) {
       const { id } = value;
-      if (!isSerial(id)) return false;
+      if (!isPositiveInt32(id)) return false;
       const guid = typeof value.guid === 'string' ? value.guid : undefined;
       versions.push({
         ...readDefinition(value),
@@ -107,15 +107,16 @@ export class Store {
         guid,
         deleted: value.deleted === true,
       });
-      versions.sort((one, other) => one.version - other.version);
+      versions.sort((a, b) => a.version - b.version);
       this.#highestId = Math.max(this.#highestId, id);
     }
     this.#subjects.set(subject, versions);
     return true;
   }
 
-  #softDelete(subject: string, upTo: number): void {
-    const marked = (each: Version): Version => (each.version <= upTo ? { ...each, deleted: true } : each);
-    this.#subjects.set(subject, this.versions(subject, true).map(marked));
+  #softDelete(subject: string, maxVersion: number): void {
+    const markDeleted = (version: SchemaVersion): SchemaVersion =>
+      version.version <= maxVersion ? { ...version, deleted: true } : version;
+    this.#subjects.set(subject, this.versions(subject, true).map(markDeleted));
   }
 }

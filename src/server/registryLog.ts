@@ -11,10 +11,10 @@ import { codecs } from '../compression/codecs.ts';
 import { errorByCode, errorCodes } from '../protocol/errors.ts';
 import { batchPositions, batchView, isControl } from '../protocol/recordBatch.ts';
 import { decodeRecords, encodeBatch } from '../protocol/records.ts';
-import type { Outcome } from '../registry/call.ts';
+import type { HandlerResult } from '../registry/call.ts';
 import type { RegistryRecord } from '../registry/records.ts';
-import { Refusal } from '../registry/refusal.ts';
-import { Store } from '../registry/store.ts';
+import { RegistryApiError } from '../registry/refusal.ts';
+import { RegistryStore } from '../registry/store.ts';
 import { findActiveController } from './clusterEventLog.ts';
 import { createMissingTopics } from './createMissingTopics.ts';
 
@@ -42,7 +42,7 @@ export class RegistryLog {
   readonly #host: RegistryLogHost;
   #topicId: string | undefined;
   /** Undefined if the topic exists but has not had a leader to read from yet. */
-  #store: Store | undefined = new Store();
+  #store: RegistryStore | undefined = new RegistryStore();
   /** The leader epoch in which the store was loaded, and the next offset to read. */
   #position = { leaderEpoch: -1, offset: 0 };
   /** Serializes changes, so that each one sees the records of the previous one. */
@@ -59,7 +59,7 @@ export class RegistryLog {
    * @param decide must have no side effects, because it may be called twice
    * @throws a registry error if the request is invalid or cannot be stored
    */
-  async respond(decide: (store: Store) => Outcome): Promise<unknown> {
+  async respond(decide: (store: RegistryStore) => HandlerResult): Promise<unknown> {
     const deadline = performance.now() + timeoutMs;
     const { response, records } = decide(await this.#waitFor(deadline, () => this.#store));
     const result =
@@ -74,7 +74,7 @@ export class RegistryLog {
     return result;
   }
 
-  async #change(decide: (store: Store) => Outcome, deadline: number): Promise<unknown> {
+  async #change(decide: (store: RegistryStore) => HandlerResult, deadline: number): Promise<unknown> {
     while (this.#topicId === undefined) await this.#createTopic(deadline);
     const store = await this.#waitFor(deadline, () => this.#getStableLeader() && this.#store);
     const { response, records } = decide(store);
@@ -101,10 +101,10 @@ export class RegistryLog {
       replicationFactor,
       configs: { 'cleanup.policy': 'compact' },
     };
-    let creationError: Refusal | undefined;
+    let creationError: RegistryApiError | undefined;
     // Not awaited, because a broker that is killed in the meantime never responds.
     createMissingTopics(controller, [request], run).catch(({ message }: Error) => {
-      creationError = new Refusal('store', `Cannot create the topic for schemas. ${message}`);
+      creationError = new RegistryApiError('store', `Cannot create the topic for schemas. ${message}`);
     });
     await this.#waitFor(
       deadline,
@@ -120,7 +120,7 @@ export class RegistryLog {
     deadline: number,
   ): Promise<boolean> {
     if (partition.log.configs.cleanupPolicy.includes('delete'))
-      throw new Refusal(
+      throw new RegistryApiError(
         'store',
         `Retention would delete schemas from topic ${schemasTopic}. Set its cleanup.policy to compact.`,
       );
@@ -146,11 +146,14 @@ export class RegistryLog {
     if (resultCode === undefined || resultCode === errorCodes.NOT_LEADER_OR_FOLLOWER) return false;
     if (resultCode === errorCodes.NONE) return true;
     if (resultCode === errorCodes.MESSAGE_TOO_LARGE)
-      throw new Refusal(
+      throw new RegistryApiError(
         'schemaTooLarge',
         `The schema is larger than max.message.bytes of topic ${schemasTopic}.`,
       );
-    throw new Refusal('store', `Cannot write to topic ${schemasTopic}: ${errorByCode(resultCode).name}.`);
+    throw new RegistryApiError(
+      'store',
+      `Cannot write to topic ${schemasTopic}: ${errorByCode(resultCode).name}.`,
+    );
   }
 
   /** Keeps reading the topic until `check` returns a value. Throws a timeout error at the deadline. */
@@ -162,7 +165,7 @@ export class RegistryLog {
       const value = check();
       if (value !== undefined && value !== false) return value;
       if (performance.now() > deadline)
-        throw new Refusal(
+        throw new RegistryApiError(
           'timeout',
           `Topic ${schemasTopic} has no leader, or too few in-sync replicas. Start the brokers, clear their faults, and try again.`,
         );
@@ -175,7 +178,7 @@ export class RegistryLog {
     const topicId = image === undefined ? this.#topicId : image.topicsByName.get(schemasTopic)?.id;
     if (topicId !== this.#topicId) {
       this.#topicId = topicId;
-      this.#store = topicId === undefined ? new Store() : undefined;
+      this.#store = topicId === undefined ? new RegistryStore() : undefined;
       this.#position = { leaderEpoch: -1, offset: 0 };
     }
     const partition = this.#findLeader()?.partition;
@@ -183,7 +186,7 @@ export class RegistryLog {
     const { leaderEpoch, log, highWatermark } = partition;
     // Reload in each leader epoch, because an unclean election can change the log.
     if (this.#store === undefined || leaderEpoch !== this.#position.leaderEpoch) {
-      this.#store = new Store();
+      this.#store = new RegistryStore();
       this.#position = { leaderEpoch, offset: 0 };
     }
     for (let offset = Math.max(this.#position.offset, log.logStartOffset); offset < highWatermark; ) {
@@ -195,7 +198,7 @@ export class RegistryLog {
     }
   }
 
-  #replay(batches: Buffer, store: Store): void {
+  #replay(batches: Buffer, store: RegistryStore): void {
     for (const position of batchPositions(batches)) {
       if (isControl(batches, position)) continue;
       for (const { offset, key, value } of decodeRecords(batchView(batches, position), codecs)) {

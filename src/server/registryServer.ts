@@ -8,8 +8,8 @@ import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { errorMessage } from '../base/errors.ts';
-import { Refusal } from '../registry/refusal.ts';
-import { handle, needsTools, type RegistryRequest } from '../registry/routes.ts';
+import { RegistryApiError } from '../registry/refusal.ts';
+import { handleRegistryRequest, needsSchemaTools, type RegistryRequest } from '../registry/routes.ts';
 import type { SchemaTools } from '../registry/schemas.ts';
 import type { RegistryStatus } from './control.ts';
 import { loopbackHost } from './listener.ts';
@@ -70,11 +70,12 @@ export class RegistryServer {
     try {
       this.#rejectBrowserRequests(message);
       const request = await readRequest(message);
-      const tools = needsTools(request) ? await loadTools() : undefined;
+      const tools = needsSchemaTools(request) ? await loadTools() : undefined;
       const storage = await this.#storage;
-      send(response, 200, await storage.respond((store) => handle(request, store, tools)));
+      send(response, 200, await storage.respond((store) => handleRegistryRequest(request, store, tools)));
     } catch (error) {
-      const registryError = error instanceof Refusal ? error : new Refusal('internal', String(error));
+      const registryError =
+        error instanceof RegistryApiError ? error : new RegistryApiError('internal', String(error));
       // A 404 is routine for clients, so it is not logged.
       if (registryError.status !== 404)
         this.#log(`the schema registry refused ${message.method} ${message.url}: ${registryError.message}`);
@@ -88,13 +89,13 @@ export class RegistryServer {
   /** Any web page can reach 127.0.0.1, either directly or through DNS rebinding. */
   #rejectBrowserRequests({ headers }: IncomingMessage): void {
     if (headers.origin !== undefined)
-      throw new Refusal(
+      throw new RegistryApiError(
         'forbidden',
         'This registry does not accept requests from web pages (with an Origin header).',
       );
     const name = (headers.host ?? loopbackHost).replace(/:\d+$/, '').toLowerCase();
     if (!this.#hostNames.includes(name))
-      throw new Refusal(
+      throw new RegistryApiError(
         'forbidden',
         `This registry does not accept the host name ${name}. Use ${this.#hostNames.join(' or ')}.`,
       );
@@ -110,7 +111,7 @@ async function readRequest(message: IncomingMessage): Promise<RegistryRequest> {
     if (bytes <= maxBodyBytes) chunks.push(chunk);
   }
   if (bytes > maxBodyBytes)
-    throw new Refusal('tooLarge', `The request is larger than ${maxBodyBytes} bytes.`);
+    throw new RegistryApiError('tooLarge', `The request is larger than ${maxBodyBytes} bytes.`);
   const { method = 'GET', url = '/' } = message;
   const [path = ''] = url.split('?');
   const query = new Map(new URLSearchParams(url.slice(path.length)));

@@ -2,7 +2,7 @@
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { ClusterInfo } from '../client/model.ts';
-import { faultWords } from '../clusters/embedded/faultChoices.ts';
+import { describeFault } from '../clusters/embedded/faultChoices.ts';
 import { brokerIds } from '../clusters/live/brokerIds.ts';
 import type { NodeState, NodeStatus } from '../server/control.ts';
 import { type ConfigsResult, configsNode } from './configItems.ts';
@@ -233,7 +233,7 @@ function requestFaultViews(
           : l10n.t('{0} faults', l10n.count(faults.length)),
       icon: 'zap',
       explanation: [
-        ...faults.map((fault) => l10n.t('Fault: {0}', faultWords(fault, l10n))),
+        ...faults.map((fault) => l10n.t('Fault: {0}', describeFault(fault, l10n))),
         l10n.t('To remove it, select Clear Faults.'),
       ],
     },

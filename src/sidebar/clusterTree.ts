@@ -6,13 +6,13 @@
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { KafkaErrorFields } from '../client/errors.ts';
-import { type ClusterStatus, memoryInWords } from '../clusters/embedded/clusterStatus.ts';
-import { isDrilled } from '../clusters/embedded/drilled.ts';
-import { areMajority } from '../clusters/embedded/majority.ts';
+import { type ClusterStatus, formatMemoryUsage } from '../clusters/embedded/clusterStatus.ts';
+import { hasFault } from '../clusters/embedded/drilled.ts';
+import { hasRunningMajority } from '../clusters/embedded/majority.ts';
 import type { SecuritySettings } from '../clusters/embedded/securityOf.ts';
 import type { RunningActivity } from '../clusters/live/activities.ts';
-import type { ClusterReading } from '../clusters/live/clusterReading.ts';
-import type { KnownRegistry } from '../clusters/live/registryWatch.ts';
+import type { ClusterSnapshot } from '../clusters/live/clusterReading.ts';
+import type { RegistrySnapshot } from '../clusters/live/registryWatch.ts';
 import type { SavedCluster } from '../connection/savedCluster.ts';
 import { formatSavedElsewhere } from '../connection/savedLocation.ts';
 import type { NodeStatus } from '../server/control.ts';
@@ -40,7 +40,7 @@ export interface ExplorerState {
   /** The selected saved cluster. Undefined if the embedded cluster is selected. */
   readonly remote: SavedCluster | undefined;
   /** The last data that was read. It is retained while the cluster does not respond. */
-  readonly reading: ClusterReading | undefined;
+  readonly reading: ClusterSnapshot | undefined;
   /** The error from the last read. Undefined if that read succeeded. */
   readonly failure: KafkaErrorFields | undefined;
   readonly showInternal: boolean;
@@ -48,7 +48,7 @@ export interface ExplorerState {
   readonly activities: readonly RunningActivity[];
   readonly acls: AclsState;
   /** Undefined if the cluster has no schema registry. */
-  readonly registry?: KnownRegistry | undefined;
+  readonly registry?: RegistrySnapshot | undefined;
   /** The security settings of the embedded cluster. */
   readonly security: SecuritySettings;
   configs(owner: ConfigOwner): ConfigsResult | undefined;
@@ -98,7 +98,7 @@ function connectedTree(
   const rows = snapshotTree(state, status.kind, l10n, (reading) => clusterNode(state, status, reading, l10n));
   // After a failed read, the cluster data is outdated, but the status of the brokers is still current.
   const hasLostMajority =
-    state.failure !== undefined && status.kind === 'running' && !areMajority(status.nodes);
+    state.failure !== undefined && status.kind === 'running' && !hasRunningMajority(status.nodes);
   return hasLostMajority ? [noMajorityRow(l10n), ...rows] : rows;
 }
 
@@ -107,7 +107,7 @@ function snapshotTree(
   { failure, reading, remote }: ExplorerState,
   kind: ConnectedStatus['kind'] | 'remote',
   l10n: FormattingLocalizer,
-  createNode: (reading: ClusterReading) => TreeNode,
+  createNode: (reading: ClusterSnapshot) => TreeNode,
 ): readonly TreeNode[] {
   const rows = failure === undefined ? [] : [unreachableRow(failure, kind, remote?.id, l10n)];
   if (reading !== undefined) {
@@ -203,7 +203,7 @@ function remoteTree(
 
 function clusterChildren(
   state: ExplorerState,
-  { cluster, offsets, groups, moves, transactions }: ClusterReading,
+  { cluster, offsets, groups, moves, transactions }: ClusterSnapshot,
   nodes: readonly NodeStatus[],
   l10n: FormattingLocalizer,
 ): readonly TreeNode[] {
@@ -244,7 +244,7 @@ function registryNodes(
 function clusterNode(
   state: ExplorerState,
   status: ConnectedStatus,
-  reading: ClusterReading,
+  reading: ClusterSnapshot,
   l10n: FormattingLocalizer,
 ): TreeNode {
   const { cluster } = reading;
@@ -252,7 +252,7 @@ function clusterNode(
   const label = isEmbedded ? l10n.t('Embedded cluster') : l10n.t('Attached cluster');
   const owner = status.kind === 'attached' ? status.owner : undefined;
   const isSecured = state.security.protocol !== 'PLAINTEXT';
-  const faultyBrokers = isEmbedded ? status.nodes.filter(isDrilled).length : 0;
+  const faultyBrokers = isEmbedded ? status.nodes.filter(hasFault).length : 0;
   const memory = status.kind === 'running' ? status.memory : undefined;
   const memoryWarning = memory?.refusing === true ? l10n.t('memory full') : undefined;
   const description = joinLabels([
@@ -271,7 +271,7 @@ function clusterNode(
         label,
         l10n.t('Bootstrap servers: {0}', status.bootstrapServers.join(',')),
         l10n.t('Cluster ID: {0}', cluster.clusterId),
-        ...(memory === undefined ? [] : [memoryInWords(memory, l10n)]),
+        ...(memory === undefined ? [] : [formatMemoryUsage(memory, l10n)]),
       ].join('\n'),
       icon: isEmbedded ? 'database' : 'plug',
       context: isEmbedded ? `cluster.running${faultyBrokers === 0 ? '' : '.drill'}` : 'cluster.attached',

@@ -4,8 +4,8 @@ import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import { totalLag } from '../client/groups/lag.ts';
 import { shortClientId } from '../client/groups/members.ts';
 import type { GroupDetail, GroupMember, GroupPartition } from '../client/model.ts';
-import type { KnownGroup } from '../clusters/live/clusterReading.ts';
-import { type HeldPartition, waitOf } from '../clusters/live/transactionReading.ts';
+import type { GroupSnapshot } from '../clusters/live/clusterReading.ts';
+import { type BlockedPartition, findBlockedPartition } from '../clusters/live/transactionReading.ts';
 import {
   groupContext,
   groupTooltipLines,
@@ -22,8 +22,8 @@ import type { TreeNode } from './tree.ts';
 
 /** @param blockedPartitions Partitions in which an open transaction blocks `read_committed` consumers. */
 export function groupNode(
-  group: KnownGroup,
-  blockedPartitions: readonly HeldPartition[],
+  group: GroupSnapshot,
+  blockedPartitions: readonly BlockedPartition[],
   l10n: FormattingLocalizer,
 ): TreeNode {
   const { groupId, members } = group;
@@ -31,7 +31,9 @@ export function groupNode(
   const idleCount = members.filter((member) => isIdle(group, member)).length;
   const isLastKnown = group.lastKnown === true;
   const wait =
-    members.length === 0 ? undefined : transactionWaitText(waitOf(group.partitions, blockedPartitions), l10n);
+    members.length === 0
+      ? undefined
+      : transactionWaitText(findBlockedPartition(group.partitions, blockedPartitions), l10n);
   const descriptionParts = [
     knownLagText(total, l10n),
     groupTypeText(group, l10n),
@@ -64,7 +66,7 @@ export function groupNode(
   };
 }
 
-function stateText({ state, lastKnown }: KnownGroup, l10n: FormattingLocalizer): string {
+function stateText({ state, lastKnown }: GroupSnapshot, l10n: FormattingLocalizer): string {
   return lastKnown === true ? l10n.t('last known: {0}', state) : state;
 }
 
@@ -72,7 +74,7 @@ function stateText({ state, lastKnown }: KnownGroup, l10n: FormattingLocalizer):
  * Omits Stable and Empty, which the member count already implies. If the coordinator is not responding,
  * returns the age of the data instead.
  */
-export function notableStateText(group: KnownGroup, l10n: FormattingLocalizer): string | undefined {
+export function notableStateText(group: GroupSnapshot, l10n: FormattingLocalizer): string | undefined {
   const { state, lastKnown, at } = group;
   if (lastKnown === true) return at === undefined ? stateText(group, l10n) : asOfText(at, l10n);
   return state === 'Stable' || state === 'Empty' ? undefined : state;
@@ -88,12 +90,12 @@ function unknownMembersText(
 }
 
 /** Returns undefined for ordinary consumer groups. */
-function groupTypeText({ type }: KnownGroup, l10n: FormattingLocalizer): string | undefined {
+function groupTypeText({ type }: GroupSnapshot, l10n: FormattingLocalizer): string | undefined {
   if (type === 'share') return l10n.t('share group');
   return type === 'streams' ? l10n.t('Kafka Streams') : undefined;
 }
 
-function groupTooltip(group: KnownGroup, idle: number, l10n: FormattingLocalizer): string {
+function groupTooltip(group: GroupSnapshot, idle: number, l10n: FormattingLocalizer): string {
   return [
     group.state === '' ? group.groupId : l10n.t('Group {0}: {1}', group.groupId, group.state),
     ...(group.lastKnown === true

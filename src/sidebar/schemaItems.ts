@@ -4,7 +4,7 @@ import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import { addTo } from '../base/multimap.ts';
 import type { SubjectReference } from '../client/schemas/registryService.ts';
 import { topicForSubject } from '../client/schemas/schemaNames.ts';
-import type { KnownRegistry, KnownVersion } from '../clusters/live/registryWatch.ts';
+import type { RegistrySnapshot, VersionSnapshot } from '../clusters/live/registryWatch.ts';
 import { schemaKindNames } from '../schema/schema.ts';
 import { joinLabels } from './labels.ts';
 import { dimNode, noticeNode } from './notices.ts';
@@ -17,7 +17,7 @@ const openOnSelect = { command: 'eddy.schemas.open', passesTarget: true } as con
 const warningIcon = { icon: 'warning', color: 'list.warningForeground' } as const;
 
 export function schemasNode(
-  registry: KnownRegistry,
+  registry: RegistrySnapshot,
   { filter, maxRows }: TreeViewOptions,
   l10n: FormattingLocalizer,
 ): TreeNode {
@@ -80,7 +80,7 @@ export function portInUseNode(port: number, l10n: FormattingLocalizer): TreeNode
 
 /** Returns a function that builds the rows for a topic's subjects. Subjects are matched to topics by name. */
 export function topicSubjectNodes(
-  registry: KnownRegistry | undefined,
+  registry: RegistrySnapshot | undefined,
   l10n: FormattingLocalizer,
 ): (topic: string) => readonly TreeNode[] {
   const byTopic = new Map<string, string[]>();
@@ -98,7 +98,11 @@ export function topicSubjectNodes(
     });
 }
 
-function subjectNode(subject: string, { details, list }: KnownRegistry, l10n: FormattingLocalizer): TreeNode {
+function subjectNode(
+  subject: string,
+  { details, list }: RegistrySnapshot,
+  l10n: FormattingLocalizer,
+): TreeNode {
   const id = `subject ${subject}`;
   const view = { label: subject, icon: 'json', context: 'subject' };
   const detail = details.get(subject);
@@ -126,7 +130,7 @@ function subjectNode(subject: string, { details, list }: KnownRegistry, l10n: Fo
 
 function versionNode(
   subject: string,
-  { version, isDeleted, schema }: KnownVersion,
+  { version, isDeleted, schema }: VersionSnapshot,
   isFirst: boolean,
   l10n: FormattingLocalizer,
 ): TreeNode {

@@ -7,7 +7,7 @@ import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { PartitionReassignmentInfo } from '../client/adminService.ts';
 import { type GroupOfTopic, groupsByTopic } from '../client/groups/groupsOfTopic.ts';
 import type { GroupDetail, PartitionInfo, PartitionOffsets, TopicInfo } from '../client/model.ts';
-import type { HeldPartition } from '../clusters/live/transactionReading.ts';
+import type { BlockedPartition } from '../clusters/live/transactionReading.ts';
 import { type ConfigsResult, configsNode } from './configItems.ts';
 import { type ConfigOwner, topicConfigOwner } from './configOwner.ts';
 import { notableStateText } from './groupItems.ts';
@@ -39,7 +39,7 @@ export interface TopicsInput {
   readonly groups: readonly GroupDetail[];
   readonly moves: readonly PartitionReassignmentInfo[];
   /** Partitions in which an open transaction blocks `read_committed` consumers. */
-  readonly blockedPartitions: readonly HeldPartition[];
+  readonly blockedPartitions: readonly BlockedPartition[];
   /** The IDs of unreachable brokers. The metadata may still list them as leaders. */
   readonly unreachable: ReadonlySet<number>;
   readonly showInternal: boolean;

@@ -2,7 +2,7 @@
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import { type GroupOfTopic, groupsByTopic } from '../client/groups/groupsOfTopic.ts';
-import type { ClusterReading } from '../clusters/live/clusterReading.ts';
+import type { ClusterSnapshot } from '../clusters/live/clusterReading.ts';
 import { joinLabels, messagesText, partitionsText } from './labels.ts';
 import { lagText } from './lagLabels.ts';
 import { messagesByTopic } from './topicItems.ts';
@@ -25,7 +25,7 @@ export function summarizeTopics({
   cluster,
   offsets,
   groups,
-}: ClusterReading): ReadonlyMap<string, TopicSummary> {
+}: ClusterSnapshot): ReadonlyMap<string, TopicSummary> {
   const topicGroups = groupsByTopic(groups);
   const messages = messagesByTopic(offsets);
   const mayHaveMoreGroups = groups.some(({ failure }) => failure !== undefined);

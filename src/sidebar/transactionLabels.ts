@@ -1,10 +1,10 @@
 /** Row texts for consumers that are blocked by an open transaction. */
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
-import type { HeldPartition } from '../clusters/live/transactionReading.ts';
+import type { BlockedPartition } from '../clusters/live/transactionReading.ts';
 
 export function transactionWaitText(
-  blocked: HeldPartition | undefined,
+  blocked: BlockedPartition | undefined,
   l10n: FormattingLocalizer,
 ): string | undefined {
   return (

@@ -12,27 +12,27 @@ export interface AttachedCluster {
 }
 
 /** Milliseconds. */
-const usualInterval = 2_000;
-const patience = 1_500;
+const defaultPollIntervalMs = 2_000;
+const connectTimeoutMs = 1_500;
 
-export class Attachment {
+export class AttachedClusterMonitor {
   readonly cluster: AttachedCluster;
   readonly #onChange: () => void;
-  readonly #interval: number;
+  readonly #intervalMs: number;
   #timer: NodeJS.Timeout | undefined;
-  #isThere = true;
+  #isAlive = true;
   #closed = false;
 
   /** @param onChange is called when it goes, and when it is back */
-  constructor(cluster: AttachedCluster, onChange: () => void, interval = usualInterval) {
+  constructor(cluster: AttachedCluster, onChange: () => void, intervalMs = defaultPollIntervalMs) {
     this.cluster = cluster;
     this.#onChange = onChange;
-    this.#interval = interval;
-    this.#wait();
+    this.#intervalMs = intervalMs;
+    this.#schedulePoll();
   }
 
-  get isThere(): boolean {
-    return this.#isThere;
+  get isAlive(): boolean {
+    return this.#isAlive;
   }
 
   /** Nothing more is heard of it. */
@@ -41,38 +41,38 @@ export class Attachment {
     clearTimeout(this.#timer);
   }
 
-  #wait(): void {
-    this.#timer = setTimeout(() => void this.#look(), this.#interval);
+  #schedulePoll(): void {
+    this.#timer = setTimeout(() => void this.#poll(), this.#intervalMs);
   }
 
-  async #look(): Promise<void> {
-    const isThere = !(await everyoneRefuses(this.cluster.bootstrapServers));
+  async #poll(): Promise<void> {
+    const isAlive = !(await areAllPortsClosed(this.cluster.bootstrapServers));
     if (this.#closed) return;
-    if (isThere !== this.#isThere) {
-      this.#isThere = isThere;
+    if (isAlive !== this.#isAlive) {
+      this.#isAlive = isAlive;
       this.#onChange();
     }
     // Whoever was told may have let go of it.
-    if (!this.#closed) this.#wait();
+    if (!this.#closed) this.#schedulePoll();
   }
 }
 
 /** One broker that was stopped does not end a cluster, and one that is slow to answer is still there. */
-async function everyoneRefuses(servers: readonly string[]): Promise<boolean> {
-  return (await Promise.all(servers.map(refuses))).every(Boolean);
+async function areAllPortsClosed(servers: readonly string[]): Promise<boolean> {
+  return (await Promise.all(servers.map(isPortClosed))).every(Boolean);
 }
 
-function refuses(server: string): Promise<boolean> {
+function isPortClosed(server: string): Promise<boolean> {
   const colon = server.lastIndexOf(':');
   const [host, port] = [server.slice(0, colon), Number(server.slice(colon + 1))];
   return new Promise((resolve) => {
-    const socket = connect({ host, port, timeout: patience });
-    const end = (refused: boolean) => (): void => {
+    const socket = connect({ host, port, timeout: connectTimeoutMs });
+    const finish = (isClosed: boolean) => (): void => {
       socket.destroy();
-      resolve(refused);
+      resolve(isClosed);
     };
-    socket.once('connect', end(false));
-    socket.once('timeout', end(false));
-    socket.once('error', (error: NodeJS.ErrnoException) => end(error.code === 'ECONNREFUSED')());
+    socket.once('connect', finish(false));
+    socket.once('timeout', finish(false));
+    socket.once('error', (error: NodeJS.ErrnoException) => finish(error.code === 'ECONNREFUSED')());
   });
 }

@@ -1,10 +1,10 @@
 /** What the embedded cluster has told about itself: the newest of it, for whoever wants to show it. */
 import type { ClusterEvent, RequestTrace } from '../../server/control.ts';
 
-const mostEvents = 2_000;
-const mostRequests = 5_000;
+const maxEvents = 2_000;
+const maxRequests = 5_000;
 
-export type AboutGroup = Extract<ClusterEvent, { readonly type: 'group' | 'drill' }>;
+export type GroupTimelineEvent = Extract<ClusterEvent, { readonly type: 'group' | 'drill' }>;
 
 export class ClusterEvents {
   #events: readonly ClusterEvent[] = [];
@@ -27,17 +27,17 @@ export class ClusterEvents {
   }
 
   add(events: readonly ClusterEvent[], requests: readonly RequestTrace[]): void {
-    this.#events = [...this.#events, ...events].slice(-mostEvents);
-    this.#requests = [...this.#requests, ...requests].slice(-mostRequests);
+    this.#events = [...this.#events, ...events].slice(-maxEvents);
+    this.#requests = [...this.#requests, ...requests].slice(-maxRequests);
     this.#eventCount += events.length;
     this.#requestCount += requests.length;
   }
 
   /** What has happened to a group, and what was done to brokers meanwhile; oldest first. */
-  aboutGroup(groupId: string): readonly AboutGroup[] {
+  getGroupEvents(groupId: string): readonly GroupTimelineEvent[] {
     return this.#events.filter(
-      (one): one is AboutGroup =>
-        one.type === 'drill' || (one.type === 'group' && one.event.groupId === groupId),
+      (event): event is GroupTimelineEvent =>
+        event.type === 'drill' || (event.type === 'group' && event.event.groupId === groupId),
     );
   }
 

@@ -6,8 +6,8 @@ import type { Localizer } from '../../base/localizer.ts';
 import type { SavedCluster } from '../../connection/savedCluster.ts';
 import type { MemoryStatus, NodeStatus, RegistryStatus } from '../../server/control.ts';
 import type { AttachedCluster } from './attachment.ts';
-import { isDrilled } from './drilled.ts';
-import { areMajority } from './majority.ts';
+import { hasFault } from './drilled.ts';
+import { hasRunningMajority } from './majority.ts';
 
 export type ClusterStatus =
   | { readonly kind: 'stopped' }
@@ -35,15 +35,15 @@ export interface StatusBarView {
 export function statusBarView(status: ClusterStatus, l10n: Localizer): StatusBarView {
   switch (status.kind) {
     case 'stopped':
-      return quiet(
+      return plainView(
         '$(circle-slash) Kafka',
         l10n.t('Eddy: The Kafka cluster is not running. Select to start it.'),
       );
     case 'starting':
-      return quiet('$(loading~spin) Kafka', l10n.t('Eddy: Starting the Kafka cluster…'));
+      return plainView('$(loading~spin) Kafka', l10n.t('Eddy: Starting the Kafka cluster…'));
     case 'attached': {
       const servers = status.bootstrapServers.join(',');
-      return quiet(
+      return plainView(
         '$(plug) Kafka',
         l10n.t('Eddy: Attached to the Kafka cluster at {1}, run by {0}', status.owner, servers),
       );
@@ -69,23 +69,23 @@ export function statusBarView(status: ClusterStatus, l10n: Localizer): StatusBar
 }
 
 /** While an added cluster is worked with, the embedded one is not what matters. */
-export function remoteBarView(
+export function remoteStatusBarView(
   { name, readOnly, bootstrapServers }: SavedCluster,
   l10n: Localizer,
 ): StatusBarView {
   const servers = bootstrapServers.join(',');
   return readOnly
-    ? quiet(
+    ? plainView(
         `$(lock) ${name}`,
         l10n.t('Eddy: Connected to {0} at {1} (read-only). Select to switch clusters.', name, servers),
       )
-    : quiet(
+    : plainView(
         `$(remote) ${name}`,
         l10n.t('Eddy: Connected to {0} at {1}. Select to switch clusters.', name, servers),
       );
 }
 
-function quiet(text: string, tooltip: string): StatusBarView {
+function plainView(text: string, tooltip: string): StatusBarView {
   return { text, tooltip, severity: 'none' };
 }
 
@@ -93,30 +93,30 @@ function runningView(
   { nodes, bootstrapServers, memory }: Extract<ClusterStatus, { readonly kind: 'running' }>,
   l10n: Localizer,
 ): StatusBarView {
-  const up = nodes.filter((node) => node.state === 'running').length;
-  const drills = nodes.filter(isDrilled).length;
+  const runningCount = nodes.filter((node) => node.state === 'running').length;
+  const faultyCount = nodes.filter(hasFault).length;
   const servers = bootstrapServers.join(',');
   const tooltip = [
-    l10n.t('Eddy: {0} of {1} brokers running at {2}', up, nodes.length, servers),
-    ...(areMajority(nodes) ? [] : [l10n.t('No majority: no leader can be elected')]),
-    ...(drills === 0 ? [] : [l10n.t('Brokers with injected faults: {0}', drills)]),
-    ...(memory === undefined ? [] : [memoryInWords(memory, l10n)]),
+    l10n.t('Eddy: {0} of {1} brokers running at {2}', runningCount, nodes.length, servers),
+    ...(hasRunningMajority(nodes) ? [] : [l10n.t('No majority: no leader can be elected')]),
+    ...(faultyCount === 0 ? [] : [l10n.t('Brokers with injected faults: {0}', faultyCount)]),
+    ...(memory === undefined ? [] : [formatMemoryUsage(memory, l10n)]),
   ].join('\n');
-  if (up < nodes.length)
-    return { text: `$(warning) Kafka ${up}/${nodes.length}`, tooltip, severity: 'warning' };
+  if (runningCount < nodes.length)
+    return { text: `$(warning) Kafka ${runningCount}/${nodes.length}`, tooltip, severity: 'warning' };
   if (memory?.refusing === true) {
     return { text: `$(warning) ${l10n.t('Kafka: memory full')}`, tooltip, severity: 'warning' };
   }
-  if (drills > 0) {
+  if (faultyCount > 0) {
     const text =
-      drills === 1 ? l10n.t('Kafka: 1 faulty broker') : l10n.t('Kafka: {0} faulty brokers', drills);
+      faultyCount === 1 ? l10n.t('Kafka: 1 faulty broker') : l10n.t('Kafka: {0} faulty brokers', faultyCount);
     return { text: `$(warning) ${text}`, tooltip, severity: 'warning' };
   }
-  return quiet(`$(server) Kafka ${up}`, tooltip);
+  return plainView(`$(server) Kafka ${runningCount}`, tooltip);
 }
 
 /** One sentence: how much of the memory is in use, and what that has led to. */
-export function memoryInWords(memory: MemoryStatus, l10n: Localizer): string {
+export function formatMemoryUsage(memory: MemoryStatus, l10n: Localizer): string {
   const held = toMebibytes(memory.heldBytes);
   const limit = toMebibytes(memory.limitBytes);
   if (memory.refusing) {

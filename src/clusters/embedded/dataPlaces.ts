@@ -7,28 +7,31 @@ import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 
 /** Where the embedded cluster has its files. */
-export interface Places {
+export interface ClusterDataPaths {
   /** The directory of one that is kept. */
-  readonly kept: string;
+  readonly dataDirectory: string;
   /** What one in memory leaves for the next window, in a directory of its own. */
   readonly memoryFile: string;
 }
 
 /** @param storage the folder that VS Code has given to the extension */
-export function placesIn(storage: string): Places {
-  return { kept: directoryIn(storage, 'cluster'), memoryFile: join(directoryIn(storage, 'memory'), 'saved') };
+export function resolveDataPaths(storage: string): ClusterDataPaths {
+  return {
+    dataDirectory: resolveDirectory(storage, 'cluster'),
+    memoryFile: join(resolveDirectory(storage, 'memory'), 'saved'),
+  };
 }
 
-function directoryIn(storage: string, name: string): string {
-  const places = dataPlaces(join(storage, name));
-  return places.find((place) => existsSync(place)) ?? places[0];
+function resolveDirectory(storage: string, name: string): string {
+  const candidates = listCandidateDirectories(join(storage, name));
+  return candidates.find((candidate) => existsSync(candidate)) ?? candidates[0];
 }
 
 /** Wherever a cluster of the same workspace may be kept. */
-export function dataPlaces(directory: string): readonly [string, ...string[]] {
+export function listCandidateDirectories(directory: string): readonly [string, ...string[]] {
   const storage = dirname(directory);
   const workspace = dirname(storage).replace(/(?<=[^/\\])-[1-9]$/, '');
-  const place = (suffix: string): string =>
+  const withSuffix = (suffix: string): string =>
     join(`${workspace}${suffix}`, basename(storage), basename(directory));
-  return [place(''), ...Array.from({ length: 9 }, (_, index) => place(`-${index + 1}`))];
+  return [withSuffix(''), ...Array.from({ length: 9 }, (_, index) => withSuffix(`-${index + 1}`))];
 }

@@ -33,14 +33,14 @@ type EmbeddedState =
     }
   | { readonly kind: 'failed'; readonly reason: string };
 
-type StartOutcome =
+type StartResult =
   /** With `isRestored` it goes on with what a cluster in memory has left. */
   | { readonly kind: 'running'; readonly isRestored?: boolean }
   | { readonly kind: 'portInUse'; readonly port: number }
   | { readonly kind: 'failed'; readonly reason: string };
 
 export class EmbeddedCluster {
-  readonly #openWorker: () => WorkerLike;
+  readonly #createWorker: () => WorkerLike;
   readonly #onChange: () => void;
   readonly #onLog: ControlListener['onLog'];
   /** What has happened since the last start. */
@@ -51,8 +51,8 @@ export class EmbeddedCluster {
   #state: EmbeddedState = { kind: 'stopped' };
 
   /** @param onLog gets what the cluster tells about itself, line by line */
-  constructor(openWorker: () => WorkerLike, onChange: () => void, onLog: ControlListener['onLog']) {
-    this.#openWorker = openWorker;
+  constructor(createWorker: () => WorkerLike, onChange: () => void, onLog: ControlListener['onLog']) {
+    this.#createWorker = createWorker;
     this.#onChange = onChange;
     this.#onLog = onLog;
   }
@@ -72,17 +72,17 @@ export class EmbeddedCluster {
   }
 
   /** Does nothing but answer when it already runs or starts. A port in use leaves it stopped. */
-  async start(options: ServerOptions): Promise<StartOutcome> {
+  async start(options: ServerOptions): Promise<StartResult> {
     if (this.#state.kind === 'running' || this.#state.kind === 'starting') {
       return { kind: 'running' };
     }
-    this.#set({ kind: 'starting' });
+    this.#setState({ kind: 'starting' });
     this.#memory = undefined;
     this.events.clear();
-    const channel = new ControlChannel(this.#openWorker(), {
+    const channel = new ControlChannel(this.#createWorker(), {
       onExit: (reason) => this.#fail(channel, reason),
       onLog: this.#onLog,
-      onMemoryChange: (memory) => this.#memoryChanged(memory),
+      onMemoryChange: (memory) => this.#onMemoryChange(memory),
       onActivity: (events, requests) => this.events.add(events, requests),
     });
     this.#channel = channel;
@@ -92,7 +92,12 @@ export class EmbeddedCluster {
         'listening',
       );
       const nodes = brokers.map(({ nodeId, port }): NodeStatus => ({ nodeId, port, state: 'running' }));
-      this.#set({ kind: 'running', nodes, memory: this.#memory, ...(schemaRegistry && { schemaRegistry }) });
+      this.#setState({
+        kind: 'running',
+        nodes,
+        memory: this.#memory,
+        ...(schemaRegistry && { schemaRegistry }),
+      });
       return { kind: 'running', isRestored };
     } catch (error) {
       if (this.#channel !== channel && this.#state.kind !== 'failed') {
@@ -100,7 +105,7 @@ export class EmbeddedCluster {
       }
       this.#channel = undefined;
       await channel.terminate();
-      return this.#notStarted(error);
+      return this.#handleStartError(error);
     }
   }
 
@@ -112,7 +117,7 @@ export class EmbeddedCluster {
     const channel = this.#channel;
     this.#channel = undefined;
     await channel?.stop(save);
-    this.#set({ kind: 'stopped' });
+    this.#setState({ kind: 'stopped' });
   }
 
   /** @throws {Error} what the worker says when it refuses */
@@ -141,35 +146,35 @@ export class EmbeddedCluster {
     if (status === undefined || this.#state.kind !== 'running') return undefined;
     const { nodes, memory, requests } = status;
     this.#clients = status.clients;
-    if (!isDeepStrictEqual(nodes, this.#state.nodes)) this.#set({ ...this.#state, nodes, memory });
+    if (!isDeepStrictEqual(nodes, this.#state.nodes)) this.#setState({ ...this.#state, nodes, memory });
     return requests;
   }
 
   /** It may tell the first time before it is ready. */
-  #memoryChanged(memory: MemoryStatus): void {
+  #onMemoryChange(memory: MemoryStatus): void {
     this.#memory = memory;
-    if (this.#state.kind === 'running') this.#set({ ...this.#state, memory });
+    if (this.#state.kind === 'running') this.#setState({ ...this.#state, memory });
   }
 
-  #notStarted(error: unknown): StartOutcome {
+  #handleStartError(error: unknown): StartResult {
     const failure = error instanceof ControlError ? error.failure : undefined;
     if (failure?.code === 'EADDRINUSE' && failure.port !== undefined) {
-      this.#set({ kind: 'stopped' });
+      this.#setState({ kind: 'stopped' });
       return { kind: 'portInUse', port: failure.port };
     }
     const reason = errorMessage(error);
-    this.#set({ kind: 'failed', reason });
+    this.#setState({ kind: 'failed', reason });
     return { kind: 'failed', reason };
   }
 
   #fail(channel: ControlChannel, reason: string): void {
     if (this.#channel === channel) {
       this.#channel = undefined;
-      this.#set({ kind: 'failed', reason });
+      this.#setState({ kind: 'failed', reason });
     }
   }
 
-  #set(state: EmbeddedState): void {
+  #setState(state: EmbeddedState): void {
     this.#state = state;
     this.#onChange();
   }

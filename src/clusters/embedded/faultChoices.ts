@@ -6,7 +6,7 @@ import type { Localizer } from '../../base/localizer.ts';
 import type { ErrorName, Fault, FaultEffect, FaultyApi } from '../../server/control.ts';
 
 /** Errors that Kafka itself answers this API with, the most instructive first. */
-const errorsOf: Readonly<Record<FaultyApi, readonly ErrorName[]>> = {
+const errorsByApi: Readonly<Record<FaultyApi, readonly ErrorName[]>> = {
   Produce: [
     'NOT_ENOUGH_REPLICAS',
     'NOT_LEADER_OR_FOLLOWER',
@@ -43,7 +43,7 @@ const errorsOf: Readonly<Record<FaultyApi, readonly ErrorName[]>> = {
 };
 
 /** Kafka marks them as retriable, and clients repeat the request by themselves. */
-const retried: ReadonlySet<ErrorName> = new Set([
+const retriableErrors: ReadonlySet<ErrorName> = new Set([
   'NOT_ENOUGH_REPLICAS',
   'NOT_LEADER_OR_FOLLOWER',
   'REQUEST_TIMED_OUT',
@@ -56,24 +56,26 @@ const retried: ReadonlySet<ErrorName> = new Set([
 ]);
 
 /** The client joins the group again. */
-const rejoins: ReadonlySet<ErrorName> = new Set([
+const rejoinErrors: ReadonlySet<ErrorName> = new Set([
   'REBALANCE_IN_PROGRESS',
   'UNKNOWN_MEMBER_ID',
   'ILLEGAL_GENERATION',
 ]);
 
 /** What stands for a delay until the person says how long it is to be. */
-export const anyDelay = { kind: 'delay', delayMs: 0 } as const;
+export const delayPlaceholder = { kind: 'delay', delayMs: 0 } as const;
 
 export interface EffectChoice {
   readonly effect: FaultEffect;
   readonly label: string;
-  readonly means: string;
+  readonly description: string;
 }
 
 /** APIs in the order in which they are offered, with who asks by them. */
-export function apiChoices(l10n: Localizer): readonly { readonly api: FaultyApi; readonly means: string }[] {
-  const means: Readonly<Record<FaultyApi, string>> = {
+export function apiChoices(
+  l10n: Localizer,
+): readonly { readonly api: FaultyApi; readonly description: string }[] {
+  const descriptions: Readonly<Record<FaultyApi, string>> = {
     Produce: l10n.t('producers send messages'),
     Fetch: l10n.t('consumers read messages'),
     JoinGroup: l10n.t('consumers join a group'),
@@ -88,44 +90,46 @@ export function apiChoices(l10n: Localizer): readonly { readonly api: FaultyApi;
     CreateTopics: l10n.t('admin clients create topics'),
     DeleteTopics: l10n.t('admin clients delete topics'),
   };
-  return Object.entries(means).map(([api, words]) => ({ api: api as FaultyApi, means: words }));
+  return Object.entries(descriptions).map(([api, description]) => ({ api: api as FaultyApi, description }));
 }
 
 export function effectChoices(api: FaultyApi, l10n: Localizer): readonly EffectChoice[] {
-  const others: readonly EffectChoice[] = [
+  const connectionEffects: readonly EffectChoice[] = [
     {
       effect: { kind: 'lostAnswer' },
       label: l10n.t('Drop the response'),
-      means: l10n.t('the request is processed, but the client gets no response'),
+      description: l10n.t('the request is processed, but the client gets no response'),
     },
     {
       effect: { kind: 'cut' },
       label: l10n.t('Close the connection'),
-      means: l10n.t('the request is not processed; the client reconnects and retries'),
+      description: l10n.t('the request is not processed; the client reconnects and retries'),
     },
     {
-      effect: anyDelay,
+      effect: delayPlaceholder,
       label: l10n.t('Delay the request…'),
-      means: l10n.t('shows whether client timeouts are long enough'),
+      description: l10n.t('shows whether client timeouts are long enough'),
     },
   ];
-  const errors = errorsOf[api].map(
+  const errors = errorsByApi[api].map(
     (error): EffectChoice => ({
       effect: { kind: 'error', error },
       label: error,
-      means: meaning(error, l10n),
+      description: describeClientReaction(error, l10n),
     }),
   );
-  return [...errors, ...others];
+  return [...errors, ...connectionEffects];
 }
 
 /** A running fault in one line: the API, what happens, and how often yet. */
-export function faultWords({ api, effect, times }: Fault, l10n: Localizer): string {
-  const what = effectWords(effect, l10n);
-  return times === undefined ? `${api}: ${what}` : l10n.t('{0}: {1} ({2} left)', api, what, times);
+export function describeFault({ api, effect, times }: Fault, l10n: Localizer): string {
+  const effectText = describeEffect(effect, l10n);
+  return times === undefined
+    ? `${api}: ${effectText}`
+    : l10n.t('{0}: {1} ({2} left)', api, effectText, times);
 }
 
-function effectWords(effect: FaultEffect, l10n: Localizer): string {
+function describeEffect(effect: FaultEffect, l10n: Localizer): string {
   switch (effect.kind) {
     case 'error':
       return effect.error;
@@ -138,7 +142,9 @@ function effectWords(effect: FaultEffect, l10n: Localizer): string {
   }
 }
 
-function meaning(error: ErrorName, l10n: Localizer): string {
-  if (rejoins.has(error)) return l10n.t('the client rejoins its group');
-  return retried.has(error) ? l10n.t('clients retry automatically') : l10n.t('returned to the application');
+function describeClientReaction(error: ErrorName, l10n: Localizer): string {
+  if (rejoinErrors.has(error)) return l10n.t('the client rejoins its group');
+  return retriableErrors.has(error)
+    ? l10n.t('clients retry automatically')
+    : l10n.t('returned to the application');
 }

@@ -20,7 +20,7 @@ const pollIntervalMs = 500;
 const windowTimeoutMs = 3_000;
 const ownerTimeoutMs = 10_000;
 
-export interface Owner {
+export interface ClusterOwner {
   /** The data directory of the cluster that runs in this window, if one does. */
   readonly directory: string | undefined;
   readonly status: ClusterStatus;
@@ -35,14 +35,14 @@ export interface Owner {
  */
 export async function requestCluster(directory: string): Promise<readonly string[]> {
   const path = join(directory, requestFile);
-  if (!(await isHeld(directory))) return [];
+  if (!(await isLockedByOtherProcess(directory))) return [];
   try {
     await writeFile(path, '');
     for (const deadline = Date.now() + ownerTimeoutMs; Date.now() < deadline; ) {
       await sleep(pollIntervalMs / 2);
       const response = await readFile(path, 'utf8');
       if (response !== '') return response.split(',');
-      if (!(await isHeld(directory))) break;
+      if (!(await isLockedByOtherProcess(directory))) break;
     }
   } catch {
     // The start reports why the directory cannot be used.
@@ -57,7 +57,10 @@ export async function requestCluster(directory: string): Promise<readonly string
  * would not do, because network file systems do not report writes of other machines.
  * @param pingWindow resolves when the window responds
  */
-export function serveClusterRequests(owner: Owner, pingWindow: () => PromiseLike<unknown>): Disposable {
+export function serveClusterRequests(
+  owner: ClusterOwner,
+  pingWindow: () => PromiseLike<unknown>,
+): Disposable {
   const disposed = new AbortController();
   const { signal } = disposed;
   let isPolling = false;
@@ -86,7 +89,7 @@ export function serveClusterRequests(owner: Owner, pingWindow: () => PromiseLike
  * Whether another live process has locked the directory. `directoryLock.ts` starts `.lock` with the process
  * ID.
  */
-export async function isHeld(directory: string): Promise<boolean> {
+export async function isLockedByOtherProcess(directory: string): Promise<boolean> {
   const holder = Number.parseInt(await readFile(join(directory, '.lock'), 'utf8').catch(() => ''), 10);
   try {
     return holder !== process.pid && process.kill(holder, 0);
@@ -96,7 +99,7 @@ export async function isHeld(directory: string): Promise<boolean> {
 }
 
 async function respond(
-  owner: Owner,
+  owner: ClusterOwner,
   pingWindow: () => PromiseLike<unknown>,
   signal: AbortSignal,
 ): Promise<void> {

@@ -7,13 +7,13 @@ import type { NodeStatus } from '../../server/control.ts';
 
 /** @param nodes of the embedded cluster; undefined for any other */
 export function hasMajority(cluster: ClusterInfo, nodes: readonly NodeStatus[] | undefined): boolean {
-  return nodes === undefined ? cluster.isQuorumSilent !== true : areMajority(nodes);
+  return nodes === undefined ? cluster.isQuorumSilent !== true : hasRunningMajority(nodes);
 }
 
 /** Each node of the embedded cluster has a vote. */
-export function areMajority(nodes: readonly NodeStatus[]): boolean {
-  const inTouch = nodes.filter(({ state, drill }) => state === 'running' && drill?.kind !== 'isolated');
-  return inTouch.length > nodes.length / 2;
+export function hasRunningMajority(nodes: readonly NodeStatus[]): boolean {
+  const connected = nodes.filter(({ state, drill }) => state === 'running' && drill?.kind !== 'isolated');
+  return connected.length > nodes.length / 2;
 }
 
 /** A broker that is down neither leads nor is in sync, whatever the metadata still say. */

@@ -6,60 +6,61 @@
 import { readdir, rm, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import type { ServerOptions } from '../../server/control.ts';
-import { isHeld } from './handOver.ts';
+import { isLockedByOtherProcess } from './handOver.ts';
 
 /** A reload, an update of VS Code, a restart of the machine. */
-const soonMs = 10 * 60_000;
-const longestMs = 7 * 24 * 60 * 60_000;
-const key = 'eddy.cluster.inMemory';
+const autoRestoreMs = 10 * 60_000;
+const maxFileAgeMs = 7 * 24 * 60 * 60_000;
+const storageKey = 'eddy.cluster.inMemory';
 
 /** What a workspace remembers. */
-interface Memory {
-  get<Value>(key: string): Value | undefined;
-  update(key: string, value: unknown): PromiseLike<void>;
+interface WorkspaceState {
+  get<Value>(storageKey: string): Value | undefined;
+  update(storageKey: string, value: unknown): PromiseLike<void>;
 }
 
-type Left =
+type PreviousCluster =
   /** The window was open a moment ago, or the host of before still has the cluster. */
   | { readonly kind: 'fresh'; readonly options: ServerOptions }
   /** Its process ended before it was written. */
   | { readonly kind: 'lost' }
   | { readonly kind: 'none' };
 
-export class MemoryCluster {
+export class MemoryClusterTracker {
   readonly #file: string;
-  readonly #memory: Memory;
+  readonly #workspaceState: WorkspaceState;
 
-  constructor(file: string, memory: Memory) {
+  constructor(file: string, workspaceState: WorkspaceState) {
     this.#file = file;
-    this.#memory = memory;
+    this.#workspaceState = workspaceState;
   }
 
   /**
    * It runs: from now on it would be missed. The naming and the security are those of the next start;
    * passwords are not kept here.
    */
-  async runs({ naming: _, security: __, ...options }: ServerOptions): Promise<void> {
-    await this.#memory.update(key, options);
+  async markRunning({ naming: _, security: __, ...options }: ServerOptions): Promise<void> {
+    await this.#workspaceState.update(storageKey, options);
   }
 
   /** Nobody misses it: another one runs, or it was stopped by hand. */
-  async ended(): Promise<void> {
-    if (this.#memory.get(key) !== undefined) await this.#memory.update(key, undefined);
+  async markEnded(): Promise<void> {
+    if (this.#workspaceState.get(storageKey) !== undefined)
+      await this.#workspaceState.update(storageKey, undefined);
   }
 
   /** What is left of the cluster that ran when the window closed. */
-  async left(): Promise<Left> {
-    const options = this.#memory.get<ServerOptions>(key);
+  async findPrevious(): Promise<PreviousCluster> {
+    const options = this.#workspaceState.get<ServerOptions>(storageKey);
     if (options === undefined) return { kind: 'none' };
-    if (await isHeld(dirname(this.#file))) return { kind: 'fresh', options };
-    const age = await ageOf(this.#file);
-    if (age !== undefined && age < soonMs) return { kind: 'fresh', options };
-    await this.ended();
+    if (await isLockedByOtherProcess(dirname(this.#file))) return { kind: 'fresh', options };
+    const ageMs = await readAgeMs(this.#file);
+    if (ageMs !== undefined && ageMs < autoRestoreMs) return { kind: 'fresh', options };
+    await this.markEnded();
     // A browser may forget that the cluster was stopped a moment ago; the lock of a process that has died
     // does not lie.
     const lock = join(dirname(this.#file), '.lock');
-    return { kind: age === undefined && (await ageOf(lock)) !== undefined ? 'lost' : 'none' };
+    return { kind: ageMs === undefined && (await readAgeMs(lock)) !== undefined ? 'lost' : 'none' };
   }
 }
 
@@ -68,22 +69,22 @@ export class MemoryCluster {
  * the disk.
  * @param file of one of them
  */
-export async function removeForgotten(file: string): Promise<void> {
+export async function removeExpiredMemoryFiles(file: string): Promise<void> {
   const [name, storage] = [basename(dirname(file)), dirname(dirname(file))];
   const workspaces = dirname(dirname(storage));
-  const all = await readdir(workspaces).catch(() => []);
+  const workspaceNames = await readdir(workspaces).catch(() => []);
   await Promise.all(
-    all.map(async (workspace) => {
-      const other = join(workspaces, workspace, basename(storage), name, basename(file));
+    workspaceNames.map(async (workspace) => {
+      const memoryFile = join(workspaces, workspace, basename(storage), name, basename(file));
       // The second is one that was not written to its end.
-      for (const path of [other, `${other}.tmp`])
-        if (((await ageOf(path)) ?? 0) > longestMs) await rm(path, { force: true });
+      for (const path of [memoryFile, `${memoryFile}.tmp`])
+        if (((await readAgeMs(path)) ?? 0) > maxFileAgeMs) await rm(path, { force: true });
     }),
   );
 }
 
 /** In milliseconds; undefined when there is no such file. */
-async function ageOf(file: string): Promise<number | undefined> {
+async function readAgeMs(file: string): Promise<number | undefined> {
   return await stat(file).then(
     ({ mtimeMs }) => Date.now() - mtimeMs,
     () => undefined,

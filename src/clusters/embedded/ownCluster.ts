@@ -2,7 +2,7 @@
 import type { NodeRequest, NodeStatus } from '../../server/control.ts';
 import type { ClusterEvents } from './clusterEvents.ts';
 
-export interface OwnCluster {
+export interface EmbeddedClusterControl {
   readonly nodes: readonly NodeStatus[];
   readonly events: ClusterEvents;
   /** The IDs of the clients that were connected at the last `refreshNodes`. */

@@ -20,8 +20,8 @@ export async function findPortHolder(port: number, proc = '/proc'): Promise<Port
   }
   const entries = await readdir(proc).catch(() => []);
   for (const pid of entries.filter((name) => /^\d+$/.test(name))) {
-    if (await holdsOneOf(inodes, `${proc}/${pid}/fd`)) {
-      return await describe(Number(pid), proc);
+    if (await hasOpenSocket(inodes, `${proc}/${pid}/fd`)) {
+      return await describeHolder(Number(pid), proc);
     }
   }
   return undefined;
@@ -35,8 +35,8 @@ async function listeningInodes(port: number, proc: string): Promise<ReadonlySet<
   const inodes = new Set<string>();
   for (const table of ['net/tcp', 'net/tcp6']) {
     const text = await readFile(`${proc}/${table}`, 'utf8').catch(() => '');
-    for (const line of text.split('\n').slice(1)) {
-      const columns = line.trim().split(/\s+/);
+    for (const commandLine of text.split('\n').slice(1)) {
+      const columns = commandLine.trim().split(/\s+/);
       const [, local, , state, , , , , , inode] = columns;
       if (local?.endsWith(suffix) === true && state === '0A' && inode !== undefined) {
         inodes.add(`socket:[${inode}]`);
@@ -46,24 +46,26 @@ async function listeningInodes(port: number, proc: string): Promise<ReadonlySet<
   return inodes;
 }
 
-async function holdsOneOf(inodes: ReadonlySet<string>, folder: string): Promise<boolean> {
+async function hasOpenSocket(inodes: ReadonlySet<string>, folder: string): Promise<boolean> {
   const descriptors = await readdir(folder).catch(() => []);
   const targets = await Promise.all(descriptors.map((name) => readlink(`${folder}/${name}`).catch(() => '')));
   return targets.some((target) => inodes.has(target));
 }
 
-async function describe(pid: number, proc: string): Promise<PortHolder> {
-  const line = await readFile(`${proc}/${pid}/cmdline`, 'utf8').catch(() => '');
-  const [program, own] = await Promise.all([pid, 'self'].map((each) => programOf(`${proc}/${each}`)));
+async function describeHolder(pid: number, proc: string): Promise<PortHolder> {
+  const commandLine = await readFile(`${proc}/${pid}/cmdline`, 'utf8').catch(() => '');
+  const [program, ownProgram] = await Promise.all(
+    [pid, 'self'].map((entry) => readExecutablePath(`${proc}/${entry}`)),
+  );
   // On a desktop all that VS Code starts by Electron's utility processes looks alike: only the program tells
   // whose it is. Their words are one text with spaces, since Chromium writes its own over them.
-  const isUtility = line.includes('--utility-sub-type=node.mojom.NodeService');
-  const isExtensionHost = /--type=extensionHost\b|extensionHostProcess/.test(line);
-  const kind = isExtensionHost || (isUtility && program === own) ? 'extensionHost' : 'process';
-  const called = program ?? line.split('\0')[0];
-  return { pid, kind, command: called?.split('/').at(-1) ?? '' };
+  const isUtility = commandLine.includes('--utility-sub-type=node.mojom.NodeService');
+  const isExtensionHost = /--type=extensionHost\b|extensionHostProcess/.test(commandLine);
+  const kind = isExtensionHost || (isUtility && program === ownProgram) ? 'extensionHost' : 'process';
+  const executable = program ?? commandLine.split('\0')[0];
+  return { pid, kind, command: executable?.split('/').at(-1) ?? '' };
 }
 
-function programOf(folder: string): Promise<string | undefined> {
+function readExecutablePath(folder: string): Promise<string | undefined> {
   return readlink(`${folder}/exe`).catch(() => undefined);
 }

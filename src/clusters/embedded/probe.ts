@@ -6,11 +6,11 @@ import { hostname, platform } from 'node:os';
 import { ClusterClient } from '../../client/clusterClient.ts';
 import type { ClusterInfo, ClusterSecurity } from '../../client/model.ts';
 
-const patience = 3_000;
+const timeoutMs = 3_000;
 const machineConfig = 'eddy.machine';
 const registryConfig = 'eddy.schema.registry.url';
 
-export interface FoundCluster {
+export interface ProbedCluster {
   readonly info: ClusterInfo;
   /** Undefined where it is not told: only Eddy's clusters do. */
   readonly machine: string | undefined;
@@ -27,17 +27,17 @@ export function isThisMachine(machine: string | undefined): boolean {
 export async function probeCluster(
   bootstrapServer: string,
   security: ClusterSecurity = {},
-): Promise<FoundCluster | undefined> {
+): Promise<ProbedCluster | undefined> {
   const profile = { id: 'probe', name: bootstrapServer, bootstrapServers: [bootstrapServer], security };
   const client = new ClusterClient({ profile, clientId: 'eddy-probe' });
   let timer: NodeJS.Timeout | undefined;
-  const silence = new Promise<undefined>((resolve) => {
-    timer = setTimeout(() => resolve(undefined), patience);
+  const timeout = new Promise<undefined>((resolve) => {
+    timer = setTimeout(() => resolve(undefined), timeoutMs);
   });
   try {
-    const info = await Promise.race([client.metadata().catch(() => undefined), silence]);
+    const info = await Promise.race([client.metadata().catch(() => undefined), timeout]);
     if (info === undefined) return undefined;
-    const configs = await Promise.race([eddyConfigsOf(client, info, bootstrapServer), silence]);
+    const configs = await Promise.race([readEddyConfigs(client, info, bootstrapServer), timeout]);
     const url = configs?.get(registryConfig);
     return { info, machine: configs?.get(machineConfig), schemaRegistry: url ? { url } : undefined };
   } finally {
@@ -50,16 +50,16 @@ export async function probeCluster(
 export async function findRegistry(
   servers: readonly string[],
   security: ClusterSecurity,
-): Promise<FoundCluster['schemaRegistry']> {
+): Promise<ProbedCluster['schemaRegistry']> {
   for (const server of servers) {
-    const found = await probeCluster(server, security);
-    if (found !== undefined) return found.schemaRegistry;
+    const cluster = await probeCluster(server, security);
+    if (cluster !== undefined) return cluster.schemaRegistry;
   }
   return undefined;
 }
 
 /** Of the broker at the port itself: those beside it may be out of reach. */
-async function eddyConfigsOf(
+async function readEddyConfigs(
   { admin }: ClusterClient,
   { brokers }: ClusterInfo,
   server: string,

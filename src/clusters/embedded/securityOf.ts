@@ -43,44 +43,48 @@ export interface EmbeddedSecurity {
 }
 
 /** By the strength of their proof. */
-export const mechanisms = ['SCRAM-SHA-512', 'SCRAM-SHA-256', 'PLAIN', 'OAUTHBEARER'] as const;
-export const ownUser = 'eddy';
-const ownTokenMs = 10 * 365 * 24 * 60 * 60_000;
+export const mechanismsByStrength = ['SCRAM-SHA-512', 'SCRAM-SHA-256', 'PLAIN', 'OAUTHBEARER'] as const;
+export const internalUser = 'eddy';
+const internalTokenLifetimeMs = 10 * 365 * 24 * 60 * 60_000;
 
 /** Settings made safe: a settings file may hold anything. */
-export function safeSettings(
-  given: { readonly [Name in keyof SecuritySettings]?: unknown },
+export function sanitizeSecuritySettings(
+  raw: { readonly [Name in keyof SecuritySettings]?: unknown },
 ): SecuritySettings {
-  const chosen = mechanisms.filter((one) => textsIn(given.mechanisms).includes(one));
+  const chosen = mechanismsByStrength.filter((candidate) => toStringList(raw.mechanisms).includes(candidate));
   return {
-    protocol: securityProtocols.find((one) => one === given.protocol) ?? 'PLAINTEXT',
-    clientCertificates: given.clientCertificates === true,
+    protocol: securityProtocols.find((candidate) => candidate === raw.protocol) ?? 'PLAINTEXT',
+    clientCertificates: raw.clientCertificates === true,
     mechanisms: chosen.length === 0 ? ['SCRAM-SHA-512'] : chosen,
-    users: textsIn(given.users).filter((name) => name !== ownUser),
-    authorizer: given.authorizer === true,
-    superUsers: textsIn(given.superUsers),
-    allowsWithoutAcl: given.allowsWithoutAcl === true,
+    users: toStringList(raw.users).filter((name) => name !== internalUser),
+    authorizer: raw.authorizer === true,
+    superUsers: toStringList(raw.superUsers),
+    allowsWithoutAcl: raw.allowsWithoutAcl === true,
   };
 }
 
-function textsIn(value: unknown): readonly string[] {
-  const texts = Array.isArray(value) ? value.filter((one) => typeof one === 'string') : [];
+function toStringList(value: unknown): readonly string[] {
+  const texts = Array.isArray(value) ? value.filter((item) => typeof item === 'string') : [];
   return [...new Set(texts.map((text) => text.trim()).filter((text) => text !== ''))];
 }
 
 /** Whether clients show a certificate, by which they are known. */
-export function wantsCertificates(settings: SecuritySettings): boolean {
+export function requiresClientCertificates(settings: SecuritySettings): boolean {
   return usesTls(settings) && settings.clientCertificates;
 }
 
 /** Everybody on this machine is served, in plain text. */
-export const noSecurity: EmbeddedSecurity = securityOf(
-  safeSettings({}),
+export const noSecurity: EmbeddedSecurity = createEmbeddedSecurity(
+  sanitizeSecuritySettings({}),
   { cluster: undefined, certificates: new Map(), passwords: new Map() },
   0,
 );
 
-export function securityOf(settings: SecuritySettings, keys: SecurityKeys, now: number): EmbeddedSecurity {
+export function createEmbeddedSecurity(
+  settings: SecuritySettings,
+  keys: SecurityKeys,
+  now: number,
+): EmbeddedSecurity {
   const { mechanisms: chosen, superUsers, allowsWithoutAcl } = settings;
   const users = [...keys.passwords].map(([name, password]) => ({ name, password }));
   const clientCa = [...keys.certificates.values()].map(({ cert }) => cert).join('');
@@ -96,24 +100,28 @@ export function securityOf(settings: SecuritySettings, keys: SecurityKeys, now: 
       // Without a login or a certificate everybody is the same user, and so is Eddy.
       ...(settings.authorizer &&
         hasUsers(settings) && {
-          authorizer: { superUsers: [ownUser, ...superUsers].map(principal), allowsWithoutAcl },
+          authorizer: { superUsers: [internalUser, ...superUsers].map(principal), allowsWithoutAcl },
         }),
     },
     own: {
-      ...(keys.cluster && { tls: { ca: keys.cluster.cert, ...keys.certificates.get(ownUser) } }),
-      ...(usesSasl(settings) && { sasl: ownLogin(settings, keys, now) }),
+      ...(keys.cluster && { tls: { ca: keys.cluster.cert, ...keys.certificates.get(internalUser) } }),
+      ...(usesSasl(settings) && { sasl: createInternalLogin(settings, keys, now) }),
     },
   };
 }
 
-function ownLogin(
+function createInternalLogin(
   { mechanisms: [mechanism] }: SecuritySettings,
   { passwords }: SecurityKeys,
   now: number,
 ): SaslOptions {
   if (mechanism !== undefined && mechanism !== 'OAUTHBEARER')
-    return { mechanism, username: ownUser, password: passwords.get(ownUser) ?? '' };
-  const token = signToken({ issuedAt: now, expiresAt: now + ownTokenMs, others: { sub: ownUser } });
+    return { mechanism, username: internalUser, password: passwords.get(internalUser) ?? '' };
+  const token = signToken({
+    issuedAt: now,
+    expiresAt: now + internalTokenLifetimeMs,
+    others: { sub: internalUser },
+  });
   return { mechanism: 'OAUTHBEARER', token };
 }
 
@@ -124,7 +132,7 @@ export interface ChosenLogin {
 }
 
 /** How an application gets in. @param files of the cluster's certificate and the user's own */
-export function accessOf(
+export function createClientAccess(
   { settings, keys }: EmbeddedSecurity,
   { user: username, mechanism }: ChosenLogin,
   { caFile, clientFile }: { readonly caFile: string; readonly clientFile: string },
@@ -132,12 +140,14 @@ export function accessOf(
   const password = keys.passwords.get(username) ?? '';
   const login = mechanism === 'OAUTHBEARER' ? { mechanism, username } : { mechanism, username, password };
   return {
-    ...(usesTls(settings) && { tls: { caFile, ...(wantsCertificates(settings) && { clientFile }) } }),
+    ...(usesTls(settings) && {
+      tls: { caFile, ...(requiresClientCertificates(settings) && { clientFile }) },
+    }),
     ...(usesSasl(settings) && { login }),
   };
 }
 
 /** Whether clients are known by name. */
 export function hasUsers(settings: SecuritySettings): boolean {
-  return usesSasl(settings) || wantsCertificates(settings);
+  return usesSasl(settings) || requiresClientCertificates(settings);
 }

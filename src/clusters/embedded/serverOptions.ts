@@ -19,40 +19,40 @@ export interface ClusterSettings {
   readonly flush: FlushPolicy;
 }
 
-const mostBrokers = 9;
-const mostPartitions = 1_000;
-const highestPort = 65_535;
-const leastMemory = 16;
-const mostMemory = 1_048_576;
+const maxBrokers = 9;
+const maxPartitions = 1_000;
+const maxPort = 65_535;
+const minMemoryMebibytes = 16;
+const maxMemoryMebibytes = 1_048_576;
 
 /** @param dataDirectory where files may be kept */
-export function serverOptions(settings: ClusterSettings, dataDirectory: string): ServerOptions {
-  const brokers = within(settings.brokers, 1, mostBrokers);
-  const first = within(settings.port, 0, highestPort - brokers + 1);
-  const schemaRegistryPort = within(settings.schemaRegistryPort, 0, highestPort);
+export function toServerOptions(settings: ClusterSettings, dataDirectory: string): ServerOptions {
+  const brokers = clamp(settings.brokers, 1, maxBrokers);
+  const firstPort = clamp(settings.port, 0, maxPort - brokers + 1);
+  const schemaRegistryPort = clamp(settings.schemaRegistryPort, 0, maxPort);
   const flush = settings.flush === 'always' ? 'always' : 'os';
   const storage = { directory: dataDirectory, flush } as const;
   return {
-    ports: Array.from({ length: brokers }, (_, index) => (first === 0 ? 0 : first + index)),
+    ports: Array.from({ length: brokers }, (_, index) => (firstPort === 0 ? 0 : firstPort + index)),
     ...(schemaRegistryPort === 0 ? {} : { schemaRegistryPort }),
     autoCreateTopics: settings.autoCreateTopics === true,
-    defaultPartitions: within(settings.defaultPartitions, 1, mostPartitions),
-    defaultReplicationFactor: within(settings.defaultReplicationFactor, 1, brokers),
-    memoryLimitMebibytes: within(settings.memoryLimit, leastMemory, mostMemory),
+    defaultPartitions: clamp(settings.defaultPartitions, 1, maxPartitions),
+    defaultReplicationFactor: clamp(settings.defaultReplicationFactor, 1, brokers),
+    memoryLimitMebibytes: clamp(settings.memoryLimit, minMemoryMebibytes, maxMemoryMebibytes),
     topics: [],
     ...(settings.persistence === 'workspace' ? { storage } : {}),
   };
 }
 
 /** The same cluster elsewhere, in the order to try: ports people know from Kafka, then whatever is free. */
-export function onOtherPorts(options: ServerOptions): readonly ServerOptions[] {
-  const known = otherFirstPorts.map((first) => options.ports.map((_, index) => first + index));
-  return [...known, options.ports.map(() => 0)].map((ports) => ({ ...options, ports }));
+export function withFallbackPorts(options: ServerOptions): readonly ServerOptions[] {
+  const portLists = fallbackFirstPorts.map((firstPort) => options.ports.map((_, index) => firstPort + index));
+  return [...portLists, options.ports.map(() => 0)].map((ports) => ({ ...options, ports }));
 }
 
-const otherFirstPorts = [19_092, 29_092, 39_092];
+const fallbackFirstPorts = [19_092, 29_092, 39_092];
 
-function within(value: number, least: number, most: number): number {
-  const whole = Number.isFinite(value) ? Math.trunc(value) : least;
-  return Math.min(most, Math.max(least, whole));
+function clamp(value: number, min: number, max: number): number {
+  const integer = Number.isFinite(value) ? Math.trunc(value) : min;
+  return Math.min(max, Math.max(min, integer));
 }

@@ -37,20 +37,20 @@ export class Activities {
   }
 
   /** Also when one that runs has changed: it keeps its place. */
-  begin(id: string, activity: Activity, stop: () => void): void {
+  add(id: string, activity: Activity, stop: () => void): void {
     this.#running.set(id, { id, activity, stop });
-    this.#tell();
+    this.#fireChange();
   }
 
-  end(id: string): void {
-    if (this.#running.delete(id)) this.#tell();
+  remove(id: string): void {
+    if (this.#running.delete(id)) this.#fireChange();
   }
 
   stop(id: string): void {
     this.#running.get(id)?.stop();
   }
 
-  #tell(): void {
+  #fireChange(): void {
     this.#changed.fire();
   }
 }

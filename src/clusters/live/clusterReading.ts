@@ -4,22 +4,22 @@
 import type { AdminService, PartitionReassignmentInfo } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { ClusterInfo, GroupDetail, PartitionOffsets } from '../../client/model.ts';
-import { type KnownTransactions, readTransactions } from './transactionReading.ts';
+import { readTransactions, type TransactionSnapshot } from './transactionReading.ts';
 
-export interface ClusterReading {
+export interface ClusterSnapshot {
   /** When brokers and topics were told, in milliseconds since the epoch. */
   readonly at: number;
   /** No leader can be elected, and nothing that is said of leaders will change. */
   readonly withoutMajority: boolean;
   readonly cluster: ClusterInfo;
   readonly offsets: readonly PartitionOffsets[];
-  readonly groups: readonly KnownGroup[];
+  readonly groups: readonly GroupSnapshot[];
   /** Partitions on their way to other brokers. */
   readonly moves?: readonly PartitionReassignmentInfo[];
-  readonly transactions?: KnownTransactions;
+  readonly transactions?: TransactionSnapshot;
 }
 
-export interface KnownGroup extends GroupDetail {
+export interface GroupSnapshot extends GroupDetail {
   /** When its coordinator told of it, in milliseconds since the epoch. */
   readonly at?: number;
   /** It is as it was read earlier: whether it is still there nobody can say until its coordinator answers. */
@@ -27,10 +27,10 @@ export interface KnownGroup extends GroupDetail {
 }
 
 /** Groups asked for by name in one reading; the others keep until the next. */
-const mostAsked = 20;
+const maxGroupLookups = 20;
 
 /** All but brokers and topics, which say whom to ask. */
-export type ClusterParts = Pick<ClusterReading, 'offsets' | 'groups' | 'moves' | 'transactions'>;
+export type ClusterDetails = Pick<ClusterSnapshot, 'offsets' | 'groups' | 'moves' | 'transactions'>;
 
 export type ReadableCluster = Pick<
   ClusterService,
@@ -38,22 +38,24 @@ export type ReadableCluster = Pick<
 > & { readonly admin: Pick<AdminService, 'listReassignments' | 'describeOpenTransactions'> };
 
 /**
- * @param shown topics whose offsets are wanted
- * @param before the groups of the last reading of the same cluster
+ * @param visibleTopics topics whose offsets are wanted
+ * @param previousGroups the groups of the last reading of the same cluster
  * @param transactions those of the last reading
  * @throws {KafkaError} when nobody answers
  */
-export async function readParts(
+export async function readClusterDetails(
   service: ReadableCluster,
   cluster: ClusterInfo,
-  shown: readonly string[],
-  before: readonly KnownGroup[],
-  transactions?: KnownTransactions,
-): Promise<ClusterParts> {
+  visibleTopics: readonly string[],
+  previousGroups: readonly GroupSnapshot[],
+  transactions?: TransactionSnapshot,
+): Promise<ClusterDetails> {
   const [offsets, groups, moves, open] = await Promise.all([
-    shown.length === 0 ? [] : service.offsets(shown),
-    readGroups(service, before),
-    mayMove(cluster) && hasController(cluster) ? service.admin.listReassignments().catch(() => []) : [],
+    visibleTopics.length === 0 ? [] : service.offsets(visibleTopics),
+    readGroups(service, previousGroups),
+    mayHaveReassignments(cluster) && hasController(cluster)
+      ? service.admin.listReassignments().catch(() => [])
+      : [],
     readTransactions(service, transactions),
   ]);
   return { offsets, groups, moves, transactions: open };
@@ -63,7 +65,7 @@ export async function readParts(
  * Only a replica that is not in sync may be on its way: nobody is asked otherwise. One whose broker is down
  * may be, too: such a move waits, and somebody will want to cancel it.
  */
-function mayMove({ topics }: ClusterInfo): boolean {
+function mayHaveReassignments({ topics }: ClusterInfo): boolean {
   return topics.some(({ partitions }) =>
     partitions.some(({ replicas, isr }) => replicas.some((id) => !isr.includes(id))),
   );
@@ -81,22 +83,24 @@ function hasController({ brokers, controllerId, controllerRefused }: ClusterInfo
  */
 async function readGroups(
   service: ReadableCluster,
-  before: readonly KnownGroup[],
-): Promise<readonly KnownGroup[]> {
+  previousGroups: readonly GroupSnapshot[],
+): Promise<readonly GroupSnapshot[]> {
   const at = Date.now();
-  const answered = (await service.describeGroups()).map((group) => ({ ...group, at }));
-  const listed = answered.filter(({ failure }) => failure?.retriable !== true);
+  const described = (await service.describeGroups()).map((group) => ({ ...group, at }));
+  const listed = described.filter(({ failure }) => failure?.retriable !== true);
   const names = new Set(listed.map(({ groupId }) => groupId));
-  const known = new Map([...answered, ...before].map((group) => [group.groupId, group]));
-  const missing = [...known.values()].filter(({ groupId }) => !names.has(groupId));
-  const answers = await Promise.all(
-    missing.map((group, index) => (index < mostAsked ? askFor(service, group) : asLastKnown(group))),
+  const groupsById = new Map([...described, ...previousGroups].map((group) => [group.groupId, group]));
+  const missing = [...groupsById.values()].filter(({ groupId }) => !names.has(groupId));
+  const lookups = await Promise.all(
+    missing.map((group, index) =>
+      index < maxGroupLookups ? lookUpGroup(service, group) : asLastKnown(group),
+    ),
   );
-  const others = answers.filter(({ state }) => state !== 'Dead');
-  return [...listed, ...others].toSorted((one, other) => (one.groupId < other.groupId ? -1 : 1));
+  const remaining = lookups.filter(({ state }) => state !== 'Dead');
+  return [...listed, ...remaining].toSorted((a, b) => (a.groupId < b.groupId ? -1 : 1));
 }
 
-async function askFor(service: ReadableCluster, group: KnownGroup): Promise<KnownGroup> {
+async function lookUpGroup(service: ReadableCluster, group: GroupSnapshot): Promise<GroupSnapshot> {
   try {
     return await service.describeGroup(group.groupId);
   } catch {
@@ -104,6 +108,6 @@ async function askFor(service: ReadableCluster, group: KnownGroup): Promise<Know
   }
 }
 
-function asLastKnown(group: KnownGroup): KnownGroup {
+function asLastKnown(group: GroupSnapshot): GroupSnapshot {
   return group.failure === undefined ? { ...group, lastKnown: true } : group;
 }

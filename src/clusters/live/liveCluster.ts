@@ -10,8 +10,13 @@ import { type KafkaErrorFields, localError, toKafkaError } from '../../client/er
 import type { ClusterInfo, GroupDetail, TopicInfo } from '../../client/model.ts';
 import type { NodeStatus } from '../../server/control.ts';
 import { hasMajority, withoutDeadBrokers } from '../embedded/majority.ts';
-import { type ClusterParts, type ClusterReading, type ReadableCluster, readParts } from './clusterReading.ts';
-import { withPatience } from './patience.ts';
+import {
+  type ClusterDetails,
+  type ClusterSnapshot,
+  type ReadableCluster,
+  readClusterDetails,
+} from './clusterReading.ts';
+import { withSlowWarning } from './patience.ts';
 
 /** The cluster that is worked with: `Clusters`, as far as it matters here. */
 export interface WatchedCluster {
@@ -26,36 +31,36 @@ export interface WatchedCluster {
 }
 
 /** The topics whose offsets somebody shows: there may be ten thousand. */
-export type ShownTopics = (topics: readonly TopicInfo[]) => readonly TopicInfo[];
+export type VisibleTopicSelector = (topics: readonly TopicInfo[]) => readonly TopicInfo[];
 
 /** Milliseconds between looks at a cluster that others use, too: the tree is open all day. */
-const remoteInterval = 5_000;
+const remotePollIntervalMs = 5_000;
 /** Milliseconds that offsets and groups may take before brokers and topics are shown without them. */
-const waitForParts = 1_000;
+const detailsGraceMs = 1_000;
 
 export class LiveCluster {
   readonly #clusters: WatchedCluster;
   readonly #poller = new Poller(
-    () => this.#look(),
-    () => (this.#clusters.remote === undefined ? defaultPollIntervalMs : remoteInterval),
+    () => this.#poll(),
+    () => (this.#clusters.remote === undefined ? defaultPollIntervalMs : remotePollIntervalMs),
   );
-  readonly #watchers = new Set<{ readonly shows: ShownTopics }>();
+  readonly #watchers = new Set<{ readonly selectTopics: VisibleTopicSelector }>();
   readonly #changed = new Emitter();
   readonly #disposables = new DisposableStore();
-  #told: { readonly cluster: ClusterInfo; readonly at: number } | undefined;
+  #metadata: { readonly cluster: ClusterInfo; readonly at: number } | undefined;
   /** undefined until somebody has watched. */
-  #parts: ClusterParts | undefined;
+  #details: ClusterDetails | undefined;
   #failure: KafkaErrorFields | undefined;
   #cluster: ClusterInfo | undefined;
-  #reading: ClusterReading | undefined;
+  #snapshot: ClusterSnapshot | undefined;
   /** Of topics alone. */
-  #refreshing: Promise<void> | undefined;
+  #topicRefresh: Promise<void> | undefined;
 
   constructor(clusters: WatchedCluster) {
     this.#clusters = clusters;
     this.#disposables.addAll(
-      clusters.onDidChange(() => this.#forget()),
-      clusters.onDidChangeStatus(() => this.#tell()),
+      clusters.onDidChange(() => this.#reset()),
+      clusters.onDidChangeStatus(() => this.#fireChange()),
     );
   }
 
@@ -65,8 +70,8 @@ export class LiveCluster {
   }
 
   /** The last that was read; it stays while the cluster does not answer. */
-  get reading(): ClusterReading | undefined {
-    return this.#reading;
+  get snapshot(): ClusterSnapshot | undefined {
+    return this.#snapshot;
   }
 
   /** Why the last attempt to read failed; undefined when it did not. */
@@ -81,8 +86,8 @@ export class LiveCluster {
   readonly onDidChange = this.#changed.event;
 
   /** Reads at once, and then again and again until the answer is disposed of. */
-  watch(shows: ShownTopics = () => []): Disposable {
-    const watcher = { shows };
+  watch(selectTopics: VisibleTopicSelector = () => []): Disposable {
+    const watcher = { shows: selectTopics };
     this.#watchers.add(watcher);
     this.#poller.setActive(true);
     return {
@@ -94,20 +99,20 @@ export class LiveCluster {
   }
 
   /** Reads at once what is watched; brokers and topics in any case. What fails is in `failure`. */
-  async now(): Promise<void> {
+  async refresh(): Promise<void> {
     await this.#poller.pollNow();
   }
 
   /** Reads brokers and topics alone, unless they are younger than this (ms). @throws {KafkaError} */
-  async refreshTopics(age: number): Promise<void> {
-    if (this.#told !== undefined && Date.now() - this.#told.at < age) return;
+  async refreshTopics(maxAgeMs: number): Promise<void> {
+    if (this.#metadata !== undefined && Date.now() - this.#metadata.at < maxAgeMs) return;
     // Whoever wants them as they are now is not served by a question that was put before.
-    const asked = (age > 0 && this.#refreshing) || this.#refreshTopics();
-    this.#refreshing = asked;
+    const request = (maxAgeMs > 0 && this.#topicRefresh) || this.#refreshTopics();
+    this.#topicRefresh = request;
     try {
-      await asked;
+      await request;
     } finally {
-      if (this.#refreshing === asked) this.#refreshing = undefined;
+      if (this.#topicRefresh === request) this.#topicRefresh = undefined;
     }
   }
 
@@ -116,10 +121,13 @@ export class LiveCluster {
     const service = this.#clusters.current?.service;
     if (service === undefined) throw localError('CLOSED', 'The connection was closed.');
     const group = await service.describeGroup(groupId);
-    const groups = this.#parts?.groups ?? [];
-    if (this.#parts !== undefined && this.#clusters.current?.service === service) {
-      this.#parts = { ...this.#parts, groups: groups.map((one) => (one.groupId === groupId ? group : one)) };
-      this.#tell();
+    const groups = this.#details?.groups ?? [];
+    if (this.#details !== undefined && this.#clusters.current?.service === service) {
+      this.#details = {
+        ...this.#details,
+        groups: groups.map((other) => (other.groupId === groupId ? group : other)),
+      };
+      this.#fireChange();
     }
     return group;
   }
@@ -130,16 +138,16 @@ export class LiveCluster {
     this.#changed.dispose();
   }
 
-  async #look(): Promise<boolean> {
+  async #poll(): Promise<boolean> {
     const service = this.#clusters.current?.service;
     if (service === undefined) return true;
     const settle = (failure?: KafkaErrorFields): void => {
       if (this.#clusters.current?.service !== service) return;
       this.#failure = failure;
-      this.#tell();
+      this.#fireChange();
     };
     try {
-      await withPatience(this.#read(service), settle);
+      await withSlowWarning(this.#read(service), settle);
       settle();
       return true;
     } catch (error) {
@@ -150,34 +158,42 @@ export class LiveCluster {
 
   async #refreshTopics(): Promise<void> {
     const service = this.#clusters.current?.service;
-    if (service === undefined || !this.#accept(service, await service.metadata())) return;
-    this.#tell();
+    if (service === undefined || !this.#storeMetadata(service, await service.metadata())) return;
+    this.#fireChange();
     // The next look at what has failed may be far away.
-    if (this.#failure !== undefined) void this.now();
+    if (this.#failure !== undefined) void this.refresh();
   }
 
   async #read(service: ReadableCluster): Promise<void> {
     const cluster = await service.metadata();
-    if (!this.#accept(service, cluster) || this.#watchers.size === 0) return;
+    if (!this.#storeMetadata(service, cluster) || this.#watchers.size === 0) return;
     // A broker that keeps silent holds up its offsets and groups for long; who leads is known by now.
-    const early = setTimeout(() => this.#tell(), waitForParts);
+    const earlyUpdateTimer = setTimeout(() => this.#fireChange(), detailsGraceMs);
     try {
-      const shown = [...this.#watchers].flatMap(({ shows }) => shows(cluster.topics).map(({ name }) => name));
-      const { groups = [], transactions } = this.#parts ?? {};
-      const parts = await readParts(service, cluster, [...new Set(shown)], groups, transactions);
-      if (this.#clusters.current?.service === service) this.#parts = parts;
+      const visibleTopics = [...this.#watchers].flatMap(({ selectTopics }) =>
+        selectTopics(cluster.topics).map(({ name }) => name),
+      );
+      const { groups = [], transactions } = this.#details ?? {};
+      const details = await readClusterDetails(
+        service,
+        cluster,
+        [...new Set(visibleTopics)],
+        groups,
+        transactions,
+      );
+      if (this.#clusters.current?.service === service) this.#details = details;
       // Every broker has been asked since: one that is back has answered.
       if (cluster.brokers.some(({ unreachable }) => unreachable))
-        this.#accept(service, await service.metadata());
+        this.#storeMetadata(service, await service.metadata());
     } finally {
-      clearTimeout(early);
+      clearTimeout(earlyUpdateTimer);
     }
   }
 
   /** False when another cluster is worked with by now. */
-  #accept(service: ReadableCluster, cluster: ClusterInfo): boolean {
+  #storeMetadata(service: ReadableCluster, cluster: ClusterInfo): boolean {
     if (this.#clusters.current?.service !== service) return false;
-    this.#told = { cluster, at: Date.now() };
+    this.#metadata = { cluster, at: Date.now() };
     return true;
   }
 
@@ -185,24 +201,24 @@ export class LiveCluster {
    * Another connection: nothing that was read still holds. Its topics are read in any case: open files are
    * checked against them.
    */
-  #forget(): void {
-    this.#told = undefined;
-    this.#parts = undefined;
+  #reset(): void {
+    this.#metadata = undefined;
+    this.#details = undefined;
     this.#failure = undefined;
-    this.#tell();
-    void this.now();
+    this.#fireChange();
+    void this.refresh();
   }
 
-  #tell(): void {
+  #fireChange(): void {
     const { nodes } = this.#clusters.embedded ?? {};
-    const cluster = this.#told && withoutDeadBrokers(this.#told.cluster, nodes ?? []);
+    const cluster = this.#metadata && withoutDeadBrokers(this.#metadata.cluster, nodes ?? []);
     this.#cluster = cluster;
-    this.#reading = cluster &&
-      this.#told &&
-      this.#parts && {
-        ...this.#parts,
+    this.#snapshot = cluster &&
+      this.#metadata &&
+      this.#details && {
+        ...this.#details,
         cluster,
-        at: this.#told.at,
+        at: this.#metadata.at,
         withoutMajority: !hasMajority(cluster, nodes),
       };
     this.#changed.fire();

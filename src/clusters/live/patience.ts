@@ -4,20 +4,20 @@
  */
 import { type KafkaError, localError } from '../../client/errors.ts';
 
-const patience = 5_000;
+const defaultThresholdMs = 5_000;
 
-/** @param onSilence called when there is no answer yet, once; the answer may still come */
-export async function withPatience<Answer>(
-  asking: Promise<Answer>,
-  onSilence: (error: KafkaError) => void,
-  milliseconds = patience,
-): Promise<Answer> {
+/** @param onSlow called when there is no answer yet, once; the answer may still come */
+export async function withSlowWarning<Result>(
+  request: Promise<Result>,
+  onSlow: (error: KafkaError) => void,
+  thresholdMs = defaultThresholdMs,
+): Promise<Result> {
   const timer = setTimeout(
-    () => onSilence(localError('NETWORK', `The cluster has not answered for ${milliseconds / 1_000} s.`)),
-    milliseconds,
+    () => onSlow(localError('NETWORK', `The cluster has not answered for ${thresholdMs / 1_000} s.`)),
+    thresholdMs,
   );
   try {
-    return await asking;
+    return await request;
   } finally {
     clearTimeout(timer);
   }

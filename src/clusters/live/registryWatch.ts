@@ -8,7 +8,7 @@ import {
   type SubjectVersion,
 } from '../../client/schemas/registryService.ts';
 
-export interface KnownRegistry {
+export interface RegistrySnapshot {
   readonly url: string;
   /** Undefined until it was read; it stays while the registry does not answer. */
   readonly list?: SubjectList;
@@ -26,12 +26,12 @@ interface SubjectList {
 
 export interface SubjectDetail {
   /** The newest first. */
-  readonly versions: readonly KnownVersion[];
+  readonly versions: readonly VersionSnapshot[];
   /** Its own compatibility level. */
   readonly level: string | undefined;
 }
 
-export interface KnownVersion {
+export interface VersionSnapshot {
   readonly version: number;
   readonly isDeleted: boolean;
   /** Of the newest versions only. */
@@ -41,96 +41,96 @@ export interface KnownVersion {
 export const schemasTopic = '_schemas';
 
 /** Each takes requests of its own, and hosted registries limit their rate. */
-const mostUnopenedSubjects = 20;
-const mostSchemasOfSubject = 20;
+const maxPrefetchedSubjects = 20;
+const maxSchemasPerSubject = 20;
 /** Milliseconds until a registry that could not be reached is tried again. */
-const retryDelay = 10_000;
+const retryDelayMs = 10_000;
 
-export class RegistryWatch {
-  readonly #changed: () => void;
+export class RegistryWatcher {
+  readonly #onChange: () => void;
   /** Rows stay open when the connection changes; undefined is the list itself. */
-  readonly #opened = new Set<string | undefined>();
+  readonly #expanded = new Set<string | undefined>();
   #registry: RegistryAdmin | undefined;
-  #known: KnownRegistry | undefined;
+  #snapshot: RegistrySnapshot | undefined;
   /** The newest reading: what an older one brings is dropped. */
-  #reading: { isDone: boolean; readonly at: number } | undefined;
+  #lastRefresh: { isDone: boolean; readonly at: number } | undefined;
   #endOffset: number | undefined;
 
-  constructor(changed: () => void) {
-    this.#changed = changed;
+  constructor(onChange: () => void) {
+    this.#onChange = onChange;
   }
 
-  get known(): KnownRegistry | undefined {
-    return this.#known;
+  get snapshot(): RegistrySnapshot | undefined {
+    return this.#snapshot;
   }
 
   connect(registry: RegistryAdmin | undefined): void {
     if (registry === this.#registry) return;
     this.#registry = registry;
-    this.#known = registry && { url: registry.url, details: new Map() };
-    this.#reading = undefined;
+    this.#snapshot = registry && { url: registry.url, details: new Map() };
+    this.#lastRefresh = undefined;
   }
 
   /** Reads if there is a reason to. @param endOffset of `_schemas`, where the cluster has that topic */
-  async look(endOffset: number | undefined, now = Date.now()): Promise<void> {
-    const last = this.#reading;
+  async refreshIfNeeded(endOffset: number | undefined, now = Date.now()): Promise<void> {
+    const last = this.#lastRefresh;
     if (last?.isDone === false) return;
-    const failure = this.#known?.failure;
-    const isAway = failure instanceof RegistryError && failure.failure === 'unreachable';
+    const failure = this.#snapshot?.failure;
+    const isUnreachable = failure instanceof RegistryError && failure.failure === 'unreachable';
     const isDue =
-      last === undefined || endOffset !== this.#endOffset || (isAway && now - last.at >= retryDelay);
+      last === undefined || endOffset !== this.#endOffset || (isUnreachable && now - last.at >= retryDelayMs);
     this.#endOffset = endOffset;
     if (isDue) await this.refresh();
   }
 
   async refresh(): Promise<void> {
     if (this.#registry === undefined) return;
-    const reading = { isDone: false, at: Date.now() };
-    this.#reading = reading;
+    const refresh = { isDone: false, at: Date.now() };
+    this.#lastRefresh = refresh;
     const list = await readList(this.#registry).catch((error: Error) => error);
-    if (reading !== this.#reading) return;
+    if (refresh !== this.#lastRefresh) return;
     if (list instanceof Error) this.#update({ failure: list });
     else {
-      const wanted = this.#wanted(list);
+      const subjects = this.#selectSubjects(list);
       const details = new Map(
-        [...(this.#known?.details ?? [])].filter(([subject]) => wanted.includes(subject)),
+        [...(this.#snapshot?.details ?? [])].filter(([subject]) => subjects.includes(subject)),
       );
       this.#update({ list, details, failure: undefined });
-      await this.#readDetails(wanted);
+      await this.#readDetails(subjects);
     }
-    reading.isDone = true;
+    refresh.isDone = true;
   }
 
   /** The row of a subject is open, or that of the list: from now on it is read. */
-  async open(subject?: string): Promise<void> {
-    if (this.#opened.has(subject)) return;
-    this.#opened.add(subject);
+  async expand(subject?: string): Promise<void> {
+    if (this.#expanded.has(subject)) return;
+    this.#expanded.add(subject);
     await (subject === undefined ? this.refresh() : this.#readDetails([subject]));
   }
 
-  #wanted({ subjects }: SubjectList): readonly string[] {
-    const wantsAll = this.#opened.has(undefined) && subjects.length <= mostUnopenedSubjects;
-    return subjects.filter((subject) => wantsAll || this.#opened.has(subject));
+  #selectSubjects({ subjects }: SubjectList): readonly string[] {
+    const prefetchesAll = this.#expanded.has(undefined) && subjects.length <= maxPrefetchedSubjects;
+    return subjects.filter((subject) => prefetchesAll || this.#expanded.has(subject));
   }
 
   async #readDetails(subjects: readonly string[]): Promise<void> {
-    const [registry, reading] = [this.#registry, this.#reading];
+    const [registry, refresh] = [this.#registry, this.#lastRefresh];
     if (registry === undefined) return;
     for (const subject of subjects) {
-      const isOpen = this.#opened.has(subject);
-      const detail = await readDetail(registry, subject, isOpen ? mostSchemasOfSubject : 1).catch(
+      const isExpanded = this.#expanded.has(subject);
+      const detail = await readDetail(registry, subject, isExpanded ? maxSchemasPerSubject : 1).catch(
         (error: Error) => error,
       );
-      if (reading !== this.#reading) return;
+      if (refresh !== this.#lastRefresh) return;
       // Opened since: more of it is on its way.
-      if (isOpen === this.#opened.has(subject))
-        this.#update({ details: new Map(this.#known?.details).set(subject, detail) });
+      if (isExpanded === this.#expanded.has(subject))
+        this.#update({ details: new Map(this.#snapshot?.details).set(subject, detail) });
     }
   }
 
-  #update(change: Partial<KnownRegistry>): void {
-    this.#known &&= { ...this.#known, ...change };
-    this.#changed();
+  #update(change: Partial<RegistrySnapshot>): void {
+    this.#snapshot &&= { ...this.#snapshot, ...change };
+    this.#onChange();
   }
 }
 
@@ -143,26 +143,34 @@ async function readList(registry: RegistryAdmin): Promise<SubjectList> {
   ]);
   // One that was registered between the two requests is not deleted.
   const present = new Set(all.length > subjects.length ? await registry.subjects() : subjects);
-  return { subjects: [...present].sort(), deleted: all.filter((one) => !present.has(one)).sort(), level };
+  return {
+    subjects: [...present].sort(),
+    deleted: all.filter((subject) => !present.has(subject)).sort(),
+    level,
+  };
 }
 
-async function readDetail(registry: RegistryAdmin, subject: string, schemas: number): Promise<SubjectDetail> {
+async function readDetail(
+  registry: RegistryAdmin,
+  subject: string,
+  maxSchemas: number,
+): Promise<SubjectDetail> {
   const [all, level] = await Promise.all([
     registry.versions(subject, true).catch(() => []),
     registry.level(subject).catch(() => undefined),
   ]);
   const present = (await registry.versions(subject)).toSorted(newestFirst);
-  const read = await Promise.all(
-    present.slice(0, schemas).map((version) => registry.version(subject, version)),
+  const schemas = await Promise.all(
+    present.slice(0, maxSchemas).map((version) => registry.version(subject, version)),
   );
   const versions = [...new Set([...present, ...all])].sort(newestFirst).map((version) => ({
     version,
     isDeleted: !present.includes(version),
-    schema: read.find((one) => one?.version === version),
+    schema: schemas.find((schema) => schema?.version === version),
   }));
   return { versions, level };
 }
 
-function newestFirst(one: number, other: number): number {
-  return other - one;
+function newestFirst(a: number, b: number): number {
+  return b - a;
 }

@@ -5,57 +5,59 @@
 import type { TopicInfo } from '../../client/model.ts';
 import type { ClusterEvent } from '../../server/control.ts';
 
-export interface ReturnedTopic {
+export interface RecreatedTopic {
   readonly topic: string;
   /** undefined = the cluster does not say who it was. */
   readonly client: string | undefined;
 }
 
-export class ReturnedTopics {
+export class RecreatedTopicDetector {
   /** Ids by name. */
-  readonly #deleted = new Map<string, string | undefined>();
+  readonly #deletedIds = new Map<string, string | undefined>();
 
-  /** @param known the cluster's topics, as they were before */
-  deleted(names: readonly string[], known: readonly TopicInfo[]): void {
-    for (const name of names) this.#deleted.set(name, known.find((topic) => topic.name === name)?.id);
+  /** @param topics the cluster's topics, as they were before */
+  recordDeleted(names: readonly string[], topics: readonly TopicInfo[]): void {
+    for (const name of names) this.#deletedIds.set(name, topics.find((topic) => topic.name === name)?.id);
   }
 
   /** Another cluster is worked with. */
   clear(): void {
-    this.#deleted.clear();
+    this.#deletedIds.clear();
   }
 
   /**
-   * @param own topics that this window has created itself
+   * @param createdHere topics that this window has created itself
    * @param events of the embedded cluster, the oldest first; undefined for any other
    */
-  look(
+  detect(
     topics: readonly TopicInfo[],
-    own: ReadonlySet<string>,
+    createdHere: ReadonlySet<string>,
     events: readonly ClusterEvent[] | undefined,
-  ): readonly ReturnedTopic[] {
-    if (this.#deleted.size === 0) return [];
-    const returned: ReturnedTopic[] = [];
+  ): readonly RecreatedTopic[] {
+    if (this.#deletedIds.size === 0) return [];
+    const recreated: RecreatedTopic[] = [];
     for (const { name, id } of topics) {
-      const before = this.#deleted.get(name);
-      if (before === undefined || before === id) continue;
-      const creation = events && creationOf(name, events);
+      const deletedId = this.#deletedIds.get(name);
+      if (deletedId === undefined || deletedId === id) continue;
+      const creation = events && findCreationEvent(name, events);
       // The metadata may be sooner than the event.
       if (events !== undefined && creation === undefined) continue;
-      this.#deleted.delete(name);
+      this.#deletedIds.delete(name);
       const client = creation?.client;
-      const isForeign = events === undefined ? !own.has(name) : client !== undefined;
-      if (isForeign) returned.push({ topic: name, client });
+      const isCreatedElsewhere = events === undefined ? !createdHere.has(name) : client !== undefined;
+      if (isCreatedElsewhere) recreated.push({ topic: name, client });
     }
-    return returned;
+    return recreated;
   }
 }
 
 type TopicEvent = Extract<ClusterEvent, { readonly type: 'topic' }>;
 
 /** undefined while the last that is known is its deletion. */
-function creationOf(name: string, events: readonly ClusterEvent[]): TopicEvent | undefined {
-  const own = events.filter((event): event is TopicEvent => event.type === 'topic' && event.topic === name);
-  const last = own.at(-1);
+function findCreationEvent(name: string, events: readonly ClusterEvent[]): TopicEvent | undefined {
+  const topicEvents = events.filter(
+    (event): event is TopicEvent => event.type === 'topic' && event.topic === name,
+  );
+  const last = topicEvents.at(-1);
   return last?.change === 'created' ? last : undefined;
 }

@@ -6,35 +6,35 @@
 import type { Disposable } from '../../base/disposable.ts';
 import type { Activities, Activity } from './activities.ts';
 
-const key = 'eddy.activities';
+const storageKey = 'eddy.activities';
 
 /** What a workspace remembers. */
-interface Memory {
-  get<Value>(key: string): Value | undefined;
-  update(key: string, value: unknown): PromiseLike<void>;
+interface WorkspaceState {
+  get<Value>(storageKey: string): Value | undefined;
+  update(storageKey: string, value: unknown): PromiseLike<void>;
 }
 
 export class StoppedActivities {
   /** Those of the window before. */
   readonly stopped: readonly Activity[];
-  readonly #listening: Disposable;
+  readonly #subscription: Disposable;
 
-  constructor(activities: Activities, memory: Memory) {
-    this.stopped = memory.get<readonly Activity[]>(key) ?? [];
-    let kept = JSON.stringify(this.stopped);
-    const keep = (): void => {
+  constructor(activities: Activities, workspaceState: WorkspaceState) {
+    this.stopped = workspaceState.get<readonly Activity[]>(storageKey) ?? [];
+    let savedJson = JSON.stringify(this.stopped);
+    const save = (): void => {
       const running = activities.running.map(({ activity }) => activity);
-      const now = JSON.stringify(running);
-      if (now === kept) return;
-      kept = now;
-      void memory.update(key, running);
+      const json = JSON.stringify(running);
+      if (json === savedJson) return;
+      savedJson = json;
+      void workspaceState.update(storageKey, running);
     };
-    keep();
-    this.#listening = activities.onDidChange(keep);
+    save();
+    this.#subscription = activities.onDidChange(save);
   }
 
   /** To be called before anything ends with the window. */
   dispose(): void {
-    this.#listening.dispose();
+    this.#subscription.dispose();
   }
 }

@@ -5,9 +5,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { AdminService, QuorumInfo } from '../../client/adminService.ts';
 import type { ClusterEvents } from '../../clusters/embedded/clusterEvents.ts';
-import type { OwnCluster } from '../../clusters/embedded/ownCluster.ts';
+import type { EmbeddedClusterControl } from '../../clusters/embedded/ownCluster.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
-import type { KnownTransactions } from '../../clusters/live/transactionReading.ts';
+import type { TransactionSnapshot } from '../../clusters/live/transactionReading.ts';
 import type { Fault } from '../../server/control.ts';
 import type { DashboardViewId } from '../dashboardProtocol.ts';
 import type { DashboardFrame, ViewSession } from '../viewSession.ts';
@@ -19,7 +19,7 @@ import { RequestRates } from './requestRates.ts';
 
 export interface ClusterDependencies {
   readonly live: Pick<LiveCluster, 'reading' | 'refreshTopics'>;
-  embedded(): OwnCluster | undefined;
+  embedded(): EmbeddedClusterControl | undefined;
   /** Prompts for a fault and injects it. */
   chooseFault(broker: number): Promise<void>;
   /** Prompts for confirmation, then aborts the transaction. */
@@ -96,11 +96,11 @@ export class ClusterSession implements ViewSession {
     };
     this.#frame.postIfChanged({
       type: 'clusterView',
-      view: buildClusterView(cluster, this.#quorum, embeddedInfo, this.#deps.live.reading?.moves),
+      view: buildClusterView(cluster, this.#quorum, embeddedInfo, this.#deps.live.snapshot?.moves),
     });
     this.#frame.postIfChanged({
       type: 'transactions',
-      transactions: toTransactionList(this.#deps.live.reading?.transactions, this.#frame.now()),
+      transactions: toTransactionList(this.#deps.live.snapshot?.transactions, this.#frame.now()),
     });
     this.#postEvents(embedded?.events);
   }
@@ -179,7 +179,7 @@ export class ClusterSession implements ViewSession {
 const maxTransactionRows = 100;
 
 /** @param nowMs The current time since the epoch. */
-function toTransactionList(transactions: KnownTransactions | undefined, nowMs: number): TransactionList {
+function toTransactionList(transactions: TransactionSnapshot | undefined, nowMs: number): TransactionList {
   const rows = (transactions?.open ?? []).slice(0, maxTransactionRows).map(({ startedAt, ...row }) => ({
     ...row,
     seconds: Math.max(0, Math.round((nowMs - startedAt) / 1_000)),

@@ -159,7 +159,7 @@ export class Example {
     this.#traffic = { connection, topic, schedule };
     schedule.start();
     const activity = { kind: 'example', messagesPerSecond: ordersPerSecond } as const;
-    this.#deps.activities.begin(activityId, activity, () => this.stop());
+    this.#deps.activities.add(activityId, activity, () => this.stop());
     await this.#startConsumer(connection, topic);
     this.#fireChange();
     await this.#deps.topicsChanged();
@@ -197,7 +197,7 @@ export class Example {
     // The last send of a stopped schedule can finish after the next schedule has started.
     if (schedule === undefined || this.#traffic?.schedule !== schedule) return;
     this.#traffic.schedule = undefined;
-    this.#deps.activities.end(activityId);
+    this.#deps.activities.remove(activityId);
     this.#fireChange();
   }
 

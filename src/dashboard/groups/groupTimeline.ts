@@ -4,7 +4,7 @@
  */
 
 import { shortClientId } from '../../client/groups/members.ts';
-import type { AboutGroup } from '../../clusters/embedded/clusterEvents.ts';
+import type { GroupTimelineEvent } from '../../clusters/embedded/clusterEvents.ts';
 import type { GroupEvent as CoordinatorEvent } from '../../server/control.ts';
 import type { GroupEvent } from '../dashboardProtocol.ts';
 
@@ -21,7 +21,7 @@ type Rebalance = Extract<GroupEvent, { readonly kind: 'rebalance' }>;
 type RebalanceReason = Rebalance['reason'];
 
 /** Builds the timeline from the events of one group and of the brokers, sorted oldest first. */
-export function buildGroupTimeline(entries: readonly AboutGroup[]): GroupTimeline {
+export function buildGroupTimeline(entries: readonly GroupTimelineEvent[]): GroupTimeline {
   const timeline = new TimelineBuilder();
   for (const entry of entries) {
     if (entry.type === 'drill') timeline.events.push({ at: entry.at, kind: 'fault', request: entry.request });

@@ -92,7 +92,7 @@ export class GroupWatcher {
       .filter((event) => event.at >= at - historySpanMs)
       .slice(-maxEvents);
     recording.members = detail.members;
-    const timeline = clusterEvents && buildGroupTimeline(clusterEvents.aboutGroup(watch.group));
+    const timeline = clusterEvents && buildGroupTimeline(clusterEvents.getGroupEvents(watch.group));
     const seenSince = recording.rebalancingSince ?? at;
     recording.rebalancingSince = isRebalancing(detail.state)
       ? (timeline?.rebalancingSince ?? seenSince)

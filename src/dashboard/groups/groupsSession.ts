@@ -3,7 +3,7 @@ import type { Disposable } from '../../base/disposable.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { isPracticeClientId } from '../../client/consume/practiceConsumer.ts';
 import { toKafkaError } from '../../client/errors.ts';
-import type { OwnCluster } from '../../clusters/embedded/ownCluster.ts';
+import type { EmbeddedClusterControl } from '../../clusters/embedded/ownCluster.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import type { WatchTarget } from '../dashboardProtocol.ts';
 import type { DashboardFrame, SessionConnection, ViewSession } from '../viewSession.ts';
@@ -24,7 +24,7 @@ export interface GroupsDependencies {
   /** The shared cluster state, so that all views show the same data for a group. */
   readonly live: Pick<LiveCluster, 'describeGroup' | 'reading'>;
   /** Returns the embedded cluster, or undefined while another cluster is selected. */
-  embedded(): OwnCluster | undefined;
+  embedded(): EmbeddedClusterControl | undefined;
   /** Runs a command on a group. Resolves when the command has finished. */
   groupAction(action: GroupAction, group: string): Promise<unknown>;
   /**
@@ -110,7 +110,7 @@ export class GroupsSession implements ViewSession {
     });
     if (snapshot === undefined) return;
     const group =
-      snapshot && withTransactionWait(snapshot, this.#deps.live.reading?.transactions?.held ?? []);
+      snapshot && withTransactionWait(snapshot, this.#deps.live.snapshot?.transactions?.held ?? []);
     this.#frame.post({ type: 'group', group });
     if (group !== null) {
       this.#pool.forgetKilled(

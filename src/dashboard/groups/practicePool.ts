@@ -213,7 +213,7 @@ export class PracticePool {
 
   /** Returns the client IDs of the members that this pool did not start, such as those of other windows. */
   #listForeignClientIds(): readonly string[] {
-    const group = this.#live.reading?.groups.find(({ groupId }) => groupId === this.#watch.group);
+    const group = this.#live.snapshot?.groups.find(({ groupId }) => groupId === this.#watch.group);
     const others = group?.members.filter(({ memberId }) => !this.#memberIds.has(memberId)) ?? [];
     return others.map(({ clientId }) => clientId);
   }
@@ -227,8 +227,8 @@ export class PracticePool {
       consumers,
       messagesPerSecond: this.#rate,
     } as const;
-    if (consumers === 0) this.#activities.end(activityId);
-    else this.#activities.begin(activityId, activity, () => void this.closeAll());
+    if (consumers === 0) this.#activities.remove(activityId);
+    else this.#activities.add(activityId, activity, () => void this.closeAll());
   }
 
   #fireIfChanged(): void {

@@ -2,7 +2,7 @@
  * Detects a group that has read all committed messages and is waiting for an open transaction. That diagnosis
  * is more useful than its lag.
  */
-import { type HeldPartition, waitOf } from '../../clusters/live/transactionReading.ts';
+import { type BlockedPartition, findBlockedPartition } from '../../clusters/live/transactionReading.ts';
 import type { GroupDiagnosis, GroupSnapshot } from '../dashboardProtocol.ts';
 
 /** The diagnoses that take precedence over an open transaction. */
@@ -14,9 +14,11 @@ const higherPriorityKinds: ReadonlySet<GroupDiagnosis['kind']> = new Set([
   'noConsumers',
 ]);
 
-export function withTransactionWait(group: GroupSnapshot, held: readonly HeldPartition[]): GroupSnapshot {
+export function withTransactionWait(group: GroupSnapshot, held: readonly BlockedPartition[]): GroupSnapshot {
   const partitions = group.partitions.map((row) => ({ ...row, topic: group.topic }));
-  const wait = higherPriorityKinds.has(group.diagnosis.kind) ? undefined : waitOf(partitions, held);
+  const wait = higherPriorityKinds.has(group.diagnosis.kind)
+    ? undefined
+    : findBlockedPartition(partitions, held);
   if (wait === undefined) return group;
   const { partition, transactionalId, seconds } = wait;
   return { ...group, diagnosis: { kind: 'waitingForTransaction', partition, transactionalId, seconds } };

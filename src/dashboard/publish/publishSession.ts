@@ -309,7 +309,7 @@ export class PublishSession implements ViewSession {
     this.#schedule = { runner, status: { id, topic: draft.topic, intervalMs, sent: 0, isStopping: false } };
     this.#postSchedule();
     const activity = { kind: 'schedule', topic: draft.topic, interval: intervalMs } as const;
-    this.#deps.activities.begin(activityId, activity, () => this.#stopSchedule());
+    this.#deps.activities.add(activityId, activity, () => this.#stopSchedule());
     runner.start();
   }
 
@@ -325,7 +325,7 @@ export class PublishSession implements ViewSession {
   #endSchedule(): void {
     if (this.#schedule === undefined) return;
     this.#schedule = undefined;
-    this.#deps.activities.end(activityId);
+    this.#deps.activities.remove(activityId);
     this.#postSchedule();
   }
 

@@ -2,7 +2,7 @@
 
 import * as vscode from 'vscode';
 import { errorMessage } from '../../base/errors.ts';
-import { delayFault, usualDelayMs } from '../../clusters/embedded/delay.ts';
+import { defaultSlowDelayMs, validateDelayInput } from '../../clusters/embedded/delay.ts';
 import type { NodeRequest } from '../../server/control.ts';
 import type { Handlers } from '../commands/register.ts';
 import type { Clusters } from './clusters.ts';
@@ -27,8 +27,8 @@ async function addLatency(clusters: Clusters, nodeId: number): Promise<void> {
     prompt: vscode.l10n.t(
       'Delay in milliseconds for each message to or from another broker. At 200, acks=all is slow. From 250, another controller is elected. From 400, other brokers lead its partitions.',
     ),
-    value: String(usualDelayMs),
-    validateInput: (text) => delayFault(text, vscode.l10n),
+    value: String(defaultSlowDelayMs),
+    validateInput: (text) => validateDelayInput(text, vscode.l10n),
   });
   if (input !== undefined) {
     await changeNode(clusters, { type: 'slowNode', nodeId, delayMs: Number(input) });

@@ -5,7 +5,7 @@ import type { Event } from 'vscode';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { StartPracticeConsumer } from '../../client/consume/practiceConsumer.ts';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
-import type { OwnCluster } from '../../clusters/embedded/ownCluster.ts';
+import type { EmbeddedClusterControl } from '../../clusters/embedded/ownCluster.ts';
 
 export interface ClusterConnection {
   /**
@@ -36,7 +36,7 @@ export interface ClusterAccess {
     readonly all: readonly { readonly id: string; readonly name: string; readonly readOnly: boolean }[];
   };
   /** The embedded cluster, if it is running and selected. */
-  readonly embedded: OwnCluster | undefined;
+  readonly embedded: EmbeddedClusterControl | undefined;
   /**
    * Opens a temporary connection to any cluster without changing the selection. Returns undefined for the
    * embedded cluster if it is not running.

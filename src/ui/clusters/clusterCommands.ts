@@ -4,7 +4,11 @@
  */
 
 import * as vscode from 'vscode';
-import { remoteBarView, type StatusBarView, statusBarView } from '../../clusters/embedded/clusterStatus.ts';
+import {
+  remoteStatusBarView,
+  type StatusBarView,
+  statusBarView,
+} from '../../clusters/embedded/clusterStatus.ts';
 import type { CommandId } from '../../commands/table.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
@@ -55,7 +59,7 @@ function createStatusBarItem(clusters: Clusters): vscode.Disposable {
     show(
       clusters.remote === undefined
         ? statusBarView(clusters.local.status, vscode.l10n)
-        : remoteBarView(clusters.remote, vscode.l10n),
+        : remoteStatusBarView(clusters.remote, vscode.l10n),
     );
   showCurrent();
   const listener = clusters.onDidChangeStatus(showCurrent);

@@ -3,8 +3,8 @@
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
 import { errorMessage } from '../../base/errors.ts';
-import type { OwnCluster } from '../../clusters/embedded/ownCluster.ts';
-import { Selection } from '../../clusters/selection.ts';
+import type { EmbeddedClusterControl } from '../../clusters/embedded/ownCluster.ts';
+import { AsyncSelection } from '../../clusters/selection.ts';
 import type { SavedCluster } from '../../connection/savedCluster.ts';
 import { formatSavedElsewhere } from '../../connection/savedLocation.ts';
 import type { BorrowedService, ClusterAccess, ClusterConnection } from './clusterAccess.ts';
@@ -28,7 +28,7 @@ export class Clusters implements ClusterAccess, vscode.Disposable {
   readonly #workspaceState: vscode.Memento;
   readonly #log: vscode.LogOutputChannel;
   /** Empty while the local cluster is selected. */
-  readonly #selection = new Selection<RemoteConnection>();
+  readonly #selection = new AsyncSelection<RemoteConnection>();
   readonly #connectionChanged = new vscode.EventEmitter<ClusterConnection | undefined>();
   readonly #statusChanged = new vscode.EventEmitter<void>();
   readonly #disposables = new DisposableStore();
@@ -72,7 +72,7 @@ export class Clusters implements ClusterAccess, vscode.Disposable {
     return this.#selection.current?.saved;
   }
 
-  get embedded(): OwnCluster | undefined {
+  get embedded(): EmbeddedClusterControl | undefined {
     return this.remote === undefined ? this.local.embedded : undefined;
   }
 

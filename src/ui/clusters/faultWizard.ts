@@ -4,8 +4,8 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import * as vscode from 'vscode';
-import { delayFault, usualDelayMs } from '../../clusters/embedded/delay.ts';
-import { anyDelay, apiChoices, effectChoices } from '../../clusters/embedded/faultChoices.ts';
+import { defaultSlowDelayMs, validateDelayInput } from '../../clusters/embedded/delay.ts';
+import { apiChoices, delayPlaceholder, effectChoices } from '../../clusters/embedded/faultChoices.ts';
 import type { Fault, FaultEffect, FaultyApi } from '../../server/control.ts';
 import { mapStepResult, promptChoice, promptText, runWizard, type WizardStep } from '../common/wizard.ts';
 
@@ -32,9 +32,9 @@ export async function promptForFault(nodeId: number): Promise<Fault | undefined>
 
 const apiStep: WizardStep<FaultDraft> = {
   run: async (draft, position) => {
-    const items = apiChoices(vscode.l10n).map(({ api, means }) => ({
+    const items = apiChoices(vscode.l10n).map(({ api, description }) => ({
       label: api,
-      description: means,
+      description,
       value: api,
     }));
     const placeholder = vscode.l10n.t('Select the client requests that fail on this broker');
@@ -46,14 +46,19 @@ const apiStep: WizardStep<FaultDraft> = {
 
 const effectStep: WizardStep<FaultDraft> = {
   run: async ({ api = 'Produce', effect: previous }, position) => {
-    const items = effectChoices(api, vscode.l10n).map(({ effect, label, means }) => ({
+    const items = effectChoices(api, vscode.l10n).map(({ effect, label, description }) => ({
       label,
-      description: means,
+      description,
       value: effect,
     }));
     const placeholder = vscode.l10n.t('Select what happens to {0} requests', api);
     const current = items.find(({ value }) => isDeepStrictEqual(value, previous)) ?? items[0];
-    const result = await promptChoice<FaultEffect>(placeholder, items, current?.value ?? anyDelay, position);
+    const result = await promptChoice<FaultEffect>(
+      placeholder,
+      items,
+      current?.value ?? delayPlaceholder,
+      position,
+    );
     return mapStepResult(result, (effect) => ({ effect }));
   },
 };
@@ -61,11 +66,11 @@ const effectStep: WizardStep<FaultDraft> = {
 const delayStep: WizardStep<FaultDraft> = {
   isNeeded: ({ effect }) => effect?.kind === 'delay',
   run: async ({ effect }, position) => {
-    const previous = effect?.kind === 'delay' ? effect.delayMs : anyDelay.delayMs;
+    const previous = effect?.kind === 'delay' ? effect.delayMs : delayPlaceholder.delayMs;
     const options = {
       prompt: vscode.l10n.t('Delay in milliseconds'),
-      value: String(previous === anyDelay.delayMs ? usualDelayMs : previous),
-      validate: (text: string) => delayFault(text, vscode.l10n),
+      value: String(previous === delayPlaceholder.delayMs ? defaultSlowDelayMs : previous),
+      validate: (text: string) => validateDelayInput(text, vscode.l10n),
     };
     return mapStepResult(await promptText(options, position), (text) => ({
       effect: { kind: 'delay', delayMs: Number(text) } as const,

@@ -5,17 +5,17 @@
 import { dirname } from 'node:path';
 import * as vscode from 'vscode';
 import type { ClusterProfile, ClusterSecurity } from '../../client/model.ts';
-import { type AttachedCluster, Attachment } from '../../clusters/embedded/attachment.ts';
+import { type AttachedCluster, AttachedClusterMonitor } from '../../clusters/embedded/attachment.ts';
 import type { ClusterStatus } from '../../clusters/embedded/clusterStatus.ts';
-import type { Places } from '../../clusters/embedded/dataPlaces.ts';
+import type { ClusterDataPaths } from '../../clusters/embedded/dataPlaces.ts';
 import { EmbeddedCluster } from '../../clusters/embedded/embeddedCluster.ts';
 import { requestCluster } from '../../clusters/embedded/handOver.ts';
-import { areMajority } from '../../clusters/embedded/majority.ts';
-import { MemoryCluster, removeForgotten } from '../../clusters/embedded/memoryCluster.ts';
-import type { OwnCluster } from '../../clusters/embedded/ownCluster.ts';
+import { hasRunningMajority } from '../../clusters/embedded/majority.ts';
+import { MemoryClusterTracker, removeExpiredMemoryFiles } from '../../clusters/embedded/memoryCluster.ts';
+import type { EmbeddedClusterControl } from '../../clusters/embedded/ownCluster.ts';
 import { findRegistry } from '../../clusters/embedded/probe.ts';
 import { type EmbeddedSecurity, noSecurity } from '../../clusters/embedded/securityOf.ts';
-import { onOtherPorts } from '../../clusters/embedded/serverOptions.ts';
+import { withFallbackPorts } from '../../clusters/embedded/serverOptions.ts';
 import { createClusterWorker } from '../../host/controlChannel.ts';
 import type { NamingPolicy } from '../../naming/policy.ts';
 import type { NodeRequest, ServerOptions } from '../../server/control.ts';
@@ -29,7 +29,7 @@ import { StorageWarnings } from './storageWarnings.ts';
 export interface LocalClusterDependencies {
   /** The bundle that runs the brokers. */
   readonly workerFile: string;
-  readonly storagePaths: Places;
+  readonly storagePaths: ClusterDataPaths;
   readonly workspaceState: vscode.Memento;
   readonly log: vscode.LogOutputChannel;
   /**
@@ -40,19 +40,19 @@ export interface LocalClusterDependencies {
 }
 
 export class LocalCluster implements vscode.Disposable {
-  readonly storagePaths: Places;
+  readonly storagePaths: ClusterDataPaths;
   readonly #log: vscode.LogOutputChannel;
   readonly #readSecurity: () => Promise<EmbeddedSecurity>;
   readonly #embedded: EmbeddedCluster;
   readonly #storageWarnings: StorageWarnings;
-  readonly #inMemory: MemoryCluster;
+  readonly #inMemory: MemoryClusterTracker;
   readonly #connectionChanged = new vscode.EventEmitter<void>();
   readonly #statusChanged = new vscode.EventEmitter<void>();
   /** The options of the last start. */
   #options: ServerOptions | undefined;
   #naming: NamingPolicy | undefined;
   #security = noSecurity;
-  #attachment: Attachment | undefined;
+  #attachment: AttachedClusterMonitor | undefined;
   #connection: { readonly key: string; readonly value: ClusterConnection } | undefined;
   #starting: Promise<void> | undefined;
   #lastKind: ClusterStatus['kind'] | undefined;
@@ -64,7 +64,7 @@ export class LocalCluster implements vscode.Disposable {
     this.storagePaths = storagePaths;
     this.#log = log;
     this.#readSecurity = readSecurity;
-    this.#inMemory = new MemoryCluster(storagePaths.memoryFile, workspaceState);
+    this.#inMemory = new MemoryClusterTracker(storagePaths.memoryFile, workspaceState);
     this.#storageWarnings = new StorageWarnings(log, () => this.#restoreStrayLogs());
     this.#embedded = new EmbeddedCluster(
       () => createClusterWorker(workerFile),
@@ -83,14 +83,14 @@ export class LocalCluster implements vscode.Disposable {
   get status(): ClusterStatus {
     const state = this.#embedded.state;
     if (this.#attachment !== undefined) {
-      const { cluster, isThere } = this.#attachment;
-      return isThere ? { kind: 'attached', ...cluster } : { kind: 'gone', owner: cluster.owner };
+      const { cluster, isAlive } = this.#attachment;
+      return isAlive ? { kind: 'attached', ...cluster } : { kind: 'gone', owner: cluster.owner };
     }
     return state.kind === 'running' ? { ...state, bootstrapServers: this.#embedded.bootstrapServers } : state;
   }
 
   /** The nodes and events of the embedded cluster. Undefined unless it runs in this window. */
-  get embedded(): OwnCluster | undefined {
+  get embedded(): EmbeddedClusterControl | undefined {
     const { state, events, clients } = this.#embedded;
     if (state.kind !== 'running') return undefined;
     return {
@@ -116,7 +116,7 @@ export class LocalCluster implements vscode.Disposable {
   /** The data directory of the embedded cluster, while it runs. */
   get directory(): string | undefined {
     if (this.#embedded.state.kind !== 'running') return undefined;
-    return this.isPersistent ? this.storagePaths.kept : dirname(this.storagePaths.memoryFile);
+    return this.isPersistent ? this.storagePaths.dataDirectory : dirname(this.storagePaths.memoryFile);
   }
 
   /**
@@ -132,12 +132,12 @@ export class LocalCluster implements vscode.Disposable {
    * @param previous The options of the run to continue. By default, the options come from the settings.
    */
   start(previous?: ServerOptions): Promise<void> {
-    if (this.#attachment?.isThere === true || this.#embedded.state.kind === 'running') {
+    if (this.#attachment?.isAlive === true || this.#embedded.state.kind === 'running') {
       return Promise.resolve();
     }
     this.#detach();
     const naming = this.#naming === undefined ? {} : { naming: this.#naming };
-    const configured = readServerOptions(this.storagePaths.kept);
+    const configured = readServerOptions(this.storagePaths.dataDirectory);
     const { schemaRegistryPort } = configured;
     const options = { ...(previous ?? configured), ...naming, schemaRegistryPort };
     this.#starting ??= this.#startOrAttach(options).finally(() => {
@@ -148,7 +148,7 @@ export class LocalCluster implements vscode.Disposable {
 
   /** Stops the embedded cluster, or detaches from the attached one. */
   async stop(): Promise<void> {
-    if (this.#attachment === undefined) await this.#inMemory.ended();
+    if (this.#attachment === undefined) await this.#inMemory.markEnded();
     this.#detach();
     await this.#embedded.stop();
     this.#update();
@@ -198,7 +198,7 @@ export class LocalCluster implements vscode.Disposable {
 
   /** Continues the in-memory cluster that was saved when the window closed a moment ago. Never rejects. */
   async #resume(): Promise<void> {
-    const saved = await this.#inMemory.left();
+    const saved = await this.#inMemory.findPrevious();
     if (saved.kind === 'fresh') return await this.start(saved.options);
     if (saved.kind === 'none') return;
     const reason = vscode.l10n.t('VS Code ended before the cluster was saved');
@@ -216,7 +216,7 @@ export class LocalCluster implements vscode.Disposable {
     const options = requested.storage === undefined ? { ...secured, memoryFile } : secured;
     const progressOptions = { location: { viewId: 'eddy.explorer' } };
     const bootstrapServers = await vscode.window.withProgress(progressOptions, async () => {
-      await removeForgotten(memoryFile);
+      await removeExpiredMemoryFiles(memoryFile);
       return await requestCluster(options.storage?.directory ?? dirname(memoryFile));
     });
     if (bootstrapServers.length === 0) return await this.#startWith(options);
@@ -254,8 +254,8 @@ export class LocalCluster implements vscode.Disposable {
   /** Stores the options of an in-memory cluster, so that it resumes after Reload Window. */
   async #rememberRun(options: ServerOptions, isRestored: boolean): Promise<void> {
     const { state } = this.#embedded;
-    if (options.storage !== undefined || state.kind !== 'running') return await this.#inMemory.ended();
-    await this.#inMemory.runs({ ...options, ports: state.nodes.map(({ port }) => port) });
+    if (options.storage !== undefined || state.kind !== 'running') return await this.#inMemory.markEnded();
+    await this.#inMemory.markRunning({ ...options, ports: state.nodes.map(({ port }) => port) });
     if (isRestored) notifyRestored(this.#log);
   }
 
@@ -272,7 +272,7 @@ export class LocalCluster implements vscode.Disposable {
       case 'attach':
         return this.#attach(resolution);
       case 'otherPorts': {
-        const [first, ...rest] = onOtherPorts(options);
+        const [first, ...rest] = withFallbackPorts(options);
         return first === undefined ? undefined : await this.#startWith(first, rest);
       }
       case 'nothing':
@@ -282,8 +282,8 @@ export class LocalCluster implements vscode.Disposable {
 
   #attach({ bootstrapServers, owner, schemaRegistry }: AttachedCluster): void {
     this.#detach();
-    const attachment = new Attachment({ bootstrapServers, owner, schemaRegistry }, () => {
-      this.#log.info(`the cluster of ${owner} is ${attachment.isThere ? 'back' : 'gone'}`);
+    const attachment = new AttachedClusterMonitor({ bootstrapServers, owner, schemaRegistry }, () => {
+      this.#log.info(`the cluster of ${owner} is ${attachment.isAlive ? 'back' : 'gone'}`);
       this.#update();
     });
     this.#attachment = attachment;
@@ -310,7 +310,7 @@ export class LocalCluster implements vscode.Disposable {
     if (status.kind !== this.#lastKind) {
       void vscode.commands.executeCommand('setContext', 'eddy.cluster.state', status.kind);
       if (status.kind === 'failed' && this.#lastKind === 'running') {
-        void this.#inMemory.ended();
+        void this.#inMemory.markEnded();
         void offerRestart({ reason: status.reason, isPersistent: this.isPersistent }, this.#log, () =>
           this.start(),
         );
@@ -322,7 +322,7 @@ export class LocalCluster implements vscode.Disposable {
 
   get #hasMajority(): boolean {
     const { state } = this.#embedded;
-    return state.kind !== 'running' || areMajority(state.nodes);
+    return state.kind !== 'running' || hasRunningMajority(state.nodes);
   }
 }
 

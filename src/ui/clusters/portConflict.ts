@@ -7,7 +7,7 @@ import { isEddyCluster } from '../../client/connection/metadata.ts';
 import type { ClusterInfo, ClusterSecurity } from '../../client/model.ts';
 import type { AttachedCluster } from '../../clusters/embedded/attachment.ts';
 import { findPortHolder, type PortHolder } from '../../clusters/embedded/portHolder.ts';
-import { type FoundCluster, isThisMachine, probeCluster } from '../../clusters/embedded/probe.ts';
+import { isThisMachine, type ProbedCluster, probeCluster } from '../../clusters/embedded/probe.ts';
 import { clusterSection } from './settings.ts';
 
 export type PortConflictResolution =
@@ -53,7 +53,7 @@ export async function resolvePortConflict(
   return { kind: choice === otherPortsLabel ? 'otherPorts' : 'nothing' };
 }
 
-function ownerText(holder: PortHolder | undefined, cluster: FoundCluster | undefined): string {
+function ownerText(holder: PortHolder | undefined, cluster: ProbedCluster | undefined): string {
   // The local process only forwards the port. It does not own the cluster.
   if (cluster?.machine !== undefined && !isThisMachine(cluster.machine)) {
     return vscode.l10n.t('Eddy on another machine, {0}', cluster.machine);

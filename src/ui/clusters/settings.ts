@@ -1,6 +1,6 @@
 /** Reads the `eddy.cluster.*` settings and converts them to options for the embedded cluster. */
 import * as vscode from 'vscode';
-import { type ClusterSettings, serverOptions } from '../../clusters/embedded/serverOptions.ts';
+import { type ClusterSettings, toServerOptions } from '../../clusters/embedded/serverOptions.ts';
 import type { ServerOptions } from '../../server/control.ts';
 
 export const clusterSection = 'eddy.cluster';
@@ -29,5 +29,5 @@ export function startsOnOpen(): boolean {
 
 /** @param dataDirectory The directory for the data of a persistent cluster. */
 export function readServerOptions(dataDirectory: string): ServerOptions {
-  return serverOptions(readClusterSettings(), dataDirectory);
+  return toServerOptions(readClusterSettings(), dataDirectory);
 }

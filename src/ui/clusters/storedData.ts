@@ -5,7 +5,7 @@
 import { rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import * as vscode from 'vscode';
-import { dataPlaces } from '../../clusters/embedded/dataPlaces.ts';
+import { listCandidateDirectories } from '../../clusters/embedded/dataPlaces.ts';
 import type { Clusters } from './clusters.ts';
 
 export async function deleteStoredData(clusters: Clusters): Promise<void> {
@@ -15,7 +15,7 @@ export async function deleteStoredData(clusters: Clusters): Promise<void> {
     void vscode.window.showWarningMessage(runningMessage);
     return;
   }
-  const dataUri = vscode.Uri.file(storagePaths.kept);
+  const dataUri = vscode.Uri.file(storagePaths.dataDirectory);
   if (!(await exists(dataUri)) && !(await exists(vscode.Uri.file(storagePaths.memoryFile)))) {
     const noDataMessage = vscode.l10n.t('There is no stored data for this workspace.');
     void vscode.window.showInformationMessage(noDataMessage);
@@ -33,8 +33,8 @@ export async function deleteStoredData(clusters: Clusters): Promise<void> {
   );
   const action = vscode.l10n.t('Delete');
   if ((await vscode.window.showWarningMessage(question, { modal: true, detail }, action)) !== action) return;
-  for (const directory of [storagePaths.kept, dirname(storagePaths.memoryFile)])
-    for (const path of dataPlaces(directory)) await rm(path, { recursive: true, force: true });
+  for (const directory of [storagePaths.dataDirectory, dirname(storagePaths.memoryFile)])
+    for (const path of listCandidateDirectories(directory)) await rm(path, { recursive: true, force: true });
   // The stored data may have caused the last failure. `stop` resets that status and discards the saved run.
   if (status.kind === 'failed' || status.kind === 'stopped') await clusters.local.stop();
 }

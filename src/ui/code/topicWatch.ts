@@ -37,10 +37,10 @@ export class TopicWatch implements vscode.Disposable {
 
   /** Returns a warning if the data is outdated or the cluster has no majority. */
   statusWarning(l10n: FormattingLocalizer): string | undefined {
-    const { reading, failure } = this.#live;
-    if (reading === undefined) return undefined;
-    if (failure !== undefined) return asOfText(reading.at, l10n);
-    return reading.withoutMajority ? noMajorityText(l10n) : undefined;
+    const { snapshot, failure } = this.#live;
+    if (snapshot === undefined) return undefined;
+    if (failure !== undefined) return asOfText(snapshot.at, l10n);
+    return snapshot.withoutMajority ? noMajorityText(l10n) : undefined;
   }
 
   /** Returns undefined if the topic does not exist or the cluster has not responded yet. */
@@ -60,7 +60,7 @@ export class TopicWatch implements vscode.Disposable {
     } else if (this.#polling === undefined) {
       this.#polling = this.#live.watch((all) => all.filter(({ name }) => this.#topics.has(name)));
     } else if (hasNewTopic) {
-      void this.#live.now();
+      void this.#live.refresh();
     }
   }
 
@@ -72,8 +72,8 @@ export class TopicWatch implements vscode.Disposable {
 
   #update(): void {
     if (this.#polling === undefined) return;
-    const { reading } = this.#live;
-    this.#summaries = reading && summarizeTopics(reading);
+    const { snapshot } = this.#live;
+    this.#summaries = snapshot && summarizeTopics(snapshot);
     this.#changed.fire();
   }
 }

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { nanoid } from 'nanoid';
 import * as vscode from 'vscode';
 import { every } from '../../base/every.ts';
-import { faultWords } from '../../clusters/embedded/faultChoices.ts';
+import { describeFault } from '../../clusters/embedded/faultChoices.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import type { CommandId } from '../../commands/table.ts';
@@ -242,7 +242,7 @@ function createSession(
     abortTransaction: async (transactionalId) =>
       await runCommand('eddy.transaction.abort', { transactionalId }),
     openJson: async (data) => await openDocument('json', JSON.stringify(data, null, 2)),
-    formatFault: (fault) => faultWords(fault, vscode.l10n),
+    formatFault: (fault) => describeFault(fault, vscode.l10n),
     chooseExport,
     sendBackDialogs,
     workspaceState,

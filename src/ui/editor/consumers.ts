@@ -263,17 +263,13 @@ export class Consumers implements vscode.Disposable {
   #track(running: RunningConsumer): void {
     const { reference, topic } = running;
     this.#running.set(blockId(reference), running);
-    this.#activities.begin(
-      activityId(reference),
-      { kind: 'consumer', topic },
-      () => void this.stop(reference),
-    );
+    this.#activities.add(activityId(reference), { kind: 'consumer', topic }, () => void this.stop(reference));
     this.#changed.fire();
   }
 
   #finish({ reference, output }: RunningConsumer, statusLine: string): void {
     if (this.#running.delete(blockId(reference))) {
-      this.#activities.end(activityId(reference));
+      this.#activities.remove(activityId(reference));
       output.appendLine(statusLine);
       this.#changed.fire();
     }

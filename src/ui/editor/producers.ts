@@ -157,7 +157,7 @@ export class Producers implements vscode.Disposable {
     const schedule: RunningSchedule = { reference, scheduler, connection, topic };
     this.#schedules.set(blockId(reference), schedule);
     const activity = { kind: 'schedule', topic, interval } as const;
-    this.#activities.begin(activityId(reference), activity, () => void this.stopSchedule(reference));
+    this.#activities.add(activityId(reference), activity, () => void this.stopSchedule(reference));
     this.#updateState(reference, { scheduledCount: 0 });
     this.#appendLog(
       prepared.rows === undefined
@@ -328,7 +328,7 @@ export class Producers implements vscode.Disposable {
     if (this.#schedules.get(blockId(reference)) !== schedule) return;
     this.#schedules.delete(blockId(reference));
     scheduler.stop();
-    this.#activities.end(activityId(reference));
+    this.#activities.remove(activityId(reference));
     const { scheduledCount } = this.state(reference);
     this.#updateState(reference, { scheduledCount: undefined });
     this.#appendLog(vscode.l10n.t('{0}: stopped, {1} sent', topic, scheduledCount ?? 0));

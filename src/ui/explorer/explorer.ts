@@ -11,7 +11,7 @@ import { KafkaError, toKafkaError } from '../../client/errors.ts';
 import type { TopicInfo } from '../../client/model.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
-import { RegistryWatch, schemasTopic } from '../../clusters/live/registryWatch.ts';
+import { RegistryWatcher, schemasTopic } from '../../clusters/live/registryWatch.ts';
 import type { AclsState } from '../../sidebar/aclItems.ts';
 import { clusterTree, type ExplorerState } from '../../sidebar/clusterTree.ts';
 import { type ConfigsResult, configsNodeId } from '../../sidebar/configItems.ts';
@@ -40,7 +40,7 @@ const sortKey = 'eddy.explorer.sort';
 const pinnedKey = 'eddy.explorer.pinned';
 
 export class Explorer implements vscode.Disposable {
-  readonly registry = new RegistryWatch(() => this.#render());
+  readonly registry = new RegistryWatcher(() => this.#render());
   readonly #clusters: Clusters;
   readonly #live: LiveCluster;
   readonly #remotes: RemoteClusters;
@@ -103,7 +103,7 @@ export class Explorer implements vscode.Disposable {
       activities.onDidChange(() => this.#render()),
       this.#clusterPane.view.onDidExpandElement(({ element }) => void this.#readConfigs(element)),
       this.#clusterPane.onDidRequestChildren(({ id, subject }) => {
-        if (id === schemasNodeId || id === `subject ${subject}`) void this.registry.open(subject);
+        if (id === schemasNodeId || id === `subject ${subject}`) void this.registry.expand(subject);
       }),
     );
     void vscode.commands.executeCommand('setContext', showInternalKey, this.#showInternal);
@@ -125,7 +125,7 @@ export class Explorer implements vscode.Disposable {
     // Not awaited, so that an unresponsive registry does not delay topic commands.
     void this.registry.refresh();
     const rows = this.#clusterPane.handles.filter(({ id }) => this.#configs.has(id));
-    await Promise.all([this.#live.now(), ...rows.map((row) => this.#readConfigs(row))]);
+    await Promise.all([this.#live.refresh(), ...rows.map((row) => this.#readConfigs(row))]);
   }
 
   /** Selects a newly created topic if the view is visible. */
@@ -186,7 +186,7 @@ export class Explorer implements vscode.Disposable {
   async #updateViewOptions(change: Partial<TreeViewOptions>): Promise<void> {
     this.#viewOptions = { ...this.#viewOptions, ...change };
     this.#render();
-    await this.#live.now();
+    await this.#live.refresh();
   }
 
   /**
@@ -207,7 +207,7 @@ export class Explorer implements vscode.Disposable {
   /** ACLs rarely change, so they are read once for each connection and when the view is refreshed. */
   async #readAcls(): Promise<void> {
     const { current } = this.#clusters;
-    if (current === this.#acls.connection || this.#live.reading === undefined || !this.isVisible) return;
+    if (current === this.#acls.connection || this.#live.snapshot === undefined || !this.isVisible) return;
     this.#acls = { connection: current, result: this.#acls.result };
     const result = await current?.service.admin.describeAcls().catch(toKafkaError);
     if (current !== this.#clusters.current) return;
@@ -217,10 +217,10 @@ export class Explorer implements vscode.Disposable {
   }
 
   #pollRegistry(): void {
-    const { reading } = this.#live;
+    const { snapshot } = this.#live;
     this.registry.connect(this.#clusters.current?.registry);
-    if (reading === undefined || !this.isVisible) return;
-    void this.registry.look(reading.offsets.find(({ topic }) => topic === schemasTopic)?.high);
+    if (snapshot === undefined || !this.isVisible) return;
+    void this.registry.refreshIfNeeded(snapshot.offsets.find(({ topic }) => topic === schemasTopic)?.high);
   }
 
   /** A new topic takes a moment to appear in the view. If it does not appear, it is not revealed. */
@@ -242,7 +242,7 @@ export class Explorer implements vscode.Disposable {
   #topicsNeedingOffsets(topics: readonly TopicInfo[]): readonly TopicInfo[] {
     const visibleTopics = topics.filter((topic) => this.#showInternal || !topic.internal);
     const registryTopics =
-      this.registry.known === undefined ? [] : topics.filter(({ name }) => name === schemasTopic);
+      this.registry.snapshot === undefined ? [] : topics.filter(({ name }) => name === schemasTopic);
     if (this.#viewOptions.sort === 'records') return [...visibleTopics, ...registryTopics];
     return [...arrangeTopics(visibleTopics, this.#viewOptions, () => undefined).visible, ...registryTopics];
   }
@@ -253,13 +253,13 @@ export class Explorer implements vscode.Disposable {
       remotes: this.#remotes.list,
       currentLocation: this.#remotes.currentLocation,
       remote: this.#clusters.remote,
-      reading: this.#live.reading,
+      reading: this.#live.snapshot,
       failure: this.#live.failure,
       showInternal: this.#showInternal,
       viewOptions: this.#viewOptions,
       activities: this.#activities.running,
       acls: this.#acls.result,
-      registry: this.registry.known,
+      registry: this.registry.snapshot,
       security: this.#clusters.local.security.settings,
       configs: (owner) => this.#configs.get(configsNodeId(owner)),
       mark: (topic, all) => this.#naming.getWarning(topic, all),

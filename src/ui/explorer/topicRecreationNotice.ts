@@ -3,12 +3,12 @@
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
-import { ReturnedTopics } from '../../clusters/live/returnedTopics.ts';
+import { RecreatedTopicDetector } from '../../clusters/live/returnedTopics.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 
 export class TopicRecreationNotice implements vscode.Disposable {
   readonly #live: LiveCluster;
-  readonly #tracker = new ReturnedTopics();
+  readonly #tracker = new RecreatedTopicDetector();
   readonly #disposables = new DisposableStore();
 
   constructor(live: LiveCluster, clusters: ClusterAccess) {
@@ -19,7 +19,7 @@ export class TopicRecreationNotice implements vscode.Disposable {
         const ownTopics = clusters.current?.service.ownTopics;
         if (live.cluster === undefined || ownTopics === undefined) return;
         const events = clusters.embedded?.events.events;
-        for (const { topic, client } of this.#tracker.look(live.cluster.topics, ownTopics, events)) {
+        for (const { topic, client } of this.#tracker.detect(live.cluster.topics, ownTopics, events)) {
           void vscode.window.showWarningMessage(
             client === undefined
               ? vscode.l10n.t('The topic {0} exists again, with another topic ID.', topic)
@@ -36,7 +36,7 @@ export class TopicRecreationNotice implements vscode.Disposable {
 
   /** Must be called before the topics are deleted. */
   trackDeletion(names: readonly string[]): void {
-    this.#tracker.deleted(names, this.#live.cluster?.topics ?? []);
+    this.#tracker.recordDeleted(names, this.#live.cluster?.topics ?? []);
   }
 
   dispose(): void {

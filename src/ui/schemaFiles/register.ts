@@ -6,7 +6,7 @@
 import * as vscode from 'vscode';
 import { topicForSubject } from '../../client/schemas/schemaNames.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
-import type { RegistryWatch } from '../../clusters/live/registryWatch.ts';
+import type { RegistryWatcher } from '../../clusters/live/registryWatch.ts';
 import { isViolation } from '../../naming/policy.ts';
 import type { Clusters } from '../clusters/clusters.ts';
 import type { Handlers } from '../commands/register.ts';
@@ -22,7 +22,7 @@ import { SchemaFiles, schemaFilesSetting } from './schemaFiles.ts';
 export interface SchemaFileSources {
   readonly clusters: Clusters;
   readonly live: LiveCluster;
-  readonly watch: RegistryWatch;
+  readonly watch: RegistryWatcher;
   readonly topics: KnownTopics;
   readonly conventions: Conventions;
   readonly workspaceState: vscode.Memento;
@@ -76,12 +76,12 @@ function watchForChanges(
   files: SchemaFiles,
   { clusters, live, watch, conventions }: SchemaFileSources,
 ): vscode.Disposable {
-  let list = watch.known?.list;
+  let list = watch.snapshot?.list;
   return vscode.Disposable.from(
     clusters.onDidChange(() => files.registryChanged()),
     live.onDidChange(() => {
-      if (list === watch.known?.list) return;
-      list = watch.known?.list;
+      if (list === watch.snapshot?.list) return;
+      list = watch.snapshot?.list;
       files.registryChanged();
     }),
     conventions.onDidChange(() => files.checkVisible()),

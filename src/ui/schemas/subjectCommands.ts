@@ -5,7 +5,7 @@
 
 import * as vscode from 'vscode';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
-import type { RegistryWatch } from '../../clusters/live/registryWatch.ts';
+import type { RegistryWatcher } from '../../clusters/live/registryWatch.ts';
 import type { Clusters } from '../clusters/clusters.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';
@@ -16,7 +16,7 @@ import { generateBlocks, saveSchema } from './schemaToFile.ts';
 export function registerSubjectCommands(
   { subscriptions }: vscode.ExtensionContext,
   clusters: Clusters,
-  watch: RegistryWatch,
+  watch: RegistryWatcher,
 ) {
   const documents = new SchemaDocuments(clusters);
   subscriptions.push(documents);
@@ -38,7 +38,7 @@ export function registerSubjectCommands(
     'eddy.schemas.refresh': () => watch.refresh(),
     async 'eddy.schemas.retry'() {
       await watch.refresh();
-      if (watch.known?.failure !== undefined) throw watch.known.failure;
+      if (watch.snapshot?.failure !== undefined) throw watch.snapshot.failure;
     },
   } satisfies Handlers;
 }

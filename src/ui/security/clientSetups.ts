@@ -4,8 +4,8 @@
  */
 import * as vscode from 'vscode';
 import {
-  accessOf,
   type ChosenLogin,
+  createClientAccess,
   type EmbeddedSecurity,
   hasUsers,
 } from '../../clusters/embedded/securityOf.ts';
@@ -76,7 +76,7 @@ export class ClientSetups implements vscode.TextDocumentContentProvider, vscode.
     const text = generateClientSetup(selected.format, {
       bootstrapServers,
       schemaRegistryUrl: connection.registry?.url,
-      ...accessOf(security, selected, paths),
+      ...createClientAccess(security, selected, paths),
     });
     const uri = vscode.Uri.from({ scheme, path: `/${fileNames[selected.format]}` });
     this.#texts.set(uri.path, text);

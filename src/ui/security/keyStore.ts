@@ -8,10 +8,10 @@ import { mkdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import type * as vscode from 'vscode';
 import {
-  ownUser,
+  internalUser,
+  requiresClientCertificates,
   type SecurityKeys,
   type SecuritySettings,
-  wantsCertificates,
 } from '../../clusters/embedded/securityOf.ts';
 import type { CertificatePair } from '../../connection/certificate.ts';
 import { usesSasl, usesTls } from '../../connection/savedCluster.ts';
@@ -45,9 +45,9 @@ export class KeyStore {
 
   /** @throws {Error} If the certificates cannot be written. */
   async loadKeys(settings: SecuritySettings): Promise<SecurityKeys> {
-    const users = [ownUser, ...settings.users];
+    const users = [internalUser, ...settings.users];
     const cluster = usesTls(settings) ? await this.#clusterCertificate() : undefined;
-    const certificateUsers = wantsCertificates(settings) ? users : [];
+    const certificateUsers = requiresClientCertificates(settings) ? users : [];
     const certificates = new Map(
       await Promise.all(
         certificateUsers.map(

@@ -6,10 +6,10 @@
 import { isDeepStrictEqual } from 'node:util';
 import * as vscode from 'vscode';
 import {
+  createEmbeddedSecurity,
   type EmbeddedSecurity,
   type SecuritySettings,
-  safeSettings,
-  securityOf,
+  sanitizeSecuritySettings,
 } from '../../clusters/embedded/securityOf.ts';
 import type { Clusters } from '../clusters/clusters.ts';
 import { clusterSection } from '../clusters/settings.ts';
@@ -23,7 +23,7 @@ import type { KeyStore } from './keyStore.ts';
  */
 export async function readSecurity(keys: KeyStore): Promise<EmbeddedSecurity> {
   const settings = readSecuritySettings();
-  return securityOf(settings, await keys.loadKeys(settings), Date.now());
+  return createEmbeddedSecurity(settings, await keys.loadKeys(settings), Date.now());
 }
 
 export function registerSecurity(
@@ -112,7 +112,7 @@ const settingNames = {
 function readSecuritySettings(): SecuritySettings {
   const section = vscode.workspace.getConfiguration(clusterSection);
   const entries = Object.entries(settingNames).map(([name, setting]) => [name, section.get(setting)]);
-  return safeSettings(Object.fromEntries(entries));
+  return sanitizeSecuritySettings(Object.fromEntries(entries));
 }
 
 function changesSecurity(event: vscode.ConfigurationChangeEvent): boolean {

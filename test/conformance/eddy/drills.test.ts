@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
-import type { ClusterReading } from '../../../src/clusters/live/clusterReading.ts';
+import type { ClusterSnapshot } from '../../../src/clusters/live/clusterReading.ts';
 import { LiveCluster } from '../../../src/clusters/live/liveCluster.ts';
 import { produceApi } from '../../../src/protocol/messages/produce.ts';
 import {
@@ -127,16 +127,16 @@ describe('when a broker is isolated', () => {
   }
 
   /** What the explorer does when it looks. */
-  function watching(service: ClusterService): () => Promise<ClusterReading> {
+  function watching(service: ClusterService): () => Promise<ClusterSnapshot> {
     const never = () => ({ dispose: () => undefined });
     const clusters = { current: { service }, remote: {}, embedded: undefined };
     const live = new LiveCluster({ ...clusters, onDidChange: never, onDidChangeStatus: never });
     live.watch((topics) => topics.filter(({ internal }) => !internal));
     clean.defer(async () => live.dispose());
     return async () => {
-      await live.now();
-      assert.ok(live.reading !== undefined, live.failure?.message);
-      return live.reading;
+      await live.refresh();
+      assert.ok(live.snapshot !== undefined, live.failure?.message);
+      return live.snapshot;
     };
   }
 

@@ -8,8 +8,12 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { Kafka } from 'kafkajs';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
-import { accessOf, safeSettings, securityOf } from '../../../src/clusters/embedded/securityOf.ts';
-import { serverOptions } from '../../../src/clusters/embedded/serverOptions.ts';
+import {
+  createClientAccess,
+  createEmbeddedSecurity,
+  sanitizeSecuritySettings,
+} from '../../../src/clusters/embedded/securityOf.ts';
+import { toServerOptions } from '../../../src/clusters/embedded/serverOptions.ts';
 import { generateClientSetup, type SetupFormat, setupFormats } from '../../../src/connection/clientSetup.ts';
 import { startCluster } from '../../../src/server/startCluster.ts';
 import { KeyStore } from '../../../src/ui/security/keyStore.ts';
@@ -60,10 +64,15 @@ describe('the lines for an application', function () {
         store: async (key: string, value: string) => void secrets.set(key, value),
       };
       const keys = new KeyStore(storage, join(directory, 'certificates'));
-      const settings = safeSettings({ users: [user], authorizer: true, allowsWithoutAcl: true, ...given });
-      const security = securityOf(settings, await keys.loadKeys(settings), Date.now());
+      const settings = sanitizeSecuritySettings({
+        users: [user],
+        authorizer: true,
+        allowsWithoutAcl: true,
+        ...given,
+      });
+      const security = createEmbeddedSecurity(settings, await keys.loadKeys(settings), Date.now());
       const server = await startCluster(
-        { ...serverOptions(oneBroker, directory), security: security.listener },
+        { ...toServerOptions(oneBroker, directory), security: security.listener },
         { onFailure: (error) => assert.fail(String(error)), log: () => {}, memoryChanged: () => {} },
       );
       clean.defer(() => server.close());
@@ -76,7 +85,7 @@ describe('the lines for an application', function () {
 
       const [name = '', mechanism = 'PLAIN'] = [settings.users[0], settings.mechanisms[0]];
       const files = { caFile: keys.caFile, clientFile: keys.clientFile(name) };
-      const access = { bootstrapServers, ...accessOf(security, { user: name, mechanism }, files) };
+      const access = { bootstrapServers, ...createClientAccess(security, { user: name, mechanism }, files) };
       const pathOf = (format: SetupFormat): string => join(directory, fileNames[format]);
       for (const format of setupFormats) await writeFile(pathOf(format), generateClientSetup(format, access));
       const seen = [`topics=${topic}`];

@@ -8,7 +8,7 @@ import { setImmediate as nextTurn } from 'node:timers/promises';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import { SendCancellation } from '../../../src/client/produce/sendCancellation.ts';
 import type { SendError } from '../../../src/client/produce/sendError.ts';
-import { areMajority } from '../../../src/clusters/embedded/majority.ts';
+import { hasRunningMajority } from '../../../src/clusters/embedded/majority.ts';
 import { initProducerIdApi } from '../../../src/protocol/messages/initProducerId.ts';
 import { produceApi } from '../../../src/protocol/messages/produce.ts';
 import type { KafkaServer } from '../../../src/server/server.ts';
@@ -48,7 +48,7 @@ describe('publishing without a majority', () => {
     const bootstrapServers = server.nodes.map(({ port }) => `127.0.0.1:${port}`);
     client = new ClusterClient({
       profile: { id: 'x', name: 'x', bootstrapServers },
-      hasMajority: () => areMajority(server.nodes),
+      hasMajority: () => hasRunningMajority(server.nodes),
     });
   });
 

@@ -1,6 +1,6 @@
 /** Quick switches from one cluster to another: one connection is left, and it is the right one. */
 import assert from 'node:assert/strict';
-import { Selection } from '../../../src/clusters/selection.ts';
+import { AsyncSelection } from '../../../src/clusters/selection.ts';
 
 class Connection {
   readonly name: string;
@@ -29,7 +29,7 @@ function slow(name: string) {
 
 describe('the selected cluster', () => {
   it('is the last one that was asked for, whichever is open first', async () => {
-    const selection = new Selection<Connection>();
+    const selection = new AsyncSelection<Connection>();
     const [first, second] = [slow('first'), slow('second')];
     const selecting = [selection.select(first.open), selection.select(second.open)];
     second.finish();
@@ -42,7 +42,7 @@ describe('the selected cluster', () => {
   });
 
   it('leaves nothing open behind it', async () => {
-    const selection = new Selection<Connection>();
+    const selection = new AsyncSelection<Connection>();
     const [first, second, third] = [slow('first'), slow('second'), slow('third')];
     first.finish();
     await selection.select(first.open);
@@ -58,7 +58,7 @@ describe('the selected cluster', () => {
   });
 
   it('is nothing when that was asked for last', async () => {
-    const selection = new Selection<Connection>();
+    const selection = new AsyncSelection<Connection>();
     const first = slow('first');
     const selecting = selection.select(first.open);
     assert.equal(await selection.select(undefined), true);
@@ -69,7 +69,7 @@ describe('the selected cluster', () => {
   });
 
   it('stays when another one cannot be opened; who was overtaken does not complain', async () => {
-    const selection = new Selection<Connection>();
+    const selection = new AsyncSelection<Connection>();
     const [first, second, third] = [slow('first'), slow('second'), slow('third')];
     first.finish();
     await selection.select(first.open);
@@ -84,7 +84,7 @@ describe('the selected cluster', () => {
   });
 
   it('closes what comes after the end', async () => {
-    const selection = new Selection<Connection>();
+    const selection = new AsyncSelection<Connection>();
     const late = slow('late');
     const selecting = selection.select(late.open);
     await selection.close();

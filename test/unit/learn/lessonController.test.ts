@@ -28,16 +28,16 @@ describe('Learning', () => {
 
   beforeEach(() => {
     activities = new Activities();
-    const { reading, nodes } = factsOf({});
+    const { reading: snapshot, nodes } = factsOf({});
     const listening = { dispose: () => undefined };
     const globalState = { get: () => undefined, update: nothing };
     const events = { events: [], requests: [], counts: { events: 0, requests: 0 } };
     const changes = { changeNode: nothing, traceRequests: nothing, refreshNodes: async () => undefined };
     learning = new LessonController({
       live: {
-        reading,
-        cluster: reading.cluster,
-        now: nothing,
+        snapshot,
+        cluster: snapshot.cluster,
+        refresh: nothing,
         watch: () => listening,
         onDidChange: () => listening,
       },
@@ -50,7 +50,7 @@ describe('Learning', () => {
       connection: () => undefined,
       embeddedCluster: () => ({ nodes, events: events as never, clients: [], ...changes }),
       startCluster: nothing,
-      practice: new PracticePool(activities, { reading }),
+      practice: new PracticePool(activities, { snapshot }),
       activities,
       every: () => () => undefined,
       show: nothing,

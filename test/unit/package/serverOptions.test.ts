@@ -1,11 +1,11 @@
 /** The validation and the defaults of the options of `startCluster`. */
 import assert from 'node:assert/strict';
 import type { ClusterOptions } from '../../../src/package/index.d.cts';
-import { serverOptions } from '../../../src/package/serverOptions.ts';
+import { parseClusterOptions } from '../../../src/package/serverOptions.ts';
 
 describe('the options of startCluster', () => {
   it('default to three brokers on free ports, without storage or security', () => {
-    assert.deepEqual(serverOptions({}), {
+    assert.deepEqual(parseClusterOptions({}), {
       ports: [0, 0, 0],
       autoCreateTopics: true,
       defaultPartitions: 3,
@@ -16,11 +16,11 @@ describe('the options of startCluster', () => {
   });
 
   it('limit the default replication factor to the number of brokers', () => {
-    assert.equal(serverOptions({ brokers: 2 }).defaultReplicationFactor, 2);
+    assert.equal(parseClusterOptions({ brokers: 2 }).defaultReplicationFactor, 2);
   });
 
   it('give a topic the default partitions, and convert its configs to strings', () => {
-    const { topics } = serverOptions({
+    const { topics } = parseClusterOptions({
       defaultPartitions: 5,
       topics: { orders: { configs: { 'retention.ms': 1 } } },
     });
@@ -28,7 +28,7 @@ describe('the options of startCluster', () => {
   });
 
   it('accept super users with and without the principal type', () => {
-    const { security } = serverOptions({ authorizer: { superUsers: ['admin', 'User:root'] } });
+    const { security } = parseClusterOptions({ authorizer: { superUsers: ['admin', 'User:root'] } });
     assert.deepEqual(security?.authorizer, {
       superUsers: ['User:admin', 'User:root'],
       allowsWithoutAcl: false,
@@ -36,7 +36,10 @@ describe('the options of startCluster', () => {
   });
 
   it('need no users if OAUTHBEARER is the only mechanism', () => {
-    assert.deepEqual(serverOptions({ sasl: { mechanisms: ['OAUTHBEARER'] } }).security?.sasl?.tokens, {});
+    assert.deepEqual(
+      parseClusterOptions({ sasl: { mechanisms: ['OAUTHBEARER'] } }).security?.sasl?.tokens,
+      {},
+    );
   });
 
   const invalid: readonly (readonly [ClusterOptions, RegExp])[] = [
@@ -50,7 +53,7 @@ describe('the options of startCluster', () => {
   ];
   for (const [options, message] of invalid) {
     it(`reject ${JSON.stringify(options)}`, () => {
-      assert.throws(() => serverOptions(options), { name: 'RangeError', message });
+      assert.throws(() => parseClusterOptions(options), { name: 'RangeError', message });
     });
   }
 });

@@ -2,30 +2,34 @@
 import assert from 'node:assert/strict';
 import { hash } from 'node:crypto';
 import fc from 'fast-check';
-import type { Fields } from '../../../src/registry/model.ts';
+import type { JsonFields } from '../../../src/registry/model.ts';
 import type { RegistryRecord } from '../../../src/registry/records.ts';
-import { Refusal } from '../../../src/registry/refusal.ts';
-import { handle, needsTools } from '../../../src/registry/routes.ts';
-import { Store } from '../../../src/registry/store.ts';
+import { RegistryApiError } from '../../../src/registry/refusal.ts';
+import { handleRegistryRequest, needsSchemaTools } from '../../../src/registry/routes.ts';
+import { RegistryStore } from '../../../src/registry/store.ts';
 import * as kinds from '../../../src/schema/kinds.ts';
 
 const tools = { kinds, digest: (text: string) => hash('sha256', text) };
-let store: Store;
+let store: RegistryStore;
 let log: RegistryRecord[];
 
 function reset(): void {
-  store = new Store();
+  store = new RegistryStore();
   log = [];
 }
 
 /** @param line such as `GET /subjects` */
-function ask(line: string, body: unknown = {}): Fields {
+function ask(line: string, body: unknown = {}): JsonFields {
   const [method = '', path = '', query] = line.split(/[ ?]/);
   const request = { method, path, query: new Map(new URLSearchParams(query)), body: JSON.stringify(body) };
-  const { response, records = [] } = handle(request, store, needsTools(request) ? tools : undefined);
+  const { response, records = [] } = handleRegistryRequest(
+    request,
+    store,
+    needsSchemaTools(request) ? tools : undefined,
+  );
   for (const record of records) assert.ok(store.replay(record));
   log.push(...records);
-  return response as Fields;
+  return response as JsonFields;
 }
 
 function codeOf(line: string, body?: unknown): number {
@@ -33,12 +37,13 @@ function codeOf(line: string, body?: unknown): number {
     ask(line, body);
     return 200;
   } catch (error) {
-    if (error instanceof Refusal) return error.code;
+    if (error instanceof RegistryApiError) return error.code;
     throw error;
   }
 }
 
-const register = (subject: string, body: unknown): Fields => ask(`POST /subjects/${subject}/versions`, body);
+const register = (subject: string, body: unknown): JsonFields =>
+  ask(`POST /subjects/${subject}/versions`, body);
 const order = (...fields: readonly object[]) => ({
   schema: JSON.stringify({ type: 'record', name: 'Order', fields }),
 });
@@ -225,7 +230,7 @@ describe('deleting schemas', () => {
     const property = fc.property(fc.array(step, { minLength: 10 }), (steps) => {
       reset();
       for (const [request, body] of steps) codeOf(request, body);
-      const compacted = new Store();
+      const compacted = new RegistryStore();
       for (const record of log)
         if (record.value !== null && log.findLast(({ key }) => key === record.key) === record)
           compacted.replay(record);

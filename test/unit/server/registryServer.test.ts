@@ -8,7 +8,7 @@ import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import { findRegistry } from '../../../src/clusters/embedded/probe.ts';
 import { defaultConvention } from '../../../src/naming/convention.ts';
 import { findViolation } from '../../../src/naming/policy.ts';
-import type { Fields } from '../../../src/registry/model.ts';
+import type { JsonFields } from '../../../src/registry/model.ts';
 import type { ServerOptions } from '../../../src/server/control.ts';
 import { MemoryFileStore } from '../../../src/server/memoryFileStore.ts';
 import type { KafkaServer } from '../../../src/server/server.ts';
@@ -50,13 +50,13 @@ describe('the embedded schema registry', () => {
     opened.push(server);
   }
 
-  async function ask(method: string, path: string, body?: object, headers = {}): Promise<Fields> {
+  async function ask(method: string, path: string, body?: object, headers = {}): Promise<JsonFields> {
     const sent = request(`${server.schemaRegistry?.url}${path}`, { method, headers, agent: false });
     const [response] = await once(sent.end(JSON.stringify(body)), 'response');
-    return (await json(response as IncomingMessage)) as Fields;
+    return (await json(response as IncomingMessage)) as JsonFields;
   }
 
-  function register(name: string, doc = ''): Promise<Fields> {
+  function register(name: string, doc = ''): Promise<JsonFields> {
     const schema = JSON.stringify({ type: 'record', name, doc, fields: [] });
     return ask('POST', `/subjects/${name}/versions`, { schema });
   }

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import type { ConfigEntry } from '../../../src/client/adminService.ts';
 import { brokerError } from '../../../src/client/errors.ts';
 import type { ClusterStatus } from '../../../src/clusters/embedded/clusterStatus.ts';
-import { noSecurity, safeSettings } from '../../../src/clusters/embedded/securityOf.ts';
+import { noSecurity, sanitizeSecuritySettings } from '../../../src/clusters/embedded/securityOf.ts';
 import type { SavedCluster } from '../../../src/connection/savedCluster.ts';
 import type { NodeStatus } from '../../../src/server/control.ts';
 import { clusterTree, type ExplorerState } from '../../../src/sidebar/clusterTree.ts';
@@ -414,7 +414,7 @@ describe('cluster tree', () => {
 
   it('shows how a secured cluster is reached, and by whom', () => {
     const draws = (settings: object) =>
-      indexTree(draw({ security: safeSettings({ users: ['app'], ...settings }) }));
+      indexTree(draw({ security: sanitizeSecuritySettings({ users: ['app'], ...settings }) }));
     assert.equal(draws({}).has('security'), false);
     const security = draws({ protocol: 'SASL_SSL' }).get('security');
     assert.equal(security?.view.description, 'SASL_SSL');

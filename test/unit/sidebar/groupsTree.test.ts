@@ -1,6 +1,6 @@
 /** What the view of consumer groups says. */
 import assert from 'node:assert/strict';
-import type { ClusterReading, KnownGroup } from '../../../src/clusters/live/clusterReading.ts';
+import type { ClusterSnapshot, GroupSnapshot } from '../../../src/clusters/live/clusterReading.ts';
 import type { ExplorerState } from '../../../src/sidebar/clusterTree.ts';
 import { type GroupsTree, groupsTree } from '../../../src/sidebar/groupsTree.ts';
 import { indexTree, type TreeNode } from '../../../src/sidebar/tree.ts';
@@ -16,7 +16,7 @@ function draw(change: Partial<ExplorerState> = {}): GroupsTree {
   );
 }
 
-function node(id: string, change: Partial<ClusterReading> = {}): TreeNode {
+function node(id: string, change: Partial<ClusterSnapshot> = {}): TreeNode {
   const found = indexTree(draw({ reading: reading(change) }).rows).get(id);
   assert.ok(found, `no node ${id}`);
   return found;
@@ -49,7 +49,7 @@ describe('groups tree', () => {
       coordinator: 1,
       epoch: 4,
     };
-    const seen = (group: Partial<KnownGroup>): string => {
+    const seen = (group: Partial<GroupSnapshot>): string => {
       const members = [member];
       const partitions = [{ ...partition, committed: undefined, lag: undefined }];
       const groups = [{ ...common, members, partitions, ...group }];

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { createFormattingLocalizer } from '../../../src/base/formattingLocalizer.ts';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
 import { type RegistryAdmin, RegistryError } from '../../../src/client/schemas/registryService.ts';
-import { RegistryWatch } from '../../../src/clusters/live/registryWatch.ts';
+import { RegistryWatcher } from '../../../src/clusters/live/registryWatch.ts';
 import { schemasNode, topicSubjectNodes } from '../../../src/sidebar/schemaItems.ts';
 import { indexTree } from '../../../src/sidebar/tree.ts';
 import { defaultViewOptions } from '../../../src/sidebar/viewOptions.ts';
@@ -25,11 +25,11 @@ function watching(...subjects: readonly string[]) {
     version: (subject) => answer({ kind: 'AVRO', text: '', references, subject, version: 1, id: 7 }),
     level: (subject) => answer(subject === undefined ? 'BACKWARD' : 'FULL'),
   };
-  const watch = new RegistryWatch(() => {});
+  const watch = new RegistryWatcher(() => {});
   watch.connect(registry as RegistryAdmin);
   const rows = (arrangement = defaultViewOptions): readonly string[] => {
-    assert.ok(watch.known);
-    return [...indexTree([schemasNode(watch.known, arrangement, l10n)]).values()].map(
+    assert.ok(watch.snapshot);
+    return [...indexTree([schemasNode(watch.snapshot, arrangement, l10n)]).values()].map(
       ({ view }) => view.accessibilityLabel,
     );
   };
@@ -39,7 +39,7 @@ function watching(...subjects: readonly string[]) {
 describe('subjects in the tree', () => {
   it('shows versions, references and what is deleted softly', async () => {
     const { watch, rows } = watching('orders-value');
-    await watch.open();
+    await watch.expand();
     assert.deepEqual(rows(), [
       'Schemas · 1 · registry.example',
       'orders-value · Avro · version 1 · FULL',
@@ -52,19 +52,19 @@ describe('subjects in the tree', () => {
 
   it('asks again only when _schemas has grown', async () => {
     const { watch, state } = watching('a');
-    await watch.look(1);
+    await watch.refreshIfNeeded(1);
     const { requests } = state;
-    await watch.look(1, Date.now() + 3_600_000);
+    await watch.refreshIfNeeded(1, Date.now() + 3_600_000);
     assert.equal(state.requests, requests);
-    await watch.look(2);
+    await watch.refreshIfNeeded(2);
     assert.equal(state.requests, 2 * requests);
   });
 
   it('reads no subject of a large registry before it is opened', async () => {
     const { watch, rows } = watching(...Array.from({ length: 2_000 }, (_, index) => `s${index}`));
-    await watch.open();
-    await watch.open('s5');
-    assert.deepEqual([...(watch.known?.details.keys() ?? [])], ['s5']);
+    await watch.expand();
+    await watch.expand('s5');
+    assert.deepEqual([...(watch.snapshot?.details.keys() ?? [])], ['s5']);
     assert.match(rows().at(-1) ?? '', /^More subjects: 1,001/);
     assert.match(rows({ ...defaultViewOptions, filter: 's1999' })[0] ?? '', /1 of 2,000, filtered/);
   });
@@ -75,13 +75,13 @@ describe('subjects in the tree', () => {
   ] as const) {
     it(`keeps the rows when ${failure}, and ${isRetried ? 'tries' : 'does not try'} again by itself`, async () => {
       const { watch, state, rows } = watching('a');
-      await watch.look(1);
+      await watch.refreshIfNeeded(1);
       state.failure = new RegistryError(failure, 'Why.');
       await watch.refresh();
       assert.deepEqual(rows().slice(0, 3), ['Schemas · cannot be read', 'Try again · Why.', 'a']);
       state.failure = undefined;
-      await watch.look(1, Date.now() + 60_000);
-      assert.equal(watch.known?.failure === undefined, isRetried);
+      await watch.refreshIfNeeded(1, Date.now() + 60_000);
+      assert.equal(watch.snapshot?.failure === undefined, isRetried);
     });
   }
 
@@ -90,7 +90,7 @@ describe('subjects in the tree', () => {
     const reading = watch.refresh();
     watch.connect({ url: 'other' } as RegistryAdmin);
     await reading;
-    assert.deepEqual(watch.known, { url: 'other', details: new Map() });
+    assert.deepEqual(watch.snapshot, { url: 'other', details: new Map() });
   });
 
   it('gives a topic its own subjects', async () => {
@@ -103,7 +103,7 @@ describe('subjects in the tree', () => {
     );
     await watch.refresh();
     const labels = (topic: string) =>
-      topicSubjectNodes(watch.known, l10n)(topic).map(({ view }) => view.label);
+      topicSubjectNodes(watch.snapshot, l10n)(topic).map(({ view }) => view.label);
     assert.deepEqual(['orders', 'orders-eu'].map(labels), [['shop.Order', 'Value schema'], ['Key schema']]);
   });
 });

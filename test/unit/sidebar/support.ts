@@ -6,15 +6,15 @@ import {
 } from '../../../src/base/formattingLocalizer.ts';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
 import type { PartitionInfo, TopicInfo } from '../../../src/client/model.ts';
-import type { ClusterReading } from '../../../src/clusters/live/clusterReading.ts';
-import type { HeldPartition } from '../../../src/clusters/live/transactionReading.ts';
+import type { ClusterSnapshot } from '../../../src/clusters/live/clusterReading.ts';
+import type { BlockedPartition } from '../../../src/clusters/live/transactionReading.ts';
 
 export const words: FormattingLocalizer = createFormattingLocalizer(englishLocalizer, 'en');
 
 export const orders = 'ecommerce.order.event.created.v1';
 
 /** Of the topic with orders, by an open transaction. */
-export const heldPartition: HeldPartition = {
+export const heldPartition: BlockedPartition = {
   topic: orders,
   partition: 0,
   stableEnd: 1000,
@@ -39,7 +39,7 @@ export function topic(name: string, partitions: readonly PartitionInfo[], intern
   return { name, id: name, internal, partitions };
 }
 
-export function reading(change: Partial<ClusterReading> = {}): ClusterReading {
+export function reading(change: Partial<ClusterSnapshot> = {}): ClusterSnapshot {
   return {
     at: Date.UTC(2026, 0, 1, 12),
     withoutMajority: false,

@@ -13,9 +13,9 @@ import { getRegistrationStatus } from '../../../../src/client/schemas/registrati
 import { RegistryClient } from '../../../../src/client/schemas/registryClient.ts';
 import { chosenSubjects, SubjectSearch } from '../../../../src/client/schemas/subjectSearch.ts';
 import { parseTopicChoices } from '../../../../src/client/schemas/topicChoices.ts';
-import type { Refusal } from '../../../../src/registry/refusal.ts';
-import { handle } from '../../../../src/registry/routes.ts';
-import { Store } from '../../../../src/registry/store.ts';
+import type { RegistryApiError } from '../../../../src/registry/refusal.ts';
+import { handleRegistryRequest } from '../../../../src/registry/routes.ts';
+import { RegistryStore } from '../../../../src/registry/store.ts';
 import * as kinds from '../../../../src/schema/kinds.ts';
 import type { SchemaReference, SchemaSource } from '../../../../src/schema/schema.ts';
 
@@ -35,7 +35,7 @@ function record(
 describe('a local schema and its subject', () => {
   const subject = 'orders-value';
   const tools = { kinds, digest: (of: string) => hash('sha256', of) };
-  let store: Store;
+  let store: RegistryStore;
   let registry: RegistryClient;
   const server = createServer(async (incoming, outgoing) => {
     const [path = '', query] = incoming.url?.split('?') ?? [];
@@ -46,18 +46,18 @@ describe('a local schema and its subject', () => {
       body: await text(incoming),
     };
     try {
-      const { response, records = [] } = handle(request, store, tools);
+      const { response, records = [] } = handleRegistryRequest(request, store, tools);
       for (const one of records) store.replay(one);
       outgoing.end(JSON.stringify(response));
     } catch (error) {
-      const { code, status, message } = error as Refusal;
+      const { code, status, message } = error as RegistryApiError;
       outgoing.writeHead(status).end(JSON.stringify({ error_code: code, message }));
     }
   });
   before(() => once(server.listen(0, '127.0.0.1'), 'listening'));
   after(() => void server.close());
   beforeEach(() => {
-    store = new Store();
+    store = new RegistryStore();
     registry = new RegistryClient({ url: `http://127.0.0.1:${(server.address() as AddressInfo).port}` });
   });
 

@@ -2,11 +2,11 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Server } from 'node:net';
-import { Attachment } from '../../../../src/clusters/embedded/attachment.ts';
+import { AttachedClusterMonitor } from '../../../../src/clusters/embedded/attachment.ts';
 
 describe('a cluster of another window', () => {
   const servers: Server[] = [];
-  let attachment: Attachment | undefined;
+  let attachment: AttachedClusterMonitor | undefined;
 
   afterEach(() => {
     attachment?.close();
@@ -25,7 +25,7 @@ describe('a cluster of another window', () => {
   function attachTo(...ports: readonly number[]): () => Promise<boolean> {
     let told: (isThere: boolean) => void = () => undefined;
     const bootstrapServers = ports.map((port) => `127.0.0.1:${port}`);
-    const one = new Attachment({ bootstrapServers, owner: 'x' }, () => told(one.isThere), 10);
+    const one = new AttachedClusterMonitor({ bootstrapServers, owner: 'x' }, () => told(one.isAlive), 10);
     attachment = one;
     return () =>
       new Promise((resolve) => {
@@ -36,7 +36,7 @@ describe('a cluster of another window', () => {
   it('is gone when its owner has closed, and back when it is there again', async () => {
     const { server, port } = await listen();
     const next = attachTo(port);
-    assert.equal(attachment?.isThere, true);
+    assert.equal(attachment?.isAlive, true);
     server.close();
     assert.equal(await next(), false);
     const back = next();

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { dataPlaces, placesIn } from '../../../../src/clusters/embedded/dataPlaces.ts';
+import { listCandidateDirectories, resolveDataPaths } from '../../../../src/clusters/embedded/dataPlaces.ts';
 import { temporaryDirectory } from '../../server/temporaryDirectory.ts';
 
 describe('data of a workspace', () => {
@@ -15,18 +15,18 @@ describe('data of a workspace', () => {
     it(`is in one place for every window of ${workspace}`, async () => {
       await mkdir(cluster('another'), { recursive: true });
       for (const given of [workspace, `${workspace}-1`, `${workspace}-9`]) {
-        assert.equal(placesIn(storage(given)).kept, cluster(workspace));
+        assert.equal(resolveDataPaths(storage(given)).dataDirectory, cluster(workspace));
       }
       await mkdir(cluster(workspace), { recursive: true });
-      assert.equal(placesIn(storage(`${workspace}-1`)).kept, cluster(workspace));
+      assert.equal(resolveDataPaths(storage(`${workspace}-1`)).dataDirectory, cluster(workspace));
     });
   }
 
   it('is found where an older version has left it', async () => {
     await mkdir(cluster('abc-2'), { recursive: true });
     for (const given of ['abc', 'abc-1', 'abc-2']) {
-      assert.equal(placesIn(storage(given)).kept, cluster('abc-2'));
+      assert.equal(resolveDataPaths(storage(given)).dataDirectory, cluster('abc-2'));
     }
-    assert.ok(dataPlaces(cluster('abc-2')).includes(cluster('abc')));
+    assert.ok(listCandidateDirectories(cluster('abc-2')).includes(cluster('abc')));
   });
 });

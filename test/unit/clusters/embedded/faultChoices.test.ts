@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict';
 import { faultableApis } from '../../../../src/broker/requestFaults.ts';
 import {
-  anyDelay,
   apiChoices,
+  delayPlaceholder,
+  describeFault,
   effectChoices,
-  faultWords,
 } from '../../../../src/clusters/embedded/faultChoices.ts';
 import { validateFault } from '../../../../src/server/faultValidation.ts';
 import { words } from '../../sidebar/support.ts';
@@ -22,19 +22,19 @@ describe('the faults that are offered', () => {
 
   it('can all be injected, once a delay has a length', () => {
     for (const { api } of apiChoices(words)) {
-      for (const { effect, means } of effectChoices(api, words)) {
-        assert.notEqual(means, '');
-        const whole = effect === anyDelay ? { kind: 'delay' as const, delayMs: 200 } : effect;
+      for (const { effect, description } of effectChoices(api, words)) {
+        assert.notEqual(description, '');
+        const whole = effect === delayPlaceholder ? { kind: 'delay' as const, delayMs: 200 } : effect;
         assert.doesNotThrow(() => validateFault({ api, effect: whole }));
       }
     }
   });
 
   it('are said in one line while they run', () => {
-    assert.equal(faultWords({ api: 'Fetch', effect: { kind: 'cut' } }, words), 'Fetch: connection closed');
+    assert.equal(describeFault({ api: 'Fetch', effect: { kind: 'cut' } }, words), 'Fetch: connection closed');
     const error = { kind: 'error', error: 'NOT_COORDINATOR' } as const;
     assert.equal(
-      faultWords({ api: 'Heartbeat', effect: error, times: 2 }, words),
+      describeFault({ api: 'Heartbeat', effect: error, times: 2 }, words),
       'Heartbeat: NOT_COORDINATOR (2 left)',
     );
   });

@@ -8,7 +8,7 @@ import { once } from 'node:events';
 import { readdir, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import {
-  type Owner,
+  type ClusterOwner,
   requestCluster,
   serveClusterRequests,
 } from '../../../../src/clusters/embedded/handOver.ts';
@@ -28,7 +28,7 @@ describe('a cluster that two windows want', () => {
 
   afterEach(() => host.kill());
 
-  function owner(): Owner & { stopped: number; directory: string | undefined; tell(): void } {
+  function owner(): ClusterOwner & { stopped: number; directory: string | undefined; tell(): void } {
     const listeners: (() => void)[] = [];
     return {
       stopped: 0,

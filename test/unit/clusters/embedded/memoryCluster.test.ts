@@ -2,7 +2,10 @@
 import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { MemoryCluster, removeForgotten } from '../../../../src/clusters/embedded/memoryCluster.ts';
+import {
+  MemoryClusterTracker,
+  removeExpiredMemoryFiles,
+} from '../../../../src/clusters/embedded/memoryCluster.ts';
 import type { ServerOptions } from '../../../../src/server/control.ts';
 import { temporaryDirectory } from '../../server/temporaryDirectory.ts';
 
@@ -25,8 +28,8 @@ describe('a cluster in memory whose window closed', () => {
     remembered = new Map();
   });
 
-  function cluster(): MemoryCluster {
-    return new MemoryCluster(fileOf('a'), {
+  function cluster(): MemoryClusterTracker {
+    return new MemoryClusterTracker(fileOf('a'), {
       get: <Value>(key: string) => remembered.get(key) as Value | undefined,
       update: async (key, value) => void remembered.set(key, value),
     });
@@ -40,36 +43,36 @@ describe('a cluster in memory whose window closed', () => {
   }
 
   it('goes on as it was when the window is back soon', async () => {
-    await cluster().runs(options);
+    await cluster().markRunning(options);
     save('a', 5);
-    assert.deepEqual(await cluster().left(), { kind: 'fresh', options });
+    assert.deepEqual(await cluster().findPrevious(), { kind: 'fresh', options });
   });
 
   it('waits for its start when the window is back later, and is not missed twice', async () => {
-    await cluster().runs(options);
+    await cluster().markRunning(options);
     save('a', hour);
-    assert.deepEqual(await cluster().left(), { kind: 'none' });
+    assert.deepEqual(await cluster().findPrevious(), { kind: 'none' });
     assert.ok(existsSync(fileOf('a')));
-    assert.deepEqual(await cluster().left(), { kind: 'none' });
+    assert.deepEqual(await cluster().findPrevious(), { kind: 'none' });
   });
 
   it('is lost when its process died before it was written, and not when it was stopped', async () => {
     mkdirSync(dirname(fileOf('a')), { recursive: true });
-    await cluster().runs(options);
-    assert.deepEqual(await cluster().left(), { kind: 'none' });
-    await cluster().runs(options);
+    await cluster().markRunning(options);
+    assert.deepEqual(await cluster().findPrevious(), { kind: 'none' });
+    await cluster().markRunning(options);
     writeFileSync(join(dirname(fileOf('a')), '.lock'), '999999999 - -');
-    assert.deepEqual(await cluster().left(), { kind: 'lost' });
-    assert.deepEqual(await cluster().left(), { kind: 'none' });
-    await cluster().runs(options);
-    await cluster().ended();
-    assert.deepEqual(await cluster().left(), { kind: 'none' });
+    assert.deepEqual(await cluster().findPrevious(), { kind: 'lost' });
+    assert.deepEqual(await cluster().findPrevious(), { kind: 'none' });
+    await cluster().markRunning(options);
+    await cluster().markEnded();
+    assert.deepEqual(await cluster().findPrevious(), { kind: 'none' });
   });
 
   it('is forgotten after a week, in all workspaces', async () => {
     save('a', 6 * 24 * hour);
     save('b', 8 * 24 * hour);
-    await removeForgotten(fileOf('a'));
+    await removeExpiredMemoryFiles(fileOf('a'));
     assert.deepEqual([existsSync(fileOf('a')), existsSync(fileOf('b'))], [true, false]);
   });
 });

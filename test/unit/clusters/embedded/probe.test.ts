@@ -4,7 +4,10 @@ import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { isEddyCluster } from '../../../../src/client/connection/metadata.ts';
 import { isThisMachine, probeCluster } from '../../../../src/clusters/embedded/probe.ts';
-import { safeSettings, securityOf } from '../../../../src/clusters/embedded/securityOf.ts';
+import {
+  createEmbeddedSecurity,
+  sanitizeSecuritySettings,
+} from '../../../../src/clusters/embedded/securityOf.ts';
 import type { KafkaServer } from '../../../../src/server/server.ts';
 import { startCluster } from '../../../../src/server/startCluster.ts';
 import { KeyStore } from '../../../../src/ui/security/keyStore.ts';
@@ -53,9 +56,17 @@ describe('what answers at a port', () => {
       get: async (key: string) => secrets.get(key),
       store: async (key: string, value: string) => void secrets.set(key, value),
     };
-    const settings = safeSettings({ protocol: 'SASL_SSL', authorizer: true, clientCertificates: true });
+    const settings = sanitizeSecuritySettings({
+      protocol: 'SASL_SSL',
+      authorizer: true,
+      clientCertificates: true,
+    });
     const read = async () =>
-      securityOf(settings, await new KeyStore(storage, directory()).loadKeys(settings), Date.now());
+      createEmbeddedSecurity(
+        settings,
+        await new KeyStore(storage, directory()).loadKeys(settings),
+        Date.now(),
+      );
     server = await startCluster({ ...options, security: (await read()).listener }, host);
     const address = `127.0.0.1:${server.listening[0]?.port}`;
     const found = await probeCluster(address, (await read()).own);

@@ -3,7 +3,11 @@ import assert from 'node:assert/strict';
 import { mkdtemp, readdir, readFile, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { noSecurity, safeSettings, securityOf } from '../../../../src/clusters/embedded/securityOf.ts';
+import {
+  createEmbeddedSecurity,
+  noSecurity,
+  sanitizeSecuritySettings,
+} from '../../../../src/clusters/embedded/securityOf.ts';
 import { KeyStore } from '../../../../src/ui/security/keyStore.ts';
 
 describe('security of the embedded cluster', () => {
@@ -13,9 +17,9 @@ describe('security of the embedded cluster', () => {
     get: async (key: string) => secrets.get(key),
     store: async (key: string, value: string) => void secrets.set(key, value),
   };
-  const secured = async (settings: Parameters<typeof safeSettings>[0]) => {
-    const safe = safeSettings(settings);
-    return securityOf(safe, await new KeyStore(storage, directory).loadKeys(safe), Date.now());
+  const secured = async (settings: Parameters<typeof sanitizeSecuritySettings>[0]) => {
+    const safe = sanitizeSecuritySettings(settings);
+    return createEmbeddedSecurity(safe, await new KeyStore(storage, directory).loadKeys(safe), Date.now());
   };
 
   beforeEach(async () => {
@@ -71,7 +75,7 @@ describe('security of the embedded cluster', () => {
   });
 
   it('takes what makes sense of any settings', () => {
-    const settings = safeSettings({
+    const settings = sanitizeSecuritySettings({
       protocol: 'TLS',
       mechanisms: ['GSSAPI', 3],
       users: [' app ', '', 'app', 'eddy'],

@@ -1,7 +1,7 @@
 /** A settings file may hold anything. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
-import { onOtherPorts, serverOptions } from '../../../../src/clusters/embedded/serverOptions.ts';
+import { toServerOptions, withFallbackPorts } from '../../../../src/clusters/embedded/serverOptions.ts';
 
 const usual = {
   brokers: 3,
@@ -18,20 +18,23 @@ const directory = '/workspace/cluster';
 
 describe('server options', () => {
   it('gives the brokers consecutive ports', () => {
-    assert.deepEqual(serverOptions(usual, directory).ports, [9092, 9093, 9094]);
+    assert.deepEqual(toServerOptions(usual, directory).ports, [9092, 9093, 9094]);
   });
 
   it('lets the system choose every port for port 0', () => {
-    assert.deepEqual(serverOptions({ ...usual, port: 0 }, directory).ports, [0, 0, 0]);
+    assert.deepEqual(toServerOptions({ ...usual, port: 0 }, directory).ports, [0, 0, 0]);
   });
 
   it('runs a schema registry unless its port is 0', () => {
-    assert.equal(serverOptions(usual, directory).schemaRegistryPort, 8081);
-    assert.equal(serverOptions({ ...usual, schemaRegistryPort: 0 }, directory).schemaRegistryPort, undefined);
+    assert.equal(toServerOptions(usual, directory).schemaRegistryPort, 8081);
+    assert.equal(
+      toServerOptions({ ...usual, schemaRegistryPort: 0 }, directory).schemaRegistryPort,
+      undefined,
+    );
   });
 
   it('replicates no more often than there are brokers', () => {
-    assert.equal(serverOptions({ ...usual, brokers: 2 }, directory).defaultReplicationFactor, 2);
+    assert.equal(toServerOptions({ ...usual, brokers: 2 }, directory).defaultReplicationFactor, 2);
   });
 
   it('starts only what can be started, whatever the settings say', () => {
@@ -49,7 +52,7 @@ describe('server options', () => {
     });
     fc.assert(
       fc.property(settings, (given) => {
-        const options = serverOptions(given, directory);
+        const options = toServerOptions(given, directory);
         const { ports, defaultPartitions, defaultReplicationFactor, memoryLimitMebibytes } = options;
         assert.ok(ports.length >= 1 && ports.length <= 9);
         assert.ok(ports.every((port) => Number.isInteger(port) && port >= 0 && port <= 65_535));
@@ -61,17 +64,17 @@ describe('server options', () => {
   });
 
   it('keeps files only where it is told to, and forces them to disk only where it is told to', () => {
-    assert.equal(serverOptions(usual, directory).storage, undefined);
+    assert.equal(toServerOptions(usual, directory).storage, undefined);
     const kept = { ...usual, persistence: 'workspace' } as const;
-    assert.deepEqual(serverOptions(kept, directory).storage, { directory, flush: 'os' });
+    assert.deepEqual(toServerOptions(kept, directory).storage, { directory, flush: 'os' });
     const sure = { ...kept, flush: 'always' } as const;
-    assert.deepEqual(serverOptions(sure, directory).storage, { directory, flush: 'always' });
+    assert.deepEqual(toServerOptions(sure, directory).storage, { directory, flush: 'always' });
     const wrong = { ...kept, persistence: 'disk', flush: 7 } as unknown as typeof kept;
-    assert.equal(serverOptions(wrong, directory).storage, undefined);
+    assert.equal(toServerOptions(wrong, directory).storage, undefined);
   });
 
   it('tries ports that people know before any', () => {
-    const tries = onOtherPorts(serverOptions(usual, directory)).map(({ ports }) => ports);
+    const tries = withFallbackPorts(toServerOptions(usual, directory)).map(({ ports }) => ports);
     assert.deepEqual(tries[0], [19092, 19093, 19094]);
     assert.deepEqual(tries.at(-1), [0, 0, 0]);
   });

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import type { ClusterService } from '../../../../src/client/clusterService.ts';
 import { KafkaError } from '../../../../src/client/errors.ts';
 import type { ClusterInfo, GroupDetail } from '../../../../src/client/model.ts';
-import { type KnownGroup, readParts } from '../../../../src/clusters/live/clusterReading.ts';
+import { type GroupSnapshot, readClusterDetails } from '../../../../src/clusters/live/clusterReading.ts';
 import { orders, partition, reading, topic } from '../../sidebar/support.ts';
 
 const group = (groupId: string, state = 'Stable'): GroupDetail => ({
@@ -28,9 +28,10 @@ function clusterWith(
   } as unknown as ClusterService;
 }
 
-const read = async (service: ClusterService, before: readonly KnownGroup[]) =>
-  (await readParts(service, reading().cluster, [], before)).groups.map(({ groupId, state, lastKnown }) =>
-    [groupId, state, lastKnown === true ? 'last known' : ''].join(' ').trim(),
+const read = async (service: ClusterService, before: readonly GroupSnapshot[]) =>
+  (await readClusterDetails(service, reading().cluster, [], before)).groups.map(
+    ({ groupId, state, lastKnown }) =>
+      [groupId, state, lastKnown === true ? 'last known' : ''].join(' ').trim(),
   );
 
 describe('groups that are not listed any more', () => {
@@ -97,7 +98,7 @@ describe('the moves of partitions', () => {
   const read = async (isr: readonly number[], changes: Partial<ClusterInfo> = {}) => {
     const topics = [topic(orders, [partition(0, { replicas: [1, 9], isr })])];
     const cluster = { ...reading().cluster, topics, ...changes };
-    return (await readParts(service as unknown as ClusterService, cluster, [], [])).moves;
+    return (await readClusterDetails(service as unknown as ClusterService, cluster, [], [])).moves;
   };
 
   it('are known also where the broker that they lead to is down', async () => {

@@ -78,7 +78,7 @@ describe('the live cluster', () => {
 
   it('asks nothing while nobody watches', async () => {
     const watching = live.watch();
-    await live.now();
+    await live.refresh();
     watching.dispose();
     asked = [];
     await clock.advance(5_000);
@@ -88,17 +88,17 @@ describe('the live cluster', () => {
   it('is read once for all, with the offsets that any of them shows', async () => {
     live.watch((topics) => topics.filter(({ name }) => name === orders));
     live.watch((topics) => topics);
-    await live.now();
+    await live.refresh();
     const one = ['metadata', `offsets of ${orders} and __consumer_offsets`, 'groups'];
     assert.deepEqual(asked.slice(-3), one);
-    assert.deepEqual(live.reading?.offsets, known.offsets);
+    assert.deepEqual(live.snapshot?.offsets, known.offsets);
   });
 
   it('has one figure of a group for everybody, whoever asked for it', async () => {
     live.watch();
-    await live.now();
+    await live.refresh();
     await live.describeGroup('billing');
-    assert.equal(live.reading?.groups[0]?.state, 'Empty');
+    assert.equal(live.snapshot?.groups[0]?.state, 'Empty');
   });
 
   it('asks for topics alone when nobody wants more, and not when they are young', async () => {
@@ -106,26 +106,26 @@ describe('the live cluster', () => {
     await live.refreshTopics(60_000);
     assert.deepEqual(asked, ['metadata']);
     assert.equal(live.cluster?.topics.length, 2);
-    assert.equal(live.reading, undefined);
+    assert.equal(live.snapshot, undefined);
   });
 
   it('keeps what it has while nobody answers, with its age, and nothing of another cluster', async () => {
     live.watch();
-    await live.now();
-    const before = live.reading;
+    await live.refresh();
+    const before = live.snapshot;
     down = true;
-    await live.now();
+    await live.refresh();
     assert.equal(live.failure?.message, 'nobody answers');
-    assert.deepEqual(live.reading, before);
+    assert.deepEqual(live.snapshot, before);
     disconnect();
-    assert.deepEqual([live.reading, live.failure], [undefined, undefined]);
+    assert.deepEqual([live.snapshot, live.failure], [undefined, undefined]);
   });
 
   it('ends a failure for everybody as soon as anybody has an answer', async () => {
     live.watch();
-    await live.now();
+    await live.refresh();
     down = true;
-    await live.now();
+    await live.refresh();
     down = false;
     await live.refreshTopics(0);
     await clock.advance(5);
@@ -134,55 +134,55 @@ describe('the live cluster', () => {
 
   it('knows that a broker is back when it has just answered', async () => {
     live.watch();
-    await live.now();
+    await live.refresh();
     const [first, ...others] = known.cluster.brokers;
     assert.ok(first);
     told = { ...known.cluster, brokers: [{ ...first, unreachable: true }, ...others] };
     onGroups = () => {
       told = known.cluster;
     };
-    await live.now();
-    assert.deepEqual(live.reading?.cluster.brokers, known.cluster.brokers);
+    await live.refresh();
+    assert.deepEqual(live.snapshot?.cluster.brokers, known.cluster.brokers);
   });
 
   it('shows who leads although a broker holds its offsets up', async () => {
     let times = 0;
     live.watch();
-    await live.now();
+    await live.refresh();
     let goOn = (): void => undefined;
     held = new Promise<void>((resolve) => {
       goOn = resolve;
     });
-    const { at } = live.reading as { at: number };
+    const { at } = live.snapshot as { at: number };
     await clock.advance(5);
     live.watch((topics) => topics);
     live.onDidChange(() => times++);
     await clock.advance(1_100);
     assert.equal(times, 1);
-    assert.ok((live.reading?.at ?? 0) > at);
+    assert.ok((live.snapshot?.at ?? 0) > at);
     goOn();
-    await live.now();
+    await live.refresh();
   });
 
   it('knows better than the metadata who is down, and that nobody can be elected without a majority', async () => {
     const node = (nodeId: number, state: NodeStatus['state']): NodeStatus => ({ nodeId, port: 1, state });
     live.watch();
-    await live.now();
+    await live.refresh();
     nodesChange([node(1, 'killed'), node(2, 'running'), node(3, 'running')]);
     const leaders = () =>
       live.cluster?.topics.find(({ name }) => name === orders)?.partitions.map(({ leader }) => leader);
     assert.deepEqual(
-      [leaders(), live.cluster?.controllerId, live.reading?.withoutMajority],
+      [leaders(), live.cluster?.controllerId, live.snapshot?.withoutMajority],
       [[-1, 2, 3], -1, false],
     );
     nodesChange([node(1, 'killed'), node(2, 'stopped'), node(3, 'running')]);
     assert.deepEqual([leaders(), live.cluster?.brokers.length], [[-1, -1, 3], 1]);
-    assert.equal(live.reading?.withoutMajority, true);
+    assert.equal(live.snapshot?.withoutMajority, true);
     nodesChange([
       node(1, 'running'),
       { ...node(2, 'running'), drill: { kind: 'isolated' } },
       node(3, 'killed'),
     ]);
-    assert.equal(live.reading?.withoutMajority, true);
+    assert.equal(live.snapshot?.withoutMajority, true);
   });
 });

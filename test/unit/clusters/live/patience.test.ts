@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { setTimeout as pause } from 'node:timers/promises';
-import { withPatience } from '../../../../src/clusters/live/patience.ts';
+import { withSlowWarning } from '../../../../src/clusters/live/patience.ts';
 import { useFakeClock } from '../../fakeClock.ts';
 
 describe('patience with a cluster', () => {
@@ -8,14 +8,14 @@ describe('patience with a cluster', () => {
 
   it('ends before the answer does, is told once, and the answer still counts', async () => {
     const told: string[] = [];
-    const response = withPatience(pause(60, 'late'), ({ name }) => told.push(name), 10);
+    const response = withSlowWarning(pause(60, 'late'), ({ name }) => told.push(name), 10);
     await clock.advance(60);
     assert.deepEqual([await response, told], ['late', ['NETWORK']]);
   });
 
   it('says nothing of an answer that comes in time', async () => {
     const told: string[] = [];
-    await Promise.all([withPatience(pause(1), ({ name }) => told.push(name), 20), clock.advance(40)]);
+    await Promise.all([withSlowWarning(pause(1), ({ name }) => told.push(name), 20), clock.advance(40)]);
     assert.deepEqual(told, []);
   });
 });

@@ -1,7 +1,7 @@
 /** Topics that come back after somebody has deleted them: told once, and only as far as it is known. */
 import assert from 'node:assert/strict';
 import type { TopicInfo } from '../../../../src/client/model.ts';
-import { ReturnedTopics } from '../../../../src/clusters/live/returnedTopics.ts';
+import { RecreatedTopicDetector } from '../../../../src/clusters/live/returnedTopics.ts';
 import type { ClusterEvent } from '../../../../src/server/control.ts';
 import { topic } from '../../sidebar/support.ts';
 
@@ -11,17 +11,17 @@ const before = { ...topic('orders', []), id: 'first' };
 const after = { ...before, id: 'second' };
 
 describe('a deleted topic that comes back', () => {
-  let returned: ReturnedTopics;
+  let returned: RecreatedTopicDetector;
 
   const look = (
     topics: readonly TopicInfo[],
     events: readonly ClusterEvent[] | undefined,
     own: readonly string[] = [],
-  ) => returned.look(topics, new Set(own), events);
+  ) => returned.detect(topics, new Set(own), events);
 
   beforeEach(() => {
-    returned = new ReturnedTopics();
-    returned.deleted(['orders'], [before]);
+    returned = new RecreatedTopicDetector();
+    returned.recordDeleted(['orders'], [before]);
   });
 
   it('is told with the client that the embedded cluster names, once', () => {

@@ -16,9 +16,9 @@ describe('what a reload has stopped', () => {
     const activities = new Activities();
     const first = new StoppedActivities(activities, memory);
     assert.deepEqual(first.stopped, []);
-    activities.begin('schedule', schedule, () => {});
+    activities.add('schedule', schedule, () => {});
     first.dispose();
-    activities.end('schedule');
+    activities.remove('schedule');
     assert.deepEqual(new StoppedActivities(new Activities(), memory).stopped, [schedule]);
     assert.deepEqual(new StoppedActivities(new Activities(), memory).stopped, []);
   });
@@ -26,8 +26,8 @@ describe('what a reload has stopped', () => {
   it('is nothing that somebody had stopped before', () => {
     const activities = new Activities();
     const first = new StoppedActivities(activities, memory);
-    activities.begin('schedule', schedule, () => {});
-    activities.end('schedule');
+    activities.add('schedule', schedule, () => {});
+    activities.remove('schedule');
     first.dispose();
     assert.deepEqual(new StoppedActivities(new Activities(), memory).stopped, []);
   });

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import type { OpenTransaction } from '../../../../src/client/adminService.ts';
 import { brokerError, localError } from '../../../../src/client/errors.ts';
-import { readTransactions, waitOf } from '../../../../src/clusters/live/transactionReading.ts';
+import { findBlockedPartition, readTransactions } from '../../../../src/clusters/live/transactionReading.ts';
 import { useFakeClock } from '../../fakeClock.ts';
 
 const billing = { transactionalId: 'billing-1', state: 'open', startedAt: 0, topics: [] } as const;
@@ -52,7 +52,8 @@ describe('the reading of open transactions', () => {
     assert.deepEqual(held, [
       { topic: 't', partition: 0, stableEnd: 4, transactionalId: 'billing-1', seconds: 40 },
     ]);
-    const group = (committed: number) => waitOf([{ topic: 't', partition: 0, committed }], held);
+    const group = (committed: number) =>
+      findBlockedPartition([{ topic: 't', partition: 0, committed }], held);
     assert.deepEqual([group(3), group(4), group(5)], [undefined, held[0], undefined]);
   });
 

@@ -1,7 +1,7 @@
 /** The host's side of the Cluster view: what it tells when, and what it does when asked. */
 import assert from 'node:assert/strict';
 import { ClusterEvents } from '../../../../src/clusters/embedded/clusterEvents.ts';
-import type { ClusterReading } from '../../../../src/clusters/live/clusterReading.ts';
+import type { ClusterSnapshot } from '../../../../src/clusters/live/clusterReading.ts';
 import { ClusterSession } from '../../../../src/dashboard/cluster/clusterSession.ts';
 import type { DashboardUpdate } from '../../../../src/dashboard/dashboardProtocol.ts';
 import type { DashboardFrame } from '../../../../src/dashboard/viewSession.ts';
@@ -17,7 +17,7 @@ describe('the session of the Cluster view', () => {
   let clock: number;
   let isSilent: boolean;
   let events: ClusterEvents;
-  let known: ClusterReading | undefined;
+  let known: ClusterSnapshot | undefined;
   let session: ClusterSession;
 
   beforeEach(() => {
@@ -52,7 +52,7 @@ describe('the session of the Cluster view', () => {
     } as unknown as DashboardFrame;
     session = new ClusterSession(frame, {
       live: {
-        get reading() {
+        get snapshot() {
           return known;
         },
         refreshTopics: async () => undefined,

@@ -31,7 +31,7 @@ describe('the example', () => {
     kept = new Map();
     connection = clusterOf();
     activities = new Activities();
-    practice = new PracticePool(activities, { reading: undefined });
+    practice = new PracticePool(activities, { snapshot: undefined });
     example = makeExample();
   });
 

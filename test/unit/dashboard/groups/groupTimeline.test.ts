@@ -37,7 +37,7 @@ function stable(at: number, number: number): ClusterEvent {
 function storyOf(events: readonly ClusterEvent[]): GroupTimeline {
   const store = new ClusterEvents();
   store.add(events, []);
-  return buildGroupTimeline(store.aboutGroup(groupId));
+  return buildGroupTimeline(store.getGroupEvents(groupId));
 }
 
 describe("a group's story", () => {

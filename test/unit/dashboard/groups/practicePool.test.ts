@@ -25,7 +25,7 @@ describe('practice consumers', () => {
     started = [];
     changes = 0;
     activities = new Activities();
-    pool = new PracticePool(activities, { reading: undefined });
+    pool = new PracticePool(activities, { snapshot: undefined });
     pool.onDidChange(() => changes++);
   });
 
