@@ -1,6 +1,6 @@
 /**
- * Which of several things is worked with, when getting one takes a while: the last that was asked for wins,
- * and everything else that was opened meanwhile is closed. Pure.
+ * Holds one selected item that is opened asynchronously. The latest request wins, and items from earlier
+ * requests are closed. Pure.
  */
 
 interface Closable {
@@ -16,15 +16,15 @@ export class AsyncSelection<Item extends Closable> {
     return this.#current;
   }
 
-  /** Whether another one is being opened. */
+  /** True while an item is being opened. */
   get isOpening(): boolean {
     return this.#settledRequestId !== this.#latestRequestId;
   }
 
   /**
-   * Opens another one in place of the current one, which stays until then; `undefined` selects nothing.
-   * @returns whether it is what is worked with now: false when something else was asked for meanwhile
-   * @throws what `open` throws, unless nobody waits for it any more; the current one stays
+   * Opens an item and then replaces the current one with it. `undefined` clears the selection.
+   * @returns false if a later request superseded this one
+   * @throws the error of `open`, unless the request was superseded; the current item is retained
    */
   async select(open: (() => Promise<Item>) | undefined): Promise<boolean> {
     this.#latestRequestId += 1;
@@ -47,7 +47,7 @@ export class AsyncSelection<Item extends Closable> {
     }
   }
 
-  /** The end: what is still being opened is closed as soon as it is there. */
+  /** Closes the current item. An item that is still opening is closed as soon as it is open. */
   async close(): Promise<void> {
     const current = this.#current;
     this.#latestRequestId += 1;

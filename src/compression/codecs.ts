@@ -1,7 +1,7 @@
 /**
- * The four codecs of Kafka's record batches: gzip and zstd by Node, snappy and lz4 by our own small
- * implementations, which read hostile input without traps. Used where batches are opened (viewers, replay,
- * compaction), never on produce or fetch.
+ * The four compression codecs of Kafka's record batches. Node provides gzip and zstd. Snappy and lz4 are
+ * implemented here and are safe for untrusted input. The codecs are used where batches are decoded (views,
+ * replay, compaction), not to store or fetch them.
  */
 import { constants, gunzipSync, gzipSync, zstdCompressSync, zstdDecompressSync } from 'node:zlib';
 import type { Compression } from '../protocol/compression.ts';
@@ -9,8 +9,8 @@ import { compressLz4, decompressLz4 } from './lz4.ts';
 import { compressSnappy, decompressSnappy } from './snappy.ts';
 
 /**
- * `decompress` throws on malformed input and on output beyond the limit, and allocates no more than that
- * limit.
+ * `decompress` throws if the input is malformed or the output exceeds the limit. It never allocates more than
+ * the limit.
  */
 export const codecs: Compression = {
   decompress(codec, bytes, maxBytes) {
@@ -42,7 +42,7 @@ export const codecs: Compression = {
   },
 };
 
-/** The command line and the npm package run on Node 20, too, which has no zstd. */
+/** The command line and the npm package also run on Node 20, which has no zstd. */
 function requireZstd(): void {
   if (typeof zstdDecompressSync === 'function') return;
   throw new Error(`zstd needs Node 22.15 or later; this is Node ${process.versions.node}.`);

@@ -1,12 +1,13 @@
 /**
- * LZ4 frames as Kafka's clients write and read them. Format: lz4_Frame_format.md and lz4_Block_format.md of
- * lz4/lz4. The frame's own checksums are skipped, not verified: a batch has its CRC.
+ * LZ4 frames as used by Kafka's clients. See lz4_Frame_format.md and lz4_Block_format.md in lz4/lz4. Frame
+ * checksums are not verified, because the batch has its own CRC.
  */
 import { forEachMatch, WindowOutput } from './slidingWindow.ts';
 
 const frameMagic = 0x184d2204;
 /**
- * Version 01, independent blocks, no checksums; blocks of up to 64 KB; and the checksum of these two bytes.
+ * The magic, the flags (version 1, independent blocks, no checksums), the 64 KB block size and the header
+ * checksum.
  */
 const frameHeader = Buffer.from([0x04, 0x22, 0x4d, 0x18, 0x60, 0x40, 0x82]);
 const frameBlockSize = 64 * 1024;
@@ -22,7 +23,7 @@ export function decompressLz4(source: Buffer, maxBytes: number): Buffer {
   return output.bytes;
 }
 
-/** One frame of independent 64 KB blocks, as the Java client makes it. */
+/** Writes one frame of independent 64 KB blocks, like the Java client. */
 export function compressLz4(source: Buffer): Buffer {
   const chunks: Buffer[] = [frameHeader];
   for (let start = 0; start < source.length; start += frameBlockSize) {
@@ -36,7 +37,7 @@ export function compressLz4(source: Buffer): Buffer {
   return Buffer.concat(chunks);
 }
 
-/** @returns the position after the frame */
+/** Returns the position after the frame. */
 function decompressFrame(source: Buffer, start: number, output: WindowOutput): number {
   if (readUint32(source, start) !== frameMagic) throw new RangeError('Not an LZ4 frame');
   const flags = source[start + 4] ?? 0;
@@ -76,7 +77,7 @@ function decompressBlock(source: Buffer, output: WindowOutput): void {
     const literalLength = readLength(token >> 4);
     output.literal(source, position, literalLength);
     position += literalLength;
-    // The last sequence of a block is literals only.
+    // The last sequence of a block has only literals.
     if (position === source.length) return;
     if (position + 2 > source.length) throw new RangeError('LZ4 block ends inside a distance');
     const distance = source.readUInt16LE(position);
@@ -96,7 +97,10 @@ function compressBlock(source: Buffer, start: number, end: number): Buffer {
   return Buffer.from(target);
 }
 
-/** Token, literal length and literals; distance and the rest of the match length follow from the caller. */
+/**
+ * Writes the token, literal length and literals. The caller appends the distance and the rest of the match
+ * length.
+ */
 function pushSequence(
   target: number[],
   source: Buffer,

@@ -1,15 +1,15 @@
 /**
- * What snappy and lz4 have in common: output made of literals and of copies from what was already put out.
- * Knows neither format; both sides keep every length and distance within bounds.
+ * The LZ77 parts that snappy and lz4 share: a bounds-checked output buffer for literals and back-references,
+ * and a match finder.
  */
 
-/** Output that grows as it is written, up to a limit. */
+/** An output buffer that grows up to a limit. */
 export class WindowOutput {
   readonly #limit: number;
   #buffer: Buffer;
   #length = 0;
 
-  /** @param sizeHint where to start; never trusted beyond `limit` */
+  /** @param sizeHint the initial capacity, capped at `limit` */
   constructor(limit: number, sizeHint: number) {
     this.#limit = limit;
     this.#buffer = Buffer.allocUnsafe(Math.min(limit, Math.max(64, sizeHint)));
@@ -19,7 +19,7 @@ export class WindowOutput {
     return this.#length;
   }
 
-  /** What was written so far, as a view. */
+  /** A view of the bytes written so far. */
   get bytes(): Buffer {
     return this.#buffer.subarray(0, this.#length);
   }
@@ -30,7 +30,7 @@ export class WindowOutput {
     this.#length += source.copy(this.#buffer, this.#length, start, start + length);
   }
 
-  /** Repeats `length` bytes from `distance` bytes back; the two may overlap, which repeats a pattern. */
+  /** Copies `length` bytes from `distance` bytes back. The ranges may overlap, which repeats a pattern. */
   copy(distance: number, length: number): void {
     if (distance < 1 || distance > this.#length)
       throw new RangeError('Compressed data refers to before its beginning');
@@ -56,22 +56,22 @@ export class WindowOutput {
 }
 
 /**
- * A repetition found in the input: literals [literalStart, matchStart), then `length` bytes from `distance`
- * back.
+ * Receives a match: the literals [literalStart, matchStart), followed by `length` bytes copied from
+ * `distance` bytes back.
  */
 type OnMatch = (literalStart: number, matchStart: number, length: number, distance: number) => void;
 
-/** Both formats can express distances up to this. */
+/** The largest distance that both formats can encode. */
 const maxDistance = 65_535;
 const minMatchLength = 4;
-/** lz4 must end in literals: no match begins in the last 12 bytes or covers the last 5. */
+/** An lz4 block must end with literals. No match may start in the last 12 bytes or cover the last 5. */
 const matchFreeTail = 12;
 const literalTail = 5;
 const hashBits = 13;
 
 /**
- * Greedy search for repetitions in `source[start, end)`, by a hash of four bytes.
- * @returns where the literals begin that follow the last match
+ * Finds matches in `source[start, end)` greedily, using a hash of four bytes. Returns the start of the
+ * trailing literals.
  */
 export function forEachMatch(source: Buffer, start: number, end: number, onMatch: OnMatch): number {
   const lastSeen = new Int32Array(1 << hashBits).fill(-1);

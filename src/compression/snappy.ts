@@ -1,11 +1,11 @@
 /**
- * Snappy as Kafka's producers write it: the blocks of snappy-java ("xerial" framing); bare blocks, as some
- * other clients send, are read as well. Format: google/snappy's format_description.txt.
+ * Snappy with the "xerial" framing of snappy-java, which Kafka's producers use. Unframed blocks from other
+ * clients can be read too. See format_description.txt in google/snappy.
  */
 import { forEachMatch, WindowOutput } from './slidingWindow.ts';
 
 const frameMagic = Buffer.from([0x82, 0x53, 0x4e, 0x41, 0x50, 0x50, 0x59, 0x00]);
-/** Magic, then version and lowest compatible version, both 1. */
+/** The magic, the version and the minimum compatible version. Both versions are 1. */
 const frameHeader = Buffer.concat([frameMagic, Buffer.from([0, 0, 0, 1, 0, 0, 0, 1])]);
 const frameBlockSize = 32 * 1024;
 
@@ -29,7 +29,7 @@ export function decompressSnappy(source: Buffer, maxBytes: number): Buffer {
   return output.bytes;
 }
 
-/** Frames of 32 KB blocks, as snappy-java makes them. */
+/** Writes a frame of 32 KB blocks, like snappy-java. */
 export function compressSnappy(source: Buffer): Buffer {
   const chunks: Buffer[] = [frameHeader];
   for (let start = 0; start < source.length; start += frameBlockSize) {
@@ -44,7 +44,7 @@ export function compressSnappy(source: Buffer): Buffer {
 function decompressBlock(source: Buffer, output: WindowOutput): void {
   const preamble = readLength(source);
   const end = output.length + preamble.length;
-  // Copies may not reach into the block before: each block begins a window of its own.
+  // Each block has its own window, so a copy must not reach into the previous block.
   const start = output.length;
   for (let position = preamble.next; position < source.length; ) {
     const tag = source[position] ?? 0;
@@ -61,7 +61,7 @@ function decompressBlock(source: Buffer, output: WindowOutput): void {
   if (output.length !== end) throw new RangeError('Snappy block is shorter than it announces');
 }
 
-/** @returns the position after the tag */
+/** Decodes one copy element. Returns the position after it. */
 function copyByTag(source: Buffer, position: number, output: WindowOutput, blockStart: number): number {
   const tag = source[position] ?? 0;
   const kind = tag & 3;
@@ -93,13 +93,13 @@ function compressBlock(source: Buffer, start: number, end: number): Buffer {
 function pushLiteral(target: number[], source: Buffer, start: number, end: number): void {
   const length = end - start;
   if (length === 0) return;
-  // Blocks are at most 32 KB: two bytes hold any length.
+  // Blocks are at most 32 KB, so two bytes can hold any length.
   if (length <= 60) target.push((length - 1) << 2);
   else target.push(61 << 2, (length - 1) & 255, (length - 1) >> 8);
   for (let position = start; position < end; position++) target.push(source[position] ?? 0);
 }
 
-/** The block's uncompressed length, a varint of up to 32 bits. */
+/** Reads the block's uncompressed length, a varint of up to 32 bits. */
 function readLength(source: Buffer): { readonly length: number; readonly next: number } {
   let length = 0;
   for (let next = 0; next < 5; ) {

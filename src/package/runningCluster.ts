@@ -1,6 +1,6 @@
 /**
- * A cluster that a test holds. The brokers have a thread of their own, so that they answer while a test
- * blocks; it keeps the process alive only while somebody waits for it.
+ * Implements the package's `Cluster`. The brokers run in a worker thread, so they respond even while a test
+ * blocks. The thread keeps the process alive only while a call is pending.
  */
 import type { Worker } from 'node:worker_threads';
 import { pollUntil } from '../base/retry.ts';
@@ -14,7 +14,7 @@ import type {
 } from '../server/control.ts';
 import type { Cluster, Fault } from './index.d.cts';
 
-/** Felt in every acknowledgement, and not yet taken for a failure. */
+/** Noticeable in every acknowledgement, but below the failure timeouts. */
 const defaultDelayMs = 200;
 /**
  * A restarted broker may have to wait until its previous session expires, so `startTimeoutMs` cannot lower
@@ -26,7 +26,7 @@ const pollIntervalMs = 20;
 export class RunningCluster implements Cluster {
   readonly #worker: Worker;
   readonly #channel: ControlChannel;
-  /** How many wait for the thread. */
+  /** The number of pending calls to the worker. */
   #pendingCount = 0;
   #isStopped = false;
   #brokerTimeoutMs = minBrokerTimeoutMs;
@@ -45,7 +45,7 @@ export class RunningCluster implements Cluster {
     });
   }
 
-  /** @throws an Error that says why it does not serve; nothing is left of it then */
+  /** Starts the cluster. On failure, it terminates the worker and throws the reason. */
   async open(options: ServerOptions, timeoutMs: number): Promise<void> {
     this.#brokerTimeoutMs = Math.max(minBrokerTimeoutMs, timeoutMs);
     let timer: NodeJS.Timeout | undefined;
@@ -155,7 +155,7 @@ export class RunningCluster implements Cluster {
   }
 }
 
-/** Without a majority, or with a broker that the others do not hear, there is nothing to wait for. */
+/** The cluster cannot become ready without a majority, or while a running broker is isolated. */
 function canBecomeReady(nodes: readonly NodeStatus[]): boolean {
   const running = nodes.filter(({ state }) => state === 'running');
   return running.length > nodes.length / 2 && running.every(({ drill }) => drill?.kind !== 'isolated');
@@ -172,7 +172,7 @@ function notReadyError(broker: number, timeoutMs: number, nodes: readonly NodeSt
   );
 }
 
-/** @throws TypeError unless the fault says one thing */
+/** @throws TypeError unless the fault specifies exactly one effect */
 function toFaultEffect({ error, cut, lostAnswer, delayMs }: Fault): FaultEffect {
   const effects: FaultEffect[] = [
     ...(error === undefined ? [] : [{ kind: 'error', error: error as never } as const]),

@@ -1,6 +1,6 @@
 /**
- * What a test asks for, made what the cluster is started with. Callers may write JavaScript: mistakes are
- * said in words.
+ * Converts the package's options to server options. They are validated at run time, because callers may use
+ * plain JavaScript.
  */
 import type { ListenerSecurity, ServerOptions, TokenSettings } from '../server/control.ts';
 import type { ClusterOptions, SaslOptions, TopicOptions } from './index.d.cts';
@@ -8,7 +8,7 @@ import type { ClusterOptions, SaslOptions, TopicOptions } from './index.d.cts';
 const maxBrokers = 9;
 const minMemoryMebibytes = 16;
 
-/** @throws RangeError for what makes no sense */
+/** @throws RangeError if an option is invalid */
 export function parseClusterOptions(options: ClusterOptions): ServerOptions {
   const { brokers = 3, topics = {}, defaultPartitions = 3, memoryLimit = 1024, dataDirectory } = options;
   checkRange('brokers', brokers, 1, maxBrokers);

@@ -1,4 +1,6 @@
-/** The entry of the npm package: a Kafka cluster for tests. What it offers stands in `index.d.cts`. */
+/**
+ * The entry point of the npm package, which starts a Kafka cluster for tests. `index.d.cts` declares its API.
+ */
 import { fileURLToPath } from 'node:url';
 import { createClusterWorker } from '../host/controlChannel.ts';
 import type { startCluster as StartCluster } from './index.d.cts';

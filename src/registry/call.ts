@@ -1,4 +1,4 @@
-/** One request to the registry as its handler gets it, and what the handler returns. */
+/** The input and result of a registry request handler, and helpers for reading parameters. */
 import { isPositiveInt32 } from './model.ts';
 import type { RegistryRecord } from './records.ts';
 import { RegistryApiError } from './refusal.ts';
@@ -8,20 +8,20 @@ import type { RegistryStore } from './store.ts';
 export interface HandlerContext {
   readonly store: RegistryStore;
   readonly schemas: SchemaInspector;
-  /** What stands for each `*` of the route, decoded. */
+  /** The decoded path segments that match the route's `*` wildcards. */
   readonly parameters: readonly string[];
   readonly query: ReadonlyMap<string, string>;
   readonly body: string;
 }
 
 export interface HandlerResult {
-  /** A string is sent as it is, anything else as JSON. */
+  /** A string is sent as is, and anything else as JSON. */
   readonly response: unknown;
-  /** The response is sent once `_schemas` has them. */
+  /** Records to write to `_schemas` before the response is sent. */
   readonly records?: readonly RegistryRecord[];
 }
 
-/** Python sends `True`. */
+/** Checks a boolean query parameter. Case is ignored, because the Python client sends `True`. */
 export function isFlagSet({ query }: HandlerContext, flag: string): boolean {
   return query.get(flag)?.toLowerCase() === 'true';
 }
@@ -30,7 +30,10 @@ export function getSubjectParam({ parameters: [subject = ''] }: HandlerContext):
   return subject;
 }
 
-/** -1 for the latest. @throws {RegistryApiError} */
+/**
+ * Returns the version number from the path, or -1 for the latest.
+ * @throws {RegistryApiError}
+ */
 export function getVersionParam({ parameters: [, text = ''] }: HandlerContext): number {
   if (text === 'latest' || text === '-1') return -1;
   if (/^\d+$/.test(text) && isPositiveInt32(Number(text))) return Number(text);

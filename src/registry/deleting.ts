@@ -1,4 +1,7 @@
-/** The handlers that delete: first softly, so that old messages stay readable, and only then permanently. */
+/**
+ * The handlers that delete subjects and versions. A soft delete, which keeps old messages readable, must
+ * precede a permanent one.
+ */
 import {
   getSubjectParam,
   getVersionParam,
@@ -62,7 +65,10 @@ function hardDeleteRecords(
   return [highestIdRecord(store.highestId), ...versions.map(versionTombstone)];
 }
 
-/** A soft-deleted schema still decodes messages, so what it refers to cannot be deleted permanently. */
+/**
+ * Rejects the deletion of a referenced version. A soft-deleted schema still decodes messages, so its
+ * references cannot be deleted permanently.
+ */
 function checkNotReferenced(context: HandlerContext, versions: readonly SchemaVersion[]): void {
   const remains = (other: SchemaVersion): boolean =>
     !versions.includes(other) && (isFlagSet(context, 'permanent') || !other.deleted);

@@ -1,4 +1,4 @@
-/** The handlers of `/config`: the compatibility level of a subject, or without a subject the global one. */
+/** The handlers of `/config`, for the global compatibility level and those of subjects. */
 import { type HandlerContext, type HandlerResult, isFlagSet } from './call.ts';
 import { readFields, readLevel } from './model.ts';
 import { levelRecord } from './records.ts';

@@ -1,6 +1,6 @@
 /**
- * What the registry holds, and how it is read from JSON. Requests and the records of `_schemas` use the same
- * field names.
+ * The registry's data types and their JSON parsing. Requests and the records in `_schemas` use the same field
+ * names.
  */
 
 import { errorMessage } from '../base/errors.ts';
@@ -38,15 +38,15 @@ export interface SchemaVersion extends SchemaDefinition {
   readonly subject: string;
   readonly version: number;
   readonly id: number;
-  /** Records of older registries have none. */
+  /** Undefined in records from older registries. */
   readonly guid: string | undefined;
-  /** Soft-deleted: lists leave it out, and its id still works. */
+  /** True if soft-deleted. The version is omitted from lists, but can still be fetched by ID. */
   readonly deleted: boolean;
 }
 
 export type JsonFields = Readonly<Record<string, unknown>>;
 
-/** @throws {RegistryApiError} unless the text is a JSON object */
+/** @throws {RegistryApiError} if the text is not a JSON object */
 export function readFields(text: string): JsonFields {
   let parsed: unknown;
   try {
@@ -58,7 +58,10 @@ export function readFields(text: string): JsonFields {
   throw new RegistryApiError('badRequest', 'The body must be a JSON object.');
 }
 
-/** Clients send null for what they leave out. @throws {RegistryApiError} */
+/**
+ * Parses a schema definition. Clients send null for omitted fields.
+ * @throws {RegistryApiError}
+ */
 export function readDefinition(fields: JsonFields): SchemaDefinition {
   const { schema } = fields;
   if (typeof schema !== 'string' || schema.trim() === '')
@@ -74,14 +77,14 @@ export function readDefinition(fields: JsonFields): SchemaDefinition {
   return { schemaType, schema, references: references.map(readReference) };
 }
 
-/** @throws {RegistryApiError} */
+/** @throws {RegistryApiError} if the value is not a compatibility level */
 export function readLevel(value: unknown): CompatibilityLevel {
   const level = levels.find((candidate) => typeof value === 'string' && candidate === value.toUpperCase());
   if (level !== undefined) return level;
   throw new RegistryApiError('invalidLevel', `"compatibility" must be one of ${levels.join(', ')}.`);
 }
 
-/** As responses and records have it: AVRO and an empty list of references are left out. */
+/** Returns the JSON for responses and records. The type AVRO and an empty reference list are omitted. */
 export function toJsonFields({
   subject,
   version,
@@ -102,7 +105,7 @@ export function toJsonFields({
   };
 }
 
-/** Ids and versions are positive 32-bit integers. */
+/** Checks for a valid ID or version number. */
 export function isPositiveInt32(value: unknown): value is number {
   return typeof value === 'number' && Number.isInteger(value) && value >= 1 && value < 2 ** 31;
 }

@@ -1,4 +1,4 @@
-/** The handlers that read subjects, versions and ids. */
+/** The handlers that read subjects, versions and IDs. */
 import {
   getSubjectParam,
   getVersionParam,
@@ -12,7 +12,7 @@ import { RegistryApiError } from './refusal.ts';
 type VersionFinder = (context: HandlerContext) => SchemaVersion;
 
 export function listSubjects(context: HandlerContext): HandlerResult {
-  // `:*:` stands for all contexts, and there is only one.
+  // `:*:` selects all contexts, and this registry has only one.
   const prefix = (context.query.get('subjectPrefix') ?? '').replace(/^:\*:/, '');
   return {
     response: distinctSubjects(filterByDeletedFlags(context, context.store.all)).filter((name) =>
@@ -43,12 +43,12 @@ export function listVersionsOfId(context: HandlerContext): HandlerResult {
   return { response: findVersionsWithId(context).map(({ subject, version }) => ({ subject, version })) };
 }
 
-/** The handler that responds with what `find` finds. */
+/** Creates a handler that responds with the version that `find` returns. */
 export function respondWithVersion(find: VersionFinder): (context: HandlerContext) => HandlerResult {
   return (context) => ({ response: toJsonFields(applyFormat(context, find(context))) });
 }
 
-/** The handler that responds with only the text of that. */
+/** Creates a handler that responds with only the schema text. */
 export function respondWithSchemaText(find: VersionFinder): (context: HandlerContext) => HandlerResult {
   return (context) => ({ response: applyFormat(context, find(context)).schema });
 }
@@ -61,7 +61,10 @@ export function findByVersion(context: HandlerContext): SchemaVersion {
   );
 }
 
-/** By id or GUID. Of several versions, one in the subject that is asked for, then one that is not deleted. */
+/**
+ * Finds a version by schema ID or GUID. Prefers the requested subject, and then a version that is not
+ * deleted.
+ */
 export function findById({ store, query, parameters: [name = ''] }: HandlerContext): SchemaVersion {
   const matches = store.all.filter(({ id, guid }) => String(id) === name || guid === name.toLowerCase());
   const match =
@@ -89,7 +92,7 @@ function distinctSubjects(versions: readonly SchemaVersion[]): readonly string[]
   return [...new Set(versions.map(({ subject }) => subject))].sort();
 }
 
-/** Clients without a `.proto` parser ask for the descriptor. */
+/** Applies `format=serialized`, with which clients without a `.proto` parser request the descriptor. */
 function applyFormat({ query, schemas }: HandlerContext, version: SchemaVersion): SchemaVersion {
   const isDescriptorRequested = version.schemaType === 'PROTOBUF' && query.get('format') === 'serialized';
   return isDescriptorRequested ? { ...version, schema: schemas.descriptor(version) } : version;

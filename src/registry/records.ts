@@ -1,6 +1,6 @@
 /**
- * The records of `_schemas`, with the keys of Confluent's registry. Each sets or removes one key, so writing
- * it twice does no harm.
+ * Builds the records of `_schemas`, with the same keys as Confluent's registry. Each record sets or removes
+ * one key, so writes are idempotent.
  */
 import { type CompatibilityLevel, type SchemaVersion, toJsonFields } from './model.ts';
 
@@ -18,7 +18,10 @@ export function versionTombstone({ subject, version }: SchemaVersion): RegistryR
   return { key: JSON.stringify({ keytype: 'SCHEMA', subject, version, magic: 1 }), value: null };
 }
 
-/** @param subject null for the global level @param level undefined removes it */
+/**
+ * @param subject null for the global level
+ * @param level undefined removes the level
+ */
 export function levelRecord(subject: string | null, level: CompatibilityLevel | undefined): RegistryRecord {
   return {
     key: JSON.stringify({ keytype: 'CONFIG', subject, magic: 0 }),
@@ -27,14 +30,14 @@ export function levelRecord(subject: string | null, level: CompatibilityLevel | 
 }
 
 /**
- * Compaction removes all traces of a deleted schema. Its id is still in messages and caches, and must never
- * be used again.
+ * Stores the highest assigned ID. Compaction removes all records of a deleted schema, but its ID remains in
+ * messages and caches and must not be reused.
  */
 export function highestIdRecord(highestId: number): RegistryRecord {
   return { key: JSON.stringify({ keytype: 'NOOP', magic: 0 }), value: JSON.stringify({ highestId }) };
 }
 
-/** Soft-deletes the subject up to this version. Without a version it is the tombstone of that record. */
+/** Soft-deletes the subject up to this version. Without a version, returns the tombstone for that record. */
 export function subjectDeletionRecord(subject: string, version: number | undefined): RegistryRecord {
   return {
     key: JSON.stringify({ keytype: 'DELETE_SUBJECT', subject, magic: 0 }),

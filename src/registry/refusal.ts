@@ -1,5 +1,6 @@
 /**
- * The errors of Confluent's REST API. Clients decide by the code; its first three digits are the HTTP status.
+ * The errors of Confluent's REST API. Clients check the error code, whose first three digits are the HTTP
+ * status.
  */
 
 const codes = {
@@ -7,7 +8,7 @@ const codes = {
   forbidden: 403,
   noRoute: 404,
   noMethod: 405,
-  // Older clients know only this code; newer ones look at the status.
+  // Older clients check for this exact code, and newer ones check the HTTP status.
   incompatible: 409,
   tooLarge: 413,
   internal: 500,

@@ -1,4 +1,4 @@
-/** The handlers that are sent a schema: to register it, to look it up, or to check it. */
+/** The handlers that receive a schema, in order to register it, look it up or check its compatibility. */
 import {
   getSubjectParam,
   getVersionParam,
@@ -18,7 +18,10 @@ import {
 import { versionRecord } from './records.ts';
 import { RegistryApiError } from './refusal.ts';
 
-/** The same schema again is the same version; in another subject it has the same id. */
+/**
+ * Registers a schema. A duplicate returns the existing version, and the same schema in another subject gets
+ * the same ID.
+ */
 export function register(context: HandlerContext): HandlerResult {
   const { store, schemas } = context;
   const subject = getSubjectParam(context);
@@ -58,7 +61,7 @@ export function findBySchemaText(context: HandlerContext): SchemaVersion {
   return match;
 }
 
-/** Whether `register` would accept it. */
+/** Checks whether the schema is compatible with the subject, as `register` does. */
 export function checkForSubject(context: HandlerContext): HandlerResult {
   const definition = readRequestDefinition(context);
   const isRegistered =
@@ -85,7 +88,7 @@ function readRequestDefinition({ schemas, body }: HandlerContext): SchemaDefinit
   return schemas.normalize(readDefinition(readFields(body)));
 }
 
-/** Rules can encrypt fields: dropping them silently would publish those fields in plain text. */
+/** Rules can encrypt fields. Ignoring them would publish those fields in plain text. */
 function rejectRuleSet({ ruleSet }: JsonFields): void {
   if (Object.values(ruleSet ?? {}).some((rules) => Array.isArray(rules) && rules.length > 0))
     throw new RegistryApiError('notPermitted', 'This registry does not support rules. Remove "ruleSet".');
@@ -106,7 +109,7 @@ function getVersionsToCompare(context: HandlerContext): readonly SchemaVersion[]
   return context.store.level(subject).endsWith('_TRANSITIVE') ? versions : versions.slice(-1);
 }
 
-/** With the newest of the earlier versions that it does not fit: older ones mostly repeat the reasons. */
+/** Returns the problems with the newest incompatible version. Older versions would mostly repeat them. */
 function findIncompatibilities(
   context: HandlerContext,
   definition: SchemaDefinition,

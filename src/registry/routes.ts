@@ -1,6 +1,6 @@
 /**
- * The registry as a function: a request and the state in, a response and records for `_schemas` out. It
- * changes nothing itself.
+ * Routes registry requests. The registry is a pure function from a request and the state to a response and
+ * records for `_schemas`.
  */
 import { SchemaError } from '../schema/schema.ts';
 import type { HandlerContext, HandlerResult } from './call.ts';
@@ -25,7 +25,7 @@ import type { RegistryStore } from './store.ts';
 
 export interface RegistryRequest {
   readonly method: string;
-  /** Still encoded: a subject may contain `%2F`. */
+  /** Not yet URL-decoded, because a subject may contain `%2F`. */
   readonly path: string;
   readonly query: ReadonlyMap<string, string>;
   readonly body: string;
@@ -60,12 +60,15 @@ const routes: Readonly<Record<string, Readonly<Record<string, Handler>>>> = {
   '/compatibility/subjects/*/versions/*': { POST: checkAgainstVersion },
 };
 
-/** Whether `handleRegistryRequest` may have to parse a schema. */
+/** Returns true if handling the request may require parsing a schema. */
 export function needsSchemaTools({ method, query }: RegistryRequest): boolean {
   return method === 'POST' || query.has('format');
 }
 
-/** @param tools required where `needsSchemaTools` says so @throws {RegistryApiError} */
+/**
+ * @param tools required if `needsSchemaTools` returns true
+ * @throws {RegistryApiError}
+ */
 export function handleRegistryRequest(
   request: RegistryRequest,
   store: RegistryStore,
@@ -91,11 +94,11 @@ function matchRoute({ method, path }: RegistryRequest): { handler: Handler; para
     if (handler === undefined) throw new RegistryApiError('noMethod', 'HTTP 405 Method Not Allowed');
     return { handler, parameters: segments.filter((_, index) => parts[index] === '*').map(decodeSegment) };
   }
-  // Newer clients ask for `/associations` first, and rely on this response.
+  // Newer clients request `/associations` first and depend on this exact response.
   throw new RegistryApiError('noRoute', 'HTTP 404 Not Found');
 }
 
-/** A base URL that ends with a slash makes some clients send two. */
+/** Ignores extra leading slashes, which some clients send if the base URL ends with a slash. */
 function splitPath(path: string): readonly string[] {
   return path.replace(/^\/+|\/$/g, '').split('/');
 }

@@ -1,7 +1,4 @@
-/**
- * What the registry needs to know of a schema's content: whether it is valid, the same as another, or
- * compatible with it.
- */
+/** Validates schemas and compares them for equality and compatibility. */
 import type { SchemaKinds } from '../schema/kinds.ts';
 import { SchemaError, type SchemaSource } from '../schema/schema.ts';
 import type { SchemaDefinition, SchemaReference, SchemaVersion } from './model.ts';
@@ -10,11 +7,11 @@ import type { RegistryStore } from './store.ts';
 
 export interface SchemaTools {
   readonly kinds: SchemaKinds;
-  /** A hash of at least 32 hexadecimal digits. */
+  /** Returns a hash of at least 32 hexadecimal digits. */
   digest(text: string): string;
 }
 
-/** Each stored version is parsed once for all comparisons. */
+/** Caches fingerprints, so that each stored version is parsed only once. */
 const fingerprints = new WeakMap<SchemaDefinition, string>();
 
 export class SchemaInspector {
@@ -27,8 +24,8 @@ export class SchemaInspector {
   }
 
   /**
-   * As it is stored: with numbered references, and Protobuf as text.
-   * @throws {RegistryApiError} when it is not valid
+   * Returns the schema in its stored form, with resolved reference versions and Protobuf as text.
+   * @throws {RegistryApiError} if the schema is invalid
    */
   normalize(sent: SchemaDefinition): SchemaDefinition {
     const { kinds } = this.#tools;
@@ -47,14 +44,14 @@ export class SchemaInspector {
     };
   }
 
-  /** The newest of these that is the same schema, and may share its id. */
+  /** Returns the newest candidate that is the same schema and can share its ID. */
   find(definition: SchemaDefinition, candidates: readonly SchemaVersion[]): SchemaVersion | undefined {
     const hasSameMapForm = (version: SchemaVersion): boolean =>
       hasMapEntries(version) === hasMapEntries(definition);
     return this.findEquivalent(definition, candidates.filter(hasSameMapForm));
   }
 
-  /** The newest of these that means the same. */
+  /** Returns the newest candidate with the same canonical form. */
   findEquivalent(
     definition: SchemaDefinition,
     candidates: readonly SchemaVersion[],
@@ -62,7 +59,7 @@ export class SchemaInspector {
     return candidates.findLast((version) => this.#fingerprint(version) === this.#fingerprint(definition));
   }
 
-  /** It depends on the content only. */
+  /** Derives a GUID from the schema's content. */
   guid(definition: SchemaDefinition): string {
     const digest = this.#tools.digest(`${this.#fingerprint(definition)} ${hasMapEntries(definition)}`);
     return digest.replace(/(.{8})(.{4})(.{4})(.{4})(.{12}).*/, '$1-$2-$3-$4-$5');
@@ -74,7 +71,7 @@ export class SchemaInspector {
       .map(({ message }) => message);
   }
 
-  /** Of a Protobuf schema, in base64. */
+  /** Returns the base64 descriptor of a Protobuf schema. */
   descriptor(definition: SchemaDefinition): string {
     return this.#tools.kinds.protobufDescriptor(this.#toSource(definition));
   }
@@ -97,7 +94,10 @@ export class SchemaInspector {
     return fingerprint;
   }
 
-  /** A broken schema that a client has published to `_schemas` must not stop all registrations. */
+  /**
+   * Falls back to the raw text, so that an invalid schema published directly to `_schemas` does not block all
+   * registrations.
+   */
   #canonicalText(definition: SchemaDefinition): string {
     try {
       return this.#tools.kinds.canonicalText(this.#toSource(definition));
@@ -107,7 +107,7 @@ export class SchemaInspector {
     }
   }
 
-  /** Where two references have one name, the nearer one counts. */
+  /** Resolves the references transitively. If two have the same name, the nearer one wins. */
   #toSource({ schemaType, schema, references }: SchemaDefinition): SchemaSource {
     const texts = new Map<string, string>();
     const pending = [...references];
@@ -137,8 +137,9 @@ export class SchemaInspector {
 }
 
 /**
- * A text that was made from a descriptor has a message for each map. Clients that parse the text then see a
- * list, and count other message indexes. So whoever registers `map<…>` must get that back.
+ * Detects Protobuf text generated from a descriptor, which has an explicit message for each map. Clients that
+ * parse it see a list and compute different message indexes, so it must not share an ID with the `map<…>`
+ * form.
  */
 function hasMapEntries({ schemaType, schema }: SchemaDefinition): boolean {
   return schemaType === 'PROTOBUF' && /\bmap_entry\s*=\s*true/.test(schema);

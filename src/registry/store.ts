@@ -1,4 +1,4 @@
-/** The registry's state: what the records of `_schemas` add up to. Only `replay` changes it. */
+/** The registry's state, built from the records of `_schemas`. Only `replay` modifies it. */
 import {
   type CompatibilityLevel,
   isPositiveInt32,
@@ -12,9 +12,9 @@ import type { RegistryRecord } from './records.ts';
 import { RegistryApiError } from './refusal.ts';
 
 export class RegistryStore {
-  /** Oldest version first. */
+  /** The versions of each subject, oldest first. */
   readonly #subjects = new Map<string, readonly SchemaVersion[]>();
-  /** The global level is under null. */
+  /** The levels by subject. The global level has the key null. */
   readonly #levels = new Map<string | null, CompatibilityLevel>();
   #highestId = 0;
 
@@ -22,24 +22,27 @@ export class RegistryStore {
     return this.#highestId;
   }
 
-  /** Of all subjects, with the soft-deleted ones. */
+  /** The versions of all subjects, including soft-deleted ones. */
   get all(): readonly SchemaVersion[] {
     return [...this.#subjects.values()].flat();
   }
 
-  /** Oldest first; none of an unknown subject. */
+  /** Returns a subject's versions, oldest first. The list is empty for an unknown subject. */
   versions(subject: string, withDeleted = false): readonly SchemaVersion[] {
     return (this.#subjects.get(subject) ?? []).filter(({ deleted }) => withDeleted || !deleted);
   }
 
-  /** @throws {RegistryApiError} where `versions` has none */
+  /** Like `versions`, but throws a `RegistryApiError` if there are none. */
   existingVersions(subject: string, withDeleted = false): readonly SchemaVersion[] {
     const versions = this.versions(subject, withDeleted);
     if (versions.length === 0) throw new RegistryApiError('noSubject', `Subject '${subject}' not found.`);
     return versions;
   }
 
-  /** @param versionNumber -1 for the latest @throws {RegistryApiError} */
+  /**
+   * @param versionNumber -1 for the latest
+   * @throws {RegistryApiError} if the version does not exist
+   */
   version(subject: string, versionNumber: number, withDeleted = false): SchemaVersion {
     const versions = this.existingVersions(subject, withDeleted);
     const match = versions.findLast(({ version }) => versionNumber === -1 || version === versionNumber);
@@ -47,7 +50,7 @@ export class RegistryStore {
     throw new RegistryApiError('noVersion', `Version ${versionNumber} of subject '${subject}' not found.`);
   }
 
-  /** The versions that refer to this one, with the soft-deleted ones. */
+  /** Returns the versions that reference this one, including soft-deleted ones. */
   referrers({ subject, version }: SchemaVersion): readonly SchemaVersion[] {
     return this.all.filter(({ references }) =>
       references.some((reference) => reference.subject === subject && reference.version === version),
@@ -58,12 +61,15 @@ export class RegistryStore {
     return this.#levels.get(subject);
   }
 
-  /** The level that applies. */
+  /** Returns the effective level: the subject's, the global one, or BACKWARD. */
   level(subject: string | null): CompatibilityLevel {
     return this.ownLevel(subject) ?? this.ownLevel(null) ?? 'BACKWARD';
   }
 
-  /** @returns false for a record that cannot be used: any client may publish to the topic */
+  /**
+   * Applies a record. Returns false if it is malformed, which can happen because any client may publish to
+   * the topic.
+   */
   replay({ key, value }: RegistryRecord): boolean {
     try {
       return this.#apply(readFields(key), value === null ? undefined : readFields(value));

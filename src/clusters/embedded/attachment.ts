@@ -1,7 +1,6 @@
 /**
- * A cluster of somebody else that this window works with, and whether it is still there: nobody tells when
- * its owner closes, so its doors are knocked at. It goes on knocking when it is gone, for a restart is over
- * in a moment. It knows no VS Code.
+ * Monitors a cluster that another process runs. Its owner sends no notification when it exits, so the ports
+ * are polled. Polling continues while the cluster is down, because it may only be restarting.
  */
 import { connect } from 'node:net';
 
@@ -11,7 +10,6 @@ export interface AttachedCluster {
   readonly schemaRegistry?: { readonly url: string } | undefined;
 }
 
-/** Milliseconds. */
 const defaultPollIntervalMs = 2_000;
 const connectTimeoutMs = 1_500;
 
@@ -23,7 +21,7 @@ export class AttachedClusterMonitor {
   #isAlive = true;
   #closed = false;
 
-  /** @param onChange is called when it goes, and when it is back */
+  /** @param onChange called when the cluster goes down or comes back */
   constructor(cluster: AttachedCluster, onChange: () => void, intervalMs = defaultPollIntervalMs) {
     this.cluster = cluster;
     this.#onChange = onChange;
@@ -35,7 +33,7 @@ export class AttachedClusterMonitor {
     return this.#isAlive;
   }
 
-  /** Nothing more is heard of it. */
+  /** Stops polling. */
   close(): void {
     this.#closed = true;
     clearTimeout(this.#timer);
@@ -52,12 +50,12 @@ export class AttachedClusterMonitor {
       this.#isAlive = isAlive;
       this.#onChange();
     }
-    // Whoever was told may have let go of it.
+    // The listener may have closed this monitor.
     if (!this.#closed) this.#schedulePoll();
   }
 }
 
-/** One broker that was stopped does not end a cluster, and one that is slow to answer is still there. */
+/** A cluster is down only if every broker rejects the connection. A slow broker counts as running. */
 async function areAllPortsClosed(servers: readonly string[]): Promise<boolean> {
   return (await Promise.all(servers.map(isPortClosed))).every(Boolean);
 }

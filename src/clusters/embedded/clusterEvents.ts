@@ -1,4 +1,4 @@
-/** What the embedded cluster has told about itself: the newest of it, for whoever wants to show it. */
+/** Retains the most recent events and request traces of the embedded cluster, for the views. */
 import type { ClusterEvent, RequestTrace } from '../../server/control.ts';
 
 const maxEvents = 2_000;
@@ -21,7 +21,7 @@ export class ClusterEvents {
     return this.#requests;
   }
 
-  /** How many there have been, ever: who remembers it knows what is new. */
+  /** The totals ever added. A view compares them with earlier values to find the new entries. */
   get counts(): { readonly events: number; readonly requests: number } {
     return { events: this.#eventCount, requests: this.#requestCount };
   }
@@ -33,7 +33,7 @@ export class ClusterEvents {
     this.#requestCount += requests.length;
   }
 
-  /** What has happened to a group, and what was done to brokers meanwhile; oldest first. */
+  /** Returns the events of a group and all actions on brokers, oldest first. */
   getGroupEvents(groupId: string): readonly GroupTimelineEvent[] {
     return this.#events.filter(
       (event): event is GroupTimelineEvent =>
@@ -41,7 +41,7 @@ export class ClusterEvents {
     );
   }
 
-  /** Another cluster: nothing of the one before is true of it. */
+  /** Removes all entries when a new cluster starts. */
   clear(): void {
     this.#events = [];
     this.#requests = [];

@@ -1,7 +1,4 @@
-/**
- * What the cluster is doing, as every view sees it, and how the status bar says it. Pure: the words come
- * through the localizer that is handed in.
- */
+/** The status of the local cluster, and its presentation in the status bar. Pure. */
 import type { Localizer } from '../../base/localizer.ts';
 import type { SavedCluster } from '../../connection/savedCluster.ts';
 import type { MemoryStatus, NodeStatus, RegistryStatus } from '../../server/control.ts';
@@ -17,12 +14,12 @@ export type ClusterStatus =
       readonly bootstrapServers: readonly string[];
       readonly nodes: readonly NodeStatus[];
       readonly memory: MemoryStatus | undefined;
-      /** Left out when the settings turn it off. */
+      /** Omitted if the registry is disabled in the settings. */
       readonly schemaRegistry?: RegistryStatus;
     }
-  /** A cluster that somebody else runs: another window, or a Kafka on the configured port. */
+  /** A cluster that another process runs: another window, or a Kafka broker on the configured port. */
   | ({ readonly kind: 'attached' } & AttachedCluster)
-  /** The cluster that this window was attached to: its owner has closed it. */
+  /** The attached cluster has been stopped by its owner. */
   | { readonly kind: 'gone'; readonly owner: string }
   | { readonly kind: 'failed'; readonly reason: string };
 
@@ -68,7 +65,10 @@ export function statusBarView(status: ClusterStatus, l10n: Localizer): StatusBar
   }
 }
 
-/** While an added cluster is worked with, the embedded one is not what matters. */
+/**
+ * Returns the status bar item for a saved cluster. While one is selected, the embedded cluster's status is
+ * not shown.
+ */
 export function remoteStatusBarView(
   { name, readOnly, bootstrapServers }: SavedCluster,
   l10n: Localizer,
@@ -115,7 +115,7 @@ function runningView(
   return plainView(`$(server) Kafka ${runningCount}`, tooltip);
 }
 
-/** One sentence: how much of the memory is in use, and what that has led to. */
+/** Describes the memory usage, and whether messages are being deleted or rejected. */
 export function formatMemoryUsage(memory: MemoryStatus, l10n: Localizer): string {
   const held = toMebibytes(memory.heldBytes);
   const limit = toMebibytes(memory.limitBytes);

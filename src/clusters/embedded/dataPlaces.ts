@@ -1,20 +1,20 @@
 /**
- * Where the cluster of a workspace is kept. VS Code gives a window the folder `<workspace>-1`, up to `-9`,
- * while the extension host of before a lost connection still has `<workspace>`; the cluster stays in one
- * place. It knows no VS Code.
+ * Finds the directories in which a workspace's cluster is stored. While the extension host of a lost
+ * connection still holds `<workspace>`, VS Code gives the new window `<workspace>-1` to `<workspace>-9`. The
+ * cluster's location must not change with it.
  */
 import { existsSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 
-/** Where the embedded cluster has its files. */
+/** The storage paths of the embedded cluster. */
 export interface ClusterDataPaths {
-  /** The directory of one that is kept. */
+  /** The data directory of a persistent cluster. */
   readonly dataDirectory: string;
-  /** What one in memory leaves for the next window, in a directory of its own. */
+  /** The file to which an in-memory cluster is saved. It has its own directory. */
   readonly memoryFile: string;
 }
 
-/** @param storage the folder that VS Code has given to the extension */
+/** @param storage the extension's workspace storage folder */
 export function resolveDataPaths(storage: string): ClusterDataPaths {
   return {
     dataDirectory: resolveDirectory(storage, 'cluster'),
@@ -27,7 +27,7 @@ function resolveDirectory(storage: string, name: string): string {
   return candidates.find((candidate) => existsSync(candidate)) ?? candidates[0];
 }
 
-/** Wherever a cluster of the same workspace may be kept. */
+/** Returns `directory` in each storage folder that VS Code may use for this workspace. */
 export function listCandidateDirectories(directory: string): readonly [string, ...string[]] {
   const storage = dirname(directory);
   const workspace = dirname(storage).replace(/(?<=[^/\\])-[1-9]$/, '');

@@ -1,11 +1,11 @@
-/** The delay that a person gives for a slow broker. Pure; the cluster checks it again. */
+/** Validates the delay that the user enters for a slow broker. Pure. The cluster validates it again. */
 import type { Localizer } from '../../base/localizer.ts';
 
-/** Felt in every acknowledgement, and taken for a failure by nobody. */
+/** Noticeable in every acknowledgement, but below the failure timeouts. */
 export const defaultSlowDelayMs = 200;
 const maxDelayMs = 60_000;
 
-/** Why `text` is no delay; undefined when it is one. */
+/** Returns an error message, or undefined if the text is a valid delay. */
 export function validateDelayInput(text: string, l10n: Localizer): string | undefined {
   const delayMs = Number(text);
   return /^\d+$/.test(text) && delayMs >= 1 && delayMs <= maxDelayMs

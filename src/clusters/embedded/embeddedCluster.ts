@@ -1,6 +1,6 @@
 /**
- * The life of the embedded cluster: stopped → starting → running → failed, and the worker thread behind it.
- * It knows no VS Code and no settings; it never asks the user anything.
+ * Manages the embedded cluster's worker thread and its state: stopped, starting, running or failed. It reads
+ * no settings and never prompts the user.
  */
 
 import { isDeepStrictEqual } from 'node:util';
@@ -27,14 +27,14 @@ type EmbeddedState =
   | {
       readonly kind: 'running';
       readonly nodes: readonly NodeStatus[];
-      /** Undefined until the cluster has told. */
+      /** Undefined until the cluster first reports it. */
       readonly memory: MemoryStatus | undefined;
       readonly schemaRegistry?: RegistryStatus;
     }
   | { readonly kind: 'failed'; readonly reason: string };
 
 type StartResult =
-  /** With `isRestored` it goes on with what a cluster in memory has left. */
+  /** `isRestored` is true if a saved in-memory cluster was restored. */
   | { readonly kind: 'running'; readonly isRestored?: boolean }
   | { readonly kind: 'portInUse'; readonly port: number }
   | { readonly kind: 'failed'; readonly reason: string };
@@ -43,14 +43,14 @@ export class EmbeddedCluster {
   readonly #createWorker: () => WorkerLike;
   readonly #onChange: () => void;
   readonly #onLog: ControlListener['onLog'];
-  /** What has happened since the last start. */
+  /** The events since the last start. */
   readonly events = new ClusterEvents();
   #channel: ControlChannel | undefined;
   #memory: MemoryStatus | undefined;
   #clients: readonly string[] = [];
   #state: EmbeddedState = { kind: 'stopped' };
 
-  /** @param onLog gets what the cluster tells about itself, line by line */
+  /** @param onLog receives the cluster's log lines */
   constructor(createWorker: () => WorkerLike, onChange: () => void, onLog: ControlListener['onLog']) {
     this.#createWorker = createWorker;
     this.#onChange = onChange;
@@ -61,17 +61,20 @@ export class EmbeddedCluster {
     return this.#state;
   }
 
-  /** The client ids of all who were connected at the last `refreshNodes`. */
+  /** The IDs of the clients that were connected at the last `refreshNodes`. */
   get clients(): readonly string[] {
     return this.#clients;
   }
 
-  /** `host:port` of every node, also of those that are down; empty unless running. */
+  /** The `host:port` of every node, including stopped ones. Empty unless the cluster is running. */
   get bootstrapServers(): readonly string[] {
     return this.#state.kind === 'running' ? this.#state.nodes.map((node) => `127.0.0.1:${node.port}`) : [];
   }
 
-  /** Does nothing but answer when it already runs or starts. A port in use leaves it stopped. */
+  /**
+   * Starts the cluster, unless it is already starting or running. If a port is in use, the cluster stays
+   * stopped.
+   */
   async start(options: ServerOptions): Promise<StartResult> {
     if (this.#state.kind === 'running' || this.#state.kind === 'starting') {
       return { kind: 'running' };
@@ -109,10 +112,7 @@ export class EmbeddedCluster {
     }
   }
 
-  /**
-   * Everything the cluster held in memory only is gone afterwards, unless it is to be saved for the next
-   * start.
-   */
+  /** Stops the cluster. In-memory data is discarded unless `save` is true. */
   async stop(save = false): Promise<void> {
     const channel = this.#channel;
     this.#channel = undefined;
@@ -120,26 +120,26 @@ export class EmbeddedCluster {
     this.#setState({ kind: 'stopped' });
   }
 
-  /** @throws {Error} what the worker says when it refuses */
+  /** @throws {Error} if the worker rejects the request */
   async changeNode(request: NodeRequest): Promise<void> {
     await this.#channel?.request(request, 'done');
     await this.refreshNodes();
   }
 
-  /** From now on, until it ends: what it is started with next is the caller's matter. */
+  /** Replaces the naming policy of the running cluster. It does not carry over to the next start. */
   async enforceNaming(policy: NamingPolicy | undefined): Promise<void> {
     await this.#channel?.request({ type: 'enforceNaming', policy }, 'done');
   }
 
-  /** From now on every client's request is told, or none. */
+  /** Turns the tracing of client requests on or off. */
   async traceRequests(on: boolean): Promise<void> {
     await this.#channel?.request({ type: 'traceRequests', on }, 'done');
   }
 
   /**
-   * Asks how the nodes are: a fault that hits so many requests ends by itself.
-   * @returns how many requests of clients each node has taken, in order of the nodes; undefined when it does
-   * not run
+   * Reads the status of the nodes again, because a fault with a request limit ends by itself.
+   * @returns the number of client requests that each node has received, or undefined if the cluster is not
+   * running
    */
   async refreshNodes(): Promise<readonly number[] | undefined> {
     const status = await this.#channel?.request({ type: 'status' }, 'status');
@@ -150,7 +150,7 @@ export class EmbeddedCluster {
     return requests;
   }
 
-  /** It may tell the first time before it is ready. */
+  /** The first report can arrive while the cluster is still starting. */
   #onMemoryChange(memory: MemoryStatus): void {
     this.#memory = memory;
     if (this.#state.kind === 'running') this.#setState({ ...this.#state, memory });

@@ -1,11 +1,11 @@
 /**
- * Which faults are worth trying on which API, and what each does to an application, in words. Pure; the
- * cluster checks a fault again.
+ * The faults that the UI offers for each API, with descriptions of their effect on an application. Pure. The
+ * cluster validates a fault again.
  */
 import type { Localizer } from '../../base/localizer.ts';
 import type { ErrorName, Fault, FaultEffect, FaultyApi } from '../../server/control.ts';
 
-/** Errors that Kafka itself answers this API with, the most instructive first. */
+/** The errors that Kafka can return for each API, most instructive first. */
 const errorsByApi: Readonly<Record<FaultyApi, readonly ErrorName[]>> = {
   Produce: [
     'NOT_ENOUGH_REPLICAS',
@@ -42,7 +42,7 @@ const errorsByApi: Readonly<Record<FaultyApi, readonly ErrorName[]>> = {
   DeleteTopics: ['TOPIC_AUTHORIZATION_FAILED', 'TOPIC_DELETION_DISABLED', 'REQUEST_TIMED_OUT'],
 };
 
-/** Kafka marks them as retriable, and clients repeat the request by themselves. */
+/** Errors that Kafka marks as retriable. Clients retry automatically. */
 const retriableErrors: ReadonlySet<ErrorName> = new Set([
   'NOT_ENOUGH_REPLICAS',
   'NOT_LEADER_OR_FOLLOWER',
@@ -55,14 +55,14 @@ const retriableErrors: ReadonlySet<ErrorName> = new Set([
   'NOT_COORDINATOR',
 ]);
 
-/** The client joins the group again. */
+/** Errors after which a client rejoins its group. */
 const rejoinErrors: ReadonlySet<ErrorName> = new Set([
   'REBALANCE_IN_PROGRESS',
   'UNKNOWN_MEMBER_ID',
   'ILLEGAL_GENERATION',
 ]);
 
-/** What stands for a delay until the person says how long it is to be. */
+/** Represents the delay effect until the user has entered a duration. */
 export const delayPlaceholder = { kind: 'delay', delayMs: 0 } as const;
 
 export interface EffectChoice {
@@ -71,7 +71,7 @@ export interface EffectChoice {
   readonly description: string;
 }
 
-/** APIs in the order in which they are offered, with who asks by them. */
+/** Returns the APIs in display order, each with a description of its use. */
 export function apiChoices(
   l10n: Localizer,
 ): readonly { readonly api: FaultyApi; readonly description: string }[] {
@@ -121,7 +121,7 @@ export function effectChoices(api: FaultyApi, l10n: Localizer): readonly EffectC
   return [...errors, ...connectionEffects];
 }
 
-/** A running fault in one line: the API, what happens, and how often yet. */
+/** Describes an active fault in one line: its API, its effect and the remaining count. */
 export function describeFault({ api, effect, times }: Fault, l10n: Localizer): string {
   const effectText = describeEffect(effect, l10n);
   return times === undefined

@@ -21,7 +21,7 @@ const windowTimeoutMs = 3_000;
 const ownerTimeoutMs = 10_000;
 
 export interface ClusterOwner {
-  /** The data directory of the cluster that runs in this window, if one does. */
+  /** The data directory of the cluster that runs in this window, if any. */
   readonly directory: string | undefined;
   readonly status: ClusterStatus;
   onDidChangeStatus(listener: () => void): Disposable;
@@ -45,7 +45,7 @@ export async function requestCluster(directory: string): Promise<readonly string
       if (!(await isLockedByOtherProcess(directory))) break;
     }
   } catch {
-    // The start reports why the directory cannot be used.
+    // Ignore the error. The start that follows reports why the directory is unusable.
   } finally {
     await rm(path, { force: true }).catch(() => {});
   }
@@ -54,7 +54,7 @@ export async function requestCluster(directory: string): Promise<readonly string
 
 /**
  * Responds to requests for this window's cluster. It polls only while a cluster runs here. A file watcher
- * would not do, because network file systems do not report writes of other machines.
+ * would miss writes from other machines on a network file system.
  * @param pingWindow resolves when the window responds
  */
 export function serveClusterRequests(
@@ -86,8 +86,8 @@ export function serveClusterRequests(
 }
 
 /**
- * Whether another live process has locked the directory. `directoryLock.ts` starts `.lock` with the process
- * ID.
+ * Returns true if another running process has locked the directory. The `.lock` file starts with its PID (see
+ * `directoryLock.ts`).
  */
 export async function isLockedByOtherProcess(directory: string): Promise<boolean> {
   const holder = Number.parseInt(await readFile(join(directory, '.lock'), 'utf8').catch(() => ''), 10);

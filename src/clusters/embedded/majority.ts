@@ -1,22 +1,22 @@
 /**
- * What a cluster says of itself while brokers are down is what its controller knew last: without a majority
- * nobody elects, and nobody corrects it. Here it is put right, as far as somebody knows better. Pure.
+ * Corrects stale metadata with the known state of the nodes. Without a majority, no controller updates the
+ * metadata, so it can still list brokers that are down. Pure.
  */
 import type { ClusterInfo } from '../../client/model.ts';
 import type { NodeStatus } from '../../server/control.ts';
 
-/** @param nodes of the embedded cluster; undefined for any other */
+/** @param nodes the embedded cluster's nodes, or undefined for any other cluster */
 export function hasMajority(cluster: ClusterInfo, nodes: readonly NodeStatus[] | undefined): boolean {
   return nodes === undefined ? cluster.isQuorumSilent !== true : hasRunningMajority(nodes);
 }
 
-/** Each node of the embedded cluster has a vote. */
+/** Returns true if most nodes are running and connected. Every node of the embedded cluster is a voter. */
 export function hasRunningMajority(nodes: readonly NodeStatus[]): boolean {
   const connected = nodes.filter(({ state, drill }) => state === 'running' && drill?.kind !== 'isolated');
   return connected.length > nodes.length / 2;
 }
 
-/** A broker that is down neither leads nor is in sync, whatever the metadata still say. */
+/** Removes the brokers that are down from the broker list, the leaders and the ISRs. */
 export function withoutDeadBrokers(cluster: ClusterInfo, nodes: readonly NodeStatus[]): ClusterInfo {
   const dead = new Set(nodes.filter(({ state }) => state !== 'running').map(({ nodeId }) => nodeId));
   const isAlive = (id: number): boolean => !dead.has(id);

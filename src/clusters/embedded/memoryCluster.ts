@@ -1,28 +1,30 @@
 /**
- * A cluster in memory outlives its window. When the window closes, the cluster is written to a file; VS Code
- * does not say whether it will be open again in a moment. A window that comes back soon goes on by itself, a
- * later one when the cluster is started, and after a week nobody is expected any more. It knows no VS Code.
+ * Tracks an in-memory cluster across window reloads. The cluster is saved to a file whenever its window
+ * closes, because VS Code does not distinguish a reload from closing.
+ *
+ * A window that reopens soon restores it automatically. A later window restores it when the user starts the
+ * cluster. After a week, the file is deleted.
  */
 import { readdir, rm, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import type { ServerOptions } from '../../server/control.ts';
 import { isLockedByOtherProcess } from './handOver.ts';
 
-/** A reload, an update of VS Code, a restart of the machine. */
+/** Long enough for a reload, a VS Code update or a reboot. */
 const autoRestoreMs = 10 * 60_000;
 const maxFileAgeMs = 7 * 24 * 60 * 60_000;
 const storageKey = 'eddy.cluster.inMemory';
 
-/** What a workspace remembers. */
+/** The subset of `vscode.Memento` that is used. */
 interface WorkspaceState {
   get<Value>(storageKey: string): Value | undefined;
   update(storageKey: string, value: unknown): PromiseLike<void>;
 }
 
 type PreviousCluster =
-  /** The window was open a moment ago, or the host of before still has the cluster. */
+  /** The window closed recently, or the previous extension host is still running the cluster. */
   | { readonly kind: 'fresh'; readonly options: ServerOptions }
-  /** Its process ended before it was written. */
+  /** The process exited before the cluster was saved. */
   | { readonly kind: 'lost' }
   | { readonly kind: 'none' };
 
@@ -36,20 +38,20 @@ export class MemoryClusterTracker {
   }
 
   /**
-   * It runs: from now on it would be missed. The naming and the security are those of the next start;
-   * passwords are not kept here.
+   * Stores the options of the running cluster. Naming and security are omitted, so that no passwords are
+   * stored and the next start uses the current settings.
    */
   async markRunning({ naming: _, security: __, ...options }: ServerOptions): Promise<void> {
     await this.#workspaceState.update(storageKey, options);
   }
 
-  /** Nobody misses it: another one runs, or it was stopped by hand. */
+  /** Clears the stored options, after the user has stopped the cluster or started another one. */
   async markEnded(): Promise<void> {
     if (this.#workspaceState.get(storageKey) !== undefined)
       await this.#workspaceState.update(storageKey, undefined);
   }
 
-  /** What is left of the cluster that ran when the window closed. */
+  /** Returns the state of the cluster that was running when the window closed. */
   async findPrevious(): Promise<PreviousCluster> {
     const options = this.#workspaceState.get<ServerOptions>(storageKey);
     if (options === undefined) return { kind: 'none' };
@@ -57,17 +59,16 @@ export class MemoryClusterTracker {
     const ageMs = await readAgeMs(this.#file);
     if (ageMs !== undefined && ageMs < autoRestoreMs) return { kind: 'fresh', options };
     await this.markEnded();
-    // A browser may forget that the cluster was stopped a moment ago; the lock of a process that has died
-    // does not lie.
+    // In a browser, the stored state can miss a recent stop. A stale lock file is reliable evidence of a
+    // crash.
     const lock = join(dirname(this.#file), '.lock');
     return { kind: ageMs === undefined && (await readAgeMs(lock)) !== undefined ? 'lost' : 'none' };
   }
 }
 
 /**
- * Removes what nobody has come back for, of all workspaces: some are never opened again, and must not fill
- * the disk.
- * @param file of one of them
+ * Deletes expired memory files in all workspaces, because some workspaces are never opened again.
+ * @param file the memory file of any workspace
  */
 export async function removeExpiredMemoryFiles(file: string): Promise<void> {
   const [name, storage] = [basename(dirname(file)), dirname(dirname(file))];
@@ -76,14 +77,14 @@ export async function removeExpiredMemoryFiles(file: string): Promise<void> {
   await Promise.all(
     workspaceNames.map(async (workspace) => {
       const memoryFile = join(workspaces, workspace, basename(storage), name, basename(file));
-      // The second is one that was not written to its end.
+      // The `.tmp` file is left by an incomplete save.
       for (const path of [memoryFile, `${memoryFile}.tmp`])
         if (((await readAgeMs(path)) ?? 0) > maxFileAgeMs) await rm(path, { force: true });
     }),
   );
 }
 
-/** In milliseconds; undefined when there is no such file. */
+/** Returns undefined if the file does not exist. */
 async function readAgeMs(file: string): Promise<number | undefined> {
   return await stat(file).then(
     ({ mtimeMs }) => Date.now() - mtimeMs,

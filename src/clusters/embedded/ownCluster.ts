@@ -1,4 +1,4 @@
-/** The running embedded cluster, as its views control it. */
+/** The interface through which views inspect and control the running embedded cluster. */
 import type { NodeRequest, NodeStatus } from '../../server/control.ts';
 import type { ClusterEvents } from './clusterEvents.ts';
 

@@ -1,18 +1,18 @@
 /**
- * Who listens on a port, where the system tells without a tool: Linux, from /proc. Elsewhere, and for
- * processes of other users, the answer is that nobody knows. It knows no VS Code.
+ * Finds the process that listens on a port, using /proc on Linux. It finds nothing on other platforms, or for
+ * processes of other users.
  */
 import { readdir, readFile, readlink } from 'node:fs/promises';
 
 export interface PortHolder {
   readonly pid: number;
-  /** `extensionHost` = a window of the editor; `process` = anything else. */
+  /** `extensionHost` is another editor window, and `process` is any other program. */
   readonly kind: 'extensionHost' | 'process';
-  /** The file name of what runs, e.g. `java`. */
+  /** The name of the executable, such as `java`. */
   readonly command: string;
 }
 
-/** `proc` is where the system shows its processes; tests hand in a folder of their own. */
+/** @param proc the mount point of procfs; tests pass their own folder */
 export async function findPortHolder(port: number, proc = '/proc'): Promise<PortHolder | undefined> {
   const inodes = await listeningInodes(port, proc);
   if (inodes.size === 0) {
@@ -28,7 +28,8 @@ export async function findPortHolder(port: number, proc = '/proc'): Promise<Port
 }
 
 /**
- * Socket inodes in state LISTEN on the port; the columns are local address, state (0A = LISTEN) and inode.
+ * Returns the inodes of the sockets that listen on the port. The columns used are local address, state (0A is
+ * LISTEN) and inode.
  */
 async function listeningInodes(port: number, proc: string): Promise<ReadonlySet<string>> {
   const suffix = `:${port.toString(16).toUpperCase().padStart(4, '0')}`;
@@ -57,8 +58,8 @@ async function describeHolder(pid: number, proc: string): Promise<PortHolder> {
   const [program, ownProgram] = await Promise.all(
     [pid, 'self'].map((entry) => readExecutablePath(`${proc}/${entry}`)),
   );
-  // On a desktop all that VS Code starts by Electron's utility processes looks alike: only the program tells
-  // whose it is. Their words are one text with spaces, since Chromium writes its own over them.
+  // On desktop, all Electron utility processes have similar arguments, so the executable must be compared
+  // too. Chromium rewrites the command line as a single string with spaces.
   const isUtility = commandLine.includes('--utility-sub-type=node.mojom.NodeService');
   const isExtensionHost = /--type=extensionHost\b|extensionHostProcess/.test(commandLine);
   const kind = isExtensionHost || (isUtility && program === ownProgram) ? 'extensionHost' : 'process';

@@ -1,6 +1,6 @@
 /**
- * Asks a port whether Kafka answers there (ApiVersions, then Metadata), before anybody attaches to it, and on
- * which machine: the editor forwards ports of others. It knows no VS Code.
+ * Checks whether a Kafka cluster is listening on a port (ApiVersions, then Metadata) before attaching to it.
+ * It also finds the cluster's machine, because VS Code can forward ports from other machines.
  */
 import { hostname, platform } from 'node:os';
 import { ClusterClient } from '../../client/clusterClient.ts';
@@ -12,18 +12,18 @@ const registryConfig = 'eddy.schema.registry.url';
 
 export interface ProbedCluster {
   readonly info: ClusterInfo;
-  /** Undefined where it is not told: only Eddy's clusters do. */
+  /** Undefined unless it is an Eddy cluster. */
   readonly machine: string | undefined;
-  /** On that machine. */
+  /** The URL is local to that machine. */
   readonly schemaRegistry: { readonly url: string } | undefined;
 }
 
-/** Whether this is the machine that a cluster names as `hosting.ts` of the server does. */
+/** Returns true if `machine` is this machine. The format must match `server/startCluster.ts`. */
 export function isThisMachine(machine: string | undefined): boolean {
   return machine === `${hostname()} (${platform()})`;
 }
 
-/** What answers there as Kafka; undefined for anything else, and for silence. */
+/** Returns undefined if the server is not Kafka or does not respond in time. */
 export async function probeCluster(
   bootstrapServer: string,
   security: ClusterSecurity = {},
@@ -46,7 +46,7 @@ export async function probeCluster(
   }
 }
 
-/** Of a cluster of Eddy on this machine, some of whose brokers may be down. */
+/** Finds the schema registry of a local Eddy cluster. Tries each broker, because some may be down. */
 export async function findRegistry(
   servers: readonly string[],
   security: ClusterSecurity,
@@ -58,7 +58,7 @@ export async function findRegistry(
   return undefined;
 }
 
-/** Of the broker at the port itself: those beside it may be out of reach. */
+/** Reads Eddy's configs from the probed broker itself, because the others may be unreachable. */
 async function readEddyConfigs(
   { admin }: ClusterClient,
   { brokers }: ClusterInfo,

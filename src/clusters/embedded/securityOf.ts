@@ -1,7 +1,7 @@
 /**
- * Security of the embedded cluster: what its settings and keys make of it, for the cluster and for those who
- * connect. Eddy has a user of its own, who may do everything, so that its views go on working. Pure but for
- * the token that this user may need.
+ * Derives the embedded cluster's listener security and client credentials from the settings and stored keys.
+ * Eddy connects as its own super user, so that its views always work. Pure, except for signing that user's
+ * token.
  */
 
 import { signToken } from '../../client/auth/signToken.ts';
@@ -26,7 +26,7 @@ export interface SecuritySettings {
   readonly allowsWithoutAcl: boolean;
 }
 
-/** What is kept, by user. */
+/** The stored secrets: the cluster's certificate, and the certificates and passwords by user name. */
 export interface SecurityKeys {
   readonly cluster: CertificatePair | undefined;
   readonly certificates: ReadonlyMap<string, CertificatePair>;
@@ -36,18 +36,18 @@ export interface SecurityKeys {
 export interface EmbeddedSecurity {
   readonly settings: SecuritySettings;
   readonly keys: SecurityKeys;
-  /** What the cluster is started with. */
+  /** The security options for starting the cluster. */
   readonly listener: ListenerSecurity;
-  /** How Eddy's own user gets in. */
+  /** The credentials of Eddy's internal user. */
   readonly own: ClusterSecurity;
 }
 
-/** By the strength of their proof. */
+/** The supported SASL mechanisms, strongest first. */
 export const mechanismsByStrength = ['SCRAM-SHA-512', 'SCRAM-SHA-256', 'PLAIN', 'OAUTHBEARER'] as const;
 export const internalUser = 'eddy';
 const internalTokenLifetimeMs = 10 * 365 * 24 * 60 * 60_000;
 
-/** Settings made safe: a settings file may hold anything. */
+/** Replaces invalid settings with defaults, because a settings file can contain any value. */
 export function sanitizeSecuritySettings(
   raw: { readonly [Name in keyof SecuritySettings]?: unknown },
 ): SecuritySettings {
@@ -68,12 +68,12 @@ function toStringList(value: unknown): readonly string[] {
   return [...new Set(texts.map((text) => text.trim()).filter((text) => text !== ''))];
 }
 
-/** Whether clients show a certificate, by which they are known. */
+/** Returns true if clients must authenticate with a certificate. */
 export function requiresClientCertificates(settings: SecuritySettings): boolean {
   return usesTls(settings) && settings.clientCertificates;
 }
 
-/** Everybody on this machine is served, in plain text. */
+/** The default: every local client can connect in plain text. */
 export const noSecurity: EmbeddedSecurity = createEmbeddedSecurity(
   sanitizeSecuritySettings({}),
   { cluster: undefined, certificates: new Map(), passwords: new Map() },
@@ -97,7 +97,8 @@ export function createEmbeddedSecurity(
     listener: {
       ...(tls && { tls }),
       ...(usesSasl(settings) && { sasl: { mechanisms: chosen, users, maxReauthMs: 0 } }),
-      // Without a login or a certificate everybody is the same user, and so is Eddy.
+      // The authorizer needs authentication. Without it, Eddy and all clients would be the same anonymous
+      // user.
       ...(settings.authorizer &&
         hasUsers(settings) && {
           authorizer: { superUsers: [internalUser, ...superUsers].map(principal), allowsWithoutAcl },
@@ -125,13 +126,16 @@ function createInternalLogin(
   return { mechanism: 'OAUTHBEARER', token };
 }
 
-/** Who logs in how. */
+/** A user and the SASL mechanism to log in with. */
 export interface ChosenLogin {
   readonly user: string;
   readonly mechanism: SaslMechanismName;
 }
 
-/** How an application gets in. @param files of the cluster's certificate and the user's own */
+/**
+ * Returns the connection settings for an application. `caFile` is the cluster's certificate and `clientFile`
+ * is the user's.
+ */
 export function createClientAccess(
   { settings, keys }: EmbeddedSecurity,
   { user: username, mechanism }: ChosenLogin,
@@ -147,7 +151,7 @@ export function createClientAccess(
   };
 }
 
-/** Whether clients are known by name. */
+/** Returns true if clients authenticate, by SASL or certificate. */
 export function hasUsers(settings: SecuritySettings): boolean {
   return usesSasl(settings) || requiresClientCertificates(settings);
 }

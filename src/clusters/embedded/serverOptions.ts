@@ -1,20 +1,21 @@
 /**
- * Settings made safe: a settings file may hold anything, the server gets only what it can do. Pure.
+ * Converts the user's settings to server options. Values are clamped to the supported ranges, because a
+ * settings file can contain anything. Pure.
  */
 import type { FlushPolicy, ServerOptions } from '../../server/control.ts';
 
 export interface ClusterSettings {
   readonly brokers: number;
-  /** The first broker's port; the others follow. */
+  /** The first broker's port. The other brokers use the following ports. */
   readonly port: number;
-  /** 0 for no registry. */
+  /** 0 disables the registry. */
   readonly schemaRegistryPort: number;
   readonly autoCreateTopics: boolean;
   readonly defaultPartitions: number;
   readonly defaultReplicationFactor: number;
-  /** Mebibytes. */
+  /** In MiB. */
   readonly memoryLimit: number;
-  /** `workspace` keeps the cluster in files; anything else in memory. */
+  /** `workspace` stores the cluster on disk. Any other value keeps it in memory. */
   readonly persistence: 'memory' | 'workspace';
   readonly flush: FlushPolicy;
 }
@@ -25,7 +26,7 @@ const maxPort = 65_535;
 const minMemoryMebibytes = 16;
 const maxMemoryMebibytes = 1_048_576;
 
-/** @param dataDirectory where files may be kept */
+/** @param dataDirectory the directory to use if the cluster is persistent */
 export function toServerOptions(settings: ClusterSettings, dataDirectory: string): ServerOptions {
   const brokers = clamp(settings.brokers, 1, maxBrokers);
   const firstPort = clamp(settings.port, 0, maxPort - brokers + 1);
@@ -44,7 +45,10 @@ export function toServerOptions(settings: ClusterSettings, dataDirectory: string
   };
 }
 
-/** The same cluster elsewhere, in the order to try: ports people know from Kafka, then whatever is free. */
+/**
+ * Returns the options with alternative ports, in the order to try: conventional Kafka ports, then any free
+ * ports.
+ */
 export function withFallbackPorts(options: ServerOptions): readonly ServerOptions[] {
   const portLists = fallbackFirstPorts.map((firstPort) => options.ports.map((_, index) => firstPort + index));
   return [...portLists, options.ports.map(() => 0)].map((ports) => ({ ...options, ports }));

@@ -1,12 +1,12 @@
 /**
- * What goes on until somebody stops it, whether its view is open or not: the one list that the tree and the
- * status bar show. Whoever begins something enters it here. It knows no VS Code.
+ * The list of background activities, which run until they are stopped, even if their view is closed. The tree
+ * and the status bar show it. Each feature registers its own activities.
  */
 import { Emitter } from '../../base/emitter.ts';
 import type { GroupProtocol } from '../../client/groups/membership.ts';
 
 export type Activity =
-  /** Publishing that repeats itself; the interval in milliseconds. */
+  /** A repeating publish. `interval` is in milliseconds. */
   | { readonly kind: 'schedule'; readonly topic: string; readonly interval: number }
   | {
       readonly kind: 'practice';
@@ -17,7 +17,7 @@ export type Activity =
       readonly messagesPerSecond: number;
     }
   | { readonly kind: 'example'; readonly messagesPerSecond: number }
-  /** A consumer of a `.kafka` file. */
+  /** A consumer started from a `.kafka` file. */
   | { readonly kind: 'consumer'; readonly topic: string };
 
 export interface RunningActivity {
@@ -31,12 +31,12 @@ export class Activities {
   readonly #changed = new Emitter();
   readonly onDidChange = this.#changed.event;
 
-  /** In the order in which they have begun. */
+  /** The activities in start order. */
   get running(): readonly RunningActivity[] {
     return [...this.#running.values()];
   }
 
-  /** Also when one that runs has changed: it keeps its place. */
+  /** Adds an activity, or updates a running one without changing its position. */
   add(id: string, activity: Activity, stop: () => void): void {
     this.#running.set(id, { id, activity, stop });
     this.#fireChange();

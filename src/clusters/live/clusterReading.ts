@@ -1,35 +1,39 @@
-/**
- * Everything that views show of a cluster, as read at one moment, and how it is read. No VS Code, no drawing.
- */
+/** A snapshot of the cluster data that the views show, and the requests that read it. */
 import type { AdminService, PartitionReassignmentInfo } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { ClusterInfo, GroupDetail, PartitionOffsets } from '../../client/model.ts';
 import { readTransactions, type TransactionSnapshot } from './transactionReading.ts';
 
 export interface ClusterSnapshot {
-  /** When brokers and topics were told, in milliseconds since the epoch. */
+  /** The time of the metadata response, in milliseconds since the epoch. */
   readonly at: number;
-  /** No leader can be elected, and nothing that is said of leaders will change. */
+  /**
+   * True if the quorum has no majority. No leader can be elected, so the leaders in the metadata will not
+   * change.
+   */
   readonly withoutMajority: boolean;
   readonly cluster: ClusterInfo;
   readonly offsets: readonly PartitionOffsets[];
   readonly groups: readonly GroupSnapshot[];
-  /** Partitions on their way to other brokers. */
+  /** The partition reassignments in progress. */
   readonly moves?: readonly PartitionReassignmentInfo[];
   readonly transactions?: TransactionSnapshot;
 }
 
 export interface GroupSnapshot extends GroupDetail {
-  /** When its coordinator told of it, in milliseconds since the epoch. */
+  /** The time of the coordinator's response, in milliseconds since the epoch. */
   readonly at?: number;
-  /** It is as it was read earlier: whether it is still there nobody can say until its coordinator answers. */
+  /** True if the data is from an earlier snapshot, because the coordinator is not responding. */
   readonly lastKnown?: boolean;
 }
 
-/** Groups asked for by name in one reading; the others keep until the next. */
+/**
+ * The number of unlisted groups that are looked up by name per snapshot. The others keep their last known
+ * state.
+ */
 const maxGroupLookups = 20;
 
-/** All but brokers and topics, which say whom to ask. */
+/** The parts of a snapshot that are read after the metadata. */
 export type ClusterDetails = Pick<ClusterSnapshot, 'offsets' | 'groups' | 'moves' | 'transactions'>;
 
 export type ReadableCluster = Pick<
@@ -38,10 +42,11 @@ export type ReadableCluster = Pick<
 > & { readonly admin: Pick<AdminService, 'listReassignments' | 'describeOpenTransactions'> };
 
 /**
- * @param visibleTopics topics whose offsets are wanted
- * @param previousGroups the groups of the last reading of the same cluster
- * @param transactions those of the last reading
- * @throws {KafkaError} when nobody answers
+ * Reads the offsets, groups, reassignments and transactions.
+ * @param visibleTopics the topics whose offsets are read
+ * @param previousGroups the groups of this cluster's previous snapshot
+ * @param transactions the transactions of the previous snapshot
+ * @throws {KafkaError} if no broker responds
  */
 export async function readClusterDetails(
   service: ReadableCluster,
@@ -62,8 +67,8 @@ export async function readClusterDetails(
 }
 
 /**
- * Only a replica that is not in sync may be on its way: nobody is asked otherwise. One whose broker is down
- * may be, too: such a move waits, and somebody will want to cancel it.
+ * Reassignments are listed only if some replica is out of sync. That includes replicas on a broker that is
+ * down, because the user may need to cancel such a stalled reassignment.
  */
 function mayHaveReassignments({ topics }: ClusterInfo): boolean {
   return topics.some(({ partitions }) =>
@@ -71,15 +76,15 @@ function mayHaveReassignments({ topics }: ClusterInfo): boolean {
   );
 }
 
-/** Without a controller, a request to it is retried for seconds, and would delay the whole reading. */
+/** Without a controller, a request to it is retried for seconds and would delay the whole snapshot. */
 function hasController({ brokers, controllerId, controllerRefused }: ClusterInfo): boolean {
   if (controllerId === -1) return controllerRefused === true;
   return !brokers.some(({ id, unreachable }) => id === controllerId && unreachable);
 }
 
 /**
- * A group is listed by its coordinator, and by nobody while that moves to another broker: one that is missing
- * is gone only when its coordinator says so. One that cannot be described now may be known from earlier.
+ * Reads all groups. A group is not listed while its coordinator moves, so a missing group is dropped only if
+ * its coordinator reports it as dead. A group that cannot be described keeps its last known state.
  */
 async function readGroups(
   service: ReadableCluster,

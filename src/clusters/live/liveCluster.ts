@@ -1,6 +1,6 @@
 /**
- * The selected cluster, read once for everybody who watches it: each view says what it shows, and all show
- * the same reading. While nobody watches, nothing is asked. It knows no VS Code.
+ * Polls the selected cluster once for all views. Each view declares which topics it shows, and all views
+ * share the same snapshot. Polling stops while no view is watching.
  */
 
 import { type Disposable, DisposableStore } from '../../base/disposable.ts';
@@ -18,24 +18,24 @@ import {
 } from './clusterReading.ts';
 import { withSlowWarning } from './patience.ts';
 
-/** The cluster that is worked with: `Clusters`, as far as it matters here. */
+/** The subset of `Clusters` that describes the selected cluster. */
 export interface WatchedCluster {
   readonly current: { readonly service: ReadableCluster } | undefined;
-  /** Set while it is one that others use, too. */
+  /** Set if a remote cluster is selected. */
   readonly remote: object | undefined;
-  /** Set while it is the embedded one. */
+  /** Set if the embedded cluster is selected. */
   readonly embedded: { readonly nodes: readonly NodeStatus[] } | undefined;
   onDidChange(listener: () => void): Disposable;
-  /** The embedded one has started or ended, or one of its nodes has. */
+  /** Fires when the embedded cluster or one of its nodes starts or stops. */
   onDidChangeStatus(listener: () => void): Disposable;
 }
 
-/** The topics whose offsets somebody shows: there may be ten thousand. */
+/** Selects the topics whose offsets a view shows. A cluster can have too many topics to read them all. */
 export type VisibleTopicSelector = (topics: readonly TopicInfo[]) => readonly TopicInfo[];
 
-/** Milliseconds between looks at a cluster that others use, too: the tree is open all day. */
+/** A remote cluster is shared and the tree stays open all day, so it is polled less often. */
 const remotePollIntervalMs = 5_000;
-/** Milliseconds that offsets and groups may take before brokers and topics are shown without them. */
+/** If offsets and groups take longer than this, the brokers and topics are shown without them. */
 const detailsGraceMs = 1_000;
 
 export class LiveCluster {
@@ -48,12 +48,12 @@ export class LiveCluster {
   readonly #changed = new Emitter();
   readonly #disposables = new DisposableStore();
   #metadata: { readonly cluster: ClusterInfo; readonly at: number } | undefined;
-  /** undefined until somebody has watched. */
+  /** Undefined until a view has watched the cluster. */
   #details: ClusterDetails | undefined;
   #failure: KafkaErrorFields | undefined;
   #cluster: ClusterInfo | undefined;
   #snapshot: ClusterSnapshot | undefined;
-  /** Of topics alone. */
+  /** The `refreshTopics` request in progress. */
   #topicRefresh: Promise<void> | undefined;
 
   constructor(clusters: WatchedCluster) {
@@ -64,28 +64,25 @@ export class LiveCluster {
     );
   }
 
-  /** Brokers and topics as they were told last, but for what is known better. */
+  /** The last metadata, without brokers that are known to be down. */
   get cluster(): ClusterInfo | undefined {
     return this.#cluster;
   }
 
-  /** The last that was read; it stays while the cluster does not answer. */
+  /** The last snapshot. It is retained while the cluster does not respond. */
   get snapshot(): ClusterSnapshot | undefined {
     return this.#snapshot;
   }
 
-  /** Why the last attempt to read failed; undefined when it did not. */
+  /** The error of the last poll, or undefined if it succeeded. */
   get failure(): KafkaErrorFields | undefined {
     return this.#failure;
   }
 
-  /**
-   * Calls back when something was read or could not be, when the cluster is another one, or none, and when
-   * its status changes.
-   */
+  /** Fires after each poll, when another cluster is selected, and when the cluster's status changes. */
   readonly onDidChange = this.#changed.event;
 
-  /** Reads at once, and then again and again until the answer is disposed of. */
+  /** Polls immediately and then periodically, until the result is disposed. */
   watch(selectTopics: VisibleTopicSelector = () => []): Disposable {
     const watcher = { shows: selectTopics };
     this.#watchers.add(watcher);
@@ -98,15 +95,18 @@ export class LiveCluster {
     };
   }
 
-  /** Reads at once what is watched; brokers and topics in any case. What fails is in `failure`. */
+  /** Polls immediately. Without watchers, it reads only the metadata. Errors are reported in `failure`. */
   async refresh(): Promise<void> {
     await this.#poller.pollNow();
   }
 
-  /** Reads brokers and topics alone, unless they are younger than this (ms). @throws {KafkaError} */
+  /**
+   * Reads only the metadata, unless it is newer than `maxAgeMs`.
+   * @throws {KafkaError}
+   */
   async refreshTopics(maxAgeMs: number): Promise<void> {
     if (this.#metadata !== undefined && Date.now() - this.#metadata.at < maxAgeMs) return;
-    // Whoever wants them as they are now is not served by a question that was put before.
+    // With a maximum age of 0, a request that is already in flight could return stale data.
     const request = (maxAgeMs > 0 && this.#topicRefresh) || this.#refreshTopics();
     this.#topicRefresh = request;
     try {
@@ -116,7 +116,10 @@ export class LiveCluster {
     }
   }
 
-  /** Reads one group that somebody looks at, for everybody. @throws {KafkaError} */
+  /**
+   * Describes one group and updates it in the shared snapshot.
+   * @throws {KafkaError}
+   */
   async describeGroup(groupId: string): Promise<GroupDetail> {
     const service = this.#clusters.current?.service;
     if (service === undefined) throw localError('CLOSED', 'The connection was closed.');
@@ -160,14 +163,14 @@ export class LiveCluster {
     const service = this.#clusters.current?.service;
     if (service === undefined || !this.#storeMetadata(service, await service.metadata())) return;
     this.#fireChange();
-    // The next look at what has failed may be far away.
+    // The cluster responds again, so do not wait for the poller's backoff.
     if (this.#failure !== undefined) void this.refresh();
   }
 
   async #read(service: ReadableCluster): Promise<void> {
     const cluster = await service.metadata();
     if (!this.#storeMetadata(service, cluster) || this.#watchers.size === 0) return;
-    // A broker that keeps silent holds up its offsets and groups for long; who leads is known by now.
+    // An unresponsive broker delays its offsets and groups, but the metadata can already be shown.
     const earlyUpdateTimer = setTimeout(() => this.#fireChange(), detailsGraceMs);
     try {
       const visibleTopics = [...this.#watchers].flatMap(({ selectTopics }) =>
@@ -182,7 +185,7 @@ export class LiveCluster {
         transactions,
       );
       if (this.#clusters.current?.service === service) this.#details = details;
-      // Every broker has been asked since: one that is back has answered.
+      // Every broker has just been contacted, so one that was unreachable may be back.
       if (cluster.brokers.some(({ unreachable }) => unreachable))
         this.#storeMetadata(service, await service.metadata());
     } finally {
@@ -190,7 +193,7 @@ export class LiveCluster {
     }
   }
 
-  /** False when another cluster is worked with by now. */
+  /** Returns false, without storing anything, if another cluster has been selected. */
   #storeMetadata(service: ReadableCluster, cluster: ClusterInfo): boolean {
     if (this.#clusters.current?.service !== service) return false;
     this.#metadata = { cluster, at: Date.now() };
@@ -198,8 +201,8 @@ export class LiveCluster {
   }
 
   /**
-   * Another connection: nothing that was read still holds. Its topics are read in any case: open files are
-   * checked against them.
+   * Discards all data after the connection changes. The topics are read even without watchers, because open
+   * files are checked against them.
    */
   #reset(): void {
     this.#metadata = undefined;

@@ -1,12 +1,12 @@
 /**
- * What is shown is taken to be current: an answer that takes too long is a failure to tell, long before its
- * request is given up.
+ * Reports a slow response long before the request times out, so that users do not mistake stale data for
+ * current data.
  */
 import { type KafkaError, localError } from '../../client/errors.ts';
 
 const defaultThresholdMs = 5_000;
 
-/** @param onSlow called when there is no answer yet, once; the answer may still come */
+/** @param onSlow called once if there is no response after `thresholdMs`; the request continues */
 export async function withSlowWarning<Result>(
   request: Promise<Result>,
   onSlow: (error: KafkaError) => void,

@@ -1,6 +1,6 @@
 /**
- * What the tree knows of the selected cluster's schema registry. The registry is not polled: it is read once
- * for each connection, when its topic `_schemas` has grown, and on request. It knows no VS Code.
+ * Caches the selected cluster's schema registry for the tree. The registry is not polled. It is read once per
+ * connection, when the topic `_schemas` grows, and on request.
  */
 import {
   type RegistryAdmin,
@@ -10,7 +10,7 @@ import {
 
 export interface RegistrySnapshot {
   readonly url: string;
-  /** Undefined until it was read; it stays while the registry does not answer. */
+  /** Undefined until the first read. It is retained while the registry does not respond. */
   readonly list?: SubjectList;
   readonly failure?: Error | undefined;
   readonly details: ReadonlyMap<string, SubjectDetail | Error>;
@@ -18,41 +18,44 @@ export interface RegistrySnapshot {
 
 interface SubjectList {
   readonly subjects: readonly string[];
-  /** Softly. */
+  /** The soft-deleted subjects. */
   readonly deleted: readonly string[];
   /** The default compatibility level. */
   readonly level: string | undefined;
 }
 
 export interface SubjectDetail {
-  /** The newest first. */
+  /** Newest first. */
   readonly versions: readonly VersionSnapshot[];
-  /** Its own compatibility level. */
+  /** The subject's own compatibility level, if it has one. */
   readonly level: string | undefined;
 }
 
 export interface VersionSnapshot {
   readonly version: number;
   readonly isDeleted: boolean;
-  /** Of the newest versions only. */
+  /** Loaded only for the newest versions. */
   readonly schema: SubjectVersion | undefined;
 }
 
 export const schemasTopic = '_schemas';
 
-/** Each takes requests of its own, and hosted registries limit their rate. */
+/** Each subject and schema costs extra requests, and hosted registries have rate limits. */
 const maxPrefetchedSubjects = 20;
 const maxSchemasPerSubject = 20;
-/** Milliseconds until a registry that could not be reached is tried again. */
+/** The time before an unreachable registry is tried again. */
 const retryDelayMs = 10_000;
 
 export class RegistryWatcher {
   readonly #onChange: () => void;
-  /** Rows stay open when the connection changes; undefined is the list itself. */
+  /**
+   * The expanded subjects; undefined stands for the subject list. They stay expanded when the connection
+   * changes.
+   */
   readonly #expanded = new Set<string | undefined>();
   #registry: RegistryAdmin | undefined;
   #snapshot: RegistrySnapshot | undefined;
-  /** The newest reading: what an older one brings is dropped. */
+  /** The latest refresh. The results of earlier ones are dropped. */
   #lastRefresh: { isDone: boolean; readonly at: number } | undefined;
   #endOffset: number | undefined;
 
@@ -71,7 +74,10 @@ export class RegistryWatcher {
     this.#lastRefresh = undefined;
   }
 
-  /** Reads if there is a reason to. @param endOffset of `_schemas`, where the cluster has that topic */
+  /**
+   * Refreshes on first use, after `_schemas` has changed, or to retry an unreachable registry.
+   * @param endOffset the end offset of `_schemas`, if the cluster has that topic
+   */
   async refreshIfNeeded(endOffset: number | undefined, now = Date.now()): Promise<void> {
     const last = this.#lastRefresh;
     if (last?.isDone === false) return;
@@ -101,7 +107,7 @@ export class RegistryWatcher {
     refresh.isDone = true;
   }
 
-  /** The row of a subject is open, or that of the list: from now on it is read. */
+  /** Marks a subject's row, or the list's row, as expanded, so that its details are loaded from now on. */
   async expand(subject?: string): Promise<void> {
     if (this.#expanded.has(subject)) return;
     this.#expanded.add(subject);
@@ -122,7 +128,7 @@ export class RegistryWatcher {
         (error: Error) => error,
       );
       if (refresh !== this.#lastRefresh) return;
-      // Opened since: more of it is on its way.
+      // If the row was expanded in the meantime, a fuller request is in flight.
       if (isExpanded === this.#expanded.has(subject))
         this.#update({ details: new Map(this.#snapshot?.details).set(subject, detail) });
     }
@@ -134,14 +140,14 @@ export class RegistryWatcher {
   }
 }
 
-/** Many a login may read schemas, but no levels and nothing deleted. */
+/** Tolerates errors for levels and deleted subjects, because many accounts may read only schemas. */
 async function readList(registry: RegistryAdmin): Promise<SubjectList> {
   const subjects = await registry.subjects();
   const [all, level] = await Promise.all([
     registry.subjects(true).catch(() => []),
     registry.level().catch(() => undefined),
   ]);
-  // One that was registered between the two requests is not deleted.
+  // List again, so that a subject registered between the two requests is not reported as deleted.
   const present = new Set(all.length > subjects.length ? await registry.subjects() : subjects);
   return {
     subjects: [...present].sort(),

@@ -1,33 +1,34 @@
 /**
- * Topics that were deleted here and come back: a client that still uses one has it created again. Each is
- * told once, with the client where the cluster names it. It knows no VS Code.
+ * Detects topics that were deleted from this window and then auto-created again by a client that still uses
+ * them. Each is reported once.
  */
 import type { TopicInfo } from '../../client/model.ts';
 import type { ClusterEvent } from '../../server/control.ts';
 
 export interface RecreatedTopic {
   readonly topic: string;
-  /** undefined = the cluster does not say who it was. */
+  /** The client that caused the creation, or undefined if the cluster does not report it. */
   readonly client: string | undefined;
 }
 
 export class RecreatedTopicDetector {
-  /** Ids by name. */
+  /** The IDs of the deleted topics, by name. */
   readonly #deletedIds = new Map<string, string | undefined>();
 
-  /** @param topics the cluster's topics, as they were before */
+  /** @param topics the cluster's topics before the deletion */
   recordDeleted(names: readonly string[], topics: readonly TopicInfo[]): void {
     for (const name of names) this.#deletedIds.set(name, topics.find((topic) => topic.name === name)?.id);
   }
 
-  /** Another cluster is worked with. */
+  /** Clears the state when another cluster is selected. */
   clear(): void {
     this.#deletedIds.clear();
   }
 
   /**
-   * @param createdHere topics that this window has created itself
-   * @param events of the embedded cluster, the oldest first; undefined for any other
+   * Returns the topics that were recreated since the last call.
+   * @param createdHere the topics that this window created
+   * @param events the embedded cluster's events, oldest first; undefined for any other cluster
    */
   detect(
     topics: readonly TopicInfo[],
@@ -40,7 +41,7 @@ export class RecreatedTopicDetector {
       const deletedId = this.#deletedIds.get(name);
       if (deletedId === undefined || deletedId === id) continue;
       const creation = events && findCreationEvent(name, events);
-      // The metadata may be sooner than the event.
+      // The metadata can arrive before the event, so wait for the event.
       if (events !== undefined && creation === undefined) continue;
       this.#deletedIds.delete(name);
       const client = creation?.client;
@@ -53,7 +54,7 @@ export class RecreatedTopicDetector {
 
 type TopicEvent = Extract<ClusterEvent, { readonly type: 'topic' }>;
 
-/** undefined while the last that is known is its deletion. */
+/** Returns the topic's latest event if that is a creation. */
 function findCreationEvent(name: string, events: readonly ClusterEvent[]): TopicEvent | undefined {
   const topicEvents = events.filter(
     (event): event is TopicEvent => event.type === 'topic' && event.topic === name,

@@ -1,6 +1,5 @@
 /**
- * What went on when the window closed or was reloaded, which ends it: the next window can say so. It knows no
- * VS Code.
+ * Stores the running activities, so that the next window can report the ones that a close or reload stopped.
  */
 
 import type { Disposable } from '../../base/disposable.ts';
@@ -8,14 +7,14 @@ import type { Activities, Activity } from './activities.ts';
 
 const storageKey = 'eddy.activities';
 
-/** What a workspace remembers. */
+/** The subset of `vscode.Memento` that is used. */
 interface WorkspaceState {
   get<Value>(storageKey: string): Value | undefined;
   update(storageKey: string, value: unknown): PromiseLike<void>;
 }
 
 export class StoppedActivities {
-  /** Those of the window before. */
+  /** The activities that were running in the previous window. */
   readonly stopped: readonly Activity[];
   readonly #subscription: Disposable;
 
@@ -33,7 +32,7 @@ export class StoppedActivities {
     this.#subscription = activities.onDidChange(save);
   }
 
-  /** To be called before anything ends with the window. */
+  /** Must be called before the activities are stopped at shutdown, or an empty list is stored. */
   dispose(): void {
     this.#subscription.dispose();
   }

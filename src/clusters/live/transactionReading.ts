@@ -1,6 +1,6 @@
 /**
- * Transactions that stay open, and who waits for them, as they are read with everything else that views show
- * of a cluster. No VS Code.
+ * Reads the long-running transactions of a cluster and the partitions that they block, for the cluster
+ * snapshot.
  */
 import type { AdminService, OpenTransaction } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
@@ -8,32 +8,32 @@ import { toKafkaError } from '../../client/errors.ts';
 import type { PartitionOffsets, TopicPartition } from '../../client/model.ts';
 
 export interface TransactionSnapshot {
-  /** When they were asked for, in milliseconds since the epoch. */
+  /** The time of the request, in milliseconds since the epoch. */
   readonly at: number;
-  /** The oldest first. */
+  /** Oldest first. */
   readonly open: readonly OpenTransaction[];
-  /** Partitions whose readers of committed messages get no further, though there are more. */
+  /** The partitions in which read_committed consumers cannot reach the latest messages. */
   readonly held: readonly BlockedPartition[];
-  /** Why the cluster does not list them. */
+  /** The reason why the cluster does not list transactions. */
   readonly refusal?: 'unsupported' | 'forbidden' | undefined;
 }
 
 export interface BlockedPartition extends TopicPartition {
-  /** The last stable offset: what lies behind it is not read until the transaction ends. */
+  /** The last stable offset. Later messages cannot be read until the transaction ends. */
   readonly stableEnd: number;
   readonly transactionalId: string;
-  /** Since the transaction began, when it was asked for. */
+  /** The age of the transaction at the time of the request. */
   readonly seconds: number;
 }
 
-/** Milliseconds. Most transactions are over by then: a list of those would never stand still. */
+/** Younger transactions are not listed. Most end within this time, so the list would change constantly. */
 const minAgeMs = 2_000;
-/** Milliseconds. Readers that wait for less are no news. */
+/** A shorter wait for a transaction is normal and is not reported. */
 const minBlockedMs = 10_000;
-/** Milliseconds between looks at a cluster where none is open. */
+/** The poll interval while no transaction is open. */
 const idlePollIntervalMs = 4_000;
 
-/** @param previous as it was read last */
+/** @param previous the result of the previous call */
 export async function readTransactions(
   service: Pick<ClusterService, 'offsets'> & {
     readonly admin: Pick<AdminService, 'describeOpenTransactions'>;
@@ -48,14 +48,13 @@ export async function readTransactions(
     return { at, open, held: await readBlockedPartitions(service, open, at).catch(() => []) };
   } catch (error) {
     const refusal = toUnavailableReason(toKafkaError(error).name);
-    // Brokers that do not answer have ended no transaction.
+    // After a transient error, assume that the transactions are still open.
     return refusal === undefined && previous !== undefined ? previous : { at, open: [], held: [], refusal };
   }
 }
 
 /**
- * The partition that a group has read as far as it can, while a transaction holds up the rest; undefined for
- * most groups.
+ * Returns a blocked partition in which the group has consumed up to the last stable offset, if there is one.
  */
 export function findBlockedPartition(
   partitions: readonly (TopicPartition & { readonly committed?: number | null | undefined })[],
@@ -77,7 +76,7 @@ async function readBlockedPartitions(
   const longRunning = open.filter(({ startedAt }) => at - startedAt >= minBlockedMs);
   const topics = [...new Set(longRunning.flatMap((item) => item.topics.map(({ topic }) => topic)))];
   if (topics.length === 0) return [];
-  // In this order: what arrives in between is not taken for messages that are held up.
+  // Read the high watermarks first, so that messages that arrive in between do not appear blocked.
   const all = await service.offsets(topics);
   const stable = await service.offsets(topics, { isolation: 'read_committed' });
   const ends = new Map(all.map((item) => [partitionKey(item), item.high]));
@@ -102,7 +101,7 @@ function listBlockedBy(
     .map(({ topic, partition, high }) => ({ topic, partition, stableEnd: high, transactionalId, seconds }));
 }
 
-/** Of several transactions the oldest is told. */
+/** Keeps only the oldest transaction of each partition. */
 function isFirstForPartition(
   blocked: BlockedPartition,
   index: number,
