@@ -6,7 +6,7 @@
 import { join } from 'node:path';
 import * as vscode from 'vscode';
 import { every } from './base/every.ts';
-import { resolveDataPaths } from './clusters/embedded/dataPlaces.ts';
+import { resolveDataPaths } from './clusters/embedded/dataPaths.ts';
 import { serveClusterRequests } from './clusters/embedded/handOver.ts';
 import { Activities } from './clusters/live/activities.ts';
 import { LiveCluster } from './clusters/live/liveCluster.ts';

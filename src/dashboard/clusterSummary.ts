@@ -1,6 +1,6 @@
 /** Builds the cluster summary for the dashboard frame: the name, broker counts, topics and groups. */
 import type { ClusterInfo, TopicInfo } from '../client/model.ts';
-import type { GroupSnapshot } from '../clusters/live/clusterReading.ts';
+import type { GroupSnapshot } from '../clusters/live/clusterSnapshot.ts';
 import type { ClusterSummary } from './dashboardProtocol.ts';
 
 interface SummaryInput {

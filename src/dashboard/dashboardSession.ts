@@ -7,7 +7,7 @@ import type { Disposable } from '../base/disposable.ts';
 import { toKafkaError } from '../client/errors.ts';
 import type { ClusterInfo } from '../client/model.ts';
 import type { LiveCluster } from '../clusters/live/liveCluster.ts';
-import { withSlowWarning } from '../clusters/live/patience.ts';
+import { withSlowWarning } from '../clusters/live/withSlowWarning.ts';
 import { type ClusterDependencies, ClusterSession } from './cluster/clusterSession.ts';
 import { summarizeCluster } from './clusterSummary.ts';
 import { type ComparisonDependencies, ComparisonSession } from './comparison/comparisonSession.ts';

@@ -3,7 +3,7 @@
  * complete when its check finds the expected result, regardless of who caused it or how.
  */
 
-import type { ClusterSnapshot } from '../clusters/live/clusterReading.ts';
+import type { ClusterSnapshot } from '../clusters/live/clusterSnapshot.ts';
 import type { CommandId } from '../commands/table.ts';
 import type { DashboardViewId } from '../dashboard/dashboardProtocol.ts';
 import type { DashboardViewState } from '../dashboard/dashboardViewState.ts';

@@ -4,7 +4,7 @@
  */
 
 import type { ClusterService } from '../client/clusterService.ts';
-import type { EmbeddedClusterControl } from '../clusters/embedded/ownCluster.ts';
+import type { EmbeddedClusterControl } from '../clusters/embedded/embeddedClusterControl.ts';
 import type { Activities } from '../clusters/live/activities.ts';
 import type { CommandId } from '../commands/table.ts';
 import { removeGroup } from '../dashboard/example/example.ts';

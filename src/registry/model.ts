@@ -6,7 +6,7 @@
 import { errorMessage } from '../base/errors.ts';
 import { isObject } from '../base/isObject.ts';
 import type { SchemaKind } from '../schema/schema.ts';
-import { RegistryApiError } from './refusal.ts';
+import { RegistryApiError } from './registryApiError.ts';
 
 export const schemaTypes: readonly SchemaKind[] = ['JSON', 'PROTOBUF', 'AVRO'];
 

@@ -3,9 +3,9 @@
  * records for `_schemas`.
  */
 import { SchemaError } from '../schema/schema.ts';
-import type { HandlerContext, HandlerResult } from './call.ts';
-import { deleteSubject, deleteVersion } from './deleting.ts';
-import { deleteLevel, getLevel, setLevel } from './levels.ts';
+import { deleteLevel, getLevel, setLevel } from './configHandlers.ts';
+import { deleteSubject, deleteVersion } from './deleteHandlers.ts';
+import type { HandlerContext, HandlerResult } from './handlerContext.ts';
 import { schemaTypes } from './model.ts';
 import {
   findById,
@@ -17,11 +17,11 @@ import {
   listVersionsOfId,
   respondWithSchemaText,
   respondWithVersion,
-} from './reading.ts';
-import { RegistryApiError } from './refusal.ts';
-import { checkAgainstVersion, checkForSubject, findBySchemaText, register } from './registering.ts';
-import { SchemaInspector, type SchemaTools } from './schemas.ts';
-import type { RegistryStore } from './store.ts';
+} from './readHandlers.ts';
+import { checkAgainstVersion, checkForSubject, findBySchemaText, register } from './registerHandlers.ts';
+import { RegistryApiError } from './registryApiError.ts';
+import type { RegistryStore } from './registryStore.ts';
+import { SchemaInspector, type SchemaTools } from './schemaInspector.ts';
 
 export interface RegistryRequest {
   readonly method: string;

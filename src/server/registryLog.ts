@@ -11,10 +11,10 @@ import { codecs } from '../compression/codecs.ts';
 import { errorByCode, errorCodes } from '../protocol/errors.ts';
 import { batchPositions, batchView, isControl } from '../protocol/recordBatch.ts';
 import { decodeRecords, encodeBatch } from '../protocol/records.ts';
-import type { HandlerResult } from '../registry/call.ts';
+import type { HandlerResult } from '../registry/handlerContext.ts';
 import type { RegistryRecord } from '../registry/records.ts';
-import { RegistryApiError } from '../registry/refusal.ts';
-import { RegistryStore } from '../registry/store.ts';
+import { RegistryApiError } from '../registry/registryApiError.ts';
+import { RegistryStore } from '../registry/registryStore.ts';
 import { findActiveController } from './clusterEventLog.ts';
 import { createMissingTopics } from './createMissingTopics.ts';
 

@@ -7,12 +7,12 @@
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { KafkaErrorFields } from '../client/errors.ts';
 import { type ClusterStatus, formatMemoryUsage } from '../clusters/embedded/clusterStatus.ts';
-import { hasFault } from '../clusters/embedded/drilled.ts';
+import type { SecuritySettings } from '../clusters/embedded/embeddedSecurity.ts';
+import { hasFault } from '../clusters/embedded/hasFault.ts';
 import { hasRunningMajority } from '../clusters/embedded/majority.ts';
-import type { SecuritySettings } from '../clusters/embedded/securityOf.ts';
 import type { RunningActivity } from '../clusters/live/activities.ts';
-import type { ClusterSnapshot } from '../clusters/live/clusterReading.ts';
-import type { RegistrySnapshot } from '../clusters/live/registryWatch.ts';
+import type { ClusterSnapshot } from '../clusters/live/clusterSnapshot.ts';
+import type { RegistrySnapshot } from '../clusters/live/registryWatcher.ts';
 import type { SavedCluster } from '../connection/savedCluster.ts';
 import { formatSavedElsewhere } from '../connection/savedLocation.ts';
 import type { NodeStatus } from '../server/control.ts';

@@ -4,8 +4,8 @@ import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import { totalLag } from '../client/groups/lag.ts';
 import { shortClientId } from '../client/groups/members.ts';
 import type { GroupDetail, GroupMember, GroupPartition } from '../client/model.ts';
-import type { GroupSnapshot } from '../clusters/live/clusterReading.ts';
-import { type BlockedPartition, findBlockedPartition } from '../clusters/live/transactionReading.ts';
+import type { GroupSnapshot } from '../clusters/live/clusterSnapshot.ts';
+import { type BlockedPartition, findBlockedPartition } from '../clusters/live/transactionSnapshot.ts';
 import {
   groupContext,
   groupTooltipLines,

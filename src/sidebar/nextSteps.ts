@@ -2,7 +2,7 @@
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import type { TopicInfo } from '../client/model.ts';
-import { schemasTopic } from '../clusters/live/registryWatch.ts';
+import { schemasTopic } from '../clusters/live/registryWatcher.ts';
 import { joinLabels } from './labels.ts';
 import type { ItemView, TreeNode } from './tree.ts';
 

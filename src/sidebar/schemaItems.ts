@@ -4,7 +4,7 @@ import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import { addTo } from '../base/multimap.ts';
 import type { SubjectReference } from '../client/schemas/registryService.ts';
 import { topicForSubject } from '../client/schemas/schemaNames.ts';
-import type { RegistrySnapshot, VersionSnapshot } from '../clusters/live/registryWatch.ts';
+import type { RegistrySnapshot, VersionSnapshot } from '../clusters/live/registryWatcher.ts';
 import { schemaKindNames } from '../schema/schema.ts';
 import { joinLabels } from './labels.ts';
 import { dimNode, noticeNode } from './notices.ts';

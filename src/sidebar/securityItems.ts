@@ -1,7 +1,7 @@
 /** Builds the Security rows of the embedded cluster: its protocol, users and CA certificate. */
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
-import { hasUsers, type SecuritySettings } from '../clusters/embedded/securityOf.ts';
+import { hasUsers, type SecuritySettings } from '../clusters/embedded/embeddedSecurity.ts';
 import { joinLabels } from './labels.ts';
 import type { TreeNode } from './tree.ts';
 

@@ -2,7 +2,7 @@
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
 import { type GroupOfTopic, groupsByTopic } from '../client/groups/groupsOfTopic.ts';
-import type { ClusterSnapshot } from '../clusters/live/clusterReading.ts';
+import type { ClusterSnapshot } from '../clusters/live/clusterSnapshot.ts';
 import { joinLabels, messagesText, partitionsText } from './labels.ts';
 import { lagText } from './lagLabels.ts';
 import { messagesByTopic } from './topicItems.ts';

@@ -1,7 +1,7 @@
 /** Row texts for consumers that are blocked by an open transaction. */
 
 import type { FormattingLocalizer } from '../base/formattingLocalizer.ts';
-import type { BlockedPartition } from '../clusters/live/transactionReading.ts';
+import type { BlockedPartition } from '../clusters/live/transactionSnapshot.ts';
 
 export function transactionWaitText(
   blocked: BlockedPartition | undefined,

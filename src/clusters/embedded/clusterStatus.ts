@@ -2,8 +2,8 @@
 import type { Localizer } from '../../base/localizer.ts';
 import type { SavedCluster } from '../../connection/savedCluster.ts';
 import type { MemoryStatus, NodeStatus, RegistryStatus } from '../../server/control.ts';
-import type { AttachedCluster } from './attachment.ts';
-import { hasFault } from './drilled.ts';
+import type { AttachedCluster } from './attachedClusterMonitor.ts';
+import { hasFault } from './hasFault.ts';
 import { hasRunningMajority } from './majority.ts';
 
 export type ClusterStatus =

@@ -15,8 +15,8 @@ import {
   type ClusterSnapshot,
   type ReadableCluster,
   readClusterDetails,
-} from './clusterReading.ts';
-import { withSlowWarning } from './patience.ts';
+} from './clusterSnapshot.ts';
+import { withSlowWarning } from './withSlowWarning.ts';
 
 /** The subset of `Clusters` that describes the selected cluster. */
 export interface WatchedCluster {

@@ -5,9 +5,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { AdminService, QuorumInfo } from '../../client/adminService.ts';
 import type { ClusterEvents } from '../../clusters/embedded/clusterEvents.ts';
-import type { EmbeddedClusterControl } from '../../clusters/embedded/ownCluster.ts';
+import type { EmbeddedClusterControl } from '../../clusters/embedded/embeddedClusterControl.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
-import type { TransactionSnapshot } from '../../clusters/live/transactionReading.ts';
+import type { TransactionSnapshot } from '../../clusters/live/transactionSnapshot.ts';
 import type { Fault } from '../../server/control.ts';
 import type { DashboardViewId } from '../dashboardProtocol.ts';
 import type { DashboardFrame, ViewSession } from '../viewSession.ts';

@@ -3,7 +3,7 @@ import type { Disposable } from '../../base/disposable.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import { isPracticeClientId } from '../../client/consume/practiceConsumer.ts';
 import { toKafkaError } from '../../client/errors.ts';
-import type { EmbeddedClusterControl } from '../../clusters/embedded/ownCluster.ts';
+import type { EmbeddedClusterControl } from '../../clusters/embedded/embeddedClusterControl.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
 import type { WatchTarget } from '../dashboardProtocol.ts';
 import type { DashboardFrame, SessionConnection, ViewSession } from '../viewSession.ts';

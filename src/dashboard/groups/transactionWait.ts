@@ -2,7 +2,7 @@
  * Detects a group that has read all committed messages and is waiting for an open transaction. That diagnosis
  * is more useful than its lag.
  */
-import { type BlockedPartition, findBlockedPartition } from '../../clusters/live/transactionReading.ts';
+import { type BlockedPartition, findBlockedPartition } from '../../clusters/live/transactionSnapshot.ts';
 import type { GroupDiagnosis, GroupSnapshot } from '../dashboardProtocol.ts';
 
 /** The diagnoses that take precedence over an open transaction. */

@@ -5,7 +5,7 @@ import type { Event } from 'vscode';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { StartPracticeConsumer } from '../../client/consume/practiceConsumer.ts';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
-import type { EmbeddedClusterControl } from '../../clusters/embedded/ownCluster.ts';
+import type { EmbeddedClusterControl } from '../../clusters/embedded/embeddedClusterControl.ts';
 
 export interface ClusterConnection {
   /**

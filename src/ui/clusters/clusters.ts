@@ -3,8 +3,8 @@
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
 import { errorMessage } from '../../base/errors.ts';
-import type { EmbeddedClusterControl } from '../../clusters/embedded/ownCluster.ts';
-import { AsyncSelection } from '../../clusters/selection.ts';
+import { AsyncSelection } from '../../clusters/asyncSelection.ts';
+import type { EmbeddedClusterControl } from '../../clusters/embedded/embeddedClusterControl.ts';
 import type { SavedCluster } from '../../connection/savedCluster.ts';
 import { formatSavedElsewhere } from '../../connection/savedLocation.ts';
 import type { BorrowedService, ClusterAccess, ClusterConnection } from './clusterAccess.ts';

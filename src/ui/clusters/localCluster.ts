@@ -5,16 +5,22 @@
 import { dirname } from 'node:path';
 import * as vscode from 'vscode';
 import type { ClusterProfile, ClusterSecurity } from '../../client/model.ts';
-import { type AttachedCluster, AttachedClusterMonitor } from '../../clusters/embedded/attachment.ts';
+import {
+  type AttachedCluster,
+  AttachedClusterMonitor,
+} from '../../clusters/embedded/attachedClusterMonitor.ts';
 import type { ClusterStatus } from '../../clusters/embedded/clusterStatus.ts';
-import type { ClusterDataPaths } from '../../clusters/embedded/dataPlaces.ts';
+import type { ClusterDataPaths } from '../../clusters/embedded/dataPaths.ts';
 import { EmbeddedCluster } from '../../clusters/embedded/embeddedCluster.ts';
+import type { EmbeddedClusterControl } from '../../clusters/embedded/embeddedClusterControl.ts';
+import { type EmbeddedSecurity, noSecurity } from '../../clusters/embedded/embeddedSecurity.ts';
 import { requestCluster } from '../../clusters/embedded/handOver.ts';
 import { hasRunningMajority } from '../../clusters/embedded/majority.ts';
-import { MemoryClusterTracker, removeExpiredMemoryFiles } from '../../clusters/embedded/memoryCluster.ts';
-import type { EmbeddedClusterControl } from '../../clusters/embedded/ownCluster.ts';
+import {
+  MemoryClusterTracker,
+  removeExpiredMemoryFiles,
+} from '../../clusters/embedded/memoryClusterTracker.ts';
 import { findRegistry } from '../../clusters/embedded/probe.ts';
-import { type EmbeddedSecurity, noSecurity } from '../../clusters/embedded/securityOf.ts';
 import { withFallbackPorts } from '../../clusters/embedded/serverOptions.ts';
 import { createClusterWorker } from '../../host/controlChannel.ts';
 import type { NamingPolicy } from '../../naming/policy.ts';

@@ -5,7 +5,7 @@
 import * as vscode from 'vscode';
 import { isEddyCluster } from '../../client/connection/metadata.ts';
 import type { ClusterInfo, ClusterSecurity } from '../../client/model.ts';
-import type { AttachedCluster } from '../../clusters/embedded/attachment.ts';
+import type { AttachedCluster } from '../../clusters/embedded/attachedClusterMonitor.ts';
 import { findPortHolder, type PortHolder } from '../../clusters/embedded/portHolder.ts';
 import { isThisMachine, type ProbedCluster, probeCluster } from '../../clusters/embedded/probe.ts';
 import { clusterSection } from './settings.ts';

@@ -5,7 +5,7 @@
 import { rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import * as vscode from 'vscode';
-import { listCandidateDirectories } from '../../clusters/embedded/dataPlaces.ts';
+import { listCandidateDirectories } from '../../clusters/embedded/dataPaths.ts';
 import type { Clusters } from './clusters.ts';
 
 export async function deleteStoredData(clusters: Clusters): Promise<void> {

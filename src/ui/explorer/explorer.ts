@@ -11,7 +11,7 @@ import { KafkaError, toKafkaError } from '../../client/errors.ts';
 import type { TopicInfo } from '../../client/model.ts';
 import type { Activities } from '../../clusters/live/activities.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
-import { RegistryWatcher, schemasTopic } from '../../clusters/live/registryWatch.ts';
+import { RegistryWatcher, schemasTopic } from '../../clusters/live/registryWatcher.ts';
 import type { AclsState } from '../../sidebar/aclItems.ts';
 import { clusterTree, type ExplorerState } from '../../sidebar/clusterTree.ts';
 import { type ConfigsResult, configsNodeId } from '../../sidebar/configItems.ts';

@@ -3,7 +3,7 @@
 import * as vscode from 'vscode';
 import { DisposableStore } from '../../base/disposable.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
-import { RecreatedTopicDetector } from '../../clusters/live/returnedTopics.ts';
+import { RecreatedTopicDetector } from '../../clusters/live/recreatedTopicDetector.ts';
 import type { ClusterAccess } from '../clusters/clusterAccess.ts';
 
 export class TopicRecreationNotice implements vscode.Disposable {

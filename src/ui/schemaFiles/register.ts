@@ -6,7 +6,7 @@
 import * as vscode from 'vscode';
 import { topicForSubject } from '../../client/schemas/schemaNames.ts';
 import type { LiveCluster } from '../../clusters/live/liveCluster.ts';
-import type { RegistryWatcher } from '../../clusters/live/registryWatch.ts';
+import type { RegistryWatcher } from '../../clusters/live/registryWatcher.ts';
 import { isViolation } from '../../naming/policy.ts';
 import type { Clusters } from '../clusters/clusters.ts';
 import type { Handlers } from '../commands/register.ts';

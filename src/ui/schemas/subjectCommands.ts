@@ -5,7 +5,7 @@
 
 import * as vscode from 'vscode';
 import type { RegistryAdmin } from '../../client/schemas/registryService.ts';
-import type { RegistryWatcher } from '../../clusters/live/registryWatch.ts';
+import type { RegistryWatcher } from '../../clusters/live/registryWatcher.ts';
 import type { Clusters } from '../clusters/clusters.ts';
 import type { Handlers } from '../commands/register.ts';
 import { runCommand } from '../commands/runCommand.ts';

@@ -8,7 +8,7 @@ import {
   createClientAccess,
   type EmbeddedSecurity,
   hasUsers,
-} from '../../clusters/embedded/securityOf.ts';
+} from '../../clusters/embedded/embeddedSecurity.ts';
 import { generateClientSetup, type SetupFormat, setupFormats } from '../../connection/clientSetup.ts';
 import { usesSasl } from '../../connection/savedCluster.ts';
 import type { Clusters } from '../clusters/clusters.ts';

@@ -12,7 +12,7 @@ import {
   requiresClientCertificates,
   type SecurityKeys,
   type SecuritySettings,
-} from '../../clusters/embedded/securityOf.ts';
+} from '../../clusters/embedded/embeddedSecurity.ts';
 import type { CertificatePair } from '../../connection/certificate.ts';
 import { usesSasl, usesTls } from '../../connection/savedCluster.ts';
 

@@ -10,7 +10,7 @@ import {
   type EmbeddedSecurity,
   type SecuritySettings,
   sanitizeSecuritySettings,
-} from '../../clusters/embedded/securityOf.ts';
+} from '../../clusters/embedded/embeddedSecurity.ts';
 import type { Clusters } from '../clusters/clusters.ts';
 import { clusterSection } from '../clusters/settings.ts';
 import type { Handlers } from '../commands/register.ts';

@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
-import type { ClusterSnapshot } from '../../../src/clusters/live/clusterReading.ts';
+import type { ClusterSnapshot } from '../../../src/clusters/live/clusterSnapshot.ts';
 import { LiveCluster } from '../../../src/clusters/live/liveCluster.ts';
 import { produceApi } from '../../../src/protocol/messages/produce.ts';
 import {

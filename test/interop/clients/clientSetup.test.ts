@@ -12,7 +12,7 @@ import {
   createClientAccess,
   createEmbeddedSecurity,
   sanitizeSecuritySettings,
-} from '../../../src/clusters/embedded/securityOf.ts';
+} from '../../../src/clusters/embedded/embeddedSecurity.ts';
 import { toServerOptions } from '../../../src/clusters/embedded/serverOptions.ts';
 import { generateClientSetup, type SetupFormat, setupFormats } from '../../../src/connection/clientSetup.ts';
 import { startCluster } from '../../../src/server/startCluster.ts';

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { KafkaError, localError } from '../../../src/client/errors.ts';
 import { ClusterEvents } from '../../../src/clusters/embedded/clusterEvents.ts';
-import type { EmbeddedClusterControl } from '../../../src/clusters/embedded/ownCluster.ts';
+import type { EmbeddedClusterControl } from '../../../src/clusters/embedded/embeddedClusterControl.ts';
 import { Activities } from '../../../src/clusters/live/activities.ts';
 import { LiveCluster } from '../../../src/clusters/live/liveCluster.ts';
 import type {

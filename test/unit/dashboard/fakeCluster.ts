@@ -17,7 +17,7 @@ import type {
   SentRecord,
   TopicPartition,
 } from '../../../src/client/model.ts';
-import type { ReadableCluster } from '../../../src/clusters/live/clusterReading.ts';
+import type { ReadableCluster } from '../../../src/clusters/live/clusterSnapshot.ts';
 import type { SessionConnection } from '../../../src/dashboard/viewSession.ts';
 import type { RecordToSend, StoredRecord } from '../../../src/messages/message.ts';
 

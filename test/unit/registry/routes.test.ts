@@ -4,9 +4,9 @@ import { hash } from 'node:crypto';
 import fc from 'fast-check';
 import type { JsonFields } from '../../../src/registry/model.ts';
 import type { RegistryRecord } from '../../../src/registry/records.ts';
-import { RegistryApiError } from '../../../src/registry/refusal.ts';
+import { RegistryApiError } from '../../../src/registry/registryApiError.ts';
+import { RegistryStore } from '../../../src/registry/registryStore.ts';
 import { handleRegistryRequest, needsSchemaTools } from '../../../src/registry/routes.ts';
-import { RegistryStore } from '../../../src/registry/store.ts';
 import * as kinds from '../../../src/schema/kinds.ts';
 
 const tools = { kinds, digest: (text: string) => hash('sha256', text) };

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import type { ConfigEntry } from '../../../src/client/adminService.ts';
 import { brokerError } from '../../../src/client/errors.ts';
 import type { ClusterStatus } from '../../../src/clusters/embedded/clusterStatus.ts';
-import { noSecurity, sanitizeSecuritySettings } from '../../../src/clusters/embedded/securityOf.ts';
+import { noSecurity, sanitizeSecuritySettings } from '../../../src/clusters/embedded/embeddedSecurity.ts';
 import type { SavedCluster } from '../../../src/connection/savedCluster.ts';
 import type { NodeStatus } from '../../../src/server/control.ts';
 import { clusterTree, type ExplorerState } from '../../../src/sidebar/clusterTree.ts';

@@ -1,6 +1,6 @@
 /** What the view of consumer groups says. */
 import assert from 'node:assert/strict';
-import type { ClusterSnapshot, GroupSnapshot } from '../../../src/clusters/live/clusterReading.ts';
+import type { ClusterSnapshot, GroupSnapshot } from '../../../src/clusters/live/clusterSnapshot.ts';
 import type { ExplorerState } from '../../../src/sidebar/clusterTree.ts';
 import { type GroupsTree, groupsTree } from '../../../src/sidebar/groupsTree.ts';
 import { indexTree, type TreeNode } from '../../../src/sidebar/tree.ts';

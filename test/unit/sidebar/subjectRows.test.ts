@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { createFormattingLocalizer } from '../../../src/base/formattingLocalizer.ts';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
 import { type RegistryAdmin, RegistryError } from '../../../src/client/schemas/registryService.ts';
-import { RegistryWatcher } from '../../../src/clusters/live/registryWatch.ts';
+import { RegistryWatcher } from '../../../src/clusters/live/registryWatcher.ts';
 import { schemasNode, topicSubjectNodes } from '../../../src/sidebar/schemaItems.ts';
 import { indexTree } from '../../../src/sidebar/tree.ts';
 import { defaultViewOptions } from '../../../src/sidebar/viewOptions.ts';

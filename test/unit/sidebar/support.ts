@@ -6,8 +6,8 @@ import {
 } from '../../../src/base/formattingLocalizer.ts';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
 import type { PartitionInfo, TopicInfo } from '../../../src/client/model.ts';
-import type { ClusterSnapshot } from '../../../src/clusters/live/clusterReading.ts';
-import type { BlockedPartition } from '../../../src/clusters/live/transactionReading.ts';
+import type { ClusterSnapshot } from '../../../src/clusters/live/clusterSnapshot.ts';
+import type { BlockedPartition } from '../../../src/clusters/live/transactionSnapshot.ts';
 
 export const words: FormattingLocalizer = createFormattingLocalizer(englishLocalizer, 'en');
 

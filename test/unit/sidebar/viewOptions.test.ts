@@ -1,6 +1,6 @@
 /** Which topics the tree shows: filtered, pinned ones first, and no more at once than can be drawn. */
 import assert from 'node:assert/strict';
-import { noSecurity } from '../../../src/clusters/embedded/securityOf.ts';
+import { noSecurity } from '../../../src/clusters/embedded/embeddedSecurity.ts';
 import { clusterTree } from '../../../src/sidebar/clusterTree.ts';
 import { arrangeTopics, createNameFilter, defaultViewOptions } from '../../../src/sidebar/viewOptions.ts';
 import { partition, reading, topic, words } from './support.ts';

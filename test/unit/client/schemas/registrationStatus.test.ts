@@ -13,9 +13,9 @@ import { getRegistrationStatus } from '../../../../src/client/schemas/registrati
 import { RegistryClient } from '../../../../src/client/schemas/registryClient.ts';
 import { chosenSubjects, SubjectSearch } from '../../../../src/client/schemas/subjectSearch.ts';
 import { parseTopicChoices } from '../../../../src/client/schemas/topicChoices.ts';
-import type { RegistryApiError } from '../../../../src/registry/refusal.ts';
+import type { RegistryApiError } from '../../../../src/registry/registryApiError.ts';
+import { RegistryStore } from '../../../../src/registry/registryStore.ts';
 import { handleRegistryRequest } from '../../../../src/registry/routes.ts';
-import { RegistryStore } from '../../../../src/registry/store.ts';
 import * as kinds from '../../../../src/schema/kinds.ts';
 import type { SchemaReference, SchemaSource } from '../../../../src/schema/schema.ts';
 

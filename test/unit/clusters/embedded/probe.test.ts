@@ -3,11 +3,11 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
 import { isEddyCluster } from '../../../../src/client/connection/metadata.ts';
-import { isThisMachine, probeCluster } from '../../../../src/clusters/embedded/probe.ts';
 import {
   createEmbeddedSecurity,
   sanitizeSecuritySettings,
-} from '../../../../src/clusters/embedded/securityOf.ts';
+} from '../../../../src/clusters/embedded/embeddedSecurity.ts';
+import { isThisMachine, probeCluster } from '../../../../src/clusters/embedded/probe.ts';
 import type { KafkaServer } from '../../../../src/server/server.ts';
 import { startCluster } from '../../../../src/server/startCluster.ts';
 import { KeyStore } from '../../../../src/ui/security/keyStore.ts';

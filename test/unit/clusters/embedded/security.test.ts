@@ -7,7 +7,7 @@ import {
   createEmbeddedSecurity,
   noSecurity,
   sanitizeSecuritySettings,
-} from '../../../../src/clusters/embedded/securityOf.ts';
+} from '../../../../src/clusters/embedded/embeddedSecurity.ts';
 import { KeyStore } from '../../../../src/ui/security/keyStore.ts';
 
 describe('security of the embedded cluster', () => {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { localError } from '../../../../src/client/errors.ts';
 import type { ClusterInfo, GroupDetail } from '../../../../src/client/model.ts';
-import type { ReadableCluster } from '../../../../src/clusters/live/clusterReading.ts';
+import type { ReadableCluster } from '../../../../src/clusters/live/clusterSnapshot.ts';
 import { LiveCluster } from '../../../../src/clusters/live/liveCluster.ts';
 import type { NodeStatus } from '../../../../src/server/control.ts';
 import { useFakeClock } from '../../fakeClock.ts';

@@ -1,7 +1,7 @@
 /** The host's side of the Cluster view: what it tells when, and what it does when asked. */
 import assert from 'node:assert/strict';
 import { ClusterEvents } from '../../../../src/clusters/embedded/clusterEvents.ts';
-import type { ClusterSnapshot } from '../../../../src/clusters/live/clusterReading.ts';
+import type { ClusterSnapshot } from '../../../../src/clusters/live/clusterSnapshot.ts';
 import { ClusterSession } from '../../../../src/dashboard/cluster/clusterSession.ts';
 import type { DashboardUpdate } from '../../../../src/dashboard/dashboardProtocol.ts';
 import type { DashboardFrame } from '../../../../src/dashboard/viewSession.ts';

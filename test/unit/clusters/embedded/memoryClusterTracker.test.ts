@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import {
   MemoryClusterTracker,
   removeExpiredMemoryFiles,
-} from '../../../../src/clusters/embedded/memoryCluster.ts';
+} from '../../../../src/clusters/embedded/memoryClusterTracker.ts';
 import type { ServerOptions } from '../../../../src/server/control.ts';
 import { temporaryDirectory } from '../../server/temporaryDirectory.ts';
 

@@ -9,7 +9,7 @@ import {
   type SchemaVersion,
 } from './model.ts';
 import type { RegistryRecord } from './records.ts';
-import { RegistryApiError } from './refusal.ts';
+import { RegistryApiError } from './registryApiError.ts';
 
 export class RegistryStore {
   /** The versions of each subject, oldest first. */

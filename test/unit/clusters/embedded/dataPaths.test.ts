@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { listCandidateDirectories, resolveDataPaths } from '../../../../src/clusters/embedded/dataPlaces.ts';
+import { listCandidateDirectories, resolveDataPaths } from '../../../../src/clusters/embedded/dataPaths.ts';
 import { temporaryDirectory } from '../../server/temporaryDirectory.ts';
 
 describe('data of a workspace', () => {

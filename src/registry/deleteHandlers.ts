@@ -8,7 +8,7 @@ import {
   type HandlerContext,
   type HandlerResult,
   isFlagSet,
-} from './call.ts';
+} from './handlerContext.ts';
 import type { SchemaVersion } from './model.ts';
 import {
   highestIdRecord,
@@ -18,7 +18,7 @@ import {
   versionRecord,
   versionTombstone,
 } from './records.ts';
-import { RegistryApiError } from './refusal.ts';
+import { RegistryApiError } from './registryApiError.ts';
 
 const softDeleteFirstHint = 'must be soft-deleted first. Delete it without permanent=true.';
 const alreadySoftDeletedHint = 'is already soft-deleted. Use permanent=true to delete it permanently.';

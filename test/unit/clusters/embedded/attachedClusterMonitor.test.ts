@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Server } from 'node:net';
-import { AttachedClusterMonitor } from '../../../../src/clusters/embedded/attachment.ts';
+import { AttachedClusterMonitor } from '../../../../src/clusters/embedded/attachedClusterMonitor.ts';
 
 describe('a cluster of another window', () => {
   const servers: Server[] = [];

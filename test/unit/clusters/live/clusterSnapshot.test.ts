@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import type { ClusterService } from '../../../../src/client/clusterService.ts';
 import { KafkaError } from '../../../../src/client/errors.ts';
 import type { ClusterInfo, GroupDetail } from '../../../../src/client/model.ts';
-import { type GroupSnapshot, readClusterDetails } from '../../../../src/clusters/live/clusterReading.ts';
+import { type GroupSnapshot, readClusterDetails } from '../../../../src/clusters/live/clusterSnapshot.ts';
 import { orders, partition, reading, topic } from '../../sidebar/support.ts';
 
 const group = (groupId: string, state = 'Stable'): GroupDetail => ({

@@ -1,8 +1,8 @@
 /** The handlers of `/config`, for the global compatibility level and those of subjects. */
-import { type HandlerContext, type HandlerResult, isFlagSet } from './call.ts';
+import { type HandlerContext, type HandlerResult, isFlagSet } from './handlerContext.ts';
 import { readFields, readLevel } from './model.ts';
 import { levelRecord } from './records.ts';
-import { RegistryApiError } from './refusal.ts';
+import { RegistryApiError } from './registryApiError.ts';
 
 export function getLevel(context: HandlerContext): HandlerResult {
   const [subject = null] = context.parameters;

@@ -5,9 +5,9 @@ import {
   type HandlerContext,
   type HandlerResult,
   isFlagSet,
-} from './call.ts';
+} from './handlerContext.ts';
 import { type SchemaVersion, toJsonFields } from './model.ts';
-import { RegistryApiError } from './refusal.ts';
+import { RegistryApiError } from './registryApiError.ts';
 
 type VersionFinder = (context: HandlerContext) => SchemaVersion;
 

@@ -1,7 +1,7 @@
 /** Topics that come back after somebody has deleted them: told once, and only as far as it is known. */
 import assert from 'node:assert/strict';
 import type { TopicInfo } from '../../../../src/client/model.ts';
-import { RecreatedTopicDetector } from '../../../../src/clusters/live/returnedTopics.ts';
+import { RecreatedTopicDetector } from '../../../../src/clusters/live/recreatedTopicDetector.ts';
 import type { ClusterEvent } from '../../../../src/server/control.ts';
 import { topic } from '../../sidebar/support.ts';
 

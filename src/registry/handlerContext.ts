@@ -1,9 +1,9 @@
 /** The input and result of a registry request handler, and helpers for reading parameters. */
 import { isPositiveInt32 } from './model.ts';
 import type { RegistryRecord } from './records.ts';
-import { RegistryApiError } from './refusal.ts';
-import type { SchemaInspector } from './schemas.ts';
-import type { RegistryStore } from './store.ts';
+import { RegistryApiError } from './registryApiError.ts';
+import type { RegistryStore } from './registryStore.ts';
+import type { SchemaInspector } from './schemaInspector.ts';
 
 export interface HandlerContext {
   readonly store: RegistryStore;

@@ -2,8 +2,8 @@
 import type { SchemaKinds } from '../schema/kinds.ts';
 import { SchemaError, type SchemaSource } from '../schema/schema.ts';
 import type { SchemaDefinition, SchemaReference, SchemaVersion } from './model.ts';
-import { RegistryApiError } from './refusal.ts';
-import type { RegistryStore } from './store.ts';
+import { RegistryApiError } from './registryApiError.ts';
+import type { RegistryStore } from './registryStore.ts';
 
 export interface SchemaTools {
   readonly kinds: SchemaKinds;

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { setTimeout as pause } from 'node:timers/promises';
-import { withSlowWarning } from '../../../../src/clusters/live/patience.ts';
+import { withSlowWarning } from '../../../../src/clusters/live/withSlowWarning.ts';
 import { useFakeClock } from '../../fakeClock.ts';
 
 describe('patience with a cluster', () => {

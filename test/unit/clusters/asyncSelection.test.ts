@@ -1,6 +1,6 @@
 /** Quick switches from one cluster to another: one connection is left, and it is the right one. */
 import assert from 'node:assert/strict';
-import { AsyncSelection } from '../../../src/clusters/selection.ts';
+import { AsyncSelection } from '../../../src/clusters/asyncSelection.ts';
 
 class Connection {
   readonly name: string;

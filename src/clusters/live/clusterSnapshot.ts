@@ -2,7 +2,7 @@
 import type { AdminService, PartitionReassignmentInfo } from '../../client/adminService.ts';
 import type { ClusterService } from '../../client/clusterService.ts';
 import type { ClusterInfo, GroupDetail, PartitionOffsets } from '../../client/model.ts';
-import { readTransactions, type TransactionSnapshot } from './transactionReading.ts';
+import { readTransactions, type TransactionSnapshot } from './transactionSnapshot.ts';
 
 export interface ClusterSnapshot {
   /** The time of the metadata response, in milliseconds since the epoch. */

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import type { OpenTransaction } from '../../../../src/client/adminService.ts';
 import { brokerError, localError } from '../../../../src/client/errors.ts';
-import { findBlockedPartition, readTransactions } from '../../../../src/clusters/live/transactionReading.ts';
+import { findBlockedPartition, readTransactions } from '../../../../src/clusters/live/transactionSnapshot.ts';
 import { useFakeClock } from '../../fakeClock.ts';
 
 const billing = { transactionalId: 'billing-1', state: 'open', startedAt: 0, topics: [] } as const;

@@ -5,7 +5,7 @@ import {
   type HandlerContext,
   type HandlerResult,
   isFlagSet,
-} from './call.ts';
+} from './handlerContext.ts';
 import {
   isPositiveInt32,
   type JsonFields,
@@ -16,7 +16,7 @@ import {
   toJsonFields,
 } from './model.ts';
 import { versionRecord } from './records.ts';
-import { RegistryApiError } from './refusal.ts';
+import { RegistryApiError } from './registryApiError.ts';
 
 /**
  * Registers a schema. A duplicate returns the existing version, and the same schema in another subject gets
