@@ -33,7 +33,7 @@ describe('Checks of the lessons', () => {
     assert.equal(checkOf(lesson, 1, runOf([{ leaders: [] }])), 'waiting: The topic does not exist yet.');
     assert.equal(
       checkOf(lesson, 1, runOf([{ leaders: [1] }])),
-      'astray: The topic has too few partitions: 1.',
+      'offTrack: The topic has too few partitions: 1.',
     );
     assert.match(checkOf(lesson, 1, runOf([{ leaders: [1, -1, 2] }])), /^waiting: Not every partition/);
     const arrived = (...ends: readonly number[]) => runOf([{ ends: [5, 0, 0] }, { ends }]);
@@ -41,7 +41,7 @@ describe('Checks of the lessons', () => {
     assert.match(checkOf(lesson, 2, arrived(17, 0, 0)), /Use different keys/);
     assert.equal(
       checkOf(lesson, 2, arrived(10, 7, 0)),
-      'seen: New messages: 5 in partition 0, 7 in partition 1.',
+      'completed: New messages: 5 in partition 0, 7 in partition 1.',
     );
   });
 
@@ -50,7 +50,7 @@ describe('Checks of the lessons', () => {
     const check = (...ends: readonly number[]) =>
       checkOf(leaderLesson(englishLocalizer), 2, { ...runOf([{ ends: [4, 5] }, { ends }]), start });
     assert.equal(check(4, 5, 6), 'waiting: No message arrived.');
-    assert.match(check(4, 5, 7), /^seen: Yes/);
+    assert.match(check(4, 5, 7), /^completed: Yes/);
   });
 
   it('count from the first end offset that is known, and from 0 in a new topic', () => {
@@ -58,7 +58,7 @@ describe('Checks of the lessons', () => {
     assert.match(checkOf(partitionsLesson(englishLocalizer), 2, run), /0 of 12/);
     assert.match(
       checkOf(partitionsLesson(englishLocalizer), 2, { ...run, start: factsOf({ leaders: [] }) }),
-      /^seen/,
+      /^completed/,
     );
   });
 
@@ -69,7 +69,10 @@ describe('Checks of the lessons', () => {
     assert.match(checkOf(lesson, 1, wrote(message('order-17', 0))), /1 of 3/);
     assert.match(checkOf(lesson, 2, wrote(message('order-17', 0))), /partition 0, too/);
     assert.match(checkOf(lesson, 3, wrote(message(null, 0))), /has no key/);
-    assert.match(checkOf(lesson, 3, wrote(message('anna', 1))), /^seen: With 3 partitions, the key anna/);
+    assert.match(
+      checkOf(lesson, 3, wrote(message('anna', 1))),
+      /^completed: With 3 partitions, the key anna/,
+    );
   });
 
   it('measure lag over seconds', () => {
@@ -86,16 +89,16 @@ describe('Checks of the lessons', () => {
     );
     assert.equal(
       checkOf(lesson, 1, runOf([at(0, 0, 0), at(4, 120, 0)])),
-      'seen: 30 messages arrive per second.',
+      'completed: 30 messages arrive per second.',
     );
     assert.equal(
       checkOf(lesson, 2, runOf([at(0, 0, 0), at(4, 120, 40)])),
-      'seen: The lag grows by 20 messages per second.',
+      'completed: The lag grows by 20 messages per second.',
     );
     assert.match(checkOf(lesson, 3, runOf([at(0, 120, 40), at(4, 240, 160)])), /^waiting: The lag is 80/);
     assert.equal(
       checkOf(lesson, 3, runOf([at(0, 120, 40), at(4, 240, 235)])),
-      'seen: The consumer caught up in 4 s.',
+      'completed: The consumer caught up in 4 s.',
     );
   });
 
@@ -104,18 +107,18 @@ describe('Checks of the lessons', () => {
     const dead = (name: string) => [{ name, isKilled: true, read: [] }];
     assert.match(
       checkOf(lesson, 4, runOf([{ members: five }, { members: { a: [0], b: [1] } }])),
-      /^astray: A consumer was stopped/,
+      /^offTrack: A consumer was stopped/,
     );
     assert.match(
       checkOf(lesson, 4, runOf([{ members: five }, { members: five, consumers: dead('d') }])),
-      /^astray: d was idle/,
+      /^offTrack: d was idle/,
     );
     const silent = { seconds: 1, members: five, consumers: dead('a') };
     assert.equal(checkOf(lesson, 4, runOf([{ members: five }, silent])), 'waiting: a sends no heartbeats.');
     const after = { seconds: 12, members: { b: [1], c: [2], d: [0], e: [] } };
     assert.equal(
       checkOf(lesson, 4, runOf([{ members: five }, silent, after])),
-      'seen: d got partition 0 after 11 s. The group assigned all partitions again.',
+      'completed: d got partition 0 after 11 s. The group assigned all partitions again.',
     );
   });
 
@@ -127,11 +130,11 @@ describe('Checks of the lessons', () => {
     assert.match(checkOf(lesson, 3, runOf([{}, { consumers: [first, next()] }])), /waits up to 10 s for a/);
     assert.match(
       checkOf(lesson, 3, runOf([{}, { consumers: [first, next(read(0, 20, 21))] }])),
-      /^seen: Messages that were read twice: 4\./,
+      /^completed: Messages that were read twice: 4\./,
     );
     assert.match(
       checkOf(lesson, 3, runOf([{}, { consumers: [first, next(read(0, 24, 30))] }])),
-      /^seen: This time no message/,
+      /^completed: This time no message/,
     );
   });
 
@@ -141,11 +144,11 @@ describe('Checks of the lessons', () => {
     const lesson = leaderLesson(englishLocalizer);
     assert.equal(
       checkOf(lesson, 1, runOf([{}, { nodes: down('killed', 2) }], [killed(2, 5)])),
-      'astray: Broker 2 is down, not broker 1.',
+      'offTrack: Broker 2 is down, not broker 1.',
     );
     assert.match(
       checkOf(lesson, 1, runOf([{}, { nodes: down('stopped', 1) }])),
-      /^astray: Broker 1 was stopped/,
+      /^offTrack: Broker 1 was stopped/,
     );
     const moved = {
       type: 'leader',
@@ -157,7 +160,7 @@ describe('Checks of the lessons', () => {
     } as const;
     assert.equal(
       checkOf(lesson, 1, runOf([{}, { nodes: down('killed', 1) }], [killed(1, 5), moved])),
-      'seen: Broker 3 is the new leader after 900 ms.',
+      'completed: Broker 3 is the new leader after 900 ms.',
     );
     assert.match(
       checkOf(
@@ -165,7 +168,7 @@ describe('Checks of the lessons', () => {
         2,
         runOf([{ members: five }, { nodes: down('killed', 3) }]),
       ),
-      /^astray/,
+      /^offTrack/,
     );
   });
 
@@ -179,7 +182,7 @@ describe('Checks of the lessons', () => {
     assert.equal(checkOf(lesson, 2, runOf([{}, { seconds: 1, nodes }, { seconds: 2, nodes }])), 'waiting: ');
     assert.equal(
       checkOf(lesson, 2, runOf([{}, { seconds: 1, nodes }, { seconds: 5, nodes }])),
-      'seen: No controller can be elected: 1 of 3 is not a majority.',
+      'completed: No controller can be elected: 1 of 3 is not a majority.',
     );
   });
 
