@@ -108,7 +108,7 @@ export function isUnreachable({ name }: KafkaError): boolean {
 
 async function explainError(error: KafkaError, profile: ClusterProfile): Promise<readonly string[]> {
   const findings = isUnreachable(error) ? await diagnose(profile) : [];
-  const problems = findings.filter(({ kind }) => kind !== 'well');
+  const problems = findings.filter(({ kind }) => kind !== 'connected');
   return problems.length === 0
     ? [error.message]
     : problems.map((problem) => formatFinding(problem, englishLocalizer));

@@ -21,9 +21,9 @@ import type { ClusterInfo, ClusterProfile } from './model.ts';
 
 export type ConnectionFinding =
   /** All checks passed. */
-  | { readonly kind: 'well'; readonly brokers: number; readonly clusterId: string }
+  | { readonly kind: 'connected'; readonly brokers: number; readonly clusterId: string }
   /** The host name does not exist, or the DNS server does not respond. */
-  | { readonly kind: 'noSuchHost' | 'dnsSilent'; readonly server: string }
+  | { readonly kind: 'noSuchHost' | 'dnsTimeout'; readonly server: string }
   | { readonly kind: 'refused' | 'timedOut'; readonly server: string }
   | { readonly kind: 'unreachable'; readonly server: string; readonly reason: string }
   /** A broker advertises an address that is unreachable from this machine. */
@@ -40,10 +40,10 @@ export type ConnectionFinding =
 /** The server responds, but expects a different protocol or login. */
 export type ProtocolFinding =
   /** The server expects TLS but the client used plaintext, or the reverse. */
-  | { readonly kind: 'wantsTls' | 'wantsPlaintext'; readonly server: string }
+  | { readonly kind: 'tlsRequired' | 'plaintextRequired'; readonly server: string }
   | { readonly kind: 'notKafka'; readonly server: string; readonly saw: string }
   /** The server closes the connection on the first request. */
-  | { readonly kind: 'hangsUp'; readonly server: string }
+  | { readonly kind: 'connectionClosed'; readonly server: string }
   | {
       readonly kind: 'noSuchMechanism';
       readonly server: string;
@@ -51,20 +51,20 @@ export type ProtocolFinding =
       readonly offered: readonly string[];
     }
   /** The server requires a login, and none is configured. */
-  | { readonly kind: 'wantsLogin'; readonly server: string; readonly offered: readonly string[] }
+  | { readonly kind: 'loginRequired'; readonly server: string; readonly offered: readonly string[] }
   /**
-   * `loginRefused` is a rejected password. `loginFailed` covers other mechanisms, whose error already
+   * `passwordRejected` is for PLAIN and SCRAM. `loginFailed` covers other mechanisms, whose error already
    * suggests a fix.
    */
-  | { readonly kind: 'loginRefused' | 'loginFailed'; readonly server: string; readonly reason: string };
+  | { readonly kind: 'passwordRejected' | 'loginFailed'; readonly server: string; readonly reason: string };
 
 export type CertificateFinding =
   | {
-      readonly kind: 'unknownAuthority' | 'expired' | 'otherName';
+      readonly kind: 'unknownAuthority' | 'expired' | 'hostnameMismatch';
       readonly server: string;
       readonly reason: string;
     }
-  | { readonly kind: 'wantsCertificate'; readonly server: string }
+  | { readonly kind: 'clientCertificateRequired'; readonly server: string }
   | { readonly kind: 'badCertificate'; readonly reason: string }
   | { readonly kind: 'tlsFailed'; readonly server: string; readonly reason: string };
 
@@ -96,7 +96,7 @@ export async function diagnose(
     const { name, message } = toKafkaError(error);
     const server = profile.bootstrapServers.join(',');
     const sasl = profile.security?.sasl;
-    const kind = sasl !== undefined && 'password' in sasl ? 'loginRefused' : 'loginFailed';
+    const kind = sasl !== undefined && 'password' in sasl ? 'passwordRejected' : 'loginFailed';
     return name === 'AUTHENTICATION' || name.includes('SASL')
       ? [...problems, { kind, server, reason: message }]
       : [...problems, { kind: 'kafka', name, message }];
@@ -119,7 +119,7 @@ async function probeAdvertised(
   const problems = findings.filter((finding) => finding !== undefined);
   return problems.length > 0
     ? problems
-    : [{ kind: 'well', brokers: cluster.brokers.length, clusterId: cluster.clusterId }];
+    : [{ kind: 'connected', brokers: cluster.brokers.length, clusterId: cluster.clusterId }];
 }
 
 /** Returns undefined if a Kafka broker responds and offers the configured SASL mechanism. */
@@ -131,20 +131,20 @@ async function probeServer(
   const { host, port } = parseBrokerAddress(server);
   const timeout = sleep(timeoutMs, 'silence', { ref: false });
   const resolved = await Promise.race([find(host), timeout]).catch((error: unknown) => error);
-  if (resolved === 'silence') return { kind: 'dnsSilent', server };
+  if (resolved === 'silence') return { kind: 'dnsTimeout', server };
   if (resolved instanceof Error) return classifyDnsError(resolved, server);
   let socket: Socket | undefined;
   try {
     socket = await openSocket(host, port, profile, timeoutMs);
     const finding = await probeProtocol(socket, server, profile);
-    const isTls = finding?.kind === 'hangsUp' && (await acceptsTls(host, port, timeoutMs));
-    return isTls ? { kind: 'wantsTls', server } : finding;
+    const isTls = finding?.kind === 'connectionClosed' && (await acceptsTls(host, port, timeoutMs));
+    return isTls ? { kind: 'tlsRequired', server } : finding;
   } catch (error) {
     const finding = classifyError(error, server);
     const wasDisconnected = profile.security?.tls !== undefined && finding.kind === 'unreachable';
     if (wasDisconnected && (await acceptsPlaintext(host, port, timeoutMs)))
-      return { kind: 'wantsPlaintext', server };
-    return lacksClientCertificate(error, profile) ? { kind: 'wantsCertificate', server } : finding;
+      return { kind: 'plaintextRequired', server };
+    return lacksClientCertificate(error, profile) ? { kind: 'clientCertificateRequired', server } : finding;
   } finally {
     socket?.destroy();
   }
@@ -175,7 +175,7 @@ function classifyDnsError(error: NodeJS.ErrnoException, server: string): Connect
     case 'ENODATA':
       return { kind: 'noSuchHost', server };
     case 'EAI_AGAIN':
-      return { kind: 'dnsSilent', server };
+      return { kind: 'dnsTimeout', server };
     default:
       return classifyError(error, server);
   }
@@ -210,7 +210,7 @@ function openSocket(
       socket.destroy(Object.assign(new Error('timed out'), { code: 'ETIMEDOUT' })),
     );
     socket.once('error', reject);
-    socket.once('close', () => reject(Object.assign(new Error('closed'), { code: 'HANGS_UP' })));
+    socket.once('close', () => reject(Object.assign(new Error('closed'), { code: 'CONNECTION_CLOSED' })));
   });
 }
 
@@ -228,7 +228,7 @@ async function probeProtocol(
   const handshake = await sendProbe(socket, saslHandshakeRequest(mechanism ?? 'PLAIN'));
   const offered = 'frame' in handshake ? readOfferedMechanisms(handshake.frame) : [];
   if (mechanism === undefined) {
-    return offered.length === 0 ? undefined : { kind: 'wantsLogin', server, offered };
+    return offered.length === 0 ? undefined : { kind: 'loginRequired', server, offered };
   }
   return offered.includes(mechanism) ? undefined : { kind: 'noSuchMechanism', server, mechanism, offered };
 }
@@ -254,7 +254,7 @@ function sendProbe(socket: Socket, request: Buffer): Promise<ProbeResponse> {
 
 function classifyUnexpectedBytes(bytes: Buffer, server: string, isTls: boolean): ConnectionFinding {
   // A TLS record of the type "alert".
-  if (bytes[0] === 0x15 && bytes[1] === 0x03) return { kind: 'wantsTls', server };
+  if (bytes[0] === 0x15 && bytes[1] === 0x03) return { kind: 'tlsRequired', server };
   if (bytes.length > 0) {
     const saw = bytes
       .subarray(0, 24)
@@ -263,7 +263,7 @@ function classifyUnexpectedBytes(bytes: Buffer, server: string, isTls: boolean):
     return { kind: 'notKafka', server, saw };
   }
   // With TLS 1.3, a server that requires a client certificate closes the connection only after the handshake.
-  return isTls ? { kind: 'wantsCertificate', server } : { kind: 'hangsUp', server };
+  return isTls ? { kind: 'clientCertificateRequired', server } : { kind: 'connectionClosed', server };
 }
 
 const unknownAuthorityCodes = new Set([
@@ -285,11 +285,15 @@ function classifyError(error: unknown, server: string): ConnectionFinding {
     return { kind: 'unknownAuthority', server, reason: message.replace(/;.*/s, '') };
   if (code === 'CERT_HAS_EXPIRED' || code === 'CERT_NOT_YET_VALID')
     return { kind: 'expired', server, reason: message };
-  if (code === 'ERR_TLS_CERT_ALTNAME_INVALID') return { kind: 'otherName', server, reason: message };
+  if (code === 'ERR_TLS_CERT_ALTNAME_INVALID') return { kind: 'hostnameMismatch', server, reason: message };
   if (code.includes('CERTIFICATE_REQUIRED') || code.includes('ALERT_HANDSHAKE_FAILURE'))
-    return { kind: 'wantsCertificate', server };
-  if (code.includes('WRONG_VERSION_NUMBER') || code.includes('PACKET_LENGTH_TOO_LONG') || code === 'HANGS_UP')
-    return { kind: 'wantsPlaintext', server };
+    return { kind: 'clientCertificateRequired', server };
+  if (
+    code.includes('WRONG_VERSION_NUMBER') ||
+    code.includes('PACKET_LENGTH_TOO_LONG') ||
+    code === 'CONNECTION_CLOSED'
+  )
+    return { kind: 'plaintextRequired', server };
   if (code.startsWith('ERR_OSSL') || message.includes('PEM') || message.includes('key values mismatch'))
     return { kind: 'badCertificate', reason: message };
   if (code.startsWith('ERR_SSL') || code === 'EPROTO') return { kind: 'tlsFailed', server, reason: message };

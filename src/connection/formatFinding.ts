@@ -6,11 +6,11 @@ import type { CertificateResult, ConnectionTestResult } from './testCluster.ts';
 
 export function formatFinding(finding: ConnectionTestResult, l10n: Localizer): string {
   switch (finding.kind) {
-    case 'well':
+    case 'connected':
       return l10n.t('Connected. Brokers: {0}. Cluster ID: {1}.', finding.brokers, finding.clusterId);
     case 'noSuchHost':
       return l10n.t('{0}: Host not found. Check the spelling, DNS, and VPN.', finding.server);
-    case 'dnsSilent':
+    case 'dnsTimeout':
       return l10n.t('{0}: The DNS server did not respond. Check your network and VPN.', finding.server);
     case 'refused':
       return l10n.t(
@@ -46,21 +46,21 @@ export function formatFinding(finding: ConnectionTestResult, l10n: Localizer): s
 
 function formatProtocolFinding(finding: ProtocolFinding | CertificateResult, l10n: Localizer): string {
   switch (finding.kind) {
-    case 'wantsTls':
+    case 'tlsRequired':
       return l10n.t('{0} requires TLS. Select SSL or SASL_SSL as the security protocol.', finding.server);
-    case 'wantsPlaintext':
+    case 'plaintextRequired':
       return l10n.t(
         '{0} does not use TLS. Select PLAINTEXT or SASL_PLAINTEXT, or use the TLS port.',
         finding.server,
       );
     case 'notKafka':
       return l10n.t('{0} is not a Kafka broker. It responded with "{1}".', finding.server, finding.saw);
-    case 'hangsUp':
+    case 'connectionClosed':
       return l10n.t(
         '{0} closed the connection after the first request. It may require TLS or authentication.',
         finding.server,
       );
-    case 'wantsLogin':
+    case 'loginRequired':
       return l10n.t(
         '{0} requires authentication. Select SASL_PLAINTEXT or SASL_SSL as the security protocol. Supported mechanisms: {1}',
         finding.server,
@@ -78,7 +78,7 @@ function formatProtocolFinding(finding: ProtocolFinding | CertificateResult, l10
             finding.mechanism,
             finding.offered.join(', '),
           );
-    case 'loginRefused':
+    case 'passwordRejected':
       return l10n.t(
         'Authentication failed: {0} Check the user name and password.',
         withPeriod(finding.reason),
@@ -104,13 +104,13 @@ function formatCertificateFinding(finding: CertificateResult, l10n: Localizer): 
         finding.server,
         finding.reason,
       );
-    case 'otherName':
+    case 'hostnameMismatch':
       return l10n.t(
         '{0}: The certificate was issued for another name. Connect with that name, or edit the cluster and enter the name in the certificate. ({1})',
         finding.server,
         finding.reason,
       );
-    case 'wantsCertificate':
+    case 'clientCertificateRequired':
       return l10n.t(
         '{0} requires a client certificate. Select a certificate and its private key.',
         finding.server,

@@ -11,10 +11,10 @@ type TokenEndpoint = Extract<SaslOptions, { readonly tokenEndpoint: string }>;
  * Returns the reason why an endpoint cannot be used, if any. RFC 6749 (3.2) requires TLS, because the client
  * secret and the token are otherwise sent in plain text. Loopback addresses are exempt.
  */
-export function endpointProblem(address: string): 'noAddress' | 'unencrypted' | undefined {
+export function endpointProblem(address: string): 'invalidUrl' | 'unencrypted' | undefined {
   const url = URL.canParse(address) ? new URL(address) : undefined;
   if (url?.protocol === 'https:') return undefined;
-  if (url?.protocol !== 'http:') return 'noAddress';
+  if (url?.protocol !== 'http:') return 'invalidUrl';
   return isLoopbackHost(url.hostname) ? undefined : 'unencrypted';
 }
 
@@ -70,7 +70,7 @@ function assertSecureEndpoint(tokenEndpoint: string): void {
   const problem = endpointProblem(tokenEndpoint);
   if (problem === undefined) return;
   const reason =
-    problem === 'noAddress'
+    problem === 'invalidUrl'
       ? `${tokenEndpoint} is not a valid token endpoint URL.`
       : `The URL of the token endpoint ${tokenEndpoint} must start with https://. Otherwise, the client secret can be intercepted.`;
   throw localError('AUTHENTICATION', reason);

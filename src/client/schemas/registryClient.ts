@@ -167,9 +167,9 @@ export class RegistryClient implements RegistryAdmin {
     else await this.#change('PUT', configPath(subject), { compatibility: level });
   }
 
-  async delete(subject: string, version: number | undefined, mode: 'softly' | 'permanently'): Promise<void> {
+  async delete(subject: string, version: number | undefined, mode: 'soft' | 'permanent'): Promise<void> {
     const path = version === undefined ? subjectPath(subject) : `${subjectPath(subject)}/versions/${version}`;
-    await this.#change('DELETE', mode === 'permanently' ? `${path}?permanent=true` : path);
+    await this.#change('DELETE', mode === 'permanent' ? `${path}?permanent=true` : path);
   }
 
   /** Adds the subject and version. Decoding works without them, so a failed lookup is ignored. */

@@ -49,7 +49,7 @@ export interface RegistryAdmin extends RegistryService {
   /** An undefined level resets the subject to the default. */
   setLevel(subject: string | undefined, level: string | undefined): Promise<void>;
   /** Deletes one version or the whole subject. A permanent delete requires a soft delete first. */
-  delete(subject: string, version: number | undefined, mode: 'softly' | 'permanently'): Promise<void>;
+  delete(subject: string, version: number | undefined, mode: 'soft' | 'permanent'): Promise<void>;
 }
 
 export interface NewSchema {

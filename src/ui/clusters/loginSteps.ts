@@ -106,7 +106,7 @@ function encodingStep(isNeeded: (draft: ClusterDraft) => boolean, l10n: Localize
 /** Returns the validation message for a token endpoint URL, or undefined if the URL is acceptable. */
 function endpointProblemText(address: string, l10n: Localizer): string | undefined {
   switch (endpointProblem(address)) {
-    case 'noAddress':
+    case 'invalidUrl':
       return l10n.t('The URL must start with https://.');
     case 'unencrypted':
       return l10n.t('The URL must start with https://. Otherwise, the client secret can be intercepted.');

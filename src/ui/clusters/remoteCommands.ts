@@ -221,7 +221,7 @@ async function testConnection(
   const findings = await vscode.window.withProgress(options, () =>
     testCluster(() => remotes.loadProfile(saved, draft?.secrets)),
   );
-  const isHealthy = findings.some(({ kind }) => kind === 'well');
+  const isHealthy = findings.some(({ kind }) => kind === 'connected');
   const locationHint = isHealthy
     ? undefined
     : formatSavedElsewhere(saved, remotes.currentLocation, vscode.l10n);

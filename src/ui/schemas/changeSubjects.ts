@@ -40,7 +40,7 @@ export async function softDelete(registry: RegistryAdmin, schemaRef: SubjectSele
     registry.url,
   );
   if (await confirm(question, detail, vscode.l10n.t('Delete')))
-    await registry.delete(schemaRef.subject, schemaRef.version, 'softly');
+    await registry.delete(schemaRef.subject, schemaRef.version, 'soft');
 }
 
 export async function deletePermanently(registry: RegistryAdmin, schemaRef: SubjectSelector): Promise<void> {
@@ -50,7 +50,7 @@ export async function deletePermanently(registry: RegistryAdmin, schemaRef: Subj
     registry.url,
   );
   if (await confirm(question, detail, vscode.l10n.t('Delete Permanently')))
-    await registry.delete(schemaRef.subject, schemaRef.version, 'permanently');
+    await registry.delete(schemaRef.subject, schemaRef.version, 'permanent');
 }
 
 async function confirm(question: string, detail: string, action: string): Promise<boolean> {

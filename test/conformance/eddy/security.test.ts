@@ -75,11 +75,11 @@ describe('a cluster with TLS and logins', () => {
       await client.createTopic({ name: 'a.b', partitions: 1, replicationFactor: 1 });
       const [sent] = await client.produce([{ topic: 'a.b', value: Buffer.from('x') }]);
       assert.equal(sent?.offset, 0);
-      assert.equal(await kindOf(cluster, security), 'well');
+      assert.equal(await kindOf(cluster, security), 'connected');
       const refused = { ...security, sasl: { ...security.sasl, password: 'wrong' } };
-      assert.equal(await kindOf(cluster, refused), 'loginRefused');
+      assert.equal(await kindOf(cluster, refused), 'passwordRejected');
       assert.equal(await kindOf(cluster, { tls: { ca: other }, sasl: security.sasl }), 'unknownAuthority');
-      assert.equal(await kindOf(cluster, { sasl: security.sasl }), 'wantsTls');
+      assert.equal(await kindOf(cluster, { sasl: security.sasl }), 'tlsRequired');
     });
   }
 
@@ -142,14 +142,14 @@ describe('a cluster with TLS and logins', () => {
     });
     assert.ok(finding?.kind === 'noSuchMechanism');
     assert.deepEqual(finding.offered, ['SCRAM-SHA-256']);
-    assert.equal(await kindOf(cluster, {}), 'wantsLogin');
+    assert.equal(await kindOf(cluster, {}), 'loginRequired');
   });
 
   it('wants a certificate of its clients where it is told to', async () => {
     const cluster = await start(...tls(), '--tls-client-ca', join(directory, 'other.pem'));
-    assert.equal(await kindOf(cluster, { tls: { ca: cert } }), 'wantsCertificate');
+    assert.equal(await kindOf(cluster, { tls: { ca: cert } }), 'clientCertificateRequired');
     const key = readFileSync(join(directory, 'other.key'), 'utf8');
-    assert.equal(await kindOf(cluster, { tls: { ca: cert, cert: other, key } }), 'well');
+    assert.equal(await kindOf(cluster, { tls: { ca: cert, cert: other, key } }), 'connected');
   });
 
   it('knows a client by its certificate where it looks at rights', async () => {

@@ -76,8 +76,8 @@ describe('the connection doctor', () => {
     const fails = (code: string) => () => Promise.reject(Object.assign(new Error(`${code} here`), { code }));
     const server = 'kafka.internal:9092';
     assert.deepEqual(await ask(fails('ENOTFOUND')), [{ kind: 'noSuchHost', server }]);
-    assert.deepEqual(await ask(fails('EAI_AGAIN')), [{ kind: 'dnsSilent', server }]);
-    assert.deepEqual(await ask(() => new Promise(() => undefined)), [{ kind: 'dnsSilent', server }]);
+    assert.deepEqual(await ask(fails('EAI_AGAIN')), [{ kind: 'dnsTimeout', server }]);
+    assert.deepEqual(await ask(() => new Promise(() => undefined)), [{ kind: 'dnsTimeout', server }]);
     assert.deepEqual(await ask(fails('EMFILE')), [
       { kind: 'unreachable', server, reason: 'EMFILE: EMFILE here' },
     ]);
@@ -97,14 +97,17 @@ describe('the connection doctor', () => {
   });
 
   it('knows a server that hangs up', async () => {
-    assert.equal(await kindOf(await listen(createServer(onData((socket) => socket.end())))), 'hangsUp');
+    assert.equal(
+      await kindOf(await listen(createServer(onData((socket) => socket.end())))),
+      'connectionClosed',
+    );
   });
 
   it('knows TLS where plain text was tried, and plain text where TLS was tried', async () => {
     const secure = await listen(createTlsServer({ cert, key }, () => undefined));
-    assert.equal(await kindOf(secure), 'wantsTls');
+    assert.equal(await kindOf(secure), 'tlsRequired');
     const plain = await listen(createServer(onData((socket) => socket.end('no TLS here'))));
-    assert.equal(await kindOf(plain, { tls: {} }), 'wantsPlaintext');
+    assert.equal(await kindOf(plain, { tls: {} }), 'plaintextRequired');
   });
 
   /** A broker that answers both probes, and hangs up on what is no request. */
@@ -126,17 +129,17 @@ describe('the connection doctor', () => {
   it('knows a broker that wants a login, and which', async () => {
     const server = await listen(broker('SCRAM-SHA-256'));
     const [finding] = await diagnose({ id: 'x', name: 'x', bootstrapServers: [server] });
-    assert.deepEqual(finding, { kind: 'wantsLogin', server, offered: ['SCRAM-SHA-256'] });
+    assert.deepEqual(finding, { kind: 'loginRequired', server, offered: ['SCRAM-SHA-256'] });
   });
 
   it('knows a broker without TLS that hangs up on it', async () => {
-    assert.equal(await kindOf(await listen(broker('')), { tls: {} }), 'wantsPlaintext');
+    assert.equal(await kindOf(await listen(broker('')), { tls: {} }), 'plaintextRequired');
   });
 
   it('knows a certificate that nobody trusts, and one for another name', async () => {
     const address = await listen(createTlsServer({ cert, key }, () => undefined));
     assert.equal(await kindOf(address, { tls: {} }), 'unknownAuthority');
-    assert.equal(await kindOf(address, { tls: { ca: cert } }), 'otherName');
+    assert.equal(await kindOf(address, { tls: { ca: cert } }), 'hostnameMismatch');
     // It is no broker, but the handshake is over.
     const named = { tls: { ca: cert, serverName: 'localhost' } };
     const silent = await listen(
@@ -162,7 +165,7 @@ describe('the connection doctor', () => {
     const options = { cert, key, ca: cert, requestCert: true, rejectUnauthorized: true };
     const address = await listen(createTlsServer(options, () => undefined));
     const tls = { ca: cert, serverName: 'localhost' };
-    assert.equal(await kindOf(address, { tls }), 'wantsCertificate');
+    assert.equal(await kindOf(address, { tls }), 'clientCertificateRequired');
   });
 });
 

@@ -14,7 +14,7 @@ const saved: SavedCluster = {
   protocol: 'SSL',
   caFile: '/no/such/ca.pem',
 };
-const well = { kind: 'well', brokers: 1, clusterId: 'c' } as const;
+const well = { kind: 'connected', brokers: 1, clusterId: 'c' } as const;
 
 describe('the test of a cluster', () => {
   it('names the file that cannot be read', async () => {

@@ -41,7 +41,7 @@ describe('a token endpoint', () => {
       assert.equal(endpointProblem(open), 'unencrypted', open);
     }
     for (const wrong of ['', 'login.example.com/token', 'ftp://localhost/x']) {
-      assert.equal(endpointProblem(wrong), 'noAddress', wrong);
+      assert.equal(endpointProblem(wrong), 'invalidUrl', wrong);
     }
   });
 

@@ -157,7 +157,7 @@ describe('registry client', () => {
       client.register('s', schema),
       client.setLevel('s', 'NONE'),
       client.setLevel('s', undefined),
-      client.delete('s', 1, 'softly'),
+      client.delete('s', 1, 'soft'),
     ];
     await Promise.all(
       changes.map((change) => assert.rejects(change, { failure: 'readOnly', message: 'locked' })),
