@@ -31,7 +31,7 @@ export type ConnectionFinding =
       readonly kind: 'advertised';
       readonly broker: number;
       readonly address: string;
-      readonly why: ConnectionFinding;
+      readonly cause: ConnectionFinding;
     }
   | { readonly kind: 'kafka'; readonly name: string; readonly message: string }
   | ProtocolFinding
@@ -41,7 +41,7 @@ export type ConnectionFinding =
 export type ProtocolFinding =
   /** The server expects TLS but the client used plaintext, or the reverse. */
   | { readonly kind: 'tlsRequired' | 'plaintextRequired'; readonly server: string }
-  | { readonly kind: 'notKafka'; readonly server: string; readonly saw: string }
+  | { readonly kind: 'notKafka'; readonly server: string; readonly received: string }
   /** The server closes the connection on the first request. */
   | { readonly kind: 'connectionClosed'; readonly server: string }
   | {
@@ -112,8 +112,8 @@ async function probeAdvertised(
   const findings = await Promise.all(
     cluster.brokers.map(async ({ id, host, port }): Promise<ConnectionFinding | undefined> => {
       const address = `${host}:${port}`;
-      const why = await probe(address);
-      return why && { kind: 'advertised', broker: id, address, why };
+      const cause = await probe(address);
+      return cause && { kind: 'advertised', broker: id, address, cause };
     }),
   );
   const problems = findings.filter((finding) => finding !== undefined);
@@ -256,11 +256,11 @@ function classifyUnexpectedBytes(bytes: Buffer, server: string, isTls: boolean):
   // A TLS record of the type "alert".
   if (bytes[0] === 0x15 && bytes[1] === 0x03) return { kind: 'tlsRequired', server };
   if (bytes.length > 0) {
-    const saw = bytes
+    const received = bytes
       .subarray(0, 24)
       .toString('latin1')
       .replaceAll(/[^\x20-\x7e]/g, '.');
-    return { kind: 'notKafka', server, saw };
+    return { kind: 'notKafka', server, received };
   }
   // With TLS 1.3, a server that requires a client certificate closes the connection only after the handshake.
   return isTls ? { kind: 'clientCertificateRequired', server } : { kind: 'connectionClosed', server };

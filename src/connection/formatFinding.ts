@@ -29,7 +29,7 @@ export function formatFinding(finding: ConnectionTestResult, l10n: Localizer): s
         'Broker {0} advertises the address {1}, which your machine cannot reach. Set advertised.listeners on the broker to a reachable address. ({2})',
         finding.broker,
         finding.address,
-        formatFinding(finding.why, l10n),
+        formatFinding(finding.cause, l10n),
       );
     case 'kafka':
       return l10n.t('The brokers returned {0}: {1}', finding.name, finding.message);
@@ -54,7 +54,7 @@ function formatProtocolFinding(finding: ProtocolFinding | CertificateResult, l10
         finding.server,
       );
     case 'notKafka':
-      return l10n.t('{0} is not a Kafka broker. It responded with "{1}".', finding.server, finding.saw);
+      return l10n.t('{0} is not a Kafka broker. It responded with "{1}".', finding.server, finding.received);
     case 'connectionClosed':
       return l10n.t(
         '{0} closed the connection after the first request. It may require TLS or authentication.',

@@ -172,7 +172,7 @@ describe('a cluster with TLS and logins', () => {
     const [finding] = await diagnose({ id: 'x', name: 'x', bootstrapServers: cluster.servers });
     assert.ok(finding?.kind === 'advertised');
     assert.match(finding.address, /^kafka\.invalid:\d+$/);
-    assert.equal(finding.why.kind, 'noSuchHost');
+    assert.equal(finding.cause.kind, 'noSuchHost');
   });
 
   it('cuts off who does not log in again in time, and goes on with who does', async () => {

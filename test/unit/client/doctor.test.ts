@@ -93,7 +93,7 @@ describe('the connection doctor', () => {
   it('knows a web server', async () => {
     const address = await listen(createServer(onData((socket) => socket.end('HTTP/1.1 400 Bad Request'))));
     const [finding] = await diagnose({ id: 'x', name: 'x', bootstrapServers: [address] });
-    assert.deepEqual(finding, { kind: 'notKafka', server: address, saw: 'HTTP/1.1 400 Bad Request' });
+    assert.deepEqual(finding, { kind: 'notKafka', server: address, received: 'HTTP/1.1 400 Bad Request' });
   });
 
   it('knows a server that hangs up', async () => {
