@@ -30,7 +30,8 @@ type Fault = Extract<FaultRequest, { readonly type: 'injectFault' }>['fault'];
 
 function describeFault({ api, effect, times }: Fault, strings: DashboardStrings): string {
   const description = describeEffect(api, effect, strings);
-  return times === undefined ? description : `${description}, ${fillPlaceholders(strings.faultTimes, times)}`;
+  if (times === undefined) return description;
+  return `${description}, ${times === 1 ? strings.faultOnce : fillPlaceholders(strings.faultTimes, times)}`;
 }
 
 function describeEffect(api: string, effect: Fault['effect'], strings: DashboardStrings): string {

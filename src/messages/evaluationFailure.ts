@@ -16,7 +16,7 @@ export interface TypedOperand {
 }
 
 export interface EvaluationFailure {
-  /** An English explanation, such as `value.items is a text`. */
+  /** An English explanation, such as `value.items is a string`. */
   readonly reason: string;
   /** The operands with unexpected types. Empty for other errors, such as a division by zero. */
   readonly parts: readonly TypedOperand[];
@@ -59,12 +59,12 @@ export function nonBooleanFailure(expression: string, result: unknown): Evaluati
 
 const typeDescriptions: Readonly<Record<ValueType, string>> = {
   null: 'is null',
-  text: 'is a text',
+  text: 'is a string',
   number: 'is a number',
-  bool: 'is true or false',
+  bool: 'is a boolean',
   list: 'is a list',
   object: 'is an object',
-  time: 'is a time',
+  time: 'is a timestamp',
 };
 
 function toFailure(parts: readonly TypedOperand[]): EvaluationFailure {

@@ -141,6 +141,7 @@ function reasons(l10n: Localizer) {
     faultDisconnect: l10n.t('connection closed on {0}'),
     faultDropResponse: l10n.t('response to {0} dropped'),
     faultError: l10n.t('{0} returns {1}'),
+    faultOnce: l10n.t('once'),
     faultTimes: l10n.t('{0} times'),
     eventHeal: l10n.t('Faults on broker {0} cleared'),
     eventHealAll: l10n.t('All faults cleared'),

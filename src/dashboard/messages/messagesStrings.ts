@@ -46,7 +46,7 @@ function toolbar(l10n: Localizer) {
     messagesPer: l10n.t('messages / {0}'),
     brushLength: l10n.t('selected: {0}'),
     brushLast: l10n.t('selected: last {0}'),
-    brushRecords: l10n.t('{0} messages'),
+    brushRecords: l10n.t('messages: {0}'),
     brushAbout: l10n.t('about {0}'),
     outsideChart: l10n.t('{0} not in chart'),
     outsideWhy: l10n.t(

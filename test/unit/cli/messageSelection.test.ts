@@ -63,6 +63,6 @@ describe('the selection of read', () => {
   it('counts what could not be evaluated, by reason', () => {
     const selection = select('--where', 'value.at > 1');
     assert.deepEqual(timesOf(selection.select(records('CreateTime', 1, 2, 3, 4, 5))), [3, 5]);
-    assert.deepEqual(selection.filterWarnings(), ['2 messages could not be evaluated: value is a text']);
+    assert.deepEqual(selection.filterWarnings(), ['2 messages could not be evaluated: value is a string']);
   });
 });

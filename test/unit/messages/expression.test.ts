@@ -85,7 +85,7 @@ describe('an expression over a message', () => {
       'key == 7 && key < 8': true,
       'key == "7" && key.startsWith("7")': true,
     });
-    gives(record(9, { key: 'seven' }), { 'key == 7': false, 'key.id == 7': 'key is a text' });
+    gives(record(9, { key: 'seven' }), { 'key == 7': false, 'key.id == 7': 'key is a string' });
   });
 
   it('has the last of repeated headers, and all of them', () => {
@@ -100,20 +100,20 @@ describe('an expression over a message', () => {
 
   it('says of what it cannot judge what is in the way', () => {
     gives(order, {
-      'value.name > 5': 'value.name is a text',
-      'value.name.exists(one, one == 5)': 'value.name is a text',
+      'value.name > 5': 'value.name is a string',
+      'value.name.exists(one, one == 5)': 'value.name is a string',
       'value.missing > 5': 'value.missing is null',
       'value.items.sku == "A"': 'value.items is a list',
-      'value.items.exists(item, item.sku < 5)': 'item.sku is a text',
-      'value.name.contains(value.n)': 'value.name is a text, value.n is a number',
+      'value.items.exists(item, item.sku < 5)': 'item.sku is a string',
+      'value.name.contains(value.n)': 'value.name is a string, value.n is a number',
       '!value.team': 'value.team is an object',
-      'value.name': 'value.name is a text',
+      'value.name': 'value.name is a string',
       'offset % 0 == 1': 'modulo by zero',
       'value.name > 5 || key.id == 7': true,
       'value.name > 5 && key.id == 8': false,
     });
     gives(record(10, { value: 'no JSON' }), {
-      'value.amount > 5': 'value is a text',
+      'value.amount > 5': 'value is a string',
       'has(value.amount) || has(value.customer.name)': false,
     });
   });
@@ -126,7 +126,7 @@ describe('an expression over a message', () => {
     );
     assert.deepEqual(
       verdicts.map((verdict) => typeof verdict === 'object' && verdict.reason),
-      ['value is a text', 'value.a is a list', 'value.a is a number', 'value is a text'],
+      ['value is a string', 'value.a is a list', 'value.a is a number', 'value is a string'],
     );
   });
 

@@ -32,7 +32,7 @@ describe('lag in words', () => {
   it('says in a tooltip what happened and what decides', () => {
     assert.deepEqual(lagTooltipLines([partition(0, 100, 40)], words), []);
     assert.deepEqual(lagTooltipLines([partition(50, 100, 0), partition(0, 10, 500)], words), [
-      '50 removed before they were read.',
+      'Messages removed before they were read: 50.',
       'Partition 0: committed offset 500 is beyond the end, 10.',
       'auto.offset.reset determines where its consumers continue.',
     ]);

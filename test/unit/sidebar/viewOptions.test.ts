@@ -50,7 +50,7 @@ describe('the arrangement of topics', () => {
     );
     const rows = roots[0]?.children[1]?.children ?? [];
     assert.equal(rows.length, 1_001);
-    assert.equal(rows.at(-1)?.view.label, '9,000 more topics');
+    assert.equal(rows.at(-1)?.view.label, 'More topics: 9,000');
     assert.equal(rows.at(-1)?.view.command, 'eddy.explorer.showMore');
   });
 });

@@ -167,7 +167,7 @@ describe('the session of the Messages view', () => {
     await send({ type: 'filterRecords', filter });
     assert.deepEqual([rows(), state().unevaluated?.count, state().unevaluated?.only], [[0], 3, false]);
     const reasons = () => state().unevaluated?.reasons.map(({ reason }) => reason);
-    assert.deepEqual(reasons(), ['value.size is a text', 'value.size is null']);
+    assert.deepEqual(reasons(), ['value.size is a string', 'value.size is null']);
     await send({ type: 'showUnevaluated', only: true });
     await cluster.add([record(5, { value: { size: 'new' } }), record(6, { value: { size: 9 } })]);
     await settled();
