@@ -31,8 +31,8 @@ describe('a window', function () {
   });
 
   for (const [what, persistence] of [
-    ['kept cluster', 'workspace'],
-    ['cluster in memory', 'memory'],
+    ['persistent cluster', 'workspace'],
+    ['in-memory cluster', 'memory'],
   ] as const) {
     it(`finds its ${what} after a lost connection, and takes it over from the host of before`, async () => {
       const port = await findFreePortRange(1);
@@ -61,7 +61,7 @@ describe('a window', function () {
       const given = readdirSync(join(root, 'user-data', 'User', 'workspaceStorage'));
       assert.ok(
         given.some((name) => name.endsWith('-1')),
-        `VS Code gave the same folder: ${given}`,
+        `VS Code reused the storage folder: ${given}`,
       );
     });
   }

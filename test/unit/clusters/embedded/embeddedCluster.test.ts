@@ -168,7 +168,7 @@ describe('embedded cluster', () => {
       'assertion failed',
     ],
     ['an exception in the thread', (worker) => worker.emit('error', new Error('boom')), 'boom'],
-    ['the end of the thread', (worker) => worker.emit('exit', 134), 'the worker ended with code 134'],
+    ['the thread exits', (worker) => worker.emit('exit', 134), 'the worker ended with code 134'],
   ];
   for (const [what, end, reason] of endings) {
     it(`fails after ${what}, and can be started again`, async () => {
@@ -221,7 +221,7 @@ describe('embedded cluster', () => {
     const { cluster, workers } = setup(obedient);
     await cluster.start(options);
     await cluster.changeNode({ type: 'killNode', nodeId: 1 });
-    assert.deepEqual(await cluster.refreshNodes(), [7, 8], 'requests of clients');
+    assert.deepEqual(await cluster.refreshNodes(), [7, 8], 'client request counts');
     assert.deepEqual(workers[0]?.asked, ['start', 'killNode', 'status', 'status']);
     const { state } = cluster;
     assert.ok(state.kind === 'running');
@@ -239,7 +239,7 @@ describe('embedded cluster', () => {
     });
     const policy = { convention: defaultConvention };
     await cluster.enforceNaming(policy);
-    assert.deepEqual(told, [], 'nobody is there');
+    assert.deepEqual(told, [], 'no worker is running');
     const starting = cluster.start(options);
     await cluster.enforceNaming(policy);
     await starting;
