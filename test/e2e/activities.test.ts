@@ -8,12 +8,12 @@ import type { Locator, Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
 import { eventually } from '../conformance/support.ts';
 import {
-  command,
+  captureTestEnd,
+  dashboardFrame,
   openEddy,
   openWorkbench,
-  panelOf,
-  recordEnd,
   repeatUntil,
+  runCommand,
   type Workbench,
 } from './workbench.ts';
 
@@ -23,26 +23,26 @@ const topic = 'ecommerce.order.event.created.v1';
 describe('a panel that is closed', function () {
   this.timeout(300_000);
   this.bail(true);
-  let bench: Workbench | undefined;
+  let workbench: Workbench | undefined;
   let page: Page;
   let port: number;
 
   before('install the VSIX, and start with the example', async function () {
     this.timeout(600_000);
     port = await findFreePortRange(3);
-    bench = await openWorkbench({ 'eddy.cluster.port': port }, 'orders.kafka');
-    page = bench.page;
+    workbench = await openWorkbench({ 'eddy.cluster.port': port }, 'orders.kafka');
+    page = workbench.page;
     await openEddy(page);
     await page.getByRole('button', { name: 'Start with an Example' }).click();
-    await panelOf(page).getByText('Example traffic: 20 messages/s').waitFor();
+    await dashboardFrame(page).getByText('Example traffic: 20 messages/s').waitFor();
   });
 
   after('close everything', async () => {
-    await bench?.close();
+    await workbench?.close();
   });
 
-  afterEach(async function takePicture() {
-    await recordEnd(bench, this.currentTest);
+  afterEach(async function takeScreenshot() {
+    await captureTestEnd(workbench, this.currentTest);
   });
 
   const row = (name: string | RegExp): Locator => page.getByRole('treeitem', { name });
@@ -55,42 +55,42 @@ describe('a panel that is closed', function () {
   }
 
   it('loses nothing: form, schedule, filter and practice consumers are there when it is opened again', async () => {
-    const panel = panelOf(page);
-    await panel.getByRole('tab', { name: 'Messages' }).click();
-    await panel.getByRole('textbox', { name: 'Filter by key' }).fill('order-1');
-    await panel.getByRole('tab', { name: 'Publish' }).click();
-    await panel.getByRole('textbox', { name: 'Value', exact: true }).fill('kept');
-    await panel.getByRole('combobox', { name: 'Schedule' }).click();
-    await panel.getByRole('option', { name: 'every 1s' }).click();
-    await panel.getByRole('button', { name: 'Start (every 1s)' }).click();
-    await panel.getByRole('button', { name: 'Stop (2 sent)' }).waitFor();
-    await command(page, 'View: Close All Editors');
+    const dashboard = dashboardFrame(page);
+    await dashboard.getByRole('tab', { name: 'Messages' }).click();
+    await dashboard.getByRole('textbox', { name: 'Filter by key' }).fill('order-1');
+    await dashboard.getByRole('tab', { name: 'Publish' }).click();
+    await dashboard.getByRole('textbox', { name: 'Value', exact: true }).fill('kept');
+    await dashboard.getByRole('combobox', { name: 'Schedule' }).click();
+    await dashboard.getByRole('option', { name: 'every 1s' }).click();
+    await dashboard.getByRole('button', { name: 'Start (every 1s)' }).click();
+    await dashboard.getByRole('button', { name: 'Stop (2 sent)' }).waitFor();
+    await runCommand(page, 'View: Close All Editors');
     await row(`Publishing every 1 s · ${topic}`).waitFor();
     await row('Practice consumers: 1 · eddy-example').waitFor();
     await row('Example traffic: 20 messages/s').waitFor();
     await running(3).waitFor();
     const sent = countScheduledMessages();
     await eventually('two more scheduled messages', () => countScheduledMessages() >= sent + 2 || undefined);
-    await command(page, 'Eddy: Open Dashboard');
-    await panel.getByRole('button', { name: /^Stop \(([4-9]|\d\d) sent\)$/ }).waitFor();
-    assert.equal(await panel.getByRole('textbox', { name: 'Value', exact: true }).inputValue(), 'kept');
-    await panel.getByRole('radio', { name: /^1:/, checked: true }).waitFor();
-    await panel.getByRole('tab', { name: 'Messages' }).click();
-    assert.equal(await panel.getByRole('textbox', { name: 'Filter by key' }).inputValue(), 'order-1');
+    await runCommand(page, 'Eddy: Open Dashboard');
+    await dashboard.getByRole('button', { name: /^Stop \(([4-9]|\d\d) sent\)$/ }).waitFor();
+    assert.equal(await dashboard.getByRole('textbox', { name: 'Value', exact: true }).inputValue(), 'kept');
+    await dashboard.getByRole('radio', { name: /^1:/, checked: true }).waitFor();
+    await dashboard.getByRole('tab', { name: 'Messages' }).click();
+    assert.equal(await dashboard.getByRole('textbox', { name: 'Filter by key' }).inputValue(), 'order-1');
   });
 
   it('takes 5 MB of JSON at once, and has it again when it is opened again', async () => {
-    const panel = panelOf(page);
-    await panel.getByRole('tab', { name: 'Publish' }).click();
-    const value = panel.getByRole('textbox', { name: 'Value', exact: true });
+    const dashboard = dashboardFrame(page);
+    await dashboard.getByRole('tab', { name: 'Publish' }).click();
+    const value = dashboard.getByRole('textbox', { name: 'Value', exact: true });
     const longTasks = await value.evaluate(async (area) => {
       const order = { name: 'order', items: [{ sku: 'abc-def', price: 12.5 }], note: '주문' };
       const clipboardData = new DataTransfer();
       clipboardData.setData('text/plain', JSON.stringify(new Array(38_000).fill(order), null, 2));
       await new Promise((resolve) => setTimeout(resolve, 1_000));
       const durations: number[] = [];
-      const observer = new PerformanceObserver((seen) =>
-        durations.push(...seen.getEntries().map(({ duration }) => Math.round(duration))),
+      const observer = new PerformanceObserver((entryList) =>
+        durations.push(...entryList.getEntries().map(({ duration }) => Math.round(duration))),
       );
       observer.observe({ entryTypes: ['longtask'] });
       area.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
@@ -98,17 +98,17 @@ describe('a panel that is closed', function () {
       return durations;
     });
     process.stdout.write(`      tasks over 50 ms after the paste: ${longTasks.join(', ')} ms\n`);
-    const characters = panel.getByText(/^5,\d{3},\d{3} characters$/);
+    const characters = dashboard.getByText(/^5,\d{3},\d{3} characters$/);
     const before = await characters.innerText();
-    await command(page, 'View: Close All Editors');
-    await command(page, 'Eddy: Open Dashboard');
+    await runCommand(page, 'View: Close All Editors');
+    await runCommand(page, 'Eddy: Open Dashboard');
     assert.equal(await characters.innerText(), before);
-    await panel.getByRole('button', { name: 'Remove value' }).click();
+    await dashboard.getByRole('button', { name: 'Remove value' }).click();
     assert.equal(await value.inputValue(), 'kept');
   });
 
   it('leaves what goes on to be stopped in the tree and in the status bar', async () => {
-    await command(page, 'View: Close All Editors');
+    await runCommand(page, 'View: Close All Editors');
     const schedule = row(`Publishing every 1 s · ${topic}`);
     await repeatUntil(
       page,

@@ -2,7 +2,7 @@
 import { existsSync } from 'node:fs';
 import { type Browser, chromium } from 'playwright-core';
 
-const installed = [
+const installedBrowserPaths = [
   '/usr/bin/chromium',
   '/usr/bin/chromium-browser',
   '/usr/bin/google-chrome',
@@ -11,7 +11,7 @@ const installed = [
 ];
 
 /** Nothing leaves the machine: no updates, no sync, no background requests. */
-const offline = [
+const offlineArgs = [
   '--no-sandbox',
   '--disable-quic',
   '--no-first-run',
@@ -21,10 +21,10 @@ const offline = [
 ];
 
 /** Without a GPU, plain software compositing takes a fraction of the CPU time of an emulated GPU. */
-const softwareRendering = ['--disable-gpu', '--disable-software-rasterizer'];
+const softwareRenderingArgs = ['--disable-gpu', '--disable-software-rasterizer'];
 
 export async function openBrowser(): Promise<Browser> {
-  const args = [...offline, ...softwareRendering];
+  const args = [...offlineArgs, ...softwareRenderingArgs];
   return chromium.launch({ executablePath: await findBrowser(), headless: true, args });
 }
 
@@ -34,11 +34,11 @@ export async function openBrowser(): Promise<Browser> {
  */
 export async function findBrowser(): Promise<string> {
   if (process.env.CHROME_PATH !== undefined) return process.env.CHROME_PATH;
-  if (process.platform === 'linux' && process.arch === 'x64') return await fromNpm();
-  return installed.find((path) => existsSync(path)) ?? (await fromNpm());
+  if (process.platform === 'linux' && process.arch === 'x64') return await findNpmBrowser();
+  return installedBrowserPaths.find((path) => existsSync(path)) ?? (await findNpmBrowser());
 }
 
-async function fromNpm(): Promise<string> {
-  const { default: shipped } = await import('@sparticuz/chromium');
-  return shipped.executablePath();
+async function findNpmBrowser(): Promise<string> {
+  const { default: npmChromium } = await import('@sparticuz/chromium');
+  return npmChromium.executablePath();
 }

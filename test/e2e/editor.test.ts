@@ -8,38 +8,45 @@ import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
 import { eventually } from '../conformance/support.ts';
-import { command, openWorkbench, panelOf, recordEnd, repeatUntil, type Workbench } from './workbench.ts';
+import {
+  captureTestEnd,
+  dashboardFrame,
+  openWorkbench,
+  repeatUntil,
+  runCommand,
+  type Workbench,
+} from './workbench.ts';
 
 describe('the editor around Eddy', function () {
   this.timeout(120_000);
-  let bench: Workbench | undefined;
+  let workbench: Workbench | undefined;
   let page: Page;
 
   before('open a workspace of two folders', async function () {
     this.timeout(600_000);
     const port = await findFreePortRange(3);
-    bench = await openWorkbench({ 'eddy.cluster.port': port }, 'orders.kafka');
-    ({ page } = bench);
+    workbench = await openWorkbench({ 'eddy.cluster.port': port }, 'orders.kafka');
+    ({ page } = workbench);
   });
 
   after('close everything', async () => {
-    await bench?.close();
+    await workbench?.close();
   });
 
-  afterEach(async function takePicture() {
-    await recordEnd(bench, this.currentTest);
+  afterEach(async function takeScreenshot() {
+    await captureTestEnd(workbench, this.currentTest);
   });
 
   it('leaves F6 to the panel, which goes to its next region', async () => {
-    await command(page, 'Eddy: Start Cluster');
-    await command(page, 'Eddy: Open Dashboard');
-    const panel = panelOf(page);
+    await runCommand(page, 'Eddy: Start Cluster');
+    await runCommand(page, 'Eddy: Open Dashboard');
+    const dashboard = dashboardFrame(page);
     // The second region appears when the cluster runs.
-    await panel.locator('[data-region]').nth(1).waitFor();
-    await panel.getByRole('tab').first().click();
-    const seen = new Set<string>();
+    await dashboard.locator('[data-region]').nth(1).waitFor();
+    await dashboard.getByRole('tab').first().click();
+    const visitedRegions = new Set<string>();
     const focusedRegion = (): Promise<number> =>
-      panel
+      dashboard
         .locator('[data-region]')
         .evaluateAll((regions) => regions.findLastIndex((region) => region.matches(':focus-within')));
     for (let press = 0; press < 4; press += 1) {
@@ -49,16 +56,18 @@ describe('the editor around Eddy', function () {
         'the focus in another region',
         async () => ![-1, previous].includes(await focusedRegion()) || undefined,
       );
-      seen.add(await panel.locator('[data-region]:focus-within').evaluate((region) => region.className));
+      visitedRegions.add(
+        await dashboard.locator('[data-region]:focus-within').evaluate((region) => region.className),
+      );
       assert.equal(await page.evaluate(() => document.activeElement?.tagName), 'IFRAME');
     }
-    assert.ok(seen.size > 1, [...seen].join());
+    assert.ok(visitedRegions.size > 1, [...visitedRegions].join());
   });
 
   it('shows Problems after a check, also where they have the focus', async () => {
     const problems = page.locator('.markers-panel');
     for (const _ of ['from the editor', 'from Problems']) {
-      await command(page, 'Eddy: Check Topic Names in Workspace');
+      await runCommand(page, 'Eddy: Check Topic Names in Workspace');
       // No event shows that Problems stays open, so allow time for a wrong toggle to close it.
       await page.waitForTimeout(2_000);
       await problems.waitFor({ timeout: 5_000 });
@@ -74,12 +83,12 @@ describe('the editor around Eddy', function () {
       await page.keyboard.press('Tab');
     };
     const write = async (text: string): Promise<void> => {
-      writeFileSync(join(bench?.workspace ?? '', 'orders.kafka'), text);
+      writeFileSync(join(workbench?.workspace ?? '', 'orders.kafka'), text);
       await line(text.split('\n')[0] ?? '').click();
     };
     await page.locator('.tab', { hasText: 'orders.kafka' }).click();
     await write(`PRODUCER first\ntopic: ${topic}\n{"carrier":"post"}\n`);
-    await command(page, 'Eddy: Run Block at Cursor');
+    await runCommand(page, 'Eddy: Run Block at Cursor');
     await repeatUntil(
       page,
       async () => {
@@ -120,7 +129,7 @@ describe('the editor around Eddy', function () {
   });
 
   it('ignores a name in the folder whose own setting holds', async () => {
-    const { root = '', host } = bench ?? {};
+    const { root = '', host } = workbench ?? {};
     const folder = join(root, 'shop');
     const settings = join(folder, '.vscode', 'settings.json');
     mkdirSync(join(folder, '.vscode'), { recursive: true });
@@ -145,7 +154,7 @@ describe('the editor around Eddy', function () {
     );
     await fix.click();
     await warning.first().waitFor({ state: 'detached', timeout: 10_000 });
-    const isKept = () => /legacy.*couponIssued/s.test(readFileSync(settings, 'utf8')) || undefined;
-    await eventually('the name in the setting of the folder', isKept);
+    const isSaved = () => /legacy.*couponIssued/s.test(readFileSync(settings, 'utf8')) || undefined;
+    await eventually('the name in the setting of the folder', isSaved);
   });
 });

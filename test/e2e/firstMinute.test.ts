@@ -8,13 +8,13 @@ import { findFreePortRange, waitForFreePort } from '../../scripts/codeServer.ts'
 import { eventually } from '../conformance/support.ts';
 import { assertAccessible } from './accessibility.ts';
 import {
-  command,
+  captureTestEnd,
   createTopic,
+  dashboardFrame,
   openEddy,
   openWorkbench,
-  panelOf,
   readStoredState,
-  recordEnd,
+  runCommand,
   stopCluster,
   type Workbench,
 } from './workbench.ts';
@@ -24,45 +24,45 @@ const topic = 'ecommerce.order.event.created.v1';
 describe('the first minute with the extension', function () {
   this.timeout(300_000);
   this.bail(true);
-  let bench: Workbench | undefined;
+  let workbench: Workbench | undefined;
   let page: Page;
   let port: number;
 
   before('install the VSIX and open a workspace', async function () {
     this.timeout(600_000);
     port = await findFreePortRange(3);
-    bench = await openWorkbench({ 'eddy.cluster.port': port }, 'orders.kafka');
-    page = bench.page;
+    workbench = await openWorkbench({ 'eddy.cluster.port': port }, 'orders.kafka');
+    page = workbench.page;
   });
 
   after('close everything', async () => {
-    await bench?.close();
+    await workbench?.close();
   });
 
-  afterEach(async function takePicture() {
-    await recordEnd(bench, this.currentTest);
+  afterEach(async function takeScreenshot() {
+    await captureTestEnd(workbench, this.currentTest);
   });
 
   it('shows lag that moves after two clicks', async () => {
     const clicks = await countClicks(page);
     await openEddy(page);
     await page.getByRole('button', { name: 'Start with an Example' }).click();
-    const panel = panelOf(page);
-    await panel.getByText('Example traffic: 20 messages/s').waitFor();
-    const lag = panel.locator('.prow.sum .num.lag').filter({ hasText: /^[1-9]\d*$/ });
+    const dashboard = dashboardFrame(page);
+    await dashboard.getByText('Example traffic: 20 messages/s').waitFor();
+    const lag = dashboard.locator('.prow.sum .num.lag').filter({ hasText: /^[1-9]\d*$/ });
     const first = await lag.innerText();
     await lag.filter({ hasNotText: new RegExp(`^${first}$`) }).waitFor();
     assert.equal(await clicks(), 2);
-    await assertAccessible(panel, 'Groups with the example');
+    await assertAccessible(dashboard, 'Groups with the example');
   });
 
   it('stops the traffic, and removes everything of the example', async () => {
-    const panel = panelOf(page);
-    const strip = panel.getByRole('region', { name: 'Example' });
+    const dashboard = dashboardFrame(page);
+    const strip = dashboard.getByRole('region', { name: 'Example' });
     await strip.getByRole('button', { name: 'Stop' }).click();
     await strip.getByText('Example traffic stopped').waitFor();
     await page.getByRole('treeitem', { name: topic }).waitFor();
-    await command(page, 'Eddy: Remove Example');
+    await runCommand(page, 'Eddy: Remove Example');
     await strip.waitFor({ state: 'detached' });
     await page.getByRole('treeitem', { name: topic }).waitFor({ state: 'detached' });
     await page.getByRole('treeitem', { name: /^group / }).waitFor({ state: 'detached' });
@@ -79,9 +79,9 @@ describe('the first minute with the extension', function () {
 
   it('starts by itself where it is needed, and in no other window', async () => {
     await stopCluster(page);
-    await command(page, 'View: Close All Editors');
-    await command(page, 'View: Show Explorer');
-    bench?.host.changeSettings({ 'eddy.cluster.startOnOpen': true });
+    await runCommand(page, 'View: Close All Editors');
+    await runCommand(page, 'View: Show Explorer');
+    workbench?.host.changeSettings({ 'eddy.cluster.startOnOpen': true });
     // The workbench in a browser stores its layout every 5 s.
     await eventually('the stored layout', async () => {
       const state = await readStoredState(page);
@@ -90,7 +90,7 @@ describe('the first minute with the extension', function () {
       return showsEddy || hasEditor ? undefined : true;
     });
     // Its first address opens a file, too.
-    await page.goto(`${bench?.host.url}/?folder=${bench?.workspace}`);
+    await page.goto(`${workbench?.host.url}/?folder=${workbench?.workspace}`);
     await waitForFreePort(port);
     const notStarted = page.getByRole('button', { name: 'The Kafka cluster is not running' });
     await notStarted.waitFor();
@@ -105,9 +105,9 @@ describe('the first minute with the extension', function () {
 /** Every click from now on, wherever in the workbench it is made. @returns how many there have been */
 async function countClicks(page: Page): Promise<() => Promise<number>> {
   const counter = await page.evaluateHandle(() => {
-    const counted = { clicks: 0 };
-    addEventListener('click', () => (counted.clicks += 1), { capture: true });
-    return counted;
+    const state = { clicks: 0 };
+    addEventListener('click', () => (state.clicks += 1), { capture: true });
+    return state;
   });
   return () => counter.evaluate(({ clicks }) => clicks);
 }

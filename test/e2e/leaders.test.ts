@@ -8,14 +8,14 @@ import { findFreePortRange } from '../../scripts/codeServer.ts';
 import { ClusterClient } from '../../src/client/clusterClient.ts';
 import { assertAccessible } from './accessibility.ts';
 import {
-  choose,
-  command,
+  captureTestEnd,
+  dashboardFrame,
   killBroker,
   openEddy,
   openWorkbench,
-  panelOf,
-  pictures,
-  recordEnd,
+  runCommand,
+  runContextMenuItem,
+  screenshotDir,
   startBroker,
   type Workbench,
 } from './workbench.ts';
@@ -25,19 +25,19 @@ const topic = 'ecommerce.order.event.created.v1';
 describe('leaders and topics that return, in the workbench', function () {
   this.timeout(120_000);
   this.bail(true);
-  let bench: Workbench | undefined;
+  let workbench: Workbench | undefined;
   let page: Page;
   let client: ClusterClient;
 
   before('start the cluster with a topic', async function () {
     this.timeout(600_000);
     const port = await findFreePortRange(3);
-    bench = await openWorkbench({ 'eddy.cluster.port': port }, 'orders.kafka');
-    page = bench.page;
+    workbench = await openWorkbench({ 'eddy.cluster.port': port }, 'orders.kafka');
+    page = workbench.page;
     const bootstrapServers = [0, 1, 2].map((index) => `127.0.0.1:${port + index}`);
     client = new ClusterClient({ profile: { id: 'x', name: 'x', bootstrapServers }, clientId: 'shop-1' });
     await openEddy(page);
-    await command(page, 'Eddy: Start Cluster');
+    await runCommand(page, 'Eddy: Start Cluster');
     await page.getByRole('treeitem', { name: 'Broker 3' }).waitFor();
     await client.createTopic({ name: topic, partitions: 3, replicationFactor: 3 });
     await page.getByRole('treeitem', { name: topic }).waitFor();
@@ -45,73 +45,76 @@ describe('leaders and topics that return, in the workbench', function () {
 
   after('close everything', async () => {
     await client?.close();
-    await bench?.close();
+    await workbench?.close();
   });
 
-  afterEach(async function takePicture() {
-    await recordEnd(bench, this.currentTest);
+  afterEach(async function takeScreenshot() {
+    await captureTestEnd(workbench, this.currentTest);
   });
 
   it('puts the loss of the controller beside a model of Kafka with ZooKeeper', async () => {
-    await command(page, 'Eddy: Open Dashboard');
-    const panel = panelOf(page);
-    await panel.getByRole('tab', { name: 'Cluster' }).click();
-    await panel.getByRole('radio', { name: 'ZooKeeper' }).click();
-    await panel.getByRole('button', { name: 'Kill the controller' }).click();
-    const chosen = panel.getByRole('combobox', { name: 'Fault' }).locator('.selected-value');
-    const words = await chosen.filter({ hasText: 'killed (controller)' }).textContent();
-    const controller = Number(/\d/.exec(words ?? '')?.[0]);
-    const table = panel.getByRole('table', { name: 'ZooKeeper' });
+    await runCommand(page, 'Eddy: Open Dashboard');
+    const dashboard = dashboardFrame(page);
+    await dashboard.getByRole('tab', { name: 'Cluster' }).click();
+    await dashboard.getByRole('radio', { name: 'ZooKeeper' }).click();
+    await dashboard.getByRole('button', { name: 'Kill the controller' }).click();
+    const selectedFault = dashboard.getByRole('combobox', { name: 'Fault' }).locator('.selected-value');
+    const text = await selectedFault.filter({ hasText: 'killed (controller)' }).textContent();
+    const controller = Number(/\d/.exec(text ?? '')?.[0]);
+    const table = dashboard.getByRole('table', { name: 'ZooKeeper' });
     await table.getByText(`the controller fenced broker ${controller}`).waitFor();
     await table.getByText(`the ZooKeeper session of broker ${controller} ends`).waitFor();
-    await panel.getByRole('combobox', { name: 'Large cluster' }).click();
-    await panel.getByRole('option', { name: '100,000 partitions' }).click();
+    await dashboard.getByRole('combobox', { name: 'Large cluster' }).click();
+    await dashboard.getByRole('option', { name: '100,000 partitions' }).click();
     await table.getByText('110,012 znodes').waitFor();
-    await assertAccessible(panel, 'ZooKeeper');
-    await page.screenshot({ path: join(pictures, 'zookeeper.png') });
+    await assertAccessible(dashboard, 'ZooKeeper');
+    await page.screenshot({ path: join(screenshotDir, 'zookeeper.png') });
     await startBroker(page, controller);
-    await panel.getByRole('radio', { name: 'Timeline' }).click();
+    await dashboard.getByRole('radio', { name: 'Timeline' }).click();
   });
 
   it('says within 3 s why nothing can be published without a majority', async () => {
     await page.getByRole('treeitem', { name: topic }).hover();
     await page.getByRole('treeitem', { name: topic }).getByRole('button', { name: 'View Messages' }).click();
-    const panel = panelOf(page);
-    await panel.getByRole('tab', { name: 'Publish' }).click();
+    const dashboard = dashboardFrame(page);
+    await dashboard.getByRole('tab', { name: 'Publish' }).click();
     for (const id of [2, 3]) await killBroker(page, id);
     await page.getByRole('treeitem', { name: 'No majority: no leader can be elected' }).waitFor();
-    await panel.getByRole('button', { name: 'Publish', exact: true }).click();
-    await panel.getByRole('button', { name: 'Cancel' }).waitFor();
-    await panel.getByText('no leader can be elected. Start a stopped broker').first().waitFor();
+    await dashboard.getByRole('button', { name: 'Publish', exact: true }).click();
+    await dashboard.getByRole('button', { name: 'Cancel' }).waitFor();
+    await dashboard.getByText('no leader can be elected. Start a stopped broker').first().waitFor();
     // As the list has it: the workbench may be slow to draw it.
-    await panel.getByText(/^[12],\d{3} ms$/).waitFor();
-    await page.screenshot({ path: join(pictures, 'publish-no-majority.png') });
+    await dashboard.getByText(/^[12],\d{3} ms$/).waitFor();
+    await page.screenshot({ path: join(screenshotDir, 'publish-no-majority.png') });
     for (const id of [2, 3]) await startBroker(page, id);
-    await panel.getByRole('button', { name: 'Publish', exact: true }).click();
-    await panel.getByRole('form', { name: 'Publish message' }).getByText('Published to partition').waitFor();
+    await dashboard.getByRole('button', { name: 'Publish', exact: true }).click();
+    await dashboard
+      .getByRole('form', { name: 'Publish message' })
+      .getByText('Published to partition')
+      .waitFor();
   });
 
   it('elects preferred leaders on request, and says what came of it', async () => {
-    const words = /Every partition already has its preferred leader|moved back to their preferred leader/;
+    const text = /Every partition already has its preferred leader|moved back to their preferred leader/;
     for (const row of ['Embedded cluster', topic]) {
-      await choose(page, row, 'Elect Preferred Leaders');
-      const notice = page.locator('.notification-toast', { hasText: words });
+      await runContextMenuItem(page, row, 'Elect Preferred Leaders');
+      const notice = page.locator('.notification-toast', { hasText: text });
       await notice.waitFor();
-      await page.screenshot({ path: join(pictures, 'elected.png') });
-      await command(page, 'Notifications: Clear All Notifications');
+      await page.screenshot({ path: join(screenshotDir, 'elected.png') });
+      await runCommand(page, 'Notifications: Clear All Notifications');
       await notice.waitFor({ state: 'detached' });
     }
   });
 
   it('tells which client brings a deleted topic back', async () => {
-    await choose(page, topic, 'Delete Topic');
+    await runContextMenuItem(page, topic, 'Delete Topic');
     await page.getByRole('dialog').getByRole('button', { name: 'Delete' }).click();
     await page.getByRole('treeitem', { name: topic }).waitFor({ state: 'detached' });
     await client.produce([{ topic, value: Buffer.from('x') }]);
-    const words = `The topic ${topic} was created again by client shop-1.`;
-    await page.locator('.notification-toast', { hasText: words }).waitFor();
-    const panel = panelOf(page);
-    await panel.getByRole('tab', { name: 'Cluster' }).click();
-    await panel.getByText(`${topic} created again by client shop-1`).waitFor();
+    const text = `The topic ${topic} was created again by client shop-1.`;
+    await page.locator('.notification-toast', { hasText: text }).waitFor();
+    const dashboard = dashboardFrame(page);
+    await dashboard.getByRole('tab', { name: 'Cluster' }).click();
+    await dashboard.getByText(`${topic} created again by client shop-1`).waitFor();
   });
 });

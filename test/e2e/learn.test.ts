@@ -6,37 +6,37 @@ import type { FrameLocator, Locator, Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
 import { assertAccessible } from './accessibility.ts';
 import {
-  command,
+  captureTestEnd,
+  dashboardFrame,
   killBroker,
-  lessonsOf,
+  learnFrame,
   openEddy,
   openWorkbench,
-  panelOf,
-  recordEnd,
+  runCommand,
   startBroker,
   type Workbench,
 } from './workbench.ts';
 
 describe('the lessons', function () {
   this.timeout(180_000);
-  let bench: Workbench | undefined;
+  let workbench: Workbench | undefined;
   let page: Page;
   let learn: FrameLocator;
 
   before('install the VSIX and open the lessons', async function () {
     this.timeout(600_000);
-    bench = await openWorkbench({ 'eddy.cluster.port': await findFreePortRange(3) }, 'orders.kafka');
-    page = bench.page;
-    learn = lessonsOf(page);
+    workbench = await openWorkbench({ 'eddy.cluster.port': await findFreePortRange(3) }, 'orders.kafka');
+    page = workbench.page;
+    learn = learnFrame(page);
     await openEddy(page);
   });
 
   after('close everything', async () => {
-    await bench?.close();
+    await workbench?.close();
   });
 
-  afterEach(async function takePictureAndStartBrokers() {
-    await recordEnd(bench, this.currentTest);
+  afterEach(async function takeScreenshotAndStartBrokers() {
+    await captureTestEnd(workbench, this.currentTest);
     if (this.currentTest?.state === 'passed') return;
     // The next try would kill a second one, and no lesson after it would have a majority.
     await page.keyboard.press('Escape');
@@ -49,127 +49,127 @@ describe('the lessons', function () {
   it('start the cluster with the first lesson', async () => {
     await learn.getByText('Lessons run on the embedded cluster of this window.').waitFor();
     await assertAccessible(learn, 'the list of lessons');
-    await open('1. Partitions and offsets');
+    await openLesson('1. Partitions and offsets');
   });
 
   it('show partitions and offsets', async () => {
-    await press(3);
+    await runSteps(3);
     await assertAccessible(learn, 'a lesson that is done');
   });
 
   it('follow a key to its partition', async () => {
-    await openNext(2);
-    await press(2);
-    await pressNamed('Open Publish');
-    const panel = panelOf(page);
-    await panel.getByRole('textbox', { name: 'Key', exact: true }).fill('anna');
-    await panel.getByRole('button', { name: 'Publish', exact: true }).click();
-    await done(3);
+    await openNextLesson(2);
+    await runSteps(2);
+    await clickStepButton('Open Publish');
+    const dashboard = dashboardFrame(page);
+    await dashboard.getByRole('textbox', { name: 'Key', exact: true }).fill('anna');
+    await dashboard.getByRole('button', { name: 'Publish', exact: true }).click();
+    await waitForSteps(3);
   });
 
   it('let lag grow, and fall when the consumer is faster', async () => {
-    await openNext(3);
-    await press(2);
-    await pressNamed('Open Groups');
-    const panel = panelOf(page);
-    await panel.getByRole('combobox', { name: 'Messages per second' }).first().click();
-    await panel.getByRole('option', { name: '200' }).click();
-    await done(3);
+    await openNextLesson(3);
+    await runSteps(2);
+    await clickStepButton('Open Groups');
+    const dashboard = dashboardFrame(page);
+    await dashboard.getByRole('combobox', { name: 'Messages per second' }).first().click();
+    await dashboard.getByRole('option', { name: '200' }).click();
+    await waitForSteps(3);
   });
 
   it('share partitions among consumers', async () => {
-    await openNext(4);
+    await openNextLesson(4);
     // The consumer of the previous lesson still runs, so the first step completes without a click.
-    await done(1);
-    await press(3, 1);
+    await waitForSteps(1);
+    await runSteps(3, 1);
   });
 
   it('count what a new consumer reads again', async () => {
-    await openNext(5);
-    await press(2);
-    await pressNamed(/^Kill practice/);
-    await pressNamed('Run 1 consumer');
-    await done(3);
+    await openNextLesson(5);
+    await runSteps(2);
+    await clickStepButton(/^Kill practice/);
+    await clickStepButton('Run 1 consumer');
+    await waitForSteps(3);
   });
 
   it('count what is done by hand in the tree', async () => {
-    await openNext(6);
+    await openNextLesson(6);
     const id = await brokerToKill();
     await killBroker(page, id);
-    await done(1);
-    await pressNamed('Publish 1 message');
-    await done(2);
+    await waitForSteps(1);
+    await clickStepButton('Publish 1 message');
+    await waitForSteps(2);
     await startBroker(page, id);
-    await done(3);
+    await waitForSteps(3);
   });
 
   it('take a group to another coordinator', async () => {
-    await openNext(7);
-    await pressNamed('Run 3 consumers');
-    await pressNamed('Stop 1 consumer');
-    await done(1);
-    await press(2, 1);
+    await openNextLesson(7);
+    await clickStepButton('Run 3 consumers');
+    await clickStepButton('Stop 1 consumer');
+    await waitForSteps(1);
+    await runSteps(2, 1);
   });
 
   it('say what was done instead, and how to undo it', async () => {
-    await openNext(8);
+    await openNextLesson(8);
     const id = await brokerToKill();
     const other = (id % 3) + 1;
     await killBroker(page, other);
-    await step().getByText(`Broker ${other} is down, not broker ${id}.`).waitFor();
-    await step()
+    await currentStep().getByText(`Broker ${other} is down, not broker ${id}.`).waitFor();
+    await currentStep()
       .getByRole('button', { name: `Start broker ${other}` })
       .click();
-    await step().getByText(`Broker ${other} is down`).waitFor({ state: 'detached' });
-    await press(3);
+    await currentStep().getByText(`Broker ${other} is down`).waitFor({ state: 'detached' });
+    await runSteps(3);
   });
 
   it('compare with ZooKeeper', async () => {
-    await openNext(9);
-    await pressNamed('Open Cluster');
-    const panel = panelOf(page);
-    await panel.getByRole('radio', { name: 'ZooKeeper' }).click();
-    await done(1);
-    await press(1, 1);
-    await panel.getByRole('combobox', { name: 'Large cluster' }).click();
-    await panel.getByRole('option', { name: '100,000 partitions' }).click();
-    await done(3);
-    await press(1, 3);
+    await openNextLesson(9);
+    await clickStepButton('Open Cluster');
+    const dashboard = dashboardFrame(page);
+    await dashboard.getByRole('radio', { name: 'ZooKeeper' }).click();
+    await waitForSteps(1);
+    await runSteps(1, 1);
+    await dashboard.getByRole('combobox', { name: 'Large cluster' }).click();
+    await dashboard.getByRole('option', { name: '100,000 partitions' }).click();
+    await waitForSteps(3);
+    await runSteps(1, 3);
   });
 
   it('name topics well', async () => {
-    await openNext(10);
-    await click(step().getByRole('button'));
+    await openNextLesson(10);
+    await click(currentStep().getByRole('button'));
     await acceptTopic();
-    await done(1);
-    await click(step().getByRole('button'));
+    await waitForSteps(1);
+    await click(currentStep().getByRole('button'));
     // The part of the suggested name that is selected.
     await page.locator('.quick-input-widget', { hasText: '1/4' }).waitFor();
     await page.keyboard.type('accepted');
     await acceptTopic();
-    await done(2);
-    await click(step().getByRole('button'));
+    await waitForSteps(2);
+    await click(currentStep().getByRole('button'));
     await page.getByRole('dialog').getByRole('button', { name: 'Delete' }).click();
-    await done(3);
+    await waitForSteps(3);
   });
 
   it('leave nothing behind that is not deleted with them', async () => {
-    await command(page, 'Eddy: Show All Lessons');
+    await runCommand(page, 'Eddy: Show All Lessons');
     await learn.getByRole('button', { name: 'Delete them' }).click();
     await learn.getByText('Lesson topics').waitFor({ state: 'detached' });
     await page.getByRole('treeitem', { name: 'learn.order' }).waitFor({ state: 'detached' });
   });
 
-  function step() {
+  function currentStep() {
     return learn.locator('.steps .open');
   }
 
-  async function open(title: string): Promise<void> {
+  async function openLesson(title: string): Promise<void> {
     await learn.getByRole('button', { name: title }).click();
     await learn.getByRole('heading', { name: title }).waitFor();
   }
 
-  async function openNext(lesson: number): Promise<void> {
+  async function openNextLesson(lesson: number): Promise<void> {
     const next = learn.getByRole('button', { name: `Start lesson ${lesson}` });
     const heading = learn.getByRole('heading', { name: `${lesson}. ` });
     const isOffered = await next.waitFor({ timeout: 20_000 }).then(
@@ -179,7 +179,7 @@ describe('the lessons', function () {
     if (isOffered) await click(next);
     else {
       // The lesson before has failed, which says nothing of this one.
-      await command(page, 'Eddy: Show All Lessons');
+      await runCommand(page, 'Eddy: Show All Lessons');
       await learn.getByRole('button', { name: new RegExp(`^${lesson}\\. `) }).click();
     }
     await heading.waitFor();
@@ -192,11 +192,11 @@ describe('the lessons', function () {
     await button.click();
   }
 
-  async function pressNamed(name: string | RegExp): Promise<void> {
-    await click(step().getByRole('button', { name }));
+  async function clickStepButton(name: string | RegExp): Promise<void> {
+    await click(currentStep().getByRole('button', { name }));
   }
 
-  async function done(count: number): Promise<void> {
+  async function waitForSteps(count: number): Promise<void> {
     await learn
       .locator('.steps .done')
       .nth(count - 1)
@@ -204,17 +204,17 @@ describe('the lessons', function () {
   }
 
   /** The buttons of so many steps, each once the one before is done. */
-  async function press(count: number, before = 0): Promise<void> {
+  async function runSteps(count: number, before = 0): Promise<void> {
     for (let index = before; index < before + count; index++) {
-      await click(step().locator('.primary'));
-      await done(index + 1);
+      await click(currentStep().locator('.primary'));
+      await waitForSteps(index + 1);
     }
   }
 
   async function brokerToKill(): Promise<number> {
     return Number(
       /\d/.exec(
-        await step()
+        await currentStep()
           .getByText(/^Kill broker \d, /)
           .innerText(),
       )?.[0],
@@ -223,8 +223,8 @@ describe('the lessons', function () {
 
   async function acceptTopic(): Promise<void> {
     const input = page.locator('.quick-input-widget input[type="text"]');
-    for (const place of [1, 2, 3, 4]) {
-      await page.locator('.quick-input-widget', { hasText: `${place}/4` }).waitFor();
+    for (const wizardStep of [1, 2, 3, 4]) {
+      await page.locator('.quick-input-widget', { hasText: `${wizardStep}/4` }).waitFor();
       await input.press('Enter');
     }
   }

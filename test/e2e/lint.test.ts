@@ -83,16 +83,16 @@ describe('the built linter', function () {
 
   it('reads every language of the corpus: its grammar is shipped', () => {
     // One project a kind of file is enough.
-    const all = new Map(projects().map((project) => [project.kind, project]));
-    for (const { name, files, names: expected } of all.values()) {
+    const projectsByKind = new Map(projects().map((project) => [project.kind, project]));
+    for (const { name, files, names: expected } of projectsByKind.values()) {
       const texts = Object.entries(files).map(([path, text]) => [`${name}/${path}`, text]);
       folder.write(Object.fromEntries(texts));
       const { status, stdout, stderr } = lint('--all', '--format=json', name);
       assert.equal(status === 0 || status === 1, true, `${name}: ${stderr}`);
       assert.doesNotMatch(stderr, /could not be parsed/);
       const names = JSON.parse(stdout).names as readonly JsonName[];
-      const found = names.map((one) => `${one.file}:${one.line} ${one.name}`);
-      assert.deepEqual(found.toSorted(), expected.map((one) => `${name}/${one}`).toSorted());
+      const actual = names.map((entry) => `${entry.file}:${entry.line} ${entry.name}`);
+      assert.deepEqual(actual.toSorted(), expected.map((entry) => `${name}/${entry}`).toSorted());
     }
   });
 
@@ -103,11 +103,11 @@ describe('the built linter', function () {
       ),
     );
     const cache = join(folder.root, 'cache', 'lint');
-    const fresh = lint('--no-cache', '--format=json', 'src').stdout;
+    const uncached = lint('--no-cache', '--format=json', 'src').stdout;
     assert.equal(existsSync(cache), false);
-    assert.equal(lint('--format=json', 'src').stdout, fresh);
+    assert.equal(lint('--format=json', 'src').stdout, uncached);
     assert.equal(readdirSync(cache).length, 1);
-    assert.equal(lint('--format=json', 'src').stdout, fresh);
+    assert.equal(lint('--format=json', 'src').stdout, uncached);
   });
 
   it('survives a file that exhausts the heap of its thread, and reports that file', async () => {
@@ -135,13 +135,15 @@ describe('the built linter', function () {
 
     it('finds the names in a folder and in a text that is being typed, and tells how far it is', async () => {
       folder.write({ 'a.ts': producerOf('saved') });
-      const told: number[] = [];
-      const result = await thread.scan(folder.root, { progress: ({ finished }) => told.push(finished) });
+      const progressCounts: number[] = [];
+      const result = await thread.scan(folder.root, {
+        progress: ({ finished }) => progressCounts.push(finished),
+      });
       assert.deepEqual(
         result.files.map(({ path, names }) => [path, names[0]?.name]),
         [['a.ts', 'saved']],
       );
-      assert.deepEqual(told, [0, 1]);
+      assert.deepEqual(progressCounts, [0, 1]);
       const typed = await thread.findNames(folder.root, 'a.ts', producerOf('typed'));
       assert.deepEqual(
         typed.names.map(({ name }) => name),
@@ -150,11 +152,11 @@ describe('the built linter', function () {
     });
 
     it('answers what is typed while it looks through a folder, and ends a scan that is cancelled', async () => {
-      const many = Array.from(
+      const files = Array.from(
         { length: 400 },
         (_, index) => [`${index}.ts`, producerOf(`t${index}`)] as const,
       );
-      folder.write(Object.fromEntries(many));
+      folder.write(Object.fromEntries(files));
       const controller = new AbortController();
       let typed: Promise<unknown> | undefined;
       const progress = () => {
@@ -163,8 +165,8 @@ describe('the built linter', function () {
       const scan = thread.scan(folder.root, { signal: controller.signal, progress });
       await assert.rejects(scan, /cancelled/);
       await typed;
-      const again = await thread.scan(folder.root);
-      assert.equal(again.files.length, 400);
+      const rescan = await thread.scan(folder.root);
+      assert.equal(rescan.files.length, 400);
     });
 
     it('tells of a file that cannot be read as a program, and reads the others', async () => {

@@ -11,7 +11,15 @@ import type { Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
 import { errorNames, eventually } from '../conformance/support.ts';
 import { producerOf } from '../unit/lint/files.ts';
-import { choose, command, openWorkbench, panelOf, pictures, recordEnd, type Workbench } from './workbench.ts';
+import {
+  captureTestEnd,
+  dashboardFrame,
+  openWorkbench,
+  runCommand,
+  runContextMenuItem,
+  screenshotDir,
+  type Workbench,
+} from './workbench.ts';
 
 const java = 'orders-service/src/main/java/com/example/orders/OrderEvents.java';
 const yaml = 'orders-service/src/main/resources/application.yml';
@@ -21,44 +29,44 @@ const renamed = 'ecommerce.order.event.placed.v1';
 describe('the linter in the workbench', function () {
   this.timeout(300_000);
   this.bail(true);
-  let bench: Workbench | undefined;
+  let workbench: Workbench | undefined;
   let page: Page;
   let port: number;
 
   before('install the VSIX and open a workspace', async function () {
     this.timeout(600_000);
     port = await findFreePortRange(3);
-    bench = await openWorkbench({ 'eddy.cluster.port': port }, java);
-    ({ page } = bench);
+    workbench = await openWorkbench({ 'eddy.cluster.port': port }, java);
+    ({ page } = workbench);
   });
 
   after('close everything', async () => {
-    await bench?.close();
+    await workbench?.close();
   });
 
-  afterEach(async function takePicture() {
-    await recordEnd(bench, this.currentTest);
+  afterEach(async function takeScreenshot() {
+    await captureTestEnd(workbench, this.currentTest);
   });
 
-  const read = (file: string) => readFileSync(join(bench?.workspace ?? '', file), 'utf8');
-  const problem = (text: string, place: string) =>
-    page.locator('.markers-panel .monaco-list-row', { hasText: text }).filter({ hasText: place });
+  const read = (file: string) => readFileSync(join(workbench?.workspace ?? '', file), 'utf8');
+  const problem = (text: string, position: string) =>
+    page.locator('.markers-panel .monaco-list-row', { hasText: text }).filter({ hasText: position });
 
   it('flags the name in code and configuration, each where it stands', async () => {
-    await command(page, 'Eddy: Check Topic Names in Workspace');
-    for (const place of ['Ln 10, Col 40', 'Ln 7, Col 13', 'Ln 9, Col 33']) {
-      await problem('"orderCreated" is missing', place).waitFor({ timeout: 60_000 });
+    await runCommand(page, 'Eddy: Check Topic Names in Workspace');
+    for (const position of ['Ln 10, Col 40', 'Ln 7, Col 13', 'Ln 9, Col 33']) {
+      await problem('"orderCreated" is missing', position).waitFor({ timeout: 60_000 });
     }
     await problem('"couponIssued" is missing', 'Ln 17, Col 8').waitFor();
   });
 
   it('opens the section of a rule from the code of a problem', async () => {
     await problem('"orderCreated" is missing', 'Ln 10, Col 40').getByText('missing-segment').click();
-    const heading = panelOf(page).locator('#missing-segment');
+    const heading = dashboardFrame(page).locator('#missing-segment');
     const isAtTop = async () =>
       ((await heading.boundingBox())?.y ?? Number.POSITIVE_INFINITY) < 250 || undefined;
     await eventually('the section at the top of the preview', isAtTop, 30_000);
-    await page.screenshot({ path: join(pictures, 'naming-rule.png') });
+    await page.screenshot({ path: join(screenshotDir, 'naming-rule.png') });
     await page.locator('.tab', { hasText: 'naming-rules.md' }).click({ button: 'middle' });
     await page.locator('.tab', { hasText: 'OrderEvents.java' }).click();
   });
@@ -66,7 +74,7 @@ describe('the linter in the workbench', function () {
   it('renames it everywhere, after every change has been seen', async () => {
     const line = page.locator('.view-line', { hasText: 'ORDER_CREATED = "orderCreated"' });
     await line.getByText('"orderCreated"').first().click();
-    await command(page, 'Eddy: Rename Topic in Workspace');
+    await runCommand(page, 'Eddy: Rename Topic in Workspace');
     await page.locator('.quick-input-title', { hasText: 'Rename orderCreated everywhere' }).waitFor();
     const input = page.locator('.quick-input-box input');
     await input.fill('Order Created');
@@ -87,18 +95,18 @@ describe('the linter in the workbench', function () {
   });
 
   it('adopts the convention: names that are there stay silent, a new one does not', async () => {
-    await command(page, 'Eddy: Adopt Naming Convention');
+    await runCommand(page, 'Eddy: Adopt Naming Convention');
     await page.locator('.tab', { hasText: 'naming.json' }).waitFor({ timeout: 60_000 });
     assert.deepEqual(JSON.parse(read('.eddy/naming.json')), { preset: 'eddy', baseline: ['couponIssued'] });
     const late = read(script).replaceAll(renamed, 'refundIssued');
-    writeFileSync(join(bench?.workspace ?? '', 'web/refunds.js'), late);
-    await command(page, 'Eddy: Check Topic Names in Workspace');
+    writeFileSync(join(workbench?.workspace ?? '', 'web/refunds.js'), late);
+    await runCommand(page, 'Eddy: Check Topic Names in Workspace');
     await problem('"refundIssued" is missing', 'Ln 9, Col 33').waitFor({ timeout: 60_000 });
     assert.equal(await problem('"couponIssued" is missing', '').count(), 0);
   });
 
   it('has the running cluster refuse what the team forbids, once the file says so', async () => {
-    await command(page, 'Eddy: Start Cluster');
+    await runCommand(page, 'Eddy: Start Cluster');
     await page.locator('.statusbar-item', { hasText: 'Kafka 3' }).waitFor();
     const admin = kafka().admin();
     try {
@@ -141,29 +149,29 @@ describe('the linter in the workbench', function () {
     }
     await page.getByText(`"${renamed}"`).first().hover();
     await page.locator('.monaco-hover', { hasText: 'up to 2 messages' }).waitFor();
-    await page.screenshot({ path: join(pictures, 'topic-hover.png') });
+    await page.screenshot({ path: join(screenshotDir, 'topic-hover.png') });
     await link('billing: lag 0').click();
     await page.getByRole('treeitem', { name: renamed, selected: true }).waitFor();
-    await choose(page, renamed, 'Find in Code');
+    await runContextMenuItem(page, renamed, 'Find in Code');
     await page.locator('.quick-input-title', { hasText: `${renamed} in Code` }).waitFor();
-    const found = page.locator('.quick-input-list .monaco-list-row');
+    const results = page.locator('.quick-input-list .monaco-list-row');
     for (const label of ['OrderEvents.java:10', 'application.yml:7', 'orders.js:9']) {
-      await found.filter({ hasText: label }).waitFor();
+      await results.filter({ hasText: label }).waitFor();
     }
-    await page.screenshot({ path: join(pictures, 'find-in-code.png') });
-    await found.filter({ hasText: 'orders.js:9' }).click();
+    await page.screenshot({ path: join(screenshotDir, 'find-in-code.png') });
+    await results.filter({ hasText: 'orders.js:9' }).click();
     await page.locator('.tab.active', { hasText: 'orders.js' }).waitFor();
   });
 
   it('selects what only a person knows in a suggested name, to be typed over', async () => {
-    await command(page, 'Eddy: Create Topic');
+    await runCommand(page, 'Eddy: Create Topic');
     const input = page.locator('.quick-input-widget input[type="text"]');
     await input.fill('orders');
     await page.locator('.quick-input-list .monaco-list-row', { hasText: 'angle brackets' }).click();
     await page.locator('.quick-input-message', { hasText: 'Replace the text in angle brackets.' }).waitFor();
     await page.keyboard.type('placed');
     assert.equal(await input.inputValue(), 'ecommerce.orders.event.placed.v1');
-    await page.screenshot({ path: join(pictures, 'suggested-name.png') });
+    await page.screenshot({ path: join(screenshotDir, 'suggested-name.png') });
     await input.press('Enter');
     await page.locator('.quick-input-widget', { hasText: '2/4' }).waitFor();
     await input.press('Escape');
@@ -173,9 +181,9 @@ describe('the linter in the workbench', function () {
 
   it('shows in the status bar which files were not fully analysed', async () => {
     const chain = Array.from({ length: 300 }, (_, index) => `const t${index} = t${index + 1};\n`).join('');
-    const file = join(bench?.workspace ?? '', 'web', 'chain.js');
+    const file = join(workbench?.workspace ?? '', 'web', 'chain.js');
     writeFileSync(file, `${producerOf()}${chain}producer.send({ topic: t0, messages: [] });\n`);
-    await command(page, 'Eddy: Check Topic Names in Workspace');
+    await runCommand(page, 'Eddy: Check Topic Names in Workspace');
     const status = page.locator('.statusbar-item', { hasText: 'Topic names incomplete' });
     await status.waitFor();
     // The command ends by focusing Problems, which would close the list.
@@ -184,10 +192,10 @@ describe('the linter in the workbench', function () {
       .waitFor({ state: 'hidden' });
     await status.click();
     await page.locator('.quick-input-list', { hasText: 'web/chain.js' }).waitFor();
-    await page.screenshot({ path: join(pictures, 'naming-incomplete.png') });
+    await page.screenshot({ path: join(screenshotDir, 'naming-incomplete.png') });
     await page.keyboard.press('Escape');
     rmSync(file);
-    await command(page, 'Eddy: Check Topic Names in Workspace');
+    await runCommand(page, 'Eddy: Check Topic Names in Workspace');
     await status.waitFor({ state: 'hidden' });
   });
 });

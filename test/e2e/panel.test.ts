@@ -7,14 +7,14 @@ import { join } from 'node:path';
 import type { FrameLocator, Locator, Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
 import {
-  command,
+  captureTestEnd,
   createTopic,
+  dashboardFrame,
   killBroker,
   openEddy,
   openWorkbench,
-  panelOf,
-  pictures,
-  recordEnd,
+  runCommand,
+  screenshotDir,
   type Workbench,
 } from './workbench.ts';
 
@@ -24,127 +24,132 @@ const emptyTopic = 'ecommerce.coupon.event.issued.v1';
 describe("the panel's views", function () {
   this.timeout(300_000);
   this.bail(true);
-  let bench: Workbench | undefined;
+  let workbench: Workbench | undefined;
   let page: Page;
-  let panel: FrameLocator;
+  let dashboard: FrameLocator;
 
   before('start with the example', async function () {
     this.timeout(600_000);
-    bench = await openWorkbench({ 'eddy.cluster.port': await findFreePortRange(3) }, 'orders.kafka');
-    page = bench.page;
-    panel = panelOf(page);
+    workbench = await openWorkbench({ 'eddy.cluster.port': await findFreePortRange(3) }, 'orders.kafka');
+    page = workbench.page;
+    dashboard = dashboardFrame(page);
     await openEddy(page);
     await page.getByRole('button', { name: 'Start with an Example' }).click();
-    await panel.getByText('Example traffic: 20 messages/s').waitFor();
-    await command(page, 'Eddy: Create Topic');
+    await dashboard.getByText('Example traffic: 20 messages/s').waitFor();
+    await runCommand(page, 'Eddy: Create Topic');
     await page.locator('.quick-input-title').filter({ hasText: 'Create Topic' }).waitFor();
     await createTopic(page, emptyTopic);
-    await panel.getByRole('tab', { name: 'Messages' }).click();
+    await dashboard.getByRole('tab', { name: 'Messages' }).click();
   });
 
   after('close everything', async () => {
-    await bench?.close();
+    await workbench?.close();
   });
 
-  afterEach(async function takePicture() {
-    await recordEnd(bench, this.currentTest);
+  afterEach(async function takeScreenshot() {
+    await captureTestEnd(workbench, this.currentTest);
   });
 
   it('replaces the topic when one types into its box, and keeps it when one looks', async () => {
-    const box = topicBox(panel);
-    await choose(box, 'order');
+    const box = topicBox(dashboard);
+    await selectTopic(box, 'order');
     assert.equal(await box.inputValue(), topic);
     await box.click();
-    await panel.getByRole('option', { name: emptyTopic }).waitFor();
+    await dashboard.getByRole('option', { name: emptyTopic }).waitFor();
     await page.keyboard.press('Delete');
     await page.keyboard.press('Tab');
     assert.equal(await box.inputValue(), topic);
   });
 
   it('shows the time that is read as a filter, which ends with its topic', async () => {
-    const remove = panel.getByRole('button', { name: 'Remove the time range' });
-    const some = panel.getByText(/^[1-9][\d,]* of [1-9][\d,]* messages shown$/);
-    await some.waitFor();
-    await brush(page, panel, 0.2, 0.6);
+    const remove = dashboard.getByRole('button', { name: 'Remove the time range' });
+    const shownCount = dashboard.getByText(/^[1-9][\d,]* of [1-9][\d,]* messages shown$/);
+    await shownCount.waitFor();
+    await selectTimeRange(page, dashboard, 0.2, 0.6);
     await remove.waitFor();
     await remove.click();
     await remove.waitFor({ state: 'detached' });
-    await brush(page, panel, 0.2, 0.6);
+    await selectTimeRange(page, dashboard, 0.2, 0.6);
     await remove.waitFor();
-    await page.screenshot({ path: join(pictures, 'messages-time.png') });
-    await choose(topicBox(panel), 'coupon');
-    await panel.getByText('No messages yet.').waitFor();
+    await page.screenshot({ path: join(screenshotDir, 'messages-time.png') });
+    await selectTopic(topicBox(dashboard), 'coupon');
+    await dashboard.getByText('No messages yet.').waitFor();
     assert.equal(await remove.count(), 0);
-    await choose(topicBox(panel), 'order');
-    await some.waitFor();
+    await selectTopic(topicBox(dashboard), 'order');
+    await shownCount.waitFor();
   });
 
   it('leads from an offset of a group to its message', async () => {
-    await panel.getByRole('tab', { name: 'Groups' }).click();
-    await panel
+    await dashboard.getByRole('tab', { name: 'Groups' }).click();
+    await dashboard
       .getByRole('button', { name: /^[1-9]\d*\. Show the message at offset/ })
       .first()
       .click();
-    const heading = panel.getByRole('heading', { name: /^Partition 0 offset \d/ });
+    const heading = dashboard.getByRole('heading', { name: /^Partition 0 offset \d/ });
     const [offset = ''] = /\d+$/.exec(await heading.innerText()) ?? [];
-    await panel.locator('.records .tr.sel', { hasText: offset }).waitFor();
+    await dashboard.locator('.records .tr.sel', { hasText: offset }).waitFor();
   });
 
   it('says why lag grows when a practice consumer is killed', async () => {
-    await panel.getByRole('tab', { name: 'Groups' }).click();
-    await panel.getByRole('radio', { name: /^2:/ }).click();
-    await panel.getByText('2 consumers in the group').waitFor();
-    const verdict = panel.locator('.reading');
-    await verdict.getByText('Rebalancing').waitFor({ state: 'detached' });
-    await panel.getByRole('button', { name: 'Kill practice-1' }).click();
-    await verdict.getByText('practice-1 stopped: its partitions are reassigned within 10 s').waitFor();
+    await dashboard.getByRole('tab', { name: 'Groups' }).click();
+    await dashboard.getByRole('radio', { name: /^2:/ }).click();
+    await dashboard.getByText('2 consumers in the group').waitFor();
+    const diagnosis = dashboard.locator('.reading');
+    await diagnosis.getByText('Rebalancing').waitFor({ state: 'detached' });
+    await dashboard.getByRole('button', { name: 'Kill practice-1' }).click();
+    await diagnosis.getByText('practice-1 stopped: its partitions are reassigned within 10 s').waitFor();
     const parts = ['.practice', '.reading', '.chart', '.ptable'];
-    const tops = await Promise.all(parts.map((part) => topOf(panel.locator(part))));
+    const tops = await Promise.all(parts.map((part) => getTop(dashboard.locator(part))));
     assert.deepEqual(
       tops,
-      tops.toSorted((one, other) => one - other),
+      tops.toSorted((top, other) => top - other),
     );
-    await panel.getByText('1 consumer in the group').waitFor();
+    await dashboard.getByText('1 consumer in the group').waitFor();
   });
 
   it('has three brokers side by side', async () => {
-    await panel.getByRole('tab', { name: 'Cluster' }).click();
-    const cards = panel.getByRole('article');
+    await dashboard.getByRole('tab', { name: 'Cluster' }).click();
+    const cards = dashboard.getByRole('article');
     await cards.nth(2).waitFor();
-    const tops = await Promise.all([0, 1, 2].map((index) => topOf(cards.nth(index))));
+    const tops = await Promise.all([0, 1, 2].map((index) => getTop(cards.nth(index))));
     assert.equal(new Set(tops).size, 1);
   });
 
   it('says that a state is from earlier while the coordinator is gone', async () => {
-    await panel.getByRole('tab', { name: 'Groups' }).click();
-    await panel.getByText('Stable', { exact: true }).waitFor();
-    const coordinator = /broker (\d)/.exec(await panel.locator('.status').innerText())?.[1];
+    await dashboard.getByRole('tab', { name: 'Groups' }).click();
+    await dashboard.getByText('Stable', { exact: true }).waitFor();
+    const coordinator = /broker (\d)/.exec(await dashboard.locator('.status').innerText())?.[1];
     const other = (Number(coordinator) % 3) + 1;
     await killBroker(page, other);
     await killBroker(page, Number(coordinator));
-    await panel.getByText('last known: Stable').waitFor();
-    assert.equal(await panel.getByText('Stable', { exact: true }).count(), 0);
+    await dashboard.getByText('last known: Stable').waitFor();
+    assert.equal(await dashboard.getByText('Stable', { exact: true }).count(), 0);
   });
 });
 
-async function topOf(part: Locator): Promise<number> {
+async function getTop(part: Locator): Promise<number> {
   return (await part.boundingBox())?.y ?? Number.NaN;
 }
 
-function topicBox(panel: FrameLocator): Locator {
-  return panel.getByRole('combobox', { name: 'Topic' });
+function topicBox(dashboard: FrameLocator): Locator {
+  return dashboard.getByRole('combobox', { name: 'Topic' });
 }
 
 /** As a person does: a click, a part of the name, Enter. */
-async function choose(box: Locator, part: string): Promise<void> {
+async function selectTopic(box: Locator, part: string): Promise<void> {
   await box.click();
   await box.pressSequentially(part);
   await box.press('Enter');
 }
 
 /** Selects a stretch of the histogram, from one share of its width to another. */
-async function brush(page: Page, panel: FrameLocator, from: number, until: number): Promise<void> {
-  const plot = await panel.locator('.histo .plot').boundingBox();
+async function selectTimeRange(
+  page: Page,
+  dashboard: FrameLocator,
+  from: number,
+  until: number,
+): Promise<void> {
+  const plot = await dashboard.locator('.histo .plot').boundingBox();
   assert.ok(plot !== null);
   const middle = plot.y + plot.height / 2;
   await page.mouse.move(plot.x + from * plot.width, middle);

@@ -13,17 +13,17 @@ import type { Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
 import { eventually } from '../conformance/support.ts';
 import {
-  choose,
-  command,
-  emptyStart,
+  captureTestEnd,
+  fillInputBox,
   openEddy,
   openWorkbench,
-  pick,
-  pictures,
+  pickItem,
   readStoredState,
-  recordEnd,
   repeatUntil,
-  type,
+  runCommand,
+  runContextMenuItem,
+  screenshotDir,
+  startEmptyButton,
   type Workbench,
 } from './workbench.ts';
 
@@ -36,7 +36,7 @@ describe('a cluster of somebody else, in the workbench', function () {
   this.timeout(60_000);
   this.bail(true);
   let certificates: string;
-  let bench: Workbench | undefined;
+  let workbench: Workbench | undefined;
   let page: Page;
   let port: number;
   let server: string;
@@ -45,153 +45,155 @@ describe('a cluster of somebody else, in the workbench', function () {
   before('start a broker with TLS and a login, and open a workspace', async function () {
     this.timeout(600_000);
     certificates = mkdtempSync(join(tmpdir(), 'eddy-e2e-tls-'));
-    for (const name of ['broker', 'other']) makeCertificate(name);
+    for (const name of ['broker', 'other']) createCertificate(name);
     const tls = ['--tls', `${join(certificates, 'broker.pem')},${join(certificates, 'broker.key')}`];
     const sasl = ['--sasl', 'scram-sha-256', '--user', `me:${password}`];
     server = await startBroker('0', ...tls, ...sasl);
     port = await findFreePortRange(3);
-    bench = await openWorkbench({ 'eddy.cluster.port': port, 'eddy.cluster.brokers': 1 }, 'orders.kafka');
-    page = bench.page;
+    workbench = await openWorkbench({ 'eddy.cluster.port': port, 'eddy.cluster.brokers': 1 }, 'orders.kafka');
+    page = workbench.page;
     await openEddy(page);
-    await emptyStart(page).waitFor({ timeout: 60_000 });
+    await startEmptyButton(page).waitFor({ timeout: 60_000 });
   });
 
   after('close everything', async () => {
-    await bench?.close();
+    await workbench?.close();
     for (const child of children) child.kill('SIGKILL');
     rmSync(certificates, { recursive: true, force: true });
   });
 
-  afterEach(async function takePicture() {
-    await recordEnd(bench, this.currentTest);
+  afterEach(async function takeScreenshot() {
+    await captureTestEnd(workbench, this.currentTest);
   });
 
   it('is not trusted by the authority of another, and the doctor says so', async () => {
-    await command(page, 'Eddy: Connect to Kafka Cluster');
-    await pick(page, 'Connect to Kafka Cluster', 'Enter Settings Manually');
-    await answerAll('not the password', 'other.pem');
-    await doctorSays(/The certificate is not signed by a trusted CA/);
+    await runCommand(page, 'Eddy: Connect to Kafka Cluster');
+    await pickItem(page, 'Connect to Kafka Cluster', 'Enter Settings Manually');
+    await completeWizard('not the password', 'other.pem');
+    await waitForConnectionError(/The certificate is not signed by a trusted CA/);
   });
 
   it('refuses a wrong password, and the doctor says so', async () => {
     await page.getByRole('button', { name: 'Edit Settings' }).click();
-    await answerAll('not the password', 'broker.pem');
-    await doctorSays(/Authentication failed: .*Check the user name and password/s);
+    await completeWizard('not the password', 'broker.pem');
+    await waitForConnectionError(/Authentication failed: .*Check the user name and password/s);
   });
 
   it('shows its topics to who has the right answers', async () => {
     await page.getByRole('button', { name: 'Edit Settings' }).click();
-    await answerAll(password, 'broker.pem');
+    await completeWizard(password, 'broker.pem');
     await page.getByRole('treeitem', { name: topic }).waitFor();
     await page.getByRole('treeitem', { name: /^staging/ }).waitFor();
   });
 
   it('takes no changes once it is read-only, says why, and has a mark', async () => {
-    await choose(page, 'staging', 'Edit Cluster…');
+    await runContextMenuItem(page, 'staging', 'Edit Cluster…');
     const title = 'Edit Cluster staging';
     await page.locator('.quick-input-title', { hasText: title }).waitFor();
     // What is known stays: Enter until the last question.
     const last = page.locator('.quick-input-list .monaco-list-row', { hasText: 'Read-only' });
     for (const step of Array.from({ length: 10 }, (_, index) => index + 1)) {
       await page.locator('.quick-input-title', { hasText: `(${step}/11)` }).waitFor();
-      if (step === 6) await page.screenshot({ path: join(pictures, 'stored-password.png') });
+      if (step === 6) await page.screenshot({ path: join(screenshotDir, 'stored-password.png') });
       await page.locator('.quick-input-widget input[type="text"]').press('Enter');
     }
     await last.click();
     await page.getByRole('treeitem', { name: /^staging.*read-only/ }).waitFor();
     await page.locator('.statusbar-item:has(.codicon-lock)', { hasText: 'staging' }).waitFor();
-    const refusals = page.locator('.notification-list-item', { hasText: 'staging is read-only.' });
-    await command(page, 'Eddy: Create Topic');
-    await refusals.first().waitFor();
-    await command(page, 'Notifications: Clear All Notifications');
-    await refusals.first().waitFor({ state: 'detached' });
-    await choose(page, topic, 'Delete Topic');
-    await refusals.first().waitFor();
+    const readOnlyErrors = page.locator('.notification-list-item', { hasText: 'staging is read-only.' });
+    await runCommand(page, 'Eddy: Create Topic');
+    await readOnlyErrors.first().waitFor();
+    await runCommand(page, 'Notifications: Clear All Notifications');
+    await readOnlyErrors.first().waitFor({ state: 'detached' });
+    await runContextMenuItem(page, topic, 'Delete Topic');
+    await readOnlyErrors.first().waitFor();
     assert.equal(await page.locator('.quick-input-widget:visible').count(), 0);
     await page.getByRole('treeitem', { name: topic }).waitFor();
-    await command(page, 'Notifications: Clear All Notifications');
+    await runCommand(page, 'Notifications: Clear All Notifications');
   });
 
   it('comes from a client.properties as well, which stays as it is', async () => {
-    const file = join(bench?.workspace ?? '', 'client.properties');
+    const file = join(workbench?.workspace ?? '', 'client.properties');
     const text = clientProperties(server, join(certificates, 'broker.pem'));
     writeFileSync(file, text);
-    await command(page, 'Eddy: Import Cluster from File');
-    await pick(page, 'Import Cluster', 'client.properties');
-    await type(page, 'sasl.jaas.config uses STAGING_PASSWORD', password);
-    const said = page.getByRole('dialog', { name: 'Check these settings of client.properties.' });
-    await said.getByText('keytool -importkeystore -srckeystore client.jks').waitFor();
-    await page.screenshot({ path: join(pictures, 'import-notes.png') });
-    await said.getByRole('button', { name: 'Continue' }).click();
-    await type(page, 'Display name of the cluster', 'imported');
-    await pick(page, 'Access mode', 'Read and write');
+    await runCommand(page, 'Eddy: Import Cluster from File');
+    await pickItem(page, 'Import Cluster', 'client.properties');
+    await fillInputBox(page, 'sasl.jaas.config uses STAGING_PASSWORD', password);
+    const prompt = page.getByRole('dialog', { name: 'Check these settings of client.properties.' });
+    await prompt.getByText('keytool -importkeystore -srckeystore client.jks').waitFor();
+    await page.screenshot({ path: join(screenshotDir, 'import-notes.png') });
+    await prompt.getByRole('button', { name: 'Continue' }).click();
+    await fillInputBox(page, 'Display name of the cluster', 'imported');
+    await pickItem(page, 'Access mode', 'Read and write');
     await page.getByRole('treeitem', { name: /^imported/ }).waitFor();
     await page.getByRole('treeitem', { name: topic }).waitFor();
     assert.equal(readFileSync(file, 'utf8'), text);
   });
 
   it('leaves its password in no file, and not in what the workbench remembers', async () => {
-    const root = bench?.root ?? '';
-    const files = readdirSync(root, { recursive: true, withFileTypes: true }).filter((one) => one.isFile());
+    const root = workbench?.root ?? '';
+    const files = readdirSync(root, { recursive: true, withFileTypes: true }).filter((entry) =>
+      entry.isFile(),
+    );
     assert.ok(files.some(({ name }) => name === 'settings.json'));
     for (const { name, parentPath } of files) {
       assert.ok(!readFileSync(join(parentPath, name)).includes(password), join(parentPath, name));
     }
     // The workbench stores the profiles, without their secrets, after a delay.
-    const remembered = await eventually('the stored profiles', async () => {
+    const storedState = await eventually('the stored profiles', async () => {
       const state = await readStoredState(page);
       return /eddy\.clusters.*staging.*imported/s.test(state) ? state : undefined;
     });
-    assert.ok(!remembered.includes(password));
+    assert.ok(!storedState.includes(password));
   });
 
   it('is joined when it has the port of this window, and missed when it goes', async () => {
     await startBroker(String(port));
     const owner = children.at(-1);
-    await command(page, 'Eddy: Switch to Cluster');
-    await pick(page, 'Select a cluster', 'Embedded cluster');
-    await command(page, 'Eddy: Start Cluster');
+    await runCommand(page, 'Eddy: Switch to Cluster');
+    await pickItem(page, 'Select a cluster', 'Embedded cluster');
+    await runCommand(page, 'Eddy: Start Cluster');
     await page.getByRole('treeitem', { name: /^Attached cluster/ }).waitFor();
     await page.getByRole('treeitem', { name: topic }).waitFor();
     owner?.kill('SIGKILL');
-    const gone = page.getByRole('treeitem', { name: /The attached cluster stopped/ });
-    await gone.waitFor();
-    await page.screenshot({ path: join(pictures, 'gone.png') });
-    await gone.click();
+    const stoppedRow = page.getByRole('treeitem', { name: /The attached cluster stopped/ });
+    await stoppedRow.waitFor();
+    await page.screenshot({ path: join(screenshotDir, 'gone.png') });
+    await stoppedRow.click();
     await page.getByRole('treeitem', { name: /^Embedded cluster/ }).waitFor();
     await page.getByRole('treeitem', { name: /^Broker 1/ }).waitFor();
     assert.equal(await page.getByRole('treeitem', { name: topic }).count(), 0);
   });
 
   it('is joined only when asked to where another machine runs it', async () => {
-    await command(page, 'Eddy: Stop Cluster');
+    await runCommand(page, 'Eddy: Stop Cluster');
     await page.getByRole('treeitem', { name: /^Embedded cluster.*not started/ }).waitFor();
-    const elsewhere = join(certificates, 'elsewhere.cjs');
-    writeFileSync(elsewhere, "require('node:os').hostname = () => 'dev-box';\n");
-    await startBrokerBy(['--require', elsewhere], String(port));
-    await command(page, 'Eddy: Start Cluster');
-    const said = page.locator('.notification-toast', { hasText: 'Eddy on another machine, dev-box' });
-    await said.waitFor();
-    await page.screenshot({ path: join(pictures, 'another-machine.png') });
+    const hostnameStub = join(certificates, 'elsewhere.cjs');
+    writeFileSync(hostnameStub, "require('node:os').hostname = () => 'dev-box';\n");
+    await startBrokerWithNodeArgs(['--require', hostnameStub], String(port));
+    await runCommand(page, 'Eddy: Start Cluster');
+    const prompt = page.locator('.notification-toast', { hasText: 'Eddy on another machine, dev-box' });
+    await prompt.waitFor();
+    await page.screenshot({ path: join(screenshotDir, 'another-machine.png') });
     assert.equal(await page.getByRole('treeitem', { name: /^Attached cluster/ }).count(), 0);
-    await said.getByRole('button', { name: 'Attach to Cluster' }).click();
+    await prompt.getByRole('button', { name: 'Attach to Cluster' }).click();
     await page.getByRole('treeitem', { name: /^Attached cluster.*dev-box/ }).waitFor();
   });
 
   /** Every question of a cluster with TLS and a login, whatever stands in the fields. */
-  async function answerAll(typed: string, authority: string): Promise<void> {
-    await type(page, 'Bootstrap servers', server);
-    await type(page, 'Display name of the cluster', 'staging');
-    await pick(page, 'Security protocol (security.protocol)', 'SASL_SSL');
-    await pick(page, 'Authentication mechanism (sasl.mechanism)', 'SCRAM-SHA-256');
-    await type(page, 'User name', 'me');
-    await type(page, 'Password', typed);
-    await pick(page, 'Certificate authority (CA) to trust', 'Select PEM file…');
-    await chooseFile('Select PEM File', join(certificates, authority));
-    await pick(page, 'Expected name in the broker certificate', 'Broker address');
-    await pick(page, 'Client certificate, if the brokers require one', 'None');
-    await type(page, 'Schema registry URL', '');
-    await pick(page, 'Access mode', 'Read and write');
+  async function completeWizard(enteredPassword: string, caFile: string): Promise<void> {
+    await fillInputBox(page, 'Bootstrap servers', server);
+    await fillInputBox(page, 'Display name of the cluster', 'staging');
+    await pickItem(page, 'Security protocol (security.protocol)', 'SASL_SSL');
+    await pickItem(page, 'Authentication mechanism (sasl.mechanism)', 'SCRAM-SHA-256');
+    await fillInputBox(page, 'User name', 'me');
+    await fillInputBox(page, 'Password', enteredPassword);
+    await pickItem(page, 'Certificate authority (CA) to trust', 'Select PEM file…');
+    await chooseFile('Select PEM File', join(certificates, caFile));
+    await pickItem(page, 'Expected name in the broker certificate', 'Broker address');
+    await pickItem(page, 'Client certificate, if the brokers require one', 'None');
+    await fillInputBox(page, 'Schema registry URL', '');
+    await pickItem(page, 'Access mode', 'Read and write');
   }
 
   /** In the workbench's own dialog: the path is typed. */
@@ -212,36 +214,46 @@ describe('a cluster of somebody else, in the workbench', function () {
     );
   }
 
-  async function doctorSays(words: RegExp): Promise<void> {
+  async function waitForConnectionError(pattern: RegExp): Promise<void> {
     const dialog = page.getByRole('dialog', { name: 'Cannot connect to staging.' });
-    await dialog.getByText(words).waitFor();
+    await dialog.getByText(pattern).waitFor();
   }
 
-  function makeCertificate(name: string): void {
+  function createCertificate(name: string): void {
     const files = ['-keyout', join(certificates, `${name}.key`), '-out', join(certificates, `${name}.pem`)];
     const names = ['-subj', '/CN=localhost', '-addext', 'subjectAltName=DNS:localhost,IP:127.0.0.1'];
-    const make = ['req', '-x509', '-newkey', 'rsa:2048', '-nodes', '-days', '1'];
-    execFileSync('openssl', [...make, ...files, ...names], { stdio: 'ignore' });
+    const request = ['req', '-x509', '-newkey', 'rsa:2048', '-nodes', '-days', '1'];
+    execFileSync('openssl', [...request, ...files, ...names], { stdio: 'ignore' });
   }
 
   /** @returns its address */
-  const startBroker = (at: string, ...security: readonly string[]): Promise<string> =>
-    startBrokerBy([], at, ...security);
+  const startBroker = (brokerPort: string, ...security: readonly string[]): Promise<string> =>
+    startBrokerWithNodeArgs([], brokerPort, ...security);
 
-  async function startBrokerBy(
-    node: readonly string[],
-    at: string,
+  async function startBrokerWithNodeArgs(
+    nodeArgs: readonly string[],
+    brokerPort: string,
     ...security: readonly string[]
   ): Promise<string> {
-    const args = [cli, 'broker', '--brokers', '1', '--port', at, '--topic', `${topic}:2`, ...security];
-    const child = spawn(process.execPath, [...node, ...args], { stdio: ['pipe', 'pipe', 'pipe'] });
+    const args = [
+      cli,
+      'broker',
+      '--brokers',
+      '1',
+      '--port',
+      brokerPort,
+      '--topic',
+      `${topic}:2`,
+      ...security,
+    ];
+    const child = spawn(process.execPath, [...nodeArgs, ...args], { stdio: ['pipe', 'pipe', 'pipe'] });
     children.push(child);
-    let complaints = '';
+    let stderr = '';
     child.stderr.on('data', (chunk: Buffer) => {
-      complaints += chunk;
+      stderr += chunk;
     });
     return await new Promise((resolve, reject) => {
-      child.once('exit', (code) => reject(new Error(`the broker ended with ${code}: ${complaints}`)));
+      child.once('exit', (code) => reject(new Error(`the broker ended with ${code}: ${stderr}`)));
       createInterface({ input: child.stdout }).on('line', (line) => {
         if (line.startsWith('ready ')) resolve(line.slice('ready '.length));
       });
@@ -249,7 +261,7 @@ describe('a cluster of somebody else, in the workbench', function () {
   }
 });
 
-function clientProperties(server: string, authority: string): string {
+function clientProperties(server: string, caFile: string): string {
   const module = 'org.apache.kafka.common.security.scram.ScramLoginModule';
   return `bootstrap.servers=${server}
 security.protocol=SASL_SSL
@@ -257,7 +269,7 @@ sasl.mechanism=SCRAM-SHA-256
 sasl.jaas.config=${module} required \\
   username="me" password="\${STAGING_PASSWORD}";
 ssl.truststore.type=PEM
-ssl.truststore.location=${authority}
+ssl.truststore.location=${caFile}
 ssl.keystore.location=client.jks
 acks=all
 `;

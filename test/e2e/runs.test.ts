@@ -7,14 +7,14 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
-import { command, openEddy, openWorkbench, recordEnd, type Workbench } from './workbench.ts';
+import { captureTestEnd, openEddy, openWorkbench, runCommand, type Workbench } from './workbench.ts';
 
 const cli = join(import.meta.dirname, '..', '..', 'dist', 'cli.cjs');
-const falsePart = 'false: value.status == "SHIPPED" (value.status is "PAID")';
+const failedCondition = 'false: value.status == "SHIPPED" (value.status is "PAID")';
 
 describe('a run of a .kafka file', function () {
   this.timeout(120_000);
-  let bench: Workbench | undefined;
+  let workbench: Workbench | undefined;
   let page: Page;
   let workspace: string;
   const row = (name: RegExp) => page.locator('.sidebar .monaco-list-row').and(page.getByLabel(name)).first();
@@ -22,28 +22,28 @@ describe('a run of a .kafka file', function () {
   before('open the sample, with one expectation changed to fail', async function () {
     this.timeout(600_000);
     const settings = { 'eddy.cluster.port': await findFreePortRange(3), 'eddy.cluster.startOnOpen': true };
-    bench = await openWorkbench(settings, 'checkout.kafka');
-    ({ page, workspace } = bench);
+    workbench = await openWorkbench(settings, 'checkout.kafka');
+    ({ page, workspace } = workbench);
     await page.locator('.testing-run-glyph').first().waitFor();
     const path = join(workspace, 'checkout.kafka');
     const failing = '-- @within: 500ms\n-- @expect: value.status == "SHIPPED"';
     writeFileSync(path, readFileSync(path, 'utf8').replace('-- @expect: value.status == "PAID"', failing));
-    await command(page, 'File: Revert File');
+    await runCommand(page, 'File: Revert File');
     await page.locator('.view-line', { hasText: 'SHIPPED' }).waitFor();
     await openEddy(page);
     await row(/Brokers/).waitFor();
   });
 
   after('close everything', async () => {
-    await bench?.close();
+    await workbench?.close();
   });
 
-  afterEach(async function takePicture() {
-    await recordEnd(bench, this.currentTest);
+  afterEach(async function takeScreenshot() {
+    await captureTestEnd(workbench, this.currentTest);
   });
 
   it('passes and fails in the Test Explorer, and shows the part that was false', async () => {
-    await command(page, 'Testing: Focus on Test Explorer View');
+    await runCommand(page, 'Testing: Focus on Test Explorer View');
     await row(/checkout.kafka/).waitFor();
     await page.locator('.testing-run-glyph').first().click();
     await row(/checkout.kafka \(Failed\)/).waitFor();
@@ -60,14 +60,14 @@ describe('a run of a .kafka file', function () {
   });
 
   it('steps through the blocks in the debugger, with variables and what was published', async () => {
-    await command(page, 'Eddy: Debug File');
+    await runCommand(page, 'Eddy: Debug File');
     await row(/Stack Frame PRODUCER paid/).waitFor();
     await row(/region, value eu/).waitFor();
-    await command(page, 'Debug: Step Over');
+    await runCommand(page, 'Debug: Step Over');
     await row(/PRODUCER paid, value Messages published/).waitFor();
-    await command(page, 'Debug: Continue');
+    await runCommand(page, 'Debug: Continue');
     await row(/the payment arrives, value No message matched/).waitFor();
-    await command(page, 'Debug: Continue');
+    await runCommand(page, 'Debug: Continue');
     await page.locator('.debug-toolbar').waitFor({ state: 'hidden' });
   });
 
@@ -79,7 +79,7 @@ describe('a run of a .kafka file', function () {
       timeout: 60_000,
     });
     assert.equal(status, 1, stderr);
-    for (const text of [falsePart, 'region=kr', '2 passed, 1 failed'])
+    for (const text of [failedCondition, 'region=kr', '2 passed, 1 failed'])
       assert.ok(stdout.includes(text), stdout);
     assert.match(
       readFileSync(join(workspace, 'out.xml'), 'utf8'),

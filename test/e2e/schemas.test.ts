@@ -9,15 +9,15 @@ import type { FrameLocator, Locator, Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
 import { assertAccessible } from './accessibility.ts';
 import {
-  command,
+  captureTestEnd,
   createTopic,
-  emptyStart,
+  dashboardFrame,
   openEddy,
   openWorkbench,
-  panelOf,
-  pick,
-  recordEnd,
+  pickItem,
   repeatUntil,
+  runCommand,
+  startEmptyButton,
   type Workbench,
 } from './workbench.ts';
 
@@ -35,9 +35,9 @@ value-schema: order.avsc
 describe('schemas in the workbench', function () {
   this.timeout(180_000);
   this.bail(true);
-  let bench: Workbench;
+  let workbench: Workbench;
   let page: Page;
-  let panel: FrameLocator;
+  let dashboard: FrameLocator;
   let registry: string;
 
   before('start a cluster with a registry and a topic', async function () {
@@ -45,33 +45,33 @@ describe('schemas in the workbench', function () {
     const port = await findFreePortRange(4);
     const registryPort = port + 3;
     registry = `http://127.0.0.1:${registryPort}`;
-    bench = await openWorkbench(
+    workbench = await openWorkbench(
       { 'eddy.cluster.port': port, 'eddy.cluster.schemaRegistry.port': registryPort },
       'orders.kafka',
     );
-    ({ page } = bench);
-    panel = panelOf(page);
+    ({ page } = workbench);
+    dashboard = dashboardFrame(page);
     saveSchema();
     await openEddy(page);
-    await emptyStart(page).click();
+    await startEmptyButton(page).click();
     await page
       .getByRole('treeitem', { name: 'Schemas' })
       .filter({ hasText: `127.0.0.1:${registryPort}` })
       .waitFor();
-    await command(page, 'Eddy: Create Topic');
+    await runCommand(page, 'Eddy: Create Topic');
     await page.locator('.quick-input-title', { hasText: 'Create Topic' }).waitFor();
     await createTopic(page, topic);
     await repeatUntil(
       page,
-      async () => writeFileSync(join(bench.workspace, 'orders.kafka'), block),
+      async () => writeFileSync(join(workbench.workspace, 'orders.kafka'), block),
       () => line('order as Avro').waitFor({ timeout: 5_000 }),
     );
   });
 
-  after('close everything', async () => await bench?.close());
+  after('close everything', async () => await workbench?.close());
 
-  afterEach(async function takePicture() {
-    await recordEnd(bench, this.currentTest);
+  afterEach(async function takeScreenshot() {
+    await captureTestEnd(workbench, this.currentTest);
   });
 
   it('publishes Avro from a .kafka file once its schema is registered by a press', async () => {
@@ -80,45 +80,45 @@ describe('schemas in the workbench', function () {
     await publishBlock();
     const register = page.getByRole('button', { name: `Register order.avsc in ${subject}` });
     await register.waitFor();
-    assert.deepEqual(await ask('/subjects'), []);
+    assert.deepEqual(await queryRegistry('/subjects'), []);
     await register.click();
     await notification(`Registered order.avsc as ${subject}, version 1`).waitFor();
     await error.waitFor({ state: 'detached' });
     await publishBlock();
     await lens('offset 0').waitFor();
-    await command(page, 'Notifications: Clear All Notifications');
+    await runCommand(page, 'Notifications: Clear All Notifications');
   });
 
   it('offers the schema in the form, and shows where a value does not match it', async () => {
-    await command(page, 'Eddy: Open Dashboard');
-    await panel.getByRole('tab', { name: 'Publish' }).click();
-    await panel.locator('#topic').fill(topic);
+    await runCommand(page, 'Eddy: Open Dashboard');
+    await dashboard.getByRole('tab', { name: 'Publish' }).click();
+    await dashboard.locator('#topic').fill(topic);
     await page.keyboard.press('Enter');
-    await press('Use avro');
-    await panel.getByText(/Line 4\s+shop.Order has no field "currency"/).waitFor();
-    await press('Publish');
-    await panel.getByText('The message does not match its schema.').waitFor();
-    await assertAccessible(panel, 'Publish');
+    await clickButton('Use avro');
+    await dashboard.getByText(/Line 4\s+shop.Order has no field "currency"/).waitFor();
+    await clickButton('Publish');
+    await dashboard.getByText('The message does not match its schema.').waitFor();
+    await assertAccessible(dashboard, 'Publish');
   });
 
   it('publishes an example of the schema', async () => {
-    await press('Random data');
-    await panel.getByText('Matches the schema').waitFor();
-    await press('Publish');
-    await panel.getByRole('tabpanel').getByText('Published to partition').waitFor();
+    await clickButton('Random data');
+    await dashboard.getByText('Matches the schema').waitFor();
+    await clickButton('Publish');
+    await dashboard.getByRole('tabpanel').getByText('Published to partition').waitFor();
   });
 
   it('reads Avro with every digit, and filters by a field', async () => {
     const row = page.getByRole('treeitem', { name: topic });
     await row.hover();
     await row.getByRole('button', { name: 'View Messages' }).click();
-    await panel.getByText('2 of 2 messages shown').waitFor();
-    await panel.getByRole('button', { name: /^Expression/ }).click();
-    await panel.getByRole('textbox', { name: 'Filter by key' }).fill('value.orderId == "order-7"');
-    await panel.getByText('1 of 2 messages shown').waitFor();
-    await panel.locator('.records .rows .tr', { hasText: 'order-7' }).click();
-    await panel.locator('.detail .code').getByText(amount).waitFor();
-    await panel.locator('.detail').getByText(`${subject}, version 1`).waitFor();
+    await dashboard.getByText('2 of 2 messages shown').waitFor();
+    await dashboard.getByRole('button', { name: /^Expression/ }).click();
+    await dashboard.getByRole('textbox', { name: 'Filter by key' }).fill('value.orderId == "order-7"');
+    await dashboard.getByText('1 of 2 messages shown').waitFor();
+    await dashboard.locator('.records .rows .tr', { hasText: 'order-7' }).click();
+    await dashboard.locator('.detail .code').getByText(amount).waitFor();
+    await dashboard.locator('.detail').getByText(`${subject}, version 1`).waitFor();
   });
 
   it('refuses a new field without a default', async () => {
@@ -139,10 +139,10 @@ describe('schemas in the workbench', function () {
       async () => saveSchema({ name: 'currency', type: 'string' }),
       () => lens('version 1, differs, incompatible').waitFor({ timeout: 5_000 }),
     );
-    await command(page, 'Eddy: Register Schema File');
-    await pick(page, 'Subject for order.avsc', subject);
+    await runCommand(page, 'Eddy: Register Schema File');
+    await pickItem(page, 'Subject for order.avsc', subject);
     await notification(/Incompatible with .*currency/).waitFor();
-    assert.deepEqual(await ask(`/subjects/${subject}/versions`), [1]);
+    assert.deepEqual(await queryRegistry(`/subjects/${subject}/versions`), [1]);
   });
 
   it('accepts the field with a default, and the form writes the new version', async () => {
@@ -152,23 +152,23 @@ describe('schemas in the workbench', function () {
       () => lens('Register').click({ timeout: 5_000 }),
       () => lens(`${subject}, version 2`).waitFor({ timeout: 5_000 }),
     );
-    await command(page, 'Notifications: Clear All Notifications');
+    await runCommand(page, 'Notifications: Clear All Notifications');
     await page.locator('.tab', { hasText: 'Eddy' }).click();
-    await panel.getByRole('tab', { name: 'Publish' }).click();
-    await panel.getByRole('button', { name: `${subject}, version 2` }).waitFor();
-    await press('Publish');
-    await panel.getByRole('tab', { name: 'Messages' }).click();
-    await panel.getByRole('button', { name: 'Go to latest' }).click();
-    await panel.getByRole('textbox', { name: 'Filter by key' }).fill('has(value.currency)');
-    await panel.locator('.records .rows .tr', { hasText: 'KRW' }).waitFor();
+    await dashboard.getByRole('tab', { name: 'Publish' }).click();
+    await dashboard.getByRole('button', { name: `${subject}, version 2` }).waitFor();
+    await clickButton('Publish');
+    await dashboard.getByRole('tab', { name: 'Messages' }).click();
+    await dashboard.getByRole('button', { name: 'Go to latest' }).click();
+    await dashboard.getByRole('textbox', { name: 'Filter by key' }).fill('has(value.currency)');
+    await dashboard.locator('.records .rows .tr', { hasText: 'KRW' }).waitFor();
   });
 
   it('edits a message as JSON with its schema', async () => {
-    await panel.locator('.records .rows .tr', { hasText: 'KRW' }).click();
-    await panel.locator('.detail .code').getByText('KRW').waitFor();
-    await press('Edit and resend');
-    await panel.locator('.editor .colours').getByText('KRW').waitFor();
-    await panel.getByText('Matches the schema').waitFor();
+    await dashboard.locator('.records .rows .tr', { hasText: 'KRW' }).click();
+    await dashboard.locator('.detail .code').getByText('KRW').waitFor();
+    await clickButton('Edit and resend');
+    await dashboard.locator('.editor .colours').getByText('KRW').waitFor();
+    await dashboard.getByText('Matches the schema').waitFor();
   });
 
   it('opens a version from the tree, and compares two', async () => {
@@ -187,10 +187,10 @@ describe('schemas in the workbench', function () {
     await page.locator('.monaco-diff-editor .line-insert').first().waitFor();
   });
 
-  function saveSchema(...more: readonly object[]): void {
-    const fields = [{ name: 'orderId', type: 'string' }, { name: 'amount', type: 'long' }, ...more];
+  function saveSchema(...extraFields: readonly object[]): void {
+    const fields = [{ name: 'orderId', type: 'string' }, { name: 'amount', type: 'long' }, ...extraFields];
     writeFileSync(
-      join(bench.workspace, 'order.avsc'),
+      join(workbench.workspace, 'order.avsc'),
       JSON.stringify({ type: 'record', name: 'shop.Order', fields }, null, 2),
     );
   }
@@ -198,11 +198,12 @@ describe('schemas in the workbench', function () {
   /** Not by its link, which takes no click while the links are drawn anew. */
   async function publishBlock(): Promise<void> {
     await line('order as Avro').click();
-    await command(page, 'Eddy: Run Block at Cursor');
+    await runCommand(page, 'Eddy: Run Block at Cursor');
   }
 
-  const ask = async (path: string): Promise<unknown> => await (await fetch(registry + path)).json();
-  const press = (name: string): Promise<void> => panel.getByRole('button', { name, exact: true }).click();
+  const queryRegistry = async (path: string): Promise<unknown> => await (await fetch(registry + path)).json();
+  const clickButton = (name: string): Promise<void> =>
+    dashboard.getByRole('button', { name, exact: true }).click();
   const line = (hasText: string): Locator => page.locator('.view-line', { hasText });
   const lens = (hasText: string): Locator => page.locator('.codelens-decoration a', { hasText });
   const notification = (hasText: string | RegExp): Locator =>

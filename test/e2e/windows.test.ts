@@ -8,12 +8,12 @@ import { join } from 'node:path';
 import { findFreePortRange, waitForFreePort } from '../../scripts/codeServer.ts';
 import { Wire } from '../storedData/wire.ts';
 import {
-  command,
-  emptyStart,
+  captureTestEnd,
   openEddy,
   openPage,
   openWorkbench,
-  recordEnd,
+  runCommand,
+  startEmptyButton,
   type Workbench,
 } from './workbench.ts';
 
@@ -22,26 +22,26 @@ const topic = 'ecommerce.order.event.kept.v1';
 
 describe('a window', function () {
   this.timeout(300_000);
-  let bench: Workbench | undefined;
+  let workbench: Workbench | undefined;
 
-  afterEach(async function takePicture() {
-    await recordEnd(bench, this.currentTest);
-    await bench?.close();
-    bench = undefined;
+  afterEach(async function takeScreenshot() {
+    await captureTestEnd(workbench, this.currentTest);
+    await workbench?.close();
+    workbench = undefined;
   });
 
-  for (const [what, persistence] of [
+  for (const [clusterKind, persistence] of [
     ['persistent cluster', 'workspace'],
     ['in-memory cluster', 'memory'],
   ] as const) {
-    it(`finds its ${what} after a lost connection, and takes it over from the host of before`, async () => {
+    it(`finds its ${clusterKind} after a lost connection, and takes it over from the host of before`, async () => {
       const port = await findFreePortRange(1);
       const cluster = { 'eddy.cluster.port': port, 'eddy.cluster.brokers': 1 };
       const settings = { ...cluster, 'eddy.cluster.persistence': persistence };
-      bench = await openWorkbench(settings, 'orders.kafka', { graceSeconds: 600 });
-      const { page, browser, root } = bench;
+      workbench = await openWorkbench(settings, 'orders.kafka', { graceSeconds: 600 });
+      const { page, browser, root } = workbench;
       await openEddy(page);
-      await emptyStart(page).click();
+      await startEmptyButton(page).click();
       await page.getByRole('treeitem', { name: /^Broker 1/ }).waitFor();
       execFileSync(process.execPath, [cli, 'publish', topic, '--bootstrap-servers', `127.0.0.1:${port}`], {
         input: 'x\n',
@@ -51,34 +51,34 @@ describe('a window', function () {
       // Nobody says goodbye: the host goes on and waits for its window.
       void (await page.context().newCDPSession(page)).send('Page.crash').catch(() => {});
       await page.waitForEvent('crash');
-      const again = await openPage(browser);
-      bench = { ...bench, page: again };
-      await again.goto(address);
-      await openEddy(again);
-      await emptyStart(again).click();
-      await again.getByRole('treeitem', { name: /^Embedded cluster/ }).waitFor();
-      await again.getByRole('treeitem', { name: topic }).waitFor();
-      const given = readdirSync(join(root, 'user-data', 'User', 'workspaceStorage'));
+      const newPage = await openPage(browser);
+      workbench = { ...workbench, page: newPage };
+      await newPage.goto(address);
+      await openEddy(newPage);
+      await startEmptyButton(newPage).click();
+      await newPage.getByRole('treeitem', { name: /^Embedded cluster/ }).waitFor();
+      await newPage.getByRole('treeitem', { name: topic }).waitFor();
+      const storageFolders = readdirSync(join(root, 'user-data', 'User', 'workspaceStorage'));
       assert.ok(
-        given.some((name) => name.endsWith('-1')),
-        `VS Code reused the storage folder: ${given}`,
+        storageFolders.some((name) => name.endsWith('-1')),
+        `VS Code reused the storage folder: ${storageFolders}`,
       );
     });
   }
 
   it('goes on with its cluster in memory when it is reloaded', async () => {
     const port = await findFreePortRange(3);
-    bench = await openWorkbench({ 'eddy.cluster.port': port }, 'orders.kafka');
-    const { page } = bench;
+    workbench = await openWorkbench({ 'eddy.cluster.port': port }, 'orders.kafka');
+    const { page } = workbench;
     await openEddy(page);
-    await emptyStart(page).click();
+    await startEmptyButton(page).click();
     await page.getByRole('treeitem', { name: /^Broker 3/ }).waitFor();
     const wire = new Wire(port);
     await wire.createTopic(topic, { 'retention.ms': '12345678' });
     await wire.produce(topic, ['a', 'b', 'c']);
     await wire.commit('shop', topic, 2);
     await page.getByRole('treeitem', { name: topic }).waitFor();
-    await command(page, 'Developer: Reload Window');
+    await runCommand(page, 'Developer: Reload Window');
     await page.locator('.statusbar-item', { hasText: 'Kafka cluster restored' }).waitFor();
     await page.getByRole('treeitem', { name: topic }).waitFor();
     assert.deepEqual(await wire.read(topic), ['0:a', '1:b', '2:c']);
@@ -95,15 +95,15 @@ describe('a window', function () {
       'eddy.cluster.startOnOpen': true,
     };
     const restricted = { ...settings, 'security.workspace.trust.startupPrompt': 'never' };
-    bench = await openWorkbench(restricted, 'orders.kafka', { trustWorkspace: false });
-    const { page, workspace } = bench;
+    workbench = await openWorkbench(restricted, 'orders.kafka', { trustWorkspace: false });
+    const { page, workspace } = workbench;
     mkdirSync(join(workspace, '.vscode'));
     writeFileSync(
       join(workspace, '.vscode', 'settings.json'),
       JSON.stringify({ 'eddy.cluster.port': port + 1 }),
     );
     await openEddy(page);
-    const start = emptyStart(page);
+    const start = startEmptyButton(page);
     await start.waitFor();
     await waitForFreePort(port);
     await start.click();

@@ -11,7 +11,7 @@ import { packageExtension } from '../../scripts/package.ts';
 import { openBrowser } from './browser.ts';
 import { prepareExtensions } from './extensions.ts';
 
-export const pictures = join(import.meta.dirname, '..', '..', 'test-results');
+export const screenshotDir = join(import.meta.dirname, '..', '..', 'test-results');
 
 /** Settings that switch off rendering and background work that no test needs. */
 const lightweightSettings = {
@@ -41,11 +41,11 @@ export async function openWorkbench(
   options: Partial<Pick<CodeServerOptions, 'trustWorkspace' | 'graceSeconds'>> = {},
 ): Promise<Workbench> {
   const root = mkdtempSync(join(tmpdir(), 'eddy-e2e-'));
-  mkdirSync(pictures, { recursive: true });
+  mkdirSync(screenshotDir, { recursive: true });
   const workspace = join(root, 'ecommerce');
   cpSync(join(import.meta.dirname, '../../scripts/sample'), workspace, { recursive: true });
   rmSync(join(workspace, '.vscode'), { recursive: true });
-  const usual = { 'workbench.colorTheme': 'Dark Modern', 'eddy.cluster.schemaRegistry.port': 0 };
+  const defaultSettings = { 'workbench.colorTheme': 'Dark Modern', 'eddy.cluster.schemaRegistry.port': 0 };
   const prepared = process.env.EDDY_TEST_EXTENSIONS;
   if (prepared === undefined) prepareExtensions(root, await packageExtension(root));
   else cpSync(join(prepared, 'extensions'), join(root, 'extensions'), { recursive: true });
@@ -53,7 +53,7 @@ export async function openWorkbench(
     root,
     builtinExtensions: join(prepared ?? root, 'builtin'),
     environment: { NODE_COMPILE_CACHE: join(prepared ?? root, 'compile-cache') },
-    settings: { ...lightweightSettings, ...usual, ...settings },
+    settings: { ...lightweightSettings, ...defaultSettings, ...settings },
     trustWorkspace: true,
     ...options,
   });
@@ -89,10 +89,13 @@ export async function openPage(browser: Browser): Promise<Page> {
 }
 
 /** What is seen at the end of a test; of one that failed also what the workbench has to say. */
-export async function recordEnd(bench: Workbench | undefined, test: Mocha.Test | undefined): Promise<void> {
+export async function captureTestEnd(
+  workbench: Workbench | undefined,
+  test: Mocha.Test | undefined,
+): Promise<void> {
   const name = (test?.title ?? 'unknown').replaceAll(/[^a-z0-9]+/gi, '-');
-  await bench?.page.screenshot({ path: join(pictures, `${name}.png`) });
-  if (test?.state === 'failed') process.stdout.write(`${bench?.host.log().slice(-2_000)}\n`);
+  await workbench?.page.screenshot({ path: join(screenshotDir, `${name}.png`) });
+  if (test?.state === 'failed') process.stdout.write(`${workbench?.host.log().slice(-2_000)}\n`);
 }
 
 export async function openEddy(page: Page): Promise<void> {
@@ -102,7 +105,7 @@ export async function openEddy(page: Page): Promise<void> {
 }
 
 /** The link in the welcome view that starts a cluster without topics. */
-export function emptyStart(page: Page): Locator {
+export function startEmptyButton(page: Page): Locator {
   return page.getByRole('button', { name: 'Start an Empty Cluster' });
 }
 
@@ -119,7 +122,7 @@ export async function createTopic(page: Page, topic: string): Promise<void> {
   await page.getByRole('treeitem', { name: topic }).waitFor();
 }
 
-export async function command(page: Page, title: string): Promise<void> {
+export async function runCommand(page: Page, title: string): Promise<void> {
   const input = page.locator('.quick-input-widget input[type="text"]');
   const entry = page.locator('.quick-input-list .monaco-list-row', { hasText: title }).first();
   // A workbench that is still being drawn closes the palette again, and one that was opened early lacks an
@@ -141,9 +144,9 @@ export async function command(page: Page, title: string): Promise<void> {
 
 /** With its topics, which are lost: so it asks. */
 export async function stopCluster(page: Page): Promise<void> {
-  await command(page, 'Eddy: Stop Cluster');
-  const question = page.getByRole('dialog', { name: 'Stop the Kafka cluster?' });
-  await question.getByRole('button', { name: 'Stop', exact: true }).click();
+  await runCommand(page, 'Eddy: Stop Cluster');
+  const dialog = page.getByRole('dialog', { name: 'Stop the Kafka cluster?' });
+  await dialog.getByRole('button', { name: 'Stop', exact: true }).click();
   await page.getByRole('button', { name: 'The Kafka cluster is not running' }).waitFor();
 }
 
@@ -151,7 +154,7 @@ export async function stopCluster(page: Page): Promise<void> {
  * Runs an entry of a tree row's context menu, once. The menu is opened again if the workbench closes it
  * before that.
  */
-export async function choose(page: Page, row: string, entry: string): Promise<void> {
+export async function runContextMenuItem(page: Page, row: string, entry: string): Promise<void> {
   const treeItem = page.getByRole('treeitem', { name: row });
   const item = page.getByRole('menuitem', { name: entry });
   await treeItem.waitFor();
@@ -181,12 +184,12 @@ export async function expand(page: Page, name: string | RegExp): Promise<void> {
 }
 
 export async function killBroker(page: Page, id: number): Promise<void> {
-  await choose(page, `Broker ${id} ·`, 'Kill Broker');
+  await runContextMenuItem(page, `Broker ${id} ·`, 'Kill Broker');
   await killedBroker(page, id).waitFor();
 }
 
 export async function startBroker(page: Page, id: number): Promise<void> {
-  await choose(page, `Broker ${id} · killed`, 'Start Broker');
+  await runContextMenuItem(page, `Broker ${id} · killed`, 'Start Broker');
   await killedBroker(page, id).waitFor({ state: 'detached' });
 }
 
@@ -195,7 +198,7 @@ function killedBroker(page: Page, id: number): Locator {
 }
 
 /** Answers the question for a text that has this prompt. */
-export async function type(page: Page, prompt: string, text: string): Promise<void> {
+export async function fillInputBox(page: Page, prompt: string, text: string): Promise<void> {
   await page.locator('.quick-input-message', { hasText: prompt }).waitFor();
   const input = page.locator('.quick-input-box input');
   await input.fill(text);
@@ -203,10 +206,10 @@ export async function type(page: Page, prompt: string, text: string): Promise<vo
 }
 
 /** Answers the question for a choice that has this placeholder, or this title. */
-export async function pick(page: Page, question: string, label: string): Promise<void> {
-  const asked = page.locator(`.quick-input-widget input[placeholder="${question}"]`);
-  const titled = page.locator('.quick-input-title', { hasText: question });
-  await asked.or(titled).first().waitFor();
+export async function pickItem(page: Page, prompt: string, label: string): Promise<void> {
+  const byPlaceholder = page.locator(`.quick-input-widget input[placeholder="${prompt}"]`);
+  const byTitle = page.locator('.quick-input-title', { hasText: prompt });
+  await byPlaceholder.or(byTitle).first().waitFor();
   await page.locator('.quick-input-list .monaco-list-row', { hasText: label }).first().click();
 }
 
@@ -251,7 +254,7 @@ async function catchTimeout(action: () => Promise<void>): Promise<Error | undefi
  */
 export async function readStoredState(page: Page): Promise<string> {
   return await page.evaluate(async () => {
-    const ended = <Result>(request: IDBRequest<Result>): Promise<Result> =>
+    const toPromise = <Result>(request: IDBRequest<Result>): Promise<Result> =>
       new Promise((resolve, reject) => {
         request.onsuccess = () => resolve(request.result);
         request.onerror = () => reject(request.error);
@@ -259,10 +262,13 @@ export async function readStoredState(page: Page): Promise<string> {
     const texts: string[] = [];
     for (const { name } of await indexedDB.databases()) {
       if (name?.startsWith('vscode-web-state-db') !== true) continue;
-      const database = await ended(indexedDB.open(name));
+      const database = await toPromise(indexedDB.open(name));
       for (const store of database.objectStoreNames) {
         const content = database.transaction(store).objectStore(store);
-        const [keys, values] = await Promise.all([ended(content.getAllKeys()), ended(content.getAll())]);
+        const [keys, values] = await Promise.all([
+          toPromise(content.getAllKeys()),
+          toPromise(content.getAll()),
+        ]);
         texts.push(...keys.map((key, index) => JSON.stringify([key, values[index]])));
       }
       database.close();
@@ -272,13 +278,13 @@ export async function readStoredState(page: Page): Promise<string> {
 }
 
 /** The panel beside the editors, and not a view of the side bar. */
-export function panelOf(page: Page): FrameLocator {
+export function dashboardFrame(page: Page): FrameLocator {
   return page
     .frameLocator('iframe.webview.ready:not([src*="purpose=webviewView"])')
     .frameLocator('#active-frame');
 }
 
 /** The Learn view of the side bar. */
-export function lessonsOf(page: Page): FrameLocator {
+export function learnFrame(page: Page): FrameLocator {
   return page.frameLocator('iframe.webview.ready[src*="purpose=webviewView"]').frameLocator('#active-frame');
 }

@@ -6,32 +6,32 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
 import {
-  command,
+  captureTestEnd,
   openEddy,
   openWorkbench,
-  pictures,
-  recordEnd,
   repeatUntil,
+  runCommand,
+  screenshotDir,
   type Workbench,
 } from './workbench.ts';
 
 describe('Topics in This Workspace', function () {
   this.timeout(120_000);
-  let bench: Workbench | undefined;
+  let workbench: Workbench | undefined;
   let page: Page;
 
   before('install the VSIX and open a workspace', async function () {
     this.timeout(600_000);
-    bench = await openWorkbench({}, 'orders-service/pom.xml');
-    ({ page } = bench);
+    workbench = await openWorkbench({}, 'orders-service/pom.xml');
+    ({ page } = workbench);
   });
 
   after('close everything', async () => {
-    await bench?.close();
+    await workbench?.close();
   });
 
-  afterEach(async function takePicture() {
-    await recordEnd(bench, this.currentTest);
+  afterEach(async function takeScreenshot() {
+    await captureTestEnd(workbench, this.currentTest);
   });
 
   it('leads from a topic to the line that publishes to it', async () => {
@@ -39,7 +39,7 @@ describe('Topics in This Workspace', function () {
     await page.getByRole('button', { name: 'Learn Section' }).click();
     await page.getByRole('button', { name: 'Topics in This Workspace Section' }).click();
     await page.getByRole('treeitem', { name: /^orderCreated/ }).click();
-    await page.screenshot({ path: join(pictures, 'workspace-topics.png') });
+    await page.screenshot({ path: join(screenshotDir, 'workspace-topics.png') });
     // The views around it are still being drawn, and move its rows.
     await repeatUntil(
       page,
@@ -50,12 +50,12 @@ describe('Topics in This Workspace', function () {
   });
 
   it('shows uses with an unknown direction or an unknown topic', async () => {
-    const web = join(bench?.workspace ?? '', 'web');
+    const web = join(workbench?.workspace ?? '', 'web');
     writeFileSync(join(web, 'config.yml'), 'kafka:\n  topic: audit\n');
     const send =
       'export const relay = (row) => new Kafka({}).producer().send({ topic: row.topic, messages: [] });';
     writeFileSync(join(web, 'relay.js'), `import { Kafka } from 'kafkajs';\n${send}\n`);
-    await command(page, 'Eddy: Check Topic Names in Workspace');
+    await runCommand(page, 'Eddy: Check Topic Names in Workspace');
     // The tree draws only the rows that fit.
     await page.getByRole('button', { name: 'Kafka Section' }).click();
     await page.getByRole('treeitem', { name: 'audit · Used by web, direction unknown' }).click();

@@ -10,9 +10,9 @@ function running(...states: readonly NodeState[]): ClusterStatus {
   return { kind: 'running', bootstrapServers, nodes, memory: undefined };
 }
 
-function using(memory: Partial<MemoryStatus>): ClusterStatus {
+function withMemory(memory: Partial<MemoryStatus>): ClusterStatus {
   const mebibyte = 1024 * 1024;
-  const usual = {
+  const defaults = {
     logBytes: 0,
     residentBytes: 0,
     limitBytes: 1024 * mebibyte,
@@ -21,7 +21,7 @@ function using(memory: Partial<MemoryStatus>): ClusterStatus {
   };
   const status = running('running', 'running');
   assert.ok(status.kind === 'running');
-  return { ...status, memory: { ...usual, heldBytes: 812.3 * mebibyte, ...memory } };
+  return { ...status, memory: { ...defaults, heldBytes: 812.3 * mebibyte, ...memory } };
 }
 
 describe('status bar', () => {
@@ -43,23 +43,26 @@ describe('status bar', () => {
     assert.ok(first !== undefined && second !== undefined);
     const slow = { ...first, drill: { kind: 'slow', delayMs: 150 } } as const;
     const isolated = { ...second, drill: { kind: 'isolated' } } as const;
-    const one = statusBarView({ ...status, nodes: [slow, second] }, words);
-    assert.deepEqual([one.text, one.severity], ['$(warning) Kafka: 1 faulty broker', 'warning']);
-    const both = statusBarView({ ...status, nodes: [slow, isolated] }, words);
-    assert.equal(both.text, '$(warning) Kafka: 2 faulty brokers');
-    assert.match(both.tooltip, /2 of 2 brokers running.*\nNo majority.*\nBrokers with injected faults: 2$/);
+    const oneFault = statusBarView({ ...status, nodes: [slow, second] }, words);
+    assert.deepEqual([oneFault.text, oneFault.severity], ['$(warning) Kafka: 1 faulty broker', 'warning']);
+    const twoFaults = statusBarView({ ...status, nodes: [slow, isolated] }, words);
+    assert.equal(twoFaults.text, '$(warning) Kafka: 2 faulty brokers');
+    assert.match(
+      twoFaults.tooltip,
+      /2 of 2 brokers running.*\nNo majority.*\nBrokers with injected faults: 2$/,
+    );
   });
 
   it('says how much memory is in use, and when the oldest records have gone', () => {
-    const quiet = statusBarView(using({}), words);
+    const quiet = statusBarView(withMemory({}), words);
     assert.match(quiet.tooltip, /\nMemory: 812 of 1024 MiB$/);
-    const dropping = statusBarView(using({ droppedBytes: 1 }), words);
+    const dropping = statusBarView(withMemory({ droppedBytes: 1 }), words);
     assert.match(dropping.tooltip, /Memory: 812 of 1024 MiB\. The oldest messages were deleted/);
     assert.deepEqual([dropping.text, dropping.severity], ['$(server) Kafka 2', 'none']);
   });
 
   it('warns while producers are refused, in words', () => {
-    const view = statusBarView(using({ droppedBytes: 1, refusing: true }), words);
+    const view = statusBarView(withMemory({ droppedBytes: 1, refusing: true }), words);
     assert.deepEqual([view.text, view.severity], ['$(warning) Kafka: memory full', 'warning']);
     assert.match(view.tooltip, /Memory: .*producers get errors/i);
   });

@@ -33,7 +33,7 @@ type Listener = (value: never) => void;
 
 class ScriptedWorker implements WorkerLike {
   readonly reply: Reply;
-  readonly asked: string[] = [];
+  readonly requestTypes: string[] = [];
   readonly #listeners = new Map<string, Listener>();
   terminated = false;
 
@@ -47,10 +47,10 @@ class ScriptedWorker implements WorkerLike {
 
   postMessage(message: unknown): void {
     const request = message as ControlMessage;
-    this.asked.push(request.type);
-    const answer = this.reply(request);
-    if (answer !== undefined) {
-      queueMicrotask(() => this.emit('message', answer));
+    this.requestTypes.push(request.type);
+    const response = this.reply(request);
+    if (response !== undefined) {
+      queueMicrotask(() => this.emit('message', response));
     }
   }
 
@@ -65,7 +65,7 @@ class ScriptedWorker implements WorkerLike {
   }
 }
 
-const obedient: Reply = (message) => {
+const replyNormally: Reply = (message) => {
   const { id } = message;
   switch (message.type) {
     case 'start':
@@ -119,13 +119,13 @@ function setup(reply: Reply): Setup {
 
 describe('embedded cluster', () => {
   it('goes from stopped over starting to running, and back', async () => {
-    const { cluster, workers, states } = setup(obedient);
+    const { cluster, workers, states } = setup(replyNormally);
     assert.equal(cluster.state.kind, 'stopped');
     assert.deepEqual(await cluster.start(options), { kind: 'running', isRestored: false });
     assert.deepEqual(cluster.bootstrapServers, ['127.0.0.1:9092', '127.0.0.1:9093']);
     await cluster.stop();
     assert.deepEqual(states, ['starting', 'running', 'stopped']);
-    assert.deepEqual(workers[0]?.asked, ['start', 'stop']);
+    assert.deepEqual(workers[0]?.requestTypes, ['start', 'stop']);
     assert.equal(workers[0]?.terminated, true);
     assert.deepEqual(cluster.bootstrapServers, []);
   });
@@ -134,7 +134,7 @@ describe('embedded cluster', () => {
     const { cluster, workers, lines } = setup((message) =>
       message.type === 'stop'
         ? { type: 'failed', id: message.id, code: 'STORAGE', reason: 'ENOSPC' }
-        : obedient(message),
+        : replyNormally(message),
     );
     await cluster.start(options);
     await cluster.stop(true);
@@ -161,7 +161,7 @@ describe('embedded cluster', () => {
     assert.deepEqual(cluster.state, { kind: 'failed', reason: 'no memory' });
   });
 
-  const endings: readonly (readonly [string, (worker: ScriptedWorker) => void, string])[] = [
+  const crashes: readonly (readonly [string, (worker: ScriptedWorker) => void, string])[] = [
     [
       'a broken invariant',
       (worker) => worker.emit('message', { type: 'failed', code: 'INTERNAL', reason: 'assertion failed' }),
@@ -170,13 +170,13 @@ describe('embedded cluster', () => {
     ['an exception in the thread', (worker) => worker.emit('error', new Error('boom')), 'boom'],
     ['the thread exits', (worker) => worker.emit('exit', 134), 'the worker ended with code 134'],
   ];
-  for (const [what, end, reason] of endings) {
-    it(`fails after ${what}, and can be started again`, async () => {
-      const { cluster, workers } = setup(obedient);
+  for (const [cause, crash, reason] of crashes) {
+    it(`fails after ${cause}, and can be started again`, async () => {
+      const { cluster, workers } = setup(replyNormally);
       await cluster.start(options);
       const [worker] = workers;
       assert.ok(worker);
-      end(worker);
+      crash(worker);
       assert.deepEqual(cluster.state, { kind: 'failed', reason });
       assert.equal((await cluster.start(options)).kind, 'running');
       assert.equal(workers.length, 2);
@@ -194,7 +194,7 @@ describe('embedded cluster', () => {
   });
 
   it('passes on what the cluster has to say, and how its memory is', async () => {
-    const { cluster, workers, lines, states } = setup(obedient);
+    const { cluster, workers, lines, states } = setup(replyNormally);
     await cluster.start(options);
     workers[0]?.emit('message', {
       type: 'log',
@@ -209,7 +209,7 @@ describe('embedded cluster', () => {
   });
 
   it('knows how the memory is when that is told before the cluster is ready', async () => {
-    const { cluster, workers } = setup(obedient);
+    const { cluster, workers } = setup(replyNormally);
     const started = cluster.start(options);
     workers[0]?.emit('message', { type: 'memory', memory });
     await started;
@@ -218,11 +218,11 @@ describe('embedded cluster', () => {
   });
 
   it('asks how the nodes are after one was killed', async () => {
-    const { cluster, workers } = setup(obedient);
+    const { cluster, workers } = setup(replyNormally);
     await cluster.start(options);
     await cluster.changeNode({ type: 'killNode', nodeId: 1 });
     assert.deepEqual(await cluster.refreshNodes(), [7, 8], 'client request counts');
-    assert.deepEqual(workers[0]?.asked, ['start', 'killNode', 'status', 'status']);
+    assert.deepEqual(workers[0]?.requestTypes, ['start', 'killNode', 'status', 'status']);
     const { state } = cluster;
     assert.ok(state.kind === 'running');
     assert.deepEqual(
@@ -232,23 +232,23 @@ describe('embedded cluster', () => {
   });
 
   it('tells a cluster that starts or runs which naming convention holds from now on', async () => {
-    const told: unknown[] = [];
+    const policies: unknown[] = [];
     const { cluster } = setup((message) => {
-      if (message.type === 'enforceNaming') told.push(message.policy);
-      return obedient(message);
+      if (message.type === 'enforceNaming') policies.push(message.policy);
+      return replyNormally(message);
     });
     const policy = { convention: defaultConvention };
     await cluster.enforceNaming(policy);
-    assert.deepEqual(told, [], 'no worker is running');
+    assert.deepEqual(policies, [], 'no worker is running');
     const starting = cluster.start(options);
     await cluster.enforceNaming(policy);
     await starting;
     await cluster.enforceNaming(undefined);
-    assert.deepEqual(told, [policy, undefined]);
+    assert.deepEqual(policies, [policy, undefined]);
   });
 
   it('passes on what the cluster tells about itself', async () => {
-    const { cluster, workers, lines } = setup(obedient);
+    const { cluster, workers, lines } = setup(replyNormally);
     await cluster.start(options);
     workers[0]?.emit('message', { type: 'log', message: 'broker 2 is the controller' });
     assert.deepEqual(lines, ['broker 2 is the controller']);
@@ -267,7 +267,7 @@ describe('embedded cluster', () => {
             requests: [0],
             clients: ['shop'],
           }
-        : obedient(message),
+        : replyNormally(message),
     );
     await cluster.start(options);
     await cluster.changeNode({ type: 'slowNode', nodeId: 1, delayMs: 50 });
@@ -280,7 +280,7 @@ describe('embedded cluster', () => {
     const { cluster } = setup((message) =>
       message.type === 'killNode'
         ? { type: 'failed', id: message.id, code: 'BAD_REQUEST', reason: 'there is no node 9' }
-        : obedient(message),
+        : replyNormally(message),
     );
     await cluster.start(options);
     await assert.rejects(cluster.changeNode({ type: 'killNode', nodeId: 9 }), /there is no node 9/);

@@ -24,8 +24,9 @@ describe('the faults that are offered', () => {
     for (const { api } of apiChoices(words)) {
       for (const { effect, description } of effectChoices(api, words)) {
         assert.notEqual(description, '');
-        const whole = effect === delayPlaceholder ? { kind: 'delay' as const, delayMs: 200 } : effect;
-        assert.doesNotThrow(() => validateFault({ api, effect: whole }));
+        const completeEffect =
+          effect === delayPlaceholder ? { kind: 'delay' as const, delayMs: 200 } : effect;
+        assert.doesNotThrow(() => validateFault({ api, effect: completeEffect }));
       }
     }
   });

@@ -28,7 +28,11 @@ describe('a cluster that two windows want', () => {
 
   afterEach(() => host.kill());
 
-  function owner(): ClusterOwner & { stopped: number; directory: string | undefined; tell(): void } {
+  function createOwner(): ClusterOwner & {
+    stopped: number;
+    directory: string | undefined;
+    fireStatusChange(): void;
+  } {
     const listeners: (() => void)[] = [];
     return {
       stopped: 0,
@@ -37,7 +41,7 @@ describe('a cluster that two windows want', () => {
         listeners.push(listener);
         return { dispose: () => {} };
       },
-      tell: () => {
+      fireStatusChange: () => {
         for (const listener of listeners) listener();
       },
       status: {
@@ -54,31 +58,31 @@ describe('a cluster that two windows want', () => {
   }
 
   it('stays with the window that answers, and the other one hears where it is', async () => {
-    const first = owner();
-    const answering = serveClusterRequests(first, () => Promise.resolve());
+    const first = createOwner();
+    const responder = serveClusterRequests(first, () => Promise.resolve());
     assert.deepEqual(await requestCluster(directory()), ['127.0.0.1:1', '127.0.0.1:2']);
-    answering.dispose();
+    responder.dispose();
     assert.equal(first.stopped, 0);
     assert.deepEqual(await readdir(directory()), ['.lock']);
   });
 
   it('is let go of by a host whose window is gone', async () => {
-    const first = owner();
-    const answering = serveClusterRequests(first, () => never);
+    const first = createOwner();
+    const responder = serveClusterRequests(first, () => never);
     assert.deepEqual(await requestCluster(directory()), []);
-    answering.dispose();
+    responder.dispose();
     assert.equal(first.stopped, 1);
     assert.deepEqual(await readdir(directory()), []);
   });
 
   it('is answered for as soon as it runs', async () => {
-    const first = owner();
+    const first = createOwner();
     first.directory = undefined;
-    const answering = serveClusterRequests(first, () => Promise.resolve());
+    const responder = serveClusterRequests(first, () => Promise.resolve());
     first.directory = directory();
-    first.tell();
+    first.fireStatusChange();
     assert.deepEqual(await requestCluster(directory()), ['127.0.0.1:1', '127.0.0.1:2']);
-    answering.dispose();
+    responder.dispose();
   });
 
   describe('after dispose', () => {
@@ -86,7 +90,7 @@ describe('a cluster that two windows want', () => {
 
     /** Leaves a request, and disposes the responder while it checks its window. */
     async function disposeWhileChecking(windowResponse: Promise<void>) {
-      const first = owner();
+      const first = createOwner();
       let checks = 0;
       await writeFile(join(directory(), '.wanted'), '');
       const responder = serveClusterRequests(first, () => {

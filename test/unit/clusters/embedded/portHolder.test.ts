@@ -10,7 +10,7 @@ import { findPortHolder } from '../../../../src/clusters/embedded/portHolder.ts'
 const header =
   '  sl  local_address rem_address   st tx_queue rx_queue tr tm->when retrnsmt   uid  timeout inode\n';
 
-function line(port: number, state: string, inode: number): string {
+function tcpLine(port: number, state: string, inode: number): string {
   const address = `0100007F:${port.toString(16).toUpperCase().padStart(4, '0')}`;
   return `   0: ${address} 00000000:0000 ${state} 00000000:00000000 00:00000000 00000000  1000        0 ${inode} 1 0\n`;
 }
@@ -18,7 +18,7 @@ function line(port: number, state: string, inode: number): string {
 describe('port holder', () => {
   let proc: string;
 
-  async function processOf(pid: number, commandLine: readonly string[], inode: number): Promise<void> {
+  async function addProcess(pid: number, commandLine: readonly string[], inode: number): Promise<void> {
     await mkdir(join(proc, String(pid), 'fd'), { recursive: true });
     await writeFile(join(proc, String(pid), 'cmdline'), `${commandLine.join('\0')}\0`);
     await symlink('/dev/null', join(proc, String(pid), 'fd', '0'));
@@ -28,8 +28,8 @@ describe('port holder', () => {
   beforeEach(async () => {
     proc = await mkdtemp(join(tmpdir(), 'eddy-proc-'));
     await mkdir(join(proc, 'net'));
-    await writeFile(join(proc, 'net/tcp'), header + line(9092, '01', 11) + line(9092, '0A', 22));
-    await writeFile(join(proc, 'net/tcp6'), header + line(9093, '0A', 33));
+    await writeFile(join(proc, 'net/tcp'), header + tcpLine(9092, '01', 11) + tcpLine(9092, '0A', 22));
+    await writeFile(join(proc, 'net/tcp6'), header + tcpLine(9093, '0A', 33));
   });
 
   afterEach(async () => {
@@ -37,18 +37,18 @@ describe('port holder', () => {
   });
 
   it('finds the process that listens, not one that is connected', async () => {
-    await processOf(100, ['/usr/bin/curl', 'x'], 11);
-    await processOf(200, ['/usr/lib/jvm/bin/java', 'kafka.Kafka'], 22);
+    await addProcess(100, ['/usr/bin/curl', 'x'], 11);
+    await addProcess(200, ['/usr/lib/jvm/bin/java', 'kafka.Kafka'], 22);
     assert.deepEqual(await findPortHolder(9092, proc), { pid: 200, kind: 'process', command: 'java' });
   });
 
   it('looks at IPv6, too', async () => {
-    await processOf(300, ['redpanda'], 33);
+    await addProcess(300, ['redpanda'], 33);
     assert.equal((await findPortHolder(9093, proc))?.command, 'redpanda');
   });
 
   it('knows a window of the editor', async () => {
-    await processOf(200, ['/opt/code/node', '/opt/code/out/bootstrap-fork', '--type=extensionHost'], 22);
+    await addProcess(200, ['/opt/code/node', '/opt/code/out/bootstrap-fork', '--type=extensionHost'], 22);
     assert.equal((await findPortHolder(9092, proc))?.kind, 'extensionHost');
   });
 
@@ -59,9 +59,9 @@ describe('port holder', () => {
     ];
     await mkdir(join(proc, 'self'));
     await symlink('/usr/share/code/code', join(proc, 'self', 'exe'));
-    await processOf(200, utility('/usr/share/code/code'), 22);
+    await addProcess(200, utility('/usr/share/code/code'), 22);
     await symlink('/usr/share/code/code', join(proc, '200', 'exe'));
-    await processOf(300, utility('/opt/chat/chat'), 33);
+    await addProcess(300, utility('/opt/chat/chat'), 33);
     await symlink('/opt/chat/chat', join(proc, '300', 'exe'));
     assert.deepEqual(await findPortHolder(9092, proc), { pid: 200, kind: 'extensionHost', command: 'code' });
     assert.deepEqual(await findPortHolder(9093, proc), { pid: 300, kind: 'process', command: 'chat' });

@@ -22,7 +22,7 @@ describe('what answers at a port', () => {
     server = undefined;
   });
 
-  const kept = (): { readonly storage: { readonly directory: string; readonly flush: 'os' } } => ({
+  const fileStorage = (): { readonly storage: { readonly directory: string; readonly flush: 'os' } } => ({
     storage: { directory: directory(), flush: 'os' },
   });
   const options = {
@@ -35,18 +35,18 @@ describe('what answers at a port', () => {
   };
   const onFailure = (error: unknown): void => assert.fail(String(error));
   const host = { onFailure, log: () => undefined, memoryChanged: () => undefined };
-  for (const [where, storage] of [
+  for (const [storageKind, storage] of [
     ['memory', () => ({})],
-    ['files', kept],
+    ['files', fileStorage],
   ] as const) {
-    it(`is known as a cluster of Eddy in ${where}`, async () => {
+    it(`is known as a cluster of Eddy in ${storageKind}`, async () => {
       server = await startCluster({ ...options, ...storage() }, host);
-      const found = await probeCluster(`127.0.0.1:${server.listening[0]?.port}`);
-      assert.ok(found);
-      assert.equal(isEddyCluster(found.info), true);
-      assert.equal(isThisMachine(found.machine), true);
+      const result = await probeCluster(`127.0.0.1:${server.listening[0]?.port}`);
+      assert.ok(result);
+      assert.equal(isEddyCluster(result.info), true);
+      assert.equal(isThisMachine(result.machine), true);
       // Still an id that Kafka's tools take: 16 bytes in base64url.
-      assert.match(found.info.clusterId, /^[\w-]{22}$/);
+      assert.match(result.info.clusterId, /^[\w-]{22}$/);
     });
   }
 
@@ -61,16 +61,16 @@ describe('what answers at a port', () => {
       authorizer: true,
       clientCertificates: true,
     });
-    const read = async () =>
+    const loadSecurity = async () =>
       createEmbeddedSecurity(
         settings,
         await new KeyStore(storage, directory()).loadKeys(settings),
         Date.now(),
       );
-    server = await startCluster({ ...options, security: (await read()).listener }, host);
+    server = await startCluster({ ...options, security: (await loadSecurity()).listener }, host);
     const address = `127.0.0.1:${server.listening[0]?.port}`;
-    const found = await probeCluster(address, (await read()).own);
-    assert.equal(isThisMachine(found?.machine), true);
+    const result = await probeCluster(address, (await loadSecurity()).own);
+    assert.equal(isThisMachine(result?.machine), true);
     assert.equal(await probeCluster(address), undefined);
   });
 

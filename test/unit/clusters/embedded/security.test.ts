@@ -17,7 +17,7 @@ describe('security of the embedded cluster', () => {
     get: async (key: string) => secrets.get(key),
     store: async (key: string, value: string) => void secrets.set(key, value),
   };
-  const secured = async (settings: Parameters<typeof sanitizeSecuritySettings>[0]) => {
+  const loadSecurity = async (settings: Parameters<typeof sanitizeSecuritySettings>[0]) => {
     const safe = sanitizeSecuritySettings(settings);
     return createEmbeddedSecurity(safe, await new KeyStore(storage, directory).loadKeys(safe), Date.now());
   };
@@ -30,7 +30,7 @@ describe('security of the embedded cluster', () => {
   afterEach(() => rm(directory, { recursive: true }));
 
   it('is off unless it is asked for, and then touches nothing', async () => {
-    const open = await secured({ users: ['app'], clientCertificates: true, authorizer: true });
+    const open = await loadSecurity({ users: ['app'], clientCertificates: true, authorizer: true });
     assert.deepEqual([open.listener, open.own], [{}, {}]);
     assert.deepEqual([noSecurity.listener, noSecurity.own], [{}, {}]);
     assert.deepEqual([await readdir(directory), secrets.size], [[], 0]);
@@ -39,8 +39,8 @@ describe('security of the embedded cluster', () => {
   it('makes a certificate and passwords once, and keeps them', async () => {
     const settings = { protocol: 'SASL_SSL', mechanisms: ['PLAIN'], users: ['app'] };
     const [first, second] = [
-      await secured(settings),
-      await secured({ ...settings, users: ['app', 'other'] }),
+      await loadSecurity(settings),
+      await loadSecurity({ ...settings, users: ['app', 'other'] }),
     ];
     const { tls, sasl } = first.listener;
     assert.deepEqual(second.listener.tls, tls);
@@ -57,21 +57,25 @@ describe('security of the embedded cluster', () => {
   });
 
   it('lets Eddy do everything, by login or by certificate', async () => {
-    const rights = { authorizer: true, superUsers: ['anna', 'User:x'] };
-    const byLogin = await secured({ ...rights, protocol: 'SASL_PLAINTEXT', mechanisms: ['OAUTHBEARER'] });
-    assert.deepEqual(byLogin.listener.authorizer?.superUsers, ['User:eddy', 'User:anna', 'User:x']);
-    assert.equal(byLogin.own.sasl?.mechanism, 'OAUTHBEARER');
-    const certified = { ...rights, protocol: 'SSL', clientCertificates: true, users: ['a/b'] };
-    const byCertificate = await secured(certified);
-    assert.deepEqual(byCertificate.listener.authorizer?.superUsers, [
+    const aclSettings = { authorizer: true, superUsers: ['anna', 'User:x'] };
+    const withSasl = await loadSecurity({
+      ...aclSettings,
+      protocol: 'SASL_PLAINTEXT',
+      mechanisms: ['OAUTHBEARER'],
+    });
+    assert.deepEqual(withSasl.listener.authorizer?.superUsers, ['User:eddy', 'User:anna', 'User:x']);
+    assert.equal(withSasl.own.sasl?.mechanism, 'OAUTHBEARER');
+    const mutualTlsSettings = { ...aclSettings, protocol: 'SSL', clientCertificates: true, users: ['a/b'] };
+    const withMutualTls = await loadSecurity(mutualTlsSettings);
+    assert.deepEqual(withMutualTls.listener.authorizer?.superUsers, [
       'User:CN=eddy',
       'User:CN=anna',
       'User:x',
     ]);
-    assert.equal(byCertificate.listener.tls?.clientCa?.match(/BEGIN CERTIFICATE/g)?.length, 2);
+    assert.equal(withMutualTls.listener.tls?.clientCa?.match(/BEGIN CERTIFICATE/g)?.length, 2);
     assert.deepEqual(await readdir(join(directory, 'clients')), ['a%2Fb.pem', 'eddy.pem']);
     // Where nobody is known by name, nobody could do anything.
-    assert.equal((await secured({ ...rights, protocol: 'SSL' })).listener.authorizer, undefined);
+    assert.equal((await loadSecurity({ ...aclSettings, protocol: 'SSL' })).listener.authorizer, undefined);
   });
 
   it('takes what makes sense of any settings', () => {

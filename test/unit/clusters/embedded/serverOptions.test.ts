@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { toServerOptions, withFallbackPorts } from '../../../../src/clusters/embedded/serverOptions.ts';
 
-const usual = {
+const defaults = {
   brokers: 3,
   port: 9092,
   schemaRegistryPort: 8081,
@@ -18,23 +18,23 @@ const directory = '/workspace/cluster';
 
 describe('server options', () => {
   it('gives the brokers consecutive ports', () => {
-    assert.deepEqual(toServerOptions(usual, directory).ports, [9092, 9093, 9094]);
+    assert.deepEqual(toServerOptions(defaults, directory).ports, [9092, 9093, 9094]);
   });
 
   it('lets the system choose every port for port 0', () => {
-    assert.deepEqual(toServerOptions({ ...usual, port: 0 }, directory).ports, [0, 0, 0]);
+    assert.deepEqual(toServerOptions({ ...defaults, port: 0 }, directory).ports, [0, 0, 0]);
   });
 
   it('runs a schema registry unless its port is 0', () => {
-    assert.equal(toServerOptions(usual, directory).schemaRegistryPort, 8081);
+    assert.equal(toServerOptions(defaults, directory).schemaRegistryPort, 8081);
     assert.equal(
-      toServerOptions({ ...usual, schemaRegistryPort: 0 }, directory).schemaRegistryPort,
+      toServerOptions({ ...defaults, schemaRegistryPort: 0 }, directory).schemaRegistryPort,
       undefined,
     );
   });
 
   it('replicates no more often than there are brokers', () => {
-    assert.equal(toServerOptions({ ...usual, brokers: 2 }, directory).defaultReplicationFactor, 2);
+    assert.equal(toServerOptions({ ...defaults, brokers: 2 }, directory).defaultReplicationFactor, 2);
   });
 
   it('starts only what can be started, whatever the settings say', () => {
@@ -51,8 +51,8 @@ describe('server options', () => {
       flush: fc.constantFrom('os' as const, 'always' as const),
     });
     fc.assert(
-      fc.property(settings, (given) => {
-        const options = toServerOptions(given, directory);
+      fc.property(settings, (generated) => {
+        const options = toServerOptions(generated, directory);
         const { ports, defaultPartitions, defaultReplicationFactor, memoryLimitMebibytes } = options;
         assert.ok(ports.length >= 1 && ports.length <= 9);
         assert.ok(ports.every((port) => Number.isInteger(port) && port >= 0 && port <= 65_535));
@@ -64,18 +64,18 @@ describe('server options', () => {
   });
 
   it('keeps files only where it is told to, and forces them to disk only where it is told to', () => {
-    assert.equal(toServerOptions(usual, directory).storage, undefined);
-    const kept = { ...usual, persistence: 'workspace' } as const;
-    assert.deepEqual(toServerOptions(kept, directory).storage, { directory, flush: 'os' });
-    const sure = { ...kept, flush: 'always' } as const;
-    assert.deepEqual(toServerOptions(sure, directory).storage, { directory, flush: 'always' });
-    const wrong = { ...kept, persistence: 'disk', flush: 7 } as unknown as typeof kept;
-    assert.equal(toServerOptions(wrong, directory).storage, undefined);
+    assert.equal(toServerOptions(defaults, directory).storage, undefined);
+    const persistent = { ...defaults, persistence: 'workspace' } as const;
+    assert.deepEqual(toServerOptions(persistent, directory).storage, { directory, flush: 'os' });
+    const alwaysFlush = { ...persistent, flush: 'always' } as const;
+    assert.deepEqual(toServerOptions(alwaysFlush, directory).storage, { directory, flush: 'always' });
+    const invalid = { ...persistent, persistence: 'disk', flush: 7 } as unknown as typeof persistent;
+    assert.equal(toServerOptions(invalid, directory).storage, undefined);
   });
 
   it('tries ports that people know before any', () => {
-    const tries = withFallbackPorts(toServerOptions(usual, directory)).map(({ ports }) => ports);
-    assert.deepEqual(tries[0], [19092, 19093, 19094]);
-    assert.deepEqual(tries.at(-1), [0, 0, 0]);
+    const attempts = withFallbackPorts(toServerOptions(defaults, directory)).map(({ ports }) => ports);
+    assert.deepEqual(attempts[0], [19092, 19093, 19094]);
+    assert.deepEqual(attempts.at(-1), [0, 0, 0]);
   });
 });

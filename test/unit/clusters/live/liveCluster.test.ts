@@ -13,43 +13,43 @@ const [billing] = known.groups as [GroupDetail];
 
 describe('the live cluster', () => {
   const clock = useFakeClock();
-  let asked: string[];
-  let down: boolean;
-  let told: ClusterInfo;
+  let requests: string[];
+  let isDown: boolean;
+  let metadata: ClusterInfo;
   /** While the groups are asked for, which every broker is. */
   let onGroups: () => void;
-  let held: Promise<unknown>;
+  let offsetsGate: Promise<unknown>;
   let nodes: readonly NodeStatus[] | undefined;
   let disconnect: () => void;
-  let nodesChange: (now: readonly NodeStatus[]) => void;
+  let setNodes: (newNodes: readonly NodeStatus[]) => void;
   let live: LiveCluster;
 
   const service: ReadableCluster = {
     metadata: async () => {
-      asked.push('metadata');
-      if (down) throw localError('NETWORK', 'nobody answers');
-      return told;
+      requests.push('metadata');
+      if (isDown) throw localError('NETWORK', 'nobody answers');
+      return metadata;
     },
     offsets: async (topics) => {
-      asked.push(`offsets of ${topics.join(' and ')}`);
-      await held;
+      requests.push(`offsets of ${topics.join(' and ')}`);
+      await offsetsGate;
       return known.offsets;
     },
     describeGroups: async () => {
-      asked.push('groups');
+      requests.push('groups');
       onGroups();
       return known.groups;
     },
     describeGroup: async (groupId) => {
-      asked.push(groupId);
+      requests.push(groupId);
       return { ...billing, state: 'Empty' };
     },
     admin: { listReassignments: async () => [], describeOpenTransactions: async () => [] },
   };
 
   beforeEach(() => {
-    [asked, down, held, nodes] = [[], false, Promise.resolve(), undefined];
-    [told, onGroups] = [known.cluster, () => undefined];
+    [requests, isDown, offsetsGate, nodes] = [[], false, Promise.resolve(), undefined];
+    [metadata, onGroups] = [known.cluster, () => undefined];
     const clusters = {
       current: { service } as { readonly service: ReadableCluster } | undefined,
       remote: {},
@@ -64,8 +64,8 @@ describe('the live cluster', () => {
         return { dispose: () => undefined };
       },
       onDidChangeStatus: (listener: () => void) => {
-        nodesChange = (now) => {
-          nodes = now;
+        setNodes = (newNodes) => {
+          nodes = newNodes;
           listener();
         };
         return { dispose: () => undefined };
@@ -77,20 +77,20 @@ describe('the live cluster', () => {
   afterEach(() => live.dispose());
 
   it('asks nothing while nobody watches', async () => {
-    const watching = live.watch();
+    const watcher = live.watch();
     await live.refresh();
-    watching.dispose();
-    asked = [];
+    watcher.dispose();
+    requests = [];
     await clock.advance(5_000);
-    assert.deepEqual(asked, []);
+    assert.deepEqual(requests, []);
   });
 
   it('is read once for all, with the offsets that any of them shows', async () => {
     live.watch((topics) => topics.filter(({ name }) => name === orders));
     live.watch((topics) => topics);
     await live.refresh();
-    const one = ['metadata', `offsets of ${orders} and __consumer_offsets`, 'groups'];
-    assert.deepEqual(asked.slice(-3), one);
+    const singleRefresh = ['metadata', `offsets of ${orders} and __consumer_offsets`, 'groups'];
+    assert.deepEqual(requests.slice(-3), singleRefresh);
     assert.deepEqual(live.snapshot?.offsets, known.offsets);
   });
 
@@ -104,7 +104,7 @@ describe('the live cluster', () => {
   it('asks for topics alone when nobody wants more, and not when they are young', async () => {
     await live.refreshTopics(0);
     await live.refreshTopics(60_000);
-    assert.deepEqual(asked, ['metadata']);
+    assert.deepEqual(requests, ['metadata']);
     assert.equal(live.cluster?.topics.length, 2);
     assert.equal(live.snapshot, undefined);
   });
@@ -113,7 +113,7 @@ describe('the live cluster', () => {
     live.watch();
     await live.refresh();
     const before = live.snapshot;
-    down = true;
+    isDown = true;
     await live.refresh();
     assert.equal(live.failure?.message, 'nobody answers');
     assert.deepEqual(live.snapshot, before);
@@ -124,9 +124,9 @@ describe('the live cluster', () => {
   it('ends a failure for everybody as soon as anybody has an answer', async () => {
     live.watch();
     await live.refresh();
-    down = true;
+    isDown = true;
     await live.refresh();
-    down = false;
+    isDown = false;
     await live.refreshTopics(0);
     await clock.advance(5);
     assert.equal(live.failure, undefined);
@@ -137,30 +137,30 @@ describe('the live cluster', () => {
     await live.refresh();
     const [first, ...others] = known.cluster.brokers;
     assert.ok(first);
-    told = { ...known.cluster, brokers: [{ ...first, unreachable: true }, ...others] };
+    metadata = { ...known.cluster, brokers: [{ ...first, unreachable: true }, ...others] };
     onGroups = () => {
-      told = known.cluster;
+      metadata = known.cluster;
     };
     await live.refresh();
     assert.deepEqual(live.snapshot?.cluster.brokers, known.cluster.brokers);
   });
 
   it('shows who leads although a broker holds its offsets up', async () => {
-    let times = 0;
+    let changeCount = 0;
     live.watch();
     await live.refresh();
-    let goOn = (): void => undefined;
-    held = new Promise<void>((resolve) => {
-      goOn = resolve;
+    let releaseOffsets = (): void => undefined;
+    offsetsGate = new Promise<void>((resolve) => {
+      releaseOffsets = resolve;
     });
     const { at } = live.snapshot as { at: number };
     await clock.advance(5);
     live.watch((topics) => topics);
-    live.onDidChange(() => times++);
+    live.onDidChange(() => changeCount++);
     await clock.advance(1_100);
-    assert.equal(times, 1);
+    assert.equal(changeCount, 1);
     assert.ok((live.snapshot?.at ?? 0) > at);
-    goOn();
+    releaseOffsets();
     await live.refresh();
   });
 
@@ -168,21 +168,17 @@ describe('the live cluster', () => {
     const node = (nodeId: number, state: NodeStatus['state']): NodeStatus => ({ nodeId, port: 1, state });
     live.watch();
     await live.refresh();
-    nodesChange([node(1, 'killed'), node(2, 'running'), node(3, 'running')]);
+    setNodes([node(1, 'killed'), node(2, 'running'), node(3, 'running')]);
     const leaders = () =>
       live.cluster?.topics.find(({ name }) => name === orders)?.partitions.map(({ leader }) => leader);
     assert.deepEqual(
       [leaders(), live.cluster?.controllerId, live.snapshot?.withoutMajority],
       [[-1, 2, 3], -1, false],
     );
-    nodesChange([node(1, 'killed'), node(2, 'stopped'), node(3, 'running')]);
+    setNodes([node(1, 'killed'), node(2, 'stopped'), node(3, 'running')]);
     assert.deepEqual([leaders(), live.cluster?.brokers.length], [[-1, -1, 3], 1]);
     assert.equal(live.snapshot?.withoutMajority, true);
-    nodesChange([
-      node(1, 'running'),
-      { ...node(2, 'running'), drill: { kind: 'isolated' } },
-      node(3, 'killed'),
-    ]);
+    setNodes([node(1, 'running'), { ...node(2, 'running'), drill: { kind: 'isolated' } }, node(3, 'killed')]);
     assert.equal(live.snapshot?.withoutMajority, true);
   });
 });
