@@ -1,17 +1,20 @@
-/** What axe-core finds wrong with a webview, but for what it calls minor. */
+/** Checks a webview with axe-core, ignoring minor violations. */
 import assert from 'node:assert/strict';
 import axe, { type AxeResults } from 'axe-core';
 import type { FrameLocator } from 'playwright-core';
 
 const reportedImpacts: ReadonlySet<string | null | undefined> = new Set(['moderate', 'serious', 'critical']);
 
-/** Fails with the rule, the element and the remedy of each violation that counts. */
+/**
+ * Asserts that the webview has no violations. The failure message lists the rule, the element and the fix for
+ * each.
+ */
 export async function assertAccessible(webview: FrameLocator, name: string): Promise<void> {
   const body = await webview.locator('body').elementHandle();
   const frame = await body?.ownerFrame();
   assert.ok(frame !== null && frame !== undefined, `the ${name} view has no frame`);
-  // Evaluated by the browser's own channel: the page's content security policy admits no script of a
-  // stranger.
+  // The page's content security policy blocks foreign scripts, so axe is evaluated through the DevTools
+  // protocol.
   await frame.evaluate(axe.source);
   const { violations } = await frame.evaluate(() =>
     (globalThis as unknown as { readonly axe: { run(): Promise<AxeResults> } }).axe.run(),
@@ -27,8 +30,8 @@ export async function assertAccessible(webview: FrameLocator, name: string): Pro
 }
 
 /**
- * The rows of the record grid scroll by the keys of the grid around them, which has the focus: a stop of
- * their own would be one too many.
+ * The message grid has the focus and scrolls its rows by keyboard, so the rows do not need a tab stop of
+ * their own.
  */
 function isIntentional(rule: string, html: string): boolean {
   return rule === 'scrollable-region-focusable' && html.startsWith('<div class="rows" role="rowgroup"');

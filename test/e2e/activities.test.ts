@@ -1,6 +1,4 @@
-/**
- * What goes on without the panel: it is there again when the panel is opened, and can be stopped without it.
- */
+/** Tests that background activities outlive the dashboard and can be stopped without it. */
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
@@ -20,7 +18,7 @@ import {
 const cli = join(import.meta.dirname, '..', '..', 'dist', 'cli.cjs');
 const topic = 'ecommerce.order.event.created.v1';
 
-describe('a panel that is closed', function () {
+describe('closing the dashboard', function () {
   this.timeout(300_000);
   this.bail(true);
   let workbench: Workbench | undefined;
@@ -37,7 +35,7 @@ describe('a panel that is closed', function () {
     await dashboardFrame(page).getByText('Example traffic: 20 messages/s').waitFor();
   });
 
-  after('close everything', async () => {
+  after('close the workbench', async () => {
     await workbench?.close();
   });
 
@@ -54,7 +52,7 @@ describe('a panel that is closed', function () {
     return execFileSync(process.execPath, args, { encoding: 'utf8' }).match(/kept/g)?.length ?? 0;
   }
 
-  it('loses nothing: form, schedule, filter and practice consumers are there when it is opened again', async () => {
+  it('restores the form, schedule, filter and practice consumers on reopening', async () => {
     const dashboard = dashboardFrame(page);
     await dashboard.getByRole('tab', { name: 'Messages' }).click();
     await dashboard.getByRole('textbox', { name: 'Filter by key' }).fill('order-1');
@@ -79,7 +77,7 @@ describe('a panel that is closed', function () {
     assert.equal(await dashboard.getByRole('textbox', { name: 'Filter by key' }).inputValue(), 'order-1');
   });
 
-  it('takes 5 MB of JSON at once, and has it again when it is opened again', async () => {
+  it('accepts a 5 MB JSON paste and restores it on reopening', async () => {
     const dashboard = dashboardFrame(page);
     await dashboard.getByRole('tab', { name: 'Publish' }).click();
     const value = dashboard.getByRole('textbox', { name: 'Value', exact: true });
@@ -107,7 +105,7 @@ describe('a panel that is closed', function () {
     assert.equal(await value.inputValue(), 'kept');
   });
 
-  it('leaves what goes on to be stopped in the tree and in the status bar', async () => {
+  it('allows stopping activities from the tree and the status bar', async () => {
     await runCommand(page, 'View: Close All Editors');
     const schedule = row(`Publishing every 1 s · ${topic}`);
     await repeatUntil(

@@ -1,4 +1,4 @@
-/** The Chromium that drives the workbench. */
+/** Finds and launches the Chromium browser that displays the workbench. */
 import { existsSync } from 'node:fs';
 import { type Browser, chromium } from 'playwright-core';
 
@@ -10,7 +10,7 @@ const installedBrowserPaths = [
   'C:\\Program Files\\Google\\Chrome\\Application\\chrome.exe',
 ];
 
-/** Nothing leaves the machine: no updates, no sync, no background requests. */
+/** Disables updates, sync and background requests, so that no traffic leaves the machine. */
 const offlineArgs = [
   '--no-sandbox',
   '--disable-quic',

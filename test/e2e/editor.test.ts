@@ -1,6 +1,6 @@
 /**
- * Where the editor has a say of its own: keys that it takes as well, views that it closes again, settings of
- * one folder among several.
+ * Tests integration with the editor: shared keybindings, the Problems view, completion and per-folder
+ * settings.
  */
 import assert from 'node:assert/strict';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -17,19 +17,19 @@ import {
   type Workbench,
 } from './workbench.ts';
 
-describe('the editor around Eddy', function () {
+describe('editor integration', function () {
   this.timeout(120_000);
   let workbench: Workbench | undefined;
   let page: Page;
 
-  before('open a workspace of two folders', async function () {
+  before('open a workspace', async function () {
     this.timeout(600_000);
     const port = await findFreePortRange(3);
     workbench = await openWorkbench({ 'eddy.cluster.port': port }, 'orders.kafka');
     ({ page } = workbench);
   });
 
-  after('close everything', async () => {
+  after('close the workbench', async () => {
     await workbench?.close();
   });
 
@@ -37,7 +37,7 @@ describe('the editor around Eddy', function () {
     await captureTestEnd(workbench, this.currentTest);
   });
 
-  it('leaves F6 to the panel, which goes to its next region', async () => {
+  it('moves the focus to the next dashboard region on F6', async () => {
     await runCommand(page, 'Eddy: Start Cluster');
     await runCommand(page, 'Eddy: Open Dashboard');
     const dashboard = dashboardFrame(page);
@@ -64,7 +64,7 @@ describe('the editor around Eddy', function () {
     assert.ok(visitedRegions.size > 1, [...visitedRegions].join());
   });
 
-  it('shows Problems after a check, also where they have the focus', async () => {
+  it('shows the Problems view after a check, even if it already has the focus', async () => {
     const problems = page.locator('.markers-panel');
     for (const _ of ['from the editor', 'from Problems']) {
       await runCommand(page, 'Eddy: Check Topic Names in Workspace');
@@ -74,7 +74,7 @@ describe('the editor around Eddy', function () {
     }
   });
 
-  it('completes a .kafka file from the cluster, and corrects a misspelt guard', async () => {
+  it('completes a .kafka file from cluster data and corrects a misspelled directive', async () => {
     const topic = 'shop.parcel.event.sent.v1';
     const line = (text: string) => page.locator('.view-line', { hasText: text });
     const accept = async (typed: string, label: string): Promise<void> => {
@@ -128,7 +128,7 @@ describe('the editor around Eddy', function () {
     await page.locator('.tab.dirty').waitFor({ state: 'detached' });
   });
 
-  it('ignores a name in the folder whose own setting holds', async () => {
+  it('adds an ignored name to the settings of the folder that overrides the setting', async () => {
     const { root = '', host } = workbench ?? {};
     const folder = join(root, 'shop');
     const settings = join(folder, '.vscode', 'settings.json');

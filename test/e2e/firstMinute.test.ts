@@ -1,6 +1,6 @@
 /**
- * What a newcomer meets: lag that moves after two clicks, what to do next, and a cluster that starts by
- * itself only where it is needed.
+ * Tests the first-run experience: the example, the suggested next steps, and starting the cluster
+ * automatically.
  */
 import assert from 'node:assert/strict';
 import type { Page } from 'playwright-core';
@@ -21,7 +21,7 @@ import {
 
 const topic = 'ecommerce.order.event.created.v1';
 
-describe('the first minute with the extension', function () {
+describe('first-run experience', function () {
   this.timeout(300_000);
   this.bail(true);
   let workbench: Workbench | undefined;
@@ -35,7 +35,7 @@ describe('the first minute with the extension', function () {
     page = workbench.page;
   });
 
-  after('close everything', async () => {
+  after('close the workbench', async () => {
     await workbench?.close();
   });
 
@@ -43,7 +43,7 @@ describe('the first minute with the extension', function () {
     await captureTestEnd(workbench, this.currentTest);
   });
 
-  it('shows lag that moves after two clicks', async () => {
+  it('shows changing lag after two clicks', async () => {
     const clicks = await countClicks(page);
     await openEddy(page);
     await page.getByRole('button', { name: 'Start with an Example' }).click();
@@ -56,7 +56,7 @@ describe('the first minute with the extension', function () {
     await assertAccessible(dashboard, 'Groups with the example');
   });
 
-  it('stops the traffic, and removes everything of the example', async () => {
+  it("stops the example traffic and removes the example's topic and group", async () => {
     const dashboard = dashboardFrame(page);
     const strip = dashboard.getByRole('region', { name: 'Example' });
     await strip.getByRole('button', { name: 'Stop' }).click();
@@ -68,7 +68,7 @@ describe('the first minute with the extension', function () {
     await page.getByRole('treeitem', { name: /^group / }).waitFor({ state: 'detached' });
   });
 
-  it('says what comes next in an empty cluster, and selects a new topic', async () => {
+  it('suggests next steps in an empty cluster and selects a new topic', async () => {
     await page.getByRole('treeitem', { name: 'Connect your application' }).waitFor();
     const next = page.getByRole('treeitem', { name: 'Create a topic' });
     await next.click();
@@ -77,7 +77,7 @@ describe('the first minute with the extension', function () {
     await next.waitFor({ state: 'detached' });
   });
 
-  it('starts by itself where it is needed, and in no other window', async () => {
+  it('starts the cluster automatically only when the window uses Eddy', async () => {
     await stopCluster(page);
     await runCommand(page, 'View: Close All Editors');
     await runCommand(page, 'View: Show Explorer');
@@ -89,7 +89,7 @@ describe('the first minute with the extension', function () {
       const hasEditor = /editorpart\.state.*(orders\.kafka|eddy\.panel)/.test(state);
       return showsEddy || hasEditor ? undefined : true;
     });
-    // Its first address opens a file, too.
+    // The original URL would also open a file, so load the folder alone.
     await page.goto(`${workbench?.host.url}/?folder=${workbench?.workspace}`);
     await waitForFreePort(port);
     const notStarted = page.getByRole('button', { name: 'The Kafka cluster is not running' });
@@ -102,7 +102,7 @@ describe('the first minute with the extension', function () {
   });
 });
 
-/** Every click from now on, wherever in the workbench it is made. @returns how many there have been */
+/** Starts counting clicks in the workbench, and returns a function that reads the count. */
 async function countClicks(page: Page): Promise<() => Promise<number>> {
   const counter = await page.evaluateHandle(() => {
     const state = { clicks: 0 };

@@ -1,6 +1,5 @@
 /**
- * What the packaged extension says when the controller is lost, when nobody can be elected, when leaders are
- * asked back, and when a deleted topic returns.
+ * Tests the UI for controller failure, loss of the majority, preferred leader election and re-created topics.
  */
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
@@ -22,7 +21,7 @@ import {
 
 const topic = 'ecommerce.order.event.created.v1';
 
-describe('leaders and topics that return, in the workbench', function () {
+describe('leader elections and re-created topics', function () {
   this.timeout(120_000);
   this.bail(true);
   let workbench: Workbench | undefined;
@@ -43,7 +42,7 @@ describe('leaders and topics that return, in the workbench', function () {
     await page.getByRole('treeitem', { name: topic }).waitFor();
   });
 
-  after('close everything', async () => {
+  after('close the client and the workbench', async () => {
     await client?.close();
     await workbench?.close();
   });
@@ -52,7 +51,7 @@ describe('leaders and topics that return, in the workbench', function () {
     await captureTestEnd(workbench, this.currentTest);
   });
 
-  it('puts the loss of the controller beside a model of Kafka with ZooKeeper', async () => {
+  it('compares a controller failure with a model of Kafka with ZooKeeper', async () => {
     await runCommand(page, 'Eddy: Open Dashboard');
     const dashboard = dashboardFrame(page);
     await dashboard.getByRole('tab', { name: 'Cluster' }).click();
@@ -73,7 +72,7 @@ describe('leaders and topics that return, in the workbench', function () {
     await dashboard.getByRole('radio', { name: 'Timeline' }).click();
   });
 
-  it('says within 3 s why nothing can be published without a majority', async () => {
+  it('reports within 3 s that publishing fails without a majority', async () => {
     await page.getByRole('treeitem', { name: topic }).hover();
     await page.getByRole('treeitem', { name: topic }).getByRole('button', { name: 'View Messages' }).click();
     const dashboard = dashboardFrame(page);
@@ -83,7 +82,7 @@ describe('leaders and topics that return, in the workbench', function () {
     await dashboard.getByRole('button', { name: 'Publish', exact: true }).click();
     await dashboard.getByRole('button', { name: 'Cancel' }).waitFor();
     await dashboard.getByText('no leader can be elected. Start a stopped broker').first().waitFor();
-    // As the list has it: the workbench may be slow to draw it.
+    // Checks the duration shown in the publish history, because the workbench may render slowly.
     await dashboard.getByText(/^[12],\d{3} ms$/).waitFor();
     await page.screenshot({ path: join(screenshotDir, 'publish-no-majority.png') });
     for (const id of [2, 3]) await startBroker(page, id);
@@ -94,7 +93,7 @@ describe('leaders and topics that return, in the workbench', function () {
       .waitFor();
   });
 
-  it('elects preferred leaders on request, and says what came of it', async () => {
+  it('elects preferred leaders on request and reports the result', async () => {
     const text = /Every partition already has its preferred leader|moved back to their preferred leader/;
     for (const row of ['Embedded cluster', topic]) {
       await runContextMenuItem(page, row, 'Elect Preferred Leaders');
@@ -106,7 +105,7 @@ describe('leaders and topics that return, in the workbench', function () {
     }
   });
 
-  it('tells which client brings a deleted topic back', async () => {
+  it('reports which client re-created a deleted topic', async () => {
     await runContextMenuItem(page, topic, 'Delete Topic');
     await page.getByRole('dialog').getByRole('button', { name: 'Delete' }).click();
     await page.getByRole('treeitem', { name: topic }).waitFor({ state: 'detached' });

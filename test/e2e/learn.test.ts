@@ -1,6 +1,6 @@
 /**
- * Every lesson in the packaged extension, to its end: most by their own buttons, one by hand in the tree, one
- * that goes astray.
+ * Completes every lesson in the packaged extension: most with their buttons, one manually in the tree, and
+ * one after a wrong action.
  */
 import type { FrameLocator, Locator, Page } from 'playwright-core';
 import { findFreePortRange } from '../../scripts/codeServer.ts';
@@ -17,7 +17,7 @@ import {
   type Workbench,
 } from './workbench.ts';
 
-describe('the lessons', function () {
+describe('lessons', function () {
   this.timeout(180_000);
   let workbench: Workbench | undefined;
   let page: Page;
@@ -31,14 +31,15 @@ describe('the lessons', function () {
     await openEddy(page);
   });
 
-  after('close everything', async () => {
+  after('close the workbench', async () => {
     await workbench?.close();
   });
 
   afterEach(async function takeScreenshotAndStartBrokers() {
     await captureTestEnd(workbench, this.currentTest);
     if (this.currentTest?.state === 'passed') return;
-    // The next try would kill a second one, and no lesson after it would have a majority.
+    // Restart killed brokers. Otherwise a retry would kill a second broker, and later lessons would have no
+    // majority.
     await page.keyboard.press('Escape');
     for (const id of [1, 2, 3]) {
       if (await page.getByRole('treeitem', { name: `Broker ${id} · killed` }).isVisible())
@@ -46,18 +47,18 @@ describe('the lessons', function () {
     }
   });
 
-  it('start the cluster with the first lesson', async () => {
+  it('starts the cluster when the first lesson opens', async () => {
     await learn.getByText('Lessons run on the embedded cluster of this window.').waitFor();
     await assertAccessible(learn, 'the list of lessons');
     await openLesson('1. Partitions and offsets');
   });
 
-  it('show partitions and offsets', async () => {
+  it('completes the lesson on partitions and offsets', async () => {
     await runSteps(3);
     await assertAccessible(learn, 'a lesson that is done');
   });
 
-  it('follow a key to its partition', async () => {
+  it('completes the lesson on keys', async () => {
     await openNextLesson(2);
     await runSteps(2);
     await clickStepButton('Open Publish');
@@ -67,7 +68,7 @@ describe('the lessons', function () {
     await waitForSteps(3);
   });
 
-  it('let lag grow, and fall when the consumer is faster', async () => {
+  it('completes the lesson on lag by speeding up the consumer', async () => {
     await openNextLesson(3);
     await runSteps(2);
     await clickStepButton('Open Groups');
@@ -77,14 +78,14 @@ describe('the lessons', function () {
     await waitForSteps(3);
   });
 
-  it('share partitions among consumers', async () => {
+  it('completes the lesson on sharing partitions among consumers', async () => {
     await openNextLesson(4);
     // The consumer of the previous lesson still runs, so the first step completes without a click.
     await waitForSteps(1);
     await runSteps(3, 1);
   });
 
-  it('count what a new consumer reads again', async () => {
+  it('completes the lesson on messages that a new consumer reads again', async () => {
     await openNextLesson(5);
     await runSteps(2);
     await clickStepButton(/^Kill practice/);
@@ -92,7 +93,7 @@ describe('the lessons', function () {
     await waitForSteps(3);
   });
 
-  it('count what is done by hand in the tree', async () => {
+  it('completes steps that the user performs in the tree', async () => {
     await openNextLesson(6);
     const id = await brokerToKill();
     await killBroker(page, id);
@@ -103,7 +104,7 @@ describe('the lessons', function () {
     await waitForSteps(3);
   });
 
-  it('take a group to another coordinator', async () => {
+  it('completes the lesson on coordinator failover', async () => {
     await openNextLesson(7);
     await clickStepButton('Run 3 consumers');
     await clickStepButton('Stop 1 consumer');
@@ -111,7 +112,7 @@ describe('the lessons', function () {
     await runSteps(2, 1);
   });
 
-  it('say what was done instead, and how to undo it', async () => {
+  it('reports a wrong action and offers to undo it', async () => {
     await openNextLesson(8);
     const id = await brokerToKill();
     const other = (id % 3) + 1;
@@ -124,7 +125,7 @@ describe('the lessons', function () {
     await runSteps(3);
   });
 
-  it('compare with ZooKeeper', async () => {
+  it('completes the lesson on ZooKeeper', async () => {
     await openNextLesson(9);
     await clickStepButton('Open Cluster');
     const dashboard = dashboardFrame(page);
@@ -137,13 +138,13 @@ describe('the lessons', function () {
     await runSteps(1, 3);
   });
 
-  it('name topics well', async () => {
+  it('completes the lesson on topic names', async () => {
     await openNextLesson(10);
     await click(currentStep().getByRole('button'));
     await acceptTopic();
     await waitForSteps(1);
     await click(currentStep().getByRole('button'));
-    // The part of the suggested name that is selected.
+    // Typing replaces the selected part of the suggested name.
     await page.locator('.quick-input-widget', { hasText: '1/4' }).waitFor();
     await page.keyboard.type('accepted');
     await acceptTopic();
@@ -153,7 +154,7 @@ describe('the lessons', function () {
     await waitForSteps(3);
   });
 
-  it('leave nothing behind that is not deleted with them', async () => {
+  it('deletes the topics of the lessons on request', async () => {
     await runCommand(page, 'Eddy: Show All Lessons');
     await learn.getByRole('button', { name: 'Delete them' }).click();
     await learn.getByText('Lesson topics').waitFor({ state: 'detached' });
@@ -178,7 +179,7 @@ describe('the lessons', function () {
     );
     if (isOffered) await click(next);
     else {
-      // The lesson before has failed, which says nothing of this one.
+      // The previous lesson failed. Open this one from the list so that it is still tested.
       await runCommand(page, 'Eddy: Show All Lessons');
       await learn.getByRole('button', { name: new RegExp(`^${lesson}\\. `) }).click();
     }
@@ -203,7 +204,7 @@ describe('the lessons', function () {
       .waitFor();
   }
 
-  /** The buttons of so many steps, each once the one before is done. */
+  /** Clicks the primary button of the next `count` steps, and waits for each step to complete. */
   async function runSteps(count: number, before = 0): Promise<void> {
     for (let index = before; index < before + count; index++) {
       await click(currentStep().locator('.primary'));

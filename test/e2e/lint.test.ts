@@ -1,6 +1,6 @@
 /**
- * The linter as it is shipped: `cli.cjs lint` and the thread for the editor, from the built bundles. The
- * parser and its grammars are files of their own there, and only here is it seen that they are found.
+ * Tests `cli.cjs lint` and the editor's lint thread from the built bundles. The parser and its grammars ship
+ * as separate files, and only these tests check that they are found.
  */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
@@ -19,12 +19,12 @@ interface JsonName {
   readonly name: string;
 }
 
-describe('the built linter', function () {
+describe('bundled linter', function () {
   this.timeout(120_000);
   const folder = new TestFolder();
   let dist = '';
   before(() => {
-    // Elsewhere, so that nothing is found in node_modules.
+    // Copy the bundles out of the project, so that nothing resolves from node_modules.
     dist = mkdtempSync(join(tmpdir(), 'eddy-dist-'));
     const isShipped = (path: string): boolean => !path.endsWith('.map') && !path.endsWith('.vsix');
     cpSync(join(root, 'dist'), dist, { recursive: true, filter: isShipped });
@@ -42,7 +42,7 @@ describe('the built linter', function () {
     });
   }
 
-  it('finds names, judges them and exits with 1', () => {
+  it('reports an invalid topic name and exits with 1', () => {
     folder.write({ 'src/a.ts': producerOf('orders'), '.eddy/naming.json': '{ "service": "shop" }' });
     const { status, stdout, stderr } = lint('.');
     assert.equal(stderr, '');
@@ -50,7 +50,7 @@ describe('the built linter', function () {
     assert.equal(status, 1);
   });
 
-  it('exits with 0 when there is nothing to say, and with 2 when it was called wrongly', () => {
+  it('exits with 0 without problems, and with 2 on a usage error', () => {
     folder.write({ 'a.ts': producerOf('shop.order.event.created.v1') });
     assert.equal(lint('.').status, 0);
     const { status, stdout, stderr } = lint('nowhere');
@@ -58,21 +58,21 @@ describe('the built linter', function () {
     assert.match(stderr, /^eddy: file or folder not found: nowhere\n$/);
   });
 
-  it('knows its version', () => {
+  it('includes its version in SARIF output', () => {
     folder.write({ 'a.ts': producerOf('orders') });
     const { driver } = JSON.parse(lint('--format=sarif', '.').stdout).runs[0].tool;
     const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
     assert.deepEqual([driver.name, driver.version], ['Eddy', version]);
   });
 
-  it('belongs to a command line that knows its version', () => {
+  it('prints the version with --version', () => {
     const { stdout } = spawnSync(process.execPath, [join(dist, 'cli.cjs'), '--version'], {
       encoding: 'utf8',
     });
     assert.match(stdout, /^\d+\.\d+\.\d+\n$/);
   });
 
-  it('stands in the help', () => {
+  it('lists its options in --help', () => {
     const { stdout } = spawnSync(process.execPath, [join(dist, 'cli.cjs'), 'lint', '--help'], {
       encoding: 'utf8',
     });
@@ -81,8 +81,8 @@ describe('the built linter', function () {
       assert.ok(stdout.includes(option), option);
   });
 
-  it('reads every language of the corpus: its grammar is shipped', () => {
-    // One project a kind of file is enough.
+  it('ships a grammar for every language in the corpus', () => {
+    // One project per file kind is enough.
     const projectsByKind = new Map(projects().map((project) => [project.kind, project]));
     for (const { name, files, names: expected } of projectsByKind.values()) {
       const texts = Object.entries(files).map(([path, text]) => [`${name}/${path}`, text]);
@@ -126,14 +126,14 @@ describe('the built linter', function () {
     assert.deepEqual(skipped, [{ path: 'huge.ts', reason: 'incomplete' }]);
   });
 
-  describe('as a thread', () => {
+  describe('LintThread', () => {
     let thread: LintThread;
     beforeEach(() => {
       thread = new LintThread(join(dist, 'lintWorker.cjs'));
     });
     afterEach(() => thread.close());
 
-    it('finds the names in a folder and in a text that is being typed, and tells how far it is', async () => {
+    it('finds names in a folder and in unsaved text, and reports progress', async () => {
       folder.write({ 'a.ts': producerOf('saved') });
       const progressCounts: number[] = [];
       const result = await thread.scan(folder.root, {
@@ -151,7 +151,7 @@ describe('the built linter', function () {
       );
     });
 
-    it('answers what is typed while it looks through a folder, and ends a scan that is cancelled', async () => {
+    it('analyses unsaved text during a scan, and stops a cancelled scan', async () => {
       const files = Array.from(
         { length: 400 },
         (_, index) => [`${index}.ts`, producerOf(`t${index}`)] as const,
@@ -169,7 +169,7 @@ describe('the built linter', function () {
       assert.equal(rescan.files.length, 400);
     });
 
-    it('tells of a file that cannot be read as a program, and reads the others', async () => {
+    it('reports a file that cannot be parsed and scans the others', async () => {
       rmSync(join(dist, 'grammars', 'tree-sitter-python.wasm'));
       folder.write({
         'a.ts': producerOf('a'),
@@ -194,7 +194,7 @@ describe('the built linter', function () {
     });
   });
 
-  it('is part of the package', () => {
+  it('is included in the package', () => {
     const ignored = readFileSync(join(root, '.vscodeignore'), 'utf8');
     assert.match(ignored, /^!dist\/grammars\/\*\.wasm$/m);
     for (const file of ['lint.cjs', 'lintWorker.cjs', 'treeSitter.cjs'])

@@ -1,7 +1,7 @@
 /**
- * The linter as a person meets it: names in Java, JavaScript and YAML are flagged where they stand, renamed
- * everywhere at once, and left alone once the convention is adopted; code leads to topics, and topics to
- * code. The steps build on each other; pictures in test-results/.
+ * Tests the linter in the workbench: diagnostics in Java, JavaScript and YAML, renaming, adopting the
+ * convention, and navigation between code and topics. The tests depend on each other. Screenshots go to
+ * test-results/.
  */
 import assert from 'node:assert/strict';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -26,7 +26,7 @@ const yaml = 'orders-service/src/main/resources/application.yml';
 const script = 'web/orders.js';
 const renamed = 'ecommerce.order.event.placed.v1';
 
-describe('the linter in the workbench', function () {
+describe('topic name linter in the workbench', function () {
   this.timeout(300_000);
   this.bail(true);
   let workbench: Workbench | undefined;
@@ -40,7 +40,7 @@ describe('the linter in the workbench', function () {
     ({ page } = workbench);
   });
 
-  after('close everything', async () => {
+  after('close the workbench', async () => {
     await workbench?.close();
   });
 
@@ -52,7 +52,7 @@ describe('the linter in the workbench', function () {
   const problem = (text: string, position: string) =>
     page.locator('.markers-panel .monaco-list-row', { hasText: text }).filter({ hasText: position });
 
-  it('flags the name in code and configuration, each where it stands', async () => {
+  it('reports each occurrence of a name in code and configuration', async () => {
     await runCommand(page, 'Eddy: Check Topic Names in Workspace');
     for (const position of ['Ln 10, Col 40', 'Ln 7, Col 13', 'Ln 9, Col 33']) {
       await problem('"orderCreated" is missing', position).waitFor({ timeout: 60_000 });
@@ -60,7 +60,7 @@ describe('the linter in the workbench', function () {
     await problem('"couponIssued" is missing', 'Ln 17, Col 8').waitFor();
   });
 
-  it('opens the section of a rule from the code of a problem', async () => {
+  it("opens the rule's documentation from a diagnostic code", async () => {
     await problem('"orderCreated" is missing', 'Ln 10, Col 40').getByText('missing-segment').click();
     const heading = dashboardFrame(page).locator('#missing-segment');
     const isAtTop = async () =>
@@ -71,7 +71,7 @@ describe('the linter in the workbench', function () {
     await page.locator('.tab', { hasText: 'OrderEvents.java' }).click();
   });
 
-  it('renames it everywhere, after every change has been seen', async () => {
+  it('renames a topic in all files after a preview', async () => {
     const line = page.locator('.view-line', { hasText: 'ORDER_CREATED = "orderCreated"' });
     await line.getByText('"orderCreated"').first().click();
     await runCommand(page, 'Eddy: Rename Topic in Workspace');
@@ -86,7 +86,7 @@ describe('the linter in the workbench', function () {
       const row = preview.locator('.monaco-list-row', { hasText: file });
       await row.locator('.edit-checkbox').click();
     }
-    // The preview opens and closes the other files, which changes nothing in what is known of them.
+    // The preview opens and closes the other files, which must not change their diagnostics.
     await page.locator('[id="status.problems"][aria-label="Warnings: 4"]').waitFor();
     await preview.getByRole('button', { name: 'Apply' }).click();
     const isRenamed = () => [java, yaml, script].every((file) => read(file).includes(renamed)) || undefined;
@@ -94,7 +94,7 @@ describe('the linter in the workbench', function () {
     assert.ok(![java, yaml, script].some((file) => read(file).includes('orderCreated')));
   });
 
-  it('adopts the convention: names that are there stay silent, a new one does not', async () => {
+  it('baselines existing names when the convention is adopted, and reports new ones', async () => {
     await runCommand(page, 'Eddy: Adopt Naming Convention');
     await page.locator('.tab', { hasText: 'naming.json' }).waitFor({ timeout: 60_000 });
     assert.deepEqual(JSON.parse(read('.eddy/naming.json')), { preset: 'eddy', baseline: ['couponIssued'] });
@@ -105,7 +105,7 @@ describe('the linter in the workbench', function () {
     assert.equal(await problem('"couponIssued" is missing', '').count(), 0);
   });
 
-  it('has the running cluster refuse what the team forbids, once the file says so', async () => {
+  it('makes the running cluster reject invalid names once naming.json enforces the convention', async () => {
     await runCommand(page, 'Eddy: Start Cluster');
     await page.locator('.statusbar-item', { hasText: 'Kafka 3' }).waitFor();
     const admin = kafka().admin();
@@ -131,7 +131,7 @@ describe('the linter in the workbench', function () {
     }
   });
 
-  it('leads from a name in code to its topic, shows who reads it, and leads back', async () => {
+  it("shows a topic's consumer groups in code, and navigates to the topic and back", async () => {
     await page.locator('.tab', { hasText: 'OrderEvents.java' }).click();
     const link = (text: string) => page.locator('.codelens-decoration a', { hasText: text });
     await link('no consumer group').waitFor();
@@ -163,7 +163,7 @@ describe('the linter in the workbench', function () {
     await page.locator('.tab.active', { hasText: 'orders.js' }).waitFor();
   });
 
-  it('selects what only a person knows in a suggested name, to be typed over', async () => {
+  it('selects the placeholder in a suggested name so that typing replaces it', async () => {
     await runCommand(page, 'Eddy: Create Topic');
     const input = page.locator('.quick-input-widget input[type="text"]');
     await input.fill('orders');

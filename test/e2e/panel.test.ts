@@ -1,7 +1,4 @@
-/**
- * The panel's views as a person reads them, on the cluster of the example: what is filtered, who is behind
- * and why.
- */
+/** Tests the dashboard's views on the example cluster: filters, lag and its diagnosis. */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import type { FrameLocator, Locator, Page } from 'playwright-core';
@@ -21,7 +18,7 @@ import {
 const topic = 'ecommerce.order.event.created.v1';
 const emptyTopic = 'ecommerce.coupon.event.issued.v1';
 
-describe("the panel's views", function () {
+describe('dashboard views', function () {
   this.timeout(300_000);
   this.bail(true);
   let workbench: Workbench | undefined;
@@ -42,7 +39,7 @@ describe("the panel's views", function () {
     await dashboard.getByRole('tab', { name: 'Messages' }).click();
   });
 
-  after('close everything', async () => {
+  after('close the workbench', async () => {
     await workbench?.close();
   });
 
@@ -50,7 +47,7 @@ describe("the panel's views", function () {
     await captureTestEnd(workbench, this.currentTest);
   });
 
-  it('replaces the topic when one types into its box, and keeps it when one looks', async () => {
+  it('changes the topic on typing, and keeps it when the picker is left without a selection', async () => {
     const box = topicBox(dashboard);
     await selectTopic(box, 'order');
     assert.equal(await box.inputValue(), topic);
@@ -61,7 +58,7 @@ describe("the panel's views", function () {
     assert.equal(await box.inputValue(), topic);
   });
 
-  it('shows the time that is read as a filter, which ends with its topic', async () => {
+  it('shows the time range as a filter and clears it when the topic changes', async () => {
     const remove = dashboard.getByRole('button', { name: 'Remove the time range' });
     const shownCount = dashboard.getByText(/^[1-9][\d,]* of [1-9][\d,]* messages shown$/);
     await shownCount.waitFor();
@@ -79,7 +76,7 @@ describe("the panel's views", function () {
     await shownCount.waitFor();
   });
 
-  it('leads from an offset of a group to its message', async () => {
+  it("navigates from a group's offset to its message", async () => {
     await dashboard.getByRole('tab', { name: 'Groups' }).click();
     await dashboard
       .getByRole('button', { name: /^[1-9]\d*\. Show the message at offset/ })
@@ -90,7 +87,7 @@ describe("the panel's views", function () {
     await dashboard.locator('.records .tr.sel', { hasText: offset }).waitFor();
   });
 
-  it('says why lag grows when a practice consumer is killed', async () => {
+  it('explains why lag grows when a practice consumer is killed', async () => {
     await dashboard.getByRole('tab', { name: 'Groups' }).click();
     await dashboard.getByRole('radio', { name: /^2:/ }).click();
     await dashboard.getByText('2 consumers in the group').waitFor();
@@ -107,7 +104,7 @@ describe("the panel's views", function () {
     await dashboard.getByText('1 consumer in the group').waitFor();
   });
 
-  it('has three brokers side by side', async () => {
+  it('shows three brokers side by side', async () => {
     await dashboard.getByRole('tab', { name: 'Cluster' }).click();
     const cards = dashboard.getByRole('article');
     await cards.nth(2).waitFor();
@@ -115,7 +112,7 @@ describe("the panel's views", function () {
     assert.equal(new Set(tops).size, 1);
   });
 
-  it('says that a state is from earlier while the coordinator is gone', async () => {
+  it('marks the group state as last known while the coordinator is down', async () => {
     await dashboard.getByRole('tab', { name: 'Groups' }).click();
     await dashboard.getByText('Stable', { exact: true }).waitFor();
     const coordinator = /broker (\d)/.exec(await dashboard.locator('.status').innerText())?.[1];
@@ -135,14 +132,14 @@ function topicBox(dashboard: FrameLocator): Locator {
   return dashboard.getByRole('combobox', { name: 'Topic' });
 }
 
-/** As a person does: a click, a part of the name, Enter. */
+/** Selects a topic as a user would: clicks the box, types part of the name and presses Enter. */
 async function selectTopic(box: Locator, part: string): Promise<void> {
   await box.click();
   await box.pressSequentially(part);
   await box.press('Enter');
 }
 
-/** Selects a stretch of the histogram, from one share of its width to another. */
+/** Drags across the histogram. `from` and `until` are fractions of its width. */
 async function selectTimeRange(
   page: Page,
   dashboard: FrameLocator,

@@ -1,6 +1,6 @@
 /**
- * The product as a person meets it: the packaged VSIX in the real workbench, from Start to a topic name that
- * is mended. The steps build on each other and run in order; pictures of each end in test-results/.
+ * Tests the packaged VSIX in a real workbench, from starting the cluster to fixing a topic name. The tests
+ * depend on each other and run in order. Screenshots go to test-results/.
  */
 import assert from 'node:assert/strict';
 import { type ChildProcess, spawn } from 'node:child_process';
@@ -27,15 +27,15 @@ import {
 } from './workbench.ts';
 
 const topic = 'ecommerce.order.event.created.v1';
-/** The line that opens the first block of sample/orders.kafka. */
+/** The first line of the first block in sample/orders.kafka. */
 const firstBlock = 'PRODUCER order created';
-/** In pixels, about. */
+/** The approximate height of two editor lines. */
 const twoLinesPx = 40;
 const memberScript = join(import.meta.dirname, '..', 'conformance', 'kafkajs', 'memberProcess.ts');
 
-describe('the packaged extension in the workbench', function () {
+describe('packaged extension', function () {
   this.timeout(300_000);
-  // Each step goes on where the one before it ended: after one that failed the others tell nothing.
+  // Each test continues from the previous one, so results after a failure are meaningless.
   this.bail(true);
   let workbench: Workbench | undefined;
   let host: CodeServer;
@@ -50,7 +50,7 @@ describe('the packaged extension in the workbench', function () {
     ({ host, page } = workbench);
   });
 
-  after('close everything', async () => {
+  after('stop the consumer and close the workbench', async () => {
     consumer?.kill('SIGKILL');
     await workbench?.close();
   });
@@ -66,7 +66,7 @@ describe('the packaged extension in the workbench', function () {
     assert.equal(await page.getByRole('treeitem', { name: /Broker \d.*controller/ }).count(), 1);
   });
 
-  it('creates a topic by native steps, warning of a name that breaks the convention', async () => {
+  it('creates a topic in the wizard and suggests a name that follows the convention', async () => {
     await runCommand(page, 'Eddy: Create Topic');
     const input = page.locator('.quick-input-widget input[type="text"]');
     const title = page.locator('.quick-input-title');
@@ -76,10 +76,10 @@ describe('the packaged extension in the workbench', function () {
     await createTopic(page, topic);
   });
 
-  it('produces a record from a .kafka file by its lens', async () => {
+  it('publishes a message from a CodeLens in a .kafka file', async () => {
     await clickLens(page, firstBlock, 'Publish message');
     const partition = page.getByRole('treeitem', { name: /Partition \d.*up to 1 message/ }).first();
-    // A click opens the row or closes it, and one that meets a new row does neither.
+    // A click toggles the row, but it is lost if the row is being redrawn.
     await repeatUntil(
       page,
       () => page.getByRole('treeitem', { name: topic }).click(),
@@ -87,7 +87,7 @@ describe('the packaged extension in the workbench', function () {
     );
   });
 
-  it('shows the messages of a topic as they come, and one of them as a whole', async () => {
+  it('shows messages as they arrive, filters them and shows their details', async () => {
     await page.getByRole('treeitem', { name: topic }).hover();
     await page.getByRole('treeitem', { name: topic }).getByRole('button', { name: 'View Messages' }).click();
     const dashboard = dashboardFrame(page);
@@ -136,8 +136,8 @@ describe('the packaged extension in the workbench', function () {
     await page.locator('.tab', { hasText: 'orders.kafka' }).click();
   });
 
-  it('is read by a KafkaJS consumer in another process, whose lag the panel shows falling to 0', async () => {
-    // Enough records for every partition to have some: a partition without a commit has no lag to show.
+  it('shows the lag of an external KafkaJS consumer falling to 0', async () => {
+    // Publish enough messages to reach every partition, because a partition without a commit shows no lag.
     for (let round = 0; round < 4; round += 1) {
       await clickLens(page, firstBlock, 'Publish 10 messages');
       await page
@@ -161,7 +161,7 @@ describe('the packaged extension in the workbench', function () {
     await waitForLag(dashboard, '0', 60_000);
   });
 
-  it('publishes templates on a schedule until it is stopped, and says which field is wrong', async () => {
+  it('publishes templates on a schedule and reports an invalid field', async () => {
     const dashboard = dashboardFrame(page);
     await dashboard.getByRole('tab', { name: 'Publish' }).click();
     await dashboard.getByRole('textbox', { name: 'Key', exact: true }).fill('order-{{number.int}}');
@@ -202,7 +202,7 @@ describe('the packaged extension in the workbench', function () {
 
   it('shows three partitions with one, three and five consumers', async () => {
     consumer?.kill('SIGKILL');
-    // The killed member speaks another assignor: the group takes new members once its session has ended.
+    // The killed member uses a different assignor, so new members can join only after its session expires.
     await page.getByRole('treeitem', { name: /group billing.*Empty/ }).waitFor({ timeout: 60_000 });
     const dashboard = dashboardFrame(page);
     await dashboard.getByRole('tab', { name: 'Publish' }).click();
@@ -212,7 +212,7 @@ describe('the packaged extension in the workbench', function () {
       [5, '2 idle'],
     ] as const) {
       await dashboard.getByRole('radio', { name: new RegExp(`^${count}:`) }).click();
-      // It is the group of an application: that is asked about, once.
+      // The group belongs to an application, so Eddy prompts once before joining it.
       if (count === 1) await page.getByRole('dialog').getByRole('button', { name: 'Join' }).click();
       await page.getByRole('treeitem', { name: new RegExp(`group billing.*${count} member`) }).waitFor();
       if (idle !== undefined) await dashboard.getByText(idle).first().waitFor();
@@ -225,7 +225,7 @@ describe('the packaged extension in the workbench', function () {
     await dashboard.getByRole('radio', { name: 'messages' }).click();
   });
 
-  it('shows a fault and an election in the Cluster view, and why each happened', async () => {
+  it('shows a fault and an election in the Cluster view', async () => {
     const dashboard = dashboardFrame(page);
     await dashboard.getByRole('tab', { name: 'Cluster' }).click();
     const controller = await findBrokerId(page, 'controller');
@@ -260,7 +260,7 @@ describe('the packaged extension in the workbench', function () {
     await dashboard.getByRole('tab', { name: 'Groups' }).click();
   });
 
-  it('shows who takes over when the controller is killed from the tree, and keeps its row', async () => {
+  it("shows the new controller after the old one is killed, and keeps the killed broker's row", async () => {
     const controller = await findBrokerId(page, 'controller');
     await killBroker(page, controller);
     await page.getByRole('treeitem', { name: new RegExp(`Broker [^${controller}] · controller`) }).waitFor();
@@ -281,7 +281,7 @@ describe('the packaged extension in the workbench', function () {
       .waitFor({ state: 'detached' });
   });
 
-  it('isolates a broker, slows another down, and ends both', async () => {
+  it('isolates one broker, adds latency to another, and clears both faults', async () => {
     const controller = await findBrokerId(page, 'controller');
     const other = (controller % 3) + 1;
     await runContextMenuItem(page, `Broker ${controller} ·`, 'Isolate Broker');
@@ -310,7 +310,7 @@ describe('the packaged extension in the workbench', function () {
     }
   });
 
-  it('says in every view that nobody can be elected while two of three brokers are down', async () => {
+  it('reports the lost majority in every view while two of three brokers are down', async () => {
     const dashboard = dashboardFrame(page);
     const text = 'No majority: no leader can be elected';
     const controller = await findBrokerId(page, 'controller');
@@ -331,11 +331,11 @@ describe('the packaged extension in the workbench', function () {
     await dashboard.getByRole('tab', { name: 'Groups' }).click();
   });
 
-  it('looks right in a light theme too', async () => {
+  it('switches to a light theme', async () => {
     await toggleTheme(page, 'vs');
   });
 
-  it('flags a name that breaks the convention and mends it', async () => {
+  it('reports a name that breaks the convention and applies the quick fix', async () => {
     await page.locator('.tab', { hasText: 'orders.kafka' }).click();
     await page.locator('.squiggly-warning').first().waitFor();
     const name = page.locator('.view-line', { hasText: 'topic: couponIssued' });
@@ -353,8 +353,8 @@ describe('the packaged extension in the workbench', function () {
     await page.locator('.view-line', { hasText: 'ecommerce.coupon.event.issued.v1' }).waitFor();
   });
 
-  it('keeps topics, messages and offsets over a reload when persistence is workspace', async () => {
-    // The workbench of this run reads changed settings when it starts.
+  it('restores topics, messages and offsets after a reload when persistence is "workspace"', async () => {
+    // The test workbench reads changed settings only at startup.
     host.changeSettings({ 'eddy.cluster.persistence': 'workspace' });
     await stopCluster(page);
     await reloadAndStart();
@@ -367,7 +367,7 @@ describe('the packaged extension in the workbench', function () {
     const restoredTopic = page.getByRole('treeitem', { name: new RegExp(`${topic}.*up to 1 message`) });
     await restoredTopic.waitFor({ timeout: 60_000 });
     consumer = await startMember();
-    // Only a committed offset has a lag.
+    // Lag is shown only after an offset has been committed.
     const committed = page.getByRole('treeitem', { name: /group billing.*lag 0/ });
     await committed.waitFor({ timeout: 60_000 });
     consumer.kill('SIGKILL');
@@ -376,7 +376,7 @@ describe('the packaged extension in the workbench', function () {
     await committed.waitFor({ timeout: 60_000 });
   });
 
-  it('refuses another number of brokers for what is stored, and deletes it when asked', async () => {
+  it('rejects a broker count that differs from the stored cluster, and deletes the stored data on request', async () => {
     host.changeSettings({ 'eddy.cluster.brokers': 2 });
     await reloadAndStart();
     const failureRow = page.getByRole('treeitem', {
@@ -410,7 +410,7 @@ describe('the packaged extension in the workbench', function () {
   }
 });
 
-/** To `vs`, which is light, or `vs-dark`. */
+/** Switches to the light theme (`vs`) or the dark theme (`vs-dark`). */
 async function toggleTheme(page: Page, theme: 'vs' | 'vs-dark'): Promise<void> {
   await runCommand(page, 'Preferences: Toggle between Light/Dark Themes');
   await page.locator(`.monaco-workbench.${theme}`).waitFor();
@@ -419,21 +419,21 @@ async function toggleTheme(page: Page, theme: 'vs' | 'vs-dark'): Promise<void> {
     .waitFor();
 }
 
-/** The number of the broker whose row says so. */
+/** Returns the ID of the broker whose tree row contains `word`. */
 async function findBrokerId(page: Page, word: string): Promise<number> {
   const row = page.getByRole('treeitem', { name: new RegExp(`Broker \\d.*${word}`) });
   return Number(/Broker (\d)/.exec((await row.getAttribute('aria-label')) ?? '')?.[1]);
 }
 
-/** From the menu of a broker's card. */
+/** Runs an entry from the menu of a broker's card. */
 async function runBrokerAction(dashboard: FrameLocator, broker: number, entry: string): Promise<void> {
   await dashboard.getByRole('button', { name: `Actions for broker ${broker}` }).click();
   await dashboard.getByRole('menuitem', { name: entry }).click();
 }
 
 /**
- * Clicks a link of the block that opens with a line of this text: links are drawn in any order, but above
- * their line.
+ * Clicks a CodeLens of the block whose first line contains `block`. Lenses are in no fixed DOM order, so it
+ * is found by its position above that line.
  */
 async function clickLens(page: Page, block: string, title: string): Promise<void> {
   const line = page.locator('.view-line', { hasText: block });
@@ -455,7 +455,7 @@ async function clickLens(page: Page, block: string, title: string): Promise<void
   await link.click();
 }
 
-/** Waits until the table's sum row says so. */
+/** Waits until the table's total row shows this lag. */
 async function waitForLag(dashboard: FrameLocator, lag: string, timeout = 30_000): Promise<void> {
   await dashboard
     .locator('.prow.sum .num.lag')

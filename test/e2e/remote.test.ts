@@ -1,7 +1,6 @@
 /**
- * A cluster that somebody else runs, with TLS and a login, as a person adds it: what the doctor says of wrong
- * answers, the tree of the right ones, the read-only switch, an import, and a joined cluster that goes. The
- * steps build on each other.
+ * Tests a remote cluster with TLS and SASL: connection errors, read-only mode, importing a configuration, and
+ * attaching to a cluster. The tests depend on each other.
  */
 import assert from 'node:assert/strict';
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
@@ -29,10 +28,10 @@ import {
 
 const cli = join(import.meta.dirname, '..', '..', 'dist', 'cli.cjs');
 const topic = 'ecommerce.payment.event.settled.v1';
-/** Nothing else on this machine is called like that: it can be looked for in files. */
+/** A unique string, so that a search of the files finds only real leaks. */
 const password = 'Zebra-umbrella-4711';
 
-describe('a cluster of somebody else, in the workbench', function () {
+describe('remote cluster', function () {
   this.timeout(60_000);
   this.bail(true);
   let certificates: string;
@@ -42,7 +41,7 @@ describe('a cluster of somebody else, in the workbench', function () {
   let server: string;
   const children: ChildProcess[] = [];
 
-  before('start a broker with TLS and a login, and open a workspace', async function () {
+  before('start a broker with TLS and SASL, and open a workspace', async function () {
     this.timeout(600_000);
     certificates = mkdtempSync(join(tmpdir(), 'eddy-e2e-tls-'));
     for (const name of ['broker', 'other']) createCertificate(name);
@@ -56,7 +55,7 @@ describe('a cluster of somebody else, in the workbench', function () {
     await startEmptyButton(page).waitFor({ timeout: 60_000 });
   });
 
-  after('close everything', async () => {
+  after('close the workbench and stop the brokers', async () => {
     await workbench?.close();
     for (const child of children) child.kill('SIGKILL');
     rmSync(certificates, { recursive: true, force: true });
@@ -66,31 +65,31 @@ describe('a cluster of somebody else, in the workbench', function () {
     await captureTestEnd(workbench, this.currentTest);
   });
 
-  it('is not trusted by the authority of another, and the doctor says so', async () => {
+  it('reports a certificate that the selected CA did not sign', async () => {
     await runCommand(page, 'Eddy: Connect to Kafka Cluster');
     await pickItem(page, 'Connect to Kafka Cluster', 'Enter Settings Manually');
     await completeWizard('not the password', 'other.pem');
     await waitForConnectionError(/The certificate is not signed by a trusted CA/);
   });
 
-  it('refuses a wrong password, and the doctor says so', async () => {
+  it('reports a wrong password', async () => {
     await page.getByRole('button', { name: 'Edit Settings' }).click();
     await completeWizard('not the password', 'broker.pem');
     await waitForConnectionError(/Authentication failed: .*Check the user name and password/s);
   });
 
-  it('shows its topics to who has the right answers', async () => {
+  it('shows the topics when the settings are correct', async () => {
     await page.getByRole('button', { name: 'Edit Settings' }).click();
     await completeWizard(password, 'broker.pem');
     await page.getByRole('treeitem', { name: topic }).waitFor();
     await page.getByRole('treeitem', { name: /^staging/ }).waitFor();
   });
 
-  it('takes no changes once it is read-only, says why, and has a mark', async () => {
+  it('marks a read-only cluster and rejects changes to it', async () => {
     await runContextMenuItem(page, 'staging', 'Edit Cluster…');
     const title = 'Edit Cluster staging';
     await page.locator('.quick-input-title', { hasText: title }).waitFor();
-    // What is known stays: Enter until the last question.
+    // The wizard is prefilled, so press Enter until the last step.
     const last = page.locator('.quick-input-list .monaco-list-row', { hasText: 'Read-only' });
     for (const step of Array.from({ length: 10 }, (_, index) => index + 1)) {
       await page.locator('.quick-input-title', { hasText: `(${step}/11)` }).waitFor();
@@ -112,7 +111,7 @@ describe('a cluster of somebody else, in the workbench', function () {
     await runCommand(page, 'Notifications: Clear All Notifications');
   });
 
-  it('comes from a client.properties as well, which stays as it is', async () => {
+  it('imports client.properties without changing the file', async () => {
     const file = join(workbench?.workspace ?? '', 'client.properties');
     const text = clientProperties(server, join(certificates, 'broker.pem'));
     writeFileSync(file, text);
@@ -130,7 +129,7 @@ describe('a cluster of somebody else, in the workbench', function () {
     assert.equal(readFileSync(file, 'utf8'), text);
   });
 
-  it('leaves its password in no file, and not in what the workbench remembers', async () => {
+  it('stores the password neither in files nor in the workbench state', async () => {
     const root = workbench?.root ?? '';
     const files = readdirSync(root, { recursive: true, withFileTypes: true }).filter((entry) =>
       entry.isFile(),
@@ -147,7 +146,7 @@ describe('a cluster of somebody else, in the workbench', function () {
     assert.ok(!storedState.includes(password));
   });
 
-  it('is joined when it has the port of this window, and missed when it goes', async () => {
+  it('attaches to a cluster on the configured port and reports when it stops', async () => {
     await startBroker(String(port));
     const owner = children.at(-1);
     await runCommand(page, 'Eddy: Switch to Cluster');
@@ -165,7 +164,7 @@ describe('a cluster of somebody else, in the workbench', function () {
     assert.equal(await page.getByRole('treeitem', { name: topic }).count(), 0);
   });
 
-  it('is joined only when asked to where another machine runs it', async () => {
+  it('prompts before attaching to a cluster on another machine', async () => {
     await runCommand(page, 'Eddy: Stop Cluster');
     await page.getByRole('treeitem', { name: /^Embedded cluster.*not started/ }).waitFor();
     const hostnameStub = join(certificates, 'elsewhere.cjs');
@@ -180,7 +179,7 @@ describe('a cluster of somebody else, in the workbench', function () {
     await page.getByRole('treeitem', { name: /^Attached cluster.*dev-box/ }).waitFor();
   });
 
-  /** Every question of a cluster with TLS and a login, whatever stands in the fields. */
+  /** Completes every step of the wizard for a cluster with TLS and SASL, replacing any prefilled values. */
   async function completeWizard(enteredPassword: string, caFile: string): Promise<void> {
     await fillInputBox(page, 'Bootstrap servers', server);
     await fillInputBox(page, 'Display name of the cluster', 'staging');
@@ -196,12 +195,12 @@ describe('a cluster of somebody else, in the workbench', function () {
     await pickItem(page, 'Access mode', 'Read and write');
   }
 
-  /** In the workbench's own dialog: the path is typed. */
+  /** Types the path into the workbench's simple file dialog. */
   async function chooseFile(title: string, path: string): Promise<void> {
     const heading = page.locator('.quick-input-title', { hasText: title });
     const input = page.locator('.quick-input-widget input[type="text"]');
     await heading.waitFor();
-    // It writes into its field by itself until it has read the folder.
+    // The dialog overwrites its input until it has read the folder.
     await repeatUntil(
       page,
       async () => {
@@ -209,7 +208,7 @@ describe('a cluster of somebody else, in the workbench', function () {
         await input.fill(path, { timeout: 1_000 });
         await input.press('Enter', { timeout: 1_000 });
       },
-      // What is typed too late goes into the next question.
+      // Wait long enough, because a late retry would type into the next step.
       () => heading.waitFor({ state: 'hidden', timeout: 5_000 }),
     );
   }
@@ -226,7 +225,7 @@ describe('a cluster of somebody else, in the workbench', function () {
     execFileSync('openssl', [...request, ...files, ...names], { stdio: 'ignore' });
   }
 
-  /** @returns its address */
+  /** Starts a broker and returns its address. */
   const startBroker = (brokerPort: string, ...security: readonly string[]): Promise<string> =>
     startBrokerWithNodeArgs([], brokerPort, ...security);
 

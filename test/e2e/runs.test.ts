@@ -1,6 +1,4 @@
-/**
- * The sample file as a test: in the Test Explorer, in the debugger, and through the packaged command line.
- */
+/** Runs the sample .kafka file as a test in the Test Explorer, the debugger and the packaged CLI. */
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
@@ -12,7 +10,7 @@ import { captureTestEnd, openEddy, openWorkbench, runCommand, type Workbench } f
 const cli = join(import.meta.dirname, '..', '..', 'dist', 'cli.cjs');
 const failedCondition = 'false: value.status == "SHIPPED" (value.status is "PAID")';
 
-describe('a run of a .kafka file', function () {
+describe('running a .kafka file', function () {
   this.timeout(120_000);
   let workbench: Workbench | undefined;
   let page: Page;
@@ -34,7 +32,7 @@ describe('a run of a .kafka file', function () {
     await row(/Brokers/).waitFor();
   });
 
-  after('close everything', async () => {
+  after('close the workbench', async () => {
     await workbench?.close();
   });
 
@@ -42,7 +40,7 @@ describe('a run of a .kafka file', function () {
     await captureTestEnd(workbench, this.currentTest);
   });
 
-  it('passes and fails in the Test Explorer, and shows the part that was false', async () => {
+  it('shows results and the failed condition in the Test Explorer', async () => {
     await runCommand(page, 'Testing: Focus on Test Explorer View');
     await row(/checkout.kafka/).waitFor();
     await page.locator('.testing-run-glyph').first().click();
@@ -59,7 +57,7 @@ describe('a run of a .kafka file', function () {
     await page.locator('.view-line:visible', { hasText: 'false: value.status' }).first().waitFor();
   });
 
-  it('steps through the blocks in the debugger, with variables and what was published', async () => {
+  it('steps through the blocks in the debugger and shows variables and block results', async () => {
     await runCommand(page, 'Eddy: Debug File');
     await row(/Stack Frame PRODUCER paid/).waitFor();
     await row(/region, value eu/).waitFor();
@@ -71,7 +69,7 @@ describe('a run of a .kafka file', function () {
     await page.locator('.debug-toolbar').waitFor({ state: 'hidden' });
   });
 
-  it('has the same results on the command line, and in its JUnit file', () => {
+  it('reports the same results on the command line and in the JUnit file', () => {
     const args = [cli, 'run', 'checkout.kafka', '--var', 'region=kr', '--junit', 'out.xml'];
     const { status, stdout, stderr } = spawnSync(process.execPath, args, {
       cwd: workspace,

@@ -1,6 +1,6 @@
 /**
- * Avro in the packaged VSIX: a schema is registered, written, read, filtered and changed. The steps build on
- * each other.
+ * Tests Avro in the packaged VSIX: registering and evolving a schema, and publishing, reading and filtering
+ * with it. The tests depend on each other.
  */
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
@@ -23,7 +23,7 @@ import {
 
 const topic = 'ecommerce.order.event.created.v1';
 const subject = `${topic}-value`;
-/** More digits than a double has. */
+/** An integer that a double cannot represent. */
 const amount = '9007199254740993';
 const block = `PRODUCER order as Avro
 topic: ${topic}
@@ -68,13 +68,13 @@ describe('schemas in the workbench', function () {
     );
   });
 
-  after('close everything', async () => await workbench?.close());
+  after('close the workbench', async () => await workbench?.close());
 
   afterEach(async function takeScreenshot() {
     await captureTestEnd(workbench, this.currentTest);
   });
 
-  it('publishes Avro from a .kafka file once its schema is registered by a press', async () => {
+  it('publishes Avro from a .kafka file after the user registers its schema', async () => {
     const error = page.locator('.squiggly-error').first();
     await error.waitFor();
     await publishBlock();
@@ -101,14 +101,14 @@ describe('schemas in the workbench', function () {
     await assertAccessible(dashboard, 'Publish');
   });
 
-  it('publishes an example of the schema', async () => {
+  it('publishes random data that matches the schema', async () => {
     await clickButton('Random data');
     await dashboard.getByText('Matches the schema').waitFor();
     await clickButton('Publish');
     await dashboard.getByRole('tabpanel').getByText('Published to partition').waitFor();
   });
 
-  it('reads Avro with every digit, and filters by a field', async () => {
+  it('decodes an Avro long without losing precision, and filters by a field', async () => {
     const row = page.getByRole('treeitem', { name: topic });
     await row.hover();
     await row.getByRole('button', { name: 'View Messages' }).click();
@@ -121,7 +121,7 @@ describe('schemas in the workbench', function () {
     await dashboard.locator('.detail').getByText(`${subject}, version 1`).waitFor();
   });
 
-  it('refuses a new field without a default', async () => {
+  it('rejects a new field without a default', async () => {
     await page.locator('.tab', { hasText: 'orders.kafka' }).click();
     await repeatUntil(
       page,
@@ -145,7 +145,7 @@ describe('schemas in the workbench', function () {
     assert.deepEqual(await queryRegistry(`/subjects/${subject}/versions`), [1]);
   });
 
-  it('accepts the field with a default, and the form writes the new version', async () => {
+  it('accepts a new field with a default and publishes with the new version', async () => {
     saveSchema({ name: 'currency', type: 'string', default: 'KRW' });
     await repeatUntil(
       page,
@@ -171,7 +171,7 @@ describe('schemas in the workbench', function () {
     await dashboard.getByText('Matches the schema').waitFor();
   });
 
-  it('opens a version from the tree, and compares two', async () => {
+  it('opens a version from the tree and compares two versions', async () => {
     const row = (name: RegExp | string): Locator => page.getByRole('treeitem', { name });
     await row(/^Schemas/).click();
     await row(subject).click();
@@ -195,7 +195,7 @@ describe('schemas in the workbench', function () {
     );
   }
 
-  /** Not by its link, which takes no click while the links are drawn anew. */
+  /** Uses the command, because the CodeLens ignores clicks while lenses are redrawn. */
   async function publishBlock(): Promise<void> {
     await line('order as Avro').click();
     await runCommand(page, 'Eddy: Run Block at Cursor');

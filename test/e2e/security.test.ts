@@ -1,6 +1,6 @@
 /**
- * Security of the embedded cluster, as a person switches it on: nothing is lost, and an application gets in
- * with the lines that are shown.
+ * Tests enabling security on the embedded cluster: messages survive, and a client can connect with the
+ * generated configuration.
  */
 import assert from 'node:assert/strict';
 import { execFile, execFileSync } from 'node:child_process';
@@ -28,7 +28,7 @@ const cli = join(import.meta.dirname, '..', '..', 'dist', 'cli.cjs');
 const topic = 'ecommerce.order.event.secured.v1';
 const run = promisify(execFile);
 
-describe('security of the embedded cluster, in the workbench', function () {
+describe('embedded cluster security', function () {
   this.timeout(300_000);
   let workbench: Workbench | undefined;
 
@@ -38,7 +38,7 @@ describe('security of the embedded cluster, in the workbench', function () {
     await captureTestEnd(workbench, this.currentTest);
   });
 
-  it('is switched on with all messages kept, and shows how an application connects', async () => {
+  it('keeps all messages when enabled, and generates a working client configuration', async () => {
     const port = await findFreePortRange(1);
     workbench = await openWorkbench(
       { 'eddy.cluster.port': port, 'eddy.cluster.brokers': 1, 'workbench.editor.useModal': 'off' },
@@ -56,7 +56,7 @@ describe('security of the embedded cluster, in the workbench', function () {
       hasText: 'The security settings take effect',
     });
     host.changeSettings({ 'eddy.cluster.securityProtocol': 'SASL_SSL', 'eddy.cluster.authorizer': true });
-    // The workbench of this run does not watch its settings: it reads them when it has saved them itself.
+    // The test workbench does not watch its settings file. It rereads the file only after saving it.
     await runCommand(page, 'Preferences: Open User Settings (JSON)');
     await page.locator('.view-line', { hasText: 'workbench.startupEditor' }).waitFor();
     await repeatUntil(
@@ -78,7 +78,7 @@ describe('security of the embedded cluster, in the workbench', function () {
     const file = join(root, 'client.properties');
     writeFileSync(file, await readEditorText(page, 'client.properties'));
 
-    // The user gets in, and may do nothing until an ACL says so.
+    // The user can authenticate, but has no permissions until an ACL grants them.
     const read = () => run(process.execPath, [cli, 'read', topic, '--config', file]);
     await assert.rejects(read(), /eddy: /);
     await runContextMenuItem(page, 'ACLs', 'Create ACL…');
@@ -95,7 +95,7 @@ describe('security of the embedded cluster, in the workbench', function () {
   });
 });
 
-/** The lines of a document that is shown; their order on the page is not the document's. */
+/** Returns the visible lines of an open document in DOM order, which may differ from document order. */
 async function readEditorText(page: Page, title: string): Promise<string> {
   const lines = page.locator(`.editor-instance:has([aria-label*="${title}"]) .view-line`);
   await lines.filter({ hasText: /^ssl\.truststore\.location=/ }).waitFor();

@@ -1,6 +1,4 @@
-/**
- * Windows as VS Code has them: one that was opened anew after a lost connection, and one in Restricted Mode.
- */
+/** Tests window lifecycles: reopening after a lost connection, reloading, and Restricted Mode. */
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
@@ -20,7 +18,7 @@ import {
 const cli = join(import.meta.dirname, '..', '..', 'dist', 'cli.cjs');
 const topic = 'ecommerce.order.event.kept.v1';
 
-describe('a window', function () {
+describe('VS Code window', function () {
   this.timeout(300_000);
   let workbench: Workbench | undefined;
 
@@ -34,7 +32,7 @@ describe('a window', function () {
     ['persistent cluster', 'workspace'],
     ['in-memory cluster', 'memory'],
   ] as const) {
-    it(`finds its ${clusterKind} after a lost connection, and takes it over from the host of before`, async () => {
+    it(`takes over its ${clusterKind} from the previous extension host after a lost connection`, async () => {
       const port = await findFreePortRange(1);
       const cluster = { 'eddy.cluster.port': port, 'eddy.cluster.brokers': 1 };
       const settings = { ...cluster, 'eddy.cluster.persistence': persistence };
@@ -48,7 +46,7 @@ describe('a window', function () {
       });
       await page.getByRole('treeitem', { name: topic }).waitFor();
       const address = page.url();
-      // Nobody says goodbye: the host goes on and waits for its window.
+      // After a crash, the extension host keeps running and waits for its window to reconnect.
       void (await page.context().newCDPSession(page)).send('Page.crash').catch(() => {});
       await page.waitForEvent('crash');
       const newPage = await openPage(browser);
@@ -66,7 +64,7 @@ describe('a window', function () {
     });
   }
 
-  it('goes on with its cluster in memory when it is reloaded', async () => {
+  it('restores its in-memory cluster after a reload', async () => {
     const port = await findFreePortRange(3);
     workbench = await openWorkbench({ 'eddy.cluster.port': port }, 'orders.kafka');
     const { page } = workbench;
@@ -87,7 +85,7 @@ describe('a window', function () {
     assert.equal(await page.locator('.notification-toast').count(), 0);
   });
 
-  it('starts nothing for a folder that nobody trusts, and by a press only what the user has set', async () => {
+  it('ignores startOnOpen and workspace settings in an untrusted folder', async () => {
     const port = await findFreePortRange(2);
     const settings = {
       'eddy.cluster.port': port,

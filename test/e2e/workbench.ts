@@ -1,5 +1,6 @@
 /**
- * The packaged extension in a workbench of its own, and what a person does there: commands, menus, questions.
+ * Opens the packaged extension in an isolated workbench, and provides helpers for commands, menus and
+ * prompts.
  */
 import assert from 'node:assert/strict';
 import { cpSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
@@ -25,7 +26,7 @@ const lightweightSettings = {
 const maxAttempts = 10;
 
 export interface Workbench {
-  /** Everything this run writes is below it. */
+  /** The temporary folder that contains all files of this run. */
   readonly root: string;
   readonly workspace: string;
   readonly host: CodeServer;
@@ -88,7 +89,7 @@ export async function openPage(browser: Browser): Promise<Page> {
   return page;
 }
 
-/** What is seen at the end of a test; of one that failed also what the workbench has to say. */
+/** Takes a screenshot at the end of a test. If the test failed, also prints the end of the server log. */
 export async function captureTestEnd(
   workbench: Workbench | undefined,
   test: Mocha.Test | undefined,
@@ -109,11 +110,11 @@ export function startEmptyButton(page: Page): Locator {
   return page.getByRole('button', { name: 'Start an Empty Cluster' });
 }
 
-/** By the native steps, the first of which is open already; the name follows the convention. */
+/** Completes the Create Topic wizard, which must already be open. The name must follow the convention. */
 export async function createTopic(page: Page, topic: string): Promise<void> {
   const input = page.locator('.quick-input-widget input[type="text"]');
   await input.fill(topic);
-  // Until the name has been looked at, Enter is not taken.
+  // The wizard ignores Enter until it has validated the name.
   await page.locator('.quick-input-list', { hasText: 'follows the naming convention' }).waitFor();
   for (const step of [1, 2, 3, 4]) {
     await page.locator('.quick-input-widget', { hasText: `${step}/4` }).waitFor();
@@ -125,8 +126,8 @@ export async function createTopic(page: Page, topic: string): Promise<void> {
 export async function runCommand(page: Page, title: string): Promise<void> {
   const input = page.locator('.quick-input-widget input[type="text"]');
   const entry = page.locator('.quick-input-list .monaco-list-row', { hasText: title }).first();
-  // A workbench that is still being drawn closes the palette again, and one that was opened early lacks an
-  // extension's commands.
+  // The palette closes if the workbench is still rendering, and it lacks the extension's commands if it opens
+  // too early.
   await repeatUntil(
     page,
     async () => {
@@ -142,7 +143,7 @@ export async function runCommand(page: Page, title: string): Promise<void> {
   );
 }
 
-/** With its topics, which are lost: so it asks. */
+/** Stops a cluster that has topics, and confirms the prompt about losing them. */
 export async function stopCluster(page: Page): Promise<void> {
   await runCommand(page, 'Eddy: Stop Cluster');
   const dialog = page.getByRole('dialog', { name: 'Stop the Kafka cluster?' });
@@ -197,7 +198,7 @@ function killedBroker(page: Page, id: number): Locator {
   return page.getByRole('treeitem', { name: new RegExp(`^Broker ${id} .*killed`) });
 }
 
-/** Answers the question for a text that has this prompt. */
+/** Enters text in the input box that shows this prompt. */
 export async function fillInputBox(page: Page, prompt: string, text: string): Promise<void> {
   await page.locator('.quick-input-message', { hasText: prompt }).waitFor();
   const input = page.locator('.quick-input-box input');
@@ -205,7 +206,7 @@ export async function fillInputBox(page: Page, prompt: string, text: string): Pr
   await input.press('Enter');
 }
 
-/** Answers the question for a choice that has this placeholder, or this title. */
+/** Selects an item in the quick pick that has this placeholder or title. */
 export async function pickItem(page: Page, prompt: string, label: string): Promise<void> {
   const byPlaceholder = page.locator(`.quick-input-widget input[placeholder="${prompt}"]`);
   const byTitle = page.locator('.quick-input-title', { hasText: prompt });
@@ -277,14 +278,14 @@ export async function readStoredState(page: Page): Promise<string> {
   });
 }
 
-/** The panel beside the editors, and not a view of the side bar. */
+/** Returns the webview in the editor area, as opposed to one in the side bar. */
 export function dashboardFrame(page: Page): FrameLocator {
   return page
     .frameLocator('iframe.webview.ready:not([src*="purpose=webviewView"])')
     .frameLocator('#active-frame');
 }
 
-/** The Learn view of the side bar. */
+/** Returns the Learn view in the side bar. */
 export function learnFrame(page: Page): FrameLocator {
   return page.frameLocator('iframe.webview.ready[src*="purpose=webviewView"]').frameLocator('#active-frame');
 }

@@ -1,7 +1,4 @@
-/**
- * The map of topics as a person meets it in the side bar: who publishes and who reads, and the way to the
- * code.
- */
+/** Tests the Topics in This Workspace view: producers, consumers and navigation to the code. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from 'playwright-core';
@@ -26,7 +23,7 @@ describe('Topics in This Workspace', function () {
     ({ page } = workbench);
   });
 
-  after('close everything', async () => {
+  after('close the workbench', async () => {
     await workbench?.close();
   });
 
@@ -34,13 +31,13 @@ describe('Topics in This Workspace', function () {
     await captureTestEnd(workbench, this.currentTest);
   });
 
-  it('leads from a topic to the line that publishes to it', async () => {
+  it('navigates from a topic to the line that publishes to it', async () => {
     await openEddy(page);
     await page.getByRole('button', { name: 'Learn Section' }).click();
     await page.getByRole('button', { name: 'Topics in This Workspace Section' }).click();
     await page.getByRole('treeitem', { name: /^orderCreated/ }).click();
     await page.screenshot({ path: join(screenshotDir, 'workspace-topics.png') });
-    // The views around it are still being drawn, and move its rows.
+    // The neighbouring views are still rendering, which moves the rows.
     await repeatUntil(
       page,
       () => page.getByRole('treeitem', { name: /^OrderEvents\.java:19/ }).click(),

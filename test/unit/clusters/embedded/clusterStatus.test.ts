@@ -1,4 +1,4 @@
-/** What the status bar says: a word for every state, never only a colour. */
+/** Tests that the status bar shows every cluster state as text, never by colour alone. */
 import assert from 'node:assert/strict';
 import { type ClusterStatus, statusBarView } from '../../../../src/clusters/embedded/clusterStatus.ts';
 import type { MemoryStatus, NodeState } from '../../../../src/server/control.ts';
@@ -25,18 +25,18 @@ function withMemory(memory: Partial<MemoryStatus>): ClusterStatus {
 }
 
 describe('status bar', () => {
-  it('counts the brokers that run', () => {
+  it('shows the number of running brokers', () => {
     const view = statusBarView(running('running', 'running'), words);
     assert.deepEqual([view.text, view.severity], ['$(server) Kafka 2', 'none']);
     assert.match(view.tooltip, /2 of 2 brokers running at 127\.0\.0\.1:9092,127\.0\.0\.1:9093/);
   });
 
-  it('warns while one is down', () => {
+  it('warns while a broker is down', () => {
     const view = statusBarView(running('running', 'killed', 'running'), words);
     assert.deepEqual([view.text, view.severity], ['$(warning) Kafka 2/3', 'warning']);
   });
 
-  it('warns while a drill runs, so that it is not forgotten', () => {
+  it('warns while a fault is active', () => {
     const status = running('running', 'running');
     assert.ok(status.kind === 'running');
     const [first, second] = status.nodes;
@@ -53,7 +53,7 @@ describe('status bar', () => {
     );
   });
 
-  it('says how much memory is in use, and when the oldest records have gone', () => {
+  it('shows memory usage and reports when old messages were deleted', () => {
     const quiet = statusBarView(withMemory({}), words);
     assert.match(quiet.tooltip, /\nMemory: 812 of 1024 MiB$/);
     const dropping = statusBarView(withMemory({ droppedBytes: 1 }), words);
@@ -61,25 +61,25 @@ describe('status bar', () => {
     assert.deepEqual([dropping.text, dropping.severity], ['$(server) Kafka 2', 'none']);
   });
 
-  it('warns while producers are refused, in words', () => {
+  it('warns while producers are rejected because memory is full', () => {
     const view = statusBarView(withMemory({ droppedBytes: 1, refusing: true }), words);
     assert.deepEqual([view.text, view.severity], ['$(warning) Kafka: memory full', 'warning']);
     assert.match(view.tooltip, /Memory: .*producers get errors/i);
   });
 
-  it('gives the reason of a failure', () => {
+  it('shows the reason for a failure', () => {
     const view = statusBarView({ kind: 'failed', reason: 'assertion failed' }, words);
     assert.equal(view.severity, 'error');
     assert.match(view.tooltip, /assertion failed/);
   });
 
-  it('warns when the cluster it was attached to is gone', () => {
+  it('warns when the attached cluster has stopped', () => {
     const view = statusBarView({ kind: 'gone', owner: 'java (process 7)' }, words);
     assert.equal(view.severity, 'warning');
     assert.match(view.tooltip, /The Kafka cluster run by java \(process 7\) has stopped\./);
   });
 
-  it('says whose cluster it is attached to', () => {
+  it('shows the owner of an attached cluster', () => {
     const view = statusBarView(
       { kind: 'attached', bootstrapServers: ['127.0.0.1:9092'], owner: 'java (process 7)' },
       words,

@@ -1,4 +1,4 @@
-/** The life of the embedded cluster against a worker that does as it is told. */
+/** Tests the lifecycle of the embedded cluster with a scripted worker. */
 import assert from 'node:assert/strict';
 import { EmbeddedCluster } from '../../../../src/clusters/embedded/embeddedCluster.ts';
 import type { WorkerLike } from '../../../../src/host/controlChannel.ts';
@@ -117,8 +117,8 @@ function setup(reply: Reply): Setup {
   return { cluster, workers, states, lines };
 }
 
-describe('embedded cluster', () => {
-  it('goes from stopped over starting to running, and back', async () => {
+describe('EmbeddedCluster', () => {
+  it('moves from stopped to starting, running and stopped again', async () => {
     const { cluster, workers, states } = setup(replyNormally);
     assert.equal(cluster.state.kind, 'stopped');
     assert.deepEqual(await cluster.start(options), { kind: 'running', isRestored: false });
@@ -130,7 +130,7 @@ describe('embedded cluster', () => {
     assert.deepEqual(cluster.bootstrapServers, []);
   });
 
-  it('logs why the worker could not stop cleanly, and ends it anyway', async () => {
+  it('logs an unclean stop and terminates the worker anyway', async () => {
     const { cluster, workers, lines } = setup((message) =>
       message.type === 'stop'
         ? { type: 'failed', id: message.id, code: 'STORAGE', reason: 'ENOSPC' }
@@ -142,7 +142,7 @@ describe('embedded cluster', () => {
     assert.equal(workers[0]?.terminated, true);
   });
 
-  it('names the port that is in use, and is stopped again', async () => {
+  it('reports the port that is in use and returns to stopped', async () => {
     const { cluster, workers } = setup(({ id }) => ({
       type: 'failed',
       id,
@@ -171,7 +171,7 @@ describe('embedded cluster', () => {
     ['the thread exits', (worker) => worker.emit('exit', 134), 'the worker ended with code 134'],
   ];
   for (const [cause, crash, reason] of crashes) {
-    it(`fails after ${cause}, and can be started again`, async () => {
+    it(`fails after ${cause}, and can be restarted`, async () => {
       const { cluster, workers } = setup(replyNormally);
       await cluster.start(options);
       const [worker] = workers;
@@ -183,7 +183,7 @@ describe('embedded cluster', () => {
     });
   }
 
-  it('is stopped, not failed, when it is stopped while it starts', async () => {
+  it('ends as stopped, not failed, when stopped during startup', async () => {
     const { cluster } = setup((message) =>
       message.type === 'start' ? undefined : { type: 'done', id: message.id },
     );
@@ -193,7 +193,7 @@ describe('embedded cluster', () => {
     assert.equal(cluster.state.kind, 'stopped');
   });
 
-  it('passes on what the cluster has to say, and how its memory is', async () => {
+  it('forwards log lines and the memory status', async () => {
     const { cluster, workers, lines, states } = setup(replyNormally);
     await cluster.start(options);
     workers[0]?.emit('message', {
@@ -208,7 +208,7 @@ describe('embedded cluster', () => {
     assert.deepEqual(cluster.state.memory, full);
   });
 
-  it('knows how the memory is when that is told before the cluster is ready', async () => {
+  it('retains a memory status that arrives before the cluster is ready', async () => {
     const { cluster, workers } = setup(replyNormally);
     const started = cluster.start(options);
     workers[0]?.emit('message', { type: 'memory', memory });
@@ -217,7 +217,7 @@ describe('embedded cluster', () => {
     assert.deepEqual(cluster.state.memory, memory);
   });
 
-  it('asks how the nodes are after one was killed', async () => {
+  it('refreshes the node states after a node is killed', async () => {
     const { cluster, workers } = setup(replyNormally);
     await cluster.start(options);
     await cluster.changeNode({ type: 'killNode', nodeId: 1 });
@@ -231,7 +231,7 @@ describe('embedded cluster', () => {
     );
   });
 
-  it('tells a cluster that starts or runs which naming convention holds from now on', async () => {
+  it('sends the naming policy only to a starting or running cluster', async () => {
     const policies: unknown[] = [];
     const { cluster } = setup((message) => {
       if (message.type === 'enforceNaming') policies.push(message.policy);
@@ -247,14 +247,14 @@ describe('embedded cluster', () => {
     assert.deepEqual(policies, [policy, undefined]);
   });
 
-  it('passes on what the cluster tells about itself', async () => {
+  it("forwards the cluster's log lines", async () => {
     const { cluster, workers, lines } = setup(replyNormally);
     await cluster.start(options);
     workers[0]?.emit('message', { type: 'log', message: 'broker 2 is the controller' });
     assert.deepEqual(lines, ['broker 2 is the controller']);
   });
 
-  it('knows of the drills that run', async () => {
+  it('includes active faults in the node states', async () => {
     const { cluster } = setup((message) =>
       message.type === 'status'
         ? {
@@ -276,7 +276,7 @@ describe('embedded cluster', () => {
     assert.deepEqual(state.nodes[0]?.drill, { kind: 'slow', delayMs: 50 });
   });
 
-  it('passes on what the worker refuses', async () => {
+  it('rethrows a request error from the worker and keeps running', async () => {
     const { cluster } = setup((message) =>
       message.type === 'killNode'
         ? { type: 'failed', id: message.id, code: 'BAD_REQUEST', reason: 'there is no node 9' }

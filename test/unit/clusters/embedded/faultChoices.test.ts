@@ -1,4 +1,4 @@
-/** Every fault that is offered is one that the cluster takes. */
+/** Tests that the cluster accepts every fault that the UI offers. */
 import assert from 'node:assert/strict';
 import { faultableApis } from '../../../../src/broker/requestFaults.ts';
 import {
@@ -10,8 +10,8 @@ import {
 import { validateFault } from '../../../../src/server/faultValidation.ts';
 import { words } from '../../sidebar/support.ts';
 
-describe('the faults that are offered', () => {
-  it('are on every API that can have one', () => {
+describe('fault choices', () => {
+  it('offers every API that supports faults', () => {
     assert.deepEqual(
       apiChoices(words)
         .map(({ api }) => api)
@@ -20,7 +20,7 @@ describe('the faults that are offered', () => {
     );
   });
 
-  it('can all be injected, once a delay has a length', () => {
+  it('offers only valid faults', () => {
     for (const { api } of apiChoices(words)) {
       for (const { effect, description } of effectChoices(api, words)) {
         assert.notEqual(description, '');
@@ -31,7 +31,7 @@ describe('the faults that are offered', () => {
     }
   });
 
-  it('are said in one line while they run', () => {
+  it('describes an active fault in one line', () => {
     assert.equal(describeFault({ api: 'Fetch', effect: { kind: 'cut' } }, words), 'Fetch: connection closed');
     const error = { kind: 'error', error: 'NOT_COORDINATOR' } as const;
     assert.equal(

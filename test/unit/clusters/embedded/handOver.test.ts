@@ -1,7 +1,4 @@
-/**
- * Two windows of one workspace: who has its cluster, and who gets it. The lock is a real one, of another
- * process.
- */
+/** Tests handing over a cluster between two windows of one workspace. A real child process holds the lock. */
 import assert from 'node:assert/strict';
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -17,7 +14,7 @@ import { temporaryDirectory } from '../../server/temporaryDirectory.ts';
 
 const never = new Promise<void>(() => {});
 
-describe('a cluster that two windows want', () => {
+describe('cluster handover', () => {
   const directory = temporaryDirectory();
   let host: ChildProcess;
 
@@ -57,7 +54,7 @@ describe('a cluster that two windows want', () => {
     };
   }
 
-  it('stays with the window that answers, and the other one hears where it is', async () => {
+  it("returns the cluster's addresses if the owning window responds", async () => {
     const first = createOwner();
     const responder = serveClusterRequests(first, () => Promise.resolve());
     assert.deepEqual(await requestCluster(directory()), ['127.0.0.1:1', '127.0.0.1:2']);
@@ -66,7 +63,7 @@ describe('a cluster that two windows want', () => {
     assert.deepEqual(await readdir(directory()), ['.lock']);
   });
 
-  it('is let go of by a host whose window is gone', async () => {
+  it('releases the cluster if the owning window does not respond', async () => {
     const first = createOwner();
     const responder = serveClusterRequests(first, () => never);
     assert.deepEqual(await requestCluster(directory()), []);
@@ -75,7 +72,7 @@ describe('a cluster that two windows want', () => {
     assert.deepEqual(await readdir(directory()), []);
   });
 
-  it('is answered for as soon as it runs', async () => {
+  it('responds to requests once the cluster has started', async () => {
     const first = createOwner();
     first.directory = undefined;
     const responder = serveClusterRequests(first, () => Promise.resolve());
@@ -104,20 +101,20 @@ describe('a cluster that two windows want', () => {
       return { checks, stopped: first.stopped };
     }
 
-    it('is not polled for again', async () => {
+    it('stops polling', async () => {
       assert.deepEqual(await disposeWhileChecking(Promise.resolve()), { checks: 1, stopped: 0 });
     });
 
-    it('is not stopped when the check of its window times out', async () => {
+    it('does not stop the cluster when the window check times out', async () => {
       assert.deepEqual(await disposeWhileChecking(never), { checks: 1, stopped: 0 });
     });
   });
 
-  describe('whose process has died', () => {
+  describe('when the owning process has died', () => {
     // The clock never advances, so a request that waited would not end.
     useFakeClock();
 
-    it('has no owner, without waiting', async () => {
+    it('returns no addresses without waiting', async () => {
       host.kill();
       await once(host, 'exit');
       assert.deepEqual(await requestCluster(directory()), []);

@@ -1,4 +1,4 @@
-/** Who has a port, read from a /proc as Linux writes it. */
+/** Tests finding the process that listens on a port, using a fake Linux /proc. */
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { mkdir, mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
@@ -15,7 +15,7 @@ function tcpLine(port: number, state: string, inode: number): string {
   return `   0: ${address} 00000000:0000 ${state} 00000000:00000000 00:00000000 00000000  1000        0 ${inode} 1 0\n`;
 }
 
-describe('port holder', () => {
+describe('findPortHolder', () => {
   let proc: string;
 
   async function addProcess(pid: number, commandLine: readonly string[], inode: number): Promise<void> {
@@ -36,24 +36,24 @@ describe('port holder', () => {
     await rm(proc, { recursive: true });
   });
 
-  it('finds the process that listens, not one that is connected', async () => {
+  it('finds the listening process and ignores connected ones', async () => {
     await addProcess(100, ['/usr/bin/curl', 'x'], 11);
     await addProcess(200, ['/usr/lib/jvm/bin/java', 'kafka.Kafka'], 22);
     assert.deepEqual(await findPortHolder(9092, proc), { pid: 200, kind: 'process', command: 'java' });
   });
 
-  it('looks at IPv6, too', async () => {
+  it('finds IPv6 listeners', async () => {
     await addProcess(300, ['redpanda'], 33);
     assert.equal((await findPortHolder(9093, proc))?.command, 'redpanda');
   });
 
-  it('knows a window of the editor', async () => {
+  it('recognizes an extension host', async () => {
     await addProcess(200, ['/opt/code/node', '/opt/code/out/bootstrap-fork', '--type=extensionHost'], 22);
     assert.equal((await findPortHolder(9092, proc))?.kind, 'extensionHost');
   });
 
-  it('knows a window of the editor on a desktop by its program, and no other program of that kind', async () => {
-    // As Chromium leaves it in /proc: one text.
+  it('recognizes a desktop extension host by its executable, and ignores other Electron apps', async () => {
+    // Chromium rewrites its command line in /proc as a single string.
     const utility = (program: string) => [
       `${program} --type=utility --utility-sub-type=node.mojom.NodeService --lang=en-US`,
     ];
@@ -67,15 +67,15 @@ describe('port holder', () => {
     assert.deepEqual(await findPortHolder(9093, proc), { pid: 300, kind: 'process', command: 'chat' });
   });
 
-  it('says that it does not know when the process is somebody else’s', async () => {
+  it('returns undefined if the process belongs to another user', async () => {
     assert.equal(await findPortHolder(9092, proc), undefined);
   });
 
-  it('says so, too, where there is no /proc', async () => {
+  it('returns undefined without /proc', async () => {
     assert.equal(await findPortHolder(9092, join(proc, 'nowhere')), undefined);
   });
 
-  it('finds this very process on Linux', async function () {
+  it('finds the current process on Linux', async function () {
     if (process.platform !== 'linux') {
       this.skip();
     }

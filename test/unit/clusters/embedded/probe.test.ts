@@ -1,4 +1,4 @@
-/** Whose cluster has a port, asked in Kafka's own words: it is the same on every system. */
+/** Tests identifying the cluster on a port through the Kafka protocol, which works on every platform. */
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
@@ -13,7 +13,7 @@ import { startCluster } from '../../../../src/server/startCluster.ts';
 import { KeyStore } from '../../../../src/ui/security/keyStore.ts';
 import { temporaryDirectory } from '../../server/temporaryDirectory.ts';
 
-describe('what answers at a port', () => {
+describe('probeCluster', () => {
   const directory = temporaryDirectory();
   let server: KafkaServer | undefined;
 
@@ -39,18 +39,18 @@ describe('what answers at a port', () => {
     ['memory', () => ({})],
     ['files', fileStorage],
   ] as const) {
-    it(`is known as a cluster of Eddy in ${storageKind}`, async () => {
+    it(`recognizes an Eddy cluster that stores its data in ${storageKind}`, async () => {
       server = await startCluster({ ...options, ...storage() }, host);
       const result = await probeCluster(`127.0.0.1:${server.listening[0]?.port}`);
       assert.ok(result);
       assert.equal(isEddyCluster(result.info), true);
       assert.equal(isThisMachine(result.machine), true);
-      // Still an id that Kafka's tools take: 16 bytes in base64url.
+      // The ID must stay valid for Kafka's tools: 16 bytes in base64url.
       assert.match(result.info.clusterId, /^[\w-]{22}$/);
     });
   }
 
-  it('is known to a window with the same security settings, and to no other', async () => {
+  it('recognizes a secured cluster only with matching security settings', async () => {
     const secrets = new Map<string, string>();
     const storage = {
       get: async (key: string) => secrets.get(key),
@@ -74,11 +74,11 @@ describe('what answers at a port', () => {
     assert.equal(await probeCluster(address), undefined);
   });
 
-  it('is not taken for Eddy when the id is of somebody else', () => {
+  it("does not mistake another cluster ID for Eddy's", () => {
     assert.equal(isEddyCluster({ clusterId: 'MkU3OEVBNTcwNTJENDM2Qg' }), false);
   });
 
-  it('is nothing where no Kafka answers', async () => {
+  it('returns undefined for a server that is not Kafka', async () => {
     const web = createServer((socket) => {
       socket.on('error', () => undefined);
       socket.end('HTTP/1.1 400 Bad Request\r\n\r\n');

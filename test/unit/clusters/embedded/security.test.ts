@@ -1,4 +1,7 @@
-/** What settings and keys make of the embedded cluster's security, and that both stay over restarts. */
+/**
+ * Tests how settings and stored keys configure the embedded cluster's security, and that keys survive
+ * restarts.
+ */
 import assert from 'node:assert/strict';
 import { mkdtemp, readdir, readFile, rm, stat } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -10,7 +13,7 @@ import {
 } from '../../../../src/clusters/embedded/embeddedSecurity.ts';
 import { KeyStore } from '../../../../src/ui/security/keyStore.ts';
 
-describe('security of the embedded cluster', () => {
+describe('embedded cluster security', () => {
   let directory = '';
   const secrets = new Map<string, string>();
   const storage = {
@@ -29,14 +32,14 @@ describe('security of the embedded cluster', () => {
 
   afterEach(() => rm(directory, { recursive: true }));
 
-  it('is off unless it is asked for, and then touches nothing', async () => {
+  it('is off by default and creates no files or secrets', async () => {
     const open = await loadSecurity({ users: ['app'], clientCertificates: true, authorizer: true });
     assert.deepEqual([open.listener, open.own], [{}, {}]);
     assert.deepEqual([noSecurity.listener, noSecurity.own], [{}, {}]);
     assert.deepEqual([await readdir(directory), secrets.size], [[], 0]);
   });
 
-  it('makes a certificate and passwords once, and keeps them', async () => {
+  it('generates the certificate and passwords once and reuses them', async () => {
     const settings = { protocol: 'SASL_SSL', mechanisms: ['PLAIN'], users: ['app'] };
     const [first, second] = [
       await loadSecurity(settings),
@@ -56,7 +59,7 @@ describe('security of the embedded cluster', () => {
     assert.equal((await readdir(directory)).includes('clients'), false);
   });
 
-  it('lets Eddy do everything, by login or by certificate', async () => {
+  it('makes Eddy a super user with SASL or client certificates', async () => {
     const aclSettings = { authorizer: true, superUsers: ['anna', 'User:x'] };
     const withSasl = await loadSecurity({
       ...aclSettings,
@@ -74,11 +77,11 @@ describe('security of the embedded cluster', () => {
     ]);
     assert.equal(withMutualTls.listener.tls?.clientCa?.match(/BEGIN CERTIFICATE/g)?.length, 2);
     assert.deepEqual(await readdir(join(directory, 'clients')), ['a%2Fb.pem', 'eddy.pem']);
-    // Where nobody is known by name, nobody could do anything.
+    // Without authentication there are no principals, so an authorizer would deny everything.
     assert.equal((await loadSecurity({ ...aclSettings, protocol: 'SSL' })).listener.authorizer, undefined);
   });
 
-  it('takes what makes sense of any settings', () => {
+  it('drops invalid values from the settings', () => {
     const settings = sanitizeSecuritySettings({
       protocol: 'TLS',
       mechanisms: ['GSSAPI', 3],

@@ -1,4 +1,4 @@
-/** A settings file may hold anything. */
+/** Tests converting settings, which may be invalid, to server options. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { toServerOptions, withFallbackPorts } from '../../../../src/clusters/embedded/serverOptions.ts';
@@ -33,11 +33,11 @@ describe('server options', () => {
     );
   });
 
-  it('replicates no more often than there are brokers', () => {
+  it('limits the replication factor to the number of brokers', () => {
     assert.equal(toServerOptions({ ...defaults, brokers: 2 }, directory).defaultReplicationFactor, 2);
   });
 
-  it('starts only what can be started, whatever the settings say', () => {
+  it('returns valid options for any settings', () => {
     const anything = fc.oneof(fc.double(), fc.integer(), fc.constant(Number.NaN));
     const settings = fc.record({
       brokers: anything,
@@ -63,7 +63,7 @@ describe('server options', () => {
     );
   });
 
-  it('keeps files only where it is told to, and forces them to disk only where it is told to', () => {
+  it('enables persistence and fsync only when they are configured', () => {
     assert.equal(toServerOptions(defaults, directory).storage, undefined);
     const persistent = { ...defaults, persistence: 'workspace' } as const;
     assert.deepEqual(toServerOptions(persistent, directory).storage, { directory, flush: 'os' });
@@ -73,7 +73,7 @@ describe('server options', () => {
     assert.equal(toServerOptions(invalid, directory).storage, undefined);
   });
 
-  it('tries ports that people know before any', () => {
+  it('tries well-known alternative ports before random ones', () => {
     const attempts = withFallbackPorts(toServerOptions(defaults, directory)).map(({ ports }) => ports);
     assert.deepEqual(attempts[0], [19092, 19093, 19094]);
     assert.deepEqual(attempts.at(-1), [0, 0, 0]);

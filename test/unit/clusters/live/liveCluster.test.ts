@@ -1,4 +1,4 @@
-/** One reading of the cluster for everybody who watches it. */
+/** Tests that all watchers share one periodically refreshed snapshot of the cluster. */
 import assert from 'node:assert/strict';
 import { localError } from '../../../../src/client/errors.ts';
 import type { ClusterInfo, GroupDetail } from '../../../../src/client/model.ts';
@@ -11,12 +11,12 @@ import { orders, reading } from '../../sidebar/support.ts';
 const known = reading();
 const [billing] = known.groups as [GroupDetail];
 
-describe('the live cluster', () => {
+describe('LiveCluster', () => {
   const clock = useFakeClock();
   let requests: string[];
   let isDown: boolean;
   let metadata: ClusterInfo;
-  /** While the groups are asked for, which every broker is. */
+  /** Called during `describeGroups`, which contacts every broker. */
   let onGroups: () => void;
   let offsetsGate: Promise<unknown>;
   let nodes: readonly NodeStatus[] | undefined;
@@ -76,7 +76,7 @@ describe('the live cluster', () => {
 
   afterEach(() => live.dispose());
 
-  it('asks nothing while nobody watches', async () => {
+  it('sends no requests without watchers', async () => {
     const watcher = live.watch();
     await live.refresh();
     watcher.dispose();
@@ -85,7 +85,7 @@ describe('the live cluster', () => {
     assert.deepEqual(requests, []);
   });
 
-  it('is read once for all, with the offsets that any of them shows', async () => {
+  it('refreshes once for all watchers, with the offsets that any of them needs', async () => {
     live.watch((topics) => topics.filter(({ name }) => name === orders));
     live.watch((topics) => topics);
     await live.refresh();
@@ -94,14 +94,14 @@ describe('the live cluster', () => {
     assert.deepEqual(live.snapshot?.offsets, known.offsets);
   });
 
-  it('has one figure of a group for everybody, whoever asked for it', async () => {
+  it('updates the shared snapshot when a single group is described', async () => {
     live.watch();
     await live.refresh();
     await live.describeGroup('billing');
     assert.equal(live.snapshot?.groups[0]?.state, 'Empty');
   });
 
-  it('asks for topics alone when nobody wants more, and not when they are young', async () => {
+  it('fetches only metadata for a topic refresh, and reuses recent metadata', async () => {
     await live.refreshTopics(0);
     await live.refreshTopics(60_000);
     assert.deepEqual(requests, ['metadata']);
@@ -109,7 +109,7 @@ describe('the live cluster', () => {
     assert.equal(live.snapshot, undefined);
   });
 
-  it('keeps what it has while nobody answers, with its age, and nothing of another cluster', async () => {
+  it('keeps the last snapshot while the cluster is unreachable, and clears it on disconnect', async () => {
     live.watch();
     await live.refresh();
     const before = live.snapshot;
@@ -121,7 +121,7 @@ describe('the live cluster', () => {
     assert.deepEqual([live.snapshot, live.failure], [undefined, undefined]);
   });
 
-  it('ends a failure for everybody as soon as anybody has an answer', async () => {
+  it('clears the failure as soon as any request succeeds', async () => {
     live.watch();
     await live.refresh();
     isDown = true;
@@ -132,7 +132,7 @@ describe('the live cluster', () => {
     assert.equal(live.failure, undefined);
   });
 
-  it('knows that a broker is back when it has just answered', async () => {
+  it('marks a broker as reachable as soon as it has responded', async () => {
     live.watch();
     await live.refresh();
     const [first, ...others] = known.cluster.brokers;
@@ -145,7 +145,7 @@ describe('the live cluster', () => {
     assert.deepEqual(live.snapshot?.cluster.brokers, known.cluster.brokers);
   });
 
-  it('shows who leads although a broker holds its offsets up', async () => {
+  it('reports leaders while an offsets request is still pending', async () => {
     let changeCount = 0;
     live.watch();
     await live.refresh();
@@ -164,7 +164,7 @@ describe('the live cluster', () => {
     await live.refresh();
   });
 
-  it('knows better than the metadata who is down, and that nobody can be elected without a majority', async () => {
+  it('overrides stale metadata with the node states, and detects a lost majority', async () => {
     const node = (nodeId: number, state: NodeStatus['state']): NodeStatus => ({ nodeId, port: 1, state });
     live.watch();
     await live.refresh();
