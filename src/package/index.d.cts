@@ -1,54 +1,53 @@
 /**
- * What `import { startCluster } from 'eddy-kafka'` gives: a real Kafka cluster on free ports of this machine,
- * for tests.
+ * The API of `import { startCluster } from 'eddy-kafka'`, which starts a Kafka cluster for tests on free
+ * local ports.
  */
 /// <reference lib="esnext.disposable" />
 
 export interface ClusterOptions {
-  /** 1 to 9; default: 3. */
+  /** The number of brokers, from 1 to 9. Default: 3. */
   readonly brokers?: number;
-  /** Topics that exist from the start, by name. */
+  /** The topics to create at startup, by name. */
   readonly topics?: Readonly<Record<string, TopicOptions>>;
-  /** Also starts a schema registry with Confluent's REST API, at `schemaRegistryUrl`; default: false. */
+  /** Also starts a schema registry with Confluent's REST API, at `schemaRegistryUrl`. Default: false. */
   readonly schemaRegistry?: boolean;
-  /** Whether clients create topics by using them, as in Kafka; default: true. */
+  /** Creates a topic when a client first uses it (`auto.create.topics.enable`). Default: true. */
   readonly autoCreateTopics?: boolean;
-  /** Of topics for which nobody says more; default: 3, and as many replicas as there are brokers, up to 3. */
+  /** The number of partitions of a topic that does not specify one. Default: 3. */
   readonly defaultPartitions?: number;
+  /** The replication factor of a topic that does not specify one. Default: the number of brokers, up to 3. */
   readonly defaultReplicationFactor?: number;
-  /** What the messages of all brokers may take together, in MiB; default: 1024. The oldest go first. */
+  /** The memory limit for all messages, in MiB. The oldest messages are deleted first. Default: 1024. */
   readonly memoryLimit?: number;
-  /** Keeps the cluster in this directory, for the next start; default: in memory only. */
+  /** Stores the cluster in this directory, so that it survives a restart. Default: in memory only. */
   readonly dataDirectory?: string;
   /**
-   * With `dataDirectory`: `os` survives the end of the process, `always` also a power failure; default: os.
+   * When files in `dataDirectory` are flushed to disk. With `os`, data survives a process crash. With
+   * `always`, it also survives a power failure. Default: `os`.
    */
   readonly flush?: 'os' | 'always';
-  /** PEM texts. With `clientCa`, clients need a certificate that it has signed. */
+  /** Enables TLS. The values are in PEM format. With `clientCa`, clients need a certificate signed by it. */
   readonly tls?: { readonly cert: string; readonly key: string; readonly clientCa?: string };
-  /** Clients must log in. */
+  /** Requires clients to authenticate with SASL. */
   readonly sasl?: SaslOptions;
-  /** Users may only do what an ACL allows. */
+  /** Enables authorization with ACLs. */
   readonly authorizer?: {
-    /** Names of users who may do everything. */
+    /** The names of the users who have all permissions. */
     readonly superUsers?: readonly string[];
     readonly allowEveryoneIfNoAclFound?: boolean;
   };
-  /** The host that brokers tell clients to connect to; default: 127.0.0.1. */
+  /** The host name that brokers advertise to clients. Default: 127.0.0.1. */
   readonly advertisedHost?: string;
-  /** Gets what the cluster says of itself, line by line. */
+  /** Receives the cluster's log lines. */
   readonly log?: (line: string) => void;
-  /**
-   * How long a start may take before it fails; default: 10000. A higher value also applies to
-   * `start(broker)`.
-   */
+  /** The startup timeout. A higher value also applies to `start(broker)`. Default: 10000. */
   readonly startTimeoutMs?: number;
 }
 
 export interface TopicOptions {
   readonly partitions?: number;
   readonly replicationFactor?: number;
-  /** As in Kafka: `{ 'cleanup.policy': 'compact' }`. */
+  /** Kafka topic configs, such as `{ 'cleanup.policy': 'compact' }`. */
   readonly configs?: Readonly<Record<string, string | number | boolean>>;
 }
 
@@ -56,23 +55,23 @@ export interface SaslOptions {
   readonly mechanisms: readonly ('PLAIN' | 'SCRAM-SHA-256' | 'SCRAM-SHA-512' | 'OAUTHBEARER')[];
   /** Passwords by user name. */
   readonly users?: Readonly<Record<string, string>>;
-  /** How long a login holds; default: as long as its connection. */
+  /** The time after which a client must authenticate again. Default: never. */
   readonly maxReauthMs?: number;
-  /** Which tokens OAUTHBEARER accepts. Without keys it accepts tokens without a signature, and no others. */
+  /** The rules for OAUTHBEARER tokens. Without `keys`, only unsigned tokens are accepted. */
   readonly tokens?: {
-    /** JSON Web Keys. */
+    /** The trusted keys, as JSON Web Keys. */
     readonly keys?: readonly object[];
     readonly issuer?: string;
-    /** One of them is enough. */
+    /** A token must have at least one of these audiences. */
     readonly audience?: readonly string[];
-    /** All of them are needed. */
+    /** A token must have all of these scopes. */
     readonly scope?: readonly string[];
     readonly principalClaim?: string;
     readonly scopeClaim?: string;
   };
 }
 
-/** What requests of clients suffer. Exactly one of `error`, `cut`, `lostAnswer` and `delayMs` says how. */
+/** A fault for client requests. Set exactly one of `error`, `cut`, `lostAnswer` and `delayMs`. */
 export interface Fault {
   readonly api:
     | 'Produce'
@@ -88,32 +87,32 @@ export interface Fault {
     | 'InitProducerId'
     | 'CreateTopics'
     | 'DeleteTopics';
-  /** Answer with this error of Kafka, such as NOT_LEADER_OR_FOLLOWER, and do nothing. */
+  /** Responds with this Kafka error, such as NOT_LEADER_OR_FOLLOWER, without processing the request. */
   readonly error?: string;
-  /** Close the connection, and do nothing. */
+  /** Closes the connection without processing the request. */
   readonly cut?: boolean;
-  /** Do what was asked, and close the connection instead of answering. */
+  /** Processes the request, and then closes the connection instead of responding. */
   readonly lostAnswer?: boolean;
-  /** Do what was asked so much later. */
+  /** Processes the request after this delay. */
   readonly delayMs?: number;
-  /** How many requests each broker lets suffer; default: all until `heal`. */
+  /** The number of affected requests per broker. Default: all requests until `heal`. */
   readonly times?: number;
-  /** The only broker that does it; default: all. */
+  /** Limits the fault to this broker. Default: all brokers. */
   readonly broker?: number;
 }
 
-/** Brokers are numbered from 1. */
+/** A running cluster. Brokers are numbered from 1. */
 export interface Cluster extends AsyncDisposable {
-  /** `127.0.0.1:40001,127.0.0.1:40002`, as Kafka's `bootstrap.servers` wants it. */
+  /** The value for `bootstrap.servers`, such as `127.0.0.1:40001,127.0.0.1:40002`. */
   readonly bootstrapServers: string;
-  /** The same as a list, in the order of the brokers. */
+  /** The broker addresses as a list, in broker order. */
   readonly brokers: string[];
   /**
-   * `http://127.0.0.1:40004`, for `schema.registry.url`. Reading it throws unless the cluster was started
-   * with `schemaRegistry`.
+   * The value for `schema.registry.url`, such as `http://127.0.0.1:40004`. Reading it throws unless the
+   * cluster was started with `schemaRegistry`.
    */
   readonly schemaRegistryUrl: string;
-  /** A crash of one broker: its connections break, its leaders move once it is missed. */
+  /** Simulates a crash. The broker's connections close, and its leaderships move after it is fenced. */
   kill(broker: number): Promise<void>;
   /**
    * Restarts a killed or stopped broker on its port, and resolves when it is ready. It does not wait while no
@@ -122,24 +121,25 @@ export interface Cluster extends AsyncDisposable {
    * The broker keeps running.
    */
   start(broker: number): Promise<void>;
-  /** Stops one broker in order: its leaders move first. Without a number, stops the whole cluster. */
+  /** Stops one broker gracefully, moving its leaderships first. Without an argument, stops the cluster. */
   stop(broker?: number): Promise<void>;
-  /** Cuts a broker off from the others. Clients still reach it. */
+  /** Disconnects a broker from the other brokers. Clients can still reach it. */
   isolate(broker: number): Promise<void>;
-  /** Delays everything between a broker and the others; default: 200 ms. */
+  /** Delays all traffic between a broker and the other brokers. Default: 200 ms. */
   slow(broker: number, delayMs?: number): Promise<void>;
+  /** Injects a fault into client requests. */
   fault(fault: Fault): Promise<void>;
-  /** Ends isolate, slow and fault, on one broker or on all. */
+  /** Undoes `isolate`, `slow` and `fault`, on one broker or on all. */
   heal(broker?: number): Promise<void>;
   /**
-   * Lets time pass at once: `7d`, `12h`, `10m`, `45s` or a number of milliseconds. Sessions of group members,
-   * transactions, retention and compaction come due; the brokers stay up.
+   * Moves the cluster's clock forward by `7d`, `12h`, `10m`, `45s` or a number of milliseconds. This expires
+   * group sessions and transactions, and triggers retention and compaction. The brokers stay up.
    */
   advance(duration: string | number): Promise<void>;
 }
 
 /**
- * Starts a cluster. It ends with `stop`, with `await using`, and with the process; it does not keep the
- * process from ending.
+ * Starts a cluster. It runs until `stop` is called, its `await using` scope ends, or the process exits. It
+ * does not keep the process alive.
  */
 export function startCluster(options?: ClusterOptions): Promise<Cluster>;
