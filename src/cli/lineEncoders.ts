@@ -53,7 +53,7 @@ export async function loadLineEncoders(
       l10n: englishLocalizer,
     };
     const loaded = await loadEncoder({ topic, side, origin, message, kind: undefined }, context);
-    if (loaded.failure?.cause === 'registry') throw new RegistryError('refused', loaded.failure.message);
+    if (loaded.failure?.cause === 'registry') throw new RegistryError('rejected', loaded.failure.message);
     if (loaded.failure !== undefined) throw new UsageError(escapeUnprintable(loaded.failure.message));
     encoders.set(side, loaded.encoder);
   }

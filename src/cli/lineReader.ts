@@ -21,7 +21,7 @@ export interface LineMessage extends MessageToSend {
 export interface ParsedLines {
   readonly messages: readonly LineMessage[];
   /** The error in the line after these messages. Later lines were not parsed. */
-  readonly fault?: LineError;
+  readonly lineError?: LineError;
 }
 
 export class LineReader {
@@ -42,7 +42,8 @@ export class LineReader {
   /** Strips the byte order mark that editors and PowerShell may write. */
   #readFirst(block: Buffer): ParsedLines {
     const isUtf16 = utf16Boms.some((bom) => startsWith(block, bom));
-    if (isUtf16 && this.#format !== 'text') return { messages: [], fault: { line: 1, reason: utf16Message } };
+    if (isUtf16 && this.#format !== 'text')
+      return { messages: [], lineError: { line: 1, reason: utf16Message } };
     return this.#readNext(startsWith(block, utf8Bom) ? block.subarray(utf8Bom.length) : block);
   }
 
@@ -58,7 +59,7 @@ export class LineReader {
       const line = ++this.#line;
       if (bytes.length === 0) continue;
       const encoded = encodeValueLine(bytes, this.#encoders);
-      if ('reason' in encoded) return { messages, fault: { line, ...encoded } };
+      if ('reason' in encoded) return { messages, lineError: { line, ...encoded } };
       messages.push({ line, ...encoded });
     }
     return { messages };
@@ -74,10 +75,10 @@ export class LineReader {
       this.#line += 1;
       if (text === '') continue;
       const parsed = text === undefined ? notText : readJsonLine(text);
-      if ('refusal' in parsed)
-        return { messages, fault: { line: this.#line, reason: toEnglish(parsed.refusal) } };
+      if ('parseError' in parsed)
+        return { messages, lineError: { line: this.#line, reason: toEnglish(parsed.parseError) } };
       const encoded = encodeMessageLine(text ?? '', parsed.message, this.#encoders);
-      if ('reason' in encoded) return { messages, fault: { line: this.#line, ...encoded } };
+      if ('reason' in encoded) return { messages, lineError: { line: this.#line, ...encoded } };
       messages.push({ line: this.#line, ...encoded });
     }
     return { messages };
@@ -111,4 +112,4 @@ function firstLine(block: Buffer): string {
 }
 
 /** A JSON line must be UTF-8. Binary data is written as base64. */
-const notText = { refusal: { template: 'This is not valid UTF-8.', values: [] } } as const;
+const notText = { parseError: { template: 'This is not valid UTF-8.', values: [] } } as const;

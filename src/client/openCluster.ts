@@ -72,15 +72,15 @@ export class OpenCluster {
 
   /**
    * Sends a request to the controller. If the controller moved, it refreshes the metadata and retries.
-   * @param send its `mayBeDone` argument is true if an earlier attempt may have succeeded but its response
+   * @param send its `mayHaveSucceeded` argument is true if an earlier attempt may have succeeded but its response
    * was lost
    * @param isReadOnly if true, the first attempt may use the last known controller
    */
   async withController<Result>(
-    send: (controller: BrokerAddress, mayBeDone: boolean) => Promise<Result>,
+    send: (controller: BrokerAddress, mayHaveSucceeded: boolean) => Promise<Result>,
     isReadOnly = false,
   ): Promise<Result> {
-    let mayBeDone = false;
+    let mayHaveSucceeded = false;
     let isSent = false;
     const sendOnce = async (attempt: number): Promise<Result> => {
       isSent = false;
@@ -88,12 +88,12 @@ export class OpenCluster {
       const { brokers, controllerId } = cached ?? (await this.metadata());
       const controller = brokers.find((broker) => broker.id === controllerId) ?? brokers[0];
       isSent = true;
-      return await send(controller ?? { host: '', port: 0 }, mayBeDone);
+      return await send(controller ?? { host: '', port: 0 }, mayHaveSucceeded);
     };
     const isRetriable = (error: unknown): boolean => {
       // A failed metadata request has already tried every broker.
       if (!isSent || !(error instanceof KafkaError)) return false;
-      mayBeDone ||= error.name === 'NETWORK';
+      mayHaveSucceeded ||= error.name === 'NETWORK';
       return error.name === 'NOT_CONTROLLER' || error.name === 'NETWORK';
     };
     return await retry(sendOnce, { maxAttempts: 5, delayMs: 300, signal: this.wire.signal, isRetriable });

@@ -97,10 +97,10 @@ export function createCsvRowReader(
   if (!names.includes('value')) return undefined;
   return ({ cells, isBroken }) => {
     if (isBroken)
-      return { refusal: { template: 'A quote is not closed, or has text after it.', values: [] } };
+      return { parseError: { template: 'A quote is not closed, or has text after it.', values: [] } };
     if (cells.length !== names.length) {
       const values = [String(cells.length), String(names.length)];
-      return { refusal: { template: 'The number of cells is {0}, but the first line has {1}.', values } };
+      return { parseError: { template: 'The number of cells is {0}, but the first line has {1}.', values } };
     }
     const cellByName = (name: string): CsvCell | undefined => cells[names.indexOf(name)];
     const exact = (side: string): CsvCell | undefined =>

@@ -23,7 +23,7 @@ export interface MessageParseError {
 
 export type MessageParseResult =
   | { readonly message: MessageToSend }
-  | { readonly refusal: MessageParseError };
+  | { readonly parseError: MessageParseError };
 
 export type JsonLineRecord = Pick<
   ReceivedRecord,
@@ -116,20 +116,20 @@ export function readMessage(parse: () => unknown, line = ''): MessageParseResult
   try {
     return { message: toMessage(parse(), line) };
   } catch (error) {
-    if (error instanceof InvalidMessageError) return { refusal: error.refusal };
+    if (error instanceof InvalidMessageError) return { parseError: error.parseError };
     if (error instanceof SyntaxError)
-      return { refusal: { template: 'This is not valid JSON: {0}', values: [error.message] } };
+      return { parseError: { template: 'This is not valid JSON: {0}', values: [error.message] } };
     throw error;
   }
 }
 
 /** Thrown and caught only in this file. */
 class InvalidMessageError extends Error {
-  readonly refusal: MessageParseError;
+  readonly parseError: MessageParseError;
 
   constructor(template: string, ...values: readonly string[]) {
     super(template);
-    this.refusal = { template, values };
+    this.parseError = { template, values };
   }
 }
 

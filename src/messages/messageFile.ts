@@ -39,7 +39,7 @@ function* parseJsonArray(text: string): Generator<FileMessage> {
   const lines = new LineIndex(text);
   const jsonError = findJsonError(text);
   if (jsonError !== undefined)
-    return yield { line: lines.lineAt(jsonError.position) + 1, refusal: jsonError.refusal };
+    return yield { line: lines.lineAt(jsonError.position) + 1, parseError: jsonError.parseError };
   let read: ItemParser | undefined;
   for (const { start, end } of topLevelRanges(text)) {
     const item = text.slice(start, end);
@@ -67,7 +67,7 @@ function* parseJsonLines(text: string): Generator<FileMessage> {
 function parseSingleObject(text: string, line: number): FileMessage {
   const jsonError = findJsonError(text);
   if (jsonError !== undefined)
-    return { line: lineNumberAt(text, jsonError.position), refusal: jsonError.refusal };
+    return { line: lineNumberAt(text, jsonError.position), parseError: jsonError.parseError };
   const item = text.trim();
   return { line, ...chooseParser(item)(item) };
 }
@@ -104,7 +104,7 @@ function* parseCsv(text: string): Generator<FileMessage> {
     read = createCsvRowReader(row.cells);
     if (read === undefined) {
       const template = 'A CSV file needs a first line that names its columns, one of them "value".';
-      return yield { line, refusal: { template, values: [] } };
+      return yield { line, parseError: { template, values: [] } };
     }
   }
 }
@@ -112,13 +112,13 @@ function* parseCsv(text: string): Generator<FileMessage> {
 /** Returns the syntax error and its position, or undefined if the text is valid JSON. */
 function findJsonError(
   text: string,
-): { readonly refusal: MessageParseError; readonly position: number } | undefined {
+): { readonly parseError: MessageParseError; readonly position: number } | undefined {
   try {
     JSON.parse(text);
     return undefined;
   } catch (error) {
     const message = errorMessage(error);
     const position = Number(/position (\d+)/.exec(message)?.[1] ?? text.length);
-    return { refusal: { template: 'This is not valid JSON: {0}', values: [message] }, position };
+    return { parseError: { template: 'This is not valid JSON: {0}', values: [message] }, position };
   }
 }

@@ -73,10 +73,10 @@ export async function deleteGroups(
 ): Promise<ReadonlyMap<string, KafkaError>> {
   const errors = new Map<string, KafkaError>();
   const remove = async (groupId: string): Promise<void> => {
-    await withCoordinator(wire, groupId, 'Delete', async (coordinator, mayBeDone) => {
+    await withCoordinator(wire, groupId, 'Delete', async (coordinator, mayHaveSucceeded) => {
       const response = await coordinator.request(deleteGroupsApi, { groupsNames: [groupId] });
       const errorCode = response.results[0]?.errorCode ?? -1;
-      if (mayBeDone && errorCode === errorCodes.GROUP_ID_NOT_FOUND) return;
+      if (mayHaveSucceeded && errorCode === errorCodes.GROUP_ID_NOT_FOUND) return;
       coordinator.check(errorCode);
     }).catch((error: unknown) => errors.set(groupId, toKafkaError(error)));
   };
@@ -95,10 +95,11 @@ export async function removeMembers(
     groupInstanceId: groupInstanceId ?? null,
     reason: reason || null,
   }));
-  const codes = await withCoordinator(wire, groupId, 'Read', async (coordinator, mayBeDone) => {
+  const codes = await withCoordinator(wire, groupId, 'Read', async (coordinator, mayHaveSucceeded) => {
     const response = await coordinator.request(leaveGroupApi, { groupId, members: leaving });
     coordinator.check(response.errorCode);
-    const isAlreadyRemoved = (code: number): boolean => mayBeDone && code === errorCodes.UNKNOWN_MEMBER_ID;
+    const isAlreadyRemoved = (code: number): boolean =>
+      mayHaveSucceeded && code === errorCodes.UNKNOWN_MEMBER_ID;
     return response.members.map(({ errorCode }) =>
       isAlreadyRemoved(errorCode) ? errorCodes.NONE : errorCode,
     );
@@ -111,23 +112,23 @@ export async function removeMembers(
 
 /**
  * Retries while the coordinator is moving, loading or being created.
- * @param send its `mayBeDone` argument is true if an earlier attempt may have succeeded but its response was
+ * @param send its `mayHaveSucceeded` argument is true if an earlier attempt may have succeeded but its response was
  * lost
  */
 export async function withCoordinator<Result>(
   wire: Wire,
   groupId: string,
   operation: Operation,
-  send: (coordinator: Coordinator, mayBeDone: boolean) => Promise<Result>,
+  send: (coordinator: Coordinator, mayHaveSucceeded: boolean) => Promise<Result>,
 ): Promise<Result> {
   const coordinator = new Coordinator(wire, groupId, operation);
-  let mayBeDone = false;
+  let mayHaveSucceeded = false;
   const isRetriable = (error: unknown): boolean => {
     const { name } = toKafkaError(error);
-    mayBeDone ||= name === 'NETWORK';
+    mayHaveSucceeded ||= name === 'NETWORK';
     return coordinatorErrors.has(name) || name === 'NETWORK';
   };
-  return await retry(() => send(coordinator, mayBeDone), {
+  return await retry(() => send(coordinator, mayHaveSucceeded), {
     ...retryLimits,
     signal: wire.signal,
     isRetriable,

@@ -20,13 +20,13 @@ export async function readMessages(
   signal: AbortSignal,
 ): Promise<
   | { readonly messages: readonly MessageToSend[] }
-  | { readonly line: number; readonly refusal: MessageParseError }
+  | { readonly line: number; readonly parseError: MessageParseError }
   | undefined
 > {
   const messages: MessageToSend[] = [];
   let sliceStartMs = performance.now();
   for (const parsed of parseMessageFile(text)) {
-    if ('refusal' in parsed) return parsed;
+    if ('parseError' in parsed) return parsed;
     messages.push(parsed.message);
     if (performance.now() - sliceStartMs > sliceMs) {
       await turn();

@@ -104,11 +104,11 @@ export class RegistryClient implements RegistryAdmin {
       for (const { name, subject, version } of from.references) {
         if (seen.has(name)) continue;
         if (seen.add(name).size > maxReferences)
-          throw new RegistryError('refused', `The schema has more than ${maxReferences} references.`);
+          throw new RegistryError('rejected', `The schema has more than ${maxReferences} references.`);
         const reference = await this.version(subject, version, true);
         if (reference === undefined)
           throw new RegistryError(
-            'refused',
+            'rejected',
             `The schema refers to version ${version} of ${subject}, which is not in the registry.`,
           );
         await follow(reference);
@@ -150,7 +150,7 @@ export class RegistryClient implements RegistryAdmin {
       readVersion({ ...Object(response.json), subject }) ?? (await this.lookUp(subject, schema));
     if (registered !== undefined) return registered;
     throw new RegistryError(
-      'refused',
+      'rejected',
       `The registry accepted the schema, but does not list it in ${subject} yet. Try again.`,
     );
   }

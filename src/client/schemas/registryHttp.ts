@@ -94,13 +94,13 @@ export function toRegistryError(url: string, response: RegistryResponse): Regist
     );
   if (status >= 300 && status < 400)
     return new RegistryError(
-      'refused',
+      'rejected',
       `${registry} redirects to another URL (HTTP ${status}). Use that URL instead.`,
     );
   if (status >= 400 && detail !== undefined && registryErrorCode(response) !== 404)
-    return new RegistryError(status === 409 ? 'incompatible' : 'refused', detail);
+    return new RegistryError(status === 409 ? 'incompatible' : 'rejected', detail);
   return new RegistryError(
-    'refused',
+    'rejected',
     `The response of ${url} is not that of a schema registry (HTTP ${status}). Check the URL. For Apicurio, it ends with /apis/ccompat/v7.`,
   );
 }

@@ -73,7 +73,7 @@ export interface RegisteredSchema extends NewSchema {
 
 export type SubjectVersion = Required<RegisteredSchema>;
 
-export type RegistryFailure = 'unreachable' | 'unauthorized' | 'readOnly' | 'incompatible' | 'refused';
+export type RegistryFailure = 'unreachable' | 'unauthorized' | 'readOnly' | 'incompatible' | 'rejected';
 
 export class RegistryError extends Error {
   override readonly name = 'RegistryError';

@@ -175,7 +175,7 @@ export class SchemaCache {
       return await compile(await registry.loadSource(schema), { id, subject, version });
     } catch (error) {
       if (error instanceof RegistryError) this.lastProblem = error.message;
-      if (error instanceof RegistryError && error.failure !== 'refused') {
+      if (error instanceof RegistryError && error.failure !== 'rejected') {
         // Repeated attempts with a wrong password could lock the account.
         this.#backoffUntilMs =
           error.failure === 'unauthorized' ? Number.POSITIVE_INFINITY : this.#now() + ttlMs;

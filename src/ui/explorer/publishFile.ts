@@ -47,7 +47,7 @@ export async function publishFile(target: PublishTarget): Promise<void> {
     readMessages(decoded.text, signal),
   );
   if (parsed === undefined) return;
-  if ('refusal' in parsed) return await showParseError(uri, name, parsed, l10n);
+  if ('parseError' in parsed) return await showParseError(uri, name, parsed, l10n);
   const { messages } = parsed;
   if (messages.length === 0) return showInfo(l10n.t('{0} has no messages.', name));
   const keepsPartitions = await confirmPublish(target, name, decoded, messages);
@@ -58,10 +58,10 @@ export async function publishFile(target: PublishTarget): Promise<void> {
 async function showParseError(
   uri: vscode.Uri,
   name: string,
-  { line, refusal }: { readonly line: number; readonly refusal: MessageParseError },
+  { line, parseError }: { readonly line: number; readonly parseError: MessageParseError },
   l10n: FormattingLocalizer,
 ): Promise<void> {
-  const reason = l10n.t(refusal.template, ...refusal.values);
+  const reason = l10n.t(parseError.template, ...parseError.values);
   const open = l10n.t('Open File');
   const text = l10n.t('{0}, line {1}: {2} Nothing was sent.', name, line, ensurePeriod(reason));
   if ((await vscode.window.showErrorMessage(text, open)) !== open) return;

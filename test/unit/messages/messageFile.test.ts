@@ -5,7 +5,7 @@ import { parseMessageFile, splitJsonLines } from '../../../src/messages/messageF
 /** `line key=value`, or `line` and why it is refused. */
 function read(...lines: readonly string[]): readonly string[] {
   return [...parseMessageFile(lines.join('\n'))].map((found) => {
-    if ('refusal' in found) return `${found.line} ${found.refusal.template}`;
+    if ('parseError' in found) return `${found.line} ${found.parseError.template}`;
     const { key, value } = found.message;
     return `${found.line} ${key === undefined ? 'none' : Buffer.from(key)}=${value === null ? 'null' : Buffer.from(value)}`;
   });

@@ -73,7 +73,7 @@ describe('messages of a file', () => {
   it('are read whole, or not at all', async () => {
     const { signal } = new AbortController();
     const read = await readMessages('{"value":"1"}\n{"value":"2"}\n{', signal);
-    assert.ok(read !== undefined && 'refusal' in read);
+    assert.ok(read !== undefined && 'parseError' in read);
     assert.equal(read.line, 3);
   });
 
