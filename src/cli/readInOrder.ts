@@ -30,7 +30,7 @@ export async function readInOrder(
       merge.add(records);
       return takeNext();
     },
-    wants: ({ partition }) => merge.blockedBytes(partition) < partitionBytes,
+    shouldFetch: ({ partition }) => merge.blockedBytes(partition) < partitionBytes,
     onEnd: ({ partition }) => merge.end(partition),
   });
   await takeNext();

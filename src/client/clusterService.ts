@@ -106,7 +106,7 @@ export interface ConsumeHandlers {
   /**
    * Only without a group: awaited before each record, so that a slow or paused caller can apply backpressure.
    */
-  turn?(): Promise<void> | undefined;
+  beforeRecord?(): Promise<void> | undefined;
   onRecord(record: ReceivedRecord): void;
   /** Receives retriable errors, after which reading continues, and the error that ends it. */
   onError(error: KafkaError): void;
@@ -153,7 +153,7 @@ export interface ReadHandlers {
    * Returns false to pause fetching a partition while the others continue. Checked again after each
    * `onRecords`.
    */
-  wants?(partition: TopicPartition): boolean;
+  shouldFetch?(partition: TopicPartition): boolean;
   /** Called after the last records of a partition, when it has reached its `until`. */
   onEnd?(partition: TopicPartition): void;
   /**

@@ -135,7 +135,7 @@ export interface ClusterInfo {
   /** -1 if there is no controller or it is unknown. */
   readonly controllerId: number;
   /** True if the controller is unknown because the user lacks the Describe permission on the cluster. */
-  readonly controllerRefused?: boolean;
+  readonly isControllerAccessDenied?: boolean;
   /**
    * True if brokers respond but none has reported a controller for several seconds, which means that the
    * majority is lost.

@@ -119,5 +119,7 @@ export class OpenCluster {
 function toControllerFields(
   leader: number | 'refused',
 ): Pick<ClusterInfo, 'controllerId' | 'controllerRefused'> {
-  return leader === 'refused' ? { controllerId: -1, controllerRefused: true } : { controllerId: leader };
+  return leader === 'refused'
+    ? { controllerId: -1, isControllerAccessDenied: true }
+    : { controllerId: leader };
 }

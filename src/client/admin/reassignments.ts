@@ -33,7 +33,7 @@ export async function cancelReassignments(
     name: topic,
     partitions: items.map(({ partition }) => ({ partitionIndex: partition, replicas: null })),
   }));
-  return await open.withController(async (controller, mayBeDone) => {
+  return await open.withController(async (controller, mayHaveSucceeded) => {
     const response = await open.wire.request(alterPartitionReassignmentsApi, controller, {
       timeoutMs,
       topics,
@@ -41,7 +41,7 @@ export async function cancelReassignments(
     open.wire.check(response.errorCode, response.errorMessage, { operation: 'Alter' });
     const { items, failures } = toPartitionResults(open.wire, response.responses, 'Alter', () => ({}));
     const isDone = ({ error }: PartitionFailure): boolean =>
-      mayBeDone && error.code === errorCodes.NO_REASSIGNMENT_IN_PROGRESS;
+      mayHaveSucceeded && error.code === errorCodes.NO_REASSIGNMENT_IN_PROGRESS;
     return {
       items: [...items, ...failures.filter(isDone)],
       failures: failures.filter((failure) => !isDone(failure)),

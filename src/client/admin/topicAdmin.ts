@@ -26,14 +26,15 @@ export async function createTopic(
     configs: Object.entries(topic.configs ?? {}).map(([name, value]) => ({ name, value })),
   };
   const existed = findTopicInfo(await open.cachedMetadata(), topic.name) !== undefined;
-  await open.withController(async (controller, mayBeDone) => {
+  await open.withController(async (controller, mayHaveSucceeded) => {
     const response = await open.wire.request(createTopicsApi, controller, {
       topics: [request],
       timeoutMs,
       validateOnly,
     });
     const result = response.topics[0];
-    const wasCreatedByRetry = mayBeDone && !existed && result?.errorCode === errorCodes.TOPIC_ALREADY_EXISTS;
+    const wasCreatedByRetry =
+      mayHaveSucceeded && !existed && result?.errorCode === errorCodes.TOPIC_ALREADY_EXISTS;
     if (wasCreatedByRetry) return;
     const permission = { operation: 'Create', topic: topic.name } as const;
     open.wire.check(result?.errorCode ?? -1, result?.errorMessage, permission);
@@ -49,10 +50,10 @@ export async function createTopic(
  */
 export async function deleteTopics(open: OpenCluster, names: readonly string[]): Promise<void> {
   const ids = new Map((await open.cachedMetadata()).topics.map(({ name, id }) => [name, id]));
-  await open.withController(async (controller, mayBeDone) => {
+  await open.withController(async (controller, mayHaveSucceeded) => {
     const response = await open.wire.request(deleteTopicsApi, controller, { topicNames: names, timeoutMs });
     const isAlreadyDeleted = (code: number): boolean =>
-      mayBeDone && code === errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
+      mayHaveSucceeded && code === errorCodes.UNKNOWN_TOPIC_OR_PARTITION;
     const failed = response.responses.find(
       ({ errorCode }) => errorCode !== 0 && !isAlreadyDeleted(errorCode),
     );
@@ -72,14 +73,14 @@ export async function createPartitions(
   { validateOnly = false }: ValidateOption = {},
 ): Promise<void> {
   const request = { name: topic, count: total, assignments: null };
-  await open.withController(async (controller, mayBeDone) => {
+  await open.withController(async (controller, mayHaveSucceeded) => {
     const response = await open.wire.request(createPartitionsApi, controller, {
       topics: [request],
       timeoutMs,
       validateOnly,
     });
     const result = response.results[0];
-    if (mayBeDone && result?.errorCode === errorCodes.INVALID_PARTITIONS) {
+    if (mayHaveSucceeded && result?.errorCode === errorCodes.INVALID_PARTITIONS) {
       const currentCount = findTopicInfo(await open.cachedMetadata(), topic)?.partitions.length;
       if (currentCount === total) return;
     }

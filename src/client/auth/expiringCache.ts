@@ -6,7 +6,7 @@
 interface ExpiringValue<Value> {
   readonly value: Value;
   /** The expiry time in milliseconds since the epoch, if known. */
-  readonly ends: number | undefined;
+  readonly expiresAtMs: number | undefined;
 }
 
 /**
@@ -40,9 +40,10 @@ export class ExpiringCache<Value> {
 
   async #refresh(): Promise<Value> {
     try {
-      const { value, ends } = await this.#load();
+      const { value, expiresAtMs } = await this.#load();
       const now = Date.now();
-      this.#refreshAtMs = now + (ends === undefined ? defaultLifetimeMs : refreshFraction * (ends - now));
+      this.#refreshAtMs =
+        now + (expiresAtMs === undefined ? defaultLifetimeMs : refreshFraction * (expiresAtMs - now));
       return value;
     } catch (error) {
       // A timer is used because the system clock may be set back.

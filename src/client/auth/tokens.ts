@@ -26,7 +26,7 @@ export async function getBearerToken(sasl: BearerOptions): Promise<string> {
     tokenCaches.get(sasl) ??
     new ExpiringCache(async () => {
       const value = await fetchToken(sasl);
-      return { value, ends: readExpiry(value) };
+      return { value, expiresAtMs: readExpiry(value) };
     }, failureTtlMs);
   tokenCaches.set(sasl, token);
   return await token.get();

@@ -62,8 +62,8 @@ async function queryOnce<Item extends TopicPartition, Result extends TopicPartit
     ),
   );
   const failures = leaderless.map(({ topic, partition }) => {
-    const known = findTopicInfo(cluster, topic)?.partitions.some((info) => info.partition === partition);
-    const error = open.wire.error(known === true ? leaderNotAvailable : unknownTopicOrPartition);
+    const exists = findTopicInfo(cluster, topic)?.partitions.some((info) => info.partition === partition);
+    const error = open.wire.error(exists === true ? leaderNotAvailable : unknownTopicOrPartition);
     return { topic, partition, error: toKafkaError(error) };
   });
   return {

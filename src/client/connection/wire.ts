@@ -165,10 +165,10 @@ export class Wire {
   async #connectTo(address: BrokerAddress): Promise<BrokerConnection> {
     this.signal.throwIfAborted();
     const key = addressKey(address);
-    const known = this.#connections.get(key);
-    const connection = known?.isUsable === true ? known : this.#open(address);
+    const existing = this.#connections.get(key);
+    const connection = existing?.isUsable === true ? existing : this.#open(address);
     this.#connections.set(key, connection);
-    if (connection !== known) void known?.closeWhenIdle();
+    if (connection !== existing) void existing?.closeWhenIdle();
     try {
       await connection.opened;
       this.#unreachable.delete(key);

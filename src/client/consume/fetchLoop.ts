@@ -25,12 +25,12 @@ import { readFetchedRecords } from './recordReader.ts';
 
 export interface FetchHandlers {
   /** Awaited before each record. The record is dropped if its partition is removed in the meantime. */
-  readonly turn?: () => Promise<void> | undefined;
+  readonly beforeRecord?: () => Promise<void> | undefined;
   onRecord(record: StoredRecord): void;
   /**
    * Returns false to pause fetching a partition. Checked before each request and again after each delivery.
    */
-  wants?(partition: TopicPartition): boolean;
+  shouldFetch?(partition: TopicPartition): boolean;
   /**
    * Called when the position advances to `offset` past entries that consumers never receive, such as
    * transaction markers.
@@ -209,11 +209,11 @@ export class FetchLoop {
       );
       // A response can fill up before the last partitions (KIP-74). As in Kafka's consumer, the most recently
       // served partitions are requested last.
-      const led = positions.sort((a, b) => a.lastServed - b.lastServed);
-      if (cluster === undefined || led.length === 0) {
+      const ordered = positions.sort((a, b) => a.lastServed - b.lastServed);
+      if (cluster === undefined || ordered.length === 0) {
         return;
       }
-      const fetchable = led.filter((position) => this.#handlers.wants?.(position) !== false);
+      const fetchable = ordered.filter((position) => this.#handlers.shouldFetch?.(position) !== false);
       if (fetchable.length === 0) {
         await new Promise<void>((resolve) => this.#waiting.push(resolve));
         continue;
@@ -306,10 +306,10 @@ export class FetchLoop {
 
   async #deliver(sources: readonly PartitionRecords[]): Promise<void> {
     const assigned = this.#positions;
-    let open = sources.filter(({ position }) => this.#owns(position));
-    while (open.length > 0) {
-      const remaining: (typeof open)[number][] = [];
-      for (const source of open) {
+    let active = sources.filter(({ position }) => this.#owns(position));
+    while (active.length > 0) {
+      const remaining: (typeof active)[number][] = [];
+      for (const source of active) {
         const { done, value } = source.records.next();
         const { topic, partition, offset } = source.position;
         if (done === true) {
@@ -318,8 +318,8 @@ export class FetchLoop {
           }
           continue;
         }
-        const turn = this.#handlers.turn?.();
-        if (turn !== undefined) await turn;
+        const ready = this.#handlers.beforeRecord?.();
+        if (ready !== undefined) await ready;
         if (assigned === this.#positions || this.#owns(source.position)) {
           this.#handlers.onRecord(value);
           source.position.offset = value.offset + 1;
@@ -327,7 +327,7 @@ export class FetchLoop {
           remaining.push(source);
         }
       }
-      open = remaining;
+      active = remaining;
     }
   }
 

@@ -28,7 +28,7 @@ interface GroupReaderOptions extends IsolationOption {
    * In milliseconds. The default of 10 seconds is short enough to watch a killed member expire. The consumer
    * protocol uses the group's config instead.
    */
-  readonly sessionTimeout?: number | undefined;
+  readonly sessionTimeoutMs?: number | undefined;
 }
 
 interface GroupReaderHandlers extends FetchHandlers {
@@ -77,7 +77,7 @@ export class GroupReader {
         groupId: options.groupId,
         topics: options.topics,
         instanceId: options.instanceId,
-        sessionTimeoutMs: options.sessionTimeout ?? defaultSessionTimeoutMs,
+        sessionTimeoutMs: options.sessionTimeoutMs ?? defaultSessionTimeoutMs,
         rebalanceTimeoutMs: 10_000,
         heartbeatIntervalMs: 1_000,
       },

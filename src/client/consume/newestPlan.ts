@@ -32,7 +32,7 @@ interface PartitionProgress {
   width: number;
   recordCount: number;
   /** The timestamp of the lowest record found. Records before it are usually older. */
-  firstTime: number;
+  firstTimestamp: number;
 }
 
 /** Limits how much longer a range can be than the previous one, because older offsets may have fewer gaps. */
@@ -99,9 +99,10 @@ export class NewestPlan {
       progress.start = offset;
       progress.width = until - offset;
       progress.recordCount = partitionRecords.length;
-      progress.firstTime = first?.timestamp ?? progress.firstTime;
+      progress.firstTimestamp = first?.timestamp ?? progress.firstTimestamp;
       // A record is newer than those before it in its partition, whatever its timestamp is.
-      for (const { timestamp } of partitionRecords) this.#times.push(Math.max(timestamp, progress.firstTime));
+      for (const { timestamp } of partitionRecords)
+        this.#times.push(Math.max(timestamp, progress.firstTimestamp));
     }
     this.#times.sort((a, b) => b - a);
   }
@@ -121,16 +122,16 @@ export class NewestPlan {
    */
   #nextCandidates(): readonly PartitionProgress[] {
     const open = this.#partitions.filter(({ low, start }) => start > low);
-    const frontier = open.reduce((latest, { firstTime }) => Math.max(latest, firstTime), -1);
-    const known = this.#times.length;
+    const frontier = open.reduce((latest, { firstTimestamp }) => Math.max(latest, firstTimestamp), -1);
+    const foundCount = this.#times.length;
     const certain = this.#times.filter((time) => time >= frontier).length;
     const isExhausted = this.#rounds > maxRounds || this.#shrinks > maxShrinks;
-    if (isExhausted || certain >= this.#count || known >= this.#count + maxExtraRecords) return [];
+    if (isExhausted || certain >= this.#count || foundCount >= this.#count + maxExtraRecords) return [];
     // Partitions that were read furthest back in time can wait, because the others may supply enough records.
     const near = this.#times[2 * certain + open.length] ?? Number.NEGATIVE_INFINITY;
-    const late = open.filter(({ firstTime }) => firstTime === frontier || firstTime > near);
-    const candidates = known < this.#count ? open : late;
-    const missing = this.#count - (known < this.#count ? known : certain);
+    const late = open.filter(({ firstTimestamp }) => firstTimestamp === frontier || firstTimestamp > near);
+    const candidates = foundCount < this.#count ? open : late;
+    const missing = this.#count - (foundCount < this.#count ? foundCount : certain);
     const perPartition = Math.ceil(
       (missing * overreadFactor) / Math.max(1, candidates.length) / maxGrowthFactor ** this.#shrinks,
     );

@@ -33,7 +33,7 @@ export interface PracticeConsumerOptions {
   /** The instance ID of a static member. */
   readonly instanceId?: string | undefined;
   /** In milliseconds. Defaults to 10 seconds. The consumer protocol uses the group's config instead. */
-  readonly sessionTimeout?: number | undefined;
+  readonly sessionTimeoutMs?: number | undefined;
 }
 
 /** A member is `idle` if it has no partitions, because the group has more members than partitions. */
@@ -130,7 +130,7 @@ class RunningPracticeConsumer implements PracticeConsumer {
       const reader: GroupReader = new GroupReader(
         { ...this.options, from: 'earliest' },
         {
-          turn: () => this.#pacer.acquire(),
+          beforeRecord: () => this.#pacer.acquire(),
           onRecord: (record) => this.#onRecord(record),
           onError: (error) => this.#fail(error),
           onRecovered: () => this.#update({ error: undefined }),

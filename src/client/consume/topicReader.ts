@@ -31,7 +31,7 @@ export class TopicReader implements Reading {
       wire,
       {
         onRecord: (record) => this.#buffered.push(record),
-        wants: (partition) => handlers.wants?.(partition) !== false,
+        shouldFetch: (partition) => handlers.shouldFetch?.(partition) !== false,
         onFetched: () => this.#deliver(),
         onEnd: (partition) => this.#onPartitionEnd(partition),
         onError: (error) => this.#closing === undefined && handlers.onError(error),

@@ -30,11 +30,11 @@ export async function readSchemaFile(path: string, options: SchemaFileOptions = 
   for (const file of files) {
     for (const name of referencedNames(kind, file.text)) {
       const referencePath = await search.find(name, file.path);
-      const known = references.get(name);
-      if (referencePath === undefined || known?.path === referencePath) continue;
-      if (known !== undefined) {
+      const existing = references.get(name);
+      if (referencePath === undefined || existing?.path === referencePath) continue;
+      if (existing !== undefined) {
         throw new SchemaError(
-          `"${name}" refers to both ${known.path} and ${referencePath}. Rename one of the files.`,
+          `"${name}" refers to both ${existing.path} and ${referencePath}. Rename one of the files.`,
         );
       }
       const reference = { path: referencePath, text: await readText(referencePath, options.root) };

@@ -77,8 +77,8 @@ function mayHaveReassignments({ topics }: ClusterInfo): boolean {
 }
 
 /** Without a controller, a request to it is retried for seconds and would delay the whole snapshot. */
-function hasController({ brokers, controllerId, controllerRefused }: ClusterInfo): boolean {
-  if (controllerId === -1) return controllerRefused === true;
+function hasController({ brokers, controllerId, isControllerAccessDenied }: ClusterInfo): boolean {
+  if (controllerId === -1) return isControllerAccessDenied === true;
   return !brokers.some(({ id, unreachable }) => id === controllerId && unreachable);
 }
 

@@ -46,7 +46,7 @@ export function buildClusterView(
     embedded: nodes !== undefined,
     hasQuorum: cluster.hasQuorum !== false,
     leader: brokers.some((card) => card.id === leader && !isConnected(card)) ? -1 : leader,
-    isLeaderForbidden: quorum === undefined && cluster.controllerRefused === true,
+    isLeaderForbidden: quorum === undefined && cluster.isControllerAccessDenied === true,
     epoch: quorum?.epoch ?? -1,
     ...describeVoters(quorum, brokers, nodes),
     brokers,

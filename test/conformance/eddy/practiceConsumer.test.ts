@@ -26,7 +26,7 @@ describe('practice consumers', () => {
     const consumer = startPracticeConsumer({
       profile: profile(),
       messagesPerSecond: 1_000,
-      sessionTimeout: 6_000,
+      sessionTimeoutMs: 6_000,
       ...change,
     });
     clean.defer(() => consumer.close());

@@ -34,7 +34,7 @@ describe('a user with few rights at Apache Kafka', function () {
       cluster.topics.map(({ name }) => name),
       [topic],
     );
-    assert.deepEqual([cluster.controllerId, cluster.controllerRefused], [-1, true]);
+    assert.deepEqual([cluster.controllerId, cluster.isControllerAccessDenied], [-1, true]);
     assert.deepEqual((await clientOf(clean, plain('nobody')).metadata()).topics, []);
   });
 

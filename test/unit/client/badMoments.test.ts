@@ -372,7 +372,7 @@ describe('a member of a group whose coordinator falls silent', () => {
   let reader: GroupReader;
 
   /** Answers everything but one API, which is never answered. */
-  async function join(silent: Api, sessionTimeout: number): Promise<void> {
+  async function join(silent: Api, sessionTimeoutMs: number): Promise<void> {
     asked.length = 0;
     const silence = <A extends Api>(
       api: A,
@@ -411,7 +411,7 @@ describe('a member of a group whose coordinator falls silent', () => {
     );
     const profile = { id: 'x', name: 'x', bootstrapServers: [broker.address] };
     reader = new GroupReader(
-      { profile, groupId: 'g', topics: ['t'], clientId: 'c', from: 'earliest', sessionTimeout },
+      { profile, groupId: 'g', topics: ['t'], clientId: 'c', from: 'earliest', sessionTimeoutMs },
       { onRecord: () => undefined, onError: () => undefined },
     );
   }

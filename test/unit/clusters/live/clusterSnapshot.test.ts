@@ -114,6 +114,6 @@ describe('the moves of partitions', () => {
     assert.deepEqual(await read([1], { controllerId: -1 }), []);
     assert.deepEqual(await read([1], { controllerId: 2, brokers }), []);
     assert.deepEqual(await read([1], { controllerId: 1, brokers }), moves);
-    assert.deepEqual(await read([1], { controllerId: -1, controllerRefused: true }), moves);
+    assert.deepEqual(await read([1], { controllerId: -1, isControllerAccessDenied: true }), moves);
   });
 });
