@@ -10,7 +10,7 @@ import { NamingGuard } from '../server/namingGuard.ts';
 import { startCluster } from '../server/startCluster.ts';
 import { StorageError } from '../server/storageError.ts';
 import { UsageError } from '../server/usageError.ts';
-import type { InitialSchema } from './firstSchemas.ts';
+import type { InitialSchema } from './initialSchemas.ts';
 import { parseSecurity, type SecurityArguments } from './securityArguments.ts';
 import {
   maxPort,

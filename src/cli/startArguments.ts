@@ -2,7 +2,7 @@
 import { PortInUseError } from '../server/portInUse.ts';
 import type { KafkaServer } from '../server/server.ts';
 import { UsageError } from '../server/usageError.ts';
-import type { InitialSchema } from './firstSchemas.ts';
+import type { InitialSchema } from './initialSchemas.ts';
 
 const maxBrokers = 9;
 export const maxPort = 65_535;
@@ -39,7 +39,7 @@ export async function prepareRegistry(
   try {
     if (takenPort !== undefined) throw new PortInUseError(takenPort);
     if (url !== undefined && schemas.length > 0)
-      await (await import('./firstSchemas.ts')).registerSchemas(url, schemas);
+      await (await import('./initialSchemas.ts')).registerSchemas(url, schemas);
     return url;
   } catch (error) {
     await server.close();
