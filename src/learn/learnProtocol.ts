@@ -71,5 +71,9 @@ interface OpenStep {
   readonly button: LearnButton | null;
   /** Explains a wrong action and offers to undo it, or states what is still missing. */
   readonly hint: LearnNotice | null;
-  readonly meter: { readonly text: string; readonly elapsedSeconds: number; readonly of: number } | null;
+  readonly meter: {
+    readonly text: string;
+    readonly elapsedSeconds: number;
+    readonly totalSeconds: number;
+  } | null;
 }

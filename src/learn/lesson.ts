@@ -57,7 +57,11 @@ export type StepStatus =
       /** Explains what is still missing, in case the user wonders why nothing happens. */
       readonly missing?: string;
       /** The progress of a timeout that the cluster is waiting for, in seconds. */
-      readonly meter?: { readonly text: string; readonly elapsedSeconds: number; readonly of: number };
+      readonly meter?: {
+        readonly text: string;
+        readonly elapsedSeconds: number;
+        readonly totalSeconds: number;
+      };
     }
   | {
       readonly kind: 'completed';

@@ -90,7 +90,7 @@ function renderOpenStep({
         meter === null
           ? nothing
           : html`<p class="watch">${meter.text}</p>
-              <progress aria-label=${meter.text} value=${meter.elapsedSeconds} max=${meter.of}></progress>`
+              <progress aria-label=${meter.text} value=${meter.elapsedSeconds} max=${meter.totalSeconds}></progress>`
       }
       ${hint === null ? nothing : html`<p class="hint">${icon('warning', 'warn')}<span>${hint.text}</span></p>`}
       <div class="acts">${action ? renderButton(action, 'primary') : nothing}${hint?.button ? renderButton(hint.button, 'secondary') : nothing}</div>

@@ -130,8 +130,8 @@ function checkHandOver(history: StepHistory, l10n: Localizer): StepStatus {
     return { kind: 'completed', text };
   }
   const text = l10n.t('{0} sends no heartbeats.', killed.name);
-  const of = defaultSessionTimeoutMs / 1_000;
-  return { kind: 'waiting', meter: { text, elapsedSeconds: Math.min(seconds, of), of } };
+  const totalSeconds = defaultSessionTimeoutMs / 1_000;
+  return { kind: 'waiting', meter: { text, elapsedSeconds: Math.min(seconds, totalSeconds), totalSeconds } };
 }
 
 /** Detects a member that was removed from the group and has rejoined because it is still running. */
