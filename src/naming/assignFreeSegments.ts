@@ -26,7 +26,7 @@ export function assignFreeSegments(
   const head = free.filter((segment) => template.segments.indexOf(segment) < typeIndex);
   const tail = free.filter((segment) => template.segments.indexOf(segment) > typeIndex);
   if (after.length > 0 && tail.length > 0) {
-    const assignmentContext = { free, shape: template, context };
+    const assignmentContext = { free, template, context };
     return new Map([...assign(before, head, assignmentContext), ...assign(after, tail, assignmentContext)]);
   }
   // In `shop.order.event`, the parts are already in position and only the description is missing.

@@ -77,8 +77,8 @@ function summarySection(
 }
 
 function findingsSection(names: readonly AuditedName[], l10n: FormattingLocalizer): string {
-  const rows = names.flatMap(({ name, findings: findingsSection }) =>
-    findingsSection
+  const rows = names.flatMap(({ name, findings }) =>
+    findings
       .filter(({ code: findingCode }) => !similarNameCodes.has(findingCode))
       .map((finding) => [
         inlineCode(name),
