@@ -27,11 +27,11 @@ export function pragmaProblems(
   location: SyntaxLocation,
 ): readonly KafkaFileProblem[] {
   return parsedPragmas.flatMap(({ name }) => {
-    const places = pragmaTerms.find((term) => term.name === name.text)?.locations;
-    if (places === undefined) return unknownPragmaProblem(name);
-    if (places.includes(location)) return [];
+    const locations = pragmaTerms.find((term) => term.name === name.text)?.locations;
+    if (locations === undefined) return unknownPragmaProblem(name);
+    if (locations.includes(location)) return [];
     const severity = criticalPragmas.test(name.text) ? 'error' : 'warning';
-    return createProblem('pragma', severity, name, misplacedMessages[places[0] ?? location], name.text);
+    return createProblem('pragma', severity, name, misplacedMessages[locations[0] ?? location], name.text);
   });
 }
 
