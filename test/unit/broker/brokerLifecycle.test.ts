@@ -16,7 +16,7 @@ interface Asked {
 class Controllers {
   readonly asked: Asked[] = [];
 
-  ask(api: Api, _version: number, body: object, reply: (response: never) => void): void {
+  send(api: Api, _version: number, body: object, reply: (response: never) => void): void {
     const name = api === brokerHeartbeatApi ? 'beat' : 'register';
     this.asked.push({ name, body, reply: (response) => reply(response as never) });
   }
