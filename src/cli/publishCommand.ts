@@ -67,7 +67,7 @@ async function isRegularFile(file: string): Promise<boolean> {
 /** Validates a file before sending, so that nothing is sent from a file with an invalid line. */
 async function findLineError(file: string, reader: LineReader): Promise<LineError | undefined> {
   for await (const block of readLineBlocks(createReadStream(file))) {
-    const { fault: lineError } = reader.read(block);
+    const { lineError } = reader.read(block);
     if (lineError !== undefined) return lineError;
   }
   return undefined;
@@ -112,7 +112,7 @@ async function publishAll(
   publisher: StreamPublisher,
 ): Promise<LineError | undefined> {
   for await (const block of readLineBlocks(input)) {
-    const { messages, fault: lineError } = reader.read(block);
+    const { messages, lineError } = reader.read(block);
     await publisher.add(messages);
     if (lineError !== undefined || publisher.failure !== undefined) return lineError;
   }

@@ -12,7 +12,7 @@ export interface BoundedRange extends PartitionOffset {
 /** Returns false to stop reading. */
 export type RecordsCallback = (records: readonly StoredRecord[]) => Promise<boolean> | boolean;
 
-interface ReadingOptions extends Pick<ReadHandlers, 'wants' | 'onEnd'> {
+interface ReadingOptions extends Pick<ReadHandlers, 'shouldFetch' | 'onEnd'> {
   readonly take: RecordsCallback;
   /** The approximate fetch limits per partition and per response. */
   readonly partitionBytes: number;

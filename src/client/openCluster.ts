@@ -40,7 +40,7 @@ export class OpenCluster {
 
   async metadata(): Promise<ClusterInfo> {
     const quorumLeader = await this.#controller.leader(this.wire.brokers);
-    const leader = quorumLeader === 'refused' ? undefined : quorumLeader;
+    const leader = quorumLeader === 'denied' ? undefined : quorumLeader;
     // The controller has the newest metadata. A partitioned broker would keep returning stale data.
     const address = this.#cached?.cluster.brokers.find(({ id }) => id === leader);
     this.wire.preferred = address;
@@ -117,9 +117,9 @@ export class OpenCluster {
  * On KRaft clusters, Metadata names a random broker as the controller, so "unknown" is the better fallback.
  */
 function toControllerFields(
-  leader: number | 'refused',
-): Pick<ClusterInfo, 'controllerId' | 'controllerRefused'> {
-  return leader === 'refused'
+  leader: number | 'denied',
+): Pick<ClusterInfo, 'controllerId' | 'isControllerAccessDenied'> {
+  return leader === 'denied'
     ? { controllerId: -1, isControllerAccessDenied: true }
     : { controllerId: leader };
 }

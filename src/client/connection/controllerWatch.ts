@@ -45,11 +45,11 @@ export class ControllerWatch {
   }
 
   /**
-   * Returns the last known leader's node ID, or -1 if no server has responded. Returns `'refused'` without
+   * Returns the last known leader's node ID, or -1 if no server has responded. Returns `'denied'` without
    * permission, and undefined before Kafka 3.3, where the caller uses the Metadata response.
    * @param brokers the fallback if all bootstrap servers are down
    */
-  async leader(brokers: readonly BrokerAddress[]): Promise<number | 'refused' | undefined> {
+  async leader(brokers: readonly BrokerAddress[]): Promise<number | 'denied' | undefined> {
     if (!this.#isDenied) {
       const before = this.#serversToQuery(brokers);
       await this.#awaitFirstResponse(before);
@@ -60,7 +60,7 @@ export class ControllerWatch {
     const leaders = this.#serversToQuery(brokers).flatMap((server) => this.#leaderByServer.get(server) ?? []);
     const newest = latestLeader(leaders.filter((leader) => leader !== 'unsupported'));
     if (newest === undefined && leaders.length > 0) return undefined;
-    return newest?.leader ?? (this.#isDenied ? 'refused' : -1);
+    return newest?.leader ?? (this.#isDenied ? 'denied' : -1);
   }
 
   /**

@@ -68,7 +68,7 @@ export class NewestPlan {
         start: end,
         width,
         recordCount: 0,
-        firstTime: Number.POSITIVE_INFINITY,
+        firstTimestamp: Number.POSITIVE_INFINITY,
       };
     });
   }

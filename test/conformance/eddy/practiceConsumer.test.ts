@@ -161,7 +161,7 @@ describe('practice consumers', () => {
       const client = openClient(clean);
       const topic = await newTopic(clean, client, 3);
       const groupId = unique('leave');
-      const change = { protocol, messagesPerSecond: 100, sessionTimeout: 60_000 };
+      const change = { protocol, messagesPerSecond: 100, sessionTimeoutMs: 60_000 };
       const [stays] = team(1, groupId, topic, change);
       assert.ok(stays);
       await eventually('all of it', () => stays.state.assignment[0]?.partitions.length === 3 || undefined);

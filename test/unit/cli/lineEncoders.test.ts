@@ -15,7 +15,7 @@ const hex = (bytes: Uint8Array | null | undefined) => bytes && Buffer.from(bytes
 
 describe('publish with a schema', () => {
   it('encodes each line with every digit, and ends at the first that does not match', async () => {
-    const { messages, fault } = await read(
+    const { messages, lineError } = await read(
       values,
       '{"id":9223372036854775807}',
       '',
@@ -26,7 +26,7 @@ describe('publish with a schema', () => {
       messages.map(({ value }) => hex(value)),
       ['0000000007feffffffffffffffff01'],
     );
-    assert.match(`${fault?.line} ${fault?.reason}`, /^3 Character 7: /);
+    assert.match(`${lineError?.line} ${lineError?.reason}`, /^3 Character 7: /);
   });
 
   it('takes JSON, JSON in a string, and null from the lines of read', async () => {
@@ -68,24 +68,30 @@ describe('publish with a schema', () => {
       '{"value":"[1]","exactValue":"old"}',
       '{"value":{"base64":"AA=="}}',
     ];
-    const { messages, fault } = new LineReader(undefined, encoders).read(
+    const { messages, lineError } = new LineReader(undefined, encoders).read(
       Buffer.from(`${lines.join('\n')}\n`),
     );
     assert.deepEqual(
       messages.map(({ value }) => Buffer.from(value ?? []).toString('utf8', 5)),
       ['{"base64":"AA=="}', '"[1]"'],
     );
-    assert.match(fault?.reason ?? '', /not decoded/);
+    assert.match(lineError?.reason ?? '', /not decoded/);
   });
 
   it('says how to send a value that looks like a line of read', async () => {
-    assert.match((await read(values, '{"timestamp":1,"value":21.5}')).fault?.reason ?? '', /--format text/);
-    assert.doesNotMatch((await read(values, '{"offset":1,"value":21.5}')).fault?.reason ?? '', /--format/);
+    assert.match(
+      (await read(values, '{"timestamp":1,"value":21.5}')).lineError?.reason ?? '',
+      /--format text/,
+    );
+    assert.doesNotMatch(
+      (await read(values, '{"offset":1,"value":21.5}')).lineError?.reason ?? '',
+      /--format/,
+    );
   });
 
   it('refuses options that it could not follow', async () => {
     await assert.rejects(loadLineEncoders(values, 'orders', undefined), /needs --schema-registry/);
     await assert.rejects(read({ ...values, 'no-schema-id': true }), /needs a file/);
-    assert.match((await read(both, '{"id":1}')).fault?.reason ?? '', /needs lines with a key/);
+    assert.match((await read(both, '{"id":1}')).lineError?.reason ?? '', /needs lines with a key/);
   });
 });

@@ -21,8 +21,8 @@ async function linesOf(...texts: readonly string[]): Promise<readonly string[]> 
 }
 
 function read(text: string, format?: 'json' | 'text') {
-  const { messages, fault } = new LineReader(format).read(Buffer.from(text));
-  return { values: messages.map(({ line, value }) => `${line} ${value}`), fault };
+  const { messages, lineError } = new LineReader(format).read(Buffer.from(text));
+  return { values: messages.map(({ line, value }) => `${line} ${value}`), lineError };
 }
 
 describe('lines to publish', () => {
@@ -38,28 +38,28 @@ describe('lines to publish', () => {
 
   it('are read as --format says', () => {
     assert.deepEqual(read('{"value":"a"}', 'text').values, ['1 {"value":"a"}']);
-    assert.match(read('a', 'json').fault?.reason ?? '', /not valid JSON/);
+    assert.match(read('a', 'json').lineError?.reason ?? '', /not valid JSON/);
   });
 
   it('are counted, blank ones and those that are no text as well', () => {
     const odd = Buffer.from([0x7b, 0xff, 0x7d]);
     const reader = new LineReader('json');
     assert.equal(reader.read(Buffer.from('{"value":"\uFFFD"}\r\n\r\n')).messages.length, 1);
-    const { messages, fault } = reader.read(Buffer.concat([Buffer.from('{"value":"\uFFFD"}\n'), odd]));
-    assert.deepEqual([messages.length, fault], [1, { line: 4, reason: 'This is not valid UTF-8.' }]);
+    const { messages, lineError } = reader.read(Buffer.concat([Buffer.from('{"value":"\uFFFD"}\n'), odd]));
+    assert.deepEqual([messages.length, lineError], [1, { line: 4, reason: 'This is not valid UTF-8.' }]);
   });
 
   it('begin behind the mark of their encoding, and are never UTF-16', () => {
     assert.deepEqual(read('\uFEFF{"value":"a"}').values, ['1 a']);
     assert.deepEqual(read('\uFEFFa\n\uFEFFb').values, ['1 a', '2 \uFEFFb']);
     const wide = Buffer.from('\uFEFF{"value":"a"}\n', 'utf16le');
-    assert.match(new LineReader(undefined).read(wide).fault?.reason ?? '', /UTF-16/);
-    assert.equal(new LineReader('text').read(wide).fault, undefined);
+    assert.match(new LineReader(undefined).read(wide).lineError?.reason ?? '', /UTF-16/);
+    assert.equal(new LineReader('text').read(wide).lineError, undefined);
   });
 
   it('end with the first that is no message', () => {
-    const { values, fault } = read('{"value":"a"}\n{"key":"b"}\n{"value":"c"}');
-    assert.deepEqual([values, fault?.line], [['1 a'], 2]);
+    const { values, lineError } = read('{"value":"a"}\n{"key":"b"}\n{"value":"c"}');
+    assert.deepEqual([values, lineError?.line], [['1 a'], 2]);
   });
 });
 

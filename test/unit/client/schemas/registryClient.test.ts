@@ -88,10 +88,10 @@ describe('registry client', () => {
     [{ error_code: 401 }, 'unauthorized', /valid login/],
     [{ error_code: 40301, message: 'No access to s' }, 'unauthorized', /No access to s/],
     [{ error_code: 50002 }, 'unreachable', /HTTP 500/],
-    [{ error_code: 302 }, 'refused', /redirects/],
-    [{ error_code: 404 }, 'refused', /Check the URL/],
-    ['<html>', 'refused', /Check the URL/],
-    [{ ...stored, references: [1] }, 'refused', /Check the URL/],
+    [{ error_code: 302 }, 'rejected', /redirects/],
+    [{ error_code: 404 }, 'rejected', /Check the URL/],
+    ['<html>', 'rejected', /Check the URL/],
+    [{ ...stored, references: [1] }, 'rejected', /Check the URL/],
   ] as const) {
     it(`explains the answer ${JSON.stringify(answer)}`, async () => {
       const client = await clientOf({ 'GET /subjects/s/versions/2': answer });

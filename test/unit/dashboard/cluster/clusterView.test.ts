@@ -153,7 +153,7 @@ describe('the quorum of the Cluster view', () => {
   });
 
   it('says that the leader may not be asked for', () => {
-    const refused = { ...cluster, controllerId: -1, controllerRefused: true };
+    const refused = { ...cluster, controllerId: -1, isControllerAccessDenied: true };
     const view = buildClusterView(refused, undefined, undefined);
     assert.deepEqual([view.leader, view.isLeaderForbidden], [-1, true]);
     assert.ok(view.brokers.every(({ controller }) => !controller));
