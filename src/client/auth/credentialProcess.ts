@@ -24,7 +24,10 @@ export async function getProcessCredentials(command: string, profile: string): P
   return await keys.get();
 }
 
-async function run(command: string, profile: string): Promise<{ value: AwsKeys; ends: number | undefined }> {
+async function run(
+  command: string,
+  profile: string,
+): Promise<{ value: AwsKeys; expiresAtMs: number | undefined }> {
   const createError = (reason: string): Error =>
     localError('AUTHENTICATION', `The credential_process of the AWS profile "${profile}" failed: ${reason}`);
   const options = { timeout: processTimeoutMs, windowsHide: true };
@@ -42,7 +45,7 @@ async function run(command: string, profile: string): Promise<{ value: AwsKeys; 
   const expiration = Date.parse(output.Expiration ?? '');
   return {
     value: { accessKeyId, secretAccessKey, sessionToken },
-    ends: Number.isNaN(expiration) ? undefined : expiration,
+    expiresAtMs: Number.isNaN(expiration) ? undefined : expiration,
   };
 }
 
