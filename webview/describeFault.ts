@@ -3,7 +3,7 @@
 import { fillPlaceholders } from '../src/base/localizer.ts';
 import type { ClusterEvent, DashboardStrings } from '../src/dashboard/dashboardProtocol.ts';
 
-type FaultRequest = Extract<ClusterEvent, { readonly type: 'drill' }>['request'];
+type FaultRequest = Extract<ClusterEvent, { readonly type: 'nodeAction' }>['request'];
 
 export function describeFaultRequest(request: FaultRequest, strings: DashboardStrings): string {
   switch (request.type) {

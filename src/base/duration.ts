@@ -8,7 +8,7 @@ export function parseDuration(text: string): number | undefined {
   return Object.hasOwn(unitMs, unit) ? Math.round(Number(amount) * (unitMs[unit] as number)) : undefined;
 }
 
-/** Returns the time that lies a duration before `now`. `10m`, `-10m` and `10 m` all mean ten minutes ago. */
+/** Subtracts a duration from `now`. `10m`, `-10m` and `10 m` all mean ten minutes ago. */
 export function parseTimeAgo(text: string, now: number): number | undefined {
   const agoMs = parseDuration(text.replace(/^-/, '').replace(/(?<=\d)\s+(?=[a-z])/, ''));
   return agoMs === undefined ? undefined : now - agoMs;

@@ -54,7 +54,7 @@ export async function brokerCommand(args: readonly string[]): Promise<void> {
   let hasStrays = false;
   const log = (message: string, loss?: StorageLoss): void => {
     process.stderr.write(`eddy: ${message}\n`);
-    hasStrays ||= loss === 'aside';
+    hasStrays ||= loss === 'movedAside';
   };
   const naming = new NamingGuard(log);
   if (enforceNaming) naming.enforce({ convention: defaultConvention });

@@ -129,7 +129,7 @@ export class ControlChannel {
     if (event.type === 'log') this.#listener.onLog(event.message, event.loss);
     if (event.type === 'memory' && this.#exitReason === undefined)
       this.#listener.onMemoryChange(event.memory);
-    if (event.type === 'news') this.#listener.onActivity(event.events, event.requests);
+    if (event.type === 'activity') this.#listener.onActivity(event.events, event.requests);
     const pending = event.id === undefined ? undefined : this.#pending.get(event.id);
     if (event.id !== undefined) {
       this.#pending.delete(event.id);

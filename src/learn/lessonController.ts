@@ -19,7 +19,7 @@ import { findObstacle, type LessonObstacle } from './obstacles.ts';
 import { WrittenMessages } from './writtenMessages.ts';
 
 export interface LessonControllerDependencies extends LessonToolDependencies {
-  readonly live: Pick<LiveCluster, 'cluster' | 'reading' | 'now' | 'watch' | 'onDidChange'>;
+  readonly live: Pick<LiveCluster, 'cluster' | 'snapshot' | 'refresh' | 'watch' | 'onDidChange'>;
   readonly lessons: readonly Lesson[];
   /** Stores the lessons that the user has completed. */
   readonly globalState: WorkspaceState;

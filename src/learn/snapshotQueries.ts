@@ -115,7 +115,7 @@ export function nodeActions(
   type: NodeRequest['type'],
 ): readonly { readonly nodeId: number; readonly at: number }[] {
   return events.flatMap((event) =>
-    event.type === 'drill' && event.request.type === type && 'nodeId' in event.request
+    event.type === 'nodeAction' && event.request.type === type && 'nodeId' in event.request
       ? [{ nodeId: event.request.nodeId, at: event.at }]
       : [],
   );

@@ -158,11 +158,14 @@ export class RunningCluster implements Cluster {
 /** The cluster cannot become ready without a majority, or while a running broker is isolated. */
 function canBecomeReady(nodes: readonly NodeStatus[]): boolean {
   const running = nodes.filter(({ state }) => state === 'running');
-  return running.length > nodes.length / 2 && running.every(({ drill }) => drill?.kind !== 'isolated');
+  return (
+    running.length > nodes.length / 2 &&
+    running.every(({ networkFault }) => networkFault?.kind !== 'isolated')
+  );
 }
 
 function notReadyError(broker: number, timeoutMs: number, nodes: readonly NodeStatus[]): Error {
-  const slow = nodes.filter(({ drill }) => drill?.kind === 'slow').map(({ nodeId }) => nodeId);
+  const slow = nodes.filter(({ networkFault }) => networkFault?.kind === 'slow').map(({ nodeId }) => nodeId);
   const advice =
     slow.length > 0
       ? `Brokers with network latency: ${slow.join(', ')}. Call heal() first, or use a shorter delay in slow().`

@@ -41,10 +41,11 @@ export class RunFaults {
   /** Reverts the faults of this run. Faults that existed before the run remain. */
   async undo(): Promise<void> {
     if (this.#affectedBrokers.size === 0) return;
-    for (const { nodeId, state, drill } of this.#brokers.nodes()) {
+    for (const { nodeId, state, networkFault } of this.#brokers.nodes()) {
       const initial = this.#initialNodes.find((node) => node.nodeId === nodeId);
       if (!this.#affectedBrokers.has(nodeId)) continue;
-      if (drill !== undefined) await this.#brokers.changeNode(restoreRequest(initial?.drill, nodeId));
+      if (networkFault !== undefined)
+        await this.#brokers.changeNode(restoreRequest(initial?.networkFault, nodeId));
       if (state !== 'running' && initial?.state === 'running')
         await this.#brokers.changeNode({ type: 'startNode', nodeId });
     }
@@ -59,7 +60,7 @@ export class RunFaults {
   async #settle(signal: AbortSignal): Promise<void> {
     const nodes = this.#brokers.nodes();
     const healthy = nodes
-      .filter(({ state, drill }) => state === 'running' && drill?.kind !== 'isolated')
+      .filter(({ state, networkFault }) => state === 'running' && networkFault?.kind !== 'isolated')
       .map(({ nodeId }) => nodeId);
     if (healthy.length <= nodes.length / 2) return;
     const isSettled = ({ brokers, topics }: ClusterInfo): boolean =>
@@ -75,9 +76,9 @@ export class RunFaults {
   }
 }
 
-function restoreRequest(drill: NodeStatus['drill'], nodeId: number): FaultRequest {
-  if (drill?.kind === 'slow') return { type: 'slowNode', nodeId, delayMs: drill.delayMs };
-  return { type: drill === undefined ? 'healNode' : 'isolateNode', nodeId };
+function restoreRequest(networkFault: NodeStatus['networkFault'], nodeId: number): FaultRequest {
+  if (networkFault?.kind === 'slow') return { type: 'slowNode', nodeId, delayMs: networkFault.delayMs };
+  return { type: networkFault === undefined ? 'healNode' : 'isolateNode', nodeId };
 }
 
 function toFaultRequest(fault: FaultStep): FaultRequest {

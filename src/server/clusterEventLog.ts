@@ -156,8 +156,8 @@ export class ClusterEventLog {
   /** Returns the reason why a broker is no longer the leader. */
   #getAbsenceReason(id: number, image: MetadataImage): BrokerAbsenceReason {
     const current = image.brokers.get(id);
-    if (current === undefined) return 'gone';
-    return image.mayLead(id) ? 'gaveUp' : classifyAbsence(this.#brokers.get(id), current);
+    if (current === undefined) return 'unregistered';
+    return image.mayLead(id) ? 'leadershipMoved' : classifyAbsence(this.#brokers.get(id), current);
   }
 }
 
@@ -165,8 +165,8 @@ function classifyAbsence(
   before: BrokerRegistration | undefined,
   current: BrokerRegistration,
 ): BrokerAbsenceReason {
-  if (current.inControlledShutdown) return 'stops';
-  return before?.epoch === current.epoch ? 'notHeard' : 'startedAnew';
+  if (current.inControlledShutdown) return 'shuttingDown';
+  return before?.epoch === current.epoch ? 'heartbeatTimeout' : 'restarted';
 }
 
 function isUnhealthy({ leader, isr, replicas }: PartitionRegistration): boolean {
@@ -227,9 +227,9 @@ function getLeaderChangeReason(
   current: PartitionRegistration,
   getAbsenceReason: (id: number) => BrokerAbsenceReason,
 ): LeaderChangeReason {
-  if (before.leader === -1) return 'gaveUp';
+  if (before.leader === -1) return 'leadershipMoved';
   const reason = getAbsenceReason(before.leader);
-  return reason === 'gaveUp' && current.leader === current.replicas[0] ? 'preferred' : reason;
+  return reason === 'leadershipMoved' && current.leader === current.replicas[0] ? 'preferred' : reason;
 }
 
 /** @param names the names of the stray directories */

@@ -23,9 +23,9 @@ export type { ErrorName } from '../protocol/errors.ts';
 export type FlushPolicy = 'os' | 'always';
 
 /**
- * What happened to unusable stored data: it was lost (`gone`), or its directory was moved aside (`aside`).
+ * What happened to unusable stored data: it was lost, or its directory was moved aside.
  */
-export type StorageLoss = 'gone' | 'aside';
+export type StorageLoss = 'lost' | 'movedAside';
 
 export interface StorageOptions {
   /** The parent of the brokers' directories. It is created if needed. */
@@ -130,7 +130,7 @@ export interface NodeStatus {
   readonly port: number;
   readonly state: NodeState;
   /** The node's active network fault. It persists across restarts of the node. */
-  readonly drill?: NetworkFault;
+  readonly networkFault?: NetworkFault;
   /** The node's active request faults. They also persist across restarts. */
   readonly faults?: readonly Fault[];
 }
@@ -146,14 +146,19 @@ export type NodeRequest =
   | { readonly type: 'healAll' };
 
 /** The reason why a broker was fenced or lost a leadership. */
-export type BrokerAbsenceReason = 'stops' | 'notHeard' | 'startedAnew' | 'gone' | 'gaveUp';
+export type BrokerAbsenceReason =
+  | 'shuttingDown'
+  | 'heartbeatTimeout'
+  | 'restarted'
+  | 'unregistered'
+  | 'leadershipMoved';
 
 /** The reason for a leader change: the previous leader is unavailable, or the preferred replica took over. */
 export type LeaderChangeReason = BrokerAbsenceReason | 'preferred';
 
 /** An event in the cluster's timeline. `at` is in milliseconds since the epoch. */
 export type ClusterEvent =
-  | { readonly type: 'drill'; readonly at: number; readonly request: NodeRequest }
+  | { readonly type: 'nodeAction'; readonly at: number; readonly request: NodeRequest }
   /** `before` is -1 for the first controller. */
   | { readonly type: 'controller'; readonly at: number; readonly nodeId: number; readonly before: number }
   | {
@@ -243,7 +248,7 @@ export type ControlEvent =
     }
   /** The events and requests since the previous batch. Sent at most a few times per second. */
   | {
-      readonly type: 'news';
+      readonly type: 'activity';
       readonly id?: undefined;
       readonly events: readonly ClusterEvent[];
       readonly requests: readonly RequestTrace[];

@@ -130,8 +130,8 @@ function parseBrokerArg(
 }
 
 function formatStatus(server: ControllableServer): string {
-  const nodes = server.nodes.map(({ nodeId, port, state, drill, faults = [] }) => {
-    const networkFaults = drill === undefined ? [] : [formatNetworkFault(drill)];
+  const nodes = server.nodes.map(({ nodeId, port, state, networkFault, faults = [] }) => {
+    const networkFaults = networkFault === undefined ? [] : [formatNetworkFault(networkFault)];
     const requestFaults = faults.length === 0 ? [] : [`faults: ${faults.map(formatFault).join(', ')}`];
     return [`broker ${nodeId} 127.0.0.1:${port} ${state}`, ...networkFaults, ...requestFaults].join(' ');
   });

@@ -5,11 +5,11 @@ import type { BrokerAbsenceReason, ClusterEvent } from './control.ts';
 const maxListedNames = 4;
 
 const absenceDescriptions: Readonly<Record<BrokerAbsenceReason, string>> = {
-  stops: 'stops',
-  notHeard: 'sent no heartbeat in time',
-  startedAnew: 'restarted',
-  gone: 'is no longer registered',
-  gaveUp: 'gave up leadership',
+  shuttingDown: 'stops',
+  heartbeatTimeout: 'sent no heartbeat in time',
+  restarted: 'restarted',
+  unregistered: 'is no longer registered',
+  leadershipMoved: 'gave up leadership',
 };
 
 /** Returns undefined for events that are not logged here. */

@@ -129,10 +129,10 @@ function readDisks(file: string, nodeIds: readonly number[], log: LogFunction): 
     }));
     const disks = recoverDisks(recoveries);
     for (const [topic, messages] of saved.missing)
-      log(`${topic}: there was no time or room to save the oldest ${messages} messages`, 'gone');
+      log(`${topic}: there was no time or room to save the oldest ${messages} messages`, 'lost');
     return { clusterId, memory, disk: (nodeId) => disks.get(nodeId) };
   } catch (error) {
-    log(`the cluster of before cannot be restored: ${errorMessage(error)}`, 'gone');
+    log(`the cluster of before cannot be restored: ${errorMessage(error)}`, 'lost');
     return undefined;
   }
 }

@@ -60,7 +60,7 @@ export class KafkaServer {
   readonly #observer: ClusterObserver = {
     groupEvent: (event) => this.#host.event?.({ type: 'group', at: event.at, event }),
     topicAutoCreated: (name, clientId) => this.#eventLog.recordAutoCreate(name, clientId),
-    straysFound: (nodeId, names) => this.#host.log(formatStraysMessage(nodeId, names), 'aside'),
+    straysFound: (nodeId, names) => this.#host.log(formatStraysMessage(nodeId, names), 'movedAside'),
   };
   readonly #alarm = new Alarm(this.#clock, () => this.#run(() => {}));
   #onReady: (() => void) | undefined;

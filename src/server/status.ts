@@ -9,13 +9,13 @@ export function getNodeStatuses(
   listening: readonly BrokerAddress[],
 ): readonly NodeStatus[] {
   return listening.map(({ nodeId, port }) => {
-    const drill = network.getFault(nodeId);
+    const networkFault = network.getFault(nodeId);
     const faults = cluster.faults(nodeId).list;
     return {
       nodeId,
       port,
       state: getNodeState(cluster, nodeId),
-      ...(drill === undefined ? {} : { drill }),
+      ...(networkFault === undefined ? {} : { networkFault }),
       ...(faults.length === 0 ? {} : { faults }),
     };
   });

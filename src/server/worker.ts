@@ -15,7 +15,7 @@ import type { KafkaServer } from './server.ts';
 import { startCluster } from './startCluster.ts';
 import { StorageError } from './storageError.ts';
 
-const batcher = new EventBatcher((events, requests) => postEvent({ type: 'news', events, requests }));
+const batcher = new EventBatcher((events, requests) => postEvent({ type: 'activity', events, requests }));
 const naming = new NamingGuard((message) => postEvent({ type: 'log', message }));
 let server: KafkaServer | undefined;
 /** Set for an in-memory cluster that has a memory file. */
@@ -59,7 +59,7 @@ async function handleRequest(message: ControlMessage): Promise<ControlEvent> {
     }
     default: {
       // Add the event first, so that the timeline shows the cause before its effects.
-      const event = { type: 'drill', at: Date.now(), request: message } as const;
+      const event = { type: 'nodeAction', at: Date.now(), request: message } as const;
       batcher.addEvent(event);
       try {
         await applyNodeRequest(requireServer(), message);

@@ -62,7 +62,7 @@ function brokerNode(
   const address = listed === undefined ? embeddedAddress : `${listed.host}:${listed.port}`;
   const isReachable = listed !== undefined && listed.unreachable !== true;
   const state = embeddedNode?.state ?? (isReachable ? 'running' : 'unreachable');
-  const networkFault = embeddedNode?.drill;
+  const networkFault = embeddedNode?.networkFault;
   const faults = embeddedNode?.faults ?? [];
   // An isolated broker may still report itself as the controller, although it no longer is.
   const isController = cluster.controllerId === id && networkFault?.kind !== 'isolated';
@@ -202,7 +202,7 @@ interface FaultView {
 
 /** Returns undefined if the broker has no faults. */
 function combinedFaultView(
-  networkFault: NodeStatus['drill'],
+  networkFault: NodeStatus['networkFault'],
   faults: NonNullable<NodeStatus['faults']>,
   l10n: FormattingLocalizer,
 ): FaultView | undefined {
@@ -240,7 +240,10 @@ function requestFaultViews(
   ];
 }
 
-function networkFaultView(fault: NonNullable<NodeStatus['drill']>, l10n: FormattingLocalizer): FaultView {
+function networkFaultView(
+  fault: NonNullable<NodeStatus['networkFault']>,
+  l10n: FormattingLocalizer,
+): FaultView {
   switch (fault.kind) {
     case 'isolated':
       return {

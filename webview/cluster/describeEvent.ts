@@ -16,7 +16,7 @@ export interface EventDescription {
 
 export function describeEvent(event: ClusterEvent, strings: DashboardStrings): EventDescription {
   switch (event.type) {
-    case 'drill':
+    case 'nodeAction':
       return {
         icon: 'zap',
         kind: strings.kindAction,
@@ -99,11 +99,11 @@ type FenceReason = Extract<ClusterEvent, { readonly type: 'fenced' }>['why'];
 
 function describeFenceReason(why: FenceReason, broker: number, strings: DashboardStrings): string {
   const templates = {
-    stops: strings.reasonShutdown,
-    notHeard: strings.reasonHeartbeatTimeout,
-    startedAnew: strings.reasonRestarted,
-    gone: strings.reasonUnregistered,
-    gaveUp: strings.reasonLeadershipMoved,
+    shuttingDown: strings.reasonShutdown,
+    heartbeatTimeout: strings.reasonHeartbeatTimeout,
+    restarted: strings.reasonRestarted,
+    unregistered: strings.reasonUnregistered,
+    leadershipMoved: strings.reasonLeadershipMoved,
   };
   return fillPlaceholders(templates[why], broker);
 }

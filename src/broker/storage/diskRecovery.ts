@@ -34,10 +34,10 @@ export function recoverDisks(recoveries: readonly NodeRecoveryOptions[]): Readon
   const reports = new Map(recoveries.map(({ nodeId, report }) => [nodeId, report]));
   for (const [nodeId, names] of moveStaleTopicDirectories(disks, image))
     for (const name of names)
-      reports.get(nodeId)?.(`an older topic's directory was put aside as ${name}`, 'aside');
+      reports.get(nodeId)?.(`an older topic's directory was put aside as ${name}`, 'movedAside');
   recoverLostTopics(recoveries, disks, metadata);
   skipLostOffsets(nodes, disks, image, (nodeId, name, count) =>
-    reports.get(nodeId)?.(`${name}: the last ${formatMessagesWere(count)} gone from every broker`, 'gone'),
+    reports.get(nodeId)?.(`${name}: the last ${formatMessagesWere(count)} gone from every broker`, 'lost'),
   );
   syncReplicaLogs(disks, image, (nodeId, name, count) =>
     reports.get(nodeId)?.(`${name} was gone: ${formatMessagesWere(count)} taken from other brokers`),
@@ -66,9 +66,9 @@ function recoverLostTopics(
   if (topics.length > 0)
     first?.report(
       `${reason}: taken in again from their folders: ${topics.join(', ')}. ${retentionNote}`,
-      'gone',
+      'lost',
     );
-  else if (isTruncated) first?.report(`${reason}: its last changes are gone`, 'gone');
+  else if (isTruncated) first?.report(`${reason}: its last changes are gone`, 'lost');
 }
 
 /** Opens a disk with only its metadata log. The partition logs are restored later. */

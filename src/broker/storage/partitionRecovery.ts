@@ -27,7 +27,7 @@ export function restoreLogs(
     if (topicId === undefined) {
       const strayName = unusedStrayName(directory, new Set(node.directories.keys()));
       storage.rename(directory, strayName);
-      report(`${directory} does not say which topic it belongs to: put aside as ${strayName}`, 'aside');
+      report(`${directory} does not say which topic it belongs to: put aside as ${strayName}`, 'movedAside');
       continue;
     }
     if (node.readTopicId(directory) !== topicId)
@@ -91,7 +91,7 @@ export function recoverDirectory(
   // The metadata log is truncated at a gap, which is reported separately.
   for (const [from, to] of directory === metadataDirectory ? [] : lostRanges) {
     const description = `${formatMessagesWere(to - from)} damaged on every broker, from offset ${from} on`;
-    report(`${directory}: ${description}. All others can be read`, 'gone');
+    report(`${directory}: ${description}. All others can be read`, 'lost');
   }
   return log;
 }

@@ -40,7 +40,7 @@ export interface NodeRecoveryOptions {
    * Logs one line about a repair.
    * @param loss set if the user must be notified, because messages were lost or a directory was moved aside
    */
-  report(message: string, loss?: 'gone' | 'aside'): void;
+  report(message: string, loss?: 'lost' | 'movedAside'): void;
 }
 
 /** A partition, parsed from its directory name. */

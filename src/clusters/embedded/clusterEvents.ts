@@ -4,7 +4,7 @@ import type { ClusterEvent, RequestTrace } from '../../server/control.ts';
 const maxEvents = 2_000;
 const maxRequests = 5_000;
 
-export type GroupTimelineEvent = Extract<ClusterEvent, { readonly type: 'group' | 'drill' }>;
+export type GroupTimelineEvent = Extract<ClusterEvent, { readonly type: 'group' | 'nodeAction' }>;
 
 export class ClusterEvents {
   #events: readonly ClusterEvent[] = [];
@@ -37,7 +37,7 @@ export class ClusterEvents {
   getGroupEvents(groupId: string): readonly GroupTimelineEvent[] {
     return this.#events.filter(
       (event): event is GroupTimelineEvent =>
-        event.type === 'drill' || (event.type === 'group' && event.event.groupId === groupId),
+        event.type === 'nodeAction' || (event.type === 'group' && event.event.groupId === groupId),
     );
   }
 

@@ -12,7 +12,9 @@ export function hasMajority(cluster: ClusterInfo, nodes: readonly NodeStatus[] |
 
 /** Returns true if most nodes are running and connected. Every node of the embedded cluster is a voter. */
 export function hasRunningMajority(nodes: readonly NodeStatus[]): boolean {
-  const connected = nodes.filter(({ state, drill }) => state === 'running' && drill?.kind !== 'isolated');
+  const connected = nodes.filter(
+    ({ state, networkFault }) => state === 'running' && networkFault?.kind !== 'isolated',
+  );
   return connected.length > nodes.length / 2;
 }
 

@@ -84,7 +84,7 @@ export class LiveCluster {
 
   /** Polls immediately and then periodically, until the result is disposed. */
   watch(selectTopics: VisibleTopicSelector = () => []): Disposable {
-    const watcher = { shows: selectTopics };
+    const watcher = { selectTopics };
     this.#watchers.add(watcher);
     this.#poller.setActive(true);
     return {

@@ -49,7 +49,7 @@ const retryDelayMs = 10_000;
 export class RegistryWatcher {
   readonly #onChange: () => void;
   /**
-   * The expanded subjects; undefined stands for the subject list. They stay expanded when the connection
+   * The expanded subjects; undefined represents the subject list. They stay expanded when the connection
    * changes.
    */
   readonly #expanded = new Set<string | undefined>();

@@ -18,7 +18,7 @@ import { buildClusterView } from './clusterView.ts';
 import { RequestRates } from './requestRates.ts';
 
 export interface ClusterDependencies {
-  readonly live: Pick<LiveCluster, 'reading' | 'refreshTopics'>;
+  readonly live: Pick<LiveCluster, 'snapshot' | 'refreshTopics'>;
   embedded(): EmbeddedClusterControl | undefined;
   /** Prompts for a fault and injects it. */
   chooseFault(broker: number): Promise<void>;

@@ -127,8 +127,8 @@ function buildBrokerCard(
     controller:
       state === 'running' &&
       (quorum?.leader ?? cluster.controllerId) === id &&
-      node?.drill?.kind !== 'isolated',
-    networkFault: node?.drill ?? null,
+      node?.networkFault?.kind !== 'isolated',
+    networkFault: node?.networkFault ?? null,
     faults: node?.faults?.map((fault) => embedded?.formatFault(fault) ?? fault.api) ?? [],
     requestsPerSecond: embedded?.requestsPerSecond(index) ?? null,
     quorumLag: quorum?.voters.find((voter) => voter.id === id)?.lag ?? null,

@@ -21,7 +21,7 @@ export function listBrokerFaults(
   let activeFaults: readonly BrokerFault[] = [];
   const faults: ComparedFault[] = [];
   for (const event of events) {
-    if (event.type !== 'drill') continue;
+    if (event.type !== 'nodeAction') continue;
     const { at, request } = event;
     activeFaults = activeFaults.filter((fault) => !endsFault(request, fault));
     if (request.type !== 'killNode' && request.type !== 'isolateNode' && request.type !== 'stopNode')

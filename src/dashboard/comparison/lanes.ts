@@ -25,7 +25,7 @@ export function buildKraftLane(
 ): FaultComparison['kraft'] {
   const { at, broker, wasController } = fault;
   const recovery = events.find(
-    (event) => event.type === 'drill' && event.at > at && endsFault(event.request, fault),
+    (event) => event.type === 'nodeAction' && event.at > at && endsFault(event.request, fault),
   );
   const faultEvents = events.filter(
     (event) => event.at >= at && event.at < (recovery?.at ?? Number.POSITIVE_INFINITY),

@@ -24,7 +24,8 @@ type RebalanceReason = Rebalance['reason'];
 export function buildGroupTimeline(entries: readonly GroupTimelineEvent[]): GroupTimeline {
   const timeline = new TimelineBuilder();
   for (const entry of entries) {
-    if (entry.type === 'drill') timeline.events.push({ at: entry.at, kind: 'fault', request: entry.request });
+    if (entry.type === 'nodeAction')
+      timeline.events.push({ at: entry.at, kind: 'fault', request: entry.request });
     else timeline.add(entry.event);
   }
   return timeline;

@@ -66,7 +66,7 @@ export class GroupWatcher {
     cluster: ClusterInfo,
     watch: WatchTarget,
     practice: (group: string) => ReadonlyMap<string, PracticeConsumerInfo>,
-    clusterEvents: Pick<ClusterEvents, 'aboutGroup'> | undefined,
+    clusterEvents: Pick<ClusterEvents, 'getGroupEvents'> | undefined,
     now: () => number,
   ): Promise<GroupSnapshot | null> {
     const description = await service.describeGroup(watch.group);

@@ -22,7 +22,7 @@ export interface GroupsDependencies {
   /** The practice consumers, including those of the example. */
   readonly practice: PracticePool;
   /** The shared cluster state, so that all views show the same data for a group. */
-  readonly live: Pick<LiveCluster, 'describeGroup' | 'reading'>;
+  readonly live: Pick<LiveCluster, 'describeGroup' | 'snapshot'>;
   /** Returns the embedded cluster, or undefined while another cluster is selected. */
   embedded(): EmbeddedClusterControl | undefined;
   /** Runs a command on a group. Resolves when the command has finished. */

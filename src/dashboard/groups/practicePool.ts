@@ -36,7 +36,7 @@ const activityId = 'practice';
 
 export class PracticePool {
   readonly #activities: Activities;
-  readonly #live: Pick<LiveCluster, 'reading'>;
+  readonly #live: Pick<LiveCluster, 'snapshot'>;
   readonly #changeEmitter = new Emitter();
   /** Fires when `view` changes, not for every record. */
   readonly onDidChange = this.#changeEmitter.event;
@@ -55,7 +55,7 @@ export class PracticePool {
   #lastStatusJson = '';
   #queue: Promise<void> = Promise.resolve();
 
-  constructor(activities: Activities, live: Pick<LiveCluster, 'reading'>) {
+  constructor(activities: Activities, live: Pick<LiveCluster, 'snapshot'>) {
     this.#activities = activities;
     this.#live = live;
   }

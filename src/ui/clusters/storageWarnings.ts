@@ -26,7 +26,7 @@ export class StorageWarnings {
     }
     this.#log.warn(line);
     this.#lines.push(line);
-    this.#hasStrayLogs ||= loss === 'aside';
+    this.#hasStrayLogs ||= loss === 'movedAside';
   }
 
   /** Shows the collected warnings and clears them. Called once the cluster is running. */

@@ -18,7 +18,7 @@ import { sharingLesson } from '../../../src/learn/lessons/sharing.ts';
 import { checkOf, factsOf, runOf } from './classFacts.ts';
 
 const killed = (nodeId: number, at: number) =>
-  ({ type: 'drill', at, request: { type: 'killNode', nodeId } }) as const;
+  ({ type: 'nodeAction', at, request: { type: 'killNode', nodeId } }) as const;
 const five = { a: [0], b: [1], c: [2], d: [], e: [] };
 const read = (partition: number, first: number, next: number) => ({
   topic: learnTopic,
@@ -155,7 +155,7 @@ describe('Checks of the lessons', () => {
       at: 905,
       leader: 3,
       before: 1,
-      why: 'notHeard',
+      why: 'heartbeatTimeout',
       partitions: [`${learnTopic}-0`],
     } as const;
     assert.equal(

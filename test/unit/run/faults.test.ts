@@ -6,13 +6,13 @@ import type { NodeStatus } from '../../../src/server/control.ts';
 
 describe('the faults of a run', () => {
   it('give way to the one that a broker had before', async () => {
-    let drill: NodeStatus['drill'] = { kind: 'slow', delayMs: 50 };
+    let networkFault: NodeStatus['networkFault'] = { kind: 'slow', delayMs: 50 };
     const requests: FaultRequest[] = [];
     const brokers = {
-      nodes: () => [{ nodeId: 1, state: 'running', drill } as NodeStatus],
+      nodes: () => [{ nodeId: 1, state: 'running', networkFault } as NodeStatus],
       changeNode: async (request: FaultRequest) => {
         requests.push(request);
-        drill = { kind: 'isolated' };
+        networkFault = { kind: 'isolated' };
       },
     };
     const faults = new RunFaults(brokers, {} as ClusterService);

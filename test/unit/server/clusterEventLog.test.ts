@@ -102,7 +102,7 @@ describe('ClusterLog', () => {
     assert.deepEqual([...kinds].toSorted(), ['fenced', 'isr', 'leader', 'topic']);
     const moved = events.find((event) => event.type === 'leader');
     assert.ok(moved?.type === 'leader' && moved.leader === third && moved.before === second);
-    assert.equal(moved.why, 'notHeard');
+    assert.equal(moved.why, 'heartbeatTimeout');
     test.network.clearFault(second);
     test.until('all (ISR)', () => test.replica(third, 't', 5).isr.length === 3);
     test.advance(2_000);

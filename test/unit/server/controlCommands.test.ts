@@ -16,10 +16,10 @@ describe('steering', () => {
           nodeId: 2,
           port: 9093,
           state: 'running',
-          drill: { kind: 'slow', delayMs: 150 },
+          networkFault: { kind: 'slow', delayMs: 150 },
           faults: [{ api: 'Fetch', effect: { kind: 'delay', delayMs: 9 }, times: 2 }],
         },
-        { nodeId: 3, port: 9094, state: 'killed', drill: { kind: 'isolated' } },
+        { nodeId: 3, port: 9094, state: 'killed', networkFault: { kind: 'isolated' } },
       ],
       memory: {
         logBytes: 1,

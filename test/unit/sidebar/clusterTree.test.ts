@@ -18,10 +18,10 @@ const running: Extract<ClusterStatus, { readonly kind: 'running' }> = {
   memory: undefined,
 };
 
-function drilled(drills: Readonly<Record<number, NodeStatus['drill']>>): typeof running {
+function drilled(drills: Readonly<Record<number, NodeStatus['networkFault']>>): typeof running {
   const nodes = running.nodes.map((item) => {
-    const drill = drills[item.nodeId];
-    return drill === undefined ? item : { ...item, drill };
+    const networkFault = drills[item.nodeId];
+    return networkFault === undefined ? item : { ...item, networkFault };
   });
   return { ...running, nodes };
 }
@@ -236,7 +236,7 @@ describe('cluster tree', () => {
     const nodes = running.nodes.map((item) => ({
       ...item,
       ...(item.nodeId === 1 ? {} : { faults: item.nodeId === 2 ? faults : faults.slice(0, 1) }),
-      ...(item.nodeId === 3 ? { drill: { kind: 'isolated' } as const } : {}),
+      ...(item.nodeId === 3 ? { networkFault: { kind: 'isolated' } as const } : {}),
     }));
     const roots = draw({ status: { ...running, nodes } });
     const [two, three] = [node('broker 2', roots).view, node('broker 3', roots).view];

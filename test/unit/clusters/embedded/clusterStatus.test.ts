@@ -41,8 +41,8 @@ describe('status bar', () => {
     assert.ok(status.kind === 'running');
     const [first, second] = status.nodes;
     assert.ok(first !== undefined && second !== undefined);
-    const slow = { ...first, drill: { kind: 'slow', delayMs: 150 } } as const;
-    const isolated = { ...second, drill: { kind: 'isolated' } } as const;
+    const slow = { ...first, networkFault: { kind: 'slow', delayMs: 150 } } as const;
+    const isolated = { ...second, networkFault: { kind: 'isolated' } } as const;
     const oneFault = statusBarView({ ...status, nodes: [slow, second] }, words);
     assert.deepEqual([oneFault.text, oneFault.severity], ['$(warning) Kafka: 1 faulty broker', 'warning']);
     const twoFaults = statusBarView({ ...status, nodes: [slow, isolated] }, words);

@@ -260,7 +260,7 @@ describe('EmbeddedCluster', () => {
         ? {
             type: 'status',
             id: message.id,
-            nodes: [{ nodeId: 1, port: 9092, state: 'running', drill: { kind: 'slow', delayMs: 50 } }],
+            nodes: [{ nodeId: 1, port: 9092, state: 'running', networkFault: { kind: 'slow', delayMs: 50 } }],
             isReady: true,
             readyNodeIds: [],
             memory,
@@ -273,7 +273,7 @@ describe('EmbeddedCluster', () => {
     await cluster.changeNode({ type: 'slowNode', nodeId: 1, delayMs: 50 });
     const { state } = cluster;
     assert.ok(state.kind === 'running');
-    assert.deepEqual(state.nodes[0]?.drill, { kind: 'slow', delayMs: 50 });
+    assert.deepEqual(state.nodes[0]?.networkFault, { kind: 'slow', delayMs: 50 });
   });
 
   it('rethrows a request error from the worker and keeps running', async () => {

@@ -178,7 +178,11 @@ describe('LiveCluster', () => {
     setNodes([node(1, 'killed'), node(2, 'stopped'), node(3, 'running')]);
     assert.deepEqual([leaders(), live.cluster?.brokers.length], [[-1, -1, 3], 1]);
     assert.equal(live.snapshot?.withoutMajority, true);
-    setNodes([node(1, 'running'), { ...node(2, 'running'), drill: { kind: 'isolated' } }, node(3, 'killed')]);
+    setNodes([
+      node(1, 'running'),
+      { ...node(2, 'running'), networkFault: { kind: 'isolated' } },
+      node(3, 'killed'),
+    ]);
     assert.equal(live.snapshot?.withoutMajority, true);
   });
 });

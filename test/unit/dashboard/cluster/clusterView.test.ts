@@ -145,7 +145,7 @@ describe('the quorum of the Cluster view', () => {
 
   it('counts a broker that is cut off for nothing, the leader too, and knows the voters without one', () => {
     const cutOff = nodes.map((node) =>
-      node.nodeId === 1 ? { ...node, drill: { kind: 'isolated' as const } } : node,
+      node.nodeId === 1 ? { ...node, networkFault: { kind: 'isolated' as const } } : node,
     );
     const view = buildClusterView(cluster, undefined, { ...own, nodes: cutOff });
     assert.deepEqual([view.leader, view.voters, view.unresponsiveVoters], [-1, [1, 2, 3], [1]]);

@@ -37,7 +37,7 @@ const names = cluster().topics.flatMap(({ name, partitions }) =>
 );
 
 function drill(at: number, request: NodeRequest): ClusterEvent {
-  return { type: 'drill', at, request };
+  return { type: 'nodeAction', at, request };
 }
 
 /** What the cluster tells once it has noticed. */
@@ -45,8 +45,8 @@ function fenced(at: number, nodeId: number, heir: number): readonly ClusterEvent
   const led = names.filter(({ leader }) => leader === nodeId).map(({ name }) => name);
   const all = names.map(({ name }) => name);
   return [
-    { type: 'fenced', at, nodeId, why: 'notHeard' },
-    { type: 'leader', at, leader: heir, before: nodeId, why: 'notHeard', partitions: led },
+    { type: 'fenced', at, nodeId, why: 'heartbeatTimeout' },
+    { type: 'leader', at, leader: heir, before: nodeId, why: 'heartbeatTimeout', partitions: led },
     { type: 'isr', at, change: 'shrinks', replicas: [nodeId], partitions: all },
   ];
 }

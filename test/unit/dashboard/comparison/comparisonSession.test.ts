@@ -30,7 +30,7 @@ describe('the session of the comparison with ZooKeeper', () => {
       now: () => 5_000,
     } as unknown as DashboardFrame;
     const events = new ClusterEvents();
-    events.add([{ type: 'drill', at: 1_000, request: { type: 'killNode', nodeId: 1 } }], []);
+    events.add([{ type: 'nodeAction', at: 1_000, request: { type: 'killNode', nodeId: 1 } }], []);
     const nodes = [1, 2, 3].map((nodeId) => ({ nodeId, port: 9091 + nodeId, state: 'running' }) as const);
     const own = {
       nodes,

@@ -98,7 +98,7 @@ describe("a group's story", () => {
   });
 
   it('has what was done to brokers, and nothing of other groups or of topics', () => {
-    const drill = { type: 'drill', at: 4, request: { type: 'killNode', nodeId: 2 } } as const;
+    const drill = { type: 'nodeAction', at: 4, request: { type: 'killNode', nodeId: 2 } } as const;
     const other = told({ type: 'stable', at: 5, groupId: 'other', generation: 99 });
     const topic = { type: 'topic', at: 6, change: 'created', topic: 't' } as const;
     const story = storyOf([drill, other, topic]);

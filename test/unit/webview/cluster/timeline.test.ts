@@ -6,15 +6,15 @@ import { groupEventsByCause } from '../../../../webview/cluster/eventBlocks.ts';
 import { findEventTarget } from '../../../../webview/cluster/eventTarget.ts';
 import { strings } from '../fixtures/story.ts';
 
-const kill = { type: 'drill', at: 0, request: { type: 'killNode', nodeId: 1 } } as const;
+const kill = { type: 'nodeAction', at: 0, request: { type: 'killNode', nodeId: 1 } } as const;
 const elected = { type: 'controller', at: 600, nodeId: 2, before: 1 } as const;
-const fenced = { type: 'fenced', at: 1_100, nodeId: 1, why: 'notHeard' } as const;
+const fenced = { type: 'fenced', at: 1_100, nodeId: 1, why: 'heartbeatTimeout' } as const;
 const leader = {
   type: 'leader',
   at: 1_110,
   leader: 2,
   before: 1,
-  why: 'notHeard',
+  why: 'heartbeatTimeout',
   partitions: ['a-0', 'a-1'],
 } as const;
 const rebalance = (at: number, groupId: string, generation: number) =>
@@ -108,7 +108,7 @@ describe('the timeline', () => {
     ] as const) {
       const fault = { api: 'JoinGroup', effect, ...(times === undefined ? {} : { times }) } as const;
       const event: ClusterEvent = {
-        type: 'drill',
+        type: 'nodeAction',
         at: 0,
         request: { type: 'injectFault', nodeId: 1, fault },
       };
