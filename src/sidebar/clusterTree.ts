@@ -203,7 +203,7 @@ function remoteTree(
 
 function clusterChildren(
   state: ExplorerState,
-  { cluster, offsets, groups, moves, transactions }: ClusterSnapshot,
+  { cluster, offsets, groups, reassignments, transactions }: ClusterSnapshot,
   nodes: readonly NodeStatus[],
   l10n: FormattingLocalizer,
 ): readonly TreeNode[] {
@@ -217,8 +217,8 @@ function clusterChildren(
         topics: cluster.topics,
         offsets,
         groups,
-        moves: moves ?? [],
-        blockedPartitions: transactions?.held ?? [],
+        moves: reassignments ?? [],
+        blockedPartitions: transactions?.blockedPartitions ?? [],
         unreachable: new Set(cluster.brokers.flatMap(({ id, unreachable }) => (unreachable ? [id] : []))),
         showInternal: state.showInternal,
         viewOptions: state.viewOptions,

@@ -29,7 +29,7 @@ export function groupsTree(
   const { groups, at, transactions } = reading;
   const matchesFilter = createNameFilter(viewOptions.filter);
   const matching = groups.filter(({ groupId }) => matchesFilter(groupId));
-  const rows = matching.map((group) => groupNode(group, transactions?.held ?? [], l10n));
+  const rows = matching.map((group) => groupNode(group, transactions?.blockedPartitions ?? [], l10n));
   const count =
     matching.length === groups.length
       ? l10n.count(groups.length)

@@ -39,7 +39,7 @@ export interface EmbeddedSecurity {
   /** The security options for starting the cluster. */
   readonly listener: ListenerSecurity;
   /** The credentials of Eddy's internal user. */
-  readonly own: ClusterSecurity;
+  readonly internalClient: ClusterSecurity;
 }
 
 /** The supported SASL mechanisms, strongest first. */
@@ -104,7 +104,7 @@ export function createEmbeddedSecurity(
           authorizer: { superUsers: [internalUser, ...superUsers].map(principal), allowsWithoutAcl },
         }),
     },
-    own: {
+    internalClient: {
       ...(keys.cluster && { tls: { ca: keys.cluster.cert, ...keys.certificates.get(internalUser) } }),
       ...(usesSasl(settings) && { sasl: createInternalLogin(settings, keys, now) }),
     },

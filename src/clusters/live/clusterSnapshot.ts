@@ -16,7 +16,7 @@ export interface ClusterSnapshot {
   readonly offsets: readonly PartitionOffsets[];
   readonly groups: readonly GroupSnapshot[];
   /** The partition reassignments in progress. */
-  readonly moves?: readonly PartitionReassignmentInfo[];
+  readonly reassignments?: readonly PartitionReassignmentInfo[];
   readonly transactions?: TransactionSnapshot;
 }
 
@@ -55,7 +55,7 @@ export async function readClusterDetails(
   previousGroups: readonly GroupSnapshot[],
   transactions?: TransactionSnapshot,
 ): Promise<ClusterDetails> {
-  const [offsets, groups, moves, open] = await Promise.all([
+  const [offsets, groups, reassignments, open] = await Promise.all([
     visibleTopics.length === 0 ? [] : service.offsets(visibleTopics),
     readGroups(service, previousGroups),
     mayHaveReassignments(cluster) && hasController(cluster)
@@ -63,7 +63,7 @@ export async function readClusterDetails(
       : [],
     readTransactions(service, transactions),
   ]);
-  return { offsets, groups, moves, transactions: open };
+  return { offsets, groups, reassignments, transactions: open };
 }
 
 /**

@@ -13,14 +13,14 @@ export interface TransactionSnapshot {
   /** Oldest first. */
   readonly open: readonly OpenTransaction[];
   /** The partitions in which read_committed consumers cannot reach the latest messages. */
-  readonly held: readonly BlockedPartition[];
+  readonly blockedPartitions: readonly BlockedPartition[];
   /** The reason why the cluster does not list transactions. */
-  readonly refusal?: 'unsupported' | 'forbidden' | undefined;
+  readonly unavailableReason?: 'unsupported' | 'forbidden' | undefined;
 }
 
 export interface BlockedPartition extends TopicPartition {
   /** The last stable offset. Later messages cannot be read until the transaction ends. */
-  readonly stableEnd: number;
+  readonly lastStableOffset: number;
   readonly transactionalId: string;
   /** The age of the transaction at the time of the request. */
   readonly seconds: number;
@@ -45,11 +45,13 @@ export async function readTransactions(
     return previous;
   try {
     const open = await service.admin.describeOpenTransactions(minAgeMs);
-    return { at, open, held: await readBlockedPartitions(service, open, at).catch(() => []) };
+    return { at, open, blockedPartitions: await readBlockedPartitions(service, open, at).catch(() => []) };
   } catch (error) {
-    const refusal = toUnavailableReason(toKafkaError(error).name);
+    const unavailableReason = toUnavailableReason(toKafkaError(error).name);
     // After a transient error, assume that the transactions are still open.
-    return refusal === undefined && previous !== undefined ? previous : { at, open: [], held: [], refusal };
+    return unavailableReason === undefined && previous !== undefined
+      ? previous
+      : { at, open: [], blockedPartitions: [], unavailableReason };
   }
 }
 
@@ -58,12 +60,14 @@ export async function readTransactions(
  */
 export function findBlockedPartition(
   partitions: readonly (TopicPartition & { readonly committed?: number | null | undefined })[],
-  held: readonly BlockedPartition[],
+  blocked: readonly BlockedPartition[],
 ): BlockedPartition | undefined {
-  return held.find(({ topic, partition, stableEnd }) =>
+  return blocked.find(({ topic, partition, lastStableOffset }) =>
     partitions.some(
       (position) =>
-        position.topic === topic && position.partition === partition && position.committed === stableEnd,
+        position.topic === topic &&
+        position.partition === partition &&
+        position.committed === lastStableOffset,
     ),
   );
 }
@@ -80,19 +84,19 @@ async function readBlockedPartitions(
   const all = await service.offsets(topics);
   const stable = await service.offsets(topics, { isolation: 'read_committed' });
   const ends = new Map(all.map((item) => [partitionKey(item), item.high]));
-  const held = stable.filter((item) => item.high < (ends.get(partitionKey(item)) ?? 0));
+  const blocked = stable.filter((item) => item.high < (ends.get(partitionKey(item)) ?? 0));
   return longRunning
-    .flatMap((transaction) => listBlockedBy(transaction, held, at))
+    .flatMap((transaction) => listBlockedBy(transaction, blocked, at))
     .filter(isFirstForPartition);
 }
 
 function listBlockedBy(
   { transactionalId, startedAt, topics }: OpenTransaction,
-  held: readonly PartitionOffsets[],
+  blocked: readonly PartitionOffsets[],
   at: number,
 ): readonly BlockedPartition[] {
   const seconds = Math.floor((at - startedAt) / 1_000);
-  return held
+  return blocked
     .filter((offsets) =>
       topics.some(
         ({ topic, partitions }) => topic === offsets.topic && partitions.includes(offsets.partition),
@@ -114,7 +118,7 @@ function partitionKey({ topic, partition }: TopicPartition): string {
   return `${topic}/${partition}`;
 }
 
-function toUnavailableReason(name: string): TransactionSnapshot['refusal'] {
+function toUnavailableReason(name: string): TransactionSnapshot['unavailableReason'] {
   if (name === 'UNSUPPORTED') return 'unsupported';
   return name.endsWith('_AUTHORIZATION_FAILED') ? 'forbidden' : undefined;
 }

@@ -96,7 +96,7 @@ export class ClusterSession implements ViewSession {
     };
     this.#frame.postIfChanged({
       type: 'clusterView',
-      view: buildClusterView(cluster, this.#quorum, embeddedInfo, this.#deps.live.snapshot?.moves),
+      view: buildClusterView(cluster, this.#quorum, embeddedInfo, this.#deps.live.snapshot?.reassignments),
     });
     this.#frame.postIfChanged({
       type: 'transactions',
@@ -184,5 +184,5 @@ function toTransactionList(transactions: TransactionSnapshot | undefined, nowMs:
     ...row,
     seconds: Math.max(0, Math.round((nowMs - startedAt) / 1_000)),
   }));
-  return { rows, unavailableReason: transactions?.refusal ?? null };
+  return { rows, unavailableReason: transactions?.unavailableReason ?? null };
 }

@@ -110,7 +110,8 @@ export class GroupsSession implements ViewSession {
     });
     if (snapshot === undefined) return;
     const group =
-      snapshot && withTransactionWait(snapshot, this.#deps.live.snapshot?.transactions?.held ?? []);
+      snapshot &&
+      withTransactionWait(snapshot, this.#deps.live.snapshot?.transactions?.blockedPartitions ?? []);
     this.#frame.post({ type: 'group', group });
     if (group !== null) {
       this.#pool.forgetKilled(

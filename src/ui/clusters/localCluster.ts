@@ -227,7 +227,7 @@ export class LocalCluster implements vscode.Disposable {
     });
     if (bootstrapServers.length === 0) return await this.#startWith(options);
     const owner = vscode.l10n.t('another window or process running Eddy');
-    const schemaRegistry = await findRegistry(bootstrapServers, security.own);
+    const schemaRegistry = await findRegistry(bootstrapServers, security.internalClient);
     this.#attach({ bootstrapServers, owner, schemaRegistry });
   }
 
@@ -273,7 +273,7 @@ export class LocalCluster implements vscode.Disposable {
   }
 
   async #resolvePortConflict(port: number, options: ServerOptions): Promise<void> {
-    const resolution = await resolvePortConflict(port, this.#security.own);
+    const resolution = await resolvePortConflict(port, this.#security.internalClient);
     switch (resolution.kind) {
       case 'attach':
         return this.#attach(resolution);
@@ -305,7 +305,7 @@ export class LocalCluster implements vscode.Disposable {
   /** Opens or closes the connection to match the status, and notifies the listeners. */
   #update(): void {
     const status = this.status;
-    const profile = localProfile(status, this.#security.own);
+    const profile = localProfile(status, this.#security.internalClient);
     const key = profile === undefined ? '' : `${profile.id} ${profile.bootstrapServers.join(',')}`;
     if (key !== (this.#connection?.key ?? '')) {
       void this.connection?.service.close();

@@ -78,7 +78,7 @@ describe('the lines for an application', function () {
       clean.defer(() => server.close());
       const bootstrapServers = server.listening.map(({ host, port }) => `${host}:${port}`);
       const client = new ClusterClient({
-        profile: { id: 'x', name: 'x', bootstrapServers, security: security.own },
+        profile: { id: 'x', name: 'x', bootstrapServers, security: security.internalClient },
       });
       clean.defer(() => client.close());
       await client.createTopic({ name: topic, partitions: 1, replicationFactor: 1 });

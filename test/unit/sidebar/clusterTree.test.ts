@@ -450,9 +450,9 @@ describe('cluster tree', () => {
   it('says that a move waits for a broker that is down, and lets it be cancelled', () => {
     const { cluster } = reading();
     const moved = [partition(0, { replicas: [1, 3], isr: [1], offlineReplicas: [3] })];
-    const moves = [{ topic: orders, partition: 0, to: [3], from: [1] }];
+    const reassignments = [{ topic: orders, partition: 0, to: [3], from: [1] }];
     const tree = draw({
-      reading: reading({ cluster: { ...cluster, topics: [topic(orders, moved)] }, moves }),
+      reading: reading({ cluster: { ...cluster, topics: [topic(orders, moved)] }, reassignments }),
     });
     assert.match(node(`topic ${orders}`, tree).view.description ?? '', /move to broker 3 waits/);
     assert.equal(node(`partition ${orders}/0`, tree).view.context, 'partition.moving');

@@ -72,9 +72,9 @@ describe('groups tree', () => {
   });
 
   it('says which transaction a group waits for, where it has read everything before it', () => {
-    const description = (stableEnd: number) =>
+    const description = (lastStableOffset: number) =>
       node('group billing', {
-        transactions: { at: 0, open: [], held: [{ ...heldPartition, stableEnd }] },
+        transactions: { at: 0, open: [], blockedPartitions: [{ ...heldPartition, lastStableOffset }] },
       }).view.description;
     assert.match(description(1000) ?? '', /blocked by transaction of billing-1, open for 40 s/);
     assert.doesNotMatch(description(1001) ?? '', /waits/);

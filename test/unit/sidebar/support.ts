@@ -17,7 +17,7 @@ export const orders = 'ecommerce.order.event.created.v1';
 export const heldPartition: BlockedPartition = {
   topic: orders,
   partition: 0,
-  stableEnd: 1000,
+  lastStableOffset: 1000,
   transactionalId: 'billing-1',
   seconds: 47,
 };

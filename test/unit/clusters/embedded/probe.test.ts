@@ -69,7 +69,7 @@ describe('probeCluster', () => {
       );
     server = await startCluster({ ...options, security: (await loadSecurity()).listener }, host);
     const address = `127.0.0.1:${server.listening[0]?.port}`;
-    const result = await probeCluster(address, (await loadSecurity()).own);
+    const result = await probeCluster(address, (await loadSecurity()).internalClient);
     assert.equal(isThisMachine(result?.machine), true);
     assert.equal(await probeCluster(address), undefined);
   });

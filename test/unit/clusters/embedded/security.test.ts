@@ -34,8 +34,8 @@ describe('embedded cluster security', () => {
 
   it('is off by default and creates no files or secrets', async () => {
     const open = await loadSecurity({ users: ['app'], clientCertificates: true, authorizer: true });
-    assert.deepEqual([open.listener, open.own], [{}, {}]);
-    assert.deepEqual([noSecurity.listener, noSecurity.own], [{}, {}]);
+    assert.deepEqual([open.listener, open.internalClient], [{}, {}]);
+    assert.deepEqual([noSecurity.listener, noSecurity.internalClient], [{}, {}]);
     assert.deepEqual([await readdir(directory), secrets.size], [[], 0]);
   });
 
@@ -52,9 +52,9 @@ describe('embedded cluster security', () => {
       ['eddy', 'app'],
     );
     assert.deepEqual(second.listener.sasl?.users.slice(0, 2), sasl?.users);
-    assert.equal(await readFile(join(directory, 'ca.pem'), 'utf8'), first.own.tls?.ca);
+    assert.equal(await readFile(join(directory, 'ca.pem'), 'utf8'), first.internalClient.tls?.ca);
     assert.equal((await stat(join(directory, 'cluster.pem'))).mode & 0o077, 0);
-    const { sasl: own } = first.own;
+    const { sasl: own } = first.internalClient;
     assert.ok(own?.mechanism === 'PLAIN' && own.username === 'eddy' && own.password.length >= 16);
     assert.equal((await readdir(directory)).includes('clients'), false);
   });
@@ -67,7 +67,7 @@ describe('embedded cluster security', () => {
       mechanisms: ['OAUTHBEARER'],
     });
     assert.deepEqual(withSasl.listener.authorizer?.superUsers, ['User:eddy', 'User:anna', 'User:x']);
-    assert.equal(withSasl.own.sasl?.mechanism, 'OAUTHBEARER');
+    assert.equal(withSasl.internalClient.sasl?.mechanism, 'OAUTHBEARER');
     const mutualTlsSettings = { ...aclSettings, protocol: 'SSL', clientCertificates: true, users: ['a/b'] };
     const withMutualTls = await loadSecurity(mutualTlsSettings);
     assert.deepEqual(withMutualTls.listener.authorizer?.superUsers, [

@@ -98,7 +98,7 @@ describe('the moves of partitions', () => {
   const read = async (isr: readonly number[], changes: Partial<ClusterInfo> = {}) => {
     const topics = [topic(orders, [partition(0, { replicas: [1, 9], isr })])];
     const cluster = { ...reading().cluster, topics, ...changes };
-    return (await readClusterDetails(service as unknown as ClusterService, cluster, [], [])).moves;
+    return (await readClusterDetails(service as unknown as ClusterService, cluster, [], [])).reassignments;
   };
 
   it('are known also where the broker that they lead to is down', async () => {

@@ -35,9 +35,14 @@ describe('the reading of open transactions', () => {
     const quiet = { at: Date.now(), open: [], held: [] };
     assert.equal(await readTransactions(nobody, quiet), quiet);
     const cluster = clusterWith(async () => [billing]);
-    assert.deepEqual((await readTransactions(cluster, { at: 0, open: [], held: [] })).open, [billing]);
+    assert.deepEqual((await readTransactions(cluster, { at: 0, open: [], blockedPartitions: [] })).open, [
+      billing,
+    ]);
     const ended = clusterWith(async () => []);
-    assert.deepEqual((await readTransactions(ended, { at: Date.now(), open: [billing], held: [] })).open, []);
+    assert.deepEqual(
+      (await readTransactions(ended, { at: Date.now(), open: [billing], blockedPartitions: [] })).open,
+      [],
+    );
   });
 
   it('tells who is held up: only where messages wait behind a transaction that has been open for long', async () => {
@@ -45,16 +50,16 @@ describe('the reading of open transactions', () => {
     const open = (transactionalId: string, seconds: number) =>
       ({ transactionalId, state: 'open', startedAt: Date.now() - seconds * 1_000, topics }) as const;
     const young = clusterWith(async () => [open('new', 5)]);
-    assert.deepEqual((await readTransactions(young, undefined)).held, []);
+    assert.deepEqual((await readTransactions(young, undefined)).blockedPartitions, []);
     // Partition 1 has nothing behind the transaction, and no transaction has written to partition 2.
     const cluster = clusterWith(async () => [open('billing-1', 40), open('billing-2', 30)], [4, 9, 4]);
-    const { held } = await readTransactions(cluster, undefined);
-    assert.deepEqual(held, [
-      { topic: 't', partition: 0, stableEnd: 4, transactionalId: 'billing-1', seconds: 40 },
+    const { blockedPartitions } = await readTransactions(cluster, undefined);
+    assert.deepEqual(blockedPartitions, [
+      { topic: 't', partition: 0, lastStableOffset: 4, transactionalId: 'billing-1', seconds: 40 },
     ]);
     const group = (committed: number) =>
-      findBlockedPartition([{ topic: 't', partition: 0, committed }], held);
-    assert.deepEqual([group(3), group(4), group(5)], [undefined, held[0], undefined]);
+      findBlockedPartition([{ topic: 't', partition: 0, committed }], blockedPartitions);
+    assert.deepEqual([group(3), group(4), group(5)], [undefined, blockedPartitions[0], undefined]);
   });
 
   it('keeps what was known while nobody answers', async () => {
@@ -70,7 +75,7 @@ describe('the reading of open transactions', () => {
           clusterWith(() => Promise.reject(error)),
           undefined,
         )
-      ).refusal;
+      ).unavailableReason;
     assert.equal(await refusal(localError('UNSUPPORTED', 'too old')), 'unsupported');
     assert.equal(await refusal(brokerError(31)), 'forbidden');
     assert.equal(await refusal(localError('NETWORK', 'nobody answers')), undefined);

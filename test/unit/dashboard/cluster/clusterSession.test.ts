@@ -135,7 +135,9 @@ describe('the session of the Cluster view', () => {
 
   it('tells which transactions stay open, and for how long, and has one aborted', async () => {
     const billing = { transactionalId: 'billing-1', state: 'open', topics: [] } as const;
-    known = reading({ transactions: { at: 1_000, open: [{ ...billing, startedAt: 1_000 }], held: [] } });
+    known = reading({
+      transactions: { at: 1_000, open: [{ ...billing, startedAt: 1_000 }], blockedPartitions: [] },
+    });
     clock = 41_400;
     await session.pollLocal();
     const told = posted.find(({ type }) => type === 'transactions');
