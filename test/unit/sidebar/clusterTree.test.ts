@@ -454,7 +454,7 @@ describe('cluster tree', () => {
     const tree = draw({
       reading: reading({ cluster: { ...cluster, topics: [topic(orders, moved)] }, reassignments }),
     });
-    assert.match(node(`topic ${orders}`, tree).view.description ?? '', /move to broker 3 waits/);
+    assert.match(node(`topic ${orders}`, tree).view.description ?? '', /waiting to move to broker 3/);
     assert.equal(node(`partition ${orders}/0`, tree).view.context, 'partition.moving');
   });
 

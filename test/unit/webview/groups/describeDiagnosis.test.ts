@@ -65,7 +65,7 @@ describe('the sentence of a reading', () => {
     assert.ok(first !== undefined);
     const words = (removed: number) =>
       describeRemovedMessages([{ ...first, removed }, ...others], strings, new NumberFormatter('en'));
-    assert.match(words(1_050), /^1,050 removed before they were read\. auto\.offset\.reset/);
+    assert.match(words(1_050), /^Messages removed before they were read: 1,050\. auto\.offset\.reset/);
     assert.equal(words(0), '');
   });
 
