@@ -34,7 +34,7 @@ export interface GroupSnapshot extends GroupDetail {
 const maxGroupLookups = 20;
 
 /** The parts of a snapshot that are read after the metadata. */
-export type ClusterDetails = Pick<ClusterSnapshot, 'offsets' | 'groups' | 'moves' | 'transactions'>;
+export type ClusterDetails = Pick<ClusterSnapshot, 'offsets' | 'groups' | 'reassignments' | 'transactions'>;
 
 export type ReadableCluster = Pick<
   ClusterService,

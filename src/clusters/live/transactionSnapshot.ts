@@ -102,7 +102,13 @@ function listBlockedBy(
         ({ topic, partitions }) => topic === offsets.topic && partitions.includes(offsets.partition),
       ),
     )
-    .map(({ topic, partition, high }) => ({ topic, partition, stableEnd: high, transactionalId, seconds }));
+    .map(({ topic, partition, high }) => ({
+      topic,
+      partition,
+      lastStableOffset: high,
+      transactionalId,
+      seconds,
+    }));
 }
 
 /** Keeps only the oldest transaction of each partition. */

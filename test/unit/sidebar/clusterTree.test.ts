@@ -59,7 +59,7 @@ describe('cluster tree', () => {
 
   it('says which transaction the readers of a topic wait for, in steps', () => {
     const view = (seconds: number) => {
-      const transactions = { at: 0, open: [], held: [{ ...heldPartition, seconds }] };
+      const transactions = { at: 0, open: [], blockedPartitions: [{ ...heldPartition, seconds }] };
       return node(`topic ${orders}`, draw({ reading: reading({ transactions }) })).view;
     };
     assert.match(view(47).description ?? '', / · blocked by transaction of billing-1, open for 40 s$/);

@@ -32,7 +32,7 @@ describe('the reading of open transactions', () => {
 
   it('asks again at once while one is open, and else only after some seconds', async () => {
     const nobody = clusterWith(async () => assert.fail('not to be asked'));
-    const quiet = { at: Date.now(), open: [], held: [] };
+    const quiet = { at: Date.now(), open: [], blockedPartitions: [] };
     assert.equal(await readTransactions(nobody, quiet), quiet);
     const cluster = clusterWith(async () => [billing]);
     assert.deepEqual((await readTransactions(cluster, { at: 0, open: [], blockedPartitions: [] })).open, [
@@ -64,7 +64,7 @@ describe('the reading of open transactions', () => {
 
   it('keeps what was known while nobody answers', async () => {
     const silent = clusterWith(() => Promise.reject(localError('NETWORK', 'nobody answers')));
-    const before = { at: 0, open: [billing], held: [] };
+    const before = { at: 0, open: [billing], blockedPartitions: [] };
     assert.equal(await readTransactions(silent, before), before);
   });
 

@@ -6,8 +6,8 @@ import { storySnapshot } from '../../webview/fixtures/story.ts';
 describe('a group and an open transaction', () => {
   const group = storySnapshot();
   const row = group.partitions[1];
-  const held = (stableEnd: number) => [
-    { topic: group.topic, partition: 1, stableEnd, transactionalId: 'billing-1', seconds: 40 },
+  const held = (lastStableOffset: number) => [
+    { topic: group.topic, partition: 1, lastStableOffset, transactionalId: 'billing-1', seconds: 40 },
   ];
 
   it('waits for it where it has committed all that is before it', () => {
