@@ -22,7 +22,7 @@ export type RegistrationStatus = { readonly subject: string } & (
 
 interface IncompatibilityReason {
   readonly message: string;
-  readonly place?: TextRange | undefined;
+  readonly range?: TextRange | undefined;
 }
 
 export async function getRegistrationStatus(

@@ -124,7 +124,7 @@ export function schemaFileDiagnostics(
   return [
     ...fileState.problems.map((problem) => createDiagnostic('Error', problem.message, problem)),
     ...incompatible.flatMap(({ subject, reasons }) =>
-      reasons.map(({ message, place: span }) =>
+      reasons.map(({ message, range: span }) =>
         createDiagnostic('Warning', incompatibleText(subject, message), span),
       ),
     ),

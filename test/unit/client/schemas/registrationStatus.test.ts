@@ -71,7 +71,7 @@ describe('a local schema and its subject', () => {
     const refused = await standing('string');
     assert.ok(refused.state === 'incompatible');
     assert.deepEqual(
-      refused.reasons.map(({ place }) => record('Order', 'string').text.slice(place?.start, place?.end)),
+      refused.reasons.map(({ range }) => record('Order', 'string').text.slice(range?.start, range?.end)),
       ['"total"'],
     );
   });
