@@ -210,9 +210,9 @@ async function lintPaths(
   const skipped = targets.flatMap(listSkippedPaths);
   const order = new Map(targets.map((target, index) => [target.argument, index]));
   return {
-    names: names.sort((a, b) => (order.get(a.given) ?? 0) - (order.get(b.given) ?? 0)),
+    names: names.sort((a, b) => (order.get(a.argument) ?? 0) - (order.get(b.argument) ?? 0)),
     topics: await collectTopicUses(
-      targets.map((target) => ({ ...target, shown: (path) => displayPathInFolder(target, path) })),
+      targets.map((target) => ({ ...target, toDisplayPath: (path) => displayPathInFolder(target, path) })),
     ),
     fileCount: targets.reduce((sum, { result }) => sum + result.fileCount, 0),
     skipped: skipped.filter((entry) => !isUnreadTarget(entry)),
@@ -229,7 +229,7 @@ function listSkippedPaths(target: LintTarget): readonly SkippedPath[] {
   return target.result.skipped.map((skipped) => ({
     ...skipped,
     path: displayPath(target, skipped),
-    isAsked: target.isFile || skipped.path === '',
+    isTarget: target.isFile || skipped.path === '',
   }));
 }
 
@@ -238,36 +238,36 @@ function checkNames(
   config: LoadedConfig | undefined,
   oneSided: ReturnType<typeof oneSidedTopics>,
   origins: TopicOrigins,
-): (CheckedName & { readonly given: string })[] {
+): (CheckedName & { readonly argument: string })[] {
   const usages = targets.flatMap((target) =>
-    target.result.files.flatMap((found) => {
-      const file = displayPath(target, found);
-      const path = relativeToConfig(config, join(target.folder, found.path)) ?? found.path;
-      return found.names.map((place) => ({
-        given: target.argument,
+    target.result.files.flatMap((fileNames) => {
+      const file = displayPath(target, fileNames);
+      const path = relativeToConfig(config, join(target.folder, fileNames.path)) ?? fileNames.path;
+      return fileNames.names.map((location) => ({
+        argument: target.argument,
         file,
-        place,
-        through: place.through && {
-          name: place.through.name,
-          file: displayPathInFolder(target, place.through.path),
+        location,
+        through: location.through && {
+          name: location.through.name,
+          file: displayPathInFolder(target, location.through.path),
         },
-        name: place.name,
-        mention: place.mention,
-        configured: place.configured,
-        oneSided: oneSided.get(place.name),
+        name: location.name,
+        mention: location.mention,
+        configured: location.configured,
+        oneSided: oneSided.get(location.name),
         path,
       }));
     }),
   );
-  const judge = new NameLinter({ ...toLintConfig(config), originOf: (name) => origins.getOrigin(name) });
-  for (const name of usages) judge.add(name);
-  return usages.map(({ given, file, place, through, ...one }) => ({
-    given,
+  const linter = new NameLinter({ ...toLintConfig(config), originOf: (name) => origins.getOrigin(name) });
+  for (const name of usages) linter.add(name);
+  return usages.map(({ argument, file, location, through, ...usage }) => ({
+    argument,
     file,
-    place,
+    location,
     through,
-    isAgreed: config !== undefined,
-    ...judge.evaluate(one),
+    hasTeamConfig: config !== undefined,
+    ...linter.evaluate(usage),
   }));
 }
 
@@ -321,7 +321,7 @@ async function findNearestConfig(
     const cached = loaded.get(file);
     if (cached !== undefined) return cached;
     const exists = await stat(file).then(
-      (found) => found.isFile(),
+      (stats) => stats.isFile(),
       () => false,
     );
     if (exists) {

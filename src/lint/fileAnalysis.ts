@@ -11,7 +11,7 @@ import { type LocatedName, locateNames } from './locatedName.ts';
 import { findTopicSettings, type TopicSetting, withSettingKeys } from './topicSettings.ts';
 
 /** A use whose topic may still have to be looked up in the configuration. */
-export interface UnresolvedUse extends Omit<TopicUse, 'at'> {
+export interface UnresolvedUse extends Omit<TopicUse, 'offset'> {
   readonly path: string;
   /** The zero-based line. */
   readonly line: number;
@@ -26,14 +26,14 @@ export interface FileAnalysis extends FileExports {
   readonly settings: readonly TopicSetting[];
   readonly topicProperties: readonly string[];
   readonly dependencies: readonly string[];
-  readonly passedBy: TextSkipReason | undefined;
+  readonly skipReason: TextSkipReason | undefined;
   readonly isIncomplete: boolean;
 }
 
 /** Finds the names in a parsed program, and counts the steps of the analysis. */
 export async function analyseProgram(
   { importContext, program }: ParsedFile,
-  dialect: LanguageRules,
+  language: LanguageRules,
   context: FileContext,
   {
     project,
@@ -45,7 +45,7 @@ export async function analyseProgram(
     const budget = new WorkBudget(maxSteps);
     try {
       return {
-        ...findNames(program, dialect, { ...context, importContext, project, budget }),
+        ...findNames(program, language, { ...context, importContext, project, budget }),
         steps: budget.steps,
       };
     } catch (error) {
@@ -87,10 +87,10 @@ export function toFileAnalysis(path: string, text: string, result: FileFindings)
     settings: uses === undefined ? findTopicSettings(path, text, nonMentions) : [],
     topicProperties,
     dependencies,
-    elsewhere: externalLiterals,
+    externalLiterals,
     sinks,
-    shared: projectWideModules,
-    passedBy: result.skipReason,
+    projectWideModules,
+    skipReason: result.skipReason,
     isIncomplete: result.isIncomplete === true,
   });
 }

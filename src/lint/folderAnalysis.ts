@@ -74,8 +74,8 @@ export class FolderAnalysis {
 
   /** Returns the reason why a file was skipped or only partly analysed. */
   getProblem(file: SourceFile): SkippedFile | undefined {
-    const { passedBy, isIncomplete = false } = this.results.get(file) ?? {};
-    const reason = passedBy ?? (isIncomplete ? 'incomplete' : undefined);
+    const { skipReason, isIncomplete = false } = this.results.get(file) ?? {};
+    const reason = skipReason ?? (isIncomplete ? 'incomplete' : undefined);
     return this.#problems.get(file) ?? (reason && { path: file.path, reason });
   }
 

@@ -129,7 +129,7 @@ export class FolderScan {
     return {
       names: links.linkNames(path, analysis.names, recogniser ? findLabelledNames(recogniser, text) : []),
       uses: links.linkUses(analysis.uses),
-      skipReason: analysis.passedBy ?? (analysis.isIncomplete ? 'incomplete' : undefined),
+      skipReason: analysis.skipReason ?? (analysis.isIncomplete ? 'incomplete' : undefined),
     };
   }
 

@@ -7,7 +7,8 @@ import { csharpSyntax } from './code/csharpSyntax.ts';
 import { goLibraries, goNeutralModules, goRules } from './code/goRules.ts';
 import { goSyntax } from './code/goSyntax.ts';
 import { javaSyntax } from './code/javaSyntax.ts';
-import { jvmLibraries, jvmNeutralModules, jvmRules } from './code/jvmRules.ts';
+import { jvmLibraries, jvmNeutralModules } from './code/jvmModules.ts';
+import { jvmRules } from './code/jvmRules.ts';
 import { kotlinSyntax } from './code/kotlinSyntax.ts';
 import { phpLibraries, phpNeutralModules, phpRules } from './code/phpRules.ts';
 import { phpSyntax } from './code/phpSyntax.ts';
@@ -42,9 +43,9 @@ const typescript = {
   neutralModules: typescriptNeutralModules,
   projectWide: {
     module: /^@nestjs\/microservices\/kafka$/,
-    said: /\bTransport\.KAFKA\b/,
+    declaration: /\bTransport\.KAFKA\b/,
     prefilter: /\b(?:Event|Message)Pattern\(|\bClientProxy\b/,
-    others: /\bTransport\.(?!KAFKA\b)[A-Z]+\b/,
+    otherBrokers: /\bTransport\.(?!KAFKA\b)[A-Z]+\b/,
   },
   clientTypes: /^(?:ClientKafka\w*|Producer)$/,
   prefilter: /kafka/i,

@@ -50,7 +50,7 @@ type DetailLevel = (typeof detailLevels)[number];
 
 export function formatNameLines(names: readonly ListedName[], layout: TerminalLayout): readonly string[] {
   const blocks = groupBy(names, ({ name, occurrences }) => {
-    const [file, ...others] = new Set(occurrences.map((place) => place.file));
+    const [file, ...others] = new Set(occurrences.map((occurrence) => occurrence.file));
     return others.length === 0 ? `in ${file}` : `of ${name}`;
   });
   return blocks.flatMap((block) => {
@@ -65,26 +65,30 @@ export function formatNameLines(names: readonly ListedName[], layout: TerminalLa
  * Formats a name that is not in a file group. Its locations follow on the same line, or below if they are in
  * several files.
  */
-function formatName(one: ListedName, layout: TerminalLayout): readonly string[] {
-  const { name, occurrences } = one;
+function formatName(listed: ListedName, layout: TerminalLayout): readonly string[] {
+  const { name, occurrences } = listed;
   const files = groupBy(occurrences.slice(0, maxOccurrences), ({ file }) => file).map((group) => {
-    const at = `${escapeUnprintable(group[0]?.file ?? '')}:${group.map(formatPosition).join(', ')}`;
-    return { at, way: group.flatMap((place) => formatReference(place, layout)).slice(0, 1) };
+    const location = `${escapeUnprintable(group[0]?.file ?? '')}:${group.map(formatPosition).join(', ')}`;
+    return {
+      location,
+      reference: group.flatMap((occurrence) => formatReference(occurrence, layout)).slice(0, 1),
+    };
   });
   const more = occurrences.length > maxOccurrences ? [`and ${occurrences.length - maxOccurrences} more`] : [];
   const [singleFile] = files.length === 1 ? files : [];
   const summary =
-    singleFile === undefined ? `${occurrences.length} places` : [singleFile.at, ...more].join(' ');
+    singleFile === undefined ? `${occurrences.length} places` : [singleFile.location, ...more].join(' ');
   const { lines, detail } = fitToWidth(layout, (detail) => [
     [
       { gap: '', style: layout.style, text: escapeUnprintable(name) },
       { gap: '  ', style: 'dim', text: summary },
-      ...formatProblems(one, detail),
-      ...(detail.showsReferences && singleFile !== undefined ? singleFile.way.map(dim) : []),
+      ...formatProblems(listed, detail),
+      ...(detail.showsReferences && singleFile !== undefined ? singleFile.reference.map(dim) : []),
     ],
   ]);
-  const locationLines = [...files.map(({ at, way }) => [at, ...way]), more];
-  const below = singleFile === undefined ? locationLines : detail.showsReferences ? [] : [singleFile.way];
+  const locationLines = [...files.map(({ location, reference }) => [location, ...reference]), more];
+  const below =
+    singleFile === undefined ? locationLines : detail.showsReferences ? [] : [singleFile.reference];
   return [...lines, ...below.flatMap((texts) => formatLocationLines(texts, layout))];
 }
 
@@ -102,10 +106,10 @@ function formatFileBlock(names: readonly ListedName[], layout: TerminalLayout): 
   const rows = [...names].sort((a, b) => byPosition(a.occurrences[0], b.occurrences[0]));
   const widest = (getText: (listed: ListedName) => string): number =>
     rows.reduce((maxWidth, listed) => Math.max(maxWidth, displayWidth(getText(listed))), 0);
-  const remainingWidth = widest(({ occurrences }) => occurrences.slice(0, 1).map(formatPosition).join(''));
+  const positionWidth = widest(({ occurrences }) => occurrences.slice(0, 1).map(formatPosition).join(''));
   const nameWidth = widest(({ name }) => escapeUnprintable(name));
   const references = rows.map(({ occurrences }) =>
-    occurrences.flatMap((place) => formatReference(place, layout)).slice(0, 1),
+    occurrences.flatMap((occurrence) => formatReference(occurrence, layout)).slice(0, 1),
   );
   const { lines, detail } = fitToWidth(layout, (detail) =>
     rows.map((listed, index) => {
@@ -120,18 +124,18 @@ function formatFileBlock(names: readonly ListedName[], layout: TerminalLayout): 
       ];
       const gap = ' '.repeat(nameWidth - displayWidth(name) + 2);
       return [
-        { gap: '', style: 'dim', text: `  ${first.padEnd(remainingWidth)}` },
+        { gap: '', style: 'dim', text: `  ${first.padEnd(positionWidth)}` },
         { gap: '  ', style: layout.style, text: name },
         ...(next === undefined ? [] : [{ ...next, gap }, ...rest]),
       ];
     }),
   );
-  const [way, ...otherReferences] = detail.showsReferences ? [] : references.flat();
+  const [reference, ...otherReferences] = detail.showsReferences ? [] : references.flat();
   const more = otherReferences.length === 0 ? '' : ` and ${otherReferences.length} more`;
   return [
     escapeUnprintable(rows[0]?.occurrences[0]?.file ?? ''),
     ...lines,
-    ...formatLocationLines(way === undefined ? [] : [`${way}${more}`], layout),
+    ...formatLocationLines(reference === undefined ? [] : [`${reference}${more}`], layout),
   ];
 }
 

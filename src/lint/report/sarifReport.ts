@@ -167,7 +167,7 @@ interface SarifFinding {
 }
 
 function sortBySeverity({ names }: LintReport): readonly SarifFinding[] {
-  const results = names.flatMap((judged) => judged.findings.map((finding) => ({ judged, finding })));
+  const results = names.flatMap((checked) => checked.findings.map((finding) => ({ checked, finding })));
   const order = Object.keys(levels);
   return results.sort((a, b) => order.indexOf(a.finding.severity) - order.indexOf(b.finding.severity));
 }

@@ -156,11 +156,11 @@ function groupByName(names: readonly CheckedName[]): readonly NameEntry[] {
       order.find((section) => uses.some((checked) => getSection(checked) === section)) ?? 'ignored';
     const findings = uses.find((checked) => getSection(checked) === group)?.findings ?? [];
     const occurrences = findings.length === 0 ? uses : uses.filter((checked) => checked.findings.length > 0);
-    return { name, group, findings, places: occurrences };
+    return { name, group, findings, occurrences };
   });
   const rank = ({ findings }: NameEntry): number => levels.indexOf(findings[0]?.level);
   return entries.sort(
-    (a, b) => rank(a) - rank(b) || b.places.length - a.places.length || (a.name < b.name ? -1 : 1),
+    (a, b) => rank(a) - rank(b) || b.occurrences.length - a.occurrences.length || (a.name < b.name ? -1 : 1),
   );
 }
 
@@ -175,7 +175,7 @@ function toListedName({ name, findings, occurrences }: NameEntry): ListedName {
   );
   const problems = findings.map((finding) => ({
     text: escapeUnprintable(formatShortMessage(finding)),
-    isPlain: finding.code === 'missing-segment' && withSuggestion !== undefined,
+    isImpliedBySuggestion: finding.code === 'missing-segment' && withSuggestion !== undefined,
   }));
   return { name, problems, suggestion: withSuggestion?.suggestion, occurrences };
 }

@@ -27,11 +27,10 @@ import {
   simpleName,
   unknownValue,
 } from './program.ts';
+import type { ResolvedValues } from './resolvedValues.ts';
 import { resolveDefault, resolveSettingLookup } from './settingLookups.ts';
 import { fillTemplate, splitLiteral } from './stringLiterals.ts';
 import type { ValueResolver } from './valueResolver.ts';
-
-type ResolvedValues = readonly Expression[];
 
 /**
  * Returns the possible results of a call, or the call itself if it is unknown. `receivers` are the resolved

@@ -2,6 +2,7 @@
  * Patterns for the names of calls that affect the data flow of a topic name in the same way in all languages.
  * Names that are specific to one library belong in its rules.
  */
+import { equalsAny } from '../patterns.ts';
 
 /** The keywords for the current object or class. */
 export const selfReference = /^(?:this|self|cls|static|Self|super|companion)$/;
@@ -13,8 +14,20 @@ export const moduleReference = /^(?:exports|module|self|this)$/;
 export const mapCall = /^(?:map|flatMap|flat_map|collect|mapNotNull)$/;
 
 /** Calls whose result has the same topic name as their receiver. */
-export const passThroughCall =
-  /^(?:to_?(?:string|str|owned|vec|list|s|sym|array|set)|into|clone|as_str|c_str|as_ref|freeze|dup|trim|strip|value|name|get\w*|topic\w*|split\w*|iter|into_iter|collect|toArray|stream|parallelStream|distinct|sorted|filter\w*|asSequence|asIterable|toTypedArray|toMutable\w+|toSorted\w+|reversed|shuffled|limit|boxed|lines|use|parse|safeParse|parseAsync|validateSync|Split|ToString|ToList|ToArray|Trim|String|Value)$/i;
+export const passThroughCall = equalsAny(
+  {
+    conversions: /to_?(?:string|str|owned|vec|list|s|sym|array|set)/,
+    copies: /into|clone|as_str|c_str|as_ref|freeze|dup/,
+    trimming: /trim|strip/,
+    accessors: /value|name|get\w*|topic\w*/,
+    iteration: /split\w*|iter|into_iter|collect|toArray|stream|parallelStream|distinct|sorted|filter\w*/,
+    jvmCollections: /asSequence|asIterable|toTypedArray|toMutable\w+|toSorted\w+/,
+    streams: /reversed|shuffled|limit|boxed|lines|use/,
+    validation: /parse|safeParse|parseAsync|validateSync/,
+    dotnet: /Split|ToString|ToList|ToArray|Trim|String|Value/,
+  },
+  'i',
+);
 
 /** The names in `passThroughCall` that read a property if the receiver is an object and not a string. */
 export const getterCall = /^(?:get\w+|topic\w*|name|value)$/i;
@@ -46,8 +59,14 @@ export const pairFactory = /^(?:Pair|entry|Entry|SimpleEntry|pair)$/;
 export const mapFactory = /^(?:mapOf|mutableMapOf|hashMapOf|linkedMapOf|sortedMapOf|ofEntries)$/;
 
 /** Calls that create a list from their arguments. */
-export const listFactory =
-  /^(?:of|param|asList|listOf|setOf|arrayOf|mutableListOf|mutableSetOf|listOfNotNull|singleton|singletonList|newArrayList|newHashSet|hashSetOf|vec|array|Set|List|Array|frozenset|tuple|list|set|sortedSetOf|ImmutableList|copyOf)$/;
+export const listFactory = equalsAny({
+  general: /of|param|asList/,
+  kotlin: /listOf|setOf|arrayOf|mutableListOf|mutableSetOf|listOfNotNull/,
+  java: /singleton|singletonList|newArrayList|newHashSet/,
+  collectionTypes: /hashSetOf|vec|array|Set|List|Array/,
+  python: /frozenset|tuple|list|set/,
+  others: /sortedSetOf|ImmutableList|copyOf/,
+});
 
 /** Calls that store a value under a key in their receiver. `addCall` matches those that add elements. */
 export const putCall = /^(?:put|putIfAbsent|set|add|Add|TryAdd|setdefault|store|insert|Set)$/;

@@ -2,14 +2,23 @@
  * Models the values that a call passes to its callback, as in `topics.forEach((topic) -> …)` and
  * `admin.let { it.… }`.
  */
+import { equalsAny } from '../patterns.ts';
 import { createCall, createElementAccess, createMember } from './expressionReaders.ts';
 import { type Call, createMethodCall, type Expression } from './program.ts';
 import type { ReadExpression } from './readProgram.ts';
 import type { SyntaxNode } from './syntaxNode.ts';
 
 /** Calls that pass each element of their receiver to the callback. */
-const elementCallbackCall =
-  /^(?:map|mapTo|mapNotNull|mapToObj|(?:flat|concat|filter)_?[mM]ap|collect|select|reject|for_?[eE]ach|forEachOrdered|try_for_each|each\w*|onEach|peek|filter|filterNot|find|first|firstOrNull|any|all|none|anyMatch|allMatch|noneMatch|some|every|associate\w*|ifPresent|ifPresentOrElse|and_then|doOnNext|Select(?:Many)?|ForEach|Where)$/;
+const elementCallbackCall = equalsAny({
+  mapping: /map|mapTo|mapNotNull|mapToObj|(?:flat|concat|filter)_?[mM]ap|collect/,
+  selection: /select|reject/,
+  iteration: /for_?[eE]ach|forEachOrdered|try_for_each|each\w*|onEach|peek/,
+  search: /filter|filterNot|find|first|firstOrNull/,
+  predicates: /any|all|none|anyMatch|allMatch|noneMatch|some|every/,
+  grouping: /associate\w*/,
+  optionalsAndStreams: /ifPresent|ifPresentOrElse|and_then|doOnNext/,
+  linq: /Select(?:Many)?|ForEach|Where/,
+});
 
 /** Calls that pass their receiver to the callback. Moq's calls pass the mocked object. */
 const receiverCallbackCall =
@@ -58,8 +67,8 @@ export function expandFunctionReference(call: Call): readonly Call[] {
 }
 
 /** Creates an access to the first (0) or second (1) half of any map entry, or of any pair in a list. */
-export function createPairAccess(read: Expression, index: number, at: number): Expression {
-  const options = [createMethodCall(read, 'entries', [], at), read].map((list) =>
+export function createPairAccess(collection: Expression, index: number, at: number): Expression {
+  const options = [createMethodCall(collection, 'entries', [], at), collection].map((list) =>
     createMember(createElementAccess(list, at), String(index), at),
   );
   return { kind: 'choice', options };

@@ -71,8 +71,12 @@ export class CrossFileResolver {
 
   /** Adds the analysed file, whose text may differ from the one on disk. */
   add(file: ParsedFile): OpenFile {
-    const outside = new ExternalSymbols(file, this);
-    const open = { ...file, outside, values: new ValueResolver(file.scopes, this.#budget, outside) };
+    const externalSymbols = new ExternalSymbols(file, this);
+    const open = {
+      ...file,
+      externalSymbols,
+      values: new ValueResolver(file.scopes, this.#budget, externalSymbols),
+    };
     this.#files.set(file.importContext.path, open);
     return open;
   }
@@ -179,7 +183,7 @@ function exportValue(file: OpenFile, value: Expression, source: Expression): rea
       const entries = value.entries.map(({ key }) => ({ key, value: element(key) }));
       return entries.length === 0 ? [] : [{ kind: 'mapping', entries, offset: 0 }];
     }
-    case 'foreign':
+    case 'external':
     case 'instance':
     case 'section':
       return [value];
@@ -199,7 +203,7 @@ function createsObject(value: Expression, { importContext }: OpenFile): boolean 
 }
 
 function toExternalValue({ importContext }: OpenFile, source: Expression): Expression {
-  return { kind: 'foreign', path: importContext.path, expression: source };
+  return { kind: 'external', path: importContext.path, expression: source };
 }
 
 function exportText({ importContext }: OpenFile, text: StringLiteral, source: Expression): StringLiteral {

@@ -171,7 +171,7 @@ function declareParameters(
         fallback === undefined
           ? getCallbackArgument(findEnclosingCall(functionNode, read), index)
           : read(fallback),
-      parameter: isLambda ? undefined : { of: functionName, index: index - shift, argumentCount },
+      parameter: isLambda ? undefined : { functionName, index: index - shift, argumentCount },
     };
     collector.declare(declaration);
     // A record's parameters are its properties.

@@ -105,12 +105,12 @@ export const literal: ExpressionReader = (node, read) => {
   if (children.some(hasEscape)) return undefined;
   const parts = children.map((child) => (isText(child) ? toStringLiteral(child) : read(child)));
   const [first = toTrimmedLiteral(node, node.text.length - 1, 1), ...rest] = parts;
-  return rest.length === 0 && first.kind === 'text' ? first : { kind: 'joined', parts };
+  return rest.length === 0 && first.kind === 'text' ? first : { kind: 'concatenation', parts };
 };
 
 /** Reads adjacent literals: `"orders." "created"`. */
 export const concatenation: ExpressionReader = (node, read) => ({
-  kind: 'joined',
+  kind: 'concatenation',
   parts: namedChildren(node).map(read),
 });
 
@@ -285,7 +285,7 @@ export type BinaryOperator = (
 export const concatOperator: BinaryOperator = (operands) =>
   operands.some(({ kind }) => kind === 'sequence')
     ? { kind: 'sequence', items: operands }
-    : { kind: 'joined', parts: operands };
+    : { kind: 'concatenation', parts: operands };
 
 /** Has the value of either operand: `topic ?? "orders"`. */
 export const eitherOperator: BinaryOperator = (operands) => createChoice(operands);

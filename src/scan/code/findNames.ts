@@ -167,9 +167,9 @@ function findSitesFromContext(
 function findSinks({ value, use }: TopicSite, file: OpenFile): readonly Sink[] {
   const purpose = { role: use?.role, tentative: use?.tentative, isAdministrative: use?.isAdministrative };
   return file.values.resolveElements(value).flatMap((element): readonly Sink[] => {
-    if (element.kind !== 'instance' && element.kind !== 'handedOver') return [];
+    if (element.kind !== 'instance' && element.kind !== 'parameter') return [];
     if (element.access.length > 0 && (purpose.role === undefined || !isAboutMessages(element))) return [];
-    if (element.kind === 'handedOver') return [createWrapperSink(file, element, purpose) ?? []].flat();
+    if (element.kind === 'parameter') return [createWrapperSink(file, element, purpose) ?? []].flat();
     // Another service may fill in a request, so this file's role does not apply to that code.
     const role = /(?:Request|Dto|DTO)$/.test(element.owner) ? undefined : purpose.role;
     return element.access.length > 0 ? [{ ...element, kind: 'property', purpose: { ...purpose, role } }] : [];

@@ -1,4 +1,5 @@
 /** Rules for Go libraries: sarama, kafka-go, franz-go, confluent-kafka-go, goka and Watermill. */
+import { equalsAny } from '../patterns.ts';
 import { containerRules } from './containerRules.ts';
 import type { LibraryRule } from './rules.ts';
 
@@ -15,6 +16,16 @@ const kafkaGo = /segmentio\/kafka-go/;
 const sarama = /sarama/;
 const watermill = /watermill/;
 
+const saramaTopicMethod = equalsAny({
+  consumer: /ConsumePartition|ExpectConsumePartition|YieldMessage/,
+  metadata: /Partitions|WritablePartitions|Leader/,
+  offsets: /GetOffset|ManagePartition|MarkOffset|ResetOffset/,
+  admin: /CreateTopic|DeleteTopic|CreatePartitions|DeleteRecords/,
+  reassignments: /AlterPartitionReassignments|ListPartitionReassignments/,
+  replicas: /Replicas|InSyncReplicas/,
+  others: /RefreshMetadata|CreatePartition/,
+});
+
 const saramaRules: readonly LibraryRule[] = [
   {
     form: 'struct',
@@ -25,7 +36,7 @@ const saramaRules: readonly LibraryRule[] = [
   { form: 'struct', name: /^ConfigResource$/, topicAt: ['Name'], library: sarama },
   {
     form: 'call',
-    name: /^(?:ConsumePartition|ExpectConsumePartition|YieldMessage|Partitions|WritablePartitions|Leader|GetOffset|ManagePartition|MarkOffset|ResetOffset|CreateTopic|DeleteTopic|CreatePartitions|DeleteRecords|AlterPartitionReassignments|ListPartitionReassignments|Replicas|InSyncReplicas|RefreshMetadata|CreatePartition)$/,
+    name: saramaTopicMethod,
     on: /consumer|client|admin|offset|session|sarama|broker|mock|^(?:c|m|s|sess|ca|pom)$/i,
     topicAt: ['0'],
     library: sarama,
@@ -74,12 +85,26 @@ const kafkaGoRules: readonly LibraryRule[] = [
   { form: 'call', name: /^LookupPartitions$/, topicAt: ['3'], library: kafkaGo },
 ];
 
+const franzTopicMethod = equalsAny({
+  consume: /ConsumeTopics|AddConsumeTopics/,
+  produce: /DefaultProduceTopic|DefaultProduceTopicAlways/,
+  pause: /PauseFetchTopics|ResumeFetchTopics/,
+  purge: /PurgeTopicsFromClient|PurgeTopicsFromConsuming|PurgeTopicsFromProducing/,
+  fakeCluster: /SeedTopics/,
+});
+
+const kadmTopicMethod = equalsAny({
+  topics: /DeleteTopics|DeleteTopic|ListTopics|ListTopicsWithInternal/,
+  offsets: /ListStartOffsets|ListEndOffsets|ListCommittedOffsets/,
+  others: /DescribeTopicConfigs|Metadata|ListOffsetsAfterMilli/,
+});
+
 const franzRules: readonly LibraryRule[] = [
   { form: 'struct', name: /^Record$/, topicAt: ['Topic'], library: franz, role: 'writes' },
   { form: 'struct', name: /^FetchTopic$/, topicAt: ['Topic'], library: franz },
   {
     form: 'call',
-    name: /^(?:ConsumeTopics|AddConsumeTopics|DefaultProduceTopic|DefaultProduceTopicAlways|PauseFetchTopics|ResumeFetchTopics|PurgeTopicsFromClient|PurgeTopicsFromConsuming|PurgeTopicsFromProducing|SeedTopics)$/,
+    name: franzTopicMethod,
     topicAt: ['0+'],
     library: franz,
   },
@@ -98,7 +123,7 @@ const franzRules: readonly LibraryRule[] = [
   },
   {
     form: 'call',
-    name: /^(?:DeleteTopics|DeleteTopic|ListTopics|ListTopicsWithInternal|ListStartOffsets|ListEndOffsets|ListCommittedOffsets|DescribeTopicConfigs|Metadata|ListOffsetsAfterMilli)$/,
+    name: kadmTopicMethod,
     on: /adm|client|^(?:cl|c|a)$/i,
     topicAt: ['1+'],
     library: franz,

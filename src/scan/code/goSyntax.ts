@@ -224,7 +224,7 @@ function declareParameters(node: SyntaxNode, collector: DeclarationCollector): v
       type.endsWith('parameter_declaration'),
     ))
       for (const nameNode of fields(child, 'name')) {
-        const parameter = isParameterList ? { of: functionName, index } : undefined;
+        const parameter = isParameterList ? { functionName, index } : undefined;
         collector.declare({
           name: nameNode.text,
           ...toScopeRange(node),

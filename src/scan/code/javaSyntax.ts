@@ -200,7 +200,7 @@ function declareAnnotationElement(
   const scope = scopeFinder.enclosingScope(node);
   const { owner = '' } = scope;
   const symbolName = textAt(node, 'name');
-  const parameter = { of: owner, index: symbolName === 'value' ? 0 : -1 };
+  const parameter = { functionName: owner, index: symbolName === 'value' ? 0 : -1 };
   collector.declare({ name: symbolName, ...scope, value: readOptional(node, 'value', read), parameter });
   collector.declare({
     name: symbolName,

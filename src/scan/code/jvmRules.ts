@@ -12,20 +12,6 @@ import {
   fromTestProperties,
 } from './topicExtractors.ts';
 
-/**
- * The packages of Kafka libraries. `org.springframework.messaging` is not included, because RabbitMQ uses it
- * too.
- */
-export const jvmLibraries =
-  /kafka|^io\.smallrye\.reactive\.messaging|^org\.eclipse\.microprofile\.reactive\.messaging|^io\.confluent|^org\.springframework\.cloud\.stream|^io\.cloudevents\.kafka|^akka\.|^org\.apache\.pekko|^org\.apache\.spark|^io\.ktor\.|redpanda/i;
-
-/**
- * Matches every package except those of other brokers and network libraries. See
- * `LanguageRules.neutralModules`.
- */
-export const jvmNeutralModules =
-  /^(?!(?:org\.springframework\.(?:amqp|jms|pulsar|data|integration\.(?!kafka)|mail|web|http|ws|jdbc)|com\.rabbitmq|org\.apache\.(?:pulsar|activemq|camel|qpid|rocketmq|http)|(?:jakarta|javax)\.(?:jms|mail|websocket|ws)|org\.eclipse\.paho|com\.hivemq|io\.nats|redis|io\.lettuce|org\.redisson|com\.amazonaws|software\.amazon|io\.awspring|com\.google\.(?:cloud|api|pubsub|firebase)|com\.azure|com\.solace|com\.hazelcast|org\.zeromq|io\.moquette|io\.vertx\.(?!kafka)|io\.smallrye\.reactive\.messaging\.(?:amqp|mqtt|rabbitmq|pulsar|jms)|io\.micronaut\.(?:rabbitmq|mqtt|nats|jms|pulsar|http|websocket)|com\.intuit|okhttp3|retrofit2|io\.ktor\.(?:websocket|client)|io\.netty|org\.java_websocket)(?:\.|$))/;
-
 const spring = /^org\.springframework(\.|$)/;
 const streams = /kafka\.streams|kafkastreams/i;
 const flink = /^org\.apache\.flink/;

@@ -217,7 +217,7 @@ function readString(node: SyntaxNode, read: ReadExpression): Expression | undefi
   }
   if (parts.length === 0) return createLiteral(content, start);
   addLiteral(content.length);
-  return { kind: 'joined', parts };
+  return { kind: 'concatenation', parts };
 }
 
 function createLiteral(value: string, start: number): StringLiteral {
@@ -258,19 +258,23 @@ function declareElementVariables(
 }
 
 /** Declares the parameters of a lambda, or `it`, with the values that the enclosing call passes to them. */
-function declareLambdaParameters(node: SyntaxNode, to: DeclarationCollector, read: ReadExpression): void {
+function declareLambdaParameters(
+  node: SyntaxNode,
+  collector: DeclarationCollector,
+  read: ReadExpression,
+): void {
   const call = findEnclosingCall(node, read);
   const parameterNodes = namedChildren(findChild(node, 'lambda_parameters'));
   const [first] = parameterNodes;
   if (first?.type === 'multi_variable_declaration') {
     if (call?.callee.kind === 'member' && getCallbackArgument(call, 0) !== undefined)
-      declareElementVariables(first, node, call.callee.object, to);
+      declareElementVariables(first, node, call.callee.object, collector);
     return;
   }
   const names = first === undefined ? ['it'] : parameterNodes.map(readName);
-  for (const [index, said] of names.entries()) {
+  for (const [index, parameterName] of names.entries()) {
     const value = getCallbackArgument(call, index, names.length);
-    if (value !== undefined) to.declare({ name: said, ...toScopeRange(node), value });
+    if (value !== undefined) collector.declare({ name: parameterName, ...toScopeRange(node), value });
   }
 }
 
@@ -345,9 +349,9 @@ function declareParameters(node: SyntaxNode, collector: DeclarationCollector, re
   }
 }
 
-function declareFunction(node: SyntaxNode, to: DeclarationCollector, read: ReadExpression): void {
+function declareFunction(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
   const body = childAt(findChild(node, 'function_body'), 0);
-  const given =
+  const returnValues =
     body?.type === 'block' ? readReturnValues(node, 'return_expression', scopeFinder, read) : [read(body)];
   const nameNode = field(node, 'name');
   // The owner of an extension function is the type that it extends.
@@ -355,14 +359,14 @@ function declareFunction(node: SyntaxNode, to: DeclarationCollector, read: ReadE
     ({ type, endIndex }) => type === 'user_type' && endIndex <= (nameNode?.startIndex ?? 0),
   );
   const place = scopeFinder.enclosingScope(node);
-  to.declare({
+  collector.declare({
     name: nameNode?.text ?? '',
     ...place,
     owner: extended === undefined ? place.owner : simpleTypeName(extended.text),
     type: namedChildren(node).find(
       ({ type, startIndex }) => nonValueTypes.has(type) && startIndex > (nameNode?.endIndex ?? 0),
     )?.text,
-    value: body && createChoice(given),
+    value: body && createChoice(returnValues),
     isFunction: true,
     isAbstract: body === undefined,
   });

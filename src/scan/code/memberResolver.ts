@@ -24,11 +24,11 @@ import {
   type Instance,
   type MemberAccess,
   toPropertyName,
+  unknownValue,
 } from './program.ts';
+import type { ResolvedValues } from './resolvedValues.ts';
 import { declaredTopic } from './sections.ts';
 import type { ValueResolver } from './valueResolver.ts';
-
-type ResolvedValues = readonly Expression[];
 
 /** A member access, with the call if the member is invoked. */
 export interface MemberRead {
@@ -52,12 +52,12 @@ export class MemberResolver {
 
   read(receiver: Expression, read: MemberRead): ResolvedValues {
     switch (receiver.kind) {
-      case 'handedOver': {
+      case 'parameter': {
         if (returnsReceiver(read)) return [receiver];
         const access = hasArguments(read) ? undefined : extendAccessPath(receiver.access, toAccessStep(read));
         return access === undefined ? [] : [{ ...receiver, access }];
       }
-      case 'foreign':
+      case 'external':
         return (
           this.#externalSymbols?.resolveIn(
             receiver.path,
@@ -87,7 +87,7 @@ export class MemberResolver {
         this.#readInstance(instance, read, 0),
       );
     if (creation === member.object) return [];
-    const callee = { ...member, of: creation };
+    const callee = { ...member, object: creation };
     return (
       this.#externalSymbols?.resolve(
         call === undefined ? callee : { ...call, callee },
@@ -109,7 +109,7 @@ export class MemberResolver {
     if (kind === 'missing')
       return depth < maxSupertypeDepth ? this.#readInherited(instance, read, depth) : [];
     // The enum declares all of its entries, but only the supplying code shows which one this instance is.
-    if (kind === 'ofEnum') return deferred;
+    if (kind === 'enum') return deferred;
     const declared = externalSymbols.resolveIn(
       path,
       this.#applyRead(path, { kind: 'reference', name: owner, offset: 0 }, read),
@@ -161,7 +161,7 @@ export class MemberResolver {
 
   /** Applies the member access to an expression from another file. */
   #applyRead(path: string, object: Expression, { member, call }: MemberRead): Expression {
-    const callee = { ...member, of: object };
+    const callee = { ...member, object };
     if (call === undefined) return callee;
     const args = this.#externalSymbols?.exportArguments(path, call, this.#values.resolveStrings) ?? [];
     return { ...call, callee, arguments: args };
@@ -172,11 +172,19 @@ function getMemberKind(
   { scopes }: OpenFile,
   owner: string,
   name: string,
-): 'abstract' | 'concrete' | 'missing' | 'ofEnum' {
+): 'abstract' | 'concrete' | 'missing' | 'enum' {
   const members = scopes.getProperty(owner, toPropertyKey(name));
   if (members.length === 0) return 'missing';
-  if (scopes.getEnumEntries(owner).length > 1) return 'ofEnum';
+  if (scopes.getEnumEntries(owner).length > 1) return 'enum';
   return members.every(({ isAbstract }) => isAbstract === true) ? 'abstract' : 'concrete';
+}
+
+export function toMemberRead(call: Call): MemberRead {
+  const { callee, offset } = call;
+  return {
+    member: callee.kind === 'member' ? callee : { kind: 'member', object: unknownValue, name: '', offset },
+    call,
+  };
 }
 
 function toAccessStep({ member, call }: MemberRead): AccessStep {

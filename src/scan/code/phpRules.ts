@@ -1,11 +1,21 @@
 /** Rules for PHP libraries: php-rdkafka, longlang/phpkafka, kafka-php, Laravel Kafka, Enqueue and others. */
+import { startsWithNone } from '../patterns.ts';
 import type { LibraryRule } from './rules.ts';
 
 export const phpLibraries = /kafka/i;
 
 /** Matches every namespace except those of other brokers. */
-export const phpNeutralModules =
-  /^(?!(?:PhpAmqpLib|AMQP\w*|Bunny|OldSound|Predis|Redis\w*|PhpMqtt|Mosquitto|Bluerhinos|Pheanstalk|Stomp|Aws|Google|Pulsar|Nats|Basis|Interop\\Amqp|Enqueue\\(?!RdKafka)\w+|Illuminate\\Support\\Facades\\(?:Redis|Queue|Mail|Event|Broadcast))(?:\\|$))/;
+export const phpNeutralModules = startsWithNone(
+  {
+    amqp: /PhpAmqpLib|AMQP\w*|Bunny|OldSound/,
+    redis: /Predis|Redis\w*/,
+    mqtt: /PhpMqtt|Mosquitto|Bluerhinos/,
+    otherBrokers: /Pheanstalk|Stomp|Aws|Google|Pulsar|Nats|Basis/,
+    queueInterop: /Interop\\Amqp|Enqueue\\(?!RdKafka)\w+/,
+    laravel: /Illuminate\\Support\\Facades\\(?:Redis|Queue|Mail|Event|Broadcast)/,
+  },
+  /(?:\\|$)/,
+);
 
 const producer = /producer|kafka/i;
 const consumer = /consumer|kafka/i;

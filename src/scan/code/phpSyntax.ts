@@ -203,7 +203,7 @@ function declareParameters(node: SyntaxNode, collector: DeclarationCollector, re
         readOptional(parameterNode, 'default_value', read),
         getCallbackArgument(findEnclosingCall(functionNode, read), index),
       ),
-      parameter: functionName === undefined ? undefined : { of: functionName, index },
+      parameter: functionName === undefined ? undefined : { functionName, index },
     };
     collector.declare({ ...declaration, ...toScopeRange(functionNode) });
     if (parameterNode.type === 'property_promotion_parameter')

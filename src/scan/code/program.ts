@@ -106,7 +106,7 @@ export interface MappingEntry {
 
 /** A string that is built from parts, such as `"a" + b` or a template. */
 export interface Concatenation {
-  readonly kind: 'joined';
+  readonly kind: 'concatenation';
   readonly parts: readonly Expression[];
 }
 
@@ -118,7 +118,7 @@ export interface Choice {
 
 /** The value that any caller, in any file, passes to a parameter. */
 export interface ParameterValue {
-  readonly kind: 'handedOver';
+  readonly kind: 'parameter';
   readonly declaration: Declaration;
   /** The members that the function reads from the argument. */
   readonly access: readonly AccessStep[];
@@ -135,7 +135,7 @@ export interface AccessStep {
  * mapping.
  */
 export interface ExternalValue {
-  readonly kind: 'foreign';
+  readonly kind: 'external';
   readonly path: string;
   /** The expression that resolves to the value in the top-level scope of that file. */
   readonly expression: Expression;
@@ -163,10 +163,10 @@ export interface ConfigSection {
 
 /** A value that cannot contain a topic name. */
 export interface UnknownValue {
-  readonly kind: 'other';
+  readonly kind: 'unknown';
 }
 
-export const unknownValue: UnknownValue = { kind: 'other' };
+export const unknownValue: UnknownValue = { kind: 'unknown' };
 
 /** A variable, constant, field, parameter, function or enum entry. */
 export interface Declaration {

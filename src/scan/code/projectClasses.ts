@@ -19,7 +19,7 @@ export function resolveClasses(file: OpenFile, expression: Expression, depth = 0
         return externalSymbols.resolveType(expressionText(value.callee));
       case 'mapping':
         return externalSymbols.resolveType(value.type ?? '');
-      case 'foreign': {
+      case 'external': {
         if (depth === maxImportDepth) return [];
         const find = (otherFile: OpenFile) =>
           resolveClasses(otherFile, anchorAtTopLevel(otherFile.scopes, value.expression), depth + 1);

@@ -2,6 +2,7 @@
  * Rules for Python libraries: the Kafka clients on PyPI, Faust, FastStream, Quix and data processing
  * frameworks.
  */
+import { startsWithNone } from '../patterns.ts';
 import { containerRules } from './containerRules.ts';
 import type { LibraryRule } from './rules.ts';
 import { fromSparkAssignment, ifHelpMentionsKafka } from './topicExtractors.ts';
@@ -13,8 +14,19 @@ export const pythonLibraries = /kafka|^faust\b|^quixstreams\b|^faststream\.confl
  * Matches every module except those of other brokers and network libraries, because a project's own modules
  * cannot be distinguished from the rest.
  */
-export const pythonNeutralModules =
-  /^(?!(?:pika|aio_pika|aiormq|amqp|aioamqp|kombu|celery|paho|aiomqtt|asyncio_mqtt|gmqtt|amqtt|hbmqtt|pulsar|nats|stan|redis|aioredis|google|boto3|botocore|aioboto3|aiobotocore|azure|stomp|proton|zmq|gnsq|nsq|rq|dramatiq|requests|httpx|aiohttp|websockets?|socketio|socket|smtplib|faststream\.(?:rabbit|nats|redis|mqtt))\b)/;
+export const pythonNeutralModules = startsWithNone(
+  {
+    amqp: /pika|aio_pika|aiormq|amqp|aioamqp|kombu|celery/,
+    mqtt: /paho|aiomqtt|asyncio_mqtt|gmqtt|amqtt|hbmqtt/,
+    pulsarAndNats: /pulsar|nats|stan/,
+    redis: /redis|aioredis/,
+    cloud: /google|boto3|botocore|aioboto3|aiobotocore|azure/,
+    otherQueues: /stomp|proton|zmq|gnsq|nsq|rq|dramatiq/,
+    network: /requests|httpx|aiohttp|websockets?|socketio|socket|smtplib/,
+    fastStream: /faststream\.(?:rabbit|nats|redis|mqtt)/,
+  },
+  /\b/,
+);
 
 /** Excludes FastStream brokers, which take the message first. */
 const producer = /producer|kafka(?!\w*(?:broker|publisher))|^p$/i;

@@ -37,18 +37,21 @@ export interface DeclarationCollector {
 /** Deeper expressions occur only in generated code. They are skipped to prevent a stack overflow. */
 const maxExpressionDepth = 150;
 
-export function readProgram(tree: SyntaxTree, { expression, declarations: note }: LanguageSyntax): Program {
+export function readProgram(
+  tree: SyntaxTree,
+  { expression, declarations: readDeclarations }: LanguageSyntax,
+): Program {
   const imports: Import[] = [];
   const declarations = new Map<string, Declaration[]>();
   const calls: Call[] = [];
   const structs: Mapping[] = [];
   let packageName: string | undefined;
   let depth = 0;
-  const of: ReadExpression = (node) => {
+  const read: ReadExpression = (node) => {
     if (node === undefined || depth > maxExpressionDepth) return unknownValue;
     if (node.expression !== undefined) return node.expression;
     depth += 1;
-    node.expression = expression(node, of) ?? unknownValue;
+    node.expression = expression(node, read) ?? unknownValue;
     depth -= 1;
     return node.expression;
   };
@@ -77,7 +80,7 @@ export function readProgram(tree: SyntaxTree, { expression, declarations: note }
       else existing.push(declaration);
     },
     assignMember: ({ object, name, offset }, value) => {
-      if (value.kind !== 'other') calls.push(createMethodCall(object, `${name}=`, [value], offset));
+      if (value.kind !== 'unknown') calls.push(createMethodCall(object, `${name}=`, [value], offset));
     },
     import: (imported) => imports.push(imported),
     package: (name) => {
@@ -89,8 +92,8 @@ export function readProgram(tree: SyntaxTree, { expression, declarations: note }
   for (let node = pending.pop(); node !== undefined; node = pending.pop()) {
     pushReversed(pending, node.named);
     current = node;
-    note(node, collector, of);
-    const value = of(node);
+    readDeclarations(node, collector, read);
+    const value = read(node);
     if (value.kind === 'call' && value.offset === node.startIndex) calls.push(value);
     if (value.kind === 'mapping' && value.type !== undefined) structs.push(value);
   }

@@ -1,14 +1,36 @@
 /** Infers from the name of a call whether it writes to a topic, reads from it or manages it. */
+import { startsWithAny } from '../patterns.ts';
 import type { TopicRole } from '../recogniser.ts';
 import { type Call, type Mapping, simpleName, simpleTypeName } from './program.ts';
 
-const writeCall =
-  /^(?:a?send|produce|publish|asyncpublish|emit|deliver|buffer|write|push|to$|tokafka|through$|repartition|producer|futurerecord|baserecord|kafkaproducer|kafkasink|kafkaoutput|flinkkafkaproducer|addsink|createwritestream|newemitter|newsender|output|addproducer|setdefaulttopic|defaultproducetopic|messagetosend|topicmessages|withsendertopic|outgoing)/;
-const readCall =
-  /^(?:subscribe(?!toresponseof)|aiokafkaconsumer|highlevelconsumer|nconsumer|getg?k(?:stream|table)|createdirectstream|addconsume|capsubscribe|consume|kafkaconsumer|kafkasubscribe|kafkalistener|kafkasource|kafkatrigger|batchkafkalistener|flinkkafkaconsumer|assign$|stream$|table$|globaltable$|addglobalstore|listento|eventpattern|messagepattern|readerconfig|readfromkafka|createreadstream|eachmessage|fetchmessages|newconsumer|newview|input|addsource|withreceivertopics|incoming)/;
+const writeCall = startsWithAny({
+  verbs: /a?send|produce|publish|asyncpublish|emit|deliver|buffer|write|push/,
+  streams: /to$|tokafka|through$|repartition/,
+  producers: /producer|futurerecord|baserecord|kafkaproducer/,
+  sinks: /kafkasink|kafkaoutput|flinkkafkaproducer|addsink/,
+  factories: /createwritestream|newemitter|newsender|output/,
+  configuration: /addproducer|setdefaulttopic|defaultproducetopic/,
+  messages: /messagetosend|topicmessages/,
+  others: /withsendertopic|outgoing/,
+});
+const readCall = startsWithAny({
+  subscribe: /subscribe(?!toresponseof)/,
+  consumers: /aiokafkaconsumer|highlevelconsumer|nconsumer/,
+  streamFactories: /getg?k(?:stream|table)|createdirectstream/,
+  verbs: /addconsume|capsubscribe|consume/,
+  kafkaPrefixed: /kafkaconsumer|kafkasubscribe|kafkalistener|kafkasource|kafkatrigger/,
+  frameworks: /batchkafkalistener|flinkkafkaconsumer/,
+  streams: /assign$|stream$|table$|globaltable$|addglobalstore/,
+  handlers: /listento|eventpattern|messagepattern/,
+  readers: /readerconfig|readfromkafka|createreadstream|eachmessage|fetchmessages/,
+  others: /newconsumer|newview|input|addsource|withreceivertopics|incoming/,
+});
 
-const adminCall =
-  /^(?:name$|newtopic|newpartitions|topic(?:spec|config|description|listing)|configresource|partitionsfor|(?:create|describe|delete|alter|list|fetch)\w*(?:topic|partition|offset|config))/;
+const adminCall = startsWithAny({
+  types: /name$|newtopic|newpartitions|topic(?:spec|config|description|listing)|configresource/,
+  metadata: /partitionsfor/,
+  operations: /(?:create|describe|delete|alter|list|fetch)\w*(?:topic|partition|offset|config)/,
+});
 
 /** Returns undefined if the call neither writes nor reads, or if its name does not show which. */
 export function inferRole(site: Call | Mapping): TopicRole | undefined {

@@ -1,6 +1,7 @@
 /**
  * Rules for Ruby libraries: ruby-kafka, rdkafka, WaterDrop, Karafka, Racecar, DeliveryBoy, Phobos and Deimos.
  */
+import { equalsAny, startsWithNone } from '../patterns.ts';
 import type { LibraryRule } from './rules.ts';
 
 /** In Ruby, a reference to a constant such as `Karafka` counts as an import. */
@@ -8,8 +9,16 @@ export const rubyLibraries =
   /ka(?:ra)?fka|WaterDrop|Racecar|DeliveryBoy|Phobos|Deimos|Poseidon|^ApplicationConsumer$/i;
 
 /** Matches every constant except those of other brokers. */
-export const rubyNeutralModules =
-  /^(?!(?:Bunny|MarchHare|AMQP|Hutch|Sneakers|Advanced|MQTT|PahoMqtt|Redis|Sidekiq|Resque|NATS|STOMP|Stomp|Aws|Shoryuken|Google|Pulsar|ActionCable|Faye|Pusher)\b)/;
+export const rubyNeutralModules = startsWithNone(
+  {
+    amqp: /Bunny|MarchHare|AMQP|Hutch|Sneakers|Advanced/,
+    mqtt: /MQTT|PahoMqtt/,
+    redis: /Redis|Sidekiq|Resque/,
+    otherBrokers: /NATS|STOMP|Stomp|Aws|Shoryuken|Google|Pulsar/,
+    webSockets: /ActionCable|Faye|Pusher/,
+  },
+  /\b/,
+);
 
 /** Matches no receiver. The calls in Karafka's routes and consumers have none. */
 const noReceiver = /(?!)/;
@@ -44,10 +53,16 @@ const consumers: readonly LibraryRule[] = [
   { form: 'call', name: /^(?:add_topic|add_topic_and_partitions_with_offsets)$/, topicAt: ['0'] },
 ];
 
+const adminMethod = equalsAny({
+  topics: /create_topic|delete_topic|describe_topic|alter_topic/,
+  partitions: /create_partitions|create_partitions_for|partitions_for/,
+  others: /last_offset_for|read_topic|watermark_offsets|topic_info/,
+});
+
 const admins: readonly LibraryRule[] = [
   {
     form: 'call',
-    name: /^(?:create_topic|delete_topic|describe_topic|alter_topic|create_partitions|create_partitions_for|partitions_for|last_offset_for|read_topic|watermark_offsets|topic_info)$/,
+    name: adminMethod,
     on: admin,
     topicAt: ['0'],
   },

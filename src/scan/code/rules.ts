@@ -6,6 +6,7 @@
 
 import { addTo } from '../../base/multimap.ts';
 import { validateTopicName } from '../../naming/validity.ts';
+import { equalsAny } from '../patterns.ts';
 import type { NameOccurrence, RecogniserResult, TentativeReason, TopicRole } from '../recogniser.ts';
 import {
   type Argument,
@@ -182,7 +183,7 @@ export function findTopicSites(
       const isUse = expressions.length > 0 && rule !== topicComparisonRule;
       const use = isUse
         ? {
-            at: candidate.offset,
+            offset: candidate.offset,
             role: rule.role ?? inferRole(candidate),
             tentative: rule.tentative,
             isAdministrative: isAdministrative(candidate),
@@ -341,5 +342,10 @@ function hasKey(entries: readonly MappingEntry[], pattern: RegExp): boolean {
 /** The project's own modules, which may re-export a library: `./kafka`, `../messaging/producer`. */
 const localModule = /^(?!@[a-z])(?:[.@~#/]|src\/|app[/.]|lib\/)/;
 
-const uninformativeType =
-  /^(?:unknown|any|object|Object|var|val|dynamic|T|mixed|Any|interface|self|Self|auto|let|null|ReturnType|InstanceType|Awaited|Namespace|\w*Mock|create_autospec|patch)$/;
+const uninformativeType = equalsAny({
+  untyped: /unknown|any|object|Object|var|val|dynamic|T|mixed|Any|interface/,
+  inferred: /self|Self|auto|let|null/,
+  typeOperators: /ReturnType|InstanceType|Awaited/,
+  arguments: /Namespace/,
+  mocks: /\w*Mock|create_autospec|patch/,
+});

@@ -1,4 +1,5 @@
 /** Rules for Rust libraries: rdkafka, kafka, rskafka, samsa and related crates. */
+import { startsWithNone } from '../patterns.ts';
 import type { RecogniserResult } from '../recogniser.ts';
 import type { StringLiteral } from './program.ts';
 import type { LibraryRule } from './rules.ts';
@@ -6,8 +7,19 @@ import type { LibraryRule } from './rules.ts';
 export const rustLibraries = /kafka|^samsa(?:::|$)|^schema_registry_converter(?:::|$)/i;
 
 /** Matches every module except those of other brokers. */
-export const rustNeutralModules =
-  /^(?!(?:lapin|amqprs|amqp\w*|rumqtt\w*|paho_mqtt|mqtt\w*|async_nats|nats|redis|fred|deadpool_redis|pulsar|google_cloud_\w+|gcloud_\w+|aws_sdk_\w+|rusoto_\w+|azure_\w+|zmq|zeromq|fluvio|stomp\w*|iggy|rabbitmq_stream_client|tokio::sync|std::sync)(?:::|$))/;
+export const rustNeutralModules = startsWithNone(
+  {
+    amqp: /lapin|amqprs|amqp\w*/,
+    mqtt: /rumqtt\w*|paho_mqtt|mqtt\w*/,
+    nats: /async_nats|nats/,
+    redis: /redis|fred|deadpool_redis/,
+    pulsar: /pulsar/,
+    cloud: /google_cloud_\w+|gcloud_\w+|aws_sdk_\w+|rusoto_\w+|azure_\w+/,
+    otherBrokers: /zmq|zeromq|fluvio|stomp\w*|iggy|rabbitmq_stream_client/,
+    channels: /tokio::sync|std::sync/,
+  },
+  /(?:::|$)/,
+);
 
 const rdkafka = /kafka/i;
 const samsa = /^samsa/;

@@ -22,7 +22,7 @@ function createMacroCall(
   read: ReadExpression,
 ): Expression {
   const args = tokenTree === undefined ? [] : readArguments(tokenTree, read);
-  if (name === 'concat') return { kind: 'joined', parts: args.map(({ value }) => value) };
+  if (name === 'concat') return { kind: 'concatenation', parts: args.map(({ value }) => value) };
   // `write!(formatter, "orders-{}", self.0)`
   const isWrite = name === 'write';
   if (name !== 'format' && !isWrite) return createCall(createReference(name, at), args, at);

@@ -101,7 +101,7 @@ function readString(node: SyntaxNode, read: ReadExpression): Expression | undefi
   }
   if (parts.length === 0) return toTrimmedLiteral(node, quotes, quotes);
   if (from < length - quotes) parts.push(toTrimmedLiteral(node, from, quotes));
-  return { kind: 'joined', parts };
+  return { kind: 'concatenation', parts };
 }
 
 /**

@@ -43,7 +43,7 @@ export class ScopeTree<T extends Range> {
     return findScopeReaching(this.#scopes[this.#countStartingAtOrBefore(offset) - 1], end);
   }
 
-  /** Returns true if a scope lies within the range or equals it. */
+  /** Returns true if a scope is inside the range or equals it. */
   hasWithin({ from, to }: Range): boolean {
     const last = this.#scopes[this.#countStartingAtOrBefore(to - 1) - 1];
     // Scopes are nested or disjoint. If any scope is in the range, so is the last one that starts before its

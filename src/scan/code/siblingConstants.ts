@@ -4,11 +4,22 @@
 
 import { addTo } from '../../base/multimap.ts';
 import { validateTopicName } from '../../naming/validity.ts';
+import { containsAny } from '../patterns.ts';
 import type { Declaration, Expression, Program, StringLiteral } from './program.ts';
 
 /** Matches constants that appear among topic names but are not topics. */
-const nonTopicName =
-  /group|prefix|suffix|base|pattern|header|key$|_key_|client|server|separator|delimiter|config|property|format|env|policy|compression|encoding|reset|retention|strategy|mode|type$|count|factor|auto|mqtt|amqp|rabbit|sns/i;
+const nonTopicName = containsAny(
+  {
+    groups: /group/,
+    nameParts: /prefix|suffix|base|pattern/,
+    recordFields: /header|key$|_key_/,
+    connection: /client|server/,
+    settings: /separator|delimiter|config|property|format|env/,
+    topicSettings: /policy|compression|encoding|reset|retention|strategy|mode|type$|count|factor|auto/,
+    otherBrokers: /mqtt|amqp|rabbit|sns/,
+  },
+  'i',
+);
 
 /**
  * Matches `Topics`, `KafkaTopicNames` and `TOPIC_MAP`. A number after the name distinguishes groups of the

@@ -61,7 +61,7 @@ export function scanLayout(text: string, isJava: boolean): SourceLayout | undefi
     methods: [] as MethodBody[],
     comments: [] as OffsetRange[],
     imports: [] as (OffsetRange & Import)[],
-    textFields: [] as string[],
+    stringFields: [] as string[],
     otherCallables: [] as string[],
   };
   let depth = 0;
@@ -84,7 +84,7 @@ export function scanLayout(text: string, isJava: boolean): SourceLayout | undefi
         layout.imports.push({ start, end, module, local: wildcard ? undefined : module.split('.').at(-1) });
       else
         for (const [, java, scala] of before.matchAll(stringField))
-          layout.textFields.push(java ?? scala ?? '');
+          layout.stringFields.push(java ?? scala ?? '');
     } else if (token === ';' && isJava) {
       currentMethod.statements.push({ start: boundary, end });
     } else if (token === '}' && currentMethod.depth === depth) {

@@ -54,7 +54,7 @@ export function splitLiteral(
       value: text,
       start: pieceStart,
       end: pieceStart + text.length,
-      elsewhere: origin,
+      origin,
       setting,
     };
   });

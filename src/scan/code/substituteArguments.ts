@@ -23,8 +23,8 @@ export function substituteArguments(
     }
     case 'choice':
       return { kind: 'choice', options: expression.options.map(substitute) };
-    case 'joined':
-      return { kind: 'joined', parts: expression.parts.map(substitute) };
+    case 'concatenation':
+      return { kind: 'concatenation', parts: expression.parts.map(substitute) };
     case 'sequence':
       return { kind: 'sequence', items: expression.items.map(substitute) };
     case 'member':
@@ -35,7 +35,7 @@ export function substituteArguments(
     }
     case 'call': {
       const { callee } = expression;
-      const newCallee = callee.kind === 'member' ? { ...callee, of: substitute(callee.object) } : callee;
+      const newCallee = callee.kind === 'member' ? { ...callee, object: substitute(callee.object) } : callee;
       return { ...expression, callee: newCallee, arguments: expression.arguments.map(substituteInArgument) };
     }
     default:

@@ -65,7 +65,7 @@ export class SymbolTable {
   }
 
   /** Returns the declarations that a name may refer to at its offset. */
-  resolveReference({ name, offset }: Pick<Reference, 'name' | 'at'>): readonly Declaration[] {
+  resolveReference({ name, offset }: Pick<Reference, 'name' | 'offset'>): readonly Declaration[] {
     return this.#getSymbol(name)?.resolveAt(offset) ?? noDeclarations;
   }
 
@@ -157,7 +157,7 @@ export class SymbolTable {
     const functions =
       this.#declarations.get(name)?.filter(({ isFunction }) => isFunction === true) ?? noDeclarations;
     return (
-      functions.length > 0 && functions.every(({ value }) => value === undefined || value.kind === 'other')
+      functions.length > 0 && functions.every(({ value }) => value === undefined || value.kind === 'unknown')
     );
   }
 

@@ -84,7 +84,7 @@ export const fromEnvironment: TopicExtractor = ([first, second], values) => {
 };
 
 function flattenParts(expression: Expression): readonly Expression[] {
-  return expression.kind === 'joined' ? expression.parts.flatMap(flattenParts) : [expression];
+  return expression.kind === 'concatenation' ? expression.parts.flatMap(flattenParts) : [expression];
 }
 
 /**

@@ -1,4 +1,5 @@
 /** Infers the type of a receiver, and the library that it comes from. */
+import { equalsAny } from '../patterns.ts';
 import { mockCall } from './callPatterns.ts';
 import { type Declaration, type Expression, type Program, simpleName, simpleTypeName } from './program.ts';
 import type { SymbolTable } from './symbolTable.ts';
@@ -174,5 +175,11 @@ function getBuilderClass(expression: Expression): readonly string[] {
 const builderFactory = /^(?:[cC]reate|[bB]uilder|newBuilder|of|from|with\w*|New\w*)$/;
 
 /** Calls that return their receiver, or an object of a related type. */
-const typePreservingCall =
-  /^(?:build|Build\w*|create|connect|start|get|unwrap|expect|clone|new|set\w*|with\w*|Set\w*|With\w*|use|await|as_ref|borrow|lock|apply|also|let|connectRx|getObject|getInstance|instance|value)$/;
+const typePreservingCall = equalsAny({
+  lifecycle: /build|Build\w*|create|connect|start/,
+  unwrapping: /get|unwrap|expect|clone|new/,
+  setters: /set\w*|with\w*|Set\w*|With\w*/,
+  references: /use|await|as_ref|borrow|lock/,
+  scopeFunctions: /apply|also|let/,
+  others: /connectRx|getObject|getInstance|instance|value/,
+});

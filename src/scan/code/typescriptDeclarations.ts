@@ -194,7 +194,7 @@ function declareAssignment(node: SyntaxNode, collector: DeclarationCollector, re
     collector.declare({ name: target.name, ...scopeFinder.enclosingClass(node), type, value });
   } else if (target.kind === 'member') {
     collector.assignMember(target, value);
-  } else if (target.kind === 'reference' && value.kind !== 'other') {
+  } else if (target.kind === 'reference' && value.kind !== 'unknown') {
     collector.declare({
       name: target.name,
       ...scopeFinder.enclosingFunction(node),
@@ -231,7 +231,7 @@ function declareParameters(
         readOptional(specifier, 'value', read),
         getCallbackArgument(findEnclosingCall(functionNode, read), index),
       ),
-      parameter: functionName === undefined ? undefined : { of: functionName, index },
+      parameter: functionName === undefined ? undefined : { functionName, index },
     };
     // JavaScript's parameters are bare patterns.
     const pattern = field(specifier, 'pattern') ?? specifier;

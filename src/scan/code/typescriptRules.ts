@@ -2,6 +2,7 @@
  * Rules for TypeScript and JavaScript libraries: the Kafka clients on npm, NestJS, and infrastructure as
  * code.
  */
+import { containsAny, equalsAny } from '../patterns.ts';
 import { containerRules } from './containerRules.ts';
 import type { LibraryRule } from './rules.ts';
 
@@ -24,6 +25,13 @@ const anyClient = /producer|consumer|admin|client|kafka/i;
 const forwardingCall =
   /^(?!(?:stringify|parse|log|info|debug|warn|error|trace|dispatch|save|insert\w*|update\w*|set[A-Z]\w*State|setState|use[A-Z]\w*|json|render|assign)$)./;
 
+const recordType = containsAny({
+  records: /^(?:Producer|Consumer)Record$|^TopicMessages$/,
+  topics: /^I?(?:TopicConfig|TopicPartition\w*|TopicMetadata)$/,
+  requests: /^ConsumerSubscribeTopic$|^EachMessagePayload$|^NewTopic$|^ProduceRequest$/,
+  messages: /^MessageToProduce$|^ProducerBatch$|^KafkaMessage$/,
+});
+
 /**
  * The records and partitions of any client, whether they are passed to a client, a wrapper or a test
  * assertion.
@@ -38,11 +46,18 @@ const records: readonly LibraryRule[] = [
   },
   {
     form: 'struct',
-    name: /^(?:Producer|Consumer)Record$|^TopicMessages$|^I?(?:TopicConfig|TopicPartition\w*|TopicMetadata)$|^ConsumerSubscribeTopic$|^EachMessagePayload$|^NewTopic$|^ProduceRequest$|^MessageToProduce$|^ProducerBatch$|^KafkaMessage$/,
+    name: recordType,
     topicAt: ['topic', 'topicMessages.topic'],
   },
   { form: 'struct', name: /^ConsumerSubscribeTopics?$/, topicAt: ['topics', 'topic'] },
 ];
+
+const consumerPartitionMethod = equalsAny({
+  flowControl: /seek|pause|resume|paused/,
+  assignmentAndOffsets:
+    /commitOffsets|assign|incrementalAssign|incrementalUnassign|committed|position|offsetsStore/,
+  commits: /commit|commitSync|commitMessage/,
+});
 
 /** KafkaJS, whose API @confluentinc/kafka-javascript also implements. */
 const kafkaJs: readonly LibraryRule[] = [
@@ -51,7 +66,7 @@ const kafkaJs: readonly LibraryRule[] = [
   { form: 'call', name: /^subscribe$/, on: consumer, topicAt: ['topic', 'topics'] },
   {
     form: 'call',
-    name: /^(?:seek|pause|resume|paused|commitOffsets|assign|incrementalAssign|incrementalUnassign|committed|position|offsetsStore|commit|commitSync|commitMessage)$/,
+    name: consumerPartitionMethod,
     on: consumer,
     topicAt: ['topic'],
   },

@@ -15,7 +15,7 @@ import {
   getInsertedValues,
   getMappingValues,
 } from './mappings.ts';
-import { type MemberRead, MemberResolver } from './memberResolver.ts';
+import { type MemberRead, MemberResolver, toMemberRead } from './memberResolver.ts';
 import {
   anyElement,
   type Call,
@@ -31,9 +31,10 @@ import {
   toPropertyName,
   unknownValue,
 } from './program.ts';
+import { deduplicateAndLimit, isConcrete, isSupplied, type ResolvedValues } from './resolvedValues.ts';
 import { sectionFromDeclaration, sectionFromName, sectionToSetting } from './sections.ts';
 import { createSettingValue, getSettingKey } from './settingLookups.ts';
-import { concatenateAll, maxValues } from './stringLiterals.ts';
+import { concatenateAll } from './stringLiterals.ts';
 import { substituteArguments } from './substituteArguments.ts';
 import { findArgument, type SymbolTable } from './symbolTable.ts';
 import type { WorkBudget } from './workBudget.ts';
@@ -43,8 +44,6 @@ import type { WorkBudget } from './workBudget.ts';
  * the next one twice.
  */
 const maxInlinedCalls = 1_000;
-
-type ResolvedValues = readonly Expression[];
 
 /** Resolves each expression and each declaration of a file once. */
 export class ValueResolver {
@@ -139,7 +138,7 @@ export class ValueResolver {
   getConstants(type: string): Mapping {
     const members = this.#scopes.getMembers(type);
     const entries = members.flatMap(({ name, value, isFunction, parameter, type: declaredType }) => {
-      const isConstant = value?.kind === 'text' || value?.kind === 'joined' || declaredType === type;
+      const isConstant = value?.kind === 'text' || value?.kind === 'concatenation' || declaredType === type;
       return value !== undefined && isConstant && isFunction !== true && parameter === undefined
         ? [{ key: name, value }]
         : [];
@@ -157,18 +156,9 @@ export class ValueResolver {
       cache.delete(key);
       return [];
     }
-    const values = computed.length < 2 ? computed : this.#deduplicateAndLimit(computed);
+    const values = computed.length < 2 ? computed : deduplicateAndLimit(computed, this.#budget);
     cache.set(key, values);
     return values;
-  }
-
-  #deduplicateAndLimit(computed: ResolvedValues): ResolvedValues {
-    this.#budget.spend(computed.length);
-    const distinct = [...new Map(computed.map((value) => [getIdentity(value), value])).values()];
-    if (distinct.length <= maxValues) return distinct;
-    const texts = distinct.filter(({ kind }) => kind === 'text');
-    if (texts.length > maxValues) this.#budget.recordCutoff();
-    return [...texts, ...distinct.filter(({ kind }) => kind !== 'text')].slice(0, maxValues);
   }
 
   #resolve(expression: Expression): ResolvedValues {
@@ -179,13 +169,13 @@ export class ValueResolver {
         return this.#resolveMember(expression);
       case 'choice':
         return expression.options.flatMap(this.resolve);
-      case 'joined':
+      case 'concatenation':
         return this.join(expression.parts);
       case 'call':
         return this.#resolveCall(expression);
-      case 'foreign':
+      case 'external':
         return this.#externalSymbols?.resolveIn(expression.path, expression.expression) ?? [];
-      case 'other':
+      case 'unknown':
         return [];
       default:
         return [expression];
@@ -256,7 +246,7 @@ export class ValueResolver {
       ...known,
       // An enum value of unknown origin may be any entry of the enum.
       ...entries.flatMap((entry) => this.resolve(entry.value ?? unknownValue)),
-      ...(parameter === undefined ? [] : [{ kind: 'handedOver', to: declaration, access: [] } as const]),
+      ...(parameter === undefined ? [] : [{ kind: 'parameter', declaration, access: [] } as const]),
       ...(entries.length > 0 || known.some(isConcrete) ? [] : this.#resolveType(type)),
       ...sectionFromDeclaration(declaration, this.#scopes, known),
     ];
@@ -414,37 +404,6 @@ export class ValueResolver {
   }
 }
 
-/**
- * Returns true if the value ends the search. The other kinds only describe an object whose content is still
- * unknown.
- */
-function isConcrete({ kind }: Expression): boolean {
-  return kind !== 'call' && kind !== 'instance' && kind !== 'section' && kind !== 'foreign';
-}
-
-function isSupplied({ kind }: Expression): boolean {
-  return kind === 'handedOver' || kind === 'foreign';
-}
-
 function isOverridable({ isAbstract, owner }: Declaration): boolean {
   return isAbstract === true && owner !== undefined;
-}
-
-function toMemberRead(call: Call): MemberRead {
-  const { callee, offset } = call;
-  return {
-    member: callee.kind === 'member' ? callee : { kind: 'member', object: unknownValue, name: '', offset },
-    call,
-  };
-}
-
-/**
- * Returns the key for removing duplicates. Values from other files are compared by content, because each
- * lookup creates a new object.
- */
-function getIdentity(value: Expression): unknown {
-  if (value.kind === 'text') return `${value.origin?.path}:${value.start} ${value.value}`;
-  if (value.kind === 'section') return `${value.prefix} ${value.keys.join('.')}`;
-  if (value.kind !== 'instance') return value;
-  return `${value.path} ${value.owner} ${value.access.map(({ name }) => name).join('.')}`;
 }

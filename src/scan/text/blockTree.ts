@@ -3,6 +3,7 @@
  * configuration tree. One parser is enough, because they all use similar punctuation for keys, values, lists
  * and blocks. Unknown syntax yields no names.
  */
+import { containsAny } from '../patterns.ts';
 import type { ConfigEntry, ConfigMap, ConfigNode, ConfigText } from './configTree.ts';
 import { decodeScalar } from './scalars.ts';
 
@@ -13,8 +14,16 @@ interface Token {
 }
 
 /** An unterminated string or comment consumes the remaining text, which avoids quadratic backtracking. */
-const tokenPattern =
-  /#[^\n]*|(?<!\S)\/\/[^\n]*|\/\*(?:[\s\S]*?\*\/|[\s\S]*)|(?<text>"""(?:[\s\S]*?"""|[\s\S]*)|'''(?:[\s\S]*?'''|[\s\S]*)|"(?:[^"\\\n]|\\.)*"?|'[^'\n]*'?)|(?<mark>\n|=>|\+=|[=:,;()[\]{}])|(?<word>(?:\$\{[^{}\n]*\}|[^\s"'=:,;()[\]{}#])+)/g;
+const tokenPattern = containsAny(
+  {
+    lineComment: /#[^\n]*|(?<!\S)\/\/[^\n]*/,
+    blockComment: /\/\*(?:[\s\S]*?\*\/|[\s\S]*)/,
+    string: /(?<text>"""(?:[\s\S]*?"""|[\s\S]*)|'''(?:[\s\S]*?'''|[\s\S]*)|"(?:[^"\\\n]|\\.)*"?|'[^'\n]*'?)/,
+    punctuation: /(?<mark>\n|=>|\+=|[=:,;()[\]{}])/,
+    word: /(?<word>(?:\$\{[^{}\n]*\}|[^\s"'=:,;()[\]{}#])+)/,
+  },
+  'g',
+);
 
 export function parseBlocks(text: string): ConfigMap {
   const tokens = [...text.matchAll(tokenPattern)].flatMap(

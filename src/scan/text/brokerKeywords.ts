@@ -1,9 +1,19 @@
 /** Uses keywords to decide whether a configuration belongs to Kafka or to another broker that has topics. */
+import { containsAny } from '../patterns.ts';
 
 const kafkaKeywords =
   /kafka|redpanda|ksql|strimzi|debezium|confluent|\bkcat\b|schema[._-]?registry|bootstrap[._-]?servers?|AWS::MSK|aws[_-]msk|^msk$/im;
-const otherBrokerKeywords =
-  /mqtt|mosquitto|pub[-_/ ]?sub|\bsns\b|\bsqs\b|service[-_]?bus|pulsar|\bnats\b|jetstream|\bjms\b|activemq|artemis|event[-_]?grid|kinesis|\bros\b|zeromq|\bnsq\b|solace|rocketmq|(?:amqp|jms|nats|rabbitmq|redis|ros|sns)[-_]topic/i;
+const otherBrokerKeywords = containsAny(
+  {
+    mqtt: /mqtt|mosquitto/,
+    cloud: /pub[-_/ ]?sub|\bsns\b|\bsqs\b|service[-_]?bus/,
+    brokers: /pulsar|\bnats\b|jetstream|\bjms\b|activemq|artemis/,
+    cloudStreams: /event[-_]?grid|kinesis/,
+    others: /\bros\b|zeromq|\bnsq\b|solace|rocketmq/,
+    topicKeys: /(?:amqp|jms|nats|rabbitmq|redis|ros|sns)[-_]topic/,
+  },
+  'i',
+);
 /**
  * Systems whose settings are rarely called "topic", or that most services use for something else. They count
  * only in a key or its parent keys, not for the whole file.

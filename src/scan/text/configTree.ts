@@ -36,8 +36,10 @@ export interface ConfigText {
 }
 
 export interface OffsetMapping {
-  readonly valueOffset: number;
-  readonly sourceOffset: number;
+  /** The offset in the decoded value. */
+  readonly from: number;
+  /** The corresponding offset in the source. */
+  readonly source: number;
 }
 
 /** Returns all keys and values of a tree, one per line. Unlike the source text, this contains no comments. */

@@ -1,4 +1,5 @@
 /** Finds the topic arguments of Kafka's own scripts, kcat, rpk, kaf, kafkactl and the Confluent CLI. */
+import { equalsAny } from '../patterns.ts';
 import type { NameOccurrence } from '../recogniser.ts';
 import { parseNames } from './names.ts';
 import { findFunctionTopicArguments, parseCommandSubstitutions } from './shellFunctions.ts';
@@ -123,8 +124,15 @@ const keyword = /^(?:if|then|else|elif|do|while|until|time|[!{([@&-]+)$/;
  * Programs that run other programs. Any other first word of only letters starts a sentence or is a search
  * command.
  */
-const launcher =
-  /^(?:sudo|doas|su|gosu|env|exec|eval|command|nohup|nice|timeout|watch|xargs|retry|run|call|start|cmd|kafka|bash|sh|zsh|ksh|ash|dash|ssh|docker|podman|nerdctl|kubectl|oc|k|minikube|vagrant|gcloud|aws|heroku|fly|npx|curl)$/;
+const launcher = equalsAny({
+  privileges: /sudo|doas|su|gosu/,
+  wrappers: /env|exec|eval|command|nohup|nice|timeout|watch|xargs/,
+  scripts: /retry|run|call|start|cmd|kafka/,
+  shells: /bash|sh|zsh|ksh|ash|dash|ssh/,
+  containers: /docker|podman|nerdctl|kubectl|oc|k|minikube/,
+  cloud: /vagrant|gcloud|aws|heroku|fly/,
+  others: /npx|curl/,
+});
 /** Functions that print a message: `log_info "kafka-topics is missing"`. */
 const messageFunction =
   /(?:^|[_-])(?:echo|print\w*|log|logger|info|warn\w*|err\w*|msg|say|usage|help|title|status)(?:$|[_-])/i;

@@ -34,13 +34,13 @@ const controlCharacters: Readonly<Record<string, string>> = {
 /** Decodes the content of a JSON or YAML scalar. `start` is the source offset of `raw`. */
 export function decodeScalar(raw: string, start: number, style: QuoteStyle): ConfigText {
   if (!/[\\\n]|''/.test(raw)) return { kind: 'text', value: raw, start };
-  const offsetMappings: OffsetMapping[] = [{ valueOffset: 0, sourceOffset: start }];
+  const offsetMappings: OffsetMapping[] = [{ from: 0, source: start }];
   let value = '';
   let offset = 0;
   for (const { 0: sequence, index } of raw.matchAll(specialSequences[style])) {
     value += raw.slice(offset, index) + decodeSequence(sequence);
     offset = index + sequence.length;
-    offsetMappings.push({ valueOffset: value.length, sourceOffset: start + offset });
+    offsetMappings.push({ from: value.length, source: start + offset });
   }
   return {
     kind: 'text',
@@ -83,7 +83,6 @@ export function getSourceEnd(text: ConfigText): number {
 
 function toSourceOffset({ offsetMappings = [], start }: ConfigText, offset: number): number {
   const mapping =
-    offsetMappings[partitionPoint(offsetMappings, ({ valueOffset }) => valueOffset <= offset) - 1] ??
-    offsetMappings[0];
-  return offset + (mapping === undefined ? start : mapping.sourceOffset - mapping.valueOffset);
+    offsetMappings[partitionPoint(offsetMappings, ({ from }) => from <= offset) - 1] ?? offsetMappings[0];
+  return offset + (mapping === undefined ? start : mapping.source - mapping.from);
 }

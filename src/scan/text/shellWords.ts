@@ -2,6 +2,7 @@
  * Splits a shell script into commands and words. It removes quotes and comments, and expands the variables
  * that the script sets.
  */
+import { containsAny } from '../patterns.ts';
 
 /** A word, or one possible value of a word with a variable. */
 export interface ShellWord {
@@ -156,8 +157,17 @@ export function splitWord(word: ShellWord): readonly ShellWord[] {
  * Tokenises a script in linear time. Expansions have a maximum length, because each unterminated one is
  * scanned up to that length.
  */
-const tokenPattern =
-  /(?<comment>(?<=^|[\s;&|(])#[^\n]*|^[ \t]*(?:REM|::)[ \t][^\n]*)|(?<join>[\\^`]\r?\n)|(?<end>\r?\n|;|&&?|\|\|?)|(?<array>[A-Za-z_]\w*\+?=\((?:(?<=\s)#[^\n]{0,200}\n|(?!(?<=\s)#)[^()])*\))|(?<word>(?:"(?:[^"\\]|\\[\s\S])*"|'[^']*'|\$\{[^}\n]{0,200}\}|\$\([^()\n]{0,500}\)|`[^`\n]{0,500}`|\\.|[^\s;&|"'`\\()])+)|(?<other>[\s\S])/gm;
+const tokenPattern = containsAny(
+  {
+    comment: /(?<comment>(?<=^|[\s;&|(])#[^\n]*|^[ \t]*(?:REM|::)[ \t][^\n]*)/,
+    lineContinuation: /(?<join>[\\^`]\r?\n)/,
+    commandEnd: /(?<end>\r?\n|;|&&?|\|\|?)/,
+    array: /(?<array>[A-Za-z_]\w*\+?=\((?:(?<=\s)#[^\n]{0,200}\n|(?!(?<=\s)#)[^()])*\))/,
+    word: /(?<word>(?:"(?:[^"\\]|\\[\s\S])*"|'[^']*'|\$\{[^}\n]{0,200}\}|\$\([^()\n]{0,500}\)|`[^`\n]{0,500}`|\\.|[^\s;&|"'`\\()])+)/,
+    other: /(?<other>[\s\S])/,
+  },
+  'gm',
+);
 
 function tokeniseCommands(text: string, start: number): readonly (readonly ShellWord[])[] {
   const commands: ShellWord[][] = [[]];

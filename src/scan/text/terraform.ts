@@ -3,6 +3,7 @@
  * file. A string ends at its closing quote or at the end of the line, so an unterminated one is not scanned
  * to the end of the file.
  */
+import { equalsAny } from '../patterns.ts';
 import type { NameOccurrence, RecogniserInput, RecogniserResult } from '../recogniser.ts';
 import { isAboutKafka, mentionsKafka } from './brokerKeywords.ts';
 import type { ConfigEntry, ConfigNode } from './configTree.ts';
@@ -12,12 +13,16 @@ import { deduplicateNames, parseNames, shiftOccurrence } from './names.ts';
 import { findSettingTopics } from './settings.ts';
 import { createEachBindings, TerraformValues } from './terraformValues.ts';
 
+const resourceWithName = equalsAny({
+  selfHosted: /kafka_topic|redpanda_topic/,
+  cloud: /aws_msk_topic|openstack_kafka_topic|ibm_event_streams_topic/,
+  europeanCloud: /ovh_cloud_project_database_kafka_topic|scaleway_kafka_topic/,
+  platforms: /digitalocean_database_kafka_topic|heroku_kafka_topic|upstash_kafka_topic/,
+});
+
 /** The resource types, each with the attribute that holds the topic name. */
 const topicAttributes: readonly (readonly [type: RegExp, attribute: RegExp])[] = [
-  [
-    /^(?:kafka_topic|redpanda_topic|aws_msk_topic|openstack_kafka_topic|ibm_event_streams_topic|ovh_cloud_project_database_kafka_topic|scaleway_kafka_topic|digitalocean_database_kafka_topic|heroku_kafka_topic|upstash_kafka_topic)$/,
-    /^(?:name|topic_name)$/,
-  ],
+  [resourceWithName, /^(?:name|topic_name)$/],
   [
     /^(?:confluent_kafka_topic|aiven_kafka_topic|aiven_kafka_acl_topic|confluentcloud_kafka_topic|google_managed_kafka_topic|instaclustr_kafka_topic_v2)$/,
     /^(?:topic_name|topic_id|topic)$/,

@@ -1,4 +1,5 @@
 /** The recognisers for configuration, scripts, infrastructure code and documentation. */
+import { containsAny } from '../patterns.ts';
 import type { Recogniser } from '../recogniser.ts';
 import {
   findInBlocks,
@@ -34,6 +35,16 @@ const maxLength = 512 * 1024;
 function withExtension(extensions: string): RegExp {
   return new RegExp(`\\.(?:${extensions})(?:\\.(?:dist|example|j2|jinja2?|sample|template|tm?pl))?$`, 'i');
 }
+
+const environmentFile = containsAny(
+  {
+    dotFile: /(?:^|\/)\.env(?:[._-][\w.-]+|rc)?$/,
+    extension: /\.env(?:\.(?:dist|example|sample|template))?$/,
+    namedEnvironment:
+      /(?:^|\/)env[._-](?:dev|development|local|docker|test|staging|prod|production|dist|example|sample|template)$/,
+  },
+  'i',
+);
 
 export const textRecognisers: readonly Recogniser[] = [
   { paths: /\.kafka$/, prefilter: /topic/, find: findInKafkaFile },
@@ -79,8 +90,7 @@ export const textRecognisers: readonly Recogniser[] = [
   },
   { paths: withExtension('xml|config'), prefilter: /topic|["']kafka:/i, maxLength, find: findInXml },
   {
-    paths:
-      /(?:^|\/)\.env(?:[._-][\w.-]+|rc)?$|\.env(?:\.(?:dist|example|sample|template))?$|(?:^|\/)env[._-](?:dev|development|local|docker|test|staging|prod|production|dist|example|sample|template)$/i,
+    paths: environmentFile,
     prefilter: topicKeywords,
     readsProperties: true,
     find: findInEnvironment,

@@ -52,9 +52,16 @@ export function isSizeKey(key: string): boolean {
 
 /** Words in the keys below `topic` that hold settings and not names. */
 const tuningWords = new Set(
-  'partition partitions replica replicas replication retention count size enable enabled auto create config policy ms bytes prefix suffix pattern regex title color colour format class serializer deserializer serde group interval timeout min max factor description type schema field strategy key delay attempts backoff path model host port url arn reset bootstrap servers brokers username password protocol mechanism shape ref arg help doc documentation example examples'.split(
-    ' ',
-  ),
+  [
+    'partition partitions replica replicas replication retention count size enable enabled auto create',
+    'config policy ms bytes prefix suffix pattern regex',
+    'title color colour format class serializer deserializer serde',
+    'group interval timeout min max factor',
+    'description type schema field strategy key delay attempts backoff',
+    'path model host port url arn reset',
+    'bootstrap servers brokers username password protocol mechanism',
+    'shape ref arg help doc documentation example examples',
+  ].flatMap((words) => words.split(' ')),
 );
 
 export function isTuningKey(key: string): boolean {

@@ -83,7 +83,7 @@ function readBlockScalar(source: string, from: number, to: number, isFolded: boo
   let lineStart = first;
   for (const line of raw) {
     const removed = Math.min(indent, line.length);
-    offsetMappings.push({ valueOffset: value.length, sourceOffset: lineStart + removed });
+    offsetMappings.push({ from: value.length, source: lineStart + removed });
     // Do not fold a comment line. It would comment out the rest of the script, which its author did not
     // intend.
     const isJoined = isFolded && !/^\s*#/.test(line);

@@ -4,7 +4,8 @@
  */
 import { csharpRules, expandCsharpLiteral } from '../code/csharpRules.ts';
 import { findNames } from '../code/findNames.ts';
-import { jvmLibraries, jvmNeutralModules, jvmRules } from '../code/jvmRules.ts';
+import { jvmLibraries, jvmNeutralModules } from '../code/jvmModules.ts';
+import { jvmRules } from '../code/jvmRules.ts';
 import type { LanguageRules } from '../code/rules.ts';
 import { expandPlaceholders } from '../code/springPlaceholder.ts';
 import type { NameOccurrence, Recogniser } from '../recogniser.ts';

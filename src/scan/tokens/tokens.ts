@@ -65,7 +65,7 @@ function endBlocks(level: BracketLevel | undefined, indent: number, offset: numb
 function* scanTokens(
   source: string,
   { skipped, opaque, text, word }: Lexicon,
-): Generator<Omit<Token, 'inside' | 'block'> & { readonly indent: number }> {
+): Generator<Omit<Token, 'children' | 'block'> & { readonly indent: number }> {
   const groups = [opaque, text, word, /[([{]/, /[-=|]>|::|[-+=!<>]=|\S/].map(
     (pattern) => `(${pattern.source})`,
   );

@@ -28,8 +28,8 @@ function judged(uses: readonly Use[], hasTeamConfig: boolean): readonly CheckedN
   return all.map((one, line) => ({
     file: one.path,
     through: one.through,
-    isAgreed: hasTeamConfig,
-    place: {
+    hasTeamConfig,
+    location: {
       name: one.name,
       line,
       start: 4,
@@ -44,11 +44,11 @@ function judged(uses: readonly Use[], hasTeamConfig: boolean): readonly CheckedN
 function report(
   uses: readonly Use[],
   terminal: Partial<TerminalInfo> = {},
-  { all = false, isAgreed = true, areRemarksGrave: failsOnInformation = false } = {},
+  { all = false, hasTeamConfig = true, failsOnInformation = false } = {},
 ): string {
   return formatTerminalReport(
     {
-      names: judged(uses, isAgreed),
+      names: judged(uses, hasTeamConfig),
       topics: [],
       fileCount: 1200,
       skipped: [{ path: 'b', reason: 'binary' }],
@@ -182,18 +182,18 @@ describe('the report in a terminal', () => {
     const format = 'Naming convention: {service}.{domain}.{type}.{description}.{version} (default)';
 
     it('says once which one is used, and how to set another', () => {
-      const lines = report(some, {}, { isAgreed: false }).split('\n');
+      const lines = report(some, {}, { hasTeamConfig: false }).split('\n');
       assert.ok(lines.includes('order.created  a.ts:1:5, 4:5  → shop.order.event.created.v1'));
       const note = lines.slice(lines.indexOf(format));
       assert.match(note.join(' '), /Adopt Naming Convention….*create \.eddy\/naming\.json/);
       assert.ok('config' in readTeamConfig(note.at(-2) ?? '', defaultConvention));
       assert.ok(!report(some).includes(format));
-      assert.ok(!report([], {}, { isAgreed: false }).includes(format));
+      assert.ok(!report([], {}, { hasTeamConfig: false }).includes(format));
     });
 
     it('only lists the names where none follows the default, and what Kafka does not allow', () => {
       const names = ['orders', 'or ders', 'payment-done'].map((name) => ({ name }));
-      const lines = report(names, {}, { isAgreed: false }).split('\n');
+      const lines = report(names, {}, { hasTeamConfig: false }).split('\n');
       assert.deepEqual(lines.slice(0, 9), [
         'Errors: 1',
         'or ders  a.ts:2:5  topic names cannot contain " " → shop.or.event.ders.v1',
@@ -209,9 +209,13 @@ describe('the report in a terminal', () => {
     });
 
     it('still says what is a warning, or makes it fail', () => {
-      const text = report([{ name: 'orders', file: 'a.kafka' }, { name: 'users' }], {}, { isAgreed: false });
+      const text = report(
+        [{ name: 'orders', file: 'a.kafka' }, { name: 'users' }],
+        {},
+        { hasTeamConfig: false },
+      );
       assert.match(text, /^Warnings: 1\norders /);
-      const strict = report([{ name: 'orders' }], {}, { isAgreed: false, areRemarksGrave: true });
+      const strict = report([{ name: 'orders' }], {}, { hasTeamConfig: false, failsOnInformation: true });
       assert.match(strict, /^Information: 1\norders .* → /);
     });
   });
