@@ -178,7 +178,12 @@ export class FolderScan {
     };
   }
 
-  async #listFiles({ paths: only, excluded = [], signal, progress }: ScanOptions): Promise<FileListing> {
+  async #listFiles({
+    paths: selectedPaths,
+    excluded = [],
+    signal,
+    progress,
+  }: ScanOptions): Promise<FileListing> {
     signal?.throwIfAborted();
     this.#records ??= new Map(this.#options.cache?.load());
     const records = this.#records;
@@ -192,7 +197,8 @@ export class FolderScan {
     const indexedFamilies = new Set<LanguageFamily | undefined>();
     let seenCount = 0;
     let finished = 0;
-    for await (const path of only ?? walkFiles(this.#folder, (skipped) => listing.skipped.push(skipped))) {
+    for await (const path of selectedPaths ??
+      walkFiles(this.#folder, (skipped) => listing.skipped.push(skipped))) {
       seenCount += 1;
       if (seenCount % filesPerSlice === 0) {
         progress?.({ finished });

@@ -59,9 +59,9 @@ function formatFindings({ file, location, findings, verdict }: CheckedName, all:
 function formatSummary({ names, fileCount }: LintReport): string {
   const files = new Set(names.map(({ file }) => file)).size;
   const findings = names.flatMap((checked) => checked.findings);
-  const counts = Object.entries(plurals).flatMap(([severity, [one, many]]) => {
+  const counts = Object.entries(plurals).flatMap(([severity, [singular, plural]]) => {
     const count = findings.filter((finding) => finding.severity === severity).length;
-    return count === 0 ? [] : [`${count} ${count === 1 ? one : many}`];
+    return count === 0 ? [] : [`${count} ${count === 1 ? singular : plural}`];
   });
   const problemCounts = counts.length === 0 ? 'no problems' : counts.join(', ');
   return `${names.length} topic names in ${files} of ${fileCount} files: ${problemCounts}`;

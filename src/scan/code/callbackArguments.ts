@@ -67,9 +67,9 @@ export function expandFunctionReference(call: Call): readonly Call[] {
 }
 
 /** Creates an access to the first (0) or second (1) half of any map entry, or of any pair in a list. */
-export function createPairAccess(collection: Expression, index: number, at: number): Expression {
-  const options = [createMethodCall(collection, 'entries', [], at), collection].map((list) =>
-    createMember(createElementAccess(list, at), String(index), at),
+export function createPairAccess(collection: Expression, index: number, offset: number): Expression {
+  const options = [createMethodCall(collection, 'entries', [], offset), collection].map((list) =>
+    createMember(createElementAccess(list, offset), String(index), offset),
   );
   return { kind: 'choice', options };
 }

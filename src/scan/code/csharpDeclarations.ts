@@ -10,7 +10,7 @@ import {
   readType,
   scopeFinder,
 } from './csharpNodes.ts';
-import { anyOf, getArgumentCountRange, keysAndValues } from './declarationReaders.ts';
+import { createOptionalChoice, getArgumentCountRange, keysAndValues } from './declarationReaders.ts';
 import { createChoice, createMember, type DeclarationReader, type NodeTable } from './expressionReaders.ts';
 import { field, findAncestor, findChild, namedChildren, textAt } from './nodes.ts';
 import { simpleTypeName } from './program.ts';
@@ -87,7 +87,7 @@ function declareProperty(node: SyntaxNode, collector: DeclarationCollector, read
     name: textAt(node, 'name'),
     ...scopeFinder.enclosingClass(node),
     type: readType(field(node, 'type')),
-    value: anyOf(...values.map(read)),
+    value: createOptionalChoice(...values.map(read)),
     isAbstract: namedChildren(node).some(({ type, text }) => type === 'modifier' && text === 'abstract'),
   });
 }

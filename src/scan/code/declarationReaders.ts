@@ -57,14 +57,14 @@ export function declareEnumEntry(
   return (node, collector, read) => {
     const scope = scopeFinder.enclosingClass(node);
     const { owner = '' } = scope;
-    const at = node.startIndex;
+    const offset = node.startIndex;
     const entry = textAt(node, name);
-    const start = childAt(node, name)?.startIndex ?? at;
+    const start = childAt(node, name)?.startIndex ?? offset;
     // The range ends before the identifier's last letter, so that no fix replaces the identifier with a topic
     // name.
     const entryName: StringLiteral = { kind: 'text', value: entry, start, end: start + entry.length - 1 };
     const value = {
-      ...createCall(createReference(owner, at), readArguments(node, read), at, 'new'),
+      ...createCall(createReference(owner, offset), readArguments(node, read), offset, 'new'),
       entryName,
     };
     collector.declare({ name: entry, ...scope, type: owner, value });
@@ -82,8 +82,11 @@ export function readReturnValues(
 }
 
 /** Returns the two values that `for (key, value in map)` binds: any key, and any element. */
-export function keysAndValues(list: Expression, at: number): readonly [Expression, Expression] {
-  return [createElementAccess(createMethodCall(list, 'keys', [], at), at), createElementAccess(list, at)];
+export function keysAndValues(list: Expression, offset: number): readonly [Expression, Expression] {
+  return [
+    createElementAccess(createMethodCall(list, 'keys', [], offset), offset),
+    createElementAccess(list, offset),
+  ];
 }
 
 /**
@@ -97,7 +100,9 @@ export function getArgumentCountRange(
   return [count - optionalCount - Number(isVariadic), isVariadic ? Number.MAX_SAFE_INTEGER : count];
 }
 
-export function anyOf(...options: readonly (Expression | undefined)[]): Expression | undefined {
+export function createOptionalChoice(
+  ...options: readonly (Expression | undefined)[]
+): Expression | undefined {
   const definedOptions = options.filter((option) => option !== undefined);
   return definedOptions.length === 0 ? undefined : createChoice(definedOptions);
 }

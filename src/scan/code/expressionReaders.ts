@@ -222,13 +222,13 @@ export function method(
 ): ExpressionReader {
   return (node, read) => {
     const receiverNode = childAt(node, receiver);
-    const at = node.startIndex;
+    const offset = node.startIndex;
     const methodName = textAt(node, property);
     const callee =
       receiverNode === undefined
-        ? createReference(methodName, at)
-        : createMember(read(receiverNode), methodName, at);
-    return createCall(callee, readArguments(node, read), at);
+        ? createReference(methodName, offset)
+        : createMember(read(receiverNode), methodName, offset);
+    return createCall(callee, readArguments(node, read), offset);
   };
 }
 
@@ -278,7 +278,7 @@ export function binary(operators: NodeTable<BinaryOperator>): ExpressionReader {
 
 export type BinaryOperator = (
   operands: readonly [left: Expression, right: Expression],
-  at: number,
+  offset: number,
 ) => Expression;
 
 /** Concatenates strings or lists: `"orders." + region`, `topics + ["orders"]`. */
@@ -294,15 +294,15 @@ export const eitherOperator: BinaryOperator = (operands) => createChoice(operand
 export const rightOperator: BinaryOperator = ([, value]) => value;
 
 /** Converts `"orders.%s" % region` to a call of `format`. */
-export const formatOperator: BinaryOperator = ([template, fill], at) => {
+export const formatOperator: BinaryOperator = ([template, fill], offset) => {
   const values = fill.kind === 'sequence' ? fill.items : [fill];
   const args = fill.kind === 'mapping' ? toArguments(fill.entries) : values.map((value) => ({ value }));
-  return createCall(createMember(template, 'format', at), args, at);
+  return createCall(createMember(template, 'format', offset), args, offset);
 };
 
 /** Converts `record.topic == "orders"` to a call of `==`. */
-export const equalsOperator: BinaryOperator = ([left, value], at) =>
-  createCall(createMember(left, '==', at), [{ value }], at);
+export const equalsOperator: BinaryOperator = ([left, value], offset) =>
+  createCall(createMember(left, '==', offset), [{ value }], offset);
 
 /** Converts each case of `switch (topic) { case "orders": … }` to a comparison. */
 export function switchCase(
@@ -329,8 +329,8 @@ export function createMember(object: Expression, property: string, offset: numbe
 }
 
 /** Creates an access to any element of a collection, such as the value of a loop variable. */
-export function createElementAccess(collection: Expression, at: number): MemberAccess {
-  return createMember(collection, anyElement, at);
+export function createElementAccess(collection: Expression, offset: number): MemberAccess {
+  return createMember(collection, anyElement, offset);
 }
 
 export function createCall(

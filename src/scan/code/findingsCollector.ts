@@ -89,7 +89,9 @@ export class FindingsCollector {
 
   result(): CollectedFindings {
     const unknown = [...this.#unknownUses.values()]
-      .filter(({ use, records }) => ![use.offset, ...records].some((at) => this.#resolvedOffsets.has(at)))
+      .filter(
+        ({ use, records }) => ![use.offset, ...records].some((offset) => this.#resolvedOffsets.has(offset)),
+      )
       .map(({ use, suppliedBy }) => ({ ...use, name: '', suppliedBy }));
     return {
       names: [...this.#names.values()].sort((a, b) => a.start - b.start),

@@ -139,11 +139,11 @@ function readAssignment(node: SyntaxNode, read: ReadExpression): Expression | un
   const [right] = toNodeList(field(node, 'right'));
   if (left === undefined || right === undefined) return undefined;
   const receiver = read(field(left, 'operand'));
-  const at = node.startIndex;
+  const offset = node.startIndex;
   if (left.type === 'index_expression')
-    return createMethodCall(receiver, 'put', [read(field(left, 'index')), read(right)], at);
+    return createMethodCall(receiver, 'put', [read(field(left, 'index')), read(right)], offset);
   if (left.type !== 'selector_expression') return undefined;
-  return createMethodCall(receiver, `${textAt(left, 'field')}=`, [read(right)], at);
+  return createMethodCall(receiver, `${textAt(left, 'field')}=`, [read(right)], offset);
 }
 
 function collectImport(node: SyntaxNode, collector: DeclarationCollector): void {

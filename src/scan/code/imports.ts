@@ -213,9 +213,9 @@ function isInPackage(parts: readonly string[], file: readonly string[]): boolean
   return scope.startsWith('@') && scope.length > 1 && parts.length === 2 && file.slice(0, -1).includes(name);
 }
 
-function isSuffixOf(end: readonly string[], whole: readonly string[]): boolean {
-  if (end.length > whole.length) return false;
-  return end.every((part, index) => part === whole[whole.length - end.length + index]);
+function isSuffixOf(suffix: readonly string[], parts: readonly string[]): boolean {
+  if (suffix.length > parts.length) return false;
+  return suffix.every((part, index) => part === parts[parts.length - suffix.length + index]);
 }
 
 function getFolder(path: string): string {

@@ -2,7 +2,7 @@
  * Reads the value that Spring's `@Value`, MicroProfile's `@ConfigProperty` or Micronaut's `@Property` injects
  * into a field or parameter.
  */
-import { anyOf } from './declarationReaders.ts';
+import { createOptionalChoice } from './declarationReaders.ts';
 import { findChild, namedChildren } from './nodes.ts';
 import { type Argument, type Expression, simpleName } from './program.ts';
 import type { ReadExpression } from './readProgram.ts';
@@ -27,5 +27,5 @@ function getInjectedValue(annotation: string | undefined, args: readonly Argumen
   const findArgument = (name: string) => args.find((argument) => argument.name === name)?.value;
   const key = findArgument('name') ?? args[0]?.value;
   const placeholder = key?.kind === 'text' ? { ...key, value: `\${${key.value}}` } : undefined;
-  return anyOf(findArgument('defaultValue'), placeholder);
+  return createOptionalChoice(findArgument('defaultValue'), placeholder);
 }

@@ -3,7 +3,7 @@
 import { createPairAccess, findEnclosingCall, getCallbackArgument } from './callbackArguments.ts';
 import { annotationLookupCall, mockCall } from './callPatterns.ts';
 import {
-  anyOf,
+  createOptionalChoice,
   declareAssignment,
   declareEnumEntry,
   getArgumentCountRange,
@@ -240,12 +240,12 @@ function declareElementVariables(
   elements: Expression,
   collector: DeclarationCollector,
 ): void {
-  const at = scopeNode.startIndex;
+  const offset = scopeNode.startIndex;
   if (variable?.type !== 'multi_variable_declaration') {
     collector.declare({
       name: readName(variable),
       ...toScopeRange(scopeNode),
-      value: createElementAccess(elements, at),
+      value: createElementAccess(elements, offset),
     });
     return;
   }
@@ -253,7 +253,7 @@ function declareElementVariables(
     collector.declare({
       name: readName(half),
       ...toScopeRange(scopeNode),
-      value: createPairAccess(elements, index, at),
+      value: createPairAccess(elements, index, offset),
     });
 }
 
@@ -314,7 +314,7 @@ function declareClassParameters(
       name: children[nameIndex]?.text ?? '',
       ...scope,
       type: readType(child),
-      value: anyOf(readInjectedValue(child, read), fallback && read(fallback)),
+      value: createOptionalChoice(readInjectedValue(child, read), fallback && read(fallback)),
       parameter: { functionName: scope.owner ?? '', index },
     });
   }
@@ -358,11 +358,11 @@ function declareFunction(node: SyntaxNode, collector: DeclarationCollector, read
   const extended = namedChildren(node).find(
     ({ type, endIndex }) => type === 'user_type' && endIndex <= (nameNode?.startIndex ?? 0),
   );
-  const place = scopeFinder.enclosingScope(node);
+  const scope = scopeFinder.enclosingScope(node);
   collector.declare({
     name: nameNode?.text ?? '',
-    ...place,
-    owner: extended === undefined ? place.owner : simpleTypeName(extended.text),
+    ...scope,
+    owner: extended === undefined ? scope.owner : simpleTypeName(extended.text),
     type: namedChildren(node).find(
       ({ type, startIndex }) => nonValueTypes.has(type) && startIndex > (nameNode?.endIndex ?? 0),
     )?.text,

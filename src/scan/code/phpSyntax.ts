@@ -5,7 +5,7 @@
 
 import { findEnclosingCall, getCallbackArgument } from './callbackArguments.ts';
 import { selfReference } from './callPatterns.ts';
-import { anyOf, keysAndValues, readOptional, readReturnValues } from './declarationReaders.ts';
+import { createOptionalChoice, keysAndValues, readOptional, readReturnValues } from './declarationReaders.ts';
 import {
   annotation,
   argumentList,
@@ -199,7 +199,7 @@ function declareParameters(node: SyntaxNode, collector: DeclarationCollector, re
     const declaration = {
       name: toSimpleName(textAt(parameterNode, 'name')),
       type: field(parameterNode, 'type')?.text,
-      value: anyOf(
+      value: createOptionalChoice(
         readOptional(parameterNode, 'default_value', read),
         getCallbackArgument(findEnclosingCall(functionNode, read), index),
       ),

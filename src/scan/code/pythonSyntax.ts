@@ -188,12 +188,16 @@ function isGlobal(node: SyntaxNode, variable: SyntaxNode | undefined): boolean {
 }
 
 function declareLoopVariables(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
-  const at = node.startIndex;
+  const offset = node.startIndex;
   // Python iterates over the keys of a mapping.
-  const elements = createCall(createReference('iter', at), [{ value: read(field(node, 'right')) }], at);
+  const elements = createCall(
+    createReference('iter', offset),
+    [{ value: read(field(node, 'right')) }],
+    offset,
+  );
   declarePattern(
     field(node, 'left'),
-    { ...scopeFinder.enclosingScope(node), value: createElementAccess(elements, at) },
+    { ...scopeFinder.enclosingScope(node), value: createElementAccess(elements, offset) },
     collector,
   );
 }
@@ -265,9 +269,9 @@ function readParametrizedValue(
     const texts = nameExpressions.flatMap((child) => (child.kind === 'text' ? child.value.split(',') : []));
     const index = texts.findIndex((child) => child.trim() === name);
     if (index === -1) continue;
-    const at = decorator.startIndex;
-    const child = createElementAccess(cases.value, at);
-    return texts.length === 1 ? child : createMember(child, String(index), at);
+    const offset = decorator.startIndex;
+    const child = createElementAccess(cases.value, offset);
+    return texts.length === 1 ? child : createMember(child, String(index), offset);
   }
   return undefined;
 }

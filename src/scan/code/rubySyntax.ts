@@ -52,10 +52,10 @@ export const rubySyntax = createSyntax({
     scope_resolution: (node, read) => {
       const scope = field(node, 'scope');
       const symbolName = textAt(node, 'name');
-      const at = node.startIndex;
+      const offset = node.startIndex;
       return scope === undefined
-        ? createReference(symbolName, at)
-        : createMember(read(scope), symbolName, at);
+        ? createReference(symbolName, offset)
+        : createMember(read(scope), symbolName, offset);
     },
     element_reference: element('object', 1),
     'array string_array symbol_array right_assignment_list': list,
@@ -102,14 +102,14 @@ function readPair(node: SyntaxNode, read: ReadExpression): readonly MappingEntry
 }
 
 function readCall(node: SyntaxNode, read: ReadExpression): Expression {
-  const at = node.startIndex;
+  const offset = node.startIndex;
   const receiver = field(node, 'receiver');
   const symbolName = field(node, 'method')?.text ?? node.type;
   if (receiver === undefined)
-    return createCall(createReference(symbolName, at), readArguments(node, read), at);
+    return createCall(createReference(symbolName, offset), readArguments(node, read), offset);
   return symbolName === 'new'
-    ? createCall(read(receiver), readArguments(node, read), at, 'new')
-    : createCall(createMember(read(receiver), symbolName, at), readArguments(node, read), at);
+    ? createCall(read(receiver), readArguments(node, read), offset, 'new')
+    : createCall(createMember(read(receiver), symbolName, offset), readArguments(node, read), offset);
 }
 
 /** Methods whose result contains the value of their block. */

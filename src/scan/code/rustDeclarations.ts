@@ -178,14 +178,14 @@ const patternSyntax = /^(?:&|mut |ref )+|^(?:\w+::)*[A-Z]\w*\((?=\w+\)$)|\)$/g;
 function declareFunction(node: SyntaxNode, collector: DeclarationCollector, read: ReadExpression): void {
   const last = findTailExpression(field(node, 'body'));
   const returnValues = readReturnValues(node, 'return_expression', scopeFinder, read);
-  const place = scopeFinder.enclosingScope(node);
+  const scope = scopeFinder.enclosingScope(node);
   const type = readType(field(node, 'return_type'));
   const name = textAt(node, 'name');
   collector.declare({
     // `to_string` returns the text that `Display::fmt` writes.
     name: name === 'fmt' ? 'to_string' : name,
-    ...place,
-    type: type === 'Self' ? (place.owner ?? type) : type,
+    ...scope,
+    type: type === 'Self' ? (scope.owner ?? type) : type,
     value: createChoice(last === undefined ? returnValues : [read(last), ...returnValues]),
     isFunction: true,
   });
@@ -228,9 +228,9 @@ function readAttributeDefault(node: SyntaxNode, read: ReadExpression): Expressio
     );
     const value = readExpressionEndingAt(tokens, end - 1, read);
     if (tokens[key]?.text !== 'default' || value.kind !== 'text') return value;
-    const at = node.startIndex;
+    const offset = node.startIndex;
     return functionNamePattern.test(value.value)
-      ? createChoice([createCall(createReference(value.value, at), [], at)])
+      ? createChoice([createCall(createReference(value.value, offset), [], offset)])
       : value;
   }
   return undefined;

@@ -18,18 +18,18 @@ export function readMacro(node: SyntaxNode, read: ReadExpression): Expression {
 function createMacroCall(
   name: string,
   tokenTree: SyntaxNode | undefined,
-  at: number,
+  offset: number,
   read: ReadExpression,
 ): Expression {
   const args = tokenTree === undefined ? [] : readArguments(tokenTree, read);
   if (name === 'concat') return { kind: 'concatenation', parts: args.map(({ value }) => value) };
   // `write!(formatter, "orders-{}", self.0)`
   const isWrite = name === 'write';
-  if (name !== 'format' && !isWrite) return createCall(createReference(name, at), args, at);
+  if (name !== 'format' && !isWrite) return createCall(createReference(name, offset), args, offset);
   const formatArgs = isWrite ? args.slice(1) : args;
   const template = formatArgs[0]?.value;
   const captured = template?.kind === 'text' ? findCapturedArguments(template) : [];
-  return createCall(createReference('format', at), [...formatArgs, ...captured], at);
+  return createCall(createReference('format', offset), [...formatArgs, ...captured], offset);
 }
 
 /** Returns the variables that a format string captures, such as `region` in `format!("orders-{region}")`. */
@@ -58,15 +58,15 @@ export function readExpressionEndingAt(
   const token = tokens[end];
   const previous = tokens[end - 1];
   if (token === undefined) return unknownValue;
-  const at = token.startIndex;
+  const offset = token.startIndex;
   switch (token.type) {
     case 'token_tree': {
-      if (previous?.type === '!') return createMacroCall(tokens[end - 2]?.text ?? '', token, at, read);
+      if (previous?.type === '!') return createMacroCall(tokens[end - 2]?.text ?? '', token, offset, read);
       if (previous?.type === 'identifier' && token.text.startsWith('{'))
         return readStruct(previous.text, token, read);
       const callee = skipTypeArguments(tokens, end - 1);
       if (tokens[callee]?.type === 'identifier' && token.text.startsWith('('))
-        return createCall(readExpressionEndingAt(tokens, callee, read), readArguments(token, read), at);
+        return createCall(readExpressionEndingAt(tokens, callee, read), readArguments(token, read), offset);
       const items = readArguments(token, read).map(({ value }) => value);
       return token.text.startsWith('[') ? { kind: 'sequence', items } : (items[0] ?? unknownValue);
     }
@@ -77,7 +77,7 @@ export function readExpressionEndingAt(
       return createMember(
         readExpressionEndingAt(tokens, skipTypeArguments(tokens, end - 2), read),
         token.text,
-        at,
+        offset,
       );
     }
     case '?':

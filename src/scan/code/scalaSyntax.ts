@@ -36,10 +36,11 @@ const readArgumentList = argumentList('arguments', { assignment_expression: name
 
 /** `topics ++ more`, `"orders" :: topics` */
 const listConcatOperator: BinaryOperator = (items) => ({ kind: 'sequence', items });
-const pairOperator: BinaryOperator = ([left, right], at) =>
-  createCall(createReference('Pair', at), [{ value: left }, { value: right }], at, 'new');
+const pairOperator: BinaryOperator = ([left, right], offset) =>
+  createCall(createReference('Pair', offset), [{ value: left }, { value: right }], offset, 'new');
 /** `topics += "orders"` */
-const addOperator: BinaryOperator = ([topics, element], at) => createMethodCall(topics, 'add', [element], at);
+const addOperator: BinaryOperator = ([topics, element], offset) =>
+  createMethodCall(topics, 'add', [element], offset);
 
 export const scalaSyntax = createSyntax({
   expressions: {
@@ -116,11 +117,12 @@ const parameterlessMethod =
 function readFieldExpression(node: SyntaxNode, read: ReadExpression): Expression {
   const owner = read(field(node, 'value'));
   const memberName = textAt(node, 'field');
-  const at = node.startIndex;
+  const offset = node.startIndex;
   const isCalled = childAt(node.parent, 'function')?.id === node.id;
   if (!isCalled && identityMethod.test(memberName)) return owner;
-  if (!isCalled && parameterlessMethod.test(memberName)) return createMethodCall(owner, memberName, [], at);
-  return memberName === 'head' ? createElementAccess(owner, at) : createMember(owner, memberName, at);
+  if (!isCalled && parameterlessMethod.test(memberName))
+    return createMethodCall(owner, memberName, [], offset);
+  return memberName === 'head' ? createElementAccess(owner, offset) : createMember(owner, memberName, offset);
 }
 
 const collectionFactory =
@@ -130,19 +132,19 @@ const wrapperFactory = /^(?:Option|Some|Right|Success|Try|IO|ZIO|Value|successfu
 function readCall(node: SyntaxNode, read: ReadExpression): Expression {
   const callee = read(field(node, 'function'));
   const args = readArguments(node, read);
-  const at = node.startIndex;
+  const offset = node.startIndex;
   // `stream("orders")(consumed)` is one call with two argument lists.
   if (callee.kind === 'call')
-    return createCall(callee.callee, [...callee.arguments, ...args], at, callee.form);
+    return createCall(callee.callee, [...callee.arguments, ...args], offset, callee.form);
   const memberName = simpleName(callee) ?? '';
   if (getCollectionNames(node).has(memberName))
-    return createMember(callee, readIndexKey(childAt(field(node, 'arguments'), 0), read), at);
+    return createMember(callee, readIndexKey(childAt(field(node, 'arguments'), 0), read), offset);
   // `NonEmptyList.of("orders")`
   const isFactory = callee.kind === 'member' && /^(?:of|one|apply|single|fromIterable)$/.test(memberName);
   const typeName = isFactory ? (simpleName(callee.object) ?? '') : memberName;
   if (collectionFactory.test(typeName)) return { kind: 'sequence', items: args.map(({ value }) => value) };
   if (wrapperFactory.test(memberName) && args[0] !== undefined) return args[0].value;
-  return createCall(callee, args, at, /^[A-Z]/.test(memberName) ? 'new' : 'call');
+  return createCall(callee, args, offset, /^[A-Z]/.test(memberName) ? 'new' : 'call');
 }
 
 /**

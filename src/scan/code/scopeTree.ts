@@ -24,16 +24,16 @@ export class ScopeTree<T extends Range> {
 
   constructor(items: readonly T[]) {
     const scopes: Scope<T>[] = [];
-    let own: T[] = [];
+    let scopeItems: T[] = [];
     let last: Scope<T> | undefined;
     for (const item of [...items].sort((a, b) => a.from - b.from || b.to - a.to)) {
       const { from, to } = item;
       if (last?.from !== from || last.to !== to) {
-        own = [];
-        last = { from, to, items: own, outer: findScopeReaching(last, to) };
+        scopeItems = [];
+        last = { from, to, items: scopeItems, outer: findScopeReaching(last, to) };
         scopes.push(last);
       }
-      own.push(item);
+      scopeItems.push(item);
     }
     this.#scopes = scopes;
   }

@@ -68,15 +68,15 @@ export class SymbolDeclarations {
    * Returns the declarations in the innermost scope that has any, and the assignments in all scopes around
    * the offset.
    */
-  resolveAt(at: number): Declarations {
-    const declared = this.#declared.findInnermost(at);
-    const assigned = this.#assigned.findInnermost(at);
+  resolveAt(offset: number): Declarations {
+    const declared = this.#declared.findInnermost(offset);
+    const assigned = this.#assigned.findInnermost(offset);
     const manyAssignments =
       assigned !== undefined && assigned.items.length > maxMergedAssignments
         ? assigned.items
         : noDeclarations;
-    const last = manyAssignments[partitionPoint(manyAssignments, ({ end = 0 }) => end <= at) - 1];
-    if (last !== undefined && at < (last.blockEnd ?? 0)) return [last];
+    const last = manyAssignments[partitionPoint(manyAssignments, ({ end = 0 }) => end <= offset) - 1];
+    if (last !== undefined && offset < (last.blockEnd ?? 0)) return [last];
     if (declared === undefined || assigned === undefined)
       return (declared ?? assigned)?.items ?? noDeclarations;
     const byAssignedScope = this.#merged.get(declared) ?? new Map<DeclarationScope, Declarations>();
@@ -91,8 +91,8 @@ export class SymbolDeclarations {
   }
 
   /** Returns the members of the classes that enclose an offset. */
-  getMembersAt(at: number): Declarations {
-    const scope = this.#membersByScope.findInnermost(at);
+  getMembersAt(offset: number): Declarations {
+    const scope = this.#membersByScope.findInnermost(offset);
     return scope === undefined ? noDeclarations : withOuterDeclarations(scope);
   }
 

@@ -182,11 +182,11 @@ export class SymbolTable {
   }
 
   /** Returns the innermost class around an offset. */
-  classAt(at: number): string | undefined {
+  classAt(offset: number): string | undefined {
     this.#classes ??= new ScopeTree(
       [...this.#membersByOwner.values()].flatMap((members) => findWidest(members) ?? []),
     );
-    return this.#classes.findInnermost(at)?.items[0]?.owner;
+    return this.#classes.findInnermost(offset)?.items[0]?.owner;
   }
 
   /** The names of the classes that have members. */

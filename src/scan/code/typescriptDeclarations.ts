@@ -2,7 +2,7 @@
 
 import { findEnclosingCall, getCallbackArgument } from './callbackArguments.ts';
 import { selfReference } from './callPatterns.ts';
-import { anyOf, readOptional, readReturnValues } from './declarationReaders.ts';
+import { createOptionalChoice, readOptional, readReturnValues } from './declarationReaders.ts';
 import {
   createChoice,
   createElementAccess,
@@ -227,7 +227,7 @@ function declareParameters(
       ...toScopeRange(functionNode),
       owner: isProperty ? (owner ?? '') : undefined,
       type: inferNestClientType(specifier.text) ?? readTypeAnnotation(specifier),
-      value: anyOf(
+      value: createOptionalChoice(
         readOptional(specifier, 'value', read),
         getCallbackArgument(findEnclosingCall(functionNode, read), index),
       ),
