@@ -57,7 +57,7 @@ describe('the panel session', () => {
   let connect: () => void;
   let session: DashboardSession;
   let refusal: string | undefined;
-  let asked: (readonly [group: string, waiting: number])[];
+  let prompts: (readonly [group: string, waiting: number])[];
   let isAllowed: boolean;
   /** The cluster is the embedded one. */
   let isOwn: boolean;
@@ -70,7 +70,7 @@ describe('the panel session', () => {
   let loaded: Promise<void>;
 
   beforeEach(() => {
-    asked = [];
+    prompts = [];
     isAllowed = true;
     isOwn = false;
     cluster = new FakeCluster();
@@ -140,7 +140,7 @@ describe('the panel session', () => {
       example: { view: null, onDidChange: () => ({ dispose: () => undefined }), stop: () => undefined },
       exampleAction: async () => undefined,
       confirmJoinGroup: async (group, waiting) => {
-        asked.push([group, waiting]);
+        prompts.push([group, waiting]);
         return isAllowed;
       },
       embedded: () => (isOwn ? embedded : undefined),
@@ -180,7 +180,7 @@ describe('the panel session', () => {
 
   function last<T extends DashboardUpdate['type']>(type: T): Extract<DashboardUpdate, { type: T }> {
     const found = said.findLast((message) => message.type === type);
-    assert.ok(found !== undefined, `no ${type} was said`);
+    assert.ok(found !== undefined, `no ${type} was posted`);
     return found as Extract<DashboardUpdate, { type: T }>;
   }
 
@@ -456,14 +456,14 @@ describe('the panel session', () => {
       loaded = new Promise((resolve) => {
         load = resolve;
       });
-      const asked = send({ type, id: type, draft: { ...draft, key: '{{number.int}}', every: '3s' } });
+      const pending = send({ type, id: type, draft: { ...draft, key: '{{number.int}}', every: '3s' } });
       const other = new FakeCluster();
       other.topics.set(topic, [10, 20, 30]);
       cluster = other;
       connect();
       await tick();
       load();
-      await asked;
+      await pending;
       assert.deepEqual([other.topics.get(topic), ticks.length], [[10, 20, 30], 0], type);
     }
   });
@@ -474,14 +474,14 @@ describe('the panel session', () => {
     loaded = new Promise((resolve) => {
       load = resolve;
     });
-    const asked = send({
+    const pending = send({
       type: 'schedule',
       id: 's',
       draft: { ...draft, key: '{{number.int}}', every: '3s' },
     });
     await session.close();
     load();
-    await asked;
+    await pending;
     assert.equal(ticks.length, 0);
     assert.deepEqual(cluster.topics.get(topic), [10, 20, 30]);
   });
@@ -529,13 +529,13 @@ describe('the panel session', () => {
     cluster.committed.set(watch.group, [0]);
     isAllowed = false;
     await send({ type: 'practice', watch, protocol: 'classic', count: 1 });
-    assert.deepEqual([asked.length, last('practice').practice.consumers], [1, []]);
+    assert.deepEqual([prompts.length, last('practice').practice.consumers], [1, []]);
     assert.equal(last('practice').rejected, true);
-    assert.equal(asked[0]?.[0], watch.group);
+    assert.equal(prompts[0]?.[0], watch.group);
     isAllowed = true;
     await send({ type: 'practice', watch, protocol: 'classic', count: 1 });
     await send({ type: 'practice', watch, protocol: 'classic', count: 2 });
-    assert.deepEqual([asked.length, last('practice').practice.consumers.length], [2, 2]);
+    assert.deepEqual([prompts.length, last('practice').practice.consumers.length], [2, 2]);
   });
 
   it('does not ask where another window practises already', async () => {
@@ -543,7 +543,7 @@ describe('the panel session', () => {
     cluster.members = [member];
     await greet();
     await send({ type: 'practice', watch: { group: 'practice', topic }, protocol: 'classic', count: 1 });
-    assert.deepEqual([asked, last('practice').practice.consumers.length], [[], 1]);
+    assert.deepEqual([prompts, last('practice').practice.consumers.length], [[], 1]);
   });
 
   it('runs practice consumers in a group and shows them as such', async () => {

@@ -20,7 +20,7 @@ describe('the words of the panel', () => {
         return `«${message}»`;
       },
     });
-    assert.equal(asked.length, Object.keys(strings).length, 'a key stands in two groups');
+    assert.equal(asked.length, Object.keys(strings).length, 'a key is defined in two groups');
     assert.ok(Object.values(strings).every((text) => text.startsWith('«')));
     assert.ok(asked.includes('{0} idle: more consumers than partitions'));
   });

@@ -169,7 +169,7 @@ describe('requests a second', () => {
     rates.add(1_000, [110, 0]);
     assert.equal(rates.getRate(0), 10);
     for (let second = 2; second <= 10; second++) rates.add(second * 1_000, [110, 0]);
-    assert.equal(rates.getRate(0), 0, 'what is long ago does not count');
+    assert.equal(rates.getRate(0), 0, 'old samples do not count');
     rates.add(11_000, [5, 0]);
     assert.equal(rates.getRate(0), undefined);
     rates.add(12_000, [6, 7]);

@@ -133,7 +133,7 @@ describe('the reading of a group', () => {
     assert.deepEqual(
       read([partition(0, { lag: 7 }), leaderless], { members: 0 }),
       { kind: 'noConsumers', waiting: null },
-      'how many wait nobody can say',
+      'the number of waiting messages is unknown',
     );
     assert.deepEqual(read([unknown], { members: 0, state: 'Dead' }), { kind: 'neverCommitted' });
     for (const state of ['PreparingRebalance', 'CompletingRebalance', 'Assigning', 'Reconciling']) {

@@ -52,7 +52,7 @@ describe('records over time', () => {
     assert.equal(cluster.readings.size, 0);
     const before = cluster.asked;
     await sampler.sample({ ...question, now: now + 2_000 });
-    assert.ok(cluster.asked - before < 12, `${cluster.asked - before} questions`);
+    assert.ok(cluster.asked - before < 12, `${cluster.asked - before} requests`);
   });
 
   it('of a topic that rests are those of all its time, and there are none of an empty one', async () => {
@@ -70,8 +70,8 @@ describe('records over time', () => {
   const total = (counts: readonly number[] = []) => counts.reduce((sum, count) => sum + count, 0);
 
   for (const [what, timestamp] of [
-    ['microseconds', now * 1_000],
-    ['next to nothing', 5],
+    ['in microseconds', now * 1_000],
+    ['near zero', 5],
   ] as const) {
     for (const place of [0, 500, 1_000]) {
       it(`fill the chart though one timestamp is ${what}, at offset ${place}`, async () => {
@@ -88,7 +88,7 @@ describe('records over time', () => {
         // An early one behind others is counted where it stands.
         const isSeen = timestamp > now || place === 0;
         assert.deepEqual([total(counts), outliers], isSeen ? [1_000, 1] : [1_001, 0]);
-        assert.ok(cluster.asked < 200, `${cluster.asked} questions`);
+        assert.ok(cluster.asked < 200, `${cluster.asked} requests`);
         const before = cluster.asked;
         await sampler.sample({ ...question, records, now: now + 2_000 });
         assert.equal(cluster.asked - before, 1);
@@ -111,7 +111,7 @@ describe('records over time', () => {
     const before = cluster.ranges.length;
     await cluster.add([record(1_001, { timestamp: now - 3_600_000 })]);
     await sampler.sample({ ...question, records: records.slice(-400) });
-    assert.ok(before <= 40 && cluster.ranges.length - before <= 3, 'what was read once is known');
+    assert.ok(before <= 40 && cluster.ranges.length - before <= 3, 'earlier reads are cached');
   });
 
   it('of a topic that rests are shown, too, where the cluster does not tell the last timestamp', async () => {

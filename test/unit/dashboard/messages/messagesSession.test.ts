@@ -87,7 +87,7 @@ describe('the session of the Messages view', () => {
     await session.receive(JSON.parse(JSON.stringify(message)));
   }
 
-  async function look(view: DashboardViewId | null): Promise<void> {
+  async function showView(view: DashboardViewId | null): Promise<void> {
     session.setActiveView(view);
     await settled();
   }
@@ -99,7 +99,7 @@ describe('the session of the Messages view', () => {
     uncommitted = false,
   ): Promise<void> {
     await send({ type: 'readRecords', query: { topic: 'orders', from, partitions, uncommitted } });
-    await look('messages');
+    await showView('messages');
   }
 
   /** Lets pending work finish, and lets the session post its next update. */
@@ -118,7 +118,7 @@ describe('the session of the Messages view', () => {
 
   function last<T extends DashboardUpdate['type']>(type: T): Extract<DashboardUpdate, { type: T }> {
     const found = said.findLast((message) => message.type === type);
-    assert.ok(found !== undefined, `no ${type} was said`);
+    assert.ok(found !== undefined, `no ${type} was posted`);
     return found as Extract<DashboardUpdate, { type: T }>;
   }
 
@@ -293,9 +293,9 @@ describe('the session of the Messages view', () => {
 
     it('lets go what was open where it skips how that has ended', async () => {
       await read({ kind: 'tail' }, null, true);
-      await look('groups');
+      await showView('groups');
       await cluster.add(Array.from({ length: 6_000 }, (_, index) => record(5 + index)));
-      await look('messages');
+      await showView('messages');
       await send({ type: 'recordsWindow', first: 4_900, count: 1_000 });
       assert.deepEqual([state().retained, rows().at(-1)], [5_000, 1_005]);
     });
@@ -350,12 +350,12 @@ describe('the session of the Messages view', () => {
   it('rests while nobody looks, and goes on where it was', async () => {
     await cluster.add([record(0)]);
     await read();
-    await look('groups');
+    await showView('groups');
     assert.equal(cluster.readings.size, 0);
     await cluster.add([record(1)]);
-    await look('messages');
+    await showView('messages');
     assert.deepEqual(rows(), [1, 0]);
-    await look(null);
+    await showView(null);
     assert.equal(cluster.readings.size, 0);
   });
 
@@ -380,7 +380,7 @@ describe('the session of the Messages view', () => {
 
   it('waits for a topic that is not there, and says so', async () => {
     await send({ type: 'readRecords', query: { ...state0(), topic: 'missing' } });
-    await look('messages');
+    await showView('messages');
     assert.deepEqual([state().phase, state().problems], ['waiting', []]);
     cluster.topics.set('missing', [0]);
     await cluster.add([record(0, { topic: 'missing' })]);
@@ -393,7 +393,7 @@ describe('the session of the Messages view', () => {
   it('shows all of a topic that was waited for, also from the latest', async () => {
     const query = { ...state0(), topic: 'missing', from: { kind: 'latest' as const } };
     await send({ type: 'readRecords', query });
-    await look('messages');
+    await showView('messages');
     assert.equal(state().phase, 'waiting');
     cluster.topics.set('missing', [0]);
     await cluster.add([record(0, { topic: 'missing' })]);
@@ -474,18 +474,18 @@ describe('the session of the Messages view', () => {
   it('asks nothing more for the chart while nothing comes', async () => {
     await cluster.add([record(0, { timestamp: 1_990_000 }), record(1, { timestamp: 1_999_000 })]);
     await read();
-    const look = async (now: number): Promise<number> => {
+    const countPollRequests = async (now: number): Promise<number> => {
       const before = cluster.asked;
       frame.now = () => now;
       await session.poll();
       await settled();
       return cluster.asked - before;
     };
-    assert.ok((await look(2_000_000)) > 0);
-    assert.deepEqual([await look(2_003_000), await look(2_006_000)], [0, 0]);
+    assert.ok((await countPollRequests(2_000_000)) > 0);
+    assert.deepEqual([await countPollRequests(2_003_000), await countPollRequests(2_006_000)], [0, 0]);
     await cluster.add([record(2, { timestamp: 2_007_000 })]);
-    assert.ok((await look(2_009_000)) > 0);
-    assert.equal(await look(2_012_000), 0);
+    assert.ok((await countPollRequests(2_009_000)) > 0);
+    assert.equal(await countPollRequests(2_012_000), 0);
   });
 
   it('counts over time while it is looked at, and a range that is asked for', async () => {

@@ -24,7 +24,7 @@ describe('a record as it is shown', () => {
 
   it('knows text by its bytes, wherever a long value is cut', () => {
     assert.equal(isReadableText(Buffer.from('김민준\n\ttext')), true);
-    assert.equal(isReadableText(Buffer.from([0xc3])), true, 'the beginning of a character at the very end');
+    assert.equal(isReadableText(Buffer.from([0xc3])), true, 'a truncated character at the end');
     assert.equal(isReadableText(Buffer.from([0xc3, 0x28])), false);
     assert.equal(isReadableText(Buffer.from('a\0b')), false);
     const korean = Buffer.from('김'.repeat(30_000));

@@ -165,7 +165,7 @@ describe('sending dead letters back', () => {
     dialogs.chooseTopic = async () => undefined;
     await session.receive({ type: 'filterRecords', filter: { text: '', mode: 'text', matchCase: false } });
     await press();
-    assert.equal(plans.length, 2, 'the rest has a topic, or a missing one');
+    assert.equal(plans.length, 2, 'cancelling the topic prompt shows no confirmation');
   });
 
   it('says that a topic may have more than the list', async () => {
