@@ -50,41 +50,41 @@ const embedded: EmbeddedClusterControl = {
 describe('the panel session', () => {
   let cluster: FakeCluster;
   let running: boolean;
-  let said: DashboardUpdate[];
+  let posted: DashboardUpdate[];
   let clock: number;
   let live: LiveCluster;
   /** Tells that the cluster is another one, or none. */
-  let connect: () => void;
+  let fireConnectionChange: () => void;
   let session: DashboardSession;
-  let refusal: string | undefined;
+  let creationError: string | undefined;
   let prompts: (readonly [group: string, waiting: number])[];
   let isAllowed: boolean;
   /** The cluster is the embedded one. */
-  let isOwn: boolean;
+  let isEmbedded: boolean;
   let clipboard: string;
   let opened: string[];
   let ticks: (() => void)[];
   let activities: Activities;
   /** On the disk. */
-  let keptValue: string;
-  let loaded: Promise<void>;
+  let storedValue: string;
+  let templatesLoaded: Promise<void>;
 
   beforeEach(() => {
     prompts = [];
     isAllowed = true;
-    isOwn = false;
+    isEmbedded = false;
     cluster = new FakeCluster();
     cluster.topics.set(topic, [10, 20, 30]);
     cluster.topics.set('__consumer_offsets', [0]);
     cluster.committed.set('billing', [10, 15, 30]);
     running = true;
-    said = [];
+    posted = [];
     clock = 1_000_000;
     activities = new Activities();
-    keptValue = '';
-    refusal = undefined;
+    storedValue = '';
+    creationError = undefined;
     [clipboard, opened, ticks] = ['', [], []];
-    loaded = Promise.resolve();
+    templatesLoaded = Promise.resolve();
     live = new LiveCluster({
       get current() {
         return running ? cluster.connection : undefined;
@@ -92,7 +92,7 @@ describe('the panel session', () => {
       remote: {},
       embedded: undefined,
       onDidChange: (listener) => {
-        connect = listener;
+        fireConnectionChange = listener;
         return { dispose: () => undefined };
       },
       onDidChangeStatus: () => ({ dispose: () => undefined }),
@@ -103,19 +103,19 @@ describe('the panel session', () => {
       language: 'en',
       showsUtc: () => false,
       connection: () => (running ? cluster.connection : undefined),
-      post: (message) => said.push(structuredClone(message)),
+      post: (message) => posted.push(structuredClone(message)),
       savePageState: async () => undefined,
-      rules: { check: () => null, validateCreation: () => refusal },
+      rules: { check: () => null, validateCreation: () => creationError },
       topicDefaults: () => ({ partitions: 4, replicas: 3 }),
       clusters: () => ({ selected: 'embedded', all: [] }),
       selectCluster: async () => undefined,
       startCluster: async () => {
         running = true;
-        connect();
+        fireConnectionChange();
       },
       explainNaming: () => undefined,
       loadTemplates: async () => {
-        await loaded;
+        await templatesLoaded;
         return countingFunctions();
       },
       problemText: ({ code }) => code,
@@ -132,9 +132,9 @@ describe('the panel session', () => {
       practice: new PracticePool(activities, live),
       activities,
       largeValueStore: {
-        read: async () => keptValue,
+        read: async () => storedValue,
         write: async (value) => {
-          keptValue = value;
+          storedValue = value;
         },
       },
       example: { view: null, onDidChange: () => ({ dispose: () => undefined }), stop: () => undefined },
@@ -143,7 +143,7 @@ describe('the panel session', () => {
         prompts.push([group, waiting]);
         return isAllowed;
       },
-      embedded: () => (isOwn ? embedded : undefined),
+      embedded: () => (isEmbedded ? embedded : undefined),
       shown: new DashboardViewState(),
       chooseFault: async () => undefined,
       abortTransaction: async () => undefined,
@@ -168,7 +168,7 @@ describe('the panel session', () => {
   }
 
   /** What a new page says. */
-  async function greet(watched = watch): Promise<void> {
+  async function openPage(watched = watch): Promise<void> {
     await send({ type: 'watch', watch: watched });
     await send({ type: 'ready', view: 'groups' });
   }
@@ -179,9 +179,9 @@ describe('the panel session', () => {
   }
 
   function last<T extends DashboardUpdate['type']>(type: T): Extract<DashboardUpdate, { type: T }> {
-    const found = said.findLast((message) => message.type === type);
-    assert.ok(found !== undefined, `no ${type} was posted`);
-    return found as Extract<DashboardUpdate, { type: T }>;
+    const update = posted.findLast((message) => message.type === type);
+    assert.ok(update !== undefined, `no ${type} was posted`);
+    return update as Extract<DashboardUpdate, { type: T }>;
   }
 
   function snapshot(): GroupSnapshot {
@@ -197,19 +197,19 @@ describe('the panel session', () => {
       retriable: false,
       message: 'No Describe permission on group "billing".',
     });
-    cluster.refusal = error;
-    await greet();
+    cluster.describeGroupError = error;
+    await openPage();
     const { name, message } = error;
     assert.deepEqual(last('group'), { type: 'group', group: null, failure: { name, message } });
     assert.equal(
-      said.some((one) => one.type === 'error' && one.error !== null),
+      posted.some((item) => item.type === 'error' && item.error !== null),
       false,
     );
   });
 
   it('is in trouble where the watched group is seen while its coordinator is gone, and nowhere else', async () => {
-    await greet();
-    cluster.refusal = localError('NETWORK', 'refused');
+    await openPage();
+    cluster.describeGroupError = localError('NETWORK', 'refused');
     await send({ type: 'openView', view: 'cluster' });
     assert.equal(last('error').error, null);
     await send({ type: 'openView', view: 'groups' });
@@ -217,7 +217,7 @@ describe('the panel session', () => {
   });
 
   it('greets a webview with its words, the cluster and the watched group', async () => {
-    await greet();
+    await openPage();
     assert.deepEqual(last('init').strings, strings);
     assert.deepEqual(last('cluster').cluster.topics, [{ name: topic, partitions: 3 }]);
     assert.deepEqual(
@@ -228,35 +228,35 @@ describe('the panel session', () => {
   });
 
   it('sends the points a webview does not have, and all of them to a new one', async () => {
-    await greet();
+    await openPage();
     await tick();
     await tick();
     assert.equal(snapshot().reset, false);
     assert.equal(snapshot().points.length, 1);
-    await greet();
+    await openPage();
     assert.equal(snapshot().reset, true);
     assert.equal(snapshot().points.length, 3);
   });
 
   it('says nothing twice that has not changed', async () => {
-    await greet();
-    const before = said.filter((message) => message.type !== 'group').length;
+    await openPage();
+    const before = posted.filter((message) => message.type !== 'group').length;
     await tick();
     await tick();
     await tick();
-    assert.equal(said.filter((message) => message.type !== 'group').length, before);
+    assert.equal(posted.filter((message) => message.type !== 'group').length, before);
   });
 
   it('polls once at a time, and once more when asked meanwhile', async () => {
-    await greet();
-    const before = cluster.asked;
+    await openPage();
+    const before = cluster.requestCount;
     clock += 500;
     await Promise.all([session.poll(), session.poll(), session.poll()]);
-    assert.equal(cluster.asked - before, 2);
+    assert.equal(cluster.requestCount - before, 2);
   });
 
   it('knows before sending whether a topic exists, and where a key goes', async () => {
-    await greet();
+    await openPage();
     await send({ type: 'inspect', topic, key: 'order-1', keyFormat: '' });
     assert.equal(last('draftInfo').info.exists, true);
     assert.ok([0, 1, 2].includes(last('draftInfo').info.keyPartition ?? -1));
@@ -269,13 +269,13 @@ describe('the panel session', () => {
   });
 
   it('creates a topic, unless the rules refuse it', async () => {
-    await greet();
-    refusal = 'The team says no.';
+    await openPage();
+    creationError = 'The team says no.';
     await send({ type: 'inspect', topic: 'orderCreated', key: '', keyFormat: '' });
-    assert.equal(last('draftInfo').info.creationError, refusal);
+    assert.equal(last('draftInfo').info.creationError, creationError);
     await send({ type: 'createTopic', topic: 'orderCreated' });
     assert.equal(cluster.topics.has('orderCreated'), false);
-    refusal = undefined;
+    creationError = undefined;
     [clipboard, opened, ticks] = ['', [], []];
     await send({ type: 'createTopic', topic: 'orderCreated' });
     assert.equal(cluster.topics.get('orderCreated')?.length, 4);
@@ -283,7 +283,7 @@ describe('the panel session', () => {
   });
 
   it('publishes copies, lists the send and keeps it for the next webview', async () => {
-    await greet();
+    await openPage();
     await send({ type: 'publish', id: 'one', draft });
     assert.equal(last('sends').finished, 'one');
     assert.deepEqual(last('sends').sends[0]?.partitions, [
@@ -291,23 +291,23 @@ describe('the panel session', () => {
       { partition: 1, first: 20, last: 29, count: 10 },
       { partition: 2, first: 30, last: 39, count: 10 },
     ]);
-    await greet();
+    await openPage();
     assert.equal(last('sends').sends.length, 1);
     await send({ type: 'clearSends' });
     assert.equal(last('sends').sends.length, 0);
   });
 
   it('reports a failed send in the list and not as trouble', async () => {
-    await greet();
-    cluster.down = true;
+    await openPage();
+    cluster.isDown = true;
     await send({ type: 'publish', id: 'two', draft });
     assert.equal(last('sends').sends[0]?.error?.name, 'NETWORK');
     assert.equal(last('error').error, null);
   });
 
   it('cancels a publish that waits, and lists it as cancelled', async () => {
-    await greet();
-    cluster.isSilent = true;
+    await openPage();
+    cluster.produceHangs = true;
     const publishing = send({ type: 'publish', id: 'three', draft });
     await new Promise((resolve) => setImmediate(resolve));
     await send({ type: 'cancelPublish', id: 'another' });
@@ -317,8 +317,8 @@ describe('the panel session', () => {
   });
 
   it('keeps the time since when the cluster does not answer, and forgets it when it does', async () => {
-    await greet();
-    cluster.down = true;
+    await openPage();
+    cluster.isDown = true;
     await tick();
     const since = clock;
     await tick();
@@ -328,17 +328,17 @@ describe('the panel session', () => {
       message: 'nobody answers',
       since,
     });
-    cluster.down = false;
+    cluster.isDown = false;
     await tick();
     assert.equal(last('error').error, null);
   });
 
   it('shows a failed wish until something else is typed, however well polling goes', async () => {
-    await greet();
+    await openPage();
     await send({ type: 'inspect', topic: 'x.y', key: '', keyFormat: '' });
-    cluster.down = true;
+    cluster.isDown = true;
     await send({ type: 'createTopic', topic: 'x.y' });
-    cluster.down = false;
+    cluster.isDown = false;
     await tick();
     assert.equal(last('error').error?.source, 'action');
     await send({ type: 'inspect', topic: 'x.z', key: '', keyFormat: '' });
@@ -346,7 +346,7 @@ describe('the panel session', () => {
   });
 
   it('sends nothing of a form that cannot be sent, and says which field is wrong', async () => {
-    await greet();
+    await openPage();
     await send({ type: 'publish', id: 'p', draft: { ...draft, key: '{{no.such}}', timestamp: 'noon' } });
     const { id, problems } = last('draftProblems');
     assert.deepEqual(
@@ -358,22 +358,22 @@ describe('the panel session', () => {
 
   it('has a large value for a new page, once it has come whole', async () => {
     const value = 'x'.repeat(300_000);
-    const keep = (from: number, until: number) =>
+    const storePart = (from: number, until: number) =>
       send({ type: 'storeLargeValue', part: value.slice(from, until), from, length: value.length });
-    const told = () => said.filter(({ type }) => type === 'largeValue').length;
-    await keep(0, 200_000);
-    await greet();
-    assert.equal(told(), 0);
-    await keep(200_000, 300_000);
-    await greet();
+    const countUpdates = () => posted.filter(({ type }) => type === 'largeValue').length;
+    await storePart(0, 200_000);
+    await openPage();
+    assert.equal(countUpdates(), 0);
+    await storePart(200_000, 300_000);
+    await openPage();
     assert.equal(last('largeValue').value, value);
     await send({ type: 'storeLargeValue', part: '', from: 0, length: 0 });
-    await greet();
-    assert.equal(told(), 1);
+    await openPage();
+    assert.equal(countUpdates(), 1);
   });
 
   it('publishes on a schedule until it is stopped, as one line that adds up', async () => {
-    await greet();
+    await openPage();
     await send({ type: 'schedule', id: 's', draft: { ...draft, copies: 2, every: '3s' } });
     await new Promise((resolve) => setImmediate(resolve));
     for (const tick of ticks) tick();
@@ -387,8 +387,8 @@ describe('the panel session', () => {
   });
 
   it('finishes the send that waits when a schedule is stopped, and tells what it came to', async () => {
-    await greet();
-    cluster.isSilent = true;
+    await openPage();
+    cluster.produceHangs = true;
     await send({ type: 'schedule', id: 's', draft: { ...draft, every: '3s' } });
     await new Promise((resolve) => setImmediate(resolve));
     await send({ type: 'stopSchedule' });
@@ -400,7 +400,7 @@ describe('the panel session', () => {
   });
 
   it('goes on without a panel, until it is stopped elsewhere', async () => {
-    await greet();
+    await openPage();
     await send({ type: 'schedule', id: 's', draft: { ...draft, copies: 1, every: '3s' } });
     await send({ type: 'practice', watch, protocol: 'classic', count: 2 });
     session.setVisible(false);
@@ -422,7 +422,7 @@ describe('the panel session', () => {
       ],
     );
     session.setVisible(true);
-    await greet();
+    await openPage();
     assert.deepEqual([last('schedule').schedule?.sent, last('practice').practice.consumers.length], [2, 2]);
     for (const { stop } of activities.running) stop();
     assert.deepEqual([last('schedule').schedule, last('practice').practice.consumers], [null, []]);
@@ -430,7 +430,7 @@ describe('the panel session', () => {
   });
 
   it('ends with its cluster what goes on without a panel', async () => {
-    await greet();
+    await openPage();
     await send({ type: 'schedule', id: 's', draft: { ...draft, every: '3s' } });
     await send({ type: 'practice', watch, protocol: 'classic', count: 2 });
     session.setVisible(false);
@@ -440,27 +440,27 @@ describe('the panel session', () => {
   });
 
   it('ends a schedule with the connection', async () => {
-    await greet();
+    await openPage();
     await send({ type: 'schedule', id: 's', draft: { ...draft, every: '3s' } });
     running = false;
-    connect();
+    fireConnectionChange();
     await tick();
     assert.equal(last('schedule').schedule, null);
     assert.equal(ticks.length, 0);
   });
 
   it('sends and starts nothing when the cluster changes while templates load', async () => {
-    await greet();
+    await openPage();
     for (const type of ['publish', 'schedule'] as const) {
       let load: () => void = () => undefined;
-      loaded = new Promise((resolve) => {
+      templatesLoaded = new Promise((resolve) => {
         load = resolve;
       });
       const pending = send({ type, id: type, draft: { ...draft, key: '{{number.int}}', every: '3s' } });
       const other = new FakeCluster();
       other.topics.set(topic, [10, 20, 30]);
       cluster = other;
-      connect();
+      fireConnectionChange();
       await tick();
       load();
       await pending;
@@ -469,9 +469,9 @@ describe('the panel session', () => {
   });
 
   it('starts no schedule once the panel is closed', async () => {
-    await greet();
+    await openPage();
     let load: () => void = () => undefined;
-    loaded = new Promise((resolve) => {
+    templatesLoaded = new Promise((resolve) => {
       load = resolve;
     });
     const pending = send({
@@ -487,18 +487,18 @@ describe('the panel session', () => {
   });
 
   it('says of a schedule that ends by itself what it came to, before it is gone', async () => {
-    await greet();
-    cluster.down = true;
+    await openPage();
+    cluster.isDown = true;
     await send({ type: 'schedule', id: 's', draft: { ...draft, every: '3s' } });
     await new Promise((resolve) => setImmediate(resolve));
-    for (let more = 0; more < 4; more++) {
-      for (const again of ticks) again();
+    for (let round = 0; round < 4; round++) {
+      for (const tick of ticks) tick();
       await new Promise((resolve) => setImmediate(resolve));
     }
     assert.equal(ticks.length, 0);
-    const finished = said.findLastIndex((one) => one.type === 'sends' && one.finished === 's');
-    const gone = said.findLastIndex((one) => one.type === 'schedule' && one.schedule === null);
-    assert.ok(finished !== -1 && finished < gone, `${finished} ${gone}`);
+    const finished = posted.findLastIndex((item) => item.type === 'sends' && item.finished === 's');
+    const cleared = posted.findLastIndex((item) => item.type === 'schedule' && item.schedule === null);
+    assert.ok(finished !== -1 && finished < cleared, `${finished} ${cleared}`);
   });
 
   it('takes a block from the clipboard, and opens the form as one', async () => {
@@ -517,15 +517,15 @@ describe('the panel session', () => {
   });
 
   it('starts practice consumers in a new cluster, where no coordinator answers yet', async () => {
-    isOwn = true;
-    await greet();
-    cluster.refusal = localError('NETWORK', 'refused');
+    isEmbedded = true;
+    await openPage();
+    cluster.describeGroupError = localError('NETWORK', 'refused');
     await send({ type: 'practice', watch: { group: 'practice', topic }, protocol: 'classic', count: 1 });
     assert.equal(last('practice').practice.consumers.length, 1);
   });
 
   it('asks once before practice consumers join a group that others use', async () => {
-    await greet();
+    await openPage();
     cluster.committed.set(watch.group, [0]);
     isAllowed = false;
     await send({ type: 'practice', watch, protocol: 'classic', count: 1 });
@@ -541,13 +541,13 @@ describe('the panel session', () => {
   it('does not ask where another window practises already', async () => {
     const member = { memberId: 'm1', clientId: 'practice-1', host: '/127.0.0.1', assignment: [] };
     cluster.members = [member];
-    await greet();
+    await openPage();
     await send({ type: 'practice', watch: { group: 'practice', topic }, protocol: 'classic', count: 1 });
     assert.deepEqual([prompts, last('practice').practice.consumers.length], [[], 1]);
   });
 
   it('runs practice consumers in a group and shows them as such', async () => {
-    await greet({ group: '', topic: '' });
+    await openPage({ group: '', topic: '' });
     await send({ type: 'practice', watch, protocol: 'classic', count: 2 });
     assert.deepEqual(
       last('practice').practice.consumers.map((row) => row.name),
@@ -567,7 +567,7 @@ describe('the panel session', () => {
       { ...member, clientId: 'practice-1' },
       { ...member, memberId: 'm2', clientId: 'app' },
     ];
-    await greet();
+    await openPage();
     assert.deepEqual(
       snapshot().consumers.map(({ name, practice, messagesPerSecond }) => [
         name,
@@ -594,7 +594,7 @@ describe('the panel session', () => {
       assignment: [{ topic, partitions: [0, 1, 2] }],
     };
     cluster.members = [assigned];
-    await greet();
+    await openPage();
     cluster.state = 'PreparingRebalance';
     cluster.members = [
       { ...assigned, assignment: [] },
@@ -613,10 +613,10 @@ describe('the panel session', () => {
   });
 
   it('says stopped without a cluster, and starts over with another one', async () => {
-    await greet();
+    await openPage();
     await send({ type: 'practice', watch, protocol: 'classic', count: 1 });
     running = false;
-    connect();
+    fireConnectionChange();
     await tick();
     assert.equal(last('cluster').cluster.status, 'stopped');
     assert.equal(last('practice').practice.consumers.length, 0);
@@ -628,22 +628,22 @@ describe('the panel session', () => {
 
   it('answers a group that reads no topic with nothing', async () => {
     cluster.committed.delete('billing');
-    await greet({ group: 'billing', topic: '' });
+    await openPage({ group: 'billing', topic: '' });
     assert.equal(last('group').group, null);
   });
 
   it('ignores what is not a message', async () => {
     await session.receive({ type: 'publish', id: 'x', draft: { ...draft, copies: 1e9 } });
     await session.receive('publish');
-    assert.deepEqual(said, []);
+    assert.deepEqual(posted, []);
   });
 
   it('stops the practice consumers when it ends', async () => {
-    await greet();
+    await openPage();
     await send({ type: 'practice', watch, protocol: 'classic', count: 2 });
     await session.close();
     assert.deepEqual(
-      cluster.consumers.map((one) => one.state.phase),
+      cluster.consumers.map((item) => item.state.phase),
       ['closed', 'closed'],
     );
   });

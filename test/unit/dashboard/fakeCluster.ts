@@ -73,38 +73,38 @@ class FakeReading implements Reading {
   readonly #cluster: FakeCluster;
   readonly #options: ReadOptions;
   readonly #handlers: ReadHandlers;
-  readonly #next: Map<number, number>;
+  readonly #nextOffsets: Map<number, number>;
   #open = true;
-  #turn: Promise<void> = Promise.resolve();
+  #deliveryQueue: Promise<void> = Promise.resolve();
   #finish: () => void = () => undefined;
 
-  constructor(cluster: FakeCluster, options: ReadOptions, handlers: ReadHandlers, closed: () => void) {
+  constructor(cluster: FakeCluster, options: ReadOptions, handlers: ReadHandlers, onClosed: () => void) {
     const { ranges } = options;
     this.#cluster = cluster;
     this.#options = options;
     this.ranges = ranges;
     this.#handlers = handlers;
-    this.#next = new Map(ranges.map(({ partition, offset }) => [partition, offset]));
+    this.#nextOffsets = new Map(ranges.map(({ partition, offset }) => [partition, offset]));
     this.done = new Promise((resolve) => {
       this.#finish = () => {
-        closed();
+        onClosed();
         resolve();
       };
     });
   }
 
   deliver(): Promise<void> {
-    this.#turn = this.#turn.then(async () => {
-      const records = this.#cluster.stored.filter((record) => this.#isWanted(record));
-      for (const { partition, offset } of records) this.#next.set(partition, offset + 1);
-      const { answer } = this.#cluster;
-      for (let at = 0; this.#open && at < records.length; at += answer) {
-        await this.#handlers.onRecords(records.slice(at, at + answer));
+    this.#deliveryQueue = this.#deliveryQueue.then(async () => {
+      const records = this.#cluster.stored.filter((record) => this.#shouldDeliver(record));
+      for (const { partition, offset } of records) this.#nextOffsets.set(partition, offset + 1);
+      const { batchSize } = this.#cluster;
+      for (let at = 0; this.#open && at < records.length; at += batchSize) {
+        await this.#handlers.onRecords(records.slice(at, at + batchSize));
         await nextTurn();
       }
       if (this.ranges.every(({ until }) => until !== undefined)) await this.close();
     });
-    return this.#turn;
+    return this.#deliveryQueue;
   }
 
   fail(error: KafkaError): void {
@@ -124,14 +124,14 @@ class FakeReading implements Reading {
     this.#finish();
   }
 
-  #isWanted({ topic, partition, offset, transaction }: StoredRecord): boolean {
+  #shouldDeliver({ topic, partition, offset, transaction }: StoredRecord): boolean {
     const { isolation, transactions } = this.#options;
     if (isolation === 'read_committed') {
       const isAborted = transaction?.outcome === 'aborted' && transactions === undefined;
       if (isAborted || offset >= this.#cluster.stableEnd(partition)) return false;
     }
-    const range = this.ranges.find((one) => one.topic === topic && one.partition === partition);
-    const next = this.#next.get(partition) ?? Number.POSITIVE_INFINITY;
+    const range = this.ranges.find((target) => target.topic === topic && target.partition === partition);
+    const next = this.#nextOffsets.get(partition) ?? Number.POSITIVE_INFINITY;
     return range !== undefined && offset >= next && offset < (range.until ?? Number.POSITIVE_INFINITY);
   }
 }
@@ -146,7 +146,7 @@ export class FakeCluster {
   /** Partitions of any topic that nobody answers for. */
   readonly leaderless = new Set<number>();
   /** Where the oldest open transaction of a partition begins. */
-  readonly openFrom = new Map<number, number>();
+  readonly firstOpenOffsets = new Map<number, number>();
   readonly topics = new Map<string, number[]>();
   readonly committed = new Map<string, number[]>();
   readonly consumers: FakeConsumer[] = [];
@@ -154,53 +154,56 @@ export class FakeCluster {
   /** Those that are open. */
   readonly readings = new Set<FakeReading>();
   /** Records that are delivered at once. */
-  answer = Number.POSITIVE_INFINITY;
+  batchSize = Number.POSITIVE_INFINITY;
   /** What was asked for to read, in order. */
   readonly ranges: ReadRange[] = [];
   members: readonly GroupMember[] = [];
   state = 'Stable';
   /** Why no group may be described. */
-  refusal: KafkaError | undefined;
+  describeGroupError: KafkaError | undefined;
   /** When set, every request fails. */
-  down = false;
+  isDown = false;
   /** Nothing that is sent is acknowledged. */
-  isSilent = false;
-  asked = 0;
+  produceHangs = false;
+  requestCount = 0;
 
   readonly connection: SessionConnection & { readonly service: ReadableCluster } = {
     service: {
       profile: { id: 'embedded', name: 'Embedded', bootstrapServers: [] },
-      metadata: () => this.#answer(() => this.#info()),
-      read: (options, handlers) => this.#answer(() => this.#read(options, handlers)),
+      metadata: () => this.#respond(() => this.#info()),
+      read: (options, handlers) => this.#respond(() => this.#read(options, handlers)),
       admin: {
         describeQuorum: () => Promise.reject(new Error('nobody knows')),
         offsetsForTimes: (partitions: readonly TopicPartition[], time: OffsetTime) =>
-          this.#answer(() => ({ items: partitions.map((one) => this.#offsetAt(one, time)), failures: [] })),
+          this.#respond(() => ({
+            items: partitions.map((target) => this.#offsetAt(target, time)),
+            failures: [],
+          })),
         describeOpenTransactions: async () => [],
         featureLevel: async () => 1,
         describeBrokerConfigs: async () => ({ values: new Map(), errors: new Map() }),
       } as unknown as AdminService,
       offsets: (names, options) =>
-        this.#answer(() => names.flatMap((name) => this.#offsets(name, options?.isolation))),
+        this.#respond(() => names.flatMap((name) => this.#offsets(name, options?.isolation))),
       groups: () =>
-        this.#answer(() =>
+        this.#respond(() =>
           [...this.committed.keys()].map((groupId) => ({
             groupId,
             state: this.state,
             protocolType: 'consumer',
           })),
         ),
-      describeGroups: () => this.#answer(() => [...this.committed.keys()].map((id) => this.#listed(id))),
+      describeGroups: () => this.#respond(() => [...this.committed.keys()].map((id) => this.#listGroup(id))),
       describeGroup: (groupId) =>
-        this.#answer(() => {
-          if (this.refusal !== undefined) throw this.refusal;
+        this.#respond(() => {
+          if (this.describeGroupError !== undefined) throw this.describeGroupError;
           return this.#detail(groupId);
         }),
-      createTopic: (topic) => this.#answer(() => this.#create(topic)),
+      createTopic: (topic) => this.#respond(() => this.#create(topic)),
       produce: (records, options) =>
-        this.isSilent
+        this.produceHangs
           ? untilCancelled(options?.signal)
-          : this.#answer(() => records.map((record) => this.#append(record))),
+          : this.#respond(() => records.map((record) => this.#append(record))),
     },
     startPracticeConsumer: (options) => {
       const consumer = new FakeConsumer(options);
@@ -220,7 +223,7 @@ export class FakeCluster {
   }
 
   stableEnd(partition: number): number {
-    return this.openFrom.get(partition) ?? Number.POSITIVE_INFINITY;
+    return this.firstOpenOffsets.get(partition) ?? Number.POSITIVE_INFINITY;
   }
 
   #read(options: ReadOptions, handlers: ReadHandlers): Reading {
@@ -231,21 +234,21 @@ export class FakeCluster {
     return reading;
   }
 
-  #offsetAt(one: TopicPartition, time: OffsetTime): TimedOffset {
+  #offsetAt(target: TopicPartition, time: OffsetTime): TimedOffset {
     const records = this.stored
-      .filter((record) => record.topic === one.topic && record.partition === one.partition)
+      .filter((record) => record.topic === target.topic && record.partition === target.partition)
       .sort((record, other) => record.offset - other.offset);
-    const found =
+    const match =
       time === 'max-timestamp'
         ? records.toSorted((record, other) => other.timestamp - record.timestamp)[0]
         : records.find((record) => typeof time === 'number' && record.timestamp >= time);
-    return { ...one, offset: found?.offset, timestamp: found?.timestamp, leaderEpoch: found && 0 };
+    return { ...target, offset: match?.offset, timestamp: match?.timestamp, leaderEpoch: match && 0 };
   }
 
-  async #answer<T>(answer: () => T): Promise<T> {
-    this.asked++;
+  async #respond<T>(answer: () => T): Promise<T> {
+    this.requestCount++;
     await Promise.resolve();
-    if (this.down) {
+    if (this.isDown) {
       throw new KafkaError({ code: -1, name: 'NETWORK', retriable: true, message: 'nobody answers' });
     }
     return answer();
@@ -297,9 +300,12 @@ export class FakeCluster {
     return { topic, partition, offset, inSync: 3, replicas: 3 };
   }
 
-  #listed(groupId: string): GroupDetail {
-    const { refusal } = this;
-    return { ...this.#detail(groupId), ...(refusal && { members: [], partitions: [], failure: refusal }) };
+  #listGroup(groupId: string): GroupDetail {
+    const { describeGroupError } = this;
+    return {
+      ...this.#detail(groupId),
+      ...(describeGroupError && { members: [], partitions: [], failure: describeGroupError }),
+    };
   }
 
   #detail(groupId: string): GroupDetail {

@@ -16,7 +16,7 @@ const from = { kind: 'offset', offset: 7 } as const;
 const query = { topic: 'a.b', from, partitions: null, uncommitted: false } as const;
 const position = { partition: 1, offset: 20_149 };
 
-const good: readonly DashboardRequest[] = [
+const validRequests: readonly DashboardRequest[] = [
   { type: 'ready', view: 'messages' },
   { type: 'openView', view: 'cluster' },
   { type: 'watch', watch: { group: '', topic: '' } },
@@ -89,7 +89,7 @@ function parse(value: unknown): DashboardRequest | undefined {
 
 describe('webview requests', () => {
   it('accepts valid requests unchanged', () => {
-    for (const message of good) {
+    for (const message of validRequests) {
       assert.deepEqual(parse(JSON.parse(JSON.stringify(message))), message);
     }
   });
@@ -104,7 +104,7 @@ describe('webview requests', () => {
     assert.deepEqual(parse(sent), { type: 'saveKafka', draft: { ...draft, valueSchema: 'a.avsc' } });
   });
 
-  for (const [what, message] of Object.entries({
+  for (const [description, message] of Object.entries({
     'an unknown type': { type: 'eval', code: '1' },
     'no type': { watch },
     'a draft without topic': { type: 'publish', id: 'x', draft: { ...draft, topic: '' } },
@@ -147,11 +147,11 @@ describe('webview requests', () => {
     'a fault that bypasses the prompt': { type: 'brokerAction', request: { type: 'injectFault', nodeId: 1 } },
     'a watch that is a list': { type: 'watch', watch: [] },
   })) {
-    it(`rejects ${what}`, () => assert.equal(parse(message), undefined));
+    it(`rejects ${description}`, () => assert.equal(parse(message), undefined));
   }
 
   it('does not throw for any input', () => {
-    const types = fc.constantFrom(...good.map((message) => message.type));
+    const types = fc.constantFrom(...validRequests.map((message) => message.type));
     fc.assert(fc.property(fc.anything(), (value) => void parse(value)));
     fc.assert(
       fc.property(types, fc.object(), (type, rest) => {

@@ -4,7 +4,7 @@ import { dashboardStrings } from '../../../src/dashboard/strings.ts';
 
 const webview = new URL('../../../webview/', import.meta.url);
 
-function sources(): string {
+function readSources(): string {
   return readdirSync(webview, { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.ts'))
     .map((name) => readFileSync(new URL(name, webview), 'utf8'))
@@ -13,20 +13,20 @@ function sources(): string {
 
 describe('the words of the panel', () => {
   it('are each asked of the translation with their placeholders open', () => {
-    const asked: string[] = [];
+    const messages: string[] = [];
     const strings = dashboardStrings({
       t: (message) => {
-        asked.push(message);
+        messages.push(message);
         return `«${message}»`;
       },
     });
-    assert.equal(asked.length, Object.keys(strings).length, 'a key is defined in two groups');
+    assert.equal(messages.length, Object.keys(strings).length, 'a key is defined in two groups');
     assert.ok(Object.values(strings).every((text) => text.startsWith('«')));
-    assert.ok(asked.includes('{0} idle: more consumers than partitions'));
+    assert.ok(messages.includes('{0} idle: more consumers than partitions'));
   });
 
   it('are each used by the webview', () => {
-    const text = sources();
+    const text = readSources();
     const unused = Object.keys(dashboardStrings({ t: (message) => message })).filter(
       (key) => !new RegExp(`strings\\.${key}\\b`).test(text),
     );

@@ -15,11 +15,11 @@ import { namesLesson } from '../../../src/learn/lessons/names.ts';
 import { partitionsLesson } from '../../../src/learn/lessons/partitions.ts';
 import { resumingLesson } from '../../../src/learn/lessons/resuming.ts';
 import { sharingLesson } from '../../../src/learn/lessons/sharing.ts';
-import { checkOf, factsOf, runOf } from './classFacts.ts';
+import { createHistory, createSnapshot, runCheck } from './classFacts.ts';
 
 const killed = (nodeId: number, at: number) =>
   ({ type: 'nodeAction', at, request: { type: 'killNode', nodeId } }) as const;
-const five = { a: [0], b: [1], c: [2], d: [], e: [] };
+const fiveMembers = { a: [0], b: [1], c: [2], d: [], e: [] };
 const read = (partition: number, first: number, next: number) => ({
   topic: learnTopic,
   partition,
@@ -30,34 +30,40 @@ const read = (partition: number, first: number, next: number) => ({
 describe('Checks of the lessons', () => {
   it('want three partitions, and messages in several of them', () => {
     const lesson = partitionsLesson(englishLocalizer);
-    assert.equal(checkOf(lesson, 1, runOf([{ leaders: [] }])), 'waiting: The topic does not exist yet.');
     assert.equal(
-      checkOf(lesson, 1, runOf([{ leaders: [1] }])),
+      runCheck(lesson, 1, createHistory([{ leaders: [] }])),
+      'waiting: The topic does not exist yet.',
+    );
+    assert.equal(
+      runCheck(lesson, 1, createHistory([{ leaders: [1] }])),
       'offTrack: The topic has too few partitions: 1.',
     );
-    assert.match(checkOf(lesson, 1, runOf([{ leaders: [1, -1, 2] }])), /^waiting: Not every partition/);
-    const arrived = (...ends: readonly number[]) => runOf([{ ends: [5, 0, 0] }, { ends }]);
-    assert.match(checkOf(lesson, 2, arrived(9, 0, 0)), /4 of 12/);
-    assert.match(checkOf(lesson, 2, arrived(17, 0, 0)), /Use different keys/);
+    assert.match(
+      runCheck(lesson, 1, createHistory([{ leaders: [1, -1, 2] }])),
+      /^waiting: Not every partition/,
+    );
+    const arrived = (...ends: readonly number[]) => createHistory([{ ends: [5, 0, 0] }, { ends }]);
+    assert.match(runCheck(lesson, 2, arrived(9, 0, 0)), /4 of 12/);
+    assert.match(runCheck(lesson, 2, arrived(17, 0, 0)), /Use different keys/);
     assert.equal(
-      checkOf(lesson, 2, arrived(10, 7, 0)),
+      runCheck(lesson, 2, arrived(10, 7, 0)),
       'completed: New messages: 5 in partition 0, 7 in partition 1.',
     );
   });
 
   it('take no old messages for new ones where a leader was away when the step opened', () => {
-    const start = factsOf({ ends: [4, 5, 6] });
+    const start = createSnapshot({ ends: [4, 5, 6] });
     const check = (...ends: readonly number[]) =>
-      checkOf(leaderLesson(englishLocalizer), 2, { ...runOf([{ ends: [4, 5] }, { ends }]), start });
+      runCheck(leaderLesson(englishLocalizer), 2, { ...createHistory([{ ends: [4, 5] }, { ends }]), start });
     assert.equal(check(4, 5, 6), 'waiting: No message arrived.');
     assert.match(check(4, 5, 7), /^completed: Yes/);
   });
 
   it('count from the first end offset that is known, and from 0 in a new topic', () => {
-    const run = runOf([{ ends: [] }, { ends: [4, 5, 6] }]);
-    assert.match(checkOf(partitionsLesson(englishLocalizer), 2, run), /0 of 12/);
+    const run = createHistory([{ ends: [] }, { ends: [4, 5, 6] }]);
+    assert.match(runCheck(partitionsLesson(englishLocalizer), 2, run), /0 of 12/);
     assert.match(
-      checkOf(partitionsLesson(englishLocalizer), 2, { ...run, start: factsOf({ leaders: [] }) }),
+      runCheck(partitionsLesson(englishLocalizer), 2, { ...run, start: createSnapshot({ leaders: [] }) }),
       /^completed/,
     );
   });
@@ -65,12 +71,13 @@ describe('Checks of the lessons', () => {
   it('look at keys, whoever has written them', () => {
     const lesson = keysLesson(englishLocalizer);
     const message = (key: string | null, partition: number, offset = 0) => ({ key, partition, offset });
-    const wrote = (...written: readonly ReturnType<typeof message>[]) => runOf([{}, { written }]);
-    assert.match(checkOf(lesson, 1, wrote(message('order-17', 0))), /1 of 3/);
-    assert.match(checkOf(lesson, 2, wrote(message('order-17', 0))), /partition 0, too/);
-    assert.match(checkOf(lesson, 3, wrote(message(null, 0))), /has no key/);
+    const withWritten = (...written: readonly ReturnType<typeof message>[]) =>
+      createHistory([{}, { written }]);
+    assert.match(runCheck(lesson, 1, withWritten(message('order-17', 0))), /1 of 3/);
+    assert.match(runCheck(lesson, 2, withWritten(message('order-17', 0))), /partition 0, too/);
+    assert.match(runCheck(lesson, 3, withWritten(message(null, 0))), /has no key/);
     assert.match(
-      checkOf(lesson, 3, wrote(message('anna', 1))),
+      runCheck(lesson, 3, withWritten(message('anna', 1))),
       /^completed: With 3 partitions, the key anna/,
     );
   });
@@ -84,40 +91,50 @@ describe('Checks of the lessons', () => {
       members: { a: [0] },
     });
     assert.equal(
-      checkOf(lesson, 1, runOf([at(0, 0, 0), at(2, 60, 0)])),
+      runCheck(lesson, 1, createHistory([at(0, 0, 0), at(2, 60, 0)])),
       'waiting: Messages arriving per second: 0.',
     );
     assert.equal(
-      checkOf(lesson, 1, runOf([at(0, 0, 0), at(4, 120, 0)])),
+      runCheck(lesson, 1, createHistory([at(0, 0, 0), at(4, 120, 0)])),
       'completed: 30 messages arrive per second.',
     );
     assert.equal(
-      checkOf(lesson, 2, runOf([at(0, 0, 0), at(4, 120, 40)])),
+      runCheck(lesson, 2, createHistory([at(0, 0, 0), at(4, 120, 40)])),
       'completed: The lag grows by 20 messages per second.',
     );
-    assert.match(checkOf(lesson, 3, runOf([at(0, 120, 40), at(4, 240, 160)])), /^waiting: The lag is 80/);
+    assert.match(
+      runCheck(lesson, 3, createHistory([at(0, 120, 40), at(4, 240, 160)])),
+      /^waiting: The lag is 80/,
+    );
     assert.equal(
-      checkOf(lesson, 3, runOf([at(0, 120, 40), at(4, 240, 235)])),
+      runCheck(lesson, 3, createHistory([at(0, 120, 40), at(4, 240, 235)])),
       'completed: The consumer caught up in 4 s.',
     );
   });
 
   it('tell a consumer that was killed from one that was stopped, and from an idle one', () => {
     const lesson = sharingLesson(englishLocalizer);
-    const dead = (name: string) => [{ name, isKilled: true, read: [] }];
+    const killedConsumer = (name: string) => [{ name, isKilled: true, read: [] }];
     assert.match(
-      checkOf(lesson, 4, runOf([{ members: five }, { members: { a: [0], b: [1] } }])),
+      runCheck(lesson, 4, createHistory([{ members: fiveMembers }, { members: { a: [0], b: [1] } }])),
       /^offTrack: A consumer was stopped/,
     );
     assert.match(
-      checkOf(lesson, 4, runOf([{ members: five }, { members: five, consumers: dead('d') }])),
+      runCheck(
+        lesson,
+        4,
+        createHistory([{ members: fiveMembers }, { members: fiveMembers, consumers: killedConsumer('d') }]),
+      ),
       /^offTrack: d was idle/,
     );
-    const silent = { seconds: 1, members: five, consumers: dead('a') };
-    assert.equal(checkOf(lesson, 4, runOf([{ members: five }, silent])), 'waiting: a sends no heartbeats.');
+    const silent = { seconds: 1, members: fiveMembers, consumers: killedConsumer('a') };
+    assert.equal(
+      runCheck(lesson, 4, createHistory([{ members: fiveMembers }, silent])),
+      'waiting: a sends no heartbeats.',
+    );
     const after = { seconds: 12, members: { b: [1], c: [2], d: [0], e: [] } };
     assert.equal(
-      checkOf(lesson, 4, runOf([{ members: five }, silent, after])),
+      runCheck(lesson, 4, createHistory([{ members: fiveMembers }, silent, after])),
       'completed: d got partition 0 after 11 s. The group assigned all partitions again.',
     );
   });
@@ -126,14 +143,17 @@ describe('Checks of the lessons', () => {
     const lesson = resumingLesson(englishLocalizer);
     const first = { name: 'a', isKilled: true, read: [read(0, 10, 24)] };
     const next = (...ranges: ReturnType<typeof read>[]) => ({ name: 'b', isKilled: false, read: ranges });
-    assert.match(checkOf(lesson, 3, runOf([{}, { consumers: [first] }])), /No other consumer/);
-    assert.match(checkOf(lesson, 3, runOf([{}, { consumers: [first, next()] }])), /waits up to 10 s for a/);
+    assert.match(runCheck(lesson, 3, createHistory([{}, { consumers: [first] }])), /No other consumer/);
     assert.match(
-      checkOf(lesson, 3, runOf([{}, { consumers: [first, next(read(0, 20, 21))] }])),
+      runCheck(lesson, 3, createHistory([{}, { consumers: [first, next()] }])),
+      /waits up to 10 s for a/,
+    );
+    assert.match(
+      runCheck(lesson, 3, createHistory([{}, { consumers: [first, next(read(0, 20, 21))] }])),
       /^completed: Messages that were read twice: 4\./,
     );
     assert.match(
-      checkOf(lesson, 3, runOf([{}, { consumers: [first, next(read(0, 24, 30))] }])),
+      runCheck(lesson, 3, createHistory([{}, { consumers: [first, next(read(0, 24, 30))] }])),
       /^completed: This time no message/,
     );
   });
@@ -143,11 +163,11 @@ describe('Checks of the lessons', () => {
       ([1, 2, 3] as const).map((id) => (id === nodeId ? state : 'running'));
     const lesson = leaderLesson(englishLocalizer);
     assert.equal(
-      checkOf(lesson, 1, runOf([{}, { nodes: down('killed', 2) }], [killed(2, 5)])),
+      runCheck(lesson, 1, createHistory([{}, { nodes: down('killed', 2) }], [killed(2, 5)])),
       'offTrack: Broker 2 is down, not broker 1.',
     );
     assert.match(
-      checkOf(lesson, 1, runOf([{}, { nodes: down('stopped', 1) }])),
+      runCheck(lesson, 1, createHistory([{}, { nodes: down('stopped', 1) }])),
       /^offTrack: Broker 1 was stopped/,
     );
     const moved = {
@@ -159,14 +179,14 @@ describe('Checks of the lessons', () => {
       partitions: [`${learnTopic}-0`],
     } as const;
     assert.equal(
-      checkOf(lesson, 1, runOf([{}, { nodes: down('killed', 1) }], [killed(1, 5), moved])),
+      runCheck(lesson, 1, createHistory([{}, { nodes: down('killed', 1) }], [killed(1, 5), moved])),
       'completed: Broker 3 is the new leader after 900 ms.',
     );
     assert.match(
-      checkOf(
+      runCheck(
         coordinatorLesson(englishLocalizer),
         2,
-        runOf([{ members: five }, { nodes: down('killed', 3) }]),
+        createHistory([{ members: fiveMembers }, { nodes: down('killed', 3) }]),
       ),
       /^offTrack/,
     );
@@ -176,12 +196,15 @@ describe('Checks of the lessons', () => {
     const lesson = controllerLesson(englishLocalizer);
     const nodes = ['killed', 'running', 'killed'] as const;
     assert.match(
-      checkOf(lesson, 2, runOf([{ nodes: ['killed', 'running', 'running'] }])),
+      runCheck(lesson, 2, createHistory([{ nodes: ['killed', 'running', 'running'] }])),
       /still a majority/,
     );
-    assert.equal(checkOf(lesson, 2, runOf([{}, { seconds: 1, nodes }, { seconds: 2, nodes }])), 'waiting: ');
     assert.equal(
-      checkOf(lesson, 2, runOf([{}, { seconds: 1, nodes }, { seconds: 5, nodes }])),
+      runCheck(lesson, 2, createHistory([{}, { seconds: 1, nodes }, { seconds: 2, nodes }])),
+      'waiting: ',
+    );
+    assert.equal(
+      runCheck(lesson, 2, createHistory([{}, { seconds: 1, nodes }, { seconds: 5, nodes }])),
       'completed: No controller can be elected: 1 of 3 is not a majority.',
     );
   });
@@ -189,9 +212,9 @@ describe('Checks of the lessons', () => {
   it('never ask to delete a topic that was there before', () => {
     const rules = { check: () => null, validateCreation: () => undefined };
     const lesson = namesLesson(englishLocalizer, rules);
-    const start = runOf([{ otherTopics: ['payments'] }]);
+    const start = createHistory([{ otherTopics: ['payments'] }]);
     assert.equal(lesson.steps[0]?.task(start), 'Create a topic with the name payments2.');
-    const later = { ...runOf([{ otherTopics: ['payments', 'payments2'] }]), start: start.now };
+    const later = { ...createHistory([{ otherTopics: ['payments', 'payments2'] }]), start: start.now };
     assert.equal(lesson.steps[2]?.task(later), 'Delete the topic payments2.');
   });
 });

@@ -12,7 +12,7 @@ import {
 } from '../../../src/learn/lesson.ts';
 import type { ClusterEvent, NodeState } from '../../../src/server/control.ts';
 
-export interface Situation {
+export interface SnapshotOptions {
   readonly seconds?: number;
   /** Leaders of the topic's partitions; none = no topic. */
   readonly leaders?: readonly number[];
@@ -33,9 +33,9 @@ export interface Situation {
 
 const brokers = [1, 2, 3];
 
-export function factsOf(situation: Situation): LessonSnapshot {
-  const { seconds = 0, nodes = ['running', 'running', 'running'], leaders = brokers } = situation;
-  const { isr = brokers, ends = leaders.map(() => 0), controller = 1, otherTopics = [] } = situation;
+export function createSnapshot(options: SnapshotOptions): LessonSnapshot {
+  const { seconds = 0, nodes = ['running', 'running', 'running'], leaders = brokers } = options;
+  const { isr = brokers, ends = leaders.map(() => 0), controller = 1, otherTopics = [] } = options;
   const partitions = leaders.map((leader, partition) => ({
     partition,
     leader,
@@ -45,7 +45,8 @@ export function factsOf(situation: Situation): LessonSnapshot {
     offlineReplicas: [],
     error: undefined,
   }));
-  const own = leaders.length === 0 ? [] : [{ name: learnTopic, id: 'a', internal: false, partitions }];
+  const lessonTopics =
+    leaders.length === 0 ? [] : [{ name: learnTopic, id: 'a', internal: false, partitions }];
   const others = otherTopics.map((name) => ({ name, id: name, internal: false, partitions: [] }));
   return {
     at: seconds * 1_000,
@@ -56,21 +57,21 @@ export function factsOf(situation: Situation): LessonSnapshot {
         clusterId: 'c',
         controllerId: controller,
         brokers: brokers.map((id) => ({ id, host: '127.0.0.1', port: id, rack: undefined })),
-        topics: [...own, ...others],
+        topics: [...lessonTopics, ...others],
       },
       offsets: ends.map((high, partition) => ({ topic: learnTopic, partition, low: 0, high })),
-      groups: situation.members === undefined ? [] : [groupOf(situation, ends)],
+      groups: options.members === undefined ? [] : [createGroup(options, ends)],
     },
     nodes: nodes.map((state, index) => ({ nodeId: index + 1, port: index + 1, state })),
-    consumers: situation.consumers ?? [],
+    consumers: options.consumers ?? [],
     clients: [],
-    written: situation.written ?? [],
-    shown: situation.shown ?? {},
+    written: options.written ?? [],
+    shown: options.shown ?? {},
   };
 }
 
-function groupOf(
-  { members = {}, committed, state, coordinator }: Situation,
+function createGroup(
+  { members = {}, committed, state, coordinator }: SnapshotOptions,
   ends: readonly number[],
 ): GroupDetail {
   return {
@@ -99,14 +100,17 @@ function groupOf(
 }
 
 /** A step that has seen these situations, the first of them when it was opened. */
-export function runOf(situations: readonly Situation[], events: readonly ClusterEvent[] = []): StepHistory {
-  const snapshots = situations.map(factsOf);
-  const [before = factsOf({})] = snapshots;
+export function createHistory(
+  states: readonly SnapshotOptions[],
+  events: readonly ClusterEvent[] = [],
+): StepHistory {
+  const snapshots = states.map(createSnapshot);
+  const [before = createSnapshot({})] = snapshots;
   return { start: before, before, now: snapshots.at(-1) ?? before, snapshots, events };
 }
 
-export function checkOf(lesson: Lesson, step: number, run: StepHistory): string {
-  const check = lesson.steps[step - 1]?.check(run);
+export function runCheck(lesson: Lesson, step: number, history: StepHistory): string {
+  const check = lesson.steps[step - 1]?.check(history);
   if (check === undefined) throw new RangeError(`${lesson.id} has no step ${step}`);
   return check.kind === 'waiting'
     ? `waiting: ${check.missing ?? check.meter?.text ?? ''}`

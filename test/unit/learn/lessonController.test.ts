@@ -9,12 +9,12 @@ import { Activities } from '../../../src/clusters/live/activities.ts';
 import { PracticePool } from '../../../src/dashboard/groups/practicePool.ts';
 import type { Lesson } from '../../../src/learn/lesson.ts';
 import { LessonController } from '../../../src/learn/lessonController.ts';
-import { factsOf } from './classFacts.ts';
+import { createSnapshot } from './classFacts.ts';
 
 describe('Learning', () => {
-  const nothing = async (): Promise<void> => undefined;
-  const action = { label: 'Do it', run: nothing };
-  const lessonOf = (id: string, setUp: () => Promise<void>): Lesson => ({
+  const noop = async (): Promise<void> => undefined;
+  const action = { label: 'Do it', run: noop };
+  const createLesson = (id: string, setUp: () => Promise<void>): Lesson => ({
     id,
     title: id,
     minutes: 1,
@@ -24,22 +24,22 @@ describe('Learning', () => {
     why: { question: 'Why?', answer: 'Because.', action },
   });
   let activities: Activities;
-  let learning: LessonController;
+  let controller: LessonController;
 
   beforeEach(() => {
     activities = new Activities();
-    const { reading: snapshot, nodes } = factsOf({});
-    const listening = { dispose: () => undefined };
-    const globalState = { get: () => undefined, update: nothing };
+    const { reading: snapshot, nodes } = createSnapshot({});
+    const subscription = { dispose: () => undefined };
+    const globalState = { get: () => undefined, update: noop };
     const events = { events: [], requests: [], counts: { events: 0, requests: 0 } };
-    const changes = { changeNode: nothing, traceRequests: nothing, refreshNodes: async () => undefined };
-    learning = new LessonController({
+    const changes = { changeNode: noop, traceRequests: noop, refreshNodes: async () => undefined };
+    controller = new LessonController({
       live: {
         snapshot,
         cluster: snapshot.cluster,
-        refresh: nothing,
-        watch: () => listening,
-        onDidChange: () => listening,
+        refresh: noop,
+        watch: () => subscription,
+        onDidChange: () => subscription,
       },
       lessons: [],
       globalState,
@@ -49,31 +49,31 @@ describe('Learning', () => {
       now: () => 0,
       connection: () => undefined,
       embeddedCluster: () => ({ nodes, events: events as never, clients: [], ...changes }),
-      startCluster: nothing,
+      startCluster: noop,
       practice: new PracticePool(activities, { snapshot }),
       activities,
       every: () => () => undefined,
-      show: nothing,
-      runCommand: nothing,
-      topicsChanged: nothing,
+      show: noop,
+      runCommand: noop,
+      topicsChanged: noop,
     });
   });
 
   it('opens the lesson that was chosen last, also when the one before takes longer to begin', async () => {
-    const slow = lessonOf('slow', () => new Promise((resolve) => setTimeout(resolve, 5)));
-    await Promise.all([learning.open(slow), learning.open(lessonOf('fast', nothing))]);
-    assert.equal(learning.run?.lesson.id, 'fast');
+    const slow = createLesson('slow', () => new Promise((resolve) => setTimeout(resolve, 5)));
+    await Promise.all([controller.open(slow), controller.open(createLesson('fast', noop))]);
+    assert.equal(controller.run?.lesson.id, 'fast');
   });
 
   it('lets no messages arrive for a lesson that could not begin', async () => {
-    await learning.open(lessonOf('broken', () => Promise.reject(new Error('No leader.'))));
-    assert.match(learning.failure ?? '', /No leader/);
-    assert.deepEqual([learning.run, activities.running], [undefined, []]);
+    await controller.open(createLesson('broken', () => Promise.reject(new Error('No leader.'))));
+    assert.match(controller.failure ?? '', /No leader/);
+    assert.deepEqual([controller.run, activities.running], [undefined, []]);
   });
 
   it('lets no messages arrive once it was closed while a lesson began', async () => {
-    const slow = lessonOf('slow', () => new Promise((resolve) => setTimeout(resolve, 5)));
-    await Promise.all([learning.open(slow), learning.close()]);
-    assert.deepEqual([learning.run, activities.running], [undefined, []]);
+    const slow = createLesson('slow', () => new Promise((resolve) => setTimeout(resolve, 5)));
+    await Promise.all([controller.open(slow), controller.close()]);
+    assert.deepEqual([controller.run, activities.running], [undefined, []]);
   });
 });

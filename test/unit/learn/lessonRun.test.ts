@@ -6,7 +6,7 @@ import { buildLearnPage } from '../../../src/learn/learnPage.ts';
 import type { Lesson, LessonAction } from '../../../src/learn/lesson.ts';
 import { LessonRun } from '../../../src/learn/lessonRun.ts';
 import { findObstacle } from '../../../src/learn/obstacles.ts';
-import { factsOf } from './classFacts.ts';
+import { createSnapshot } from './classFacts.ts';
 
 const action: LessonAction = { label: 'Do it', run: () => undefined };
 
@@ -29,7 +29,7 @@ const lesson: Lesson = {
   why: { question: 'Why?', answer: 'Because.', action },
 };
 
-const moment = (seconds: number, end: number) => factsOf({ seconds, ends: [end] });
+const moment = (seconds: number, end: number) => createSnapshot({ seconds, ends: [end] });
 
 describe('LessonRun', () => {
   it('counts for a step only what happened since it was opened', () => {
@@ -92,10 +92,13 @@ describe('The Learn view', () => {
     const obstacle = (facts: Parameters<typeof findObstacle>[0], open?: Lesson) =>
       findObstacle(facts, open, englishLocalizer);
     assert.equal(obstacle(undefined)?.action.label, 'Start cluster');
-    assert.equal(obstacle(factsOf({ nodes: ['running', 'killed', 'running'] }))?.text, 'Broker 2 is down.');
-    assert.equal(obstacle(factsOf({ nodes: ['running', 'killed', 'running'] }), lesson), undefined);
-    assert.match(obstacle(factsOf({ nodes: ['running'] }), lesson)?.text ?? '', /needs 3 brokers/);
+    assert.equal(
+      obstacle(createSnapshot({ nodes: ['running', 'killed', 'running'] }))?.text,
+      'Broker 2 is down.',
+    );
+    assert.equal(obstacle(createSnapshot({ nodes: ['running', 'killed', 'running'] }), lesson), undefined);
+    assert.match(obstacle(createSnapshot({ nodes: ['running'] }), lesson)?.text ?? '', /needs 3 brokers/);
     const usesTopic = { ...lesson, usesTopic: true } as const;
-    assert.match(obstacle(factsOf({ leaders: [] }), usesTopic)?.text ?? '', /was deleted/);
+    assert.match(obstacle(createSnapshot({ leaders: [] }), usesTopic)?.text ?? '', /was deleted/);
   });
 });

@@ -8,10 +8,10 @@ describe('waiting for a topic', () => {
 
   it('ends when it is there, whatever the cluster answers before', async () => {
     const cluster = new FakeCluster();
-    cluster.down = true;
+    cluster.isDown = true;
     const waiting = awaitTopic(cluster.connection.service, 'orders', () => true, 5);
     await clock.advance(20);
-    cluster.down = false;
+    cluster.isDown = false;
     await clock.advance(20);
     cluster.topics.set('orders', [0, 0]);
     await clock.advance(5);

@@ -4,31 +4,31 @@ import { StoppedActivities } from '../../../../src/clusters/live/stoppedActiviti
 
 describe('what a reload has stopped', () => {
   const schedule = { kind: 'schedule', topic: 'a.b', interval: 5_000 } as const;
-  const kept = new Map<string, unknown>();
-  const memory = {
-    get: <Value>(key: string) => kept.get(key) as Value | undefined,
-    update: async (key: string, value: unknown) => void kept.set(key, value),
+  const stored = new Map<string, unknown>();
+  const workspaceState = {
+    get: <Value>(key: string) => stored.get(key) as Value | undefined,
+    update: async (key: string, value: unknown) => void stored.set(key, value),
   };
 
-  beforeEach(() => kept.clear());
+  beforeEach(() => stored.clear());
 
   it('is known to the next window, once', () => {
     const activities = new Activities();
-    const first = new StoppedActivities(activities, memory);
+    const first = new StoppedActivities(activities, workspaceState);
     assert.deepEqual(first.stopped, []);
     activities.add('schedule', schedule, () => {});
     first.dispose();
     activities.remove('schedule');
-    assert.deepEqual(new StoppedActivities(new Activities(), memory).stopped, [schedule]);
-    assert.deepEqual(new StoppedActivities(new Activities(), memory).stopped, []);
+    assert.deepEqual(new StoppedActivities(new Activities(), workspaceState).stopped, [schedule]);
+    assert.deepEqual(new StoppedActivities(new Activities(), workspaceState).stopped, []);
   });
 
   it('is nothing that somebody had stopped before', () => {
     const activities = new Activities();
-    const first = new StoppedActivities(activities, memory);
+    const first = new StoppedActivities(activities, workspaceState);
     activities.add('schedule', schedule, () => {});
     activities.remove('schedule');
     first.dispose();
-    assert.deepEqual(new StoppedActivities(new Activities(), memory).stopped, []);
+    assert.deepEqual(new StoppedActivities(new Activities(), workspaceState).stopped, []);
   });
 });

@@ -12,33 +12,33 @@ const nodes: readonly NodeStatus[] = [{ nodeId: 1, port: 9092, state: 'running' 
 
 describe('the session of the Cluster view', () => {
   let posted: DashboardUpdate[];
-  let done: unknown[];
-  let counts: readonly number[];
+  let calls: unknown[];
+  let requestCounts: readonly number[];
   let clock: number;
-  let isSilent: boolean;
+  let quorumHangs: boolean;
   let events: ClusterEvents;
-  let known: ClusterSnapshot | undefined;
+  let snapshot: ClusterSnapshot | undefined;
   let session: ClusterSession;
 
   beforeEach(() => {
-    [posted, done, counts, clock] = [[], [], [0], 1_000];
+    [posted, calls, requestCounts, clock] = [[], [], [0], 1_000];
     events = new ClusterEvents();
-    isSilent = false;
-    known = undefined;
-    const own = {
+    quorumHangs = false;
+    snapshot = undefined;
+    const embedded = {
       nodes,
       events,
-      changeNode: async (request: NodeRequest) => void done.push(request),
-      traceRequests: async (on: boolean) => void done.push(on),
+      changeNode: async (request: NodeRequest) => void calls.push(request),
+      traceRequests: async (on: boolean) => void calls.push(on),
       clients: [],
-      refreshNodes: async () => counts,
+      refreshNodes: async () => requestCounts,
     };
     const frame = {
       connection: {
         service: {
           admin: {
             describeQuorum: () =>
-              isSilent ? new Promise(() => undefined) : Promise.reject(new Error('too old')),
+              quorumHangs ? new Promise(() => undefined) : Promise.reject(new Error('too old')),
           },
         },
       },
@@ -53,14 +53,14 @@ describe('the session of the Cluster view', () => {
     session = new ClusterSession(frame, {
       live: {
         get snapshot() {
-          return known;
+          return snapshot;
         },
         refreshTopics: async () => undefined,
       },
-      embedded: () => own,
-      chooseFault: async (broker) => void done.push(['fault', broker]),
-      abortTransaction: async (transactionalId) => void done.push(['abort', transactionalId]),
-      openJson: async (data) => void done.push(data),
+      embedded: () => embedded,
+      chooseFault: async (broker) => void calls.push(['fault', broker]),
+      abortTransaction: async (transactionalId) => void calls.push(['abort', transactionalId]),
+      openJson: async (data) => void calls.push(data),
       formatFault: () => '',
     });
   });
@@ -74,7 +74,7 @@ describe('the session of the Cluster view', () => {
   it('tells cards without a quorum too, and requests a second from the second look on', async () => {
     await session.poll();
     assert.deepEqual([view().epoch, view().brokers[0]?.requestsPerSecond], [-1, null]);
-    [counts, clock] = [[40], 3_000];
+    [requestCounts, clock] = [[40], 3_000];
     await session.poll();
     assert.equal(view().brokers[0]?.requestsPerSecond, 20);
   });
@@ -86,13 +86,13 @@ describe('the session of the Cluster view', () => {
   });
 
   it('does not wait for a quorum that keeps silent', async () => {
-    isSilent = true;
+    quorumHangs = true;
     await session.poll();
     assert.equal(view().epoch, -1);
   });
 
   it('tells what happens while no broker answers', async () => {
-    isSilent = true;
+    quorumHangs = true;
     void session.poll();
     events.add([{ type: 'healthy', at: 1 }], []);
     await session.pollLocal();
@@ -107,9 +107,9 @@ describe('the session of the Cluster view', () => {
     events.add([topic('b')], []);
     await session.poll();
     await session.poll();
-    const told = posted.filter((message) => message.type === 'clusterEvents');
+    const updates = posted.filter((message) => message.type === 'clusterEvents');
     assert.deepEqual(
-      told.map((message) => [message.reset, message.events.length]),
+      updates.map((message) => [message.reset, message.events.length]),
       [
         [true, 1],
         [false, 1],
@@ -130,22 +130,22 @@ describe('the session of the Cluster view', () => {
       undefined,
     );
     assert.equal(session.receive({ type: 'exportEvents', what: 'secrets' }), undefined);
-    assert.deepEqual(done, [{ type: 'killNode', nodeId: 1 }, ['fault', 1]]);
+    assert.deepEqual(calls, [{ type: 'killNode', nodeId: 1 }, ['fault', 1]]);
   });
 
   it('tells which transactions stay open, and for how long, and has one aborted', async () => {
     const billing = { transactionalId: 'billing-1', state: 'open', topics: [] } as const;
-    known = reading({
+    snapshot = reading({
       transactions: { at: 1_000, open: [{ ...billing, startedAt: 1_000 }], blockedPartitions: [] },
     });
     clock = 41_400;
     await session.pollLocal();
-    const told = posted.find(({ type }) => type === 'transactions');
-    assert.ok(told?.type === 'transactions');
-    assert.deepEqual(told.transactions, { rows: [{ ...billing, seconds: 40 }], unavailableReason: null });
+    const updates = posted.find(({ type }) => type === 'transactions');
+    assert.ok(updates?.type === 'transactions');
+    assert.deepEqual(updates.transactions, { rows: [{ ...billing, seconds: 40 }], unavailableReason: null });
     await session.receive({ type: 'abortTransaction', transactionalId: 'billing-1' });
     assert.equal(session.receive({ type: 'abortTransaction', transactionalId: '' }), undefined);
-    assert.deepEqual(done, [['abort', 'billing-1']]);
+    assert.deepEqual(calls, [['abort', 'billing-1']]);
   });
 
   it('opens what is kept as a document, and stops tracing when the panel closes', async () => {
@@ -154,6 +154,6 @@ describe('the session of the Cluster view', () => {
     await session.receive({ type: 'exportEvents', what: 'requests' });
     await session.receive({ type: 'traceRequests', on: true });
     await session.close();
-    assert.deepEqual(done, [[{ at: '1970-01-01T00:00:00.000Z', type: 'healthy' }], [], true, false]);
+    assert.deepEqual(calls, [[{ at: '1970-01-01T00:00:00.000Z', type: 'healthy' }], [], true, false]);
   });
 });

@@ -10,14 +10,14 @@ const nodes: readonly NodeStatus[] = [1, 2, 3].map((nodeId) => ({
   port: 9091 + nodeId,
   state: 'running',
 }));
-const own = { nodes, requestsPerSecond: () => undefined, formatFault: () => '' };
+const embedded = { nodes, requestsPerSecond: () => undefined, formatFault: () => '' };
 
 describe('the cards of the Cluster view', () => {
   it('keeps the card of a broker that is down, with its partitions switched off', () => {
     const { cluster } = reading();
     const alive = { ...cluster, brokers: cluster.brokers.filter(({ id }) => id !== 2) };
     const down = nodes.map((node) => (node.nodeId === 2 ? { ...node, state: 'killed' as const } : node));
-    const view = buildClusterView(alive, undefined, { ...own, nodes: down });
+    const view = buildClusterView(alive, undefined, { ...embedded, nodes: down });
     assert.deepEqual(
       view.brokers.map(({ id, state }) => [id, state]),
       [
@@ -35,22 +35,22 @@ describe('the cards of the Cluster view', () => {
   it('counts what a broker that cannot be reached leads, and replicas that are out of sync', () => {
     const { cluster } = reading();
     const brokers = cluster.brokers.map((broker) => ({ ...broker, unreachable: broker.id === 2 }));
-    const silent = buildClusterView({ ...cluster, brokers }, undefined, undefined);
+    const withUnreachable = buildClusterView({ ...cluster, brokers }, undefined, undefined);
     assert.deepEqual(
-      [silent.brokers[1]?.state, silent.withoutLeader, silent.underReplicated],
+      [withUnreachable.brokers[1]?.state, withUnreachable.withoutLeader, withUnreachable.underReplicated],
       ['unreachable', 1, 0],
     );
-    const parts = [partition(0, { isr: [1, 3] }), partition(1, { leader: 3, isr: [1, 3] })];
+    const partitions = [partition(0, { isr: [1, 3] }), partition(1, { leader: 3, isr: [1, 3] })];
     const alive = cluster.brokers.filter(({ id }) => id !== 2);
-    const gone = buildClusterView(
-      { ...cluster, brokers: alive, topics: [topic(orders, parts)] },
+    const withBrokerDown = buildClusterView(
+      { ...cluster, brokers: alive, topics: [topic(orders, partitions)] },
       undefined,
       undefined,
     );
-    assert.deepEqual([gone.withoutLeader, gone.underReplicated], [0, 2]);
+    assert.deepEqual([withBrokerDown.withoutLeader, withBrokerDown.underReplicated], [0, 2]);
     const moves = [{ topic: orders, partition: 0, from: [], to: [2] }];
     const moved = buildClusterView(
-      { ...cluster, topics: [topic(orders, parts)] },
+      { ...cluster, topics: [topic(orders, partitions)] },
       undefined,
       undefined,
       moves,
@@ -61,12 +61,12 @@ describe('the cards of the Cluster view', () => {
   it('tells faults in words and requests a second, of the embedded cluster alone', () => {
     const { cluster } = reading();
     const faults = [{ api: 'Produce', effect: { kind: 'cut' } }] as const;
-    const facts = {
+    const embeddedInfo = {
       nodes: nodes.map((node) => (node.nodeId === 3 ? { ...node, faults } : node)),
       requestsPerSecond: (index: number) => index * 1.5,
       formatFault: () => 'Produce: connection cut',
     };
-    const cards = buildClusterView(cluster, undefined, facts).brokers;
+    const cards = buildClusterView(cluster, undefined, embeddedInfo).brokers;
     assert.deepEqual(
       cards.map((card) => [card.requestsPerSecond, card.faults]),
       [
@@ -81,17 +81,17 @@ describe('the cards of the Cluster view', () => {
 
   it('counts the partitions of all topics, however many it shows', () => {
     const topics = Array.from({ length: 250 }, (_, index) => topic(`t${index}`, [partition(0)]));
-    const [card] = buildClusterView({ ...reading().cluster, topics }, undefined, own).brokers;
+    const [card] = buildClusterView({ ...reading().cluster, topics }, undefined, embedded).brokers;
     assert.deepEqual([card?.leads, card?.replicas, card?.topics.length], [250, 250, 200]);
   });
 
   it('gives counts in place of chips where there are too many partitions', () => {
-    const many = Array.from({ length: 13 }, (_, index) => ({
+    const partitions = Array.from({ length: 13 }, (_, index) => ({
       ...partition(index, { leader: 1 }),
       isr: [1, 2],
     }));
-    const { cluster } = reading({ cluster: { ...reading().cluster, topics: [topic(orders, many)] } });
-    const [first, , third] = buildClusterView(cluster, undefined, own).brokers;
+    const { cluster } = reading({ cluster: { ...reading().cluster, topics: [topic(orders, partitions)] } });
+    const [first, , third] = buildClusterView(cluster, undefined, embedded).brokers;
     assert.deepEqual(first?.topics[0]?.partitions, []);
     assert.deepEqual(first?.topics[0]?.counts, { leads: 13, follows: 0, out: 0 });
     assert.deepEqual(third?.topics[0]?.counts, { leads: 0, follows: 0, out: 13 });
@@ -130,11 +130,13 @@ describe('the quorum of the Cluster view', () => {
   });
 
   it('has no leader while the last one cannot be reached', () => {
-    const brokers = cluster.brokers.map((one) => (one.id === 1 ? { ...one, unreachable: true } : one));
+    const brokers = cluster.brokers.map((broker) =>
+      broker.id === 1 ? { ...broker, unreachable: true } : broker,
+    );
     const voters = [1, 2, 3].map((id) => voter(id, 60_000));
-    const told = { ...quorum, leader: 1, voters };
-    assert.equal(buildClusterView({ ...cluster, brokers }, told, undefined).leader, -1);
-    assert.equal(buildClusterView(cluster, told, undefined).leader, 1);
+    const withLeader = { ...quorum, leader: 1, voters };
+    assert.equal(buildClusterView({ ...cluster, brokers }, withLeader, undefined).leader, -1);
+    assert.equal(buildClusterView(cluster, withLeader, undefined).leader, 1);
   });
 
   it('is not spoken of where there is none', () => {
@@ -144,17 +146,17 @@ describe('the quorum of the Cluster view', () => {
   });
 
   it('counts a broker that is cut off for nothing, the leader too, and knows the voters without one', () => {
-    const cutOff = nodes.map((node) =>
+    const isolated = nodes.map((node) =>
       node.nodeId === 1 ? { ...node, networkFault: { kind: 'isolated' as const } } : node,
     );
-    const view = buildClusterView(cluster, undefined, { ...own, nodes: cutOff });
+    const view = buildClusterView(cluster, undefined, { ...embedded, nodes: isolated });
     assert.deepEqual([view.leader, view.voters, view.unresponsiveVoters], [-1, [1, 2, 3], [1]]);
     assert.ok(view.brokers.every(({ controller }) => !controller));
   });
 
   it('says that the leader may not be asked for', () => {
-    const refused = { ...cluster, controllerId: -1, isControllerAccessDenied: true };
-    const view = buildClusterView(refused, undefined, undefined);
+    const forbidden = { ...cluster, controllerId: -1, isControllerAccessDenied: true };
+    const view = buildClusterView(forbidden, undefined, undefined);
     assert.deepEqual([view.leader, view.isLeaderForbidden], [-1, true]);
     assert.ok(view.brokers.every(({ controller }) => !controller));
   });

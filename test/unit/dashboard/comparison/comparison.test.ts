@@ -9,23 +9,23 @@ import type {
 import type { ClusterEvent, NodeRequest } from '../../../../src/server/control.ts';
 import { partition, reading, topic } from '../../sidebar/support.ts';
 
-const ids = [1, 2, 3];
-const wish: ComparisonSelection = { fault: 'latest', partitions: 100_000 };
+const brokerIds = [1, 2, 3];
+const defaultSelection: ComparisonSelection = { fault: 'latest', partitions: 100_000 };
 
 /**
  * `orders` with 3 partitions and `items` with 50; each broker leads a third, and those that are dead nothing.
  */
-function cluster(dead: readonly number[] = [], heir = -1): ClusterInfo {
+function cluster(dead: readonly number[] = [], newLeader = -1): ClusterInfo {
   const partitions = (count: number, first: number) =>
     Array.from({ length: count }, (_, number) => {
       const leader = 1 + ((first + number) % 3);
-      const isr = ids.filter((id) => !dead.includes(id));
-      return partition(number, { leader: dead.includes(leader) ? heir : leader, isr });
+      const isr = brokerIds.filter((id) => !dead.includes(id));
+      return partition(number, { leader: dead.includes(leader) ? newLeader : leader, isr });
     });
-  const { cluster: usual } = reading();
-  const brokers = usual.brokers.filter(({ id }) => !dead.includes(id));
+  const { cluster: healthy } = reading();
+  const brokers = healthy.brokers.filter(({ id }) => !dead.includes(id));
   return {
-    ...usual,
+    ...healthy,
     controllerId: 2,
     brokers,
     topics: [topic('orders', partitions(3, 0)), topic('items', partitions(50, 3))],
@@ -36,17 +36,17 @@ const names = cluster().topics.flatMap(({ name, partitions }) =>
   partitions.map(({ partition: number, leader }) => ({ name: `${name}-${number}`, leader })),
 );
 
-function drill(at: number, request: NodeRequest): ClusterEvent {
+function faultEvent(at: number, request: NodeRequest): ClusterEvent {
   return { type: 'nodeAction', at, request };
 }
 
 /** What the cluster tells once it has noticed. */
-function fenced(at: number, nodeId: number, heir: number): readonly ClusterEvent[] {
+function fencingEvents(at: number, nodeId: number, newLeader: number): readonly ClusterEvent[] {
   const led = names.filter(({ leader }) => leader === nodeId).map(({ name }) => name);
   const all = names.map(({ name }) => name);
   return [
     { type: 'fenced', at, nodeId, why: 'heartbeatTimeout' },
-    { type: 'leader', at, leader: heir, before: nodeId, why: 'heartbeatTimeout', partitions: led },
+    { type: 'leader', at, leader: newLeader, before: nodeId, why: 'heartbeatTimeout', partitions: led },
     { type: 'isr', at, change: 'shrinks', replicas: [nodeId], partitions: all },
   ];
 }
@@ -54,25 +54,31 @@ function fenced(at: number, nodeId: number, heir: number): readonly ClusterEvent
 const elected: ClusterEvent = { type: 'controller', at: 0, nodeId: 2, before: -1 };
 const controllerKilled: readonly ClusterEvent[] = [
   elected,
-  drill(10_000, { type: 'killNode', nodeId: 2 }),
+  faultEvent(10_000, { type: 'killNode', nodeId: 2 }),
   { type: 'controller', at: 10_002, nodeId: 3, before: 2 },
-  ...fenced(10_475, 2, 3),
+  ...fencingEvents(10_475, 2, 3),
 ];
 
-function played(
+function compare(
   events: readonly ClusterEvent[],
   now: ClusterInfo,
   at = 20_000,
-  wanted: ComparisonSelection = wish,
+  selection: ComparisonSelection = defaultSelection,
 ): FaultComparison {
-  const comparison = buildComparison(wanted, { cluster: now, events, brokers: 3, sessionMs: 1_000, now: at });
+  const comparison = buildComparison(selection, {
+    cluster: now,
+    events,
+    brokers: 3,
+    sessionMs: 1_000,
+    now: at,
+  });
   assert.ok(comparison.scenario?.kind === 'fault');
   return comparison.scenario;
 }
 
 describe('a fault with KRaft and with ZooKeeper', () => {
   it('has both on one axis when the controller is killed', () => {
-    const { fault, endMs, kraft, zookeeper, largeCluster } = played(controllerKilled, cluster([2], 3));
+    const { fault, endMs, kraft, zookeeper, largeCluster } = compare(controllerKilled, cluster([2], 3));
     assert.deepEqual(fault, { at: 10_000, kind: 'killNode', broker: 2, wasController: true });
     assert.equal(endMs, 1_600);
     assert.deepEqual(kraft.segments, [
@@ -94,40 +100,44 @@ describe('a fault with KRaft and with ZooKeeper', () => {
   });
 
   it('plays the same when the broker is back and leads again, and topics have come since', () => {
-    const back = names.filter(({ leader }) => leader === 2).map(({ name }) => name);
+    const ledByBroker2 = names.filter(({ leader }) => leader === 2).map(({ name }) => name);
     const events: readonly ClusterEvent[] = [
       ...controllerKilled,
-      drill(15_000, { type: 'startNode', nodeId: 2 }),
+      faultEvent(15_000, { type: 'startNode', nodeId: 2 }),
       { type: 'unfenced', at: 15_100, nodeId: 2 },
       { type: 'isr', at: 15_100, change: 'grows', replicas: [2], partitions: names.map(({ name }) => name) },
-      { type: 'leader', at: 17_000, leader: 2, before: 3, why: 'preferred', partitions: back },
+      { type: 'leader', at: 17_000, leader: 2, before: 3, why: 'preferred', partitions: ledByBroker2 },
       { type: 'topic', at: 18_000, change: 'created', topic: 'later' },
     ];
-    const usual = cluster();
-    const now = { ...usual, topics: [...usual.topics, topic('later', [partition(0)])] };
-    const before = played(controllerKilled, cluster([2], 3));
-    const { isOver, ...kraft } = played(events, now).kraft;
+    const healthy = cluster();
+    const now = { ...healthy, topics: [...healthy.topics, topic('later', [partition(0)])] };
+    const before = compare(controllerKilled, cluster([2], 3));
+    const { isOver, ...kraft } = compare(events, now).kraft;
     assert.deepEqual([{ ...kraft, isOver: false }, isOver], [before.kraft, true]);
-    assert.deepEqual(played(events, now).zookeeper, before.zookeeper);
+    assert.deepEqual(compare(events, now).zookeeper, before.zookeeper);
   });
 
   it('needs no controller when another broker is isolated', () => {
-    const events = [elected, drill(10_000, { type: 'isolateNode', nodeId: 3 }), ...fenced(10_404, 3, 1)];
-    const { kraft, zookeeper } = played(events, cluster([3], 1));
+    const events = [
+      elected,
+      faultEvent(10_000, { type: 'isolateNode', nodeId: 3 }),
+      ...fencingEvents(10_404, 3, 1),
+    ];
+    const { kraft, zookeeper } = compare(events, cluster([3], 1));
     assert.deepEqual([kraft.controllerMs, kraft.leadersMs], [null, 404]);
     assert.deepEqual([zookeeper.controllerMs, zookeeper.leadersMs, zookeeper.initialReads], [null, 931, 20]);
   });
 
   it('goes on with the clock until the cluster has reacted', () => {
     const events = controllerKilled.slice(0, 2);
-    const { kraft, zookeeper } = played(events, cluster([2]), 10_300);
+    const { kraft, zookeeper } = compare(events, cluster([2]), 10_300);
     assert.deepEqual(kraft.segments[0], { kind: 'election', fromMs: 0, toMs: 300 });
     assert.deepEqual([kraft.leadersMs, zookeeper.writes], [null, 72]);
   });
 
   it('waits for a majority that the live cluster has lost', () => {
-    const events = [...controllerKilled, drill(20_000, { type: 'killNode', nodeId: 3 })];
-    const { fault, kraft, zookeeper } = played(events, cluster([2, 3]), 29_000);
+    const events = [...controllerKilled, faultEvent(20_000, { type: 'killNode', nodeId: 3 })];
+    const { fault, kraft, zookeeper } = compare(events, cluster([2, 3]), 29_000);
     assert.deepEqual([fault.broker, fault.wasController], [3, true]);
     assert.deepEqual(kraft.segments, [{ kind: 'majority', fromMs: 0, toMs: 9_000 }]);
     assert.ok(zookeeper.leadersMs !== null);
@@ -138,34 +148,37 @@ describe('a fault with KRaft and with ZooKeeper', () => {
       ...cluster(),
       topics: [topic('alone', [partition(0, { replicas: [2], isr: [2], leader: 2 })])],
     };
-    assert.equal(played([elected, drill(10_000, { type: 'killNode', nodeId: 2 })], alone).withoutLeader, 1);
+    assert.equal(
+      compare([elected, faultEvent(10_000, { type: 'killNode', nodeId: 2 })], alone).withoutLeader,
+      1,
+    );
   });
 
   it('lists kills and isolations of brokers that ran, the latest first, and plays the one that is chosen', () => {
     const events = [
       ...controllerKilled,
-      drill(10_900, { type: 'healAll' }),
-      drill(11_000, { type: 'killNode', nodeId: 2 }),
-      drill(12_000, { type: 'startNode', nodeId: 2 }),
-      drill(13_000, { type: 'stopNode', nodeId: 1 }),
-      drill(14_000, { type: 'startNode', nodeId: 1 }),
-      drill(15_000, { type: 'isolateNode', nodeId: 1 }),
-      drill(16_000, { type: 'killNode', nodeId: 2 }),
-      drill(17_000, { type: 'killNode', nodeId: 3 }),
+      faultEvent(10_900, { type: 'healAll' }),
+      faultEvent(11_000, { type: 'killNode', nodeId: 2 }),
+      faultEvent(12_000, { type: 'startNode', nodeId: 2 }),
+      faultEvent(13_000, { type: 'stopNode', nodeId: 1 }),
+      faultEvent(14_000, { type: 'startNode', nodeId: 1 }),
+      faultEvent(15_000, { type: 'isolateNode', nodeId: 1 }),
+      faultEvent(16_000, { type: 'killNode', nodeId: 2 }),
+      faultEvent(17_000, { type: 'killNode', nodeId: 3 }),
     ];
-    const known = { cluster: cluster(), events, brokers: 3, sessionMs: 1_000, now: 20_000 };
+    const input = { cluster: cluster(), events, brokers: 3, sessionMs: 1_000, now: 20_000 };
     assert.deepEqual(
-      buildComparison(wish, known).faults.map(({ at }) => at),
+      buildComparison(defaultSelection, input).faults.map(({ at }) => at),
       [16_000, 15_000, 10_000],
     );
-    assert.equal(played(events, cluster(), 20_000, { ...wish, fault: 10_000 }).fault.broker, 2);
+    assert.equal(compare(events, cluster(), 20_000, { ...defaultSelection, fault: 10_000 }).fault.broker, 2);
   });
 
   it('plays the loss of ZooKeeper itself without any fault', () => {
-    const known = { cluster: cluster(), events: [], brokers: 3, sessionMs: 1_000, now: 0 };
-    assert.equal(buildComparison(wish, known).scenario, null);
-    const gone = buildComparison({ ...wish, fault: 'zookeeper' }, known).scenario;
-    assert.deepEqual(gone?.kind === 'outage' && gone.segments[0], {
+    const input = { cluster: cluster(), events: [], brokers: 3, sessionMs: 1_000, now: 0 };
+    assert.equal(buildComparison(defaultSelection, input).scenario, null);
+    const outage = buildComparison({ ...defaultSelection, fault: 'zookeeper' }, input).scenario;
+    assert.deepEqual(outage?.kind === 'outage' && outage.segments[0], {
       kind: 'zookeeper',
       fromMs: 0,
       toMs: 10_000,

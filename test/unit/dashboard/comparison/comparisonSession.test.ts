@@ -13,11 +13,11 @@ const selection: ComparisonSelection = { fault: 'latest', partitions: 1_000 };
 describe('the session of the comparison with ZooKeeper', () => {
   let posted: DashboardUpdate[];
   let shown: DashboardViewState;
-  let isOwn: boolean;
+  let isEmbedded: boolean;
   let session: ComparisonSession;
 
   beforeEach(() => {
-    [posted, isOwn] = [[], true];
+    [posted, isEmbedded] = [[], true];
     shown = new DashboardViewState();
     const value = { name: 'broker.session.timeout.ms', value: '450' };
     const admin = {
@@ -32,7 +32,7 @@ describe('the session of the comparison with ZooKeeper', () => {
     const events = new ClusterEvents();
     events.add([{ type: 'nodeAction', at: 1_000, request: { type: 'killNode', nodeId: 1 } }], []);
     const nodes = [1, 2, 3].map((nodeId) => ({ nodeId, port: 9091 + nodeId, state: 'running' }) as const);
-    const own = {
+    const embedded = {
       nodes,
       events,
       changeNode: async () => undefined,
@@ -40,7 +40,7 @@ describe('the session of the comparison with ZooKeeper', () => {
       clients: [],
       refreshNodes: async () => undefined,
     };
-    session = new ComparisonSession(frame, { shown, embedded: () => (isOwn ? own : undefined) });
+    session = new ComparisonSession(frame, { shown, embedded: () => (isEmbedded ? embedded : undefined) });
     session.setActiveView('cluster');
   });
 
@@ -48,9 +48,9 @@ describe('the session of the comparison with ZooKeeper', () => {
     await session.poll();
     assert.equal(posted.length, 0);
     await session.receive({ type: 'compare', selection });
-    const [news] = posted;
-    assert.ok(news?.type === 'comparison');
-    assert.deepEqual([news.comparison.sessionMs, news.comparison.scenario?.kind], [450, 'fault']);
+    const [update] = posted;
+    assert.ok(update?.type === 'comparison');
+    assert.deepEqual([update.comparison.sessionMs, update.comparison.scenario?.kind], [450, 'fault']);
     await session.receive({ type: 'compare', selection: null });
     await session.pollLocal();
     assert.equal(posted.length, 1);
@@ -63,13 +63,13 @@ describe('the session of the comparison with ZooKeeper', () => {
     assert.equal(shown.comparedPartitions, undefined);
     session.setActiveView('cluster');
     assert.equal(shown.comparedPartitions, 100_000);
-    isOwn = false;
+    isEmbedded = false;
     session.reconnect();
     assert.equal(shown.comparedPartitions, undefined);
   });
 
   it('does nothing for what it does not understand', () => {
-    const wrong = [
+    const invalidSelections = [
       { ...selection, partitions: 0 },
       { ...selection, partitions: '1000' },
       { ...selection, fault: 'first' },
@@ -77,7 +77,8 @@ describe('the session of the comparison with ZooKeeper', () => {
       undefined,
       [],
     ];
-    for (const one of wrong) assert.equal(session.receive({ type: 'compare', selection: one }), undefined);
+    for (const invalid of invalidSelections)
+      assert.equal(session.receive({ type: 'compare', selection: invalid }), undefined);
     assert.equal(session.receive({ type: 'compared', selection }), undefined);
   });
 });

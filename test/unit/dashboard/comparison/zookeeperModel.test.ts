@@ -13,7 +13,7 @@ import {
   simulateOutage,
 } from '../../../../src/dashboard/comparison/zookeeperModel.ts';
 
-const controller: BrokerLoss = {
+const controllerLoss: BrokerLoss = {
   wasController: true,
   otherBrokers: 2,
   topics: 2,
@@ -23,7 +23,7 @@ const controller: BrokerLoss = {
   led: 18,
   movable: 18,
 };
-const other: BrokerLoss = { ...controller, wasController: false };
+const brokerLoss: BrokerLoss = { ...controllerLoss, wasController: false };
 
 function table(steps: readonly ModelStep[]): readonly unknown[] {
   return steps.map(({ at, type, reads, writes, brokerRequests }) => [
@@ -37,7 +37,7 @@ function table(steps: readonly ModelStep[]): readonly unknown[] {
 
 describe('the model of Kafka with ZooKeeper', () => {
   it('elects a controller, which reads everything and then moves leaders', () => {
-    assert.deepEqual(table(simulateBrokerLoss(controller, createModelSettings(1_000))), [
+    assert.deepEqual(table(simulateBrokerLoss(controllerLoss, createModelSettings(1_000))), [
       [0, 'brokerLost', 0, 0, 0],
       [917, 'sessionEnds', 0, 0, 0],
       [927, 'controllerElected', 8, 1, 0],
@@ -47,7 +47,7 @@ describe('the model of Kafka with ZooKeeper', () => {
   });
 
   it('takes as much longer as the session does', () => {
-    const times = simulateBrokerLoss(controller, createModelSettings(18_000)).map(({ at }) => at);
+    const times = simulateBrokerLoss(controllerLoss, createModelSettings(18_000)).map(({ at }) => at);
     assert.deepEqual(times, [0, 16_500, 16_510, 16_544, 16_584]);
     assert.deepEqual(estimateSessionExpiry(createModelSettings(18_000)), {
       earliest: 12_000,
@@ -57,7 +57,7 @@ describe('the model of Kafka with ZooKeeper', () => {
   });
 
   it('moves the leaders of another broker first, and then takes it out of the other ISRs', () => {
-    assert.deepEqual(table(simulateBrokerLoss(other, createModelSettings(1_000))), [
+    assert.deepEqual(table(simulateBrokerLoss(brokerLoss, createModelSettings(1_000))), [
       [0, 'brokerLost', 0, 0, 0],
       [917, 'sessionEnds', 0, 0, 0],
       [931, 'leadersMoved', 21, 18, 4],
@@ -66,7 +66,7 @@ describe('the model of Kafka with ZooKeeper', () => {
   });
 
   it('asks nothing of brokers for partitions that nobody else can lead', () => {
-    const alone = { ...other, replicas: 3, inSync: 3, led: 3, movable: 0 };
+    const alone = { ...brokerLoss, replicas: 3, inSync: 3, led: 3, movable: 0 };
     const [, , moved, written] = simulateBrokerLoss(alone, createModelSettings(1_000));
     assert.deepEqual([moved?.reads, moved?.writes, moved?.brokerRequests], [6, 0, 0]);
     assert.deepEqual([written?.reads, written?.writes, written?.brokerRequests], [9, 3, 4]);
@@ -80,13 +80,13 @@ describe('the model of Kafka with ZooKeeper', () => {
   });
 
   it('reads more before it acts, the more partitions there are', () => {
-    const readings = [1_000, 10_000, 100_000].map((partitions) =>
+    const estimates = [1_000, 10_000, 100_000].map((partitions) =>
       estimateInitialReads(
         { otherBrokers: 2, topics: partitions / 10, partitions },
         createModelSettings(1_000),
       ),
     );
-    assert.deepEqual(readings, [
+    assert.deepEqual(estimates, [
       { reads: 1_112, ms: 240 },
       { reads: 11_012, ms: 2_220 },
       { reads: 110_012, ms: 22_020 },

@@ -14,11 +14,11 @@ const name = 'ecommerce.order.event.created.v1';
 describe('the example', () => {
   const clock = useFakeClock();
   let topics: { readonly name: string; readonly id: string }[];
-  let made: number;
+  let topicCount: number;
   let sent: RecordToSend[];
   let groups: string[];
   let consumers: FakeConsumer[];
-  let kept: Map<string, unknown>;
+  let stored: Map<string, unknown>;
   let ticks: (() => void)[];
   let connection: ExampleConnection | undefined;
   let activities: Activities;
@@ -27,15 +27,15 @@ describe('the example', () => {
 
   beforeEach(() => {
     [topics, sent, groups, consumers, ticks] = [[], [], [], [], []];
-    made = 0;
-    kept = new Map();
-    connection = clusterOf();
+    topicCount = 0;
+    stored = new Map();
+    connection = createConnection();
     activities = new Activities();
     practice = new PracticePool(activities, { snapshot: undefined });
-    example = makeExample();
+    example = createExample();
   });
 
-  function makeExample(): Example {
+  function createExample(): Example {
     return new Example({
       clusters: {
         get embedded(): boolean | undefined {
@@ -48,8 +48,8 @@ describe('the example', () => {
       practice,
       activities,
       workspaceState: {
-        get: (key) => kept.get(key),
-        update: async (key, value) => void kept.set(key, value),
+        get: (key) => stored.get(key),
+        update: async (key, value) => void stored.set(key, value),
       },
       templates: new TemplateFunctionLoader(),
       every: (_milliseconds, tick) => {
@@ -60,8 +60,8 @@ describe('the example', () => {
     });
   }
 
-  function clusterOf(): ExampleConnection {
-    const add = (topic: string): void => void topics.push({ name: topic, id: `id-${++made}` });
+  function createConnection(): ExampleConnection {
+    const add = (topic: string): void => void topics.push({ name: topic, id: `id-${++topicCount}` });
     return {
       startPracticeConsumer: (options) => {
         const consumer = new FakeConsumer(options);
@@ -83,7 +83,8 @@ describe('the example', () => {
         produce: async (records) => {
           await nextTurn();
           sent.push(...records);
-          for (const { topic } of records) if (!topics.some((one) => one.name === topic)) add(topic);
+          for (const { topic } of records)
+            if (!topics.some((existing) => existing.name === topic)) add(topic);
           return records.map(({ topic }, offset) => ({
             topic,
             partition: 0,
@@ -123,7 +124,7 @@ describe('the example', () => {
     await example.start();
     example.stop();
     assert.deepEqual([ticks.length, example.view?.isRunning], [0, false]);
-    example = makeExample();
+    example = createExample();
     assert.equal((await example.start())?.topic, name);
     assert.equal(topics.length, 1);
   });
@@ -140,7 +141,7 @@ describe('the example', () => {
   it('runs on no other cluster, and ends with its own', async () => {
     await example.start();
     await clock.advance(20);
-    connection = clusterOf();
+    connection = createConnection();
     assert.equal(example.view, null);
     for (const tick of ticks) tick();
     await clock.advance(10);

@@ -21,7 +21,7 @@ function partition(number: number, change: Partial<DiagnosisPartition> = {}): Di
   };
 }
 
-function read(
+function diagnose(
   partitions: readonly DiagnosisPartition[],
   change: Partial<DiagnosisInput> = {},
 ): GroupDiagnosis {
@@ -39,8 +39,8 @@ describe('the reading of a group', () => {
   it('says first that a committed offset is beyond the end, with members and without', () => {
     const partitions = [partition(0, { committed: 500, end: 10, lag: undefined })];
     const expected = { kind: 'beyondEnd', partition: 0, committed: 500, end: 10 };
-    assert.deepEqual(read(partitions), expected);
-    assert.deepEqual(read(partitions, { state: 'Empty', members: 0 }), expected);
+    assert.deepEqual(diagnose(partitions), expected);
+    assert.deepEqual(diagnose(partitions, { state: 'Empty', members: 0 }), expected);
   });
 
   it('says which partition falls behind, who has it, and how many idle beside it', () => {
@@ -49,7 +49,7 @@ describe('the reading of a group', () => {
       partition(1, { lag: 1_204, consumedPerSecond: 21, consumer: 'practice-3' }),
       partition(2),
     ];
-    assert.deepEqual(read(partitions, { idleConsumers: 2 }), {
+    assert.deepEqual(diagnose(partitions, { idleConsumers: 2 }), {
       kind: 'fallingBehind',
       partition: 1,
       consumer: 'practice-3',
@@ -64,13 +64,16 @@ describe('the reading of a group', () => {
     const partitions = [0, 1, 2].map((number) =>
       partition(number, { lag: 900, consumedPerSecond: 10 - number, consumer: 'only' }),
     );
-    const reading = read(partitions, { members: 1 });
-    assert.ok(reading.kind === 'fallingBehind' && reading.partition === 2 && reading.ownedByConsumer === 3);
+    const diagnosis = diagnose(partitions, { members: 1 });
+    assert.ok(
+      diagnosis.kind === 'fallingBehind' && diagnosis.partition === 2 && diagnosis.ownedByConsumer === 3,
+    );
   });
 
   it('does not call it falling behind that nobody has a partition that is empty', () => {
     assert.equal(
-      read([partition(0, { lag: 0, producedPerSecond: 0, consumedPerSecond: 0, consumer: undefined })]).kind,
+      diagnose([partition(0, { lag: 0, producedPerSecond: 0, consumedPerSecond: 0, consumer: undefined })])
+        .kind,
       'idle',
     );
   });
@@ -80,7 +83,7 @@ describe('the reading of a group', () => {
       partition(0, { lag: 100, producedPerSecond: 0, consumedPerSecond: 50 }),
       partition(1, { lag: 400, producedPerSecond: 0, consumedPerSecond: 10 }),
     ];
-    assert.deepEqual(read(partitions), {
+    assert.deepEqual(diagnose(partitions), {
       kind: 'catchingUp',
       seconds: 40,
       consumedPerSecond: 60,
@@ -89,20 +92,20 @@ describe('the reading of a group', () => {
   });
 
   it('says that a partition stands still only after longer than commits take', () => {
-    const still = { lag: 12, producedPerSecond: 0, consumedPerSecond: 0 };
-    assert.deepEqual(read([partition(0, { ...still, observedMs: 9_000 })]), {
+    const stalled = { lag: 12, producedPerSecond: 0, consumedPerSecond: 0 };
+    assert.deepEqual(diagnose([partition(0, { ...stalled, observedMs: 9_000 })]), {
       kind: 'stalled',
       partition: 0,
       consumer: 'c-0',
       waiting: 12,
     });
-    assert.equal(read([partition(0, { ...still, observedMs: 4_000 })]).kind, 'keepingUp');
-    assert.equal(read([partition(0, { ...still, producedPerSecond: 32 })]).kind, 'stalled');
+    assert.equal(diagnose([partition(0, { ...stalled, observedMs: 4_000 })]).kind, 'keepingUp');
+    assert.equal(diagnose([partition(0, { ...stalled, producedPerSecond: 32 })]).kind, 'stalled');
   });
 
   it('names the killed consumer before what follows from it', () => {
     const waiting = partition(0, { lag: 43, consumedPerSecond: 0.3 });
-    assert.deepEqual(read([waiting], { killed: 'practice-1' }), {
+    assert.deepEqual(diagnose([waiting], { killed: 'practice-1' }), {
       kind: 'killed',
       consumer: 'practice-1',
       seconds: 10,
@@ -110,8 +113,8 @@ describe('the reading of a group', () => {
   });
 
   it('keeps up, or is idle when nothing arrives and nothing waits', () => {
-    assert.deepEqual(read([partition(0), partition(1)]), { kind: 'keepingUp', producedPerSecond: 64 });
-    assert.deepEqual(read([partition(0, { lag: 0, producedPerSecond: 0, consumedPerSecond: 0 })]), {
+    assert.deepEqual(diagnose([partition(0), partition(1)]), { kind: 'keepingUp', producedPerSecond: 64 });
+    assert.deepEqual(diagnose([partition(0, { lag: 0, producedPerSecond: 0, consumedPerSecond: 0 })]), {
       kind: 'idle',
     });
   });
@@ -123,7 +126,7 @@ describe('the reading of a group', () => {
       consumedPerSecond: undefined,
     });
     assert.deepEqual(
-      read([partition(0, { lag: 7 }), partition(1, { lag: 5 })], { members: 0, state: 'Empty' }),
+      diagnose([partition(0, { lag: 7 }), partition(1, { lag: 5 })], { members: 0, state: 'Empty' }),
       {
         kind: 'noConsumers',
         waiting: 12,
@@ -131,17 +134,20 @@ describe('the reading of a group', () => {
     );
     const leaderless = partition(1, { lag: undefined, end: undefined });
     assert.deepEqual(
-      read([partition(0, { lag: 7 }), leaderless], { members: 0 }),
+      diagnose([partition(0, { lag: 7 }), leaderless], { members: 0 }),
       { kind: 'noConsumers', waiting: null },
       'the number of waiting messages is unknown',
     );
-    assert.deepEqual(read([unknown], { members: 0, state: 'Dead' }), { kind: 'neverCommitted' });
+    assert.deepEqual(diagnose([unknown], { members: 0, state: 'Dead' }), { kind: 'neverCommitted' });
     for (const state of ['PreparingRebalance', 'CompletingRebalance', 'Assigning', 'Reconciling']) {
-      assert.deepEqual(read([partition(0)], { state }), { kind: 'rebalancing' });
+      assert.deepEqual(diagnose([partition(0)], { state }), { kind: 'rebalancing' });
     }
-    assert.deepEqual(read([unknown]), { kind: 'neverCommitted' });
-    assert.deepEqual(read([partition(0, { producedPerSecond: undefined, consumedPerSecond: undefined })]), {
-      kind: 'unknown',
-    });
+    assert.deepEqual(diagnose([unknown]), { kind: 'neverCommitted' });
+    assert.deepEqual(
+      diagnose([partition(0, { producedPerSecond: undefined, consumedPerSecond: undefined })]),
+      {
+        kind: 'unknown',
+      },
+    );
   });
 });

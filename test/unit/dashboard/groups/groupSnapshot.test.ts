@@ -76,14 +76,14 @@ describe('a snapshot of a group', () => {
   });
 
   it('knows of an application of Kafka Streams what it is made of, and what it waits for', () => {
-    const part = {
+    const subtopology = {
       id: '0',
       sourceTopics: [topicName, 'missing'],
       repartitionTopics: [],
       changelogTopics: [],
     };
-    const after = storySnapshot({ type: 'streams', topology: [part] });
-    assert.deepEqual(after.topology, [{ ...part, missing: ['missing'] }]);
+    const after = storySnapshot({ type: 'streams', topology: [subtopology] });
+    assert.deepEqual(after.topology, [{ ...subtopology, missing: ['missing'] }]);
     assert.deepEqual(after.diagnosis, { kind: 'missingTopics', topics: ['missing'] });
     assert.equal(after.canRemove, false);
   });
@@ -112,8 +112,8 @@ describe('a snapshot of a group', () => {
   });
 
   it('does not call a consumer idle that reads another topic', () => {
-    const elsewhere = { ...member('m', 'other'), assignment: [{ topic: 'x.y', partitions: [0, 1] }] };
-    const row = storySnapshot({ members: [elsewhere] }).consumers[0];
+    const otherTopicMember = { ...member('m', 'other'), assignment: [{ topic: 'x.y', partitions: [0, 1] }] };
+    const row = storySnapshot({ members: [otherTopicMember] }).consumers[0];
     assert.equal(row?.otherTopicPartitions, 2);
     assert.deepEqual(row?.partitions, []);
   });

@@ -56,7 +56,7 @@ describe('lag history', () => {
     history.add(sample(9_000, [1], [1]));
     history.add(sample(2_000, [1], [1]));
     assert.deepEqual(
-      history.samples.map((one) => one.at),
+      history.samples.map((lagSample) => lagSample.at),
       [2_000],
     );
   });
@@ -85,7 +85,7 @@ describe('how far behind in time', () => {
   });
 
   it('is none for a share group that has done all behind its start offset', () => {
-    const done = samples.map((one) => ({ ...one, lags: [0] }));
+    const done = samples.map((lagSample) => ({ ...lagSample, lags: [0] }));
     assert.deepEqual(estimateTimeLag(done, 0), { milliseconds: 0, atLeast: false });
     assert.deepEqual(estimateTimeLagSeries(done, 0), [0, 0, 0, 0, 0]);
   });
@@ -104,9 +104,9 @@ describe('how far behind in time', () => {
 
   it('begins with the oldest message that is still there', () => {
     // The end was 120 at 2 s: what lay before that is removed.
-    const cut = samples.with(4, sample(4_000, [140], [116], [120]));
-    assert.deepEqual(estimateTimeLag(cut, 0), { milliseconds: 2_000, atLeast: false });
-    assert.equal(estimateTimeLagSeries(cut, 0).at(-1), 2_000);
+    const truncated = samples.with(4, sample(4_000, [140], [116], [120]));
+    assert.deepEqual(estimateTimeLag(truncated, 0), { milliseconds: 2_000, atLeast: false });
+    assert.equal(estimateTimeLagSeries(truncated, 0).at(-1), 2_000);
   });
 
   it('is unknown without a commit', () => {
@@ -128,10 +128,10 @@ describe('the ages of a partition', () => {
 
   it('are what it was behind at each sample, also after a reset of offsets', () => {
     fc.assert(
-      fc.property(steps, (all) => {
+      fc.property(steps, (generated) => {
         let [end, committed] = [0, 0];
-        const samples = all.map(({ more, read, isReset, isMissing }, index) => {
-          end += more;
+        const samples = generated.map(({ more: produced, read, isReset, isMissing }, index) => {
+          end += produced;
           committed = isReset ? 0 : Math.min(end, committed + read);
           return sample(index * 1_000, [isMissing ? undefined : end], [committed]);
         });

@@ -8,7 +8,10 @@ import {
 } from '../../../../src/dashboard/groups/rates.ts';
 
 /** Samples a second apart of one partition. */
-function seconds(ends: readonly number[], committed: readonly (number | undefined)[]): readonly LagSample[] {
+function samplesPerSecond(
+  ends: readonly number[],
+  committed: readonly (number | undefined)[],
+): readonly LagSample[] {
   return ends.map((end, index) => ({
     at: index * 1_000,
     starts: [],
@@ -23,19 +26,20 @@ function steady(count: number, from: number, step: number): readonly number[] {
 
 describe('rates', () => {
   it('are messages per second that arrive and that are committed', () => {
-    const rates = computePartitionRates(seconds(steady(20, 0, 32), steady(20, 0, 21)), 0);
+    const rates = computePartitionRates(samplesPerSecond(steady(20, 0, 32), steady(20, 0, 21)), 0);
     assert.equal(rates.producedPerSecond, 32);
     assert.equal(rates.consumedPerSecond, 21);
   });
 
   it('are unknown with one sample, and without a commit', () => {
-    assert.deepEqual(computePartitionRates(seconds([5], [5]), 0), {
+    assert.deepEqual(computePartitionRates(samplesPerSecond([5], [5]), 0), {
       producedPerSecond: undefined,
       consumedPerSecond: undefined,
       observedMs: 0,
     });
     assert.equal(
-      computePartitionRates(seconds([5, 6, 7], [undefined, undefined, undefined]), 0).consumedPerSecond,
+      computePartitionRates(samplesPerSecond([5, 6, 7], [undefined, undefined, undefined]), 0)
+        .consumedPerSecond,
       undefined,
     );
   });
@@ -44,7 +48,7 @@ describe('rates', () => {
     // Ten idle seconds, a burst of 1,000, then 50 a second.
     const ends = [...steady(10, 0, 0), ...steady(5, 1_000, 0)];
     const committed = [...steady(10, 0, 0), 0, 50, 100, 150, 200];
-    const rates = computePartitionRates(seconds(ends, committed), 0);
+    const rates = computePartitionRates(samplesPerSecond(ends, committed), 0);
     assert.equal(rates.producedPerSecond, 0);
     assert.ok(
       rates.consumedPerSecond !== undefined && rates.consumedPerSecond >= 40,
@@ -54,18 +58,18 @@ describe('rates', () => {
 
   it('even out commits that come every five seconds', () => {
     const committed = steady(31, 0, 0).map((_, index) => Math.floor(index / 5) * 160);
-    const { consumedPerSecond } = computePartitionRates(seconds(steady(31, 100, 32), committed), 0);
+    const { consumedPerSecond } = computePartitionRates(samplesPerSecond(steady(31, 100, 32), committed), 0);
     assert.equal(consumedPerSecond, 32);
   });
 
   it('forget work soon after it is done', () => {
     const committed = [0, 100, 200, 300, 300, 300, 300, 300, 300];
-    assert.equal(computePartitionRates(seconds(committed, committed), 0).consumedPerSecond, 0);
+    assert.equal(computePartitionRates(samplesPerSecond(committed, committed), 0).consumedPerSecond, 0);
   });
 
   it('are not taken across a silence', () => {
     const samples = [
-      ...seconds([0, 10], [0, 10]),
+      ...samplesPerSecond([0, 10], [0, 10]),
       { at: 60_000, starts: [], ends: [9_000], committed: [9_000] },
       { at: 61_000, starts: [], ends: [9_005], committed: [9_005] },
     ];
@@ -73,7 +77,10 @@ describe('rates', () => {
   });
 
   it('are never negative: an offset reset is not a rate', () => {
-    assert.equal(computePartitionRates(seconds([100, 100, 100], [90, 50, 10]), 0).consumedPerSecond, 0);
+    assert.equal(
+      computePartitionRates(samplesPerSecond([100, 100, 100], [90, 50, 10]), 0).consumedPerSecond,
+      0,
+    );
   });
 
   it('add up what is known', () => {
@@ -121,7 +128,7 @@ describe('trend', () => {
 });
 
 describe('chart points', () => {
-  const samples = seconds(steady(10, 0, 30), steady(10, 0, 20));
+  const samples = samplesPerSecond(steady(10, 0, 30), steady(10, 0, 20));
 
   it('carry lag and rates of each sample after a moment', () => {
     const points = buildLagPoints(samples, 7_000);
@@ -140,16 +147,16 @@ describe('chart points', () => {
   });
 
   it('have no total while a partition does not tell its end: it would leap', () => {
-    const both = { at: 1_000, starts: [], ends: [10, 10], committed: [5, 5] };
-    const one = { ...both, at: 2_000, ends: [10, undefined] };
+    const complete = { at: 1_000, starts: [], ends: [10, 10], committed: [5, 5] };
+    const incomplete = { ...complete, at: 2_000, ends: [10, undefined] };
     assert.deepEqual(
-      buildLagPoints([both, one], 0).map(({ total }) => total),
+      buildLagPoints([complete, incomplete], 0).map(({ total }) => total),
       [10, null],
     );
   });
 
   it('have no rate at the first sample, and null where nothing is known', () => {
-    assert.deepEqual(buildLagPoints(seconds([5], [undefined]), -1), [
+    assert.deepEqual(buildLagPoints(samplesPerSecond([5], [undefined]), -1), [
       { at: 0, lags: [null], ages: [null], total: null, produced: null, consumed: null },
     ]);
   });

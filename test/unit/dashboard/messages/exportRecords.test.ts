@@ -9,14 +9,16 @@ import { runExport } from '../../../../src/dashboard/messages/runExport.ts';
 import { toCsvCell, writeCsvRow } from '../../../../src/messages/csvRow.ts';
 import { record } from './story.ts';
 
-const at = { timestamp: Date.UTC(2026, 10, 22, 5, 7, 21, 47) };
+const fixedTime = { timestamp: Date.UTC(2026, 10, 22, 5, 7, 21, 47) };
 
 describe('an export', () => {
   it('has JSON values digit for digit, text as strings and bytes in base64', () => {
-    const big = formatRecordJson(record(1, { ...at, value: ' {"id": 12345678901234567890}\n' }));
+    const big = formatRecordJson(record(1, { ...fixedTime, value: ' {"id": 12345678901234567890}\n' }));
     assert.match(big, /"value":\{"id": 12345678901234567890\},/);
     assert.deepEqual(
-      JSON.parse(formatRecordJson(record(2, { ...at, key: null, value: 'no {json', headers: { a: '"' } }))),
+      JSON.parse(
+        formatRecordJson(record(2, { ...fixedTime, key: null, value: 'no {json', headers: { a: '"' } })),
+      ),
       {
         partition: 0,
         offset: 2,
@@ -49,13 +51,13 @@ describe('an export', () => {
       key: 'a',
       value: value === null ? null : Buffer.from(value),
     }));
-    const row = writeCsvRow({ ...record(5, { ...at, key: null, value: null }), headers });
+    const row = writeCsvRow({ ...record(5, { ...fixedTime, key: null, value: null }), headers });
     assert.match(row, /,"\[\[""a"",""1""\],\[""a"",""2""\],\[""a"",null\]\]",/);
   });
 
   it('quotes CSV, and lets no spreadsheet take a cell for a formula', () => {
     assert.equal(
-      writeCsvRow(record(5, { ...at, key: 'a"b', value: 'x,\ny', headers: { h: '1' } })),
+      writeCsvRow(record(5, { ...fixedTime, key: 'a"b', value: 'x,\ny', headers: { h: '1' } })),
       '2026-11-22T05:07:21.047Z,0,5,"a""b","x,\ny","{""h"":""1""}",8',
     );
     for (const text of ['=1+1', '+1', '-1', '@x', '\t=1', '\r=1']) {
@@ -63,7 +65,7 @@ describe('an export', () => {
     }
     assert.equal(toCsvCell('a=1'), '"a=1"');
     assert.equal(
-      writeCsvRow(record(5, { ...at, key: null, value: null })),
+      writeCsvRow(record(5, { ...fixedTime, key: null, value: null })),
       '2026-11-22T05:07:21.047Z,0,5,,,,0',
     );
   });
@@ -72,8 +74,8 @@ describe('an export', () => {
     const records = Array.from({ length: 2_000 }, (_, offset) =>
       record(offset, { value: { text: 'x'.repeat(200) } }),
     );
-    const pieces: string[] = [];
-    const done: number[] = [];
+    const chunks: string[] = [];
+    const progress: number[] = [];
     let writing = false;
     const target = {
       write: async (text: string): Promise<void> => {
@@ -81,36 +83,38 @@ describe('an export', () => {
         writing = true;
         await new Promise((resolve) => setImmediate(resolve));
         writing = false;
-        pieces.push(text);
+        chunks.push(text);
       },
     };
-    await writeRecords(records, 'json', target, (count) => done.push(count));
-    assert.ok(pieces.length > 5);
-    assert.equal((JSON.parse(pieces.join('')) as unknown[]).length, 2_000);
+    await writeRecords(records, 'json', target, (count) => progress.push(count));
+    assert.ok(chunks.length > 5);
+    assert.equal((JSON.parse(chunks.join('')) as unknown[]).length, 2_000);
     assert.deepEqual(
-      done,
-      done.toSorted((one, other) => one - other),
+      progress,
+      progress.toSorted((item, other) => item - other),
     );
-    assert.deepEqual(JSON.parse(await written([], 'json')), []);
+    assert.deepEqual(JSON.parse(await exportToString([], 'json')), []);
   });
 
   it('marks messages of aborted and of open transactions, as the list does', async () => {
     const outcomes = ['aborted', 'open', 'committed'] as const;
     const records = [
-      record(0, { ...at, value: 'v' }),
-      ...outcomes.map((outcome, index) => record(index + 1, { ...at, value: 'v', transaction: { outcome } })),
+      record(0, { ...fixedTime, value: 'v' }),
+      ...outcomes.map((outcome, index) =>
+        record(index + 1, { ...fixedTime, value: 'v', transaction: { outcome } }),
+      ),
     ];
-    const objects = JSON.parse(await written(records, 'json')) as { readonly transaction?: string }[];
+    const objects = JSON.parse(await exportToString(records, 'json')) as { readonly transaction?: string }[];
     assert.deepEqual(
       objects.map(({ transaction }) => transaction),
       [undefined, 'aborted', 'open', undefined],
     );
-    const lines = (await written(records, 'jsonl')).trimEnd().split('\n');
+    const lines = (await exportToString(records, 'jsonl')).trimEnd().split('\n');
     assert.deepEqual(
       lines.map((line) => (JSON.parse(line) as { readonly transaction?: string }).transaction),
       [undefined, 'aborted', 'open', undefined],
     );
-    const [head, ...rows] = (await written(records, 'csv')).trimEnd().split('\r\n');
+    const [head, ...rows] = (await exportToString(records, 'csv')).trimEnd().split('\r\n');
     assert.equal(head, '\uFEFFtimestamp,partition,offset,key,value,headers,size,transaction');
     assert.deepEqual(
       rows.map((row) => row.split(',').slice(6)),
@@ -125,25 +129,28 @@ describe('an export', () => {
 
   it('has no column for transactions where every message is committed', async () => {
     const records = [record(0), record(1, { transaction: { outcome: 'committed' } })];
-    const [head, ...rows] = (await written(records, 'csv')).trimEnd().split('\r\n');
+    const [head, ...rows] = (await exportToString(records, 'csv')).trimEnd().split('\r\n');
     assert.equal(head, '\uFEFFtimestamp,partition,offset,key,value,headers,size');
     assert.deepEqual(
       rows,
-      records.map((one) => writeCsvRow(one)),
+      records.map((item) => writeCsvRow(item)),
     );
   });
 
-  async function written(records: Parameters<typeof writeRecords>[0], format: ExportFormat): Promise<string> {
+  async function exportToString(
+    records: Parameters<typeof writeRecords>[0],
+    format: ExportFormat,
+  ): Promise<string> {
     let text = '';
-    const write = async (piece: string): Promise<void> => {
-      text += piece;
+    const write = async (chunk: string): Promise<void> => {
+      text += chunk;
     };
     await writeRecords(records, format, { write }, () => undefined);
     return text;
   }
 
   it('takes what was chosen, says how it goes, and closes the file even when the disk is full', async () => {
-    const said: MessagesActionResult[] = [];
+    const results: MessagesActionResult[] = [];
     let closed = 0;
     const all = [record(1), record(2)];
     const lists = { topic: 'orders', all, shown: all.slice(1), selected: undefined };
@@ -159,22 +166,22 @@ describe('an export', () => {
     await runExport(
       lists,
       open(async () => undefined),
-      (result) => said.push(result),
+      (result) => results.push(result),
     );
-    assert.deepEqual(said.at(-1), { kind: 'exported', count: 1, file: 'orders.csv' });
+    assert.deepEqual(results.at(-1), { kind: 'exported', count: 1, file: 'orders.csv' });
     await runExport(
       lists,
       open(async () => Promise.reject(new Error('ENOSPC'))),
-      (result) => said.push(result),
+      (result) => results.push(result),
     );
-    assert.deepEqual(said.at(-1), { kind: 'exportFailed', message: 'ENOSPC' });
+    assert.deepEqual(results.at(-1), { kind: 'exportFailed', message: 'ENOSPC' });
     assert.equal(closed, 2);
-    said.length = 0;
+    results.length = 0;
     await runExport(
       lists,
       async () => undefined,
-      (result) => said.push(result),
+      (result) => results.push(result),
     );
-    assert.deepEqual(said, []);
+    assert.deepEqual(results, []);
   });
 });

@@ -9,8 +9,8 @@ const filter = (text: string): RecordsFilter => ({ text, mode: 'expression', mat
 describe('the session of saved filters', () => {
   it('remembers filters that work, and puts the one that is chosen in the box', async () => {
     const stored = new Map<string, unknown>();
-    const said: DashboardUpdate[] = [];
-    const session = new FiltersSession({ post: (message) => void said.push(message) } as DashboardFrame, {
+    const posted: DashboardUpdate[] = [];
+    const session = new FiltersSession({ post: (message) => void posted.push(message) } as DashboardFrame, {
       workspaceState: {
         get: (key) => stored.get(key),
         update: async (key, value) => void stored.set(key, value),
@@ -19,11 +19,11 @@ describe('the session of saved filters', () => {
     });
     const send = async (message: DashboardRequest): Promise<void> => await session.receive(message);
     await send({ type: 'chooseFilter', topic: 'orders', filter: filter('') });
-    assert.deepEqual(said, []);
+    assert.deepEqual(posted, []);
     await send({ type: 'rememberFilter', topic: 'orders', filter: filter('offset > 5') });
     await send({ type: 'rememberFilter', topic: 'orders', filter: filter('offset >') });
     await send({ type: 'chooseFilter', topic: 'orders', filter: filter('') });
-    assert.deepEqual(said, [{ type: 'filterChosen', filter: filter('offset > 5') }]);
+    assert.deepEqual(posted, [{ type: 'filterChosen', filter: filter('offset > 5') }]);
     assert.equal(session.receive({ type: 'chooseFilter', topic: 5 }), undefined);
   });
 });

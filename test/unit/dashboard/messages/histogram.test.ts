@@ -5,7 +5,7 @@ import { FakeCluster } from '../fakeCluster.ts';
 import { record } from './story.ts';
 
 const now = 10_000_000_000;
-const question = { topic: 'orders', partitions: [0, 1], range: null, live: true, now, records: [] };
+const request = { topic: 'orders', partitions: [0, 1], range: null, live: true, now, records: [] };
 
 describe('records over time', () => {
   it('are counted in steps a person would choose, at most about sixty', () => {
@@ -41,7 +41,7 @@ describe('records over time', () => {
     await cluster.add(ages.map((age, offset) => record(offset, { timestamp: now - age })));
     await cluster.add([record(0, { partition: 1, timestamp: now - 1_000 })]);
     const sampler = new HistogramSampler(cluster.connection.service);
-    const histogram = await sampler.sample(question);
+    const histogram = await sampler.sample(request);
     assert.ok(histogram !== null);
     assert.equal(histogram.live, true);
     assert.equal(
@@ -50,18 +50,18 @@ describe('records over time', () => {
     );
     assert.equal(histogram.counts[0], 2);
     assert.equal(cluster.readings.size, 0);
-    const before = cluster.asked;
-    await sampler.sample({ ...question, now: now + 2_000 });
-    assert.ok(cluster.asked - before < 12, `${cluster.asked - before} requests`);
+    const before = cluster.requestCount;
+    await sampler.sample({ ...request, now: now + 2_000 });
+    assert.ok(cluster.requestCount - before < 12, `${cluster.requestCount - before} requests`);
   });
 
   it('of a topic that rests are those of all its time, and there are none of an empty one', async () => {
     const cluster = new FakeCluster();
     cluster.topics.set('orders', [0, 0]);
     const sampler = new HistogramSampler(cluster.connection.service);
-    assert.equal(await sampler.sample(question), null);
+    assert.equal(await sampler.sample(request), null);
     await cluster.add([record(0, { timestamp: 5_000 }), record(1, { timestamp: 65_500 })]);
-    const histogram = await sampler.sample(question);
+    const histogram = await sampler.sample(request);
     assert.deepEqual([histogram?.from, histogram?.stepMs, histogram?.live], [4_000, 2_000, false]);
     assert.equal(histogram?.counts.at(-1), 1);
   });
@@ -69,29 +69,29 @@ describe('records over time', () => {
   const day = 24 * 3_600_000;
   const total = (counts: readonly number[] = []) => counts.reduce((sum, count) => sum + count, 0);
 
-  for (const [what, timestamp] of [
+  for (const [label, timestamp] of [
     ['in microseconds', now * 1_000],
     ['near zero', 5],
   ] as const) {
-    for (const place of [0, 500, 1_000]) {
-      it(`fill the chart though one timestamp is ${what}, at offset ${place}`, async () => {
+    for (const outlierOffset of [0, 500, 1_000]) {
+      it(`fill the chart though one timestamp is ${label}, at offset ${outlierOffset}`, async () => {
         const cluster = new FakeCluster();
         cluster.topics.set('orders', [0, 0]);
         const records = Array.from({ length: 1_001 }, (_, offset) =>
-          record(offset, { timestamp: offset === place ? timestamp : now - day + offset * 60_000 }),
+          record(offset, { timestamp: offset === outlierOffset ? timestamp : now - day + offset * 60_000 }),
         );
         await cluster.add(records);
         const sampler = new HistogramSampler(cluster.connection.service);
-        const histogram = await sampler.sample({ ...question, records });
+        const histogram = await sampler.sample({ ...request, records });
         const { counts = [], outliers } = histogram ?? {};
         assert.ok(counts.length <= 61 && counts.filter((count) => count > 0).length >= 25, counts.join());
         // An early one behind others is counted where it stands.
-        const isSeen = timestamp > now || place === 0;
-        assert.deepEqual([total(counts), outliers], isSeen ? [1_000, 1] : [1_001, 0]);
-        assert.ok(cluster.asked < 200, `${cluster.asked} requests`);
-        const before = cluster.asked;
-        await sampler.sample({ ...question, records, now: now + 2_000 });
-        assert.equal(cluster.asked - before, 1);
+        const isDetected = timestamp > now || outlierOffset === 0;
+        assert.deepEqual([total(counts), outliers], isDetected ? [1_000, 1] : [1_001, 0]);
+        assert.ok(cluster.requestCount < 200, `${cluster.requestCount} requests`);
+        const before = cluster.requestCount;
+        await sampler.sample({ ...request, records, now: now + 2_000 });
+        assert.equal(cluster.requestCount - before, 1);
       });
     }
   }
@@ -104,13 +104,13 @@ describe('records over time', () => {
     );
     await cluster.add(records);
     const sampler = new HistogramSampler(cluster.connection.service);
-    const histogram = await sampler.sample({ ...question, records: records.slice(-400) });
+    const histogram = await sampler.sample({ ...request, records: records.slice(-400) });
     const { live, counts = [], outliers } = histogram ?? {};
     assert.deepEqual([live, total(counts), outliers], [false, 1_000, 1]);
     assert.ok(Math.max(...counts) < 40, counts.join());
     const before = cluster.ranges.length;
     await cluster.add([record(1_001, { timestamp: now - 3_600_000 })]);
-    await sampler.sample({ ...question, records: records.slice(-400) });
+    await sampler.sample({ ...request, records: records.slice(-400) });
     assert.ok(before <= 40 && cluster.ranges.length - before <= 3, 'earlier reads are cached');
   });
 
@@ -122,16 +122,16 @@ describe('records over time', () => {
       time === 'max-timestamp'
         ? { items: [], failures: [] }
         : await service.admin.offsetsForTimes(partitions, time);
-    const older = { ...service, admin: { ...service.admin, offsetsForTimes } };
+    const olderService = { ...service, admin: { ...service.admin, offsetsForTimes } };
     await cluster.add([record(0, { timestamp: now - 3_600_000 })]);
-    const sampler = new HistogramSampler(older);
-    const resting = await sampler.sample(question);
-    assert.deepEqual([resting?.live, resting?.counts[0]], [false, 1]);
+    const sampler = new HistogramSampler(olderService);
+    const idle = await sampler.sample(request);
+    assert.deepEqual([idle?.live, idle?.counts[0]], [false, 1]);
     await cluster.add([record(0, { partition: 1, timestamp: now * 1_000 })]);
-    const withWrongOne = await sampler.sample(question);
-    assert.deepEqual([withWrongOne?.live, withWrongOne?.counts[0], withWrongOne?.outliers], [false, 1, 1]);
+    const withOutlier = await sampler.sample(request);
+    assert.deepEqual([withOutlier?.live, withOutlier?.counts[0], withOutlier?.outliers], [false, 1, 1]);
     await cluster.add([record(1, { timestamp: now - 1_000 })]);
-    const written = await sampler.sample(question);
+    const written = await sampler.sample(request);
     assert.deepEqual([written?.live, written?.counts.reduce((sum, count) => sum + count)], [true, 1]);
   });
 });

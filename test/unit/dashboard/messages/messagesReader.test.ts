@@ -18,33 +18,33 @@ describe('a reading', () => {
   const clock = useFakeClock();
   let cluster: FakeCluster;
   let store: RecordStore;
-  let reading: MessagesReader;
+  let reader: MessagesReader;
 
   beforeEach(() => {
     cluster = new FakeCluster();
   });
 
-  afterEach(() => reading.cancel());
+  afterEach(() => reader.cancel());
 
   async function read(from: MessagesFrom, records: readonly StoredRecord[], partitions = 1): Promise<void> {
     cluster.topics.set('orders', new Array<number>(partitions).fill(0));
     await cluster.add(records);
     store = new RecordStore(bounds, undefined);
-    reading = new MessagesReader({
+    reader = new MessagesReader({
       service: cluster.connection.service,
       query: { topic: 'orders', from, partitions: null, uncommitted: false },
       partitions: Array.from({ length: partitions }, (_, partition) => partition),
       store,
       onChange: () => undefined,
     });
-    await reading.run();
-    await clock.advanceUntil(() => !['loading', 'searching'].includes(reading.phase));
+    await reader.run();
+    await clock.advanceUntil(() => !['loading', 'searching'].includes(reader.phase));
   }
 
   it('of the tail shows all that one of fifty partitions has', async () => {
     const records = Array.from({ length: 1_000 }, (_, offset) => record(offset, { partition: 7 }));
     await read({ kind: 'tail' }, records, 50);
-    assert.deepEqual([reading.phase, store.list.all.length], ['live', 1_000]);
+    assert.deepEqual([reader.phase, store.list.all.length], ['live', 1_000]);
   });
 
   it('of the tail shows what compaction has left, wherever it stands', async () => {
@@ -53,7 +53,7 @@ describe('a reading', () => {
       { kind: 'tail' },
       offsets.map((offset) => record(offset)),
     );
-    assert.deepEqual([reading.phase, store.list.all.length], ['live', 102]);
+    assert.deepEqual([reader.phase, store.list.all.length], ['live', 102]);
     assert.equal(store.read, 102);
   });
 
@@ -69,43 +69,47 @@ describe('a reading', () => {
   it('of the tail that was interrupted has everything once', async () => {
     const records = Array.from({ length: 6_000 }, (_, offset) => record(offset));
     await read({ kind: 'latest' }, records);
-    await reading.cancel();
+    await reader.cancel();
     const running = read({ kind: 'tail' }, []);
     for (let turn = 0; turn < 20; turn++) {
-      await reading.interrupt();
-      const again = reading.run();
+      await reader.interrupt();
+      const rerun = reader.run();
       for (let wait = 0; wait < turn; wait++) await Promise.resolve();
-      if (turn === 19) await again;
+      if (turn === 19) await rerun;
     }
     await running;
-    await clock.advanceUntil(() => reading.phase === 'live');
+    await clock.advanceUntil(() => reader.phase === 'live');
     const offsets = offsetsOf(store.list.all);
-    assert.deepEqual([reading.phase, offsets.length, new Set(offsets).size], ['live', 5_000, 5_000]);
+    assert.deepEqual([reader.phase, offsets.length, new Set(offsets).size], ['live', 5_000, 5_000]);
   });
 
   it('forgets a failure of before when it begins again after an interruption', async () => {
     await read({ kind: 'tail' }, [record(0)]);
-    for (const one of cluster.readings) one.fail(localError('NETWORK', 'refused'));
-    assert.equal(reading.problems.length, 1);
-    await reading.interrupt();
-    await reading.run();
-    assert.deepEqual(reading.problems, []);
+    for (const item of cluster.readings) item.fail(localError('NETWORK', 'refused'));
+    assert.equal(reader.problems.length, 1);
+    await reader.interrupt();
+    await reader.run();
+    assert.deepEqual(reader.problems, []);
   });
 
   /** Two producers write in turn, and the clock of one is an hour ahead. */
-  const inTurn = (stamped = false): readonly StoredRecord[] =>
+  const interleavedRecords = (useLogAppendTime = false): readonly StoredRecord[] =>
     Array.from({ length: 600 }, (_, offset) => {
       const at = 100 * hour + Math.floor(offset / 2) * minute;
-      const made = record(offset, { timestamp: stamped || offset % 2 === 0 ? at : at + hour });
-      return stamped ? { ...made, batch: { ...made.batch, timestampType: 'LogAppendTime' } } : made;
+      const created = record(offset, { timestamp: useLogAppendTime || offset % 2 === 0 ? at : at + hour });
+      return useLogAppendTime
+        ? { ...created, batch: { ...created.batch, timestampType: 'LogAppendTime' } }
+        : created;
     });
 
   it('of a range of time finds every message in it, though clocks differ', async () => {
     const from = 102 * hour;
     const range = { kind: 'time', at: from, until: from + 10 * minute } as const;
-    await read(range, inTurn());
-    assert.deepEqual([reading.phase, reading.unsearched], ['ended', 0]);
-    const expected = inTurn().filter(({ timestamp }) => timestamp >= from && timestamp < range.until);
+    await read(range, interleavedRecords());
+    assert.deepEqual([reader.phase, reader.unsearched], ['ended', 0]);
+    const expected = interleavedRecords().filter(
+      ({ timestamp }) => timestamp >= from && timestamp < range.until,
+    );
     assert.equal(expected.length, 20);
     assert.deepEqual(offsetsOf(store.list.all).toSorted(), offsetsOf(expected).toSorted());
   });
@@ -113,29 +117,30 @@ describe('a reading', () => {
   describe('of a range of time with much behind it', () => {
     const from = 101 * hour;
     const range = { kind: 'time', at: from, until: from + 10 * minute } as const;
-    const large = (): readonly StoredRecord[] => inTurn().map((one) => ({ ...one, storedSize: 1024 * 1024 }));
+    const large = (): readonly StoredRecord[] =>
+      interleavedRecords().map((item) => ({ ...item, storedSize: 1024 * 1024 }));
 
     it('searches 128 MB of it, and says what is left', async () => {
-      cluster.answer = 8;
+      cluster.batchSize = 8;
       await read(range, large());
-      assert.deepEqual([reading.phase, store.list.all.length, reading.unsearched], ['ended', 20, 451]);
+      assert.deepEqual([reader.phase, store.list.all.length, reader.unsearched], ['ended', 20, 451]);
     });
 
     it('can be cancelled, and says what is left', async () => {
-      cluster.answer = 8;
+      cluster.batchSize = 8;
       const reads = read(range, large());
-      while (reading?.phase !== 'searching') await nextTurn();
-      await reading.cancel();
+      while (reader?.phase !== 'searching') await nextTurn();
+      await reader.cancel();
       await reads;
-      assert.equal(reading.phase, 'cancelled');
-      assert.ok(reading.unsearched > 300, String(reading.unsearched));
+      assert.equal(reader.phase, 'cancelled');
+      assert.ok(reader.unsearched > 300, String(reader.unsearched));
     });
   });
 
   it('of a range of time ends with it where the brokers set the timestamps', async () => {
     const from = 102 * hour;
-    await read({ kind: 'time', at: from, until: from + 10 * minute }, inTurn(true));
-    assert.deepEqual([reading.phase, reading.unsearched, store.list.all.length], ['ended', 0, 20]);
+    await read({ kind: 'time', at: from, until: from + 10 * minute }, interleavedRecords(true));
+    assert.deepEqual([reader.phase, reader.unsearched, store.list.all.length], ['ended', 0, 20]);
     assert.deepEqual(cluster.ranges.at(-1), { topic: 'orders', partition: 0, offset: 240, until: 260 });
   });
 });

@@ -19,13 +19,13 @@ import { FakeCluster } from '../fakeCluster.ts';
 import { noSchemas } from './noSchemas.ts';
 import { noDialogs, record } from './story.ts';
 
-const place = (offset: number, partition = 0) => ({ partition, offset });
+const position = (offset: number, partition = 0) => ({ partition, offset });
 
 describe('the session of the Messages view', () => {
   const clock = useFakeClock();
   let cluster: FakeCluster;
   let session: MessagesSession;
-  let said: DashboardUpdate[];
+  let posted: DashboardUpdate[];
   let copied: string[];
   let registry: FakeRegistry;
   let offered: ExportChoices[];
@@ -36,12 +36,12 @@ describe('the session of the Messages view', () => {
   beforeEach(async () => {
     cluster = new FakeCluster();
     cluster.topics.set('orders', [0, 0]);
-    said = [];
+    posted = [];
     copied = [];
     registry = new FakeRegistry();
     offered = [];
     stored = new Map();
-    const post = (message: DashboardUpdate): void => void said.push(structuredClone(message));
+    const post = (message: DashboardUpdate): void => void posted.push(structuredClone(message));
     frame = {
       connection: cluster.connection,
       cluster: await cluster.connection.service.metadata(),
@@ -89,7 +89,7 @@ describe('the session of the Messages view', () => {
 
   async function showView(view: DashboardViewId | null): Promise<void> {
     session.setActiveView(view);
-    await settled();
+    await settle();
   }
 
   /** The view is in front, and reads. */
@@ -103,23 +103,23 @@ describe('the session of the Messages view', () => {
   }
 
   /** Lets pending work finish, and lets the session post its next update. */
-  const settled = (): Promise<void> => clock.advance(150);
+  const settle = (): Promise<void> => clock.advance(150);
 
   function state(): MessagesState {
-    const found = said.findLast((message) => message.type === 'records');
-    assert.ok(found?.type === 'records');
-    return found.records;
+    const update = posted.findLast((message) => message.type === 'records');
+    assert.ok(update?.type === 'records');
+    return update.records;
   }
 
   function rows(): readonly number[] {
-    const found = said.findLast((message) => message.type === 'recordRows');
-    return found?.type === 'recordRows' ? found.rows.items.map(({ offset }) => offset) : [];
+    const update = posted.findLast((message) => message.type === 'recordRows');
+    return update?.type === 'recordRows' ? update.rows.items.map(({ offset }) => offset) : [];
   }
 
   function last<T extends DashboardUpdate['type']>(type: T): Extract<DashboardUpdate, { type: T }> {
-    const found = said.findLast((message) => message.type === type);
-    assert.ok(found !== undefined, `no ${type} was posted`);
-    return found as Extract<DashboardUpdate, { type: T }>;
+    const update = posted.findLast((message) => message.type === type);
+    assert.ok(update !== undefined, `no ${type} was posted`);
+    return update as Extract<DashboardUpdate, { type: T }>;
   }
 
   it('decodes what is there when the registry is back, and keeps selection and filter', async () => {
@@ -128,7 +128,7 @@ describe('the session of the Messages view', () => {
     await read();
     assert.equal(state().schemaProblem, 'unreachable');
     assert.equal(last('recordRows').rows.items[1]?.undecoded?.value, 'unreachable');
-    await send({ type: 'selectRecord', position: place(0), all: false });
+    await send({ type: 'selectRecord', position: position(0), all: false });
     await send({
       type: 'filterRecords',
       filter: { text: 'value.name == "Kim"', mode: 'expression', matchCase: false },
@@ -141,8 +141,8 @@ describe('the session of the Messages view', () => {
       last('recordRows').rows.items.map(({ value }) => value),
       [orderJson],
     );
-    await send({ type: 'copyRecord', position: place(0), part: 'value' });
-    await send({ type: 'resendRecord', position: place(0) });
+    await send({ type: 'copyRecord', position: position(0), part: 'value' });
+    await send({ type: 'resendRecord', position: position(0) });
     assert.deepEqual(copied, [orderJson]);
     assert.equal(last('recordDetail').detail?.value?.decoding?.schema?.name, 'shop.Order');
     const { valueFormat, valueSchema } = last('draft').draft;
@@ -154,7 +154,7 @@ describe('the session of the Messages view', () => {
     await read();
     assert.deepEqual([state().phase, state().read, state().shown], ['live', 3, 3]);
     await cluster.add([record(3), record(0, { partition: 1, timestamp: 1_000_001 })]);
-    await settled();
+    await settle();
     assert.deepEqual(rows(), [3, 2, 0, 1, 0]);
     assert.deepEqual(state().span, { from: 1_000_000, until: 1_000_003 });
   });
@@ -170,7 +170,7 @@ describe('the session of the Messages view', () => {
     assert.deepEqual(reasons(), ['value.size is a string', 'value.size is null']);
     await send({ type: 'showUnevaluated', only: true });
     await cluster.add([record(5, { value: { size: 'new' } }), record(6, { value: { size: 9 } })]);
-    await settled();
+    await settle();
     assert.deepEqual([rows(), state().unevaluated?.count], [[5, 4, 3, 1], 4]);
     await send({ type: 'showUnevaluated', only: false });
     assert.deepEqual(rows(), [6, 0]);
@@ -202,7 +202,7 @@ describe('the session of the Messages view', () => {
       ['Kim', '1'],
     ]);
     await send({ type: 'readRecords', query: { ...state().query, topic: 'other' } });
-    await settled();
+    await settle();
     assert.deepEqual(state().columns, []);
     await read();
     assert.deepEqual(state().columns, ['value.customer.name', 'offset + 1']);
@@ -212,7 +212,7 @@ describe('the session of the Messages view', () => {
     await cluster.add([0, 1, 2].map((offset) => record(offset)));
     await read();
     await cluster.add([record(3, { timestamp: 5 })]);
-    await settled();
+    await settle();
     const marked = () => last('recordRows').rows.items.filter(({ isNew }) => isNew);
     assert.deepEqual([rows(), marked().map(({ offset }) => offset)], [[2, 1, 0, 3], [3]]);
     await send({ type: 'orderRecords', order: 'offset' });
@@ -243,7 +243,7 @@ describe('the session of the Messages view', () => {
 
     beforeEach(async () => {
       pending.outcome = 'open';
-      cluster.openFrom.set(0, 3);
+      cluster.firstOpenOffsets.set(0, 3);
       await cluster.add([
         record(0),
         record(1, { transaction: { outcome: 'aborted' } }),
@@ -267,10 +267,10 @@ describe('the session of the Messages view', () => {
       await read({ kind: 'offset', offset: 4 }, [0]);
       assert.deepEqual([state().phase, rows(), state().problems], ['live', [], []]);
       await read();
-      cluster.openFrom.clear();
+      cluster.firstOpenOffsets.clear();
       pending.outcome = 'committed';
       await cluster.add([record(5)]);
-      await settled();
+      await settle();
       assert.deepEqual(rows(), [5, 4, 3, 2, 0]);
     });
 
@@ -284,7 +284,7 @@ describe('the session of the Messages view', () => {
         [1, 'aborted'],
         [0, null],
       ]);
-      await send({ type: 'selectRecord', position: place(3), all: false });
+      await send({ type: 'selectRecord', position: position(3), all: false });
       assert.equal(state().selected?.uncommitted, 'open');
       pending.outcome = 'committed';
       await session.poll();
@@ -318,7 +318,7 @@ describe('the session of the Messages view', () => {
       filter: { text: 'offset != 1', mode: 'expression', matchCase: false },
     });
     await cluster.add([record(3)]);
-    await settled();
+    await settle();
     assert.deepEqual(rows(), [3, 2, 0]);
     await send({
       type: 'filterRecords',
@@ -333,10 +333,10 @@ describe('the session of the Messages view', () => {
   it('holds at a selection, counts what is newer, and follows again', async () => {
     await cluster.add([0, 1].map((offset) => record(offset)));
     await read();
-    await send({ type: 'selectRecord', position: place(0), all: false });
+    await send({ type: 'selectRecord', position: position(0), all: false });
     assert.equal(last('recordDetail').detail?.offset, 0);
     await cluster.add([record(2), record(3)]);
-    await settled();
+    await settle();
     assert.deepEqual(rows(), [1, 0]);
     assert.deepEqual([state().isPaused, state().newer, state().read], [true, 2, 4]);
     assert.deepEqual(state().selected, { partition: 0, offset: 0, index: 1, uncommitted: null });
@@ -362,16 +362,16 @@ describe('the session of the Messages view', () => {
   it('keeps reading when a page that comes back asks for the same, and tells it all', async () => {
     await cluster.add([record(0)]);
     await read();
-    await send({ type: 'selectRecord', position: place(0), all: false });
+    await send({ type: 'selectRecord', position: position(0), all: false });
     const [reading] = cluster.readings;
-    said.length = 0;
-    await send({ type: 'readRecords', query: state0() });
+    posted.length = 0;
+    await send({ type: 'readRecords', query: defaultQuery() });
     session.sendInitialState();
     assert.deepEqual([[...cluster.readings][0] === reading, rows()], [true, [0]]);
     assert.equal(last('recordDetail').detail?.offset, 0);
   });
 
-  const state0 = () => ({
+  const defaultQuery = () => ({
     topic: 'orders',
     from: { kind: 'tail' as const },
     partitions: null,
@@ -379,19 +379,19 @@ describe('the session of the Messages view', () => {
   });
 
   it('waits for a topic that is not there, and says so', async () => {
-    await send({ type: 'readRecords', query: { ...state0(), topic: 'missing' } });
+    await send({ type: 'readRecords', query: { ...defaultQuery(), topic: 'missing' } });
     await showView('messages');
     assert.deepEqual([state().phase, state().problems], ['waiting', []]);
     cluster.topics.set('missing', [0]);
     await cluster.add([record(0, { topic: 'missing' })]);
     frame.cluster = await cluster.connection.service.metadata();
     session.onMetadataUpdate();
-    await settled();
+    await settle();
     assert.deepEqual([state().phase, rows()], ['live', [0]]);
   });
 
   it('shows all of a topic that was waited for, also from the latest', async () => {
-    const query = { ...state0(), topic: 'missing', from: { kind: 'latest' as const } };
+    const query = { ...defaultQuery(), topic: 'missing', from: { kind: 'latest' as const } };
     await send({ type: 'readRecords', query });
     await showView('messages');
     assert.equal(state().phase, 'waiting');
@@ -399,7 +399,7 @@ describe('the session of the Messages view', () => {
     await cluster.add([record(0, { topic: 'missing' })]);
     frame.cluster = await cluster.connection.service.metadata();
     session.onMetadataUpdate();
-    await settled();
+    await settle();
     assert.deepEqual([state().phase, rows(), state().query.from.kind], ['live', [0], 'latest']);
   });
 
@@ -413,7 +413,7 @@ describe('the session of the Messages view', () => {
     await clock.advance(800);
     assert.deepEqual([state().phase, rows().length, state().problems], ['live', 2, []]);
     await cluster.add([record(1, { partition: 1 })]);
-    await settled();
+    await settle();
     assert.equal(rows().length, 3);
   });
 
@@ -428,44 +428,44 @@ describe('the session of the Messages view', () => {
         message: 'gone',
       }),
     );
-    await settled();
+    await settle();
     assert.deepEqual([state().phase, state().problems[0]?.name, rows()], ['live', 'NETWORK', [0]]);
     [...cluster.readings][0]?.recover();
-    await settled();
+    await settle();
     assert.deepEqual(state().problems, []);
     await session.reconnect();
-    await settled();
+    await settle();
     assert.deepEqual(rows(), [0]);
     session.onMetadataUpdate();
-    await settled();
+    await settle();
     assert.deepEqual([state().phase, state().problems, rows()], ['live', [], [0]]);
   });
 
   it('fails in words when nobody answers, and tries again when asked to', async () => {
     await cluster.add([record(0)]);
-    cluster.down = true;
+    cluster.isDown = true;
     await read();
     assert.deepEqual([state().phase, state().problems[0]?.name], ['failed', 'NETWORK']);
-    cluster.down = false;
-    await send({ type: 'readRecords', query: state0() });
-    await settled();
+    cluster.isDown = false;
+    await send({ type: 'readRecords', query: defaultQuery() });
+    await settle();
     assert.deepEqual([state().phase, rows()], ['live', [0]]);
   });
 
   it('copies, fills the form, and offers what there is to export', async () => {
     await cluster.add([record(0, { value: '{}' }), record(1, { value: new Uint8Array([0]) })]);
     await read();
-    await send({ type: 'copyRecord', position: place(0), part: 'key' });
-    await send({ type: 'copyRecord', position: place(0), part: 'kafka' });
+    await send({ type: 'copyRecord', position: position(0), part: 'key' });
+    await send({ type: 'copyRecord', position: position(0), part: 'kafka' });
     assert.equal(copied[0], 'order-0');
-    await send({ type: 'copyRecord', position: place(1), part: 'value' });
+    await send({ type: 'copyRecord', position: position(1), part: 'value' });
     assert.equal(copied[2], '00');
     assert.match(copied[1] ?? '', /^PRODUCER\ntopic: orders\nkey: order-0\n\{\}\n###/);
-    await send({ type: 'resendRecord', position: place(0) });
+    await send({ type: 'resendRecord', position: position(0) });
     assert.equal(last('draft').draft.key, 'order-0');
-    await send({ type: 'resendRecord', position: place(1) });
+    await send({ type: 'resendRecord', position: position(1) });
     assert.equal(last('draft').draft.valueFormat, 'string(base64)');
-    await send({ type: 'copyRecord', position: place(9), part: 'key' });
+    await send({ type: 'copyRecord', position: position(9), part: 'key' });
     assert.deepEqual(last('recordsResult').result, { kind: 'gone' });
     await send({ type: 'exportRecords' });
     assert.deepEqual([offered[0]?.topic, offered[0]?.all, offered[0]?.shown], ['orders', 2, 2]);
@@ -475,11 +475,11 @@ describe('the session of the Messages view', () => {
     await cluster.add([record(0, { timestamp: 1_990_000 }), record(1, { timestamp: 1_999_000 })]);
     await read();
     const countPollRequests = async (now: number): Promise<number> => {
-      const before = cluster.asked;
+      const before = cluster.requestCount;
       frame.now = () => now;
       await session.poll();
-      await settled();
-      return cluster.asked - before;
+      await settle();
+      return cluster.requestCount - before;
     };
     assert.ok((await countPollRequests(2_000_000)) > 0);
     assert.deepEqual([await countPollRequests(2_003_000), await countPollRequests(2_006_000)], [0, 0]);
@@ -492,13 +492,13 @@ describe('the session of the Messages view', () => {
     await cluster.add([record(0, { timestamp: 1_990_000 }), record(1, { timestamp: 1_999_000 })]);
     await read();
     await session.poll();
-    await settled();
+    await settle();
     assert.equal(
       last('histogram').histogram?.counts.reduce((sum, count) => sum + count, 0),
       2,
     );
     await send({ type: 'recordsRange', range: { from: 1_989_000, until: 1_995_000 } });
-    await settled();
+    await settle();
     assert.equal(
       last('histogram').histogram?.counts.reduce((sum, count) => sum + count, 0),
       1,

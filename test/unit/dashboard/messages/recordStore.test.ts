@@ -5,46 +5,49 @@ import type { StoredRecord } from '../../../../src/messages/message.ts';
 import { byOffset, byTime, RecordList } from '../../../../src/messages/recordList.ts';
 import { offsetsOf, record } from './story.ts';
 
-const roomy = { records: 1_000, bytes: 1_000_000_000 };
+const largeLimits = { records: 1_000, bytes: 1_000_000_000 };
 
 describe('the records of a reading', () => {
   it('stand in order of time however they come', async () => {
     const times = fc.array(fc.tuple(fc.integer({ min: 0, max: 20 }), fc.integer({ min: 0, max: 2 })));
     await fc.assert(
-      fc.asyncProperty(fc.array(times, { maxLength: 5 }), async (pieces) => {
-        const store = new RecordStore(roomy, (one) => one.partition !== 1);
+      fc.asyncProperty(fc.array(times, { maxLength: 5 }), async (batches) => {
+        const store = new RecordStore(largeLimits, (item) => item.partition !== 1);
         let offset = 0;
-        const made = pieces.map((piece) =>
-          piece.map(([timestamp, partition]) => record(offset++, { timestamp, partition })),
+        const recordBatches = batches.map((batch) =>
+          batch.map(([timestamp, partition]) => record(offset++, { timestamp, partition })),
         );
-        for (const piece of made) {
-          await store.add(piece);
+        for (const batch of recordBatches) {
+          await store.add(batch);
         }
-        const sorted = made.flat().sort(byTime);
+        const sorted = recordBatches.flat().sort(byTime);
         assert.deepEqual(offsetsOf(store.list.all), offsetsOf(sorted));
-        assert.deepEqual(offsetsOf(store.list.shown), offsetsOf(sorted.filter((one) => one.partition !== 1)));
-        for (const [index, one] of store.list.shown.entries()) {
-          assert.equal(store.list.indexOf(one), store.list.shown.length - 1 - index);
+        assert.deepEqual(
+          offsetsOf(store.list.shown),
+          offsetsOf(sorted.filter((item) => item.partition !== 1)),
+        );
+        for (const [index, item] of store.list.shown.entries()) {
+          assert.equal(store.list.indexOf(item), store.list.shown.length - 1 - index);
         }
       }),
     );
   });
 
   it('lose the oldest at the bound of records, and of bytes, but never the last', async () => {
-    const few = new RecordStore({ records: 3, bytes: 1_000_000 }, undefined);
-    await few.add([0, 1, 2, 3, 4].map((offset) => record(offset)));
-    assert.deepEqual(offsetsOf(few.list.all), [2, 3, 4]);
-    assert.equal(few.read, 5);
-    assert.equal(few.list.evictedBySize, false);
-    const small = new RecordStore({ records: 100, bytes: 5_000 }, undefined);
-    await small.add([
+    const countLimited = new RecordStore({ records: 3, bytes: 1_000_000 }, undefined);
+    await countLimited.add([0, 1, 2, 3, 4].map((offset) => record(offset)));
+    assert.deepEqual(offsetsOf(countLimited.list.all), [2, 3, 4]);
+    assert.equal(countLimited.read, 5);
+    assert.equal(countLimited.list.evictedBySize, false);
+    const sizeLimited = new RecordStore({ records: 100, bytes: 5_000 }, undefined);
+    await sizeLimited.add([
       record(0),
       record(1, { value: 'x'.repeat(4_900) }),
       record(2, { value: 'x'.repeat(9_000) }),
     ]);
-    assert.deepEqual(offsetsOf(small.list.all), [2]);
-    assert.equal(small.list.evictedBySize, true);
-    assert.equal(small.isFull, true);
+    assert.deepEqual(offsetsOf(sizeLimited.list.all), [2]);
+    assert.equal(sizeLimited.list.evictedBySize, true);
+    assert.equal(sizeLimited.isFull, true);
   });
 
   it('come in whatever their timestamps say, are marked as new, and the others leave', async () => {
@@ -58,7 +61,7 @@ describe('the records of a reading', () => {
     await store.add([late]);
     assert.deepEqual(offsetsOf(store.list.all), [3, 1, 2]);
     assert.deepEqual(
-      store.list.all.map((one) => store.isNew(one)),
+      store.list.all.map((item) => store.isNew(item)),
       [true, false, false],
     );
     now += 60_000;
@@ -76,7 +79,7 @@ describe('the records of a reading', () => {
   });
 
   it('stand in order of offsets when that is chosen, and what comes, too', async () => {
-    const store = new RecordStore(roomy, (one) => one.offset !== 2);
+    const store = new RecordStore(largeLimits, (item) => item.offset !== 2);
     const times = [5, 9, 1, 7];
     await store.add(times.map((timestamp, offset) => record(offset, { timestamp })));
     assert.deepEqual(offsetsOf(store.list.shown), [0, 3, 1]);
@@ -96,7 +99,7 @@ describe('the records of a reading', () => {
   });
 
   it('do not move while the list is held, are counted, and come in when it goes on', async () => {
-    const store = new RecordStore(roomy, (one) => one.offset % 2 === 0);
+    const store = new RecordStore(largeLimits, (item) => item.offset % 2 === 0);
     await store.add([0, 1, 2].map((offset) => record(offset)));
     store.pause();
     await store.add([3, 4, 5, 6].map((offset) => record(offset)));
@@ -109,15 +112,15 @@ describe('the records of a reading', () => {
   });
 
   it('are asked by another filter, those that wait, too, and only the last filter counts', async () => {
-    const store = new RecordStore(roomy, undefined);
+    const store = new RecordStore(largeLimits, undefined);
     await store.add([0, 1, 2, 3].map((offset) => record(offset)));
     store.pause();
     await store.add([4, 5].map((offset) => record(offset)));
-    const answers = await Promise.all([
-      store.refilter((one) => one.offset === 3),
-      store.refilter((one) => one.offset % 2 === 1),
+    const results = await Promise.all([
+      store.refilter((item) => item.offset === 3),
+      store.refilter((item) => item.offset % 2 === 1),
     ]);
-    assert.deepEqual(answers, [false, true]);
+    assert.deepEqual(results, [false, true]);
     assert.deepEqual(offsetsOf(store.list.shown), [1, 3]);
     assert.equal(store.newer, 1);
     store.resume();
@@ -127,9 +130,9 @@ describe('the records of a reading', () => {
   });
 
   it('that come while a filter is asked are asked by it, too', async () => {
-    const store = new RecordStore(roomy, undefined);
+    const store = new RecordStore(largeLimits, undefined);
     await store.add([0, 1].map((offset) => record(offset)));
-    const filtering = store.refilter((one) => one.offset > 0);
+    const filtering = store.refilter((item) => item.offset > 0);
     const adding = store.add([record(2), record(3)]);
     store.pause();
     store.resume();

@@ -6,20 +6,22 @@ const filter = (text: string): RecordsFilter => ({ text, mode: 'expression', mat
 
 describe('the filters of a topic', () => {
   let stored: Map<string, unknown>;
-  let memory: WorkspaceState;
+  let workspaceState: WorkspaceState;
   let filters: SavedFilters;
 
   beforeEach(() => {
     stored = new Map();
-    memory = {
+    workspaceState = {
       get: (key) => stored.get(key),
       update: async (key, value) => void stored.set(key, structuredClone(value)),
     };
-    filters = new SavedFilters(memory, 'orders');
+    filters = new SavedFilters(workspaceState, 'orders');
   });
 
-  const told = (): readonly string[] =>
-    new SavedFilters(memory, 'orders').all.map(({ name, filter: { text } }) => `${name ?? ''}: ${text}`);
+  const listFilters = (): readonly string[] =>
+    new SavedFilters(workspaceState, 'orders').all.map(
+      ({ name, filter: { text } }) => `${name ?? ''}: ${text}`,
+    );
 
   it('are remembered with a name, and the last ten without', async () => {
     await filters.save('large', filter('value.amount > 5'));
@@ -29,22 +31,26 @@ describe('the filters of a topic', () => {
     for (const text of ['offset == 5', 'value.amount > 5', ' ']) {
       await filters.remember(filter(text));
     }
-    assert.deepEqual(told().slice(0, 3), ['large: value.amount > 5', ': offset == 5', ': offset == 11']);
-    assert.equal(told().length, 11);
-    assert.deepEqual(new SavedFilters(memory, 'payments').all, []);
+    assert.deepEqual(listFilters().slice(0, 3), [
+      'large: value.amount > 5',
+      ': offset == 5',
+      ': offset == 11',
+    ]);
+    assert.equal(listFilters().length, 11);
+    assert.deepEqual(new SavedFilters(workspaceState, 'payments').all, []);
   });
 
   it('can be named, renamed and deleted', async () => {
     await filters.remember(filter('a == 1'));
     await filters.save('one', filter('a == 1'));
     await filters.save('two', filter('a == 2'));
-    assert.deepEqual(told(), ['one: a == 1', 'two: a == 2']);
+    assert.deepEqual(listFilters(), ['one: a == 1', 'two: a == 2']);
     await filters.rename({ name: 'one', filter: filter('a == 1') }, 'zero');
-    assert.deepEqual(told(), ['two: a == 2', 'zero: a == 1']);
+    assert.deepEqual(listFilters(), ['two: a == 2', 'zero: a == 1']);
     await filters.rename({ name: 'zero', filter: filter('a == 1') }, 'two');
-    assert.deepEqual(told(), ['two: a == 1']);
+    assert.deepEqual(listFilters(), ['two: a == 1']);
     await filters.remove({ name: 'two', filter: filter('a == 1') });
-    assert.deepEqual(told(), []);
+    assert.deepEqual(listFilters(), []);
   });
 
   it('are none where something else is stored', () => {

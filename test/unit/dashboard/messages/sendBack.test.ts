@@ -18,29 +18,32 @@ import { noSchemas } from './noSchemas.ts';
 import { record } from './story.ts';
 
 const topic = 'orders.DLT';
-const from = (original: string) => ({ topic, headers: { 'kafka_dlt-original-topic': original, own: 'a' } });
+const deadLetterFrom = (original: string) => ({
+  topic,
+  headers: { 'kafka_dlt-original-topic': original, own: 'a' },
+});
 
 describe('sending dead letters back', () => {
   const clock = useFakeClock();
   let cluster: FakeCluster;
   let session: MessagesSession;
-  let said: DashboardUpdate[];
+  let posted: DashboardUpdate[];
   let sent: RecordToSend[];
   let plans: SendBackPlan[];
   let outcomes: readonly SendBackResult[] | undefined;
   let dialogs: { -readonly [Key in keyof SendBackDialogs]: SendBackDialogs[Key] };
-  let refused: string | undefined;
+  let rejectedTopic: string | undefined;
   /** The position in each batch of a record that is not acknowledged. */
   let failingIndex: number | undefined;
 
   beforeEach(async () => {
     cluster = new FakeCluster();
     for (const name of [topic, 'orders', 'payments']) cluster.topics.set(name, [0]);
-    [said, sent, plans, outcomes, refused] = [[], [], [], undefined, undefined];
+    [posted, sent, plans, outcomes, rejectedTopic] = [[], [], [], undefined, undefined];
     failingIndex = undefined;
     const { connection } = cluster;
     const produce = async (records: readonly RecordToSend[]) => {
-      if (records.some((one) => one.topic === refused)) throw new Error('not allowed');
+      if (records.some((item) => item.topic === rejectedTopic)) throw new Error('not allowed');
       const results = records.map((record, index) =>
         index === failingIndex
           ? undefined
@@ -49,7 +52,7 @@ describe('sending dead letters back', () => {
       if (results.includes(undefined)) throw new SendError(localError('NETWORK', 'lost'), undefined, results);
       return results.filter((result) => result !== undefined);
     };
-    const post = (message: DashboardUpdate): void => void said.push(structuredClone(message));
+    const post = (message: DashboardUpdate): void => void posted.push(structuredClone(message));
     dialogs = {
       checkWritable: () => true,
       chooseTopic: async () => null,
@@ -58,8 +61,8 @@ describe('sending dead letters back', () => {
         return { keepsError: false };
       },
       withProgress: (_count, work) => work(new AbortController().signal, () => undefined),
-      showResults: (what) => {
-        outcomes = what;
+      showResults: (results) => {
+        outcomes = results;
       },
     };
     session = new MessagesSession(
@@ -86,11 +89,11 @@ describe('sending dead letters back', () => {
       },
     );
     await cluster.add([
-      record(0, from('orders')),
-      record(1, from('payments')),
-      record(2, from('orders')),
+      record(0, deadLetterFrom('orders')),
+      record(1, deadLetterFrom('payments')),
+      record(2, deadLetterFrom('orders')),
       record(3, { topic }),
-      record(4, from('gone')),
+      record(4, deadLetterFrom('gone')),
     ]);
     await session.receive({ type: 'recordsWindow', first: 0, count: 100 });
     const query = { topic, from: { kind: 'earliest' }, partitions: null, uncommitted: false };
@@ -101,20 +104,20 @@ describe('sending dead letters back', () => {
 
   afterEach(() => session.close());
 
-  const press = (offset?: number) =>
+  const sendBack = (offset?: number) =>
     session.receive({ type: 'sendBack', position: offset === undefined ? null : { partition: 0, offset } });
 
   /** Offsets of those that are marked. */
-  function marked(): readonly number[] {
-    const found = said.findLast((message) => message.type === 'recordRows');
-    assert.ok(found?.type === 'recordRows');
-    return found.rows.items.filter((row) => row.sentBack).map(({ offset }) => offset);
+  function markedOffsets(): readonly number[] {
+    const update = posted.findLast((message) => message.type === 'recordRows');
+    assert.ok(update?.type === 'recordRows');
+    return update.rows.items.filter((row) => row.sentBack).map(({ offset }) => offset);
   }
 
-  const arrived = () => sent.map((one) => `${one.topic} ${one.key}`);
+  const arrived = () => sent.map((item) => `${item.topic} ${item.key}`);
 
   it('shows how many go where, leaves out what has no topic, and marks what was sent', async () => {
-    await press();
+    await sendBack();
     assert.deepEqual(plans, [
       {
         cluster: 'Embedded',
@@ -135,36 +138,36 @@ describe('sending dead letters back', () => {
       sent.map(({ headers }) => headers?.map(({ key }) => key)),
       [['own'], ['own'], ['own']],
     );
-    assert.deepEqual(marked(), [2, 1, 0]);
+    assert.deepEqual(markedOffsets(), [2, 1, 0]);
   });
 
   it('sends one, then the others, and one again only when that is all there is to send', async () => {
-    await press(0);
-    assert.deepEqual([arrived(), marked()], [['orders order-0'], [0]]);
-    await press();
+    await sendBack(0);
+    assert.deepEqual([arrived(), markedOffsets()], [['orders order-0'], [0]]);
+    await sendBack();
     assert.deepEqual([plans[1]?.alreadySentCount, plans[1]?.isResend], [1, false]);
     assert.deepEqual(arrived().slice(1), ['payments order-1', 'orders order-2']);
-    await press(0);
+    await sendBack(0);
     assert.deepEqual([plans[2]?.alreadySentCount, plans[2]?.isResend], [1, true]);
     assert.equal(arrived().length, 4);
   });
 
   it('asks for a topic where no header names one, and sends only what is shown', async () => {
     const offered: unknown[] = [];
-    dialogs.chooseTopic = async (...question) => {
-      offered.push(question);
+    dialogs.chooseTopic = async (...args) => {
+      offered.push(args);
       return 'payments';
     };
     await session.receive({
       type: 'filterRecords',
       filter: { text: 'offset >= 2 && offset < 4', mode: 'expression', matchCase: false },
     });
-    await press();
+    await sendBack();
     assert.deepEqual(offered, [[1, 2, ['orders', 'payments']]]);
     assert.deepEqual(arrived(), ['orders order-2', 'payments order-3']);
     dialogs.chooseTopic = async () => undefined;
     await session.receive({ type: 'filterRecords', filter: { text: '', mode: 'text', matchCase: false } });
-    await press();
+    await sendBack();
     assert.equal(plans.length, 2, 'cancelling the topic prompt shows no confirmation');
   });
 
@@ -172,8 +175,8 @@ describe('sending dead letters back', () => {
     const query = { topic, from: { kind: 'offset', offset: 2 }, partitions: null, uncommitted: false };
     await session.receive({ type: 'readRecords', query });
     await clock.advance(150);
-    await press();
-    await press(2);
+    await sendBack();
+    await sendBack(2);
     assert.deepEqual(
       plans.map(({ isPartial }) => isPartial),
       [true, false],
@@ -181,21 +184,21 @@ describe('sending dead letters back', () => {
   });
 
   it('says what failed, and sends the others all the same', async () => {
-    refused = 'orders';
-    await press();
+    rejectedTopic = 'orders';
+    await sendBack();
     assert.deepEqual(
-      outcomes?.map((one) => [one.topic, one.sent, one.count, one.failure?.message]),
+      outcomes?.map((item) => [item.topic, item.sent, item.count, item.failure?.message]),
       [
         ['orders', 0, 2, 'not allowed'],
         ['payments', 1, 1, undefined],
       ],
     );
-    assert.deepEqual(marked(), [1]);
+    assert.deepEqual(markedOffsets(), [1]);
   });
 
   it('marks the acknowledged messages of a batch that partly failed, and does not send them again', async () => {
     failingIndex = 0;
-    await press();
+    await sendBack();
     assert.deepEqual(
       outcomes?.map((outcome) => [outcome.topic, outcome.sent, outcome.failure?.unsure]),
       [
@@ -204,7 +207,7 @@ describe('sending dead letters back', () => {
       ],
     );
     failingIndex = undefined;
-    await press();
+    await sendBack();
     assert.deepEqual(
       sent.map((message) => message.topic),
       ['orders', 'orders', 'payments'],
@@ -213,11 +216,11 @@ describe('sending dead letters back', () => {
 
   it('sends nothing to a cluster that is read-only, or when the answer is no', async () => {
     dialogs.checkWritable = () => false;
-    await press();
+    await sendBack();
     assert.equal(plans.length, 0);
     dialogs.checkWritable = () => true;
     dialogs.confirmSendBack = async () => undefined;
-    await press();
+    await sendBack();
     assert.deepEqual(sent, []);
   });
 
@@ -227,9 +230,9 @@ describe('sending dead letters back', () => {
       cluster.topics.delete('payments');
       return { keepsError: true };
     };
-    await press();
+    await sendBack();
     assert.deepEqual(
-      plans.map(({ missing }) => missing.map((one) => one.topic)),
+      plans.map(({ missing }) => missing.map((item) => item.topic)),
       [['gone'], ['payments', 'gone']],
     );
     assert.deepEqual(arrived(), ['orders order-0', 'orders order-2']);

@@ -12,7 +12,7 @@ export const noDialogs: SendBackDialogs = {
   showResults: () => undefined,
 };
 
-interface RecordParts {
+interface RecordOptions {
   readonly topic?: string;
   readonly partition?: number;
   readonly timestamp?: number;
@@ -25,16 +25,16 @@ interface RecordParts {
 }
 
 /** A record at an offset; a millisecond an offset unless told. */
-export function record(offset: number, parts: RecordParts = {}): StoredRecord {
-  const { topic = 'orders', partition = 0, timestamp = 1_000_000 + offset } = parts;
-  const key = bytesOf(parts.key === undefined ? `order-${offset}` : parts.key);
-  const value = bytesOf(parts.value === undefined ? { orderId: offset } : parts.value);
-  const headers = Object.entries(parts.headers ?? {}).map(([name, text]) => ({
+export function record(offset: number, options: RecordOptions = {}): StoredRecord {
+  const { topic = 'orders', partition = 0, timestamp = 1_000_000 + offset } = options;
+  const key = toBytes(options.key === undefined ? `order-${offset}` : options.key);
+  const value = toBytes(options.value === undefined ? { orderId: offset } : options.value);
+  const headers = Object.entries(options.headers ?? {}).map(([name, text]) => ({
     key: name,
     value: Buffer.from(text),
   }));
   const size =
-    (key?.length ?? 0) + (value?.length ?? 0) + headers.reduce((sum, one) => sum + one.value.length, 0);
+    (key?.length ?? 0) + (value?.length ?? 0) + headers.reduce((sum, header) => sum + header.value.length, 0);
   return {
     topic,
     partition,
@@ -54,9 +54,9 @@ export function record(offset: number, parts: RecordParts = {}): StoredRecord {
       leaderEpoch: 3,
       timestampType: 'CreateTime',
       producerId: undefined,
-      transactional: parts.transaction !== undefined,
+      transactional: options.transaction !== undefined,
     },
-    ...(parts.transaction === undefined ? {} : { transaction: parts.transaction }),
+    ...(options.transaction === undefined ? {} : { transaction: options.transaction }),
   };
 }
 
@@ -64,7 +64,7 @@ export function offsetsOf(records: readonly StoredRecord[]): readonly number[] {
   return records.map(({ offset }) => offset);
 }
 
-function bytesOf(content: string | Uint8Array | object | null): Buffer | null {
+function toBytes(content: string | Uint8Array | object | null): Buffer | null {
   if (content === null) {
     return null;
   }

@@ -11,41 +11,42 @@ import { formSchemas } from './formSchemas.ts';
 
 const field: SchemaField = { side: 'value', topic: 'orders', format: 'avro', schema: '', text: '{"id":1}' };
 
-function form() {
-  const seen = { facts: [] as SchemaStatus[], requests: 0, now: 0 };
-  const post = (news: DashboardUpdate) => news.type === 'schemaStatus' && seen.facts.push(news.status);
+function setup() {
+  const state = { statuses: [] as SchemaStatus[], requests: 0, now: 0 };
+  const post = (update: DashboardUpdate) =>
+    update.type === 'schemaStatus' && state.statuses.push(update.status);
   const counting = formSchemas({
     ...listedRegistry,
     version: (subject, version) => {
-      seen.requests += 1;
+      state.requests += 1;
       return listedRegistry.version(subject, version);
     },
   });
-  const frame = { connection: undefined, post, now: () => seen.now };
-  return { seen, schemas: new DraftSchemas(frame, counting, async () => countingFunctions()) };
+  const frame = { connection: undefined, post, now: () => state.now };
+  return { seen: state, schemas: new DraftSchemas(frame, counting, async () => countingFunctions()) };
 }
 
 describe('schemas of the form', () => {
   it('are named, with the size of what was typed last', async () => {
-    const { seen, schemas } = form();
+    const { seen: state, schemas } = setup();
     await Promise.all([schemas.check({ ...field, text: '{{string.uuid}}' }), schemas.check(field)]);
     const resolved = { format: 'avro', label: 'orders-value, version 2', detail: 'shop.Order · ID 7' };
-    assert.deepEqual(seen.facts, [{ resolved, failure: null, problems: [], bytes: 6 }]);
+    assert.deepEqual(state.statuses, [{ resolved, failure: null, problems: [], bytes: 6 }]);
   });
 
   it('are offered for plain text', async () => {
-    const { seen, schemas } = form();
+    const { seen: state, schemas } = setup();
     await schemas.check({ ...field, format: '', text: null });
-    assert.equal(seen.facts[0]?.resolved?.format, 'avro');
+    assert.equal(state.statuses[0]?.resolved?.format, 'avro');
   });
 
   it('are loaded once while one types, and again after a while or a press', async () => {
-    const { seen, schemas } = form();
+    const { seen: state, schemas } = setup();
     for (const text of ['{', '{}']) await schemas.check({ ...field, text });
-    assert.equal(seen.requests, 1);
-    seen.now = 60_000;
+    assert.equal(state.requests, 1);
+    state.now = 60_000;
     await schemas.check(field);
     await schemas.runAction('retry', field);
-    assert.equal(seen.requests, 3);
+    assert.equal(state.requests, 3);
   });
 });

@@ -6,7 +6,7 @@ import { sends } from '../../webview/fixtures/story.ts';
 
 type Service = Parameters<typeof withIsrShortage>[0];
 
-const refused = (name: string): PublishResult => {
+const failedWith = (name: string): PublishResult => {
   const [send] = sends;
   assert.ok(send !== undefined);
   return { ...send, topic: 'a.b', error: { name, message: 'refused', retriable: true } };
@@ -18,12 +18,12 @@ const partition = (inSync: number, replicas = 3) => ({
 });
 
 /** A topic of these partitions that wants so many replicas in sync. */
-const service = (wanted: string, ...partitions: readonly ReturnType<typeof partition>[]): Service =>
+const service = (minInSync: string, ...partitions: readonly ReturnType<typeof partition>[]): Service =>
   ({
     metadata: async () => ({ topics: [{ name: 'a.b', partitions }] }),
     admin: {
       describeTopicConfigs: async ([topic]: readonly string[]) => ({
-        values: new Map([[topic, [{ name: 'min.insync.replicas', value: wanted }]]]),
+        values: new Map([[topic, [{ name: 'min.insync.replicas', value: minInSync }]]]),
       }),
     },
   }) as unknown as Service;
@@ -32,36 +32,36 @@ describe('a refusal for too few replicas', () => {
   it('says how many are in sync where fewest are, and how many are needed', async () => {
     const { error } = await withIsrShortage(
       service('2', partition(3), partition(1)),
-      refused('NOT_ENOUGH_REPLICAS'),
+      failedWith('NOT_ENOUGH_REPLICAS'),
     );
     assert.deepEqual(error?.isrShortage, { inSync: 1, needed: 2 });
   });
 
   it('asks for no more than there are replicas', async () => {
-    const { error } = await withIsrShortage(service('5', partition(2)), refused('NOT_ENOUGH_REPLICAS'));
+    const { error } = await withIsrShortage(service('5', partition(2)), failedWith('NOT_ENOUGH_REPLICAS'));
     assert.deepEqual(error?.isrShortage, { inSync: 2, needed: 3 });
     const mixed = await withIsrShortage(
       service('2', partition(1, 1), partition(1)),
-      refused('NOT_ENOUGH_REPLICAS'),
+      failedWith('NOT_ENOUGH_REPLICAS'),
     );
     assert.deepEqual(mixed.error?.isrShortage, { inSync: 1, needed: 2 });
   });
 
   it('says nothing of other failures, and nothing when enough are back', async () => {
     assert.equal(
-      (await withIsrShortage(service('2', partition(1)), refused('NETWORK'))).error?.isrShortage,
+      (await withIsrShortage(service('2', partition(1)), failedWith('NETWORK'))).error?.isrShortage,
       undefined,
     );
     assert.equal(
-      (await withIsrShortage(service('2', partition(3), partition(2)), refused('NOT_ENOUGH_REPLICAS'))).error
-        ?.isrShortage,
+      (await withIsrShortage(service('2', partition(3), partition(2)), failedWith('NOT_ENOUGH_REPLICAS')))
+        .error?.isrShortage,
       undefined,
     );
   });
 
   it('is as it was when the cluster cannot say', async () => {
-    const send = refused('NOT_ENOUGH_REPLICAS_AFTER_APPEND');
-    const silent = { ...service('2', partition(1)), metadata: () => Promise.reject(new Error('down')) };
-    assert.equal(await withIsrShortage(silent, send), send);
+    const send = failedWith('NOT_ENOUGH_REPLICAS_AFTER_APPEND');
+    const unreachable = { ...service('2', partition(1)), metadata: () => Promise.reject(new Error('down')) };
+    assert.equal(await withIsrShortage(unreachable, send), send);
   });
 });

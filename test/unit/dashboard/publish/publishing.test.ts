@@ -34,10 +34,10 @@ const draft: Draft = {
 };
 
 /** A broker with three partitions that fails at the given batch. */
-class Broker {
+class FakeBroker {
   readonly batches: (readonly RecordToSend[])[] = [];
   readonly acks: ProduceOptions['acks'][] = [];
-  failsFirst: readonly KafkaError[] = [];
+  retryErrors: readonly KafkaError[] = [];
   readonly #failAt: number;
 
   constructor(failAt = Number.POSITIVE_INFINITY) {
@@ -49,7 +49,7 @@ class Broker {
     { acks, onRetry }: ProduceOptions = {},
   ): Promise<readonly SentRecord[]> {
     this.acks.push(acks);
-    for (const reason of this.failsFirst) onRetry?.(reason);
+    for (const reason of this.retryErrors) onRetry?.(reason);
     if (this.batches.length === this.#failAt) {
       throw new KafkaError({
         code: 19,
@@ -70,9 +70,9 @@ class Broker {
   }
 }
 
-const planOf = (change: Partial<Draft>) => {
-  const whole = { ...draft, ...change };
-  const planned = planProducerText(whole, countingFunctions());
+const createOptions = (change: Partial<Draft>) => {
+  const fullDraft = { ...draft, ...change };
+  const planned = planProducerText(fullDraft, countingFunctions());
   assert.ok('plan' in planned);
   let clock = 1_000;
   const now = (): number => {
@@ -83,7 +83,7 @@ const planOf = (change: Partial<Draft>) => {
   const seed = (): number => ++seeds;
   const { signal } = new AbortController();
   return {
-    draft: whole,
+    draft: fullDraft,
     plan: planned.plan,
     functions: countingFunctions(),
     partitions: 3,
@@ -94,14 +94,18 @@ const planOf = (change: Partial<Draft>) => {
   };
 };
 
-async function send(broker: Broker, change: Partial<Draft>, onProgress = (_sent: number): void => undefined) {
-  const outcome = await publish(broker, { id: 'x', ...planOf(change), onProgress });
+async function send(
+  broker: FakeBroker,
+  change: Partial<Draft>,
+  onProgress = (_sent: number): void => undefined,
+) {
+  const outcome = await publish(broker, { id: 'x', ...createOptions(change), onProgress });
   assert.ok('send' in outcome, JSON.stringify(outcome));
   return outcome.send;
 }
 
 function records(change: Partial<Draft>, from: number, count: number): readonly RecordToSend[] {
-  return [...renderCopies(planOf(change))].slice(from, from + count);
+  return [...renderCopies(createOptions(change))].slice(from, from + count);
 }
 
 describe('records of the form', () => {
@@ -120,8 +124,8 @@ describe('records of the form', () => {
 
   it('leave one record without a key to the partitioner, and deal copies out evenly', () => {
     assert.equal(records({}, 0, 1)[0]?.partition, undefined);
-    const dealt = records({ copies: 10 }, 4, 4).map((record) => record.partition);
-    assert.deepEqual(dealt, [1, 2, 0, 1]);
+    const partitions = records({ copies: 10 }, 4, 4).map((record) => record.partition);
+    assert.deepEqual(partitions, [1, 2, 0, 1]);
   });
 
   it('leave copies with a key to the partitioner, and obey a chosen partition', () => {
@@ -133,14 +137,14 @@ describe('records of the form', () => {
 describe('templates of the form', () => {
   it('are filled in anew for each copy, and formats are obeyed', () => {
     const change = { key: '{{number.int}}', value: '258', valueFormat: 'short', timestamp: '7', copies: 2 };
-    const [one, two] = records(change, 0, 2);
-    assert.notDeepEqual(one?.key, two?.key);
-    assert.deepEqual(one?.value, Buffer.from([1, 2]));
-    assert.equal(one?.timestamp, 7);
+    const [firstResult, secondResult] = records(change, 0, 2);
+    assert.notDeepEqual(firstResult?.key, secondResult?.key);
+    assert.deepEqual(firstResult?.value, Buffer.from([1, 2]));
+    assert.equal(firstResult?.timestamp, 7);
   });
 
   it('that fail in a later copy end the send, which says what went out before', async () => {
-    const sent = await send(new Broker(), {
+    const sent = await send(new FakeBroker(), {
       value: '{{number.int(32000)}}',
       valueFormat: 'short',
       copies: 1000,
@@ -153,8 +157,12 @@ describe('templates of the form', () => {
   });
 
   it('that make what a format cannot hold are a problem, and nothing is sent', async () => {
-    const broker = new Broker();
-    const options = { ...planOf({ value: 'x', valueFormat: 'long' }), id: 'x', onProgress: () => undefined };
+    const broker = new FakeBroker();
+    const options = {
+      ...createOptions({ value: 'x', valueFormat: 'long' }),
+      id: 'x',
+      onProgress: () => undefined,
+    };
     const outcome = await publish(broker, options);
     assert.ok('problem' in outcome);
     assert.equal(outcome.problem.code, 'value-encoding');
@@ -164,18 +172,21 @@ describe('templates of the form', () => {
 
 describe('sends of one record', () => {
   it('add up', async () => {
-    const broker = new Broker();
-    const [one, two] = [await send(broker, { partition: 1 }), await send(broker, { partition: 1 })];
-    const total = mergePublishResults(one, two);
+    const broker = new FakeBroker();
+    const [firstResult, secondResult] = [
+      await send(broker, { partition: 1 }),
+      await send(broker, { partition: 1 }),
+    ];
+    const total = mergePublishResults(firstResult, secondResult);
     assert.deepEqual(total.partitions, [{ partition: 1, first: 0, last: 1, count: 2 }]);
     assert.equal(total.copies, 2);
-    assert.equal(total.at, one.at);
+    assert.equal(total.at, firstResult.at);
   });
 });
 
 describe('publishing', () => {
   it('sends many copies in batches and says how far it is', async () => {
-    const broker = new Broker();
+    const broker = new FakeBroker();
     const progress: number[] = [];
     const outcome = await send(broker, { copies: 1_200 }, (sent) => progress.push(sent));
     assert.deepEqual(
@@ -192,7 +203,7 @@ describe('publishing', () => {
   });
 
   it('sends large values in small batches', async () => {
-    const broker = new Broker();
+    const broker = new FakeBroker();
     await send(broker, { copies: 4, value: 'x'.repeat(300_000) });
     assert.deepEqual(
       broker.batches.map((batch) => batch.length),
@@ -201,7 +212,7 @@ describe('publishing', () => {
   });
 
   it('ends at the first failure and keeps what went before', async () => {
-    const outcome = await send(new Broker(1), { copies: 1_200 });
+    const outcome = await send(new FakeBroker(1), { copies: 1_200 });
     assert.deepEqual(outcome.error, {
       name: 'NOT_ENOUGH_REPLICAS',
       message: 'ISR 1, min 2',
@@ -214,7 +225,7 @@ describe('publishing', () => {
   });
 
   it('counts what arrived although others of its batch failed', async () => {
-    const broker = new Broker();
+    const broker = new FakeBroker();
     const arrived = { topic: 't', partition: 1, offset: 7, inSync: 3, replicas: 3 };
     const reason = localError('NETWORK', 'refused');
     broker.produce = () => Promise.reject(new SendError(reason, undefined, [arrived]));
@@ -224,24 +235,24 @@ describe('publishing', () => {
   });
 
   it('asks for the acks of the form, and remembers which', async () => {
-    const broker = new Broker();
+    const broker = new FakeBroker();
     assert.equal((await send(broker, {})).acks, 'all');
-    const [one, none] = [await send(broker, { acks: '1' }), await send(broker, { acks: '0' })];
-    assert.deepEqual([one.acks, none.acks], ['1', '0']);
+    const [firstResult, none] = [await send(broker, { acks: '1' }), await send(broker, { acks: '0' })];
+    assert.deepEqual([firstResult.acks, none.acks], ['1', '0']);
     assert.deepEqual(none.partitions, [{ partition: 0, first: -1, last: -1, count: 1 }]);
     assert.deepEqual(broker.acks, ['all', '1', '0']);
   });
 
   it('counts the replicas of the partition that has fewest in sync', async () => {
-    assert.deepEqual((await send(new Broker(), { copies: 3 })).replicas, { inSync: 1, all: 3 });
-    assert.deepEqual((await send(new Broker(), { partition: 1 })).replicas, { inSync: 3, all: 3 });
-    assert.equal((await send(new Broker(0), {})).replicas, null);
+    assert.deepEqual((await send(new FakeBroker(), { copies: 3 })).replicas, { inSync: 1, all: 3 });
+    assert.deepEqual((await send(new FakeBroker(), { partition: 1 })).replicas, { inSync: 3, all: 3 });
+    assert.equal((await send(new FakeBroker(0), {})).replicas, null);
   });
 
   it('counts what was sent again, and names each reason once', async () => {
-    const broker = new Broker();
+    const broker = new FakeBroker();
     const moved = new KafkaError({ code: 6, name: 'NOT_LEADER_OR_FOLLOWER', retriable: true, message: '' });
-    broker.failsFirst = [moved, moved];
+    broker.retryErrors = [moved, moved];
     const once = await send(broker, {});
     assert.deepEqual(once.retries, { count: 2, reasons: ['NOT_LEADER_OR_FOLLOWER'] });
     assert.deepEqual(mergePublishResults(once, once).retries, {
@@ -251,8 +262,8 @@ describe('publishing', () => {
   });
 
   it('keeps the form for the pencil unless it is large', async () => {
-    assert.deepEqual((await send(new Broker(), {})).draft, draft);
-    assert.equal((await send(new Broker(), { value: 'x'.repeat(20_000) })).draft, null);
+    assert.deepEqual((await send(new FakeBroker(), {})).draft, draft);
+    assert.equal((await send(new FakeBroker(), { value: 'x'.repeat(20_000) })).draft, null);
   });
 });
 
@@ -262,7 +273,7 @@ describe('ranges of offsets', () => {
       { partition: 2, offset: 9 },
       { partition: 0, offset: 4 },
       { partition: 2, offset: 7 },
-    ].map((place) => ({ topic: 't', ...place, inSync: 3, replicas: 3 }));
+    ].map((position) => ({ topic: 't', ...position, inSync: 3, replicas: 3 }));
     assert.deepEqual(toOffsetRanges(sent), [
       { partition: 0, first: 4, last: 4, count: 1 },
       { partition: 2, first: 7, last: 9, count: 2 },
