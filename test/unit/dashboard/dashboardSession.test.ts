@@ -47,25 +47,24 @@ const embedded: EmbeddedClusterControl = {
   refreshNodes: async () => [],
 };
 
-describe('the panel session', () => {
+describe('DashboardSession', () => {
   let cluster: FakeCluster;
   let running: boolean;
   let posted: DashboardUpdate[];
   let clock: number;
   let live: LiveCluster;
-  /** Tells that the cluster is another one, or none. */
+  /** Notifies the session that the connection has changed or closed. */
   let fireConnectionChange: () => void;
   let session: DashboardSession;
   let creationError: string | undefined;
   let prompts: (readonly [group: string, waiting: number])[];
   let isAllowed: boolean;
-  /** The cluster is the embedded one. */
   let isEmbedded: boolean;
   let clipboard: string;
   let opened: string[];
   let ticks: (() => void)[];
   let activities: Activities;
-  /** On the disk. */
+  /** The content of the large value store. */
   let storedValue: string;
   let templatesLoaded: Promise<void>;
 
@@ -167,7 +166,7 @@ describe('the panel session', () => {
     return session.receive(JSON.parse(JSON.stringify(message)));
   }
 
-  /** What a new page says. */
+  /** Sends the requests that a new page sends when it loads. */
   async function openPage(watched = watch): Promise<void> {
     await send({ type: 'watch', watch: watched });
     await send({ type: 'ready', view: 'groups' });
@@ -190,7 +189,7 @@ describe('the panel session', () => {
     return group;
   }
 
-  it('says why a group is not known when it may not be described, and is in no trouble', async () => {
+  it('reports a group authorization error on the group, not as a dashboard error', async () => {
     const error = new KafkaError({
       code: 30,
       name: 'GROUP_AUTHORIZATION_FAILED',
@@ -207,7 +206,7 @@ describe('the panel session', () => {
     );
   });
 
-  it('is in trouble where the watched group is seen while its coordinator is gone, and nowhere else', async () => {
+  it('shows a coordinator error only in views that display the watched group', async () => {
     await openPage();
     cluster.describeGroupError = localError('NETWORK', 'refused');
     await send({ type: 'openView', view: 'cluster' });
@@ -216,7 +215,7 @@ describe('the panel session', () => {
     assert.equal(last('error').error?.name, 'NETWORK');
   });
 
-  it('greets a webview with its words, the cluster and the watched group', async () => {
+  it('sends the strings, the cluster and the watched group to a new page', async () => {
     await openPage();
     assert.deepEqual(last('init').strings, strings);
     assert.deepEqual(last('cluster').cluster.topics, [{ name: topic, partitions: 3 }]);
@@ -227,7 +226,7 @@ describe('the panel session', () => {
     assert.equal(snapshot().reset, true);
   });
 
-  it('sends the points a webview does not have, and all of them to a new one', async () => {
+  it('sends only new chart points, and all points to a new page', async () => {
     await openPage();
     await tick();
     await tick();
@@ -238,7 +237,7 @@ describe('the panel session', () => {
     assert.equal(snapshot().points.length, 3);
   });
 
-  it('says nothing twice that has not changed', async () => {
+  it('does not repeat unchanged updates', async () => {
     await openPage();
     const before = posted.filter((message) => message.type !== 'group').length;
     await tick();
@@ -247,7 +246,7 @@ describe('the panel session', () => {
     assert.equal(posted.filter((message) => message.type !== 'group').length, before);
   });
 
-  it('polls once at a time, and once more when asked meanwhile', async () => {
+  it('coalesces overlapping polls into one more poll', async () => {
     await openPage();
     const before = cluster.requestCount;
     clock += 500;
@@ -255,7 +254,7 @@ describe('the panel session', () => {
     assert.equal(cluster.requestCount - before, 2);
   });
 
-  it('knows before sending whether a topic exists, and where a key goes', async () => {
+  it("reports whether a draft's topic exists and which partition its key maps to", async () => {
     await openPage();
     await send({ type: 'inspect', topic, key: 'order-1', keyFormat: '' });
     assert.equal(last('draftInfo').info.exists, true);
@@ -268,7 +267,7 @@ describe('the panel session', () => {
     );
   });
 
-  it('creates a topic, unless the rules refuse it', async () => {
+  it('creates a topic unless the naming rules reject it', async () => {
     await openPage();
     creationError = 'The team says no.';
     await send({ type: 'inspect', topic: 'orderCreated', key: '', keyFormat: '' });
@@ -282,7 +281,7 @@ describe('the panel session', () => {
     assert.equal(last('draftInfo').info.exists, true);
   });
 
-  it('publishes copies, lists the send and keeps it for the next webview', async () => {
+  it('publishes copies and keeps the history for the next page', async () => {
     await openPage();
     await send({ type: 'publish', id: 'one', draft });
     assert.equal(last('sends').finished, 'one');
@@ -297,7 +296,7 @@ describe('the panel session', () => {
     assert.equal(last('sends').sends.length, 0);
   });
 
-  it('reports a failed send in the list and not as trouble', async () => {
+  it('reports a failed publish in the history, not as a dashboard error', async () => {
     await openPage();
     cluster.isDown = true;
     await send({ type: 'publish', id: 'two', draft });
@@ -305,7 +304,7 @@ describe('the panel session', () => {
     assert.equal(last('error').error, null);
   });
 
-  it('cancels a publish that waits, and lists it as cancelled', async () => {
+  it('cancels a pending publish and lists it as cancelled', async () => {
     await openPage();
     cluster.produceHangs = true;
     const publishing = send({ type: 'publish', id: 'three', draft });
@@ -316,7 +315,7 @@ describe('the panel session', () => {
     assert.deepEqual([last('sends').finished, last('sends').sends[0]?.error?.name], ['three', 'CANCELLED']);
   });
 
-  it('keeps the time since when the cluster does not answer, and forgets it when it does', async () => {
+  it('reports since when the cluster has been unreachable, and clears the error on recovery', async () => {
     await openPage();
     cluster.isDown = true;
     await tick();
@@ -333,7 +332,7 @@ describe('the panel session', () => {
     assert.equal(last('error').error, null);
   });
 
-  it('shows a failed wish until something else is typed, however well polling goes', async () => {
+  it('keeps an action error across successful polls until the input changes', async () => {
     await openPage();
     await send({ type: 'inspect', topic: 'x.y', key: '', keyFormat: '' });
     cluster.isDown = true;
@@ -345,7 +344,7 @@ describe('the panel session', () => {
     assert.equal(last('error').error, null);
   });
 
-  it('sends nothing of a form that cannot be sent, and says which field is wrong', async () => {
+  it('reports the invalid fields of a draft and publishes nothing', async () => {
     await openPage();
     await send({ type: 'publish', id: 'p', draft: { ...draft, key: '{{no.such}}', timestamp: 'noon' } });
     const { id, problems } = last('draftProblems');
@@ -356,7 +355,7 @@ describe('the panel session', () => {
     assert.deepEqual(last('sends').sends, []);
   });
 
-  it('has a large value for a new page, once it has come whole', async () => {
+  it('restores a large value for a new page once all its parts have arrived', async () => {
     const value = 'x'.repeat(300_000);
     const storePart = (from: number, until: number) =>
       send({ type: 'storeLargeValue', part: value.slice(from, until), from, length: value.length });
@@ -372,7 +371,7 @@ describe('the panel session', () => {
     assert.equal(countUpdates(), 1);
   });
 
-  it('publishes on a schedule until it is stopped, as one line that adds up', async () => {
+  it('publishes on a schedule until stopped, as a single history entry', async () => {
     await openPage();
     await send({ type: 'schedule', id: 's', draft: { ...draft, copies: 2, every: '3s' } });
     await new Promise((resolve) => setImmediate(resolve));
@@ -386,7 +385,7 @@ describe('the panel session', () => {
     assert.equal(ticks.length, 0);
   });
 
-  it('finishes the send that waits when a schedule is stopped, and tells what it came to', async () => {
+  it('lets a pending send finish when its schedule stops, and reports the result', async () => {
     await openPage();
     cluster.produceHangs = true;
     await send({ type: 'schedule', id: 's', draft: { ...draft, every: '3s' } });
@@ -399,7 +398,7 @@ describe('the panel session', () => {
     assert.equal(last('sends').sends[0]?.error?.name, 'CANCELLED');
   });
 
-  it('goes on without a panel, until it is stopped elsewhere', async () => {
+  it('keeps activities running while the dashboard is closed, until they are stopped', async () => {
     await openPage();
     await send({ type: 'schedule', id: 's', draft: { ...draft, copies: 1, every: '3s' } });
     await send({ type: 'practice', watch, protocol: 'classic', count: 2 });
@@ -429,7 +428,7 @@ describe('the panel session', () => {
     assert.deepEqual(activities.running, []);
   });
 
-  it('ends with its cluster what goes on without a panel', async () => {
+  it('stops background activities when the cluster stops', async () => {
     await openPage();
     await send({ type: 'schedule', id: 's', draft: { ...draft, every: '3s' } });
     await send({ type: 'practice', watch, protocol: 'classic', count: 2 });
@@ -439,7 +438,7 @@ describe('the panel session', () => {
     assert.deepEqual([activities.running, ticks.length], [[], 0]);
   });
 
-  it('ends a schedule with the connection', async () => {
+  it('stops a schedule when the connection closes', async () => {
     await openPage();
     await send({ type: 'schedule', id: 's', draft: { ...draft, every: '3s' } });
     running = false;
@@ -449,7 +448,7 @@ describe('the panel session', () => {
     assert.equal(ticks.length, 0);
   });
 
-  it('sends and starts nothing when the cluster changes while templates load', async () => {
+  it('publishes and schedules nothing if the cluster changes while templates load', async () => {
     await openPage();
     for (const type of ['publish', 'schedule'] as const) {
       let load: () => void = () => undefined;
@@ -468,7 +467,7 @@ describe('the panel session', () => {
     }
   });
 
-  it('starts no schedule once the panel is closed', async () => {
+  it('starts no schedule after the session is closed', async () => {
     await openPage();
     let load: () => void = () => undefined;
     templatesLoaded = new Promise((resolve) => {
@@ -486,7 +485,7 @@ describe('the panel session', () => {
     assert.deepEqual(cluster.topics.get(topic), [10, 20, 30]);
   });
 
-  it('says of a schedule that ends by itself what it came to, before it is gone', async () => {
+  it('reports the result of a failing schedule before clearing it', async () => {
     await openPage();
     cluster.isDown = true;
     await send({ type: 'schedule', id: 's', draft: { ...draft, every: '3s' } });
@@ -501,7 +500,7 @@ describe('the panel session', () => {
     assert.ok(finished !== -1 && finished < cleared, `${finished} ${cleared}`);
   });
 
-  it('takes a block from the clipboard, and opens the form as one', async () => {
+  it('pastes a .kafka block into the form and saves the form as a block', async () => {
     clipboard = 'PRODUCER\ntopic: a.b\nkey: k\nvalue-format: long\n12\n###\n';
     await send({ type: 'pasteKafka' });
     const { draft: pasted } = last('draft');
@@ -516,7 +515,7 @@ describe('the panel session', () => {
     assert.deepEqual(last('draftProblems').problems, [{ field: null, message: 'no producer' }]);
   });
 
-  it('starts practice consumers in a new cluster, where no coordinator answers yet', async () => {
+  it('starts practice consumers in a new cluster whose coordinator is not ready', async () => {
     isEmbedded = true;
     await openPage();
     cluster.describeGroupError = localError('NETWORK', 'refused');
@@ -524,7 +523,7 @@ describe('the panel session', () => {
     assert.equal(last('practice').practice.consumers.length, 1);
   });
 
-  it('asks once before practice consumers join a group that others use', async () => {
+  it("prompts once before practice consumers join an application's group", async () => {
     await openPage();
     cluster.committed.set(watch.group, [0]);
     isAllowed = false;
@@ -538,7 +537,7 @@ describe('the panel session', () => {
     assert.deepEqual([prompts.length, last('practice').practice.consumers.length], [2, 2]);
   });
 
-  it('does not ask where another window practises already', async () => {
+  it("does not prompt for a group that has only another window's practice consumers", async () => {
     const member = { memberId: 'm1', clientId: 'practice-1', host: '/127.0.0.1', assignment: [] };
     cluster.members = [member];
     await openPage();
@@ -546,7 +545,7 @@ describe('the panel session', () => {
     assert.deepEqual([prompts, last('practice').practice.consumers.length], [[], 1]);
   });
 
-  it('runs practice consumers in a group and shows them as such', async () => {
+  it('runs practice consumers and marks them in the group', async () => {
     await openPage({ group: '', topic: '' });
     await send({ type: 'practice', watch, protocol: 'classic', count: 2 });
     assert.deepEqual(
@@ -561,7 +560,7 @@ describe('the panel session', () => {
     assert.equal(snapshot().consumers[0]?.messagesPerSecond, 7);
   });
 
-  it('knows the practice consumers of another window', async () => {
+  it("recognizes another window's practice consumers", async () => {
     const member = { memberId: 'm1', host: '/127.0.0.1', assignment: [] };
     cluster.members = [
       { ...member, clientId: 'practice-1' },
@@ -586,7 +585,7 @@ describe('the panel session', () => {
     );
   });
 
-  it('keeps who had what in view while a rebalance tells nothing', async () => {
+  it('keeps the previous assignments during a rebalance', async () => {
     const assigned = {
       memberId: 'm1',
       clientId: 'a',
@@ -612,7 +611,7 @@ describe('the panel session', () => {
     );
   });
 
-  it('says stopped without a cluster, and starts over with another one', async () => {
+  it('reports a stopped cluster and resets the history for the next one', async () => {
     await openPage();
     await send({ type: 'practice', watch, protocol: 'classic', count: 1 });
     running = false;
@@ -626,19 +625,19 @@ describe('the panel session', () => {
     assert.equal(snapshot().points.length, 1);
   });
 
-  it('answers a group that reads no topic with nothing', async () => {
+  it('posts no snapshot for a group without topics', async () => {
     cluster.committed.delete('billing');
     await openPage({ group: 'billing', topic: '' });
     assert.equal(last('group').group, null);
   });
 
-  it('ignores what is not a message', async () => {
+  it('ignores invalid requests', async () => {
     await session.receive({ type: 'publish', id: 'x', draft: { ...draft, copies: 1e9 } });
     await session.receive('publish');
     assert.deepEqual(posted, []);
   });
 
-  it('stops the practice consumers when it ends', async () => {
+  it('stops the practice consumers when it closes', async () => {
     await openPage();
     await send({ type: 'practice', watch, protocol: 'classic', count: 2 });
     await session.close();

@@ -1,4 +1,4 @@
-/** A cluster in memory for the panel's tests: as much of one as the session asks for. */
+/** An in-memory fake cluster with the operations that the dashboard sessions use. */
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import type { AdminService, Isolation, OffsetTime, TimedOffset } from '../../../src/client/adminService.ts';
 import type { ReadHandlers, Reading, ReadOptions, ReadRange } from '../../../src/client/clusterService.ts';
@@ -59,14 +59,14 @@ export class FakeConsumer implements PracticeConsumer {
     this.change({ phase: 'killed' });
   }
 
-  /** Leaving is asynchronous, as it is over the network. */
+  /** Closes asynchronously, like a real consumer. */
   async close(): Promise<void> {
     await nextTurn();
     this.change({ phase: 'closed' });
   }
 }
 
-/** Delivers what is stored of its ranges, and what is added while it is open. */
+/** Delivers the stored records in its ranges, and then records that are added while it is open. */
 class FakeReading implements Reading {
   readonly done: Promise<void>;
   readonly ranges: readonly ReadRange[];
@@ -143,27 +143,27 @@ function untilCancelled(signal: AbortSignal | undefined): Promise<never> {
 }
 
 export class FakeCluster {
-  /** Partitions of any topic that nobody answers for. */
+  /** Partition numbers that have no leader, in any topic. */
   readonly leaderless = new Set<number>();
-  /** Where the oldest open transaction of a partition begins. */
+  /** The first offset of each partition's oldest open transaction. */
   readonly firstOpenOffsets = new Map<number, number>();
   readonly topics = new Map<string, number[]>();
   readonly committed = new Map<string, number[]>();
   readonly consumers: FakeConsumer[] = [];
   readonly stored: StoredRecord[] = [];
-  /** Those that are open. */
+  /** The open readings. */
   readonly readings = new Set<FakeReading>();
-  /** Records that are delivered at once. */
+  /** The maximum number of records per delivery. */
   batchSize = Number.POSITIVE_INFINITY;
-  /** What was asked for to read, in order. */
+  /** Every range that was requested, in order. */
   readonly ranges: ReadRange[] = [];
   members: readonly GroupMember[] = [];
   state = 'Stable';
-  /** Why no group may be described. */
+  /** When set, describing any group fails with this error. */
   describeGroupError: KafkaError | undefined;
   /** When set, every request fails. */
   isDown = false;
-  /** Nothing that is sent is acknowledged. */
+  /** When set, produce requests stay pending until they are cancelled. */
   produceHangs = false;
   requestCount = 0;
 
@@ -212,7 +212,7 @@ export class FakeCluster {
     },
   };
 
-  /** Stores records beside those that `topics` only counts, and tells who reads. */
+  /** Stores records, advances the end offsets in `topics`, and delivers the records to open readings. */
   async add(records: readonly StoredRecord[]): Promise<void> {
     for (const record of records) {
       const ends = this.topics.get(record.topic) ?? [];

@@ -11,8 +11,8 @@ function readSources(): string {
     .join('\n');
 }
 
-describe('the words of the panel', () => {
-  it('are each asked of the translation with their placeholders open', () => {
+describe('dashboard strings', () => {
+  it('localizes every string with its placeholders intact', () => {
     const messages: string[] = [];
     const strings = dashboardStrings({
       t: (message) => {
@@ -25,7 +25,7 @@ describe('the words of the panel', () => {
     assert.ok(messages.includes('{0} idle: more consumers than partitions'));
   });
 
-  it('are each used by the webview', () => {
+  it('defines only strings that the webview uses', () => {
     const text = readSources();
     const unused = Object.keys(dashboardStrings({ t: (message) => message })).filter(
       (key) => !new RegExp(`strings\\.${key}\\b`).test(text),

@@ -1,6 +1,6 @@
 /**
- * What lessons say when something else was done, or not enough. That their buttons lead to the end is shown
- * on a live cluster.
+ * Tests the feedback of lesson checks for wrong or incomplete actions. Other tests complete the lessons on a
+ * live cluster.
  */
 
 import assert from 'node:assert/strict';
@@ -27,8 +27,8 @@ const read = (partition: number, first: number, next: number) => ({
   next,
 });
 
-describe('Checks of the lessons', () => {
-  it('want three partitions, and messages in several of them', () => {
+describe('lesson checks', () => {
+  it('requires three partitions, and messages in more than one', () => {
     const lesson = partitionsLesson(englishLocalizer);
     assert.equal(
       runCheck(lesson, 1, createHistory([{ leaders: [] }])),
@@ -51,7 +51,7 @@ describe('Checks of the lessons', () => {
     );
   });
 
-  it('take no old messages for new ones where a leader was away when the step opened', () => {
+  it('does not count old messages as new if a leader was down when the step opened', () => {
     const start = createSnapshot({ ends: [4, 5, 6] });
     const check = (...ends: readonly number[]) =>
       runCheck(leaderLesson(englishLocalizer), 2, { ...createHistory([{ ends: [4, 5] }, { ends }]), start });
@@ -59,7 +59,7 @@ describe('Checks of the lessons', () => {
     assert.match(check(4, 5, 7), /^completed: Yes/);
   });
 
-  it('count from the first end offset that is known, and from 0 in a new topic', () => {
+  it('counts from the first known end offset, or from 0 in a new topic', () => {
     const run = createHistory([{ ends: [] }, { ends: [4, 5, 6] }]);
     assert.match(runCheck(partitionsLesson(englishLocalizer), 2, run), /0 of 12/);
     assert.match(
@@ -68,7 +68,7 @@ describe('Checks of the lessons', () => {
     );
   });
 
-  it('look at keys, whoever has written them', () => {
+  it('checks message keys from any producer', () => {
     const lesson = keysLesson(englishLocalizer);
     const message = (key: string | null, partition: number, offset = 0) => ({ key, partition, offset });
     const withWritten = (...written: readonly ReturnType<typeof message>[]) =>
@@ -82,7 +82,7 @@ describe('Checks of the lessons', () => {
     );
   });
 
-  it('measure lag over seconds', () => {
+  it('measures lag over several seconds', () => {
     const lesson = lagLesson(englishLocalizer);
     const at = (seconds: number, end: number, committed: number) => ({
       seconds,
@@ -112,7 +112,7 @@ describe('Checks of the lessons', () => {
     );
   });
 
-  it('tell a consumer that was killed from one that was stopped, and from an idle one', () => {
+  it('distinguishes a killed consumer from a stopped or idle one', () => {
     const lesson = sharingLesson(englishLocalizer);
     const killedConsumer = (name: string) => [{ name, isKilled: true, read: [] }];
     assert.match(
@@ -139,7 +139,7 @@ describe('Checks of the lessons', () => {
     );
   });
 
-  it('count what was read twice by where the next consumer began', () => {
+  it('counts duplicates from the offset at which the next consumer resumed', () => {
     const lesson = resumingLesson(englishLocalizer);
     const first = { name: 'a', isKilled: true, read: [read(0, 10, 24)] };
     const next = (...ranges: ReturnType<typeof read>[]) => ({ name: 'b', isKilled: false, read: ranges });
@@ -158,7 +158,7 @@ describe('Checks of the lessons', () => {
     );
   });
 
-  it('tell the wrong broker from the right one, and a stop from a crash', () => {
+  it('distinguishes the wrong broker from the right one, and a stop from a kill', () => {
     const down = (state: 'killed' | 'stopped', nodeId: number) =>
       ([1, 2, 3] as const).map((id) => (id === nodeId ? state : 'running'));
     const lesson = leaderLesson(englishLocalizer);
@@ -192,7 +192,7 @@ describe('Checks of the lessons', () => {
     );
   });
 
-  it('wait until nobody can be elected', () => {
+  it('waits until no controller can be elected', () => {
     const lesson = controllerLesson(englishLocalizer);
     const nodes = ['killed', 'running', 'killed'] as const;
     assert.match(
@@ -209,7 +209,7 @@ describe('Checks of the lessons', () => {
     );
   });
 
-  it('never ask to delete a topic that was there before', () => {
+  it('never tells the user to delete a topic that existed before the lesson', () => {
     const rules = { check: () => null, validateCreation: () => undefined };
     const lesson = namesLesson(englishLocalizer, rules);
     const start = createHistory([{ otherTopics: ['payments'] }]);

@@ -1,6 +1,6 @@
 /**
- * Facts as a cluster of three brokers gives them, for the checks of lessons. Each test says only what matters
- * to it.
+ * Snapshots of a three-broker cluster for testing lesson checks. Each test overrides only the fields that it
+ * needs.
  */
 import type { GroupDetail } from '../../../src/client/model.ts';
 import {
@@ -14,7 +14,7 @@ import type { ClusterEvent, NodeState } from '../../../src/server/control.ts';
 
 export interface SnapshotOptions {
   readonly seconds?: number;
-  /** Leaders of the topic's partitions; none = no topic. */
+  /** The leader of each partition. An empty list means that the topic does not exist. */
   readonly leaders?: readonly number[];
   readonly isr?: readonly number[];
   readonly ends?: readonly number[];
@@ -99,7 +99,7 @@ function createGroup(
   };
 }
 
-/** A step that has seen these situations, the first of them when it was opened. */
+/** Returns the history of a step. The first state is the one in which the step opened. */
 export function createHistory(
   states: readonly SnapshotOptions[],
   events: readonly ClusterEvent[] = [],

@@ -1,7 +1,4 @@
-/**
- * Lessons begin and end one after the other, however fast somebody chooses, and leave nothing running that no
- * lesson shows.
- */
+/** Tests that lessons open and close in order under rapid requests, and leave no traffic running. */
 
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
@@ -11,7 +8,7 @@ import type { Lesson } from '../../../src/learn/lesson.ts';
 import { LessonController } from '../../../src/learn/lessonController.ts';
 import { createSnapshot } from './classFacts.ts';
 
-describe('Learning', () => {
+describe('LessonController', () => {
   const noop = async (): Promise<void> => undefined;
   const action = { label: 'Do it', run: noop };
   const createLesson = (id: string, setUp: () => Promise<void>): Lesson => ({
@@ -59,19 +56,19 @@ describe('Learning', () => {
     });
   });
 
-  it('opens the lesson that was chosen last, also when the one before takes longer to begin', async () => {
+  it('opens the last selected lesson even if an earlier one is slower to set up', async () => {
     const slow = createLesson('slow', () => new Promise((resolve) => setTimeout(resolve, 5)));
     await Promise.all([controller.open(slow), controller.open(createLesson('fast', noop))]);
     assert.equal(controller.run?.lesson.id, 'fast');
   });
 
-  it('lets no messages arrive for a lesson that could not begin', async () => {
+  it('starts no traffic for a lesson whose setup fails', async () => {
     await controller.open(createLesson('broken', () => Promise.reject(new Error('No leader.'))));
     assert.match(controller.failure ?? '', /No leader/);
     assert.deepEqual([controller.run, activities.running], [undefined, []]);
   });
 
-  it('lets no messages arrive once it was closed while a lesson began', async () => {
+  it("starts no traffic if it is closed during a lesson's setup", async () => {
     const slow = createLesson('slow', () => new Promise((resolve) => setTimeout(resolve, 5)));
     await Promise.all([controller.open(slow), controller.close()]);
     assert.deepEqual([controller.run, activities.running], [undefined, []]);

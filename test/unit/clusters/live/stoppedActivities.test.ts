@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { Activities } from '../../../../src/clusters/live/activities.ts';
 import { StoppedActivities } from '../../../../src/clusters/live/stoppedActivities.ts';
 
-describe('what a reload has stopped', () => {
+describe('StoppedActivities', () => {
   const schedule = { kind: 'schedule', topic: 'a.b', interval: 5_000 } as const;
   const stored = new Map<string, unknown>();
   const workspaceState = {
@@ -12,7 +12,7 @@ describe('what a reload has stopped', () => {
 
   beforeEach(() => stored.clear());
 
-  it('is known to the next window, once', () => {
+  it('reports activities that a reload stopped to the next window only', () => {
     const activities = new Activities();
     const first = new StoppedActivities(activities, workspaceState);
     assert.deepEqual(first.stopped, []);
@@ -23,7 +23,7 @@ describe('what a reload has stopped', () => {
     assert.deepEqual(new StoppedActivities(new Activities(), workspaceState).stopped, []);
   });
 
-  it('is nothing that somebody had stopped before', () => {
+  it('omits activities that the user had already stopped', () => {
     const activities = new Activities();
     const first = new StoppedActivities(activities, workspaceState);
     activities.add('schedule', schedule, () => {});

@@ -1,4 +1,7 @@
-/** The host's side of the Cluster view: what it tells when, and what it does when asked. */
+/**
+ * Tests the extension host side of the Cluster view: the updates that it posts and the requests that it
+ * handles.
+ */
 import assert from 'node:assert/strict';
 import { ClusterEvents } from '../../../../src/clusters/embedded/clusterEvents.ts';
 import type { ClusterSnapshot } from '../../../../src/clusters/live/clusterSnapshot.ts';
@@ -10,7 +13,7 @@ import { reading } from '../../sidebar/support.ts';
 
 const nodes: readonly NodeStatus[] = [{ nodeId: 1, port: 9092, state: 'running' }];
 
-describe('the session of the Cluster view', () => {
+describe('ClusterSession', () => {
   let posted: DashboardUpdate[];
   let calls: unknown[];
   let requestCounts: readonly number[];
@@ -71,7 +74,7 @@ describe('the session of the Cluster view', () => {
     return message.view;
   }
 
-  it('tells cards without a quorum too, and requests a second from the second look on', async () => {
+  it('posts broker cards without quorum data, and request rates from the second poll on', async () => {
     await session.poll();
     assert.deepEqual([view().epoch, view().brokers[0]?.requestsPerSecond], [-1, null]);
     [requestCounts, clock] = [[40], 3_000];
@@ -79,19 +82,19 @@ describe('the session of the Cluster view', () => {
     assert.equal(view().brokers[0]?.requestsPerSecond, 20);
   });
 
-  it('tells how the brokers are as soon as it is opened, before it asks them', async () => {
+  it('posts the brokers as soon as the view opens, before polling', async () => {
     session.setActiveView('cluster');
     await new Promise(setImmediate);
     assert.equal(view().brokers.length, 3);
   });
 
-  it('does not wait for a quorum that keeps silent', async () => {
+  it('does not wait for a quorum request that hangs', async () => {
     quorumHangs = true;
     await session.poll();
     assert.equal(view().epoch, -1);
   });
 
-  it('tells what happens while no broker answers', async () => {
+  it('posts local events while no broker responds', async () => {
     quorumHangs = true;
     void session.poll();
     events.add([{ type: 'healthy', at: 1 }], []);
@@ -100,7 +103,7 @@ describe('the session of the Cluster view', () => {
     assert.ok(posted.some((message) => message.type === 'clusterEvents' && message.events.length === 1));
   });
 
-  it('tells a new page everything that is kept, and afterwards what is new', async () => {
+  it('posts all stored events to a new page, and then only new ones', async () => {
     const topic = (name: string) => ({ type: 'topic', at: 1, change: 'created', topic: name }) as const;
     events.add([topic('a')], []);
     await session.poll();
@@ -121,7 +124,7 @@ describe('the session of the Cluster view', () => {
     assert.ok(last?.type === 'clusterEvents' && last.reset && last.events.length === 2);
   });
 
-  it('does what it is asked, and nothing for what it does not understand', async () => {
+  it('handles valid requests and ignores invalid ones', async () => {
     await session.receive({ type: 'brokerAction', request: { type: 'killNode', nodeId: 1 } });
     await session.receive({ type: 'chooseFault', broker: 1 });
     assert.equal(session.receive({ type: 'chooseFault', broker: 'all' }), undefined);
@@ -133,7 +136,7 @@ describe('the session of the Cluster view', () => {
     assert.deepEqual(calls, [{ type: 'killNode', nodeId: 1 }, ['fault', 1]]);
   });
 
-  it('tells which transactions stay open, and for how long, and has one aborted', async () => {
+  it('posts open transactions with their age, and aborts one on request', async () => {
     const billing = { transactionalId: 'billing-1', state: 'open', topics: [] } as const;
     snapshot = reading({
       transactions: { at: 1_000, open: [{ ...billing, startedAt: 1_000 }], blockedPartitions: [] },
@@ -148,7 +151,7 @@ describe('the session of the Cluster view', () => {
     assert.deepEqual(calls, [['abort', 'billing-1']]);
   });
 
-  it('opens what is kept as a document, and stops tracing when the panel closes', async () => {
+  it('exports stored events as a document, and stops tracing when the dashboard closes', async () => {
     events.add([{ type: 'healthy', at: 0 }], []);
     await session.receive({ type: 'exportEvents', what: 'timeline' });
     await session.receive({ type: 'exportEvents', what: 'requests' });

@@ -1,4 +1,4 @@
-/** Brokers as cards: the same rows whether they run or not, and what only the embedded cluster tells. */
+/** Tests the model of the Cluster view: broker cards, the quorum and request rates. */
 import assert from 'node:assert/strict';
 import { buildClusterView } from '../../../../src/dashboard/cluster/clusterView.ts';
 import { RequestRates } from '../../../../src/dashboard/cluster/requestRates.ts';
@@ -12,8 +12,8 @@ const nodes: readonly NodeStatus[] = [1, 2, 3].map((nodeId) => ({
 }));
 const embedded = { nodes, requestsPerSecond: () => undefined, formatFault: () => '' };
 
-describe('the cards of the Cluster view', () => {
-  it('keeps the card of a broker that is down, with its partitions switched off', () => {
+describe('broker cards', () => {
+  it('keeps the card of a broker that is down and marks its partitions as off', () => {
     const { cluster } = reading();
     const alive = { ...cluster, brokers: cluster.brokers.filter(({ id }) => id !== 2) };
     const down = nodes.map((node) => (node.nodeId === 2 ? { ...node, state: 'killed' as const } : node));
@@ -32,7 +32,7 @@ describe('the cards of the Cluster view', () => {
     assert.deepEqual([card.leads, card.controller], [0, false]);
   });
 
-  it('counts what a broker that cannot be reached leads, and replicas that are out of sync', () => {
+  it('counts leaderless, under-replicated and moving partitions', () => {
     const { cluster } = reading();
     const brokers = cluster.brokers.map((broker) => ({ ...broker, unreachable: broker.id === 2 }));
     const withUnreachable = buildClusterView({ ...cluster, brokers }, undefined, undefined);
@@ -58,7 +58,7 @@ describe('the cards of the Cluster view', () => {
     assert.deepEqual([moved.moving, moved.underReplicated], [1, 1]);
   });
 
-  it('tells faults in words and requests a second, of the embedded cluster alone', () => {
+  it('includes faults and request rates only for the embedded cluster', () => {
     const { cluster } = reading();
     const faults = [{ api: 'Produce', effect: { kind: 'cut' } }] as const;
     const embeddedInfo = {
@@ -79,13 +79,13 @@ describe('the cards of the Cluster view', () => {
     assert.deepEqual([remote?.requestsPerSecond, remote?.faults], [null, []]);
   });
 
-  it('counts the partitions of all topics, however many it shows', () => {
+  it('counts the partitions of all topics even when the topic list is truncated', () => {
     const topics = Array.from({ length: 250 }, (_, index) => topic(`t${index}`, [partition(0)]));
     const [card] = buildClusterView({ ...reading().cluster, topics }, undefined, embedded).brokers;
     assert.deepEqual([card?.leads, card?.replicas, card?.topics.length], [250, 250, 200]);
   });
 
-  it('gives counts in place of chips where there are too many partitions', () => {
+  it('shows counts instead of chips for a topic with many partitions', () => {
     const partitions = Array.from({ length: 13 }, (_, index) => ({
       ...partition(index, { leader: 1 }),
       isr: [1, 2],
@@ -98,7 +98,7 @@ describe('the cards of the Cluster view', () => {
   });
 });
 
-describe('the quorum of the Cluster view', () => {
+describe('quorum', () => {
   const { cluster } = reading();
   const voter = (id: number, lastFetchTimestamp: number | undefined) => ({
     id,
@@ -109,18 +109,18 @@ describe('the quorum of the Cluster view', () => {
   });
   const quorum = { leader: 101, epoch: 4, highWatermark: 10, observers: [] };
 
-  it('hears of controllers on nodes of their own by their leader', () => {
+  it("detects unresponsive dedicated controllers from the leader's last fetch times", () => {
     const voters = [voter(101, 60_000), voter(102, 59_500), voter(103, 20_000)];
     const view = buildClusterView(cluster, { ...quorum, voters }, undefined);
     assert.deepEqual([view.leader, view.voters, view.unresponsiveVoters], [101, [101, 102, 103], [103]]);
   });
 
-  it('counts no voter as silent where the leader does not say when it heard of them', () => {
+  it('marks no voter as unresponsive if the leader reports no fetch times', () => {
     const voters = [voter(101, undefined), voter(102, undefined)];
     assert.deepEqual(buildClusterView(cluster, { ...quorum, voters }, undefined).unresponsiveVoters, []);
   });
 
-  it('counts brokers that are down as silent at once', () => {
+  it('marks brokers that are down as unresponsive immediately', () => {
     const voters = [1, 2, 3].map((id) => voter(id, 60_000));
     const alive = { ...cluster, brokers: cluster.brokers.filter(({ id }) => id !== 2) };
     assert.deepEqual(
@@ -129,7 +129,7 @@ describe('the quorum of the Cluster view', () => {
     );
   });
 
-  it('has no leader while the last one cannot be reached', () => {
+  it('reports no leader while the last known leader is unreachable', () => {
     const brokers = cluster.brokers.map((broker) =>
       broker.id === 1 ? { ...broker, unreachable: true } : broker,
     );
@@ -139,13 +139,13 @@ describe('the quorum of the Cluster view', () => {
     assert.equal(buildClusterView(cluster, withLeader, undefined).leader, 1);
   });
 
-  it('is not spoken of where there is none', () => {
+  it('omits the quorum for a cluster that has none', () => {
     const view = buildClusterView({ ...cluster, hasQuorum: false }, undefined, undefined);
     assert.deepEqual([view.hasQuorum, view.leader, view.voters], [false, 1, []]);
     assert.equal(buildClusterView(cluster, undefined, undefined).hasQuorum, true);
   });
 
-  it('counts a broker that is cut off for nothing, the leader too, and knows the voters without one', () => {
+  it('treats an isolated leader as unresponsive and still lists the voters', () => {
     const isolated = nodes.map((node) =>
       node.nodeId === 1 ? { ...node, networkFault: { kind: 'isolated' as const } } : node,
     );
@@ -154,7 +154,7 @@ describe('the quorum of the Cluster view', () => {
     assert.ok(view.brokers.every(({ controller }) => !controller));
   });
 
-  it('says that the leader may not be asked for', () => {
+  it('reports missing permission to describe the leader', () => {
     const forbidden = { ...cluster, controllerId: -1, isControllerAccessDenied: true };
     const view = buildClusterView(forbidden, undefined, undefined);
     assert.deepEqual([view.leader, view.isLeaderForbidden], [-1, true]);
@@ -162,8 +162,8 @@ describe('the quorum of the Cluster view', () => {
   });
 });
 
-describe('requests a second', () => {
-  it('are counted over some seconds, and begin anew with another cluster', () => {
+describe('RequestRates', () => {
+  it('averages over a few seconds and resets when the counters restart', () => {
     const rates = new RequestRates();
     assert.equal(rates.getRate(0), undefined);
     rates.add(0, [100, 0]);

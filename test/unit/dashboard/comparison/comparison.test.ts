@@ -1,4 +1,4 @@
-/** Faults as a live cluster of 3 brokers told of them, beside the model of Kafka with ZooKeeper. */
+/** Tests comparing faults on a live 3-broker cluster with the model of Kafka with ZooKeeper. */
 import assert from 'node:assert/strict';
 import type { ClusterInfo } from '../../../../src/client/model.ts';
 import { buildComparison } from '../../../../src/dashboard/comparison/comparison.ts';
@@ -13,7 +13,8 @@ const brokerIds = [1, 2, 3];
 const defaultSelection: ComparisonSelection = { fault: 'latest', partitions: 100_000 };
 
 /**
- * `orders` with 3 partitions and `items` with 50; each broker leads a third, and those that are dead nothing.
+ * Returns metadata with `orders` (3 partitions) and `items` (50). Each broker leads a third, and `newLeader`
+ * replaces dead leaders.
  */
 function cluster(dead: readonly number[] = [], newLeader = -1): ClusterInfo {
   const partitions = (count: number, first: number) =>
@@ -40,7 +41,7 @@ function faultEvent(at: number, request: NodeRequest): ClusterEvent {
   return { type: 'nodeAction', at, request };
 }
 
-/** What the cluster tells once it has noticed. */
+/** Returns the events that the cluster emits when it fences a broker. */
 function fencingEvents(at: number, nodeId: number, newLeader: number): readonly ClusterEvent[] {
   const led = names.filter(({ leader }) => leader === nodeId).map(({ name }) => name);
   const all = names.map(({ name }) => name);
@@ -76,8 +77,8 @@ function compare(
   return comparison.scenario;
 }
 
-describe('a fault with KRaft and with ZooKeeper', () => {
-  it('has both on one axis when the controller is killed', () => {
+describe('buildComparison', () => {
+  it('puts KRaft and ZooKeeper on one time axis when the controller is killed', () => {
     const { fault, endMs, kraft, zookeeper, largeCluster } = compare(controllerKilled, cluster([2], 3));
     assert.deepEqual(fault, { at: 10_000, kind: 'killNode', broker: 2, wasController: true });
     assert.equal(endMs, 1_600);
@@ -99,7 +100,7 @@ describe('a fault with KRaft and with ZooKeeper', () => {
     assert.deepEqual(largeCluster, { partitions: 100_000, reads: 110_012, ms: 22_020 });
   });
 
-  it('plays the same when the broker is back and leads again, and topics have come since', () => {
+  it('returns the same timings after the broker has recovered and topics were added', () => {
     const ledByBroker2 = names.filter(({ leader }) => leader === 2).map(({ name }) => name);
     const events: readonly ClusterEvent[] = [
       ...controllerKilled,
@@ -117,7 +118,7 @@ describe('a fault with KRaft and with ZooKeeper', () => {
     assert.deepEqual(compare(events, now).zookeeper, before.zookeeper);
   });
 
-  it('needs no controller when another broker is isolated', () => {
+  it('skips the controller election when another broker is isolated', () => {
     const events = [
       elected,
       faultEvent(10_000, { type: 'isolateNode', nodeId: 3 }),
@@ -128,14 +129,14 @@ describe('a fault with KRaft and with ZooKeeper', () => {
     assert.deepEqual([zookeeper.controllerMs, zookeeper.leadersMs, zookeeper.initialReads], [null, 931, 20]);
   });
 
-  it('goes on with the clock until the cluster has reacted', () => {
+  it('extends the current segment to the present until the cluster reacts', () => {
     const events = controllerKilled.slice(0, 2);
     const { kraft, zookeeper } = compare(events, cluster([2]), 10_300);
     assert.deepEqual(kraft.segments[0], { kind: 'election', fromMs: 0, toMs: 300 });
     assert.deepEqual([kraft.leadersMs, zookeeper.writes], [null, 72]);
   });
 
-  it('waits for a majority that the live cluster has lost', () => {
+  it('shows KRaft waiting while the majority is lost', () => {
     const events = [...controllerKilled, faultEvent(20_000, { type: 'killNode', nodeId: 3 })];
     const { fault, kraft, zookeeper } = compare(events, cluster([2, 3]), 29_000);
     assert.deepEqual([fault.broker, fault.wasController], [3, true]);
@@ -143,7 +144,7 @@ describe('a fault with KRaft and with ZooKeeper', () => {
     assert.ok(zookeeper.leadersMs !== null);
   });
 
-  it('says how many partitions nobody else can lead', () => {
+  it('counts partitions that have no eligible leader', () => {
     const alone = {
       ...cluster(),
       topics: [topic('alone', [partition(0, { replicas: [2], isr: [2], leader: 2 })])],
@@ -154,7 +155,7 @@ describe('a fault with KRaft and with ZooKeeper', () => {
     );
   });
 
-  it('lists kills and isolations of brokers that ran, the latest first, and plays the one that is chosen', () => {
+  it('lists kills and isolations of running brokers, newest first, and compares the selected one', () => {
     const events = [
       ...controllerKilled,
       faultEvent(10_900, { type: 'healAll' }),
@@ -174,7 +175,7 @@ describe('a fault with KRaft and with ZooKeeper', () => {
     assert.equal(compare(events, cluster(), 20_000, { ...defaultSelection, fault: 10_000 }).fault.broker, 2);
   });
 
-  it('plays the loss of ZooKeeper itself without any fault', () => {
+  it('simulates a ZooKeeper outage without a fault', () => {
     const input = { cluster: cluster(), events: [], brokers: 3, sessionMs: 1_000, now: 0 };
     assert.equal(buildComparison(defaultSelection, input).scenario, null);
     const outage = buildComparison({ ...defaultSelection, fault: 'zookeeper' }, input).scenario;

@@ -1,4 +1,6 @@
-/** The host's side of the comparison with ZooKeeper: when it compares, and what others hear of that. */
+/**
+ * Tests the extension host side of the ZooKeeper comparison: when it runs, and the view state that it shares.
+ */
 import assert from 'node:assert/strict';
 import { ClusterEvents } from '../../../../src/clusters/embedded/clusterEvents.ts';
 import type { ComparisonSelection } from '../../../../src/dashboard/comparison/comparisonProtocol.ts';
@@ -10,7 +12,7 @@ import { reading } from '../../sidebar/support.ts';
 
 const selection: ComparisonSelection = { fault: 'latest', partitions: 1_000 };
 
-describe('the session of the comparison with ZooKeeper', () => {
+describe('ComparisonSession', () => {
   let posted: DashboardUpdate[];
   let shown: DashboardViewState;
   let isEmbedded: boolean;
@@ -44,7 +46,7 @@ describe('the session of the comparison with ZooKeeper', () => {
     session.setActiveView('cluster');
   });
 
-  it('compares as soon as it is asked, with the session timeout of the brokers, and no longer than that', async () => {
+  it("compares on request with the brokers' session timeout, and stops when the selection is cleared", async () => {
     await session.poll();
     assert.equal(posted.length, 0);
     await session.receive({ type: 'compare', selection });
@@ -56,7 +58,7 @@ describe('the session of the comparison with ZooKeeper', () => {
     assert.equal(posted.length, 1);
   });
 
-  it('tells others how many partitions are chosen, while that is in view', async () => {
+  it('shares the selected partition count while the comparison is visible', async () => {
     await session.receive({ type: 'compare', selection: { ...selection, partitions: 100_000 } });
     assert.equal(shown.comparedPartitions, 100_000);
     session.setActiveView('groups');
@@ -68,7 +70,7 @@ describe('the session of the comparison with ZooKeeper', () => {
     assert.equal(shown.comparedPartitions, undefined);
   });
 
-  it('does nothing for what it does not understand', () => {
+  it('ignores invalid requests', () => {
     const invalidSelections = [
       { ...selection, partitions: 0 },
       { ...selection, partitions: '1000' },

@@ -1,6 +1,6 @@
 /**
- * Kafka with ZooKeeper as a model: 3 brokers, 2 topics with 53 partitions on all of them, of which the lost
- * broker leads 18.
+ * Tests the model of Kafka with ZooKeeper on 3 brokers and 2 topics. Every broker hosts all 53 partitions,
+ * and the lost broker leads 18.
  */
 import assert from 'node:assert/strict';
 import {
@@ -35,8 +35,8 @@ function table(steps: readonly ModelStep[]): readonly unknown[] {
   ]);
 }
 
-describe('the model of Kafka with ZooKeeper', () => {
-  it('elects a controller, which reads everything and then moves leaders', () => {
+describe('ZooKeeper model', () => {
+  it('elects a controller, which reads all metadata and then moves leaders', () => {
     assert.deepEqual(table(simulateBrokerLoss(controllerLoss, createModelSettings(1_000))), [
       [0, 'brokerLost', 0, 0, 0],
       [917, 'sessionEnds', 0, 0, 0],
@@ -46,7 +46,7 @@ describe('the model of Kafka with ZooKeeper', () => {
     ]);
   });
 
-  it('takes as much longer as the session does', () => {
+  it('scales the delay with the session timeout', () => {
     const times = simulateBrokerLoss(controllerLoss, createModelSettings(18_000)).map(({ at }) => at);
     assert.deepEqual(times, [0, 16_500, 16_510, 16_544, 16_584]);
     assert.deepEqual(estimateSessionExpiry(createModelSettings(18_000)), {
@@ -56,7 +56,7 @@ describe('the model of Kafka with ZooKeeper', () => {
     });
   });
 
-  it('moves the leaders of another broker first, and then takes it out of the other ISRs', () => {
+  it('moves the leaders of a non-controller broker, and then removes it from the other ISRs', () => {
     assert.deepEqual(table(simulateBrokerLoss(brokerLoss, createModelSettings(1_000))), [
       [0, 'brokerLost', 0, 0, 0],
       [917, 'sessionEnds', 0, 0, 0],
@@ -65,21 +65,21 @@ describe('the model of Kafka with ZooKeeper', () => {
     ]);
   });
 
-  it('asks nothing of brokers for partitions that nobody else can lead', () => {
+  it('sends no leader change requests for partitions without an eligible leader', () => {
     const alone = { ...brokerLoss, replicas: 3, inSync: 3, led: 3, movable: 0 };
     const [, , moved, written] = simulateBrokerLoss(alone, createModelSettings(1_000));
     assert.deepEqual([moved?.reads, moved?.writes, moved?.brokerRequests], [6, 0, 0]);
     assert.deepEqual([written?.reads, written?.writes, written?.brokerRequests], [9, 3, 4]);
   });
 
-  it('changes nothing while ZooKeeper is gone', () => {
+  it('changes nothing while ZooKeeper is down', () => {
     assert.deepEqual(table(simulateOutage(10_000)), [
       [0, 'zookeeperDown', 0, 0, 0],
       [10_000, 'zookeeperBack', 0, 0, 0],
     ]);
   });
 
-  it('reads more before it acts, the more partitions there are', () => {
+  it('scales the initial reads with the number of partitions', () => {
     const estimates = [1_000, 10_000, 100_000].map((partitions) =>
       estimateInitialReads(
         { otherBrokers: 2, topics: partitions / 10, partitions },

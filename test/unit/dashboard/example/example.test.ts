@@ -11,7 +11,7 @@ import { FakeConsumer } from '../fakeCluster.ts';
 
 const name = 'ecommerce.order.event.created.v1';
 
-describe('the example', () => {
+describe('Example', () => {
   const clock = useFakeClock();
   let topics: { readonly name: string; readonly id: string }[];
   let topicCount: number;
@@ -105,7 +105,7 @@ describe('the example', () => {
     };
   }
 
-  it('lets orders arrive, each with a key that stands in it, and one slow consumer read them', async () => {
+  it('publishes orders keyed by their ID and starts one slow consumer', async () => {
     const view = await example.start();
     assert.deepEqual(view, { topic: name, group: 'eddy-example', messagesPerSecond: 20, isRunning: true });
     await example.start();
@@ -120,7 +120,7 @@ describe('the example', () => {
     assert.equal(new Set(sent.map(({ key }) => String(key))).size, 4);
   });
 
-  it('goes on where it was stopped, also in a later session', async () => {
+  it('reuses its topic after a stop, even in a later session', async () => {
     await example.start();
     example.stop();
     assert.deepEqual([ticks.length, example.view?.isRunning], [0, false]);
@@ -129,7 +129,7 @@ describe('the example', () => {
     assert.equal(topics.length, 1);
   });
 
-  it('leaves nothing behind, not even by an order that is on its way, and nothing that is not its own', async () => {
+  it('removes only its own topic and group, even with a send in flight', async () => {
     topics.push({ name, id: 'of a person' });
     assert.equal((await example.start())?.topic, 'ecommerce.order.event.created.v2');
     assert.equal(await example.remove(), true);
@@ -138,7 +138,7 @@ describe('the example', () => {
     assert.equal(consumers[0]?.state.phase, 'closed');
   });
 
-  it('runs on no other cluster, and ends with its own', async () => {
+  it('stops when its cluster is replaced, and does not start without one', async () => {
     await example.start();
     await clock.advance(20);
     connection = createConnection();

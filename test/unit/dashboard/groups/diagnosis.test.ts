@@ -35,15 +35,15 @@ function diagnose(
   });
 }
 
-describe('the reading of a group', () => {
-  it('says first that a committed offset is beyond the end, with members and without', () => {
+describe('diagnoseGroup', () => {
+  it('reports a committed offset beyond the end first, with or without members', () => {
     const partitions = [partition(0, { committed: 500, end: 10, lag: undefined })];
     const expected = { kind: 'beyondEnd', partition: 0, committed: 500, end: 10 };
     assert.deepEqual(diagnose(partitions), expected);
     assert.deepEqual(diagnose(partitions, { state: 'Empty', members: 0 }), expected);
   });
 
-  it('says which partition falls behind, who has it, and how many idle beside it', () => {
+  it('reports the partition that falls behind, its consumer and the number of idle consumers', () => {
     const partitions = [
       partition(0),
       partition(1, { lag: 1_204, consumedPerSecond: 21, consumer: 'practice-3' }),
@@ -60,7 +60,7 @@ describe('the reading of a group', () => {
     });
   });
 
-  it('names the partition whose lag grows fastest, and counts what its consumer has', () => {
+  it("picks the partition whose lag grows fastest and counts its consumer's partitions", () => {
     const partitions = [0, 1, 2].map((number) =>
       partition(number, { lag: 900, consumedPerSecond: 10 - number, consumer: 'only' }),
     );
@@ -70,7 +70,7 @@ describe('the reading of a group', () => {
     );
   });
 
-  it('does not call it falling behind that nobody has a partition that is empty', () => {
+  it('treats an unassigned partition without lag as idle', () => {
     assert.equal(
       diagnose([partition(0, { lag: 0, producedPerSecond: 0, consumedPerSecond: 0, consumer: undefined })])
         .kind,
@@ -78,7 +78,7 @@ describe('the reading of a group', () => {
     );
   });
 
-  it('says how long catching up takes: as long as the slowest partition', () => {
+  it('estimates the catch-up time from the slowest partition', () => {
     const partitions = [
       partition(0, { lag: 100, producedPerSecond: 0, consumedPerSecond: 50 }),
       partition(1, { lag: 400, producedPerSecond: 0, consumedPerSecond: 10 }),
@@ -91,7 +91,7 @@ describe('the reading of a group', () => {
     });
   });
 
-  it('says that a partition stands still only after longer than commits take', () => {
+  it('reports a stalled partition only after more than a commit interval', () => {
     const stalled = { lag: 12, producedPerSecond: 0, consumedPerSecond: 0 };
     assert.deepEqual(diagnose([partition(0, { ...stalled, observedMs: 9_000 })]), {
       kind: 'stalled',
@@ -103,7 +103,7 @@ describe('the reading of a group', () => {
     assert.equal(diagnose([partition(0, { ...stalled, producedPerSecond: 32 })]).kind, 'stalled');
   });
 
-  it('names the killed consumer before what follows from it', () => {
+  it('reports a killed consumer in preference to the lag that it causes', () => {
     const waiting = partition(0, { lag: 43, consumedPerSecond: 0.3 });
     assert.deepEqual(diagnose([waiting], { killed: 'practice-1' }), {
       kind: 'killed',
@@ -112,14 +112,14 @@ describe('the reading of a group', () => {
     });
   });
 
-  it('keeps up, or is idle when nothing arrives and nothing waits', () => {
+  it('reports keeping up, or idle without traffic and lag', () => {
     assert.deepEqual(diagnose([partition(0), partition(1)]), { kind: 'keepingUp', producedPerSecond: 64 });
     assert.deepEqual(diagnose([partition(0, { lag: 0, producedPerSecond: 0, consumedPerSecond: 0 })]), {
       kind: 'idle',
     });
   });
 
-  it('tells an empty group, a rebalance and a group without commits apart', () => {
+  it('distinguishes an empty group, a rebalance and a group without commits', () => {
     const unknown = partition(0, {
       lag: undefined,
       producedPerSecond: undefined,

@@ -14,10 +14,10 @@ function member(memberId: string, clientId: string): GroupMember {
   return { memberId, clientId, host: '/127.0.0.1', assignment: [] };
 }
 
-describe('a snapshot of a group', () => {
+describe('group snapshot', () => {
   const snapshot = storySnapshot();
 
-  it('has partitions in order of number and consumers in order of name', () => {
+  it('sorts partitions by number and consumers by name', () => {
     assert.deepEqual(
       snapshot.partitions.map((row) => row.partition),
       [0, 1, 2],
@@ -28,7 +28,7 @@ describe('a snapshot of a group', () => {
     );
   });
 
-  it('keeps rows and names in place when partitions change hands', () => {
+  it('keeps the row order when partitions are reassigned', () => {
     const [first, second, ...rest] = detail.members;
     assert.ok(first !== undefined && second !== undefined);
     const swapped = [
@@ -45,7 +45,7 @@ describe('a snapshot of a group', () => {
     assert.equal(after.partitions[2]?.consumer, 'billing-1');
   });
 
-  it('tells practice consumers, their limits, and the idle ones', () => {
+  it('marks practice consumers, their rate limits and idle consumers', () => {
     assert.deepEqual(
       snapshot.consumers.map((row) => [row.practice, row.messagesPerSecond, row.partitions.length]),
       [
@@ -58,14 +58,14 @@ describe('a snapshot of a group', () => {
     );
   });
 
-  it('reads that partition 1 falls behind', () => {
+  it('diagnoses that partition 1 falls behind', () => {
     assert.ok(snapshot.diagnosis.kind === 'fallingBehind');
     assert.equal(snapshot.diagnosis.partition, 1);
     assert.equal(snapshot.diagnosis.consumer, 'practice-3');
     assert.equal(snapshot.diagnosis.idleConsumers, 2);
   });
 
-  it('has end − committed = lag in every row, and the sum in total', () => {
+  it('computes lag as end minus committed per row, and sums it', () => {
     for (const row of snapshot.partitions) {
       assert.equal((row.end ?? 0) - (row.committed ?? 0), row.lag);
     }
@@ -75,7 +75,7 @@ describe('a snapshot of a group', () => {
     );
   });
 
-  it('knows of an application of Kafka Streams what it is made of, and what it waits for', () => {
+  it('includes a Kafka Streams topology and its missing topics', () => {
     const subtopology = {
       id: '0',
       sourceTopics: [topicName, 'missing'],
@@ -88,7 +88,7 @@ describe('a snapshot of a group', () => {
     assert.equal(after.canRemove, false);
   });
 
-  it('does not say which consumer of a share group has done what, and names all that read a partition', () => {
+  it('omits per-consumer rates for a share group and lists all consumers of a partition', () => {
     const members = ['a', 'b'].map((id) => ({
       ...member(id, id),
       assignment: [{ topic: topicName, partitions: [0] }],
@@ -102,7 +102,7 @@ describe('a snapshot of a group', () => {
     assert.deepEqual([row?.consumer, row?.committed], ['a, b', null]);
   });
 
-  it('offers to remove the members that Kafka removes', () => {
+  it('allows removing only members that Kafka can remove', () => {
     const canRemove = (change: Partial<GroupMember>, type: 'classic' | 'consumer'): boolean =>
       storySnapshot({ type, members: [{ ...member('a', 'a'), ...change }] }).canRemove;
     assert.equal(canRemove({}, 'classic'), true);
@@ -111,7 +111,7 @@ describe('a snapshot of a group', () => {
     assert.equal(canRemove({ isClassic: true }, 'consumer'), true);
   });
 
-  it('does not call a consumer idle that reads another topic', () => {
+  it('does not count a consumer of another topic as idle', () => {
     const otherTopicMember = { ...member('m', 'other'), assignment: [{ topic: 'x.y', partitions: [0, 1] }] };
     const row = storySnapshot({ members: [otherTopicMember] }).consumers[0];
     assert.equal(row?.otherTopicPartitions, 2);
@@ -119,8 +119,8 @@ describe('a snapshot of a group', () => {
   });
 });
 
-describe('a sample', () => {
-  it('takes ends from elsewhere where the group has nothing to say, and no commit there', () => {
+describe('createLagSample', () => {
+  it("uses the topic's end offsets for partitions that the group does not report", () => {
     const [first] = detail.partitions;
     assert.ok(first !== undefined);
     const sample = createLagSample({ ...detail, partitions: [first] }, topic, new Map([[1, 77]]), 5);
@@ -132,7 +132,7 @@ describe('a sample', () => {
     });
   });
 
-  it('takes the lag of a share group as it is told, since its start offset does not say it', () => {
+  it('uses the reported lag of a share group, which its start offset does not determine', () => {
     const [first] = detail.partitions;
     assert.ok(first !== undefined);
     const partitions = [{ ...first, committed: undefined, startOffset: 20_000, lag: 3 }];
@@ -145,15 +145,15 @@ describe('a sample', () => {
   });
 });
 
-describe('members', () => {
-  it('of Kafka Streams are called by instance and thread', () => {
+describe('group members', () => {
+  it('shortens Kafka Streams client IDs to instance and thread', () => {
     const instance = 'word-count-093ff89e-c834-4a94-a9e0-fff6dc6c1d61';
     assert.equal(shortClientId(`${instance}-StreamThread-1-consumer`), '093f…Thread-1');
     assert.equal(shortClientId('counter-a-StreamThread-12-consumer'), 'counter-a-Thread-12');
     assert.equal(shortClientId('orders-consumer'), 'orders-consumer');
   });
 
-  it('are called by client id, with a number where several share one', () => {
+  it('names members by client ID and numbers duplicates', () => {
     const names = assignMemberNames([
       member('b', 'app'),
       member('a', 'app'),
@@ -163,7 +163,7 @@ describe('members', () => {
     assert.deepEqual(Object.fromEntries(names), { a: 'app #1', b: 'app #2', c: 'other', d: 'd' });
   });
 
-  it('make events when they come and go', () => {
+  it('emits events when members join and leave', () => {
     const events = diffMembers(
       [member('a', 'one'), member('b', 'two')],
       [member('b', 'two'), member('c', 'three')],
@@ -175,7 +175,7 @@ describe('members', () => {
     ]);
   });
 
-  it('and commits say which topics a group has to do with', () => {
+  it("lists a group's topics from its assignments and commits", () => {
     const other = { ...member('x', 'x'), assignment: [{ topic: 'a.first', partitions: [0] }] };
     assert.deepEqual(listGroupTopics({ ...detail, members: [other] }), ['a.first', topicName]);
   });

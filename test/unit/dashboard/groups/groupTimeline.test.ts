@@ -33,15 +33,15 @@ function stable(at: number, number: number): ClusterEvent {
   return groupEvent({ type: 'stable', at, groupId, generation: number });
 }
 
-/** As the watcher asks for it. */
+/** Builds the timeline from a `ClusterEvents` store, as the group watcher does. */
 function buildTimeline(events: readonly ClusterEvent[]): GroupTimeline {
   const store = new ClusterEvents();
   store.add(events, []);
   return buildGroupTimeline(store.getGroupEvents(groupId));
 }
 
-describe("a group's story", () => {
-  it('has each rebalance with the generations before and after, and who came', () => {
+describe('buildGroupTimeline', () => {
+  it('lists each rebalance with its generations and the members that joined', () => {
     const events = [
       rebalanceStarted(1, 0, firstMember),
       generation(2, 1, firstMember),
@@ -64,7 +64,7 @@ describe("a group's story", () => {
     assert.equal(timeline.rebalancingSince, null);
   });
 
-  it('says who is gone', () => {
+  it('lists the members that left', () => {
     const left = groupEvent({
       type: 'rebalance',
       at: 5,
@@ -81,7 +81,7 @@ describe("a group's story", () => {
     assert.deepEqual([event.from, event.to, event.left, event.joined], [2, 3, ['app-2'], []]);
   });
 
-  it('tells since when it rebalances, from the first reason until the assignment is handed out', () => {
+  it('reports a rebalance from its first trigger until the group is stable', () => {
     const events = [rebalanceStarted(5, 1, firstMember), rebalanceStarted(6, 1, secondMember)];
     assert.equal(buildTimeline(events).rebalancingSince, 5);
     assert.equal(buildTimeline([...events, generation(8, 2, firstMember, secondMember)]).rebalancingSince, 5);
@@ -89,13 +89,13 @@ describe("a group's story", () => {
     assert.equal(buildTimeline(done).rebalancingSince, null);
   });
 
-  it('is over for a group that is empty: nobody waits for an assignment', () => {
+  it('ends a rebalance as soon as the group is empty', () => {
     const timeline = buildTimeline([rebalanceStarted(5, 1, firstMember), generation(6, 2)]);
     assert.equal(timeline.rebalancingSince, null);
     assert.equal(timeline.generation, 2);
   });
 
-  it('does not call members new that joined before anything was told', () => {
+  it('does not report members as joined if the previous generation is unknown', () => {
     const [event] = buildTimeline([
       rebalanceStarted(5, 7, secondMember),
       generation(6, 8, firstMember, secondMember),
@@ -104,7 +104,7 @@ describe("a group's story", () => {
     assert.deepEqual(event.joined, []);
   });
 
-  it('has what was done to brokers, and nothing of other groups or of topics', () => {
+  it('includes broker faults, but no events of other groups or topics', () => {
     const fault = { type: 'nodeAction', at: 4, request: { type: 'killNode', nodeId: 2 } } as const;
     const other = groupEvent({ type: 'stable', at: 5, groupId: 'other', generation: 99 });
     const topic = { type: 'topic', at: 6, change: 'created', topic: 't' } as const;
@@ -113,7 +113,7 @@ describe("a group's story", () => {
     assert.equal(timeline.generation, null);
   });
 
-  it('begins anew when the group was deleted', () => {
+  it('resets the generation and members when the group is deleted', () => {
     const events = [
       generation(1, 4, firstMember),
       groupEvent({ type: 'removed', at: 2, groupId }),

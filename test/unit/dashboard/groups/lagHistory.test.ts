@@ -19,8 +19,8 @@ function sample(
   return { at, starts, ends, committed };
 }
 
-describe('lag history', () => {
-  it('keeps fifteen minutes and not a sample more', () => {
+describe('LagHistory', () => {
+  it('retains exactly fifteen minutes of samples', () => {
     const history = new LagHistory();
     for (let at = 1; at <= historySpanMs + 10_001; at += 1_000) {
       history.add(sample(at, [at], [at]));
@@ -29,21 +29,21 @@ describe('lag history', () => {
     assert.equal(history.samples.at(-1)?.at, historySpanMs + 10_001);
   });
 
-  it('starts anew when the topic was made again', () => {
+  it('resets when the topic is re-created', () => {
     const history = new LagHistory();
     history.add(sample(1_000, [500, 400], [500, 400]));
     history.add(sample(2_000, [3, 0], [undefined, undefined]));
     assert.equal(history.samples.length, 1);
   });
 
-  it('survives a new leader whose high watermark is a little behind', () => {
+  it('tolerates a new leader whose high watermark is slightly behind', () => {
     const history = new LagHistory();
     history.add(sample(1_000, [500, 400], [500, 400]));
     history.add(sample(2_000, [498, 400], [500, 400]));
     assert.equal(history.samples.length, 2);
   });
 
-  it('does not take two samples of the same moment', () => {
+  it('keeps one sample per timestamp', () => {
     const history = new LagHistory();
     history.add(sample(1_000, [1], [1]));
     history.add(sample(2_000, [1], [1]));
@@ -51,7 +51,7 @@ describe('lag history', () => {
     assert.equal(history.samples.length, 2);
   });
 
-  it('starts anew when the clock was set back', () => {
+  it('resets when the clock is set back', () => {
     const history = new LagHistory();
     history.add(sample(9_000, [1], [1]));
     history.add(sample(2_000, [1], [1]));
@@ -61,61 +61,61 @@ describe('lag history', () => {
     );
   });
 
-  it('counts what can still be read, and nothing without a commit or beyond the end', () => {
+  it('counts only readable messages, and has no lag without a commit or beyond the end', () => {
     assert.equal(getPartitionLag(sample(0, [100], [0], [50]), 0), 50);
     assert.equal(getPartitionLag(sample(0, [5], [7]), 0), undefined);
     assert.equal(getPartitionLag(sample(0, [5], [undefined]), 0), undefined);
     assert.equal(getPartitionLag(sample(0, [undefined], [3]), 0), undefined);
   });
 
-  it('adds up the lags that are known', () => {
+  it('sums the known lags', () => {
     assert.equal(getTotalLag(sample(0, [5, 9, 4], [2, undefined, 4])), 3);
     assert.equal(getTotalLag(sample(0, [5], [undefined])), undefined);
   });
 });
 
-describe('how far behind in time', () => {
+describe('estimateTimeLag', () => {
   const samples = [0, 1, 2, 3, 4].map((second) =>
     sample(second * 1_000, [100 + second * 10], [100 + second * 4]),
   );
 
-  it('is the time since the end went past the committed offset, between two samples too', () => {
+  it('interpolates the time since the end offset passed the committed offset', () => {
     // 116 is committed at 4 s; the end was 110 at 1 s and 120 at 2 s.
     assert.deepEqual(estimateTimeLag(samples, 0), { milliseconds: 2_400, atLeast: false });
   });
 
-  it('is none for a share group that has done all behind its start offset', () => {
+  it('returns zero for a share group without lag', () => {
     const done = samples.map((lagSample) => ({ ...lagSample, lags: [0] }));
     assert.deepEqual(estimateTimeLag(done, 0), { milliseconds: 0, atLeast: false });
     assert.deepEqual(estimateTimeLagSeries(done, 0), [0, 0, 0, 0, 0]);
   });
 
-  it('is zero without lag', () => {
+  it('returns zero without lag', () => {
     assert.deepEqual(estimateTimeLag([sample(0, [5], [5]), sample(1_000, [9], [9])], 0), {
       milliseconds: 0,
       atLeast: false,
     });
   });
 
-  it('says "at least" when it was past already in the first sample', () => {
+  it('returns a lower bound if the lag predates the first sample', () => {
     const late = [sample(0, [50], [10]), sample(7_000, [50], [10])];
     assert.deepEqual(estimateTimeLag(late, 0), { milliseconds: 7_000, atLeast: true });
   });
 
-  it('begins with the oldest message that is still there', () => {
-    // The end was 120 at 2 s: what lay before that is removed.
+  it('measures from the oldest retained message', () => {
+    // The log now starts at offset 120, which the end offset reached at 2 s.
     const truncated = samples.with(4, sample(4_000, [140], [116], [120]));
     assert.deepEqual(estimateTimeLag(truncated, 0), { milliseconds: 2_000, atLeast: false });
     assert.equal(estimateTimeLagSeries(truncated, 0).at(-1), 2_000);
   });
 
-  it('is unknown without a commit', () => {
+  it('returns undefined without a commit', () => {
     assert.equal(estimateTimeLag([sample(0, [5], [undefined])], 0), undefined);
     assert.equal(estimateTimeLag([], 0), undefined);
   });
 });
 
-describe('the ages of a partition', () => {
+describe('estimateTimeLagSeries', () => {
   const steps = fc.array(
     fc.record({
       more: fc.nat({ max: 5 }),
@@ -126,7 +126,7 @@ describe('the ages of a partition', () => {
     { maxLength: 30 },
   );
 
-  it('are what it was behind at each sample, also after a reset of offsets', () => {
+  it('matches estimateTimeLag at every sample, even after an offset reset', () => {
     fc.assert(
       fc.property(steps, (generated) => {
         let [end, committed] = [0, 0];

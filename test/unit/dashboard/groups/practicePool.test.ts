@@ -7,7 +7,7 @@ import { FakeConsumer } from '../fakeCluster.ts';
 const target = { group: 'practice', topic: 'a.b' };
 const otherTarget = { group: 'practice', topic: 'c.d' };
 
-describe('practice consumers', () => {
+describe('PracticePool', () => {
   let started: FakeConsumer[];
   let changes: number;
   let activities: Activities;
@@ -33,7 +33,7 @@ describe('practice consumers', () => {
     return pool.view.consumers.map((row) => row.name);
   }
 
-  it('start and stop until the wanted number runs, never more than five', async () => {
+  it('starts and stops consumers to reach the requested count, up to five', async () => {
     await pool.set(starter, target, 3);
     assert.deepEqual(names(), ['practice-1', 'practice-2', 'practice-3']);
     assert.deepEqual(started[0]?.options.topics, ['a.b']);
@@ -47,7 +47,7 @@ describe('practice consumers', () => {
     assert.equal(names().length, 5);
   });
 
-  it('run in one place: another topic closes the earlier ones', async () => {
+  it('closes the running consumers when the topic changes', async () => {
     await pool.set(starter, target, 2);
     await pool.set(starter, otherTarget, 1);
     assert.deepEqual(
@@ -57,7 +57,7 @@ describe('practice consumers', () => {
     assert.equal(pool.view.topic, 'c.d');
   });
 
-  it('speak one protocol: another closes the earlier ones', async () => {
+  it('closes the running consumers when the protocol changes', async () => {
     await pool.set(starter, target, 2);
     await pool.set(starter, target, 2, 'consumer');
     assert.deepEqual(
@@ -72,7 +72,7 @@ describe('practice consumers', () => {
     assert.equal(pool.view.protocol, 'consumer');
   });
 
-  it('obey the last of several presses', async () => {
+  it('applies the last of several concurrent requests', async () => {
     await Promise.all([
       pool.set(starter, target, 1),
       pool.set(starter, otherTarget, 4),
@@ -86,7 +86,7 @@ describe('practice consumers', () => {
     );
   });
 
-  it('take a speed one by one, or all and those to come', async () => {
+  it('sets the rate of one consumer, or of all current and future consumers', async () => {
     await pool.set(starter, target, 2);
     pool.setRate('practice-2', 5);
     assert.deepEqual(
@@ -101,7 +101,7 @@ describe('practice consumers', () => {
     );
   });
 
-  it('keep a killed one in mind, and its name taken, until the group has noticed', async () => {
+  it("reserves a killed consumer's name until it leaves the group", async () => {
     await pool.set(starter, target, 2);
     await pool.kill('practice-1');
     assert.deepEqual(names(), ['practice-2']);
@@ -112,12 +112,12 @@ describe('practice consumers', () => {
     assert.equal(pool.getConsumerInfo('practice').has('practice-1'), false);
   });
 
-  it('are unknown to other groups', async () => {
+  it('reports no consumers for other groups', async () => {
     await pool.set(starter, target, 2);
     assert.equal(pool.getConsumerInfo('billing').size, 0);
   });
 
-  it('tell changes that show, not every record', async () => {
+  it('fires a change event for visible changes, not for every record', async () => {
     await pool.set(starter, target, 1);
     const before = changes;
     for (let processed = 1; processed <= 100; processed++) {
@@ -129,14 +129,14 @@ describe('practice consumers', () => {
     assert.deepEqual(pool.view.consumers[0]?.partitions, [0, 1]);
   });
 
-  it('say why they cannot join', async () => {
+  it('reports why a consumer cannot join', async () => {
     await pool.set(starter, target, 1);
     const fields = { code: 23, name: 'INCONSISTENT_GROUP_PROTOCOL', retriable: false, message: 'No.' };
     started[0]?.change({ phase: 'failed', error: new KafkaError(fields) });
     assert.deepEqual(pool.view.consumers[0]?.error, { name: fields.name, message: 'No.' });
   });
 
-  it('leave their group at the end', async () => {
+  it('closes all consumers on closeAll()', async () => {
     await pool.set(starter, target, 2);
     await pool.closeAll();
     assert.deepEqual(

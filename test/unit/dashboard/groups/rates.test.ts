@@ -7,7 +7,7 @@ import {
   sumRates,
 } from '../../../../src/dashboard/groups/rates.ts';
 
-/** Samples a second apart of one partition. */
+/** Returns samples of one partition, one second apart. */
 function samplesPerSecond(
   ends: readonly number[],
   committed: readonly (number | undefined)[],
@@ -24,14 +24,14 @@ function steady(count: number, from: number, step: number): readonly number[] {
   return Array.from({ length: count }, (_, index) => from + index * step);
 }
 
-describe('rates', () => {
-  it('are messages per second that arrive and that are committed', () => {
+describe('partition rates', () => {
+  it('computes produced and consumed messages per second', () => {
     const rates = computePartitionRates(samplesPerSecond(steady(20, 0, 32), steady(20, 0, 21)), 0);
     assert.equal(rates.producedPerSecond, 32);
     assert.equal(rates.consumedPerSecond, 21);
   });
 
-  it('are unknown with one sample, and without a commit', () => {
+  it('returns no rates for a single sample, and no consume rate without a commit', () => {
     assert.deepEqual(computePartitionRates(samplesPerSecond([5], [5]), 0), {
       producedPerSecond: undefined,
       consumedPerSecond: undefined,
@@ -44,7 +44,7 @@ describe('rates', () => {
     );
   });
 
-  it('tell three seconds after a burst that none arrive, and the speed it is worked off at', () => {
+  it('reports a produce rate of zero and the consume rate three seconds after a burst', () => {
     // Ten idle seconds, a burst of 1,000, then 50 a second.
     const ends = [...steady(10, 0, 0), ...steady(5, 1_000, 0)];
     const committed = [...steady(10, 0, 0), 0, 50, 100, 150, 200];
@@ -56,18 +56,18 @@ describe('rates', () => {
     );
   });
 
-  it('even out commits that come every five seconds', () => {
+  it('smooths commits that arrive every five seconds', () => {
     const committed = steady(31, 0, 0).map((_, index) => Math.floor(index / 5) * 160);
     const { consumedPerSecond } = computePartitionRates(samplesPerSecond(steady(31, 100, 32), committed), 0);
     assert.equal(consumedPerSecond, 32);
   });
 
-  it('forget work soon after it is done', () => {
+  it('drops to zero soon after consumption ends', () => {
     const committed = [0, 100, 200, 300, 300, 300, 300, 300, 300];
     assert.equal(computePartitionRates(samplesPerSecond(committed, committed), 0).consumedPerSecond, 0);
   });
 
-  it('are not taken across a silence', () => {
+  it('ignores samples before a gap', () => {
     const samples = [
       ...samplesPerSecond([0, 10], [0, 10]),
       { at: 60_000, starts: [], ends: [9_000], committed: [9_000] },
@@ -76,14 +76,14 @@ describe('rates', () => {
     assert.equal(computePartitionRates(samples, 0).producedPerSecond, 5);
   });
 
-  it('are never negative: an offset reset is not a rate', () => {
+  it('returns zero instead of a negative rate after an offset reset', () => {
     assert.equal(
       computePartitionRates(samplesPerSecond([100, 100, 100], [90, 50, 10]), 0).consumedPerSecond,
       0,
     );
   });
 
-  it('add up what is known', () => {
+  it('sums the known rates', () => {
     const sum = sumRates([
       { producedPerSecond: 3, consumedPerSecond: undefined, observedMs: 1_000 },
       { producedPerSecond: 4, consumedPerSecond: undefined, observedMs: 9_000 },
@@ -92,22 +92,22 @@ describe('rates', () => {
   });
 });
 
-describe('trend', () => {
-  it('rises by what arrives more than is handled', () => {
+describe('computeLagTrend', () => {
+  it('rises by the difference when producers are faster', () => {
     assert.deepEqual(computeLagTrend({ producedPerSecond: 32, consumedPerSecond: 21 }, 1_204), {
       kind: 'rising',
       perSecond: 11,
     });
   });
 
-  it('falls by what is handled more than arrives', () => {
+  it('falls by the difference when consumers are faster', () => {
     assert.deepEqual(computeLagTrend({ producedPerSecond: 0, consumedPerSecond: 50 }, 600), {
       kind: 'falling',
       perSecond: 50,
     });
   });
 
-  it('is steady when the difference is a tenth or the lag is what lies between commits', () => {
+  it('is steady if the rates are within a tenth or the lag is normal between commits', () => {
     assert.deepEqual(computeLagTrend({ producedPerSecond: 32, consumedPerSecond: 31 }, 5_000), {
       kind: 'steady',
     });
@@ -127,10 +127,10 @@ describe('trend', () => {
   });
 });
 
-describe('chart points', () => {
+describe('buildLagPoints', () => {
   const samples = samplesPerSecond(steady(10, 0, 30), steady(10, 0, 20));
 
-  it('carry lag and rates of each sample after a moment', () => {
+  it('returns the lag and rates of each sample after a given time', () => {
     const points = buildLagPoints(samples, 7_000);
     assert.deepEqual(
       points.map((point) => point.at),
@@ -146,7 +146,7 @@ describe('chart points', () => {
     });
   });
 
-  it('have no total while a partition does not tell its end: it would leap', () => {
+  it('omits the total while an end offset is unknown, to avoid a jump in the chart', () => {
     const complete = { at: 1_000, starts: [], ends: [10, 10], committed: [5, 5] };
     const incomplete = { ...complete, at: 2_000, ends: [10, undefined] };
     assert.deepEqual(
@@ -155,7 +155,7 @@ describe('chart points', () => {
     );
   });
 
-  it('have no rate at the first sample, and null where nothing is known', () => {
+  it('returns null for unknown values and for the rates of the first sample', () => {
     assert.deepEqual(buildLagPoints(samplesPerSecond([5], [undefined]), -1), [
       { at: 0, lags: [null], ages: [null], total: null, produced: null, consumed: null },
     ]);

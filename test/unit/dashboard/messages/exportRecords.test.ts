@@ -11,8 +11,8 @@ import { record } from './story.ts';
 
 const fixedTime = { timestamp: Date.UTC(2026, 10, 22, 5, 7, 21, 47) };
 
-describe('an export', () => {
-  it('has JSON values digit for digit, text as strings and bytes in base64', () => {
+describe('record export', () => {
+  it('writes JSON values without losing digits, text as strings and bytes as base64', () => {
     const big = formatRecordJson(record(1, { ...fixedTime, value: ' {"id": 12345678901234567890}\n' }));
     assert.match(big, /"value":\{"id": 12345678901234567890\},/);
     assert.deepEqual(
@@ -34,7 +34,7 @@ describe('an export', () => {
     assert.equal(JSON.parse(formatRecordJson(record(3, { value: null }))).value, null);
   });
 
-  it('has the exact value beside the JSON where that does not tell it', () => {
+  it('adds exactValue when the JSON value is ambiguous', () => {
     const fields = (value: string) => {
       const { value: json, exactValue } = JSON.parse(formatRecordJson(record(1, { value })));
       return [json, exactValue];
@@ -46,7 +46,7 @@ describe('an export', () => {
     for (const plain of ['{"a":1}', '[]', '12', 'true', 'text']) assert.equal(fields(plain)[1], undefined);
   });
 
-  it('has repeated headers and headers without a value in CSV', () => {
+  it('writes repeated headers and null header values to CSV', () => {
     const headers = ['1', '2', null].map((value) => ({
       key: 'a',
       value: value === null ? null : Buffer.from(value),
@@ -55,7 +55,7 @@ describe('an export', () => {
     assert.match(row, /,"\[\[""a"",""1""\],\[""a"",""2""\],\[""a"",null\]\]",/);
   });
 
-  it('quotes CSV, and lets no spreadsheet take a cell for a formula', () => {
+  it('quotes CSV cells and escapes spreadsheet formulas', () => {
     assert.equal(
       writeCsvRow(record(5, { ...fixedTime, key: 'a"b', value: 'x,\ny', headers: { h: '1' } })),
       '2026-11-22T05:07:21.047Z,0,5,"a""b","x,\ny","{""h"":""1""}",8',
@@ -70,7 +70,7 @@ describe('an export', () => {
     );
   });
 
-  it('is written in pieces, each waited for', async () => {
+  it('writes in chunks and awaits each one', async () => {
     const records = Array.from({ length: 2_000 }, (_, offset) =>
       record(offset, { value: { text: 'x'.repeat(200) } }),
     );
@@ -96,7 +96,7 @@ describe('an export', () => {
     assert.deepEqual(JSON.parse(await exportToString([], 'json')), []);
   });
 
-  it('marks messages of aborted and of open transactions, as the list does', async () => {
+  it('marks messages of aborted and open transactions', async () => {
     const outcomes = ['aborted', 'open', 'committed'] as const;
     const records = [
       record(0, { ...fixedTime, value: 'v' }),
@@ -127,7 +127,7 @@ describe('an export', () => {
     );
   });
 
-  it('has no column for transactions where every message is committed', async () => {
+  it('omits the transaction column if all messages are committed', async () => {
     const records = [record(0), record(1, { transaction: { outcome: 'committed' } })];
     const [head, ...rows] = (await exportToString(records, 'csv')).trimEnd().split('\r\n');
     assert.equal(head, '\uFEFFtimestamp,partition,offset,key,value,headers,size');
@@ -149,7 +149,7 @@ describe('an export', () => {
     return text;
   }
 
-  it('takes what was chosen, says how it goes, and closes the file even when the disk is full', async () => {
+  it('exports the selected scope, reports the result, and closes the file even if the disk is full', async () => {
     const results: MessagesActionResult[] = [];
     let closed = 0;
     const all = [record(1), record(2)];

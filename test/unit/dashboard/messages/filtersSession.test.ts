@@ -6,8 +6,8 @@ import type { DashboardFrame } from '../../../../src/dashboard/viewSession.ts';
 
 const filter = (text: string): RecordsFilter => ({ text, mode: 'expression', matchCase: false });
 
-describe('the session of saved filters', () => {
-  it('remembers filters that work, and puts the one that is chosen in the box', async () => {
+describe('FiltersSession', () => {
+  it('remembers valid filters and posts the one that the user picks', async () => {
     const stored = new Map<string, unknown>();
     const posted: DashboardUpdate[] = [];
     const session = new FiltersSession({ post: (message) => void posted.push(message) } as DashboardFrame, {

@@ -7,8 +7,8 @@ import { record } from './story.ts';
 const now = 10_000_000_000;
 const request = { topic: 'orders', partitions: [0, 1], range: null, live: true, now, records: [] };
 
-describe('records over time', () => {
-  it('are counted in steps a person would choose, at most about sixty', () => {
+describe('message histogram', () => {
+  it('chooses a round step that gives at most about sixty buckets', () => {
     assert.equal(chooseBucketMs({ from: 0, until: 5 * 60_000 }), 5_000);
     assert.equal(chooseBucketMs({ from: 0, until: 20_000 }), 1_000);
     assert.equal(chooseBucketMs({ from: 0, until: 7 * 86_400_000 }), 3 * 3_600_000);
@@ -19,7 +19,7 @@ describe('records over time', () => {
     assert.deepEqual(bucketBoundaries({ from: 1_500, until: 3_200 }, 1_000), [1_000, 2_000, 3_000, 4_000]);
   });
 
-  it('are what lies between the offsets of two borders, of all partitions', () => {
+  it('counts the offsets between two bucket boundaries across all partitions', () => {
     const borders = [
       new Map([[0, 5]]),
       new Map([
@@ -34,7 +34,7 @@ describe('records over time', () => {
     assert.deepEqual(countPerBucket(borders, [0, 1]), [3, 4]);
   });
 
-  it('are counted without reading; what is past is asked for once', async () => {
+  it('counts without reading records and caches past buckets', async () => {
     const cluster = new FakeCluster();
     cluster.topics.set('orders', [0, 0]);
     const ages = [250_000, 249_000, 100_000, 2_000];
@@ -55,7 +55,7 @@ describe('records over time', () => {
     assert.ok(cluster.requestCount - before < 12, `${cluster.requestCount - before} requests`);
   });
 
-  it('of a topic that rests are those of all its time, and there are none of an empty one', async () => {
+  it('covers the whole history of an idle topic, and returns null for an empty one', async () => {
     const cluster = new FakeCluster();
     cluster.topics.set('orders', [0, 0]);
     const sampler = new HistogramSampler(cluster.connection.service);
@@ -74,7 +74,7 @@ describe('records over time', () => {
     ['near zero', 5],
   ] as const) {
     for (const outlierOffset of [0, 500, 1_000]) {
-      it(`fill the chart though one timestamp is ${label}, at offset ${outlierOffset}`, async () => {
+      it(`fills the chart although the timestamp at offset ${outlierOffset} is ${label}`, async () => {
         const cluster = new FakeCluster();
         cluster.topics.set('orders', [0, 0]);
         const records = Array.from({ length: 1_001 }, (_, offset) =>
@@ -85,7 +85,7 @@ describe('records over time', () => {
         const histogram = await sampler.sample({ ...request, records });
         const { counts = [], outliers } = histogram ?? {};
         assert.ok(counts.length <= 61 && counts.filter((count) => count > 0).length >= 25, counts.join());
-        // An early one behind others is counted where it stands.
+        // A timestamp that is too early is counted with its neighbours unless it comes first.
         const isDetected = timestamp > now || outlierOffset === 0;
         assert.deepEqual([total(counts), outliers], isDetected ? [1_000, 1] : [1_001, 0]);
         assert.ok(cluster.requestCount < 200, `${cluster.requestCount} requests`);
@@ -96,7 +96,7 @@ describe('records over time', () => {
     }
   }
 
-  it('are counted behind a wrong timestamp, too, where Kafka finds none by time', async () => {
+  it('counts records after a far-future timestamp, which Kafka cannot find by time', async () => {
     const cluster = new FakeCluster();
     cluster.topics.set('orders', [0, 0]);
     const records = Array.from({ length: 1_001 }, (_, offset) =>
@@ -114,7 +114,7 @@ describe('records over time', () => {
     assert.ok(before <= 40 && cluster.ranges.length - before <= 3, 'earlier reads are cached');
   });
 
-  it('of a topic that rests are shown, too, where the cluster does not tell the last timestamp', async () => {
+  it('covers an idle topic on a cluster without max-timestamp lookups', async () => {
     const cluster = new FakeCluster();
     cluster.topics.set('orders', [0, 0]);
     const { service } = cluster.connection;

@@ -1,4 +1,4 @@
-/** Offsets have gaps and timestamps no order: what a reading finds all the same. */
+/** Tests reading messages when offsets have gaps and timestamps are out of order. */
 import assert from 'node:assert/strict';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { localError } from '../../../../src/client/errors.ts';
@@ -14,7 +14,7 @@ const bounds = { records: 5_000, bytes: 64 * 1024 * 1024 };
 const minute = 60_000;
 const hour = 60 * minute;
 
-describe('a reading', () => {
+describe('MessagesReader', () => {
   const clock = useFakeClock();
   let cluster: FakeCluster;
   let store: RecordStore;
@@ -41,13 +41,13 @@ describe('a reading', () => {
     await clock.advanceUntil(() => !['loading', 'searching'].includes(reader.phase));
   }
 
-  it('of the tail shows all that one of fifty partitions has', async () => {
+  it('reads the full tail when only one of fifty partitions has messages', async () => {
     const records = Array.from({ length: 1_000 }, (_, offset) => record(offset, { partition: 7 }));
     await read({ kind: 'tail' }, records, 50);
     assert.deepEqual([reader.phase, store.list.all.length], ['live', 1_000]);
   });
 
-  it('of the tail shows what compaction has left, wherever it stands', async () => {
+  it('reads the tail of a compacted topic with offset gaps', async () => {
     const offsets = [...Array.from({ length: 100 }, (_, offset) => offset), 19_998, 19_999];
     await read(
       { kind: 'tail' },
@@ -57,7 +57,7 @@ describe('a reading', () => {
     assert.equal(store.read, 102);
   });
 
-  it('of the tail shows what comes late, and keeps it as long as the rest', async () => {
+  it('retains a message with an old timestamp as long as other new messages', async () => {
     const records = Array.from({ length: 6_000 }, (_, offset) => record(offset));
     await read({ kind: 'tail' }, records);
     assert.deepEqual([store.list.all[0]?.offset, store.list.all.length], [1_000, 5_000]);
@@ -66,7 +66,7 @@ describe('a reading', () => {
     assert.equal(store.isNew(store.list.all[0] as StoredRecord), true);
   });
 
-  it('of the tail that was interrupted has everything once', async () => {
+  it('reads each message exactly once despite interruptions', async () => {
     const records = Array.from({ length: 6_000 }, (_, offset) => record(offset));
     await read({ kind: 'latest' }, records);
     await reader.cancel();
@@ -83,7 +83,7 @@ describe('a reading', () => {
     assert.deepEqual([reader.phase, offsets.length, new Set(offsets).size], ['live', 5_000, 5_000]);
   });
 
-  it('forgets a failure of before when it begins again after an interruption', async () => {
+  it('clears earlier errors when it resumes after an interruption', async () => {
     await read({ kind: 'tail' }, [record(0)]);
     for (const item of cluster.readings) item.fail(localError('NETWORK', 'refused'));
     assert.equal(reader.problems.length, 1);
@@ -92,7 +92,7 @@ describe('a reading', () => {
     assert.deepEqual(reader.problems, []);
   });
 
-  /** Two producers write in turn, and the clock of one is an hour ahead. */
+  /** Returns records from two alternating producers, one of whose clocks is an hour ahead. */
   const interleavedRecords = (useLogAppendTime = false): readonly StoredRecord[] =>
     Array.from({ length: 600 }, (_, offset) => {
       const at = 100 * hour + Math.floor(offset / 2) * minute;
@@ -102,7 +102,7 @@ describe('a reading', () => {
         : created;
     });
 
-  it('of a range of time finds every message in it, though clocks differ', async () => {
+  it('finds every message in a time range although producer clocks differ', async () => {
     const from = 102 * hour;
     const range = { kind: 'time', at: from, until: from + 10 * minute } as const;
     await read(range, interleavedRecords());
@@ -114,19 +114,19 @@ describe('a reading', () => {
     assert.deepEqual(offsetsOf(store.list.all).toSorted(), offsetsOf(expected).toSorted());
   });
 
-  describe('of a range of time with much behind it', () => {
+  describe('with a large amount of data after the time range', () => {
     const from = 101 * hour;
     const range = { kind: 'time', at: from, until: from + 10 * minute } as const;
     const large = (): readonly StoredRecord[] =>
       interleavedRecords().map((item) => ({ ...item, storedSize: 1024 * 1024 }));
 
-    it('searches 128 MB of it, and says what is left', async () => {
+    it('searches 128 MB and reports how many messages remain', async () => {
       cluster.batchSize = 8;
       await read(range, large());
       assert.deepEqual([reader.phase, store.list.all.length, reader.unsearched], ['ended', 20, 451]);
     });
 
-    it('can be cancelled, and says what is left', async () => {
+    it('reports how many messages remain when it is cancelled', async () => {
       cluster.batchSize = 8;
       const reads = read(range, large());
       while (reader?.phase !== 'searching') await nextTurn();
@@ -137,7 +137,7 @@ describe('a reading', () => {
     });
   });
 
-  it('of a range of time ends with it where the brokers set the timestamps', async () => {
+  it('stops at the end of the time range with LogAppendTime', async () => {
     const from = 102 * hour;
     await read({ kind: 'time', at: from, until: from + 10 * minute }, interleavedRecords(true));
     assert.deepEqual([reader.phase, reader.unsearched, store.list.all.length], ['ended', 0, 20]);

@@ -21,7 +21,7 @@ import { noDialogs, record } from './story.ts';
 
 const position = (offset: number, partition = 0) => ({ partition, offset });
 
-describe('the session of the Messages view', () => {
+describe('MessagesSession', () => {
   const clock = useFakeClock();
   let cluster: FakeCluster;
   let session: MessagesSession;
@@ -92,7 +92,7 @@ describe('the session of the Messages view', () => {
     await settle();
   }
 
-  /** The view is in front, and reads. */
+  /** Starts a read and activates the Messages view. */
   async function read(
     from: MessagesFrom = { kind: 'tail' },
     partitions: number[] | null = null,
@@ -122,7 +122,7 @@ describe('the session of the Messages view', () => {
     return update as Extract<DashboardUpdate, { type: T }>;
   }
 
-  it('decodes what is there when the registry is back, and keeps selection and filter', async () => {
+  it('decodes loaded messages again when the registry recovers, keeping the selection and filter', async () => {
     registry.failure = 'unreachable';
     await cluster.add([record(0, { value: bytes(`00 00000001 ${avroOrder}`) }), record(1)]);
     await read();
@@ -149,7 +149,7 @@ describe('the session of the Messages view', () => {
     assert.deepEqual([valueFormat, valueSchema], ['avro', 'orders-value 1']);
   });
 
-  it('shows what there is and then what comes, the newest first', async () => {
+  it('shows existing and arriving messages, newest first', async () => {
     await cluster.add([0, 1, 2].map((offset) => record(offset)));
     await read();
     assert.deepEqual([state().phase, state().read, state().shown], ['live', 3, 3]);
@@ -159,7 +159,7 @@ describe('the session of the Messages view', () => {
     assert.deepEqual(state().span, { from: 1_000_000, until: 1_000_003 });
   });
 
-  it('counts what a filter could not judge, shows only that, and goes back', async () => {
+  it('counts messages that the filter cannot evaluate, and can show only those', async () => {
     const sizes = [5, 'large', 1, null, 'small'];
     await cluster.add(sizes.map((size, offset) => record(offset, { value: { size } })));
     await read();
@@ -180,7 +180,7 @@ describe('the session of the Messages view', () => {
     assert.deepEqual([rows(), state().unevaluated], [[2], null]);
   });
 
-  it('shows fields in columns of their own, and remembers them for the topic', async () => {
+  it('shows fields as columns and remembers them per topic', async () => {
     const cells = () => last('recordRows').rows.items.map((row) => row.cells);
     await cluster.add([
       record(0, { value: '{"id": 9007199254740993, "customer": {"name": "Kim"}, "in": [1]}' }),
@@ -208,7 +208,7 @@ describe('the session of the Messages view', () => {
     assert.deepEqual(state().columns, ['value.customer.name', 'offset + 1']);
   });
 
-  it('sorts by offset when that is chosen, and marks what came wherever it stands', async () => {
+  it('sorts by offset on request, and marks new messages in any position', async () => {
     await cluster.add([0, 1, 2].map((offset) => record(offset)));
     await read();
     await cluster.add([record(3, { timestamp: 5 })]);
@@ -222,7 +222,7 @@ describe('the session of the Messages view', () => {
     assert.deepEqual(marked(), []);
   });
 
-  it('reads from the earliest, the latest, an offset and a time, and only the partitions asked for', async () => {
+  it('reads the selected partitions from the earliest, the latest, an offset or a time', async () => {
     await cluster.add([0, 1, 2, 3].map((offset) => record(offset)));
     await cluster.add([0, 1].map((offset) => record(offset, { partition: 1 })));
     await read({ kind: 'earliest' });
@@ -238,7 +238,7 @@ describe('the session of the Messages view', () => {
     assert.equal(cluster.readings.size, 0);
   });
 
-  describe('of a topic with transactions', () => {
+  describe('with transactions', () => {
     const pending: Transaction = { outcome: 'open' };
 
     beforeEach(async () => {
@@ -257,7 +257,7 @@ describe('the session of the Messages view', () => {
       return last('recordRows').rows.items.map(({ offset, uncommitted }) => [offset, uncommitted]);
     }
 
-    it('shows what is committed, and the rest when it is', async () => {
+    it('shows committed messages, and the rest once their transaction commits', async () => {
       for (const from of [{ kind: 'tail' }, { kind: 'earliest' }] as const) {
         await read(from);
         assert.deepEqual([state().phase, rows()], ['live', [2, 0]]);
@@ -274,7 +274,7 @@ describe('the session of the Messages view', () => {
       assert.deepEqual(rows(), [5, 4, 3, 2, 0]);
     });
 
-    it('shows the others, too, marked as they are now', async () => {
+    it('includes uncommitted messages on request, marked with their current state', async () => {
       await read({ kind: 'earliest' }, null, true);
       assert.equal(state().phase, 'live');
       assert.deepEqual(marks(), [
@@ -291,7 +291,7 @@ describe('the session of the Messages view', () => {
       assert.deepEqual([marks()[1], state().selected?.uncommitted], [[3, null], null]);
     });
 
-    it('lets go what was open where it skips how that has ended', async () => {
+    it("drops messages of an open transaction when it skips past the transaction's end", async () => {
       await read({ kind: 'tail' }, null, true);
       await showView('groups');
       await cluster.add(Array.from({ length: 6_000 }, (_, index) => record(5 + index)));
@@ -301,7 +301,7 @@ describe('the session of the Messages view', () => {
     });
   });
 
-  it('says where a partition has no such offset, and reads it from the nearest', async () => {
+  it('reports an out-of-range offset and reads from the nearest one', async () => {
     await cluster.add([0, 1, 2].map((offset) => record(offset)));
     await read({ kind: 'offset', offset: 2 });
     assert.deepEqual(state().problems, [
@@ -310,7 +310,7 @@ describe('the session of the Messages view', () => {
     assert.deepEqual(rows(), [2]);
   });
 
-  it('filters what was read and what comes, and keeps the last valid filter', async () => {
+  it('filters loaded and arriving messages, and keeps the last valid filter', async () => {
     await cluster.add([0, 1, 2].map((offset) => record(offset)));
     await read();
     await send({
@@ -330,7 +330,7 @@ describe('the session of the Messages view', () => {
     assert.deepEqual([state().filterError, rows().length], [null, 4]);
   });
 
-  it('holds at a selection, counts what is newer, and follows again', async () => {
+  it('pauses on selection, counts newer messages, and resumes', async () => {
     await cluster.add([0, 1].map((offset) => record(offset)));
     await read();
     await send({ type: 'selectRecord', position: position(0), all: false });
@@ -347,7 +347,7 @@ describe('the session of the Messages view', () => {
     assert.deepEqual([state().isPaused, state().selected, state().retained], [false, null, 4]);
   });
 
-  it('rests while nobody looks, and goes on where it was', async () => {
+  it('stops reading while the view is hidden and resumes where it stopped', async () => {
     await cluster.add([record(0)]);
     await read();
     await showView('groups');
@@ -359,7 +359,7 @@ describe('the session of the Messages view', () => {
     assert.equal(cluster.readings.size, 0);
   });
 
-  it('keeps reading when a page that comes back asks for the same, and tells it all', async () => {
+  it('keeps the reader and resends the state when a reloaded page repeats its query', async () => {
     await cluster.add([record(0)]);
     await read();
     await send({ type: 'selectRecord', position: position(0), all: false });
@@ -378,7 +378,7 @@ describe('the session of the Messages view', () => {
     uncommitted: false,
   });
 
-  it('waits for a topic that is not there, and says so', async () => {
+  it('waits for a topic that does not exist yet', async () => {
     await send({ type: 'readRecords', query: { ...defaultQuery(), topic: 'missing' } });
     await showView('messages');
     assert.deepEqual([state().phase, state().problems], ['waiting', []]);
@@ -390,7 +390,7 @@ describe('the session of the Messages view', () => {
     assert.deepEqual([state().phase, rows()], ['live', [0]]);
   });
 
-  it('shows all of a topic that was waited for, also from the latest', async () => {
+  it('shows all messages of an awaited topic, even when reading from the latest', async () => {
     const query = { ...defaultQuery(), topic: 'missing', from: { kind: 'latest' as const } };
     await send({ type: 'readRecords', query });
     await showView('messages');
@@ -403,7 +403,7 @@ describe('the session of the Messages view', () => {
     assert.deepEqual([state().phase, rows(), state().query.from.kind], ['live', [0], 'latest']);
   });
 
-  it('reads a partition that had no leader when it began as soon as it has one', async () => {
+  it('reads a leaderless partition as soon as it has a leader', async () => {
     await cluster.add([record(0), record(0, { partition: 1, timestamp: 1_000_001 })]);
     cluster.leaderless.add(1);
     await read();
@@ -417,7 +417,7 @@ describe('the session of the Messages view', () => {
     assert.equal(rows().length, 3);
   });
 
-  it('keeps the rows when the cluster is gone, says what failed, and reads another one anew', async () => {
+  it('keeps the rows and reports the error on a connection failure, and reads again after reconnecting', async () => {
     await cluster.add([record(0)]);
     await read();
     [...cluster.readings][0]?.fail(
@@ -441,7 +441,7 @@ describe('the session of the Messages view', () => {
     assert.deepEqual([state().phase, state().problems, rows()], ['live', [], [0]]);
   });
 
-  it('fails in words when nobody answers, and tries again when asked to', async () => {
+  it('reports an unreachable cluster and retries on request', async () => {
     await cluster.add([record(0)]);
     cluster.isDown = true;
     await read();
@@ -452,7 +452,7 @@ describe('the session of the Messages view', () => {
     assert.deepEqual([state().phase, rows()], ['live', [0]]);
   });
 
-  it('copies, fills the form, and offers what there is to export', async () => {
+  it('copies a message, loads it into the Publish form, and offers an export', async () => {
     await cluster.add([record(0, { value: '{}' }), record(1, { value: new Uint8Array([0]) })]);
     await read();
     await send({ type: 'copyRecord', position: position(0), part: 'key' });
@@ -471,7 +471,7 @@ describe('the session of the Messages view', () => {
     assert.deepEqual([offered[0]?.topic, offered[0]?.all, offered[0]?.shown], ['orders', 2, 2]);
   });
 
-  it('asks nothing more for the chart while nothing comes', async () => {
+  it('sends no histogram requests while no messages arrive', async () => {
     await cluster.add([record(0, { timestamp: 1_990_000 }), record(1, { timestamp: 1_999_000 })]);
     await read();
     const countPollRequests = async (now: number): Promise<number> => {
@@ -488,7 +488,7 @@ describe('the session of the Messages view', () => {
     assert.equal(await countPollRequests(2_012_000), 0);
   });
 
-  it('counts over time while it is looked at, and a range that is asked for', async () => {
+  it('posts a histogram for the visible topic and for a requested range', async () => {
     await cluster.add([record(0, { timestamp: 1_990_000 }), record(1, { timestamp: 1_999_000 })]);
     await read();
     await session.poll();

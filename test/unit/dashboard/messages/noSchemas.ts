@@ -1,4 +1,4 @@
-/** A cluster without a registry, in a workspace without choices. */
+/** Stub schemas for a cluster without a registry and a workspace without format settings. */
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { RecordDecoder } from '../../../../src/client/schemas/recordDecoder.ts';
 import type { TopicSchemas } from '../../../../src/dashboard/messages/messagesDecoder.ts';

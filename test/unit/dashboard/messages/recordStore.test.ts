@@ -7,8 +7,8 @@ import { offsetsOf, record } from './story.ts';
 
 const largeLimits = { records: 1_000, bytes: 1_000_000_000 };
 
-describe('the records of a reading', () => {
-  it('stand in order of time however they come', async () => {
+describe('RecordStore', () => {
+  it('sorts records by time, whatever their arrival order', async () => {
     const times = fc.array(fc.tuple(fc.integer({ min: 0, max: 20 }), fc.integer({ min: 0, max: 2 })));
     await fc.assert(
       fc.asyncProperty(fc.array(times, { maxLength: 5 }), async (batches) => {
@@ -33,7 +33,7 @@ describe('the records of a reading', () => {
     );
   });
 
-  it('lose the oldest at the bound of records, and of bytes, but never the last', async () => {
+  it('evicts the oldest records at the count or size limit, but keeps the last one', async () => {
     const countLimited = new RecordStore({ records: 3, bytes: 1_000_000 }, undefined);
     await countLimited.add([0, 1, 2, 3, 4].map((offset) => record(offset)));
     assert.deepEqual(offsetsOf(countLimited.list.all), [2, 3, 4]);
@@ -50,7 +50,7 @@ describe('the records of a reading', () => {
     assert.equal(sizeLimited.isFull, true);
   });
 
-  it('come in whatever their timestamps say, are marked as new, and the others leave', async () => {
+  it('admits arriving records regardless of timestamp and marks them as new', async () => {
     let now = 1_000_000;
     const store = new RecordStore({ records: 3, bytes: 1_000_000 }, undefined, byTime, () => now);
     await store.add(
@@ -70,7 +70,7 @@ describe('the records of a reading', () => {
     assert.equal(store.isNew(late), false);
   });
 
-  it('leave by their age where they were there before, in whatever order they are read', async () => {
+  it('evicts pre-existing records by age, whatever their read order', async () => {
     const store = new RecordStore({ records: 4, bytes: 1_000_000 }, undefined);
     const late = record(9, { timestamp: 5 });
     await store.add([record(0, { partition: 1 }), record(8), late], false);
@@ -78,7 +78,7 @@ describe('the records of a reading', () => {
     assert.deepEqual(offsetsOf(store.list.all), [9, 6, 7, 8]);
   });
 
-  it('stand in order of offsets when that is chosen, and what comes, too', async () => {
+  it('sorts existing and arriving records by offset on request', async () => {
     const store = new RecordStore(largeLimits, (item) => item.offset !== 2);
     const times = [5, 9, 1, 7];
     await store.add(times.map((timestamp, offset) => record(offset, { timestamp })));
@@ -89,7 +89,7 @@ describe('the records of a reading', () => {
     assert.equal(store.list.indexOf(store.list.shown[0] as StoredRecord), 3);
   });
 
-  it('are told in windows, the newest first', () => {
+  it('returns a window of rows, newest first', () => {
     const list = new RecordList();
     const all = [0, 1, 2, 3, 4].map((offset) => record(offset));
     list.add(all, all);
@@ -98,7 +98,7 @@ describe('the records of a reading', () => {
     assert.deepEqual(list.rows(5, 10), []);
   });
 
-  it('do not move while the list is held, are counted, and come in when it goes on', async () => {
+  it('buffers and counts new records while paused, and adds them on resume', async () => {
     const store = new RecordStore(largeLimits, (item) => item.offset % 2 === 0);
     await store.add([0, 1, 2].map((offset) => record(offset)));
     store.pause();
@@ -111,7 +111,7 @@ describe('the records of a reading', () => {
     assert.equal(store.newer, 0);
   });
 
-  it('are asked by another filter, those that wait, too, and only the last filter counts', async () => {
+  it('refilters listed and buffered records, and applies only the last filter', async () => {
     const store = new RecordStore(largeLimits, undefined);
     await store.add([0, 1, 2, 3].map((offset) => record(offset)));
     store.pause();
@@ -129,7 +129,7 @@ describe('the records of a reading', () => {
     assert.deepEqual(offsetsOf(store.list.shown), [1, 3, 5, 7]);
   });
 
-  it('that come while a filter is asked are asked by it, too', async () => {
+  it('applies a new filter to records that arrive during refiltering', async () => {
     const store = new RecordStore(largeLimits, undefined);
     await store.add([0, 1].map((offset) => record(offset)));
     const filtering = store.refilter((item) => item.offset > 0);

@@ -3,8 +3,8 @@ import { previewBytes, toRecordDetail, toRecordRow } from '../../../../src/dashb
 import { formatHex, isReadableText, trimPartialCharacter } from '../../../../src/messages/bytes.ts';
 import { record } from './story.ts';
 
-describe('a record as it is shown', () => {
-  it('is one line of a row, shortened', () => {
+describe('record rows and details', () => {
+  it('shortens a value to one line', () => {
     const row = toRecordRow(
       record(7, { value: `{\n  "a": "${'x'.repeat(5_000)}"`, headers: { a: '1', b: '2' } }),
     );
@@ -13,7 +13,7 @@ describe('a record as it is shown', () => {
     assert.deepEqual([row.key, row.kind, row.headers, row.offset], ['order-7', 'text', 2, 7]);
   });
 
-  it('tells tombstones, empty and binary values apart', () => {
+  it('distinguishes tombstones, empty values and binary values', () => {
     assert.equal(toRecordRow(record(1, { value: null })).kind, 'tombstone');
     assert.equal(toRecordRow(record(1, { value: '' })).kind, 'empty');
     const row = toRecordRow(record(1, { key: new Uint8Array([1, 2]), value: new Uint8Array(40) }));
@@ -22,7 +22,7 @@ describe('a record as it is shown', () => {
     assert.equal(toRecordRow(record(1, { key: null })).key, null);
   });
 
-  it('knows text by its bytes, wherever a long value is cut', () => {
+  it('detects text even if the value is cut inside a character', () => {
     assert.equal(isReadableText(Buffer.from('김민준\n\ttext')), true);
     assert.equal(isReadableText(Buffer.from([0xc3])), true, 'a truncated character at the end');
     assert.equal(isReadableText(Buffer.from([0xc3, 0x28])), false);
@@ -37,7 +37,7 @@ describe('a record as it is shown', () => {
     assert.equal(formatHex(Buffer.from([0, 255]), 9), '00 ff');
   });
 
-  it('sends 256 KB of a huge value, and the rest when it is asked for', () => {
+  it('sends the first 256 KB of a large value, and all of it on request', () => {
     const huge = record(1, { value: '김'.repeat(200_000) });
     const first = toRecordDetail(huge, false).value;
     assert.ok(first !== null && first.bytes.length <= previewBytes && first.bytes.length > previewBytes - 4);
@@ -46,7 +46,7 @@ describe('a record as it is shown', () => {
     assert.notEqual(first.bytes.buffer, huge.value?.buffer);
   });
 
-  it('says what is known of its batch', () => {
+  it('includes the batch metadata', () => {
     const detail = toRecordDetail(record(1, { value: null, headers: { a: 'b' } }), false);
     assert.deepEqual(
       [detail.timestampType, detail.batchRecords, detail.codec, detail.leaderEpoch, detail.value],

@@ -4,7 +4,7 @@ import { SavedFilters, type WorkspaceState } from '../../../../src/dashboard/mes
 
 const filter = (text: string): RecordsFilter => ({ text, mode: 'expression', matchCase: false });
 
-describe('the filters of a topic', () => {
+describe('SavedFilters', () => {
   let stored: Map<string, unknown>;
   let workspaceState: WorkspaceState;
   let filters: SavedFilters;
@@ -23,7 +23,7 @@ describe('the filters of a topic', () => {
       ({ name, filter: { text } }) => `${name ?? ''}: ${text}`,
     );
 
-  it('are remembered with a name, and the last ten without', async () => {
+  it('stores named filters and the ten most recent unnamed ones', async () => {
     await filters.save('large', filter('value.amount > 5'));
     for (let number = 0; number < 12; number++) {
       await filters.remember(filter(`offset == ${number}`));
@@ -40,7 +40,7 @@ describe('the filters of a topic', () => {
     assert.deepEqual(new SavedFilters(workspaceState, 'payments').all, []);
   });
 
-  it('can be named, renamed and deleted', async () => {
+  it('names, renames and deletes filters', async () => {
     await filters.remember(filter('a == 1'));
     await filters.save('one', filter('a == 1'));
     await filters.save('two', filter('a == 2'));
@@ -53,7 +53,7 @@ describe('the filters of a topic', () => {
     assert.deepEqual(listFilters(), []);
   });
 
-  it('are none where something else is stored', () => {
+  it('ignores invalid stored values', () => {
     stored.set('eddy.messages.filters.orders', [5, { name: 'a' }, { name: 7, filter: filter('x') }]);
     assert.deepEqual(filters.all, []);
   });

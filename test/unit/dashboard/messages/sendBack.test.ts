@@ -1,4 +1,4 @@
-/** Dead letters that go back, from the press in the Messages view to the mark in its list. */
+/** Tests sending dead letters back, from the request in the Messages view to the marks in its list. */
 
 import assert from 'node:assert/strict';
 import { localError } from '../../../../src/client/errors.ts';
@@ -107,7 +107,7 @@ describe('sending dead letters back', () => {
   const sendBack = (offset?: number) =>
     session.receive({ type: 'sendBack', position: offset === undefined ? null : { partition: 0, offset } });
 
-  /** Offsets of those that are marked. */
+  /** Returns the offsets of the rows that are marked as sent back. */
   function markedOffsets(): readonly number[] {
     const update = posted.findLast((message) => message.type === 'recordRows');
     assert.ok(update?.type === 'recordRows');
@@ -116,7 +116,7 @@ describe('sending dead letters back', () => {
 
   const arrived = () => sent.map((item) => `${item.topic} ${item.key}`);
 
-  it('shows how many go where, leaves out what has no topic, and marks what was sent', async () => {
+  it('confirms the count per topic, skips messages without a target, and marks sent ones', async () => {
     await sendBack();
     assert.deepEqual(plans, [
       {
@@ -141,7 +141,7 @@ describe('sending dead letters back', () => {
     assert.deepEqual(markedOffsets(), [2, 1, 0]);
   });
 
-  it('sends one, then the others, and one again only when that is all there is to send', async () => {
+  it('skips messages that were already sent back, unless no others are selected', async () => {
     await sendBack(0);
     assert.deepEqual([arrived(), markedOffsets()], [['orders order-0'], [0]]);
     await sendBack();
@@ -152,7 +152,7 @@ describe('sending dead letters back', () => {
     assert.equal(arrived().length, 4);
   });
 
-  it('asks for a topic where no header names one, and sends only what is shown', async () => {
+  it('prompts for a topic if no header names one, and sends only the shown messages', async () => {
     const offered: unknown[] = [];
     dialogs.chooseTopic = async (...args) => {
       offered.push(args);
@@ -171,7 +171,7 @@ describe('sending dead letters back', () => {
     assert.equal(plans.length, 2, 'cancelling the topic prompt shows no confirmation');
   });
 
-  it('says that a topic may have more than the list', async () => {
+  it('warns that the topic may contain more messages than the list', async () => {
     const query = { topic, from: { kind: 'offset', offset: 2 }, partitions: null, uncommitted: false };
     await session.receive({ type: 'readRecords', query });
     await clock.advance(150);
@@ -183,7 +183,7 @@ describe('sending dead letters back', () => {
     );
   });
 
-  it('says what failed, and sends the others all the same', async () => {
+  it('reports a failed topic and still sends to the others', async () => {
     rejectedTopic = 'orders';
     await sendBack();
     assert.deepEqual(
@@ -214,7 +214,7 @@ describe('sending dead letters back', () => {
     );
   });
 
-  it('sends nothing to a cluster that is read-only, or when the answer is no', async () => {
+  it('sends nothing if the cluster is read-only or the user declines', async () => {
     dialogs.checkWritable = () => false;
     await sendBack();
     assert.equal(plans.length, 0);
@@ -224,7 +224,7 @@ describe('sending dead letters back', () => {
     assert.deepEqual(sent, []);
   });
 
-  it('asks again when a topic was deleted during the question, and creates none', async () => {
+  it('prompts again if a topic was deleted during the confirmation, and does not re-create it', async () => {
     dialogs.confirmSendBack = async (plan) => {
       plans.push(plan);
       cluster.topics.delete('payments');

@@ -1,9 +1,9 @@
-/** Records for the tests of the Messages view. */
+/** Record fixtures for the tests of the Messages view. */
 
 import type { SendBackDialogs } from '../../../../src/dashboard/messages/sendBack.ts';
 import type { StoredRecord, Transaction } from '../../../../src/messages/message.ts';
 
-/** Nothing is sent back. */
+/** Dialog stubs that never allow sending messages back. */
 export const noDialogs: SendBackDialogs = {
   checkWritable: () => false,
   chooseTopic: async () => undefined,
@@ -16,15 +16,15 @@ interface RecordOptions {
   readonly topic?: string;
   readonly partition?: number;
   readonly timestamp?: number;
-  /** null = no key. */
+  /** Use null for a record without a key. */
   readonly key?: string | Uint8Array | null;
-  /** null = tombstone; an object becomes JSON. */
+  /** Use null for a tombstone. An object is serialized as JSON. */
   readonly value?: string | Uint8Array | object | null;
   readonly headers?: Readonly<Record<string, string>>;
   readonly transaction?: Transaction;
 }
 
-/** A record at an offset; a millisecond an offset unless told. */
+/** Creates a record. By default, timestamps increase by one millisecond per offset. */
 export function record(offset: number, options: RecordOptions = {}): StoredRecord {
   const { topic = 'orders', partition = 0, timestamp = 1_000_000 + offset } = options;
   const key = toBytes(options.key === undefined ? `order-${offset}` : options.key);

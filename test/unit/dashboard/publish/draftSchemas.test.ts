@@ -26,21 +26,21 @@ function setup() {
   return { seen: state, schemas: new DraftSchemas(frame, counting, async () => countingFunctions()) };
 }
 
-describe('schemas of the form', () => {
-  it('are named, with the size of what was typed last', async () => {
+describe('DraftSchemas', () => {
+  it('reports the schema and the encoded size of the latest input', async () => {
     const { seen: state, schemas } = setup();
     await Promise.all([schemas.check({ ...field, text: '{{string.uuid}}' }), schemas.check(field)]);
     const resolved = { format: 'avro', label: 'orders-value, version 2', detail: 'shop.Order · ID 7' };
     assert.deepEqual(state.statuses, [{ resolved, failure: null, problems: [], bytes: 6 }]);
   });
 
-  it('are offered for plain text', async () => {
+  it('suggests the registered schema for a plain text field', async () => {
     const { seen: state, schemas } = setup();
     await schemas.check({ ...field, format: '', text: null });
     assert.equal(state.statuses[0]?.resolved?.format, 'avro');
   });
 
-  it('are loaded once while one types, and again after a while or a press', async () => {
+  it('caches the schema while the user types, and reloads it after expiry or a retry', async () => {
     const { seen: state, schemas } = setup();
     for (const text of ['{', '{}']) await schemas.check({ ...field, text });
     assert.equal(state.requests, 1);

@@ -1,4 +1,4 @@
-/** The form's schemas without a workspace, and with a person who cancels each question. */
+/** Stub schemas for the Publish form, without a workspace. Every prompt is cancelled. */
 import { englishLocalizer as l10n } from '../../../../src/base/localizer.ts';
 import { loadEncoder } from '../../../../src/client/schemas/encoder.ts';
 import { noChoices } from '../../../../src/client/schemas/topicChoices.ts';

@@ -1,4 +1,4 @@
-/** What a refusal for too few replicas is said to come from. */
+/** Tests the ISR details that are added to a NOT_ENOUGH_REPLICAS error. */
 import assert from 'node:assert/strict';
 import type { PublishResult } from '../../../../src/dashboard/dashboardProtocol.ts';
 import { withIsrShortage } from '../../../../src/dashboard/publish/isrShortage.ts';
@@ -17,7 +17,7 @@ const partition = (inSync: number, replicas = 3) => ({
   replicas: Array(replicas).fill(1),
 });
 
-/** A topic of these partitions that wants so many replicas in sync. */
+/** Returns a fake service with one topic that has these partitions and this `min.insync.replicas`. */
 const service = (minInSync: string, ...partitions: readonly ReturnType<typeof partition>[]): Service =>
   ({
     metadata: async () => ({ topics: [{ name: 'a.b', partitions }] }),
@@ -28,8 +28,8 @@ const service = (minInSync: string, ...partitions: readonly ReturnType<typeof pa
     },
   }) as unknown as Service;
 
-describe('a refusal for too few replicas', () => {
-  it('says how many are in sync where fewest are, and how many are needed', async () => {
+describe('withIsrShortage', () => {
+  it('reports the smallest ISR and the required size', async () => {
     const { error } = await withIsrShortage(
       service('2', partition(3), partition(1)),
       failedWith('NOT_ENOUGH_REPLICAS'),
@@ -37,7 +37,7 @@ describe('a refusal for too few replicas', () => {
     assert.deepEqual(error?.isrShortage, { inSync: 1, needed: 2 });
   });
 
-  it('asks for no more than there are replicas', async () => {
+  it('caps the required size at the replication factor', async () => {
     const { error } = await withIsrShortage(service('5', partition(2)), failedWith('NOT_ENOUGH_REPLICAS'));
     assert.deepEqual(error?.isrShortage, { inSync: 2, needed: 3 });
     const mixed = await withIsrShortage(
@@ -47,7 +47,7 @@ describe('a refusal for too few replicas', () => {
     assert.deepEqual(mixed.error?.isrShortage, { inSync: 1, needed: 2 });
   });
 
-  it('says nothing of other failures, and nothing when enough are back', async () => {
+  it('adds nothing for other errors or after the ISR has recovered', async () => {
     assert.equal(
       (await withIsrShortage(service('2', partition(1)), failedWith('NETWORK'))).error?.isrShortage,
       undefined,
@@ -59,7 +59,7 @@ describe('a refusal for too few replicas', () => {
     );
   });
 
-  it('is as it was when the cluster cannot say', async () => {
+  it('returns the result unchanged if the metadata request fails', async () => {
     const send = failedWith('NOT_ENOUGH_REPLICAS_AFTER_APPEND');
     const unreachable = { ...service('2', partition(1)), metadata: () => Promise.reject(new Error('down')) };
     assert.equal(await withIsrShortage(unreachable, send), send);

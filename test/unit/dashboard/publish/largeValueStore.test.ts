@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import { createLargeValueStore } from '../../../../src/dashboard/publish/largeValueStore.ts';
 import { temporaryDirectory } from '../../server/temporaryDirectory.ts';
 
-describe('a large value of the Publish form', () => {
+describe('large value store', () => {
   const directory = temporaryDirectory();
 
-  it('is there for the next window, the last one of several, until it is replaced by a short one', async () => {
+  it('persists the last written value and deletes the file when it is cleared', async () => {
     const path = join(directory(), 'storage', 'value.txt');
     const values = createLargeValueStore(path);
     assert.equal(await values.read(), '');

@@ -33,7 +33,7 @@ const draft: Draft = {
   stopAfter: null,
 };
 
-/** A broker with three partitions that fails at the given batch. */
+/** A fake broker with three partitions that fails the batch at the given index. */
 class FakeBroker {
   readonly batches: (readonly RecordToSend[])[] = [];
   readonly acks: ProduceOptions['acks'][] = [];
@@ -108,34 +108,34 @@ function records(change: Partial<Draft>, from: number, count: number): readonly 
   return [...renderCopies(createOptions(change))].slice(from, from + count);
 }
 
-describe('records of the form', () => {
-  it('are text as UTF-8, with the headers that have a name', () => {
+describe('renderCopies', () => {
+  it('encodes text as UTF-8 and omits headers without a name', () => {
     const [record] = records({ key: 'é', value: '값' }, 0, 1);
     assert.deepEqual(record?.key, Buffer.from('é'));
     assert.deepEqual(record?.value, Buffer.from('값'));
     assert.deepEqual(record?.headers, [{ key: 'source', value: Buffer.from('web') }]);
   });
 
-  it('have no key when the field is empty, and a null value as tombstone', () => {
+  it('omits an empty key and uses a null value for a tombstone', () => {
     const [record] = records({ tombstone: true }, 0, 1);
     assert.equal(record?.key, undefined);
     assert.equal(record?.value, null);
   });
 
-  it('leave one record without a key to the partitioner, and deal copies out evenly', () => {
+  it('leaves a single keyless record to the partitioner, and distributes copies round-robin', () => {
     assert.equal(records({}, 0, 1)[0]?.partition, undefined);
     const partitions = records({ copies: 10 }, 4, 4).map((record) => record.partition);
     assert.deepEqual(partitions, [1, 2, 0, 1]);
   });
 
-  it('leave copies with a key to the partitioner, and obey a chosen partition', () => {
+  it('leaves keyed copies to the partitioner unless a partition is selected', () => {
     assert.equal(records({ copies: 10, key: 'k' }, 1, 1)[0]?.partition, undefined);
     assert.equal(records({ copies: 10, partition: 2 }, 0, 1)[0]?.partition, 2);
   });
 });
 
-describe('templates of the form', () => {
-  it('are filled in anew for each copy, and formats are obeyed', () => {
+describe('templates', () => {
+  it('renders templates for each copy and applies the formats', () => {
     const change = { key: '{{number.int}}', value: '258', valueFormat: 'short', timestamp: '7', copies: 2 };
     const [firstResult, secondResult] = records(change, 0, 2);
     assert.notDeepEqual(firstResult?.key, secondResult?.key);
@@ -143,7 +143,7 @@ describe('templates of the form', () => {
     assert.equal(firstResult?.timestamp, 7);
   });
 
-  it('that fail in a later copy end the send, which says what went out before', async () => {
+  it('stops at a copy that fails to encode and reports what was sent', async () => {
     const sent = await send(new FakeBroker(), {
       value: '{{number.int(32000)}}',
       valueFormat: 'short',
@@ -156,7 +156,7 @@ describe('templates of the form', () => {
     );
   });
 
-  it('that make what a format cannot hold are a problem, and nothing is sent', async () => {
+  it('sends nothing if the first copy fails to encode', async () => {
     const broker = new FakeBroker();
     const options = {
       ...createOptions({ value: 'x', valueFormat: 'long' }),
@@ -170,8 +170,8 @@ describe('templates of the form', () => {
   });
 });
 
-describe('sends of one record', () => {
-  it('add up', async () => {
+describe('mergePublishResults', () => {
+  it('combines offset ranges and counts', async () => {
     const broker = new FakeBroker();
     const [firstResult, secondResult] = [
       await send(broker, { partition: 1 }),
@@ -184,8 +184,8 @@ describe('sends of one record', () => {
   });
 });
 
-describe('publishing', () => {
-  it('sends many copies in batches and says how far it is', async () => {
+describe('publish', () => {
+  it('sends many copies in batches and reports progress', async () => {
     const broker = new FakeBroker();
     const progress: number[] = [];
     const outcome = await send(broker, { copies: 1_200 }, (sent) => progress.push(sent));
@@ -211,7 +211,7 @@ describe('publishing', () => {
     );
   });
 
-  it('ends at the first failure and keeps what went before', async () => {
+  it('stops at the first failure and reports the earlier batches', async () => {
     const outcome = await send(new FakeBroker(1), { copies: 1_200 });
     assert.deepEqual(outcome.error, {
       name: 'NOT_ENOUGH_REPLICAS',
@@ -224,7 +224,7 @@ describe('publishing', () => {
     );
   });
 
-  it('counts what arrived although others of its batch failed', async () => {
+  it('counts the acknowledged records of a batch that partly failed', async () => {
     const broker = new FakeBroker();
     const arrived = { topic: 't', partition: 1, offset: 7, inSync: 3, replicas: 3 };
     const reason = localError('NETWORK', 'refused');
@@ -234,7 +234,7 @@ describe('publishing', () => {
     assert.equal(error?.name, 'NETWORK');
   });
 
-  it('asks for the acks of the form, and remembers which', async () => {
+  it("uses and reports the draft's acks setting", async () => {
     const broker = new FakeBroker();
     assert.equal((await send(broker, {})).acks, 'all');
     const [firstResult, none] = [await send(broker, { acks: '1' }), await send(broker, { acks: '0' })];
@@ -243,13 +243,13 @@ describe('publishing', () => {
     assert.deepEqual(broker.acks, ['all', '1', '0']);
   });
 
-  it('counts the replicas of the partition that has fewest in sync', async () => {
+  it('reports the replicas of the partition with the smallest ISR', async () => {
     assert.deepEqual((await send(new FakeBroker(), { copies: 3 })).replicas, { inSync: 1, all: 3 });
     assert.deepEqual((await send(new FakeBroker(), { partition: 1 })).replicas, { inSync: 3, all: 3 });
     assert.equal((await send(new FakeBroker(0), {})).replicas, null);
   });
 
-  it('counts what was sent again, and names each reason once', async () => {
+  it('counts retries and lists each reason once', async () => {
     const broker = new FakeBroker();
     const moved = new KafkaError({ code: 6, name: 'NOT_LEADER_OR_FOLLOWER', retriable: true, message: '' });
     broker.retryErrors = [moved, moved];
@@ -261,14 +261,14 @@ describe('publishing', () => {
     });
   });
 
-  it('keeps the form for the pencil unless it is large', async () => {
+  it('includes the draft for editing unless it is large', async () => {
     assert.deepEqual((await send(new FakeBroker(), {})).draft, draft);
     assert.equal((await send(new FakeBroker(), { value: 'x'.repeat(20_000) })).draft, null);
   });
 });
 
-describe('ranges of offsets', () => {
-  it('are first, last and count per partition', () => {
+describe('toOffsetRanges', () => {
+  it('returns the first offset, last offset and count per partition', () => {
     const sent = [
       { partition: 2, offset: 9 },
       { partition: 0, offset: 4 },
