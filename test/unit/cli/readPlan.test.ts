@@ -4,7 +4,7 @@ import type { ReadArguments } from '../../../src/cli/readArguments.ts';
 import { planRead } from '../../../src/cli/readPlan.ts';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
 import { FakeCluster } from '../dashboard/fakeCluster.ts';
-import { record } from '../dashboard/messages/story.ts';
+import { record } from '../dashboard/messages/recordFixtures.ts';
 
 describe('the ranges of the read command', () => {
   let cluster: FakeCluster;

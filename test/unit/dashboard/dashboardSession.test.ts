@@ -17,7 +17,7 @@ import { countingFunctions } from '../kafkaFile/functions.ts';
 import { strings } from '../webview/fixtures/story.ts';
 import { FakeCluster } from './fakeCluster.ts';
 import { noSchemas } from './messages/noSchemas.ts';
-import { noDialogs } from './messages/story.ts';
+import { noDialogs } from './messages/recordFixtures.ts';
 import { formSchemas } from './publish/formSchemas.ts';
 
 const topic = 'ecommerce.order.event.created.v1';

@@ -15,7 +15,7 @@ import { namesLesson } from '../../../src/learn/lessons/names.ts';
 import { partitionsLesson } from '../../../src/learn/lessons/partitions.ts';
 import { resumingLesson } from '../../../src/learn/lessons/resuming.ts';
 import { sharingLesson } from '../../../src/learn/lessons/sharing.ts';
-import { createHistory, createSnapshot, runCheck } from './classFacts.ts';
+import { createHistory, createSnapshot, runCheck } from './lessonFixtures.ts';
 
 const killed = (nodeId: number, at: number) =>
   ({ type: 'nodeAction', at, request: { type: 'killNode', nodeId } }) as const;

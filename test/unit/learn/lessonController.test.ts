@@ -6,7 +6,7 @@ import { Activities } from '../../../src/clusters/live/activities.ts';
 import { PracticePool } from '../../../src/dashboard/groups/practicePool.ts';
 import type { Lesson } from '../../../src/learn/lesson.ts';
 import { LessonController } from '../../../src/learn/lessonController.ts';
-import { createSnapshot } from './classFacts.ts';
+import { createSnapshot } from './lessonFixtures.ts';
 
 describe('LessonController', () => {
   const noop = async (): Promise<void> => undefined;

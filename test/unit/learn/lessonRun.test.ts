@@ -6,7 +6,7 @@ import { buildLearnPage } from '../../../src/learn/learnPage.ts';
 import type { Lesson, LessonAction } from '../../../src/learn/lesson.ts';
 import { LessonRun } from '../../../src/learn/lessonRun.ts';
 import { findObstacle } from '../../../src/learn/obstacles.ts';
-import { createSnapshot } from './classFacts.ts';
+import { createSnapshot } from './lessonFixtures.ts';
 
 const action: LessonAction = { label: 'Do it', run: () => undefined };
 

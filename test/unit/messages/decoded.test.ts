@@ -5,7 +5,7 @@ import { compileFilter, type MessageFilter } from '../../../src/messages/filter.
 import { isMessageLine } from '../../../src/messages/jsonLine.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
 import { parseMessageFile } from '../../../src/messages/messageFile.ts';
-import { record } from '../dashboard/messages/story.ts';
+import { record } from '../dashboard/messages/recordFixtures.ts';
 
 const json = '{"id":"9007199254740993","price":"12.50","low":"9","high":"10","ids":["7"],"name":"Kim"}';
 const decoded: StoredRecord = {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { compileFilter } from '../../../src/messages/filter.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
-import { record } from '../dashboard/messages/story.ts';
+import { record } from '../dashboard/messages/recordFixtures.ts';
 
 const order = record(5, {
   key: '{"id": 7}',

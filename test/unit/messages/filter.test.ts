@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import type { FilterError, RecordsFilter } from '../../../src/dashboard/messages/messagesProtocol.ts';
 import { compileFilter } from '../../../src/messages/filter.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
-import { record } from '../dashboard/messages/story.ts';
+import { record } from '../dashboard/messages/recordFixtures.ts';
 
 const order = record(20_149, {
   partition: 2,

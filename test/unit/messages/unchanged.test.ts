@@ -19,7 +19,7 @@ import { readJsonLine, writeJsonLine } from '../../../src/messages/jsonLine.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
 import { parseMessageFile } from '../../../src/messages/messageFile.ts';
 import { toProducerText } from '../../../src/messages/producerForm.ts';
-import { record } from '../dashboard/messages/story.ts';
+import { record } from '../dashboard/messages/recordFixtures.ts';
 import { countingFunctions } from '../kafkaFile/functions.ts';
 import { anyMessage, bytesOfMessage, type RandomMessage } from './randomMessages.ts';
 

@@ -7,7 +7,7 @@ import fc from 'fast-check';
 import { NewestPlan } from '../../../../src/client/consume/newestPlan.ts';
 import type { StoredRecord } from '../../../../src/messages/message.ts';
 import { byAge } from '../../../../src/messages/recordList.ts';
-import { record } from '../../dashboard/messages/story.ts';
+import { record } from '../../dashboard/messages/recordFixtures.ts';
 
 interface Log {
   readonly records: readonly StoredRecord[];

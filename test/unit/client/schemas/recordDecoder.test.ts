@@ -8,7 +8,7 @@ import { englishLocalizer } from '../../../../src/base/localizer.ts';
 import { noDecodingChoice, RecordDecoder } from '../../../../src/client/schemas/recordDecoder.ts';
 import type { SchemaChoice, TopicChoice } from '../../../../src/client/schemas/topicChoices.ts';
 import type { StoredRecord } from '../../../../src/messages/message.ts';
-import { record } from '../../dashboard/messages/story.ts';
+import { record } from '../../dashboard/messages/recordFixtures.ts';
 import { avroOrder, avroText, bytes, FakeRegistry, orderJson, protoOrder, protoText } from './orders.ts';
 
 const protoJson = '{"id":"9007199254740993","name":"Kim"}';

@@ -7,7 +7,7 @@ import {
 import type { MessagesActionResult } from '../../../../src/dashboard/messages/messagesProtocol.ts';
 import { runExport } from '../../../../src/dashboard/messages/runExport.ts';
 import { toCsvCell, writeCsvRow } from '../../../../src/messages/csvRow.ts';
-import { record } from './story.ts';
+import { record } from './recordFixtures.ts';
 
 const fixedTime = { timestamp: Date.UTC(2026, 10, 22, 5, 7, 21, 47) };
 

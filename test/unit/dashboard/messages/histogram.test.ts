@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { HistogramSampler } from '../../../../src/dashboard/messages/histogramSampler.ts';
 import { bucketBoundaries, chooseBucketMs, countPerBucket } from '../../../../src/messages/buckets.ts';
 import { FakeCluster } from '../fakeCluster.ts';
-import { record } from './story.ts';
+import { record } from './recordFixtures.ts';
 
 const now = 10_000_000_000;
 const request = { topic: 'orders', partitions: [0, 1], range: null, live: true, now, records: [] };

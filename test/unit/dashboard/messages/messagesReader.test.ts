@@ -8,7 +8,7 @@ import { RecordStore } from '../../../../src/dashboard/messages/recordStore.ts';
 import type { StoredRecord } from '../../../../src/messages/message.ts';
 import { useFakeClock } from '../../fakeClock.ts';
 import { FakeCluster } from '../fakeCluster.ts';
-import { offsetsOf, record } from './story.ts';
+import { offsetsOf, record } from './recordFixtures.ts';
 
 const bounds = { records: 5_000, bytes: 64 * 1024 * 1024 };
 const minute = 60_000;

@@ -17,7 +17,7 @@ import { avroOrder, bytes, FakeRegistry, orderJson } from '../../client/schemas/
 import { useFakeClock } from '../../fakeClock.ts';
 import { FakeCluster } from '../fakeCluster.ts';
 import { noSchemas } from './noSchemas.ts';
-import { noDialogs, record } from './story.ts';
+import { noDialogs, record } from './recordFixtures.ts';
 
 const position = (offset: number, partition = 0) => ({ partition, offset });
 

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { RecordStore } from '../../../../src/dashboard/messages/recordStore.ts';
 import type { StoredRecord } from '../../../../src/messages/message.ts';
 import { byOffset, byTime, RecordList } from '../../../../src/messages/recordList.ts';
-import { offsetsOf, record } from './story.ts';
+import { offsetsOf, record } from './recordFixtures.ts';
 
 const largeLimits = { records: 1_000, bytes: 1_000_000_000 };
 

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { previewBytes, toRecordDetail, toRecordRow } from '../../../../src/dashboard/messages/recordViews.ts';
 import { formatHex, isReadableText, trimPartialCharacter } from '../../../../src/messages/bytes.ts';
-import { record } from './story.ts';
+import { record } from './recordFixtures.ts';
 
 describe('record rows and details', () => {
   it('shortens a value to one line', () => {

@@ -15,7 +15,7 @@ import type { RecordToSend } from '../../../../src/messages/message.ts';
 import { useFakeClock } from '../../fakeClock.ts';
 import { FakeCluster } from '../fakeCluster.ts';
 import { noSchemas } from './noSchemas.ts';
-import { record } from './story.ts';
+import { record } from './recordFixtures.ts';
 
 const topic = 'orders.DLT';
 const deadLetterFrom = (original: string) => ({
