@@ -114,7 +114,7 @@ function objectProblems(
     if (key === undefined || value === undefined) return [];
     const name = String(key.value);
     const at = path === '' ? name : `${path}.${name}`;
-    const check = checks[name];
+    const check = Object.hasOwn(checks, name) ? checks[name] : undefined;
     if (check === undefined) {
       const known = Object.keys(checks).filter((item) => item !== '$schema');
       return [

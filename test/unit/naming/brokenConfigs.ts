@@ -26,6 +26,13 @@ export const brokenConfigs: readonly BrokenConfig[] = [
     says: /Unknown property "typs"\. Allowed properties: .*types/,
   },
   {
+    what: 'a key that every object inherits',
+    text: '{ "constructor": [] }',
+    path: 'constructor',
+    at: '"constructor"',
+    says: /Unknown property "constructor"/,
+  },
+  {
     what: 'an unknown preset',
     text: '{ "preset": "acme" }',
     path: 'preset',
