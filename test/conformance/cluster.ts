@@ -122,7 +122,7 @@ export async function crashBrokers(...nodeIds: readonly number[]): Promise<void>
   for (const nodeId of nodeIds) write(`kill ${nodeId}`);
   const addresses = nodeIds.map((nodeId) => bootstrapServers()[nodeId - 1] ?? '');
   const silent = async () => ((await brokerViews(addresses)).length === 0 ? true : undefined);
-  await eventually(`silence of ${nodeIds}`, silent, changeTimeoutMs);
+  await eventually(`brokers ${nodeIds} to stop responding`, silent, changeTimeoutMs);
   if (isOurs()) for (const nodeId of nodeIds) crashed.add(nodeId);
 }
 
@@ -238,12 +238,12 @@ async function command(
     const views = await brokerViews(bootstrapServers());
     return views.length > 0 && reached(views) ? true : undefined;
   };
-  await eventually(`what brokers see after ${line}`, ask, changeTimeoutMs);
+  await eventually(`the metadata update after ${line}`, ask, changeTimeoutMs);
 }
 
 function write(line: string): void {
   if (child?.stdin === undefined || child.stdin === null) {
-    throw new Error(`no cluster of ours to ask for: ${line}`);
+    throw new Error(`this test run did not start the cluster, so it cannot send: ${line}`);
   }
   child.stdin.write(`${line}\n`);
 }

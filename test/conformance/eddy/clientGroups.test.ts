@@ -71,11 +71,11 @@ describe("the client's groups", () => {
     assert.deepEqual(await progress(), [50, 0, 100, 50, 50]);
 
     await client.deleteTopics([topic]);
-    await eventually('the topic is made again', async () => {
+    await eventually('the recreated topic', async () => {
       await client.createTopic({ name: topic, partitions: 1, replicationFactor: 3 });
       return true;
     });
-    await eventually('it takes messages', async () => await produce(10));
+    await eventually('a successful produce', async () => await produce(10));
     // As a consumer does that has read the topic before, and has not noticed.
     await commit(500);
     assert.deepEqual(await progress(), [0, 500, 10, undefined, 0]);
@@ -124,7 +124,7 @@ describe("the client's groups", () => {
       notRemoved.map((failed) => [failed.memberId, failed.error.name]),
       [['nobody', 'UNKNOWN_MEMBER_ID']],
     );
-    await eventually('the member under another id, as it joins again', async () => {
+    await eventually('the rejoined member with a new ID', async () => {
       const { members } = await client.describeGroup(groupId);
       return members.length === 1 && members[0]?.memberId !== memberId ? true : undefined;
     });

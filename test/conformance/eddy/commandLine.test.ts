@@ -63,7 +63,7 @@ describe('the command line', () => {
       out += data;
     });
     const closed = once(child, 'close');
-    await eventually('what is there', () => out.includes('"there"') || undefined);
+    await eventually('the existing message', () => out.includes('"there"') || undefined);
     await client.produce([{ topic, value: bytes('new'), timestamp: yesterday }]);
     await closed;
     assert.match(out, /^.*"there".*\n.*"new".*\n$/);

@@ -38,7 +38,7 @@ describe('a cluster on disk whose process is killed', function () {
       const producer = await stubbornProducer(clean, name, servers);
       while (!over) {
         const offset = await producer.send(`${sent[name]}`);
-        assert.equal(offset, sent[name], 'the offset tells how many records there are before');
+        assert.equal(offset, sent[name], 'the offset equals the number of earlier records');
         sent[name] += 1;
       }
     };

@@ -59,7 +59,7 @@ describe('Dead letters', () => {
       client,
       {
         checkWritable: () => true,
-        chooseTopic: async () => assert.fail('all say where they are from'),
+        chooseTopic: async () => assert.fail('every message names its original topic'),
         confirmSendBack: async (plan) => {
           plans.push(plan);
           return { keepsError: false };

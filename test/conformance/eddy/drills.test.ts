@@ -42,7 +42,7 @@ describe('when a broker is isolated', () => {
     const alive = await aliveBrokers();
     for (const nodeId of brokers.filter((id) => !alive.includes(id))) await startBroker(nodeId);
     await eventually(
-      'everybody is back',
+      'all brokers to be alive',
       async () => (await aliveBrokers()).length === brokers.length || undefined,
     );
   });
@@ -105,7 +105,7 @@ describe('when a broker is isolated', () => {
           after.map(({ groupId }) => groupId),
           known,
         );
-        await eventually('every coordinator answers', async () => {
+        await eventually('a response from every coordinator', async () => {
           const { groups: now } = await look();
           assert.equal(now.length, known.length);
           return now.every(({ lastKnown }) => lastKnown !== true) || undefined;

@@ -169,7 +169,8 @@ describe('practice consumers', () => {
       stays.onChange(({ phase }) => phases.add(phase));
       const leaves = start({ groupId, topics: [topic], clientId: 'practice-2', ...change });
       await shares(client, groupId, 2);
-      if (protocol === 'consumer') assert.deepEqual([...phases], ['consuming'], 'goes on with what it keeps');
+      if (protocol === 'consumer')
+        assert.deepEqual([...phases], ['consuming'], 'continues to consume the partitions that it retains');
       await fill(client, topic, 100);
       await eventually('work', () => leaves.state.processed > 20 || undefined);
       await leaves.close();

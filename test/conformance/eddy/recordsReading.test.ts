@@ -96,11 +96,11 @@ describe('The Messages view', () => {
       for (let index = 0; index < 300; index += 20) {
         const some = Array.from({ length: 20 }, (_, next) => index + next);
         await client.produce(
-          some.map((one) => ({
+          some.map((position) => ({
             topic,
-            partition: Math.floor(one / 2) % 2,
-            value: bytes(`${one}`),
-            timestamp: timestampOf(one),
+            partition: Math.floor(position / 2) % 2,
+            value: bytes(`${position}`),
+            timestamp: timestampOf(position),
           })),
         );
       }
@@ -113,7 +113,7 @@ describe('The Messages view', () => {
       );
       const indices = found.map(({ value }) => Number(text(value)));
       assert.deepEqual(
-        indices.toSorted((one, other) => one - other),
+        indices.toSorted((a, b) => a - b),
         expected,
       );
     });
