@@ -12,13 +12,15 @@ const version = 1;
 const timeoutMs = 2000;
 
 /** For every broker that answers, the ids it lists. @param addresses `host:port` */
-export async function brokerViews(addresses: readonly string[]): Promise<readonly (readonly number[])[]> {
-  const views = await Promise.all(addresses.map((address) => viewOf(address)));
+export async function fetchBrokerViews(
+  addresses: readonly string[],
+): Promise<readonly (readonly number[])[]> {
+  const views = await Promise.all(addresses.map((address) => fetchBrokerView(address)));
   return views.filter((view) => view !== undefined);
 }
 
 /** undefined when the broker does not answer. */
-async function viewOf(address: string): Promise<readonly number[] | undefined> {
+async function fetchBrokerView(address: string): Promise<readonly number[] | undefined> {
   const [host, port] = address.split(':');
   const socket = connect({ host: host ?? '', port: Number(port) });
   socket.setTimeout(timeoutMs);
@@ -27,7 +29,7 @@ async function viewOf(address: string): Promise<readonly number[] | undefined> {
   try {
     return await new Promise((resolve) => {
       const reader = new FrameReader(1 << 20);
-      socket.on('data', (chunk: Buffer) => reader.feed(chunk, (frame) => resolve(listed(frame))));
+      socket.on('data', (chunk: Buffer) => reader.feed(chunk, (frame) => resolve(decodeBrokerIds(frame))));
       socket.on('error', () => resolve(undefined));
       socket.on('close', () => resolve(undefined));
       socket.on('timeout', () => resolve(undefined));
@@ -37,7 +39,7 @@ async function viewOf(address: string): Promise<readonly number[] | undefined> {
   }
 }
 
-function listed(frame: Buffer): readonly number[] {
+function decodeBrokerIds(frame: Buffer): readonly number[] {
   const reader = new Reader(frame);
   decodeResponseHeader(reader, metadataApi, version);
   return decodeResponse(metadataApi, version, reader).brokers.map(({ nodeId }) => nodeId);

@@ -10,7 +10,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import kafkajs from 'kafkajs';
 import { parseFault } from '../../src/server/faultArguments.ts';
-import { brokerViews } from './brokerViews.ts';
+import { fetchBrokerViews } from './brokerViews.ts';
 import { type CleanUp, eventually } from './support.ts';
 
 const root = join(import.meta.dirname, '../..');
@@ -24,19 +24,19 @@ const registrationTimeoutMs = 5_000;
 const commands = {
   eddy: ['src/cli/cli.ts', 'broker', '--port', '0', '--brokers', '3'],
   dist: ['dist/cli.cjs', 'broker', '--port', '0', '--brokers', '3'],
-  'apache-kafka': apacheKafka('4.4'),
-  'apache-kafka-3.9': apacheKafka('3.9'),
-  'apache-kafka-2.8': apacheKafka('2.8'),
+  'apache-kafka': apacheKafkaCommand('4.4'),
+  'apache-kafka-3.9': apacheKafkaCommand('3.9'),
+  'apache-kafka-2.8': apacheKafkaCommand('2.8'),
 } as const;
 
 /** What our cluster tells of leaders and ISRs that move, and of faults: here they are meant to. */
-const happening = /^eddy: (broker \d+ is|\S+-\d+.*: |broker \d+ closed .*: a fault )/;
+const expectedLogLine = /^eddy: (broker \d+ is|\S+-\d+.*: |broker \d+ closed .*: a fault )/;
 
 type ClusterName = keyof typeof commands;
 
-function apacheKafka(release: string): readonly string[] {
-  const impatient = ['group.initial.rebalance.delay.ms=0', 'log.cleaner.backoff.ms=200'];
-  return ['test/interop/apacheKafka.ts', release, ...impatient];
+function apacheKafkaCommand(release: string): readonly string[] {
+  const shortDelays = ['group.initial.rebalance.delay.ms=0', 'log.cleaner.backoff.ms=200'];
+  return ['test/interop/apacheKafka.ts', release, ...shortDelays];
 }
 
 let addresses: readonly string[] | undefined;
@@ -47,9 +47,9 @@ let capture: { readonly pattern: RegExp; readonly lines: string[] } | undefined;
 
 before(async function startCluster() {
   this.timeout(startTimeoutMs);
-  const given = process.env.EDDY_BOOTSTRAP;
-  addresses = given === undefined || given === '' ? await start() : given.split(',');
-  await coordinatorsReady();
+  const configured = process.env.EDDY_BOOTSTRAP;
+  addresses = configured === undefined || configured === '' ? await start() : configured.split(',');
+  await waitForCoordinators();
 });
 
 after(async function stopCluster() {
@@ -74,22 +74,22 @@ export function bootstrapServers(): readonly string[] {
  * Whether this run started our own cluster: some limits Apache Kafka does not have, or would be slow to
  * reach.
  */
-export function isOurs(): boolean {
+export function isEddy(): boolean {
   return child !== undefined && !clusterName().startsWith('apache-kafka');
 }
 
 /**
  * Whether the cluster is Apache Kafka of this release or a later one, e.g. `3.9`; ours speaks as the newest.
  */
-export function isSince(release: number): boolean {
+export function isKafkaAtLeast(release: number): boolean {
   const [, older] = /^apache-kafka-(.*)$/.exec(clusterName()) ?? [];
   return older === undefined || Number(older) >= release;
 }
 
 /** Which nodes vote for the controller; nobody does where there is ZooKeeper. */
 export function quorumVoters(): readonly number[] {
-  if (!isSince(3)) return [];
-  return isSince(4) ? [1, 2, 3] : [100];
+  if (!isKafkaAtLeast(3)) return [];
+  return isKafkaAtLeast(4) ? [1, 2, 3] : [100];
 }
 
 /** Resident memory of the process that holds our cluster, in bytes. Linux only, as this run's machine is. */
@@ -108,22 +108,22 @@ export function captureLog(clean: CleanUp, pattern: RegExp): readonly string[] {
 }
 
 /** Whether this run may stop and start brokers. */
-export function mayStopBrokers(): boolean {
+export function canStopBrokers(): boolean {
   return child !== undefined;
 }
 
 /** A crash; resolves once no broker lists it any longer. */
 export async function killBroker(nodeId: number): Promise<void> {
-  await command(`kill ${nodeId}`, (views) => views.every((view) => !view.includes(nodeId)));
+  await sendCommand(`kill ${nodeId}`, (views) => views.every((view) => !view.includes(nodeId)));
 }
 
 /** Crashes, be it of a majority that nobody then fences; resolves once none of them answers. */
 export async function crashBrokers(...nodeIds: readonly number[]): Promise<void> {
   for (const nodeId of nodeIds) write(`kill ${nodeId}`);
   const addresses = nodeIds.map((nodeId) => bootstrapServers()[nodeId - 1] ?? '');
-  const silent = async () => ((await brokerViews(addresses)).length === 0 ? true : undefined);
-  await eventually(`brokers ${nodeIds} to stop responding`, silent, changeTimeoutMs);
-  if (isOurs()) for (const nodeId of nodeIds) crashed.add(nodeId);
+  const areDown = async () => ((await fetchBrokerViews(addresses)).length === 0 ? true : undefined);
+  await eventually(`brokers ${nodeIds} to stop responding`, areDown, changeTimeoutMs);
+  if (isEddy()) for (const nodeId of nodeIds) crashed.add(nodeId);
 }
 
 /**
@@ -131,7 +131,7 @@ export async function crashBrokers(...nodeIds: readonly number[]): Promise<void>
  * majority it still lists their old registrations, and the next controller fences those only after the
  * brokers have restarted.
  */
-export async function crashedBrokersRegistered(): Promise<void> {
+export async function waitForCrashedBrokers(): Promise<void> {
   // The log has no line for a broker that is fenced and unfenced in one step, so the deadline is not a
   // failure.
   const deadline = Date.now() + registrationTimeoutMs;
@@ -141,7 +141,7 @@ export async function crashedBrokersRegistered(): Promise<void> {
 
 /** A controlled shutdown; resolves as `killBroker` does. */
 export async function stopBroker(nodeId: number): Promise<void> {
-  await command(`stop ${nodeId}`, (views) => views.every((view) => !view.includes(nodeId)));
+  await sendCommand(`stop ${nodeId}`, (views) => views.every((view) => !view.includes(nodeId)));
 }
 
 /** Starts a broker again; resolves once every broker lists it. */
@@ -154,13 +154,13 @@ export async function startBrokers(...nodeIds: readonly number[]): Promise<void>
   for (const nodeId of nodeIds) write(`start ${nodeId}`);
   const started = nodeIds.map((nodeId) => bootstrapServers()[nodeId - 1] ?? '');
   const isComplete = (view: readonly number[]): boolean => nodeIds.every((nodeId) => view.includes(nodeId));
-  const ask = async (): Promise<true | undefined> => {
+  const check = async (): Promise<true | undefined> => {
     // Others still list a broker that was not fenced, so those that start have to answer, too.
-    const answering = (await brokerViews(started)).length;
-    const views = await brokerViews(bootstrapServers());
-    return answering === started.length && views.every(isComplete) ? true : undefined;
+    const responding = (await fetchBrokerViews(started)).length;
+    const views = await fetchBrokerViews(bootstrapServers());
+    return responding === started.length && views.every(isComplete) ? true : undefined;
   };
-  await eventually(`a start of ${nodeIds}`, ask, nodeIds.length * changeTimeoutMs);
+  await eventually(`a start of ${nodeIds}`, check, nodeIds.length * changeTimeoutMs);
 }
 
 /**
@@ -168,12 +168,12 @@ export async function startBrokers(...nodeIds: readonly number[]): Promise<void>
  */
 export async function isolateBroker(nodeId: number): Promise<void> {
   const notListed = (view: readonly number[]): boolean => !view.includes(nodeId);
-  await command(`isolate ${nodeId}`, (views) => views.filter(notListed).length === views.length - 1);
+  await sendCommand(`isolate ${nodeId}`, (views) => views.filter(notListed).length === views.length - 1);
 }
 
 /** Ends the isolation; resolves once every broker lists it. */
 export async function healBroker(nodeId: number): Promise<void> {
-  await command(`heal ${nodeId}`, (views) => views.every((view) => view.includes(nodeId)));
+  await sendCommand(`heal ${nodeId}`, (views) => views.every((view) => view.includes(nodeId)));
 }
 
 /**
@@ -182,19 +182,19 @@ export async function healBroker(nodeId: number): Promise<void> {
  */
 export async function injectFault(nodeId: number, fault: string): Promise<void> {
   parseFault(fault.split(' '));
-  await command(`fault ${nodeId} ${fault}`, () => true);
+  await sendCommand(`fault ${nodeId} ${fault}`, () => true);
 }
 
 /** Ends every drill; resolves at once. */
 export async function healAll(): Promise<void> {
-  await command('heal', () => true);
+  await sendCommand('heal', () => true);
 }
 
 /**
  * The first group makes the cluster create `__consumer_offsets`, whose leaders then load one by one. KafkaJS
  * does not repeat an OffsetFetch that meets a coordinator before that, so the tests start behind it.
  */
-export async function coordinatorsReady(): Promise<void> {
+export async function waitForCoordinators(): Promise<void> {
   const admin = quietClient().admin();
   await admin.connect();
   try {
@@ -215,7 +215,7 @@ export async function coordinatorsReady(): Promise<void> {
 
 /** The ids of the brokers that every broker that answers believes to be alive. */
 export async function aliveBrokers(): Promise<readonly number[]> {
-  const [first = [], ...others] = await brokerViews(bootstrapServers());
+  const [first = [], ...others] = await fetchBrokerViews(bootstrapServers());
   return first.filter((nodeId) => others.every((view) => view.includes(nodeId)));
 }
 
@@ -229,16 +229,16 @@ function quietClient(): kafkajs.Kafka {
 }
 
 /** Resolves once the brokers that answer see what they should. */
-async function command(
+async function sendCommand(
   line: string,
   reached: (views: readonly (readonly number[])[]) => boolean,
 ): Promise<void> {
   write(line);
-  const ask = async (): Promise<true | undefined> => {
-    const views = await brokerViews(bootstrapServers());
+  const check = async (): Promise<true | undefined> => {
+    const views = await fetchBrokerViews(bootstrapServers());
     return views.length > 0 && reached(views) ? true : undefined;
   };
-  await eventually(`the metadata update after ${line}`, ask, changeTimeoutMs);
+  await eventually(`the metadata update after ${line}`, check, changeTimeoutMs);
 }
 
 function write(line: string): void {
@@ -267,7 +267,7 @@ async function start(): Promise<readonly string[]> {
     const unfenced = /^eddy: broker (\d+) is unfenced/.exec(line);
     if (unfenced !== null) crashed.delete(Number(unfenced[1]));
     if (capture?.pattern.test(line)) capture.lines.push(line);
-    else if (!happening.test(line)) process.stderr.write(`${line}\n`);
+    else if (!expectedLogLine.test(line)) process.stderr.write(`${line}\n`);
   });
   process.once('exit', () => started.kill());
   process.once('SIGTERM', () => process.exit(143));

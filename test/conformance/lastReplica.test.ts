@@ -10,9 +10,9 @@ import { describeTopicPartitionsApi } from '../../src/protocol/messages/describe
 import { offsetForLeaderEpochApi } from '../../src/protocol/messages/offsetForLeaderEpoch.ts';
 import {
   bootstrapServers,
+  canStopBrokers,
   crashBrokers,
   killBroker,
-  mayStopBrokers,
   startBroker,
   startBrokers,
   stopBroker,
@@ -37,7 +37,7 @@ describe('when the last replica goes', function () {
   const made: string[] = [];
 
   before(function onlyWhereAllowed() {
-    if (!mayStopBrokers()) this.skip();
+    if (!canStopBrokers()) this.skip();
   });
 
   afterEach(async function wholeAgain() {

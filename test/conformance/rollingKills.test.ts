@@ -9,7 +9,7 @@ import type { Consumer, Producer } from 'kafkajs';
 import { zeroUuid } from '../../src/protocol/bytes.ts';
 import { describeQuorumApi } from '../../src/protocol/messages/describeQuorum.ts';
 import { metadataApi } from '../../src/protocol/messages/metadata.ts';
-import { bootstrapServers, killBroker, mayStopBrokers, startBroker } from './cluster.ts';
+import { bootstrapServers, canStopBrokers, killBroker, startBroker } from './cluster.ts';
 import { connectAdmin, connectConsumer, connectProducer, type Received, readAll } from './kafkajs/clients.ts';
 import { connectRaw } from './raw/connection.ts';
 import { type CleanUp, cleanUp, eventually, unique } from './support.ts';
@@ -29,7 +29,7 @@ describe('while brokers are killed in turn', function () {
   const clean = cleanUp();
 
   before(function onlyWhereAllowed() {
-    if (!mayStopBrokers()) this.skip();
+    if (!canStopBrokers()) this.skip();
   });
 
   afterEach(async function wholeAgain() {

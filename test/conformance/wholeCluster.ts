@@ -3,7 +3,7 @@
  * sync.
  */
 import { metadataApi } from '../../src/protocol/messages/metadata.ts';
-import { aliveBrokers, bootstrapServers, crashedBrokersRegistered, startBrokers } from './cluster.ts';
+import { aliveBrokers, bootstrapServers, startBrokers, waitForCrashedBrokers } from './cluster.ts';
 import { connectRaw } from './raw/connection.ts';
 import { eventually } from './support.ts';
 
@@ -15,7 +15,7 @@ export async function putBackTogether(): Promise<void> {
   const all = [...bootstrapServers().keys()].map((index) => index + 1);
   const missing = all.filter((nodeId) => !alive.includes(nodeId));
   if (missing.length > 0) await startBrokers(...missing);
-  await crashedBrokersRegistered();
+  await waitForCrashedBrokers();
   await eventually('every replica in sync', allInSync, 60_000);
 }
 

@@ -5,28 +5,28 @@ import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { startPracticeConsumer } from '../../../src/client/consume/practiceConsumer.ts';
 import { alterPartitionReassignmentsApi } from '../../../src/protocol/messages/alterPartitionReassignments.ts';
-import { crashBrokers, killBroker, mayStopBrokers, startBrokers } from '../cluster.ts';
+import { canStopBrokers, crashBrokers, killBroker, startBrokers } from '../cluster.ts';
 import { connectRaw } from '../raw/connection.ts';
 import { cleanUp, eventually, unique } from '../support.ts';
 import { putBackTimeoutMs, putBackTogether } from '../wholeCluster.ts';
-import { bytes, newTopic, openClient, profile, read, text } from './clients.ts';
+import { bytes, createTestTopic, openClient, profile, read, text } from './clients.ts';
 
 describe("the product's client when brokers fail", function () {
   this.timeout(180_000);
   const clean = cleanUp();
 
-  before(function onlyWhereAllowed() {
-    if (!mayStopBrokers()) this.skip();
+  before(function skipUnlessBrokersCanBeStopped() {
+    if (!canStopBrokers()) this.skip();
   });
 
-  afterEach(async function wholeAgain() {
+  afterEach(async function restoreAfterTest() {
     this.timeout(putBackTimeoutMs);
     await putBackTogether();
   });
 
   it('produces each record once and in order, and browsing follows the leaders', async () => {
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 3);
+    const topic = await createTestTopic(clean, client, 3);
     const reading = await read(clean, client, { topics: [topic], from: 'earliest' });
     let next = 0;
     const burst = async (): Promise<void> => {
@@ -34,17 +34,17 @@ describe("the product's client when brokers fail", function () {
       await client.produce(records);
       next += 1;
     };
-    for (let at = 0; at < 20; at += 1) await burst();
+    for (let index = 0; index < 20; index += 1) await burst();
     const killed = killBroker(2);
-    for (let at = 0; at < 40; at += 1) await burst();
+    for (let index = 0; index < 40; index += 1) await burst();
     await killed;
-    for (let at = 0; at < 20; at += 1) await burst();
-    await reading.count(3 * next);
+    for (let index = 0; index < 20; index += 1) await burst();
+    await reading.waitForCount(3 * next);
     for (const partition of [0, 1, 2]) {
-      const own = reading.records.filter((record) => record.partition === partition);
+      const partitionRecords = reading.records.filter((record) => record.partition === partition);
       assert.deepEqual(
-        own.map((record) => text(record.value)),
-        Array.from({ length: next }, (_, at) => `${at}`),
+        partitionRecords.map((record) => text(record.value)),
+        Array.from({ length: next }, (_, index) => `${index}`),
       );
     }
     assert.deepEqual(
@@ -55,13 +55,13 @@ describe("the product's client when brokers fail", function () {
 
   it('reads what can be read of a cluster with a dead broker, at every moment', async () => {
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 3);
+    const topic = await createTestTopic(clean, client, 3);
     await client.produce([0, 1, 2].map((partition) => ({ topic, partition, value: bytes('x') })));
-    let over = false;
+    let isKilled = false;
     const killed = killBroker(3).finally(() => {
-      over = true;
+      isKilled = true;
     });
-    while (!over) {
+    while (!isKilled) {
       const [cluster, offsets] = [await client.metadata(), await client.offsets([topic])];
       assert.equal(cluster.topics.find(({ name }) => name === topic)?.partitions.length, 3);
       assert.ok(offsets.length >= 1);
@@ -74,10 +74,10 @@ describe("the product's client when brokers fail", function () {
 
   it('reads what can be read of a cluster that has lost its majority', async () => {
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 3);
+    const topic = await createTestTopic(clean, client, 3);
     await client.metadata();
     await crashBrokers(2, 3);
-    for (let look = 0; look < 5; look += 1) {
+    for (let poll = 0; poll < 5; poll += 1) {
       const cluster = await client.metadata();
       assert.equal(cluster.topics.find(({ name }) => name === topic)?.partitions.length, 3);
       const offsets = await client.offsets([topic]);
@@ -89,25 +89,25 @@ describe("the product's client when brokers fail", function () {
 
   it('lists partitions that are being moved, and calls a move off', async () => {
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 1, 1);
+    const topic = await createTestTopic(clean, client, 1, 1);
     const leader = (await client.metadata()).topics.find(({ name }) => name === topic)?.partitions[0]?.leader;
-    const [goal = 0] = [1, 2, 3].filter((id) => id !== leader);
+    const [targetBroker = 0] = [1, 2, 3].filter((id) => id !== leader);
     // What has to wait for its broker can be looked at.
-    await killBroker(goal);
+    await killBroker(targetBroker);
     const connection = await connectRaw(clean, (leader ?? 1) - 1);
     await connection.request(alterPartitionReassignmentsApi, 0, {
-      topics: [{ name: topic, partitions: [{ partitionIndex: 0, replicas: [goal] }] }],
+      topics: [{ name: topic, partitions: [{ partitionIndex: 0, replicas: [targetBroker] }] }],
     });
-    const move = { topic, partition: 0, to: [goal], from: [leader] };
+    const move = { topic, partition: 0, to: [targetBroker], from: [leader] };
     assert.deepEqual(await client.admin.listReassignments(), [move]);
     assert.deepEqual((await client.admin.cancelReassignments([move])).items, [{ topic, partition: 0 }]);
     assert.deepEqual(await client.admin.listReassignments(), []);
-    await startBrokers(goal);
+    await startBrokers(targetBroker);
   });
 
   it('keeps a group at work when its coordinator dies', async () => {
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 3);
+    const topic = await createTestTopic(clean, client, 3);
     const groupId = unique('survivors');
     const consumers = [1, 2].map((number) =>
       startPracticeConsumer({
@@ -124,7 +124,7 @@ describe("the product's client when brokers fail", function () {
       () => consumers.every(({ state }) => state.phase === 'consuming') || undefined,
       30_000,
     );
-    const put = (count: number) =>
+    const produce = (count: number) =>
       client.produce(
         Array.from({ length: count }, (_, index) => ({
           topic,
@@ -137,10 +137,10 @@ describe("the product's client when brokers fail", function () {
       // None are told while the next coordinator loads.
       return (partitions.length === 3 && partitions.every(({ lag }) => lag === 0)) || undefined;
     };
-    await put(300);
+    await produce(300);
     await eventually('no lag', noLag);
     await killBroker((await client.describeGroup(groupId)).coordinator);
-    await put(300);
+    await produce(300);
     await eventually('no lag on another coordinator', noLag, 60_000);
     const processed = consumers.reduce((sum, { state }) => sum + state.processed, 0);
     assert.ok(processed >= 600, `${processed} of 600`);

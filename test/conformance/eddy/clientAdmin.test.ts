@@ -5,12 +5,12 @@
 import assert from 'node:assert/strict';
 import type { KafkaError } from '../../../src/client/errors.ts';
 import { alterPartitionReassignmentsApi } from '../../../src/protocol/messages/alterPartitionReassignments.ts';
-import { isSince, quorumVoters } from '../cluster.ts';
+import { isKafkaAtLeast, quorumVoters } from '../cluster.ts';
 import { connectRaw } from '../raw/connection.ts';
 import { cleanUp, eventually, failureOf, unique } from '../support.ts';
-import { bytes, newTopic, openClient } from './clients.ts';
+import { bytes, createTestTopic, openClient } from './clients.ts';
 
-async function nameOfFailure(action: Promise<unknown>): Promise<string> {
+async function errorNameOf(action: Promise<unknown>): Promise<string> {
   return ((await failureOf(action)) as KafkaError).name;
 }
 
@@ -19,7 +19,7 @@ describe("the client's admin", () => {
 
   it('describes configs of topics with source, type, synonyms and documentation, and of unknown ones the error', async () => {
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 1);
+    const topic = await createTestTopic(clean, client, 1);
     const missing = unique('missing');
     await client.admin.alterTopicConfigs(topic, { set: { 'retention.ms': '60000' } });
     const { values, errors } = await client.admin.describeTopicConfigs([topic, missing], {
@@ -47,7 +47,7 @@ describe("the client's admin", () => {
 
   it('asks only for the configs it is told to', async () => {
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 1);
+    const topic = await createTestTopic(clean, client, 1);
     const { values } = await client.admin.describeTopicConfigs([topic], { names: ['retention.ms'] });
     assert.deepEqual(
       values.get(topic)?.map(({ name, documentation }) => [name, documentation]),
@@ -57,7 +57,7 @@ describe("the client's admin", () => {
 
   it('sets, removes and only validates configs', async () => {
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 1);
+    const topic = await createTestTopic(clean, client, 1);
     const retention = async () => {
       const { values } = await client.admin.describeTopicConfigs([topic], { names: ['retention.ms'] });
       return values.get(topic)?.[0];
@@ -69,22 +69,22 @@ describe("the client's admin", () => {
     await client.admin.alterTopicConfigs(topic, { delete: ['retention.ms'] });
     assert.equal((await retention())?.isDefault, true);
     assert.equal(
-      await nameOfFailure(client.admin.alterTopicConfigs(topic, { set: { 'retention.ms': 'soon' } })),
-      isSince(3) ? 'INVALID_CONFIG' : 'INVALID_REQUEST',
+      await errorNameOf(client.admin.alterTopicConfigs(topic, { set: { 'retention.ms': 'soon' } })),
+      isKafkaAtLeast(3) ? 'INVALID_CONFIG' : 'INVALID_REQUEST',
     );
   });
 
   it('gives preferred leaders their partitions back', async () => {
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 3);
+    const topic = await createTestTopic(clean, client, 3);
     const partitions = async () =>
       (await client.metadata()).topics.find(({ name }) => name === topic)?.partitions ?? [];
-    const turned = (await partitions()).map(({ partition, replicas: [first = 0, ...others] }) => ({
+    const rotated = (await partitions()).map(({ partition, replicas: [first = 0, ...others] }) => ({
       partitionIndex: partition,
       replicas: [...others, first],
     }));
     const connection = await connectRaw(clean);
-    const topics = [{ name: topic, partitions: turned }];
+    const topics = [{ name: topic, partitions: rotated }];
     await connection.request(alterPartitionReassignmentsApi, 0, { topics });
     const { items, failures } = await client.admin.electPreferredLeaders(topic);
     assert.deepEqual(failures, []);
@@ -125,7 +125,7 @@ describe("the client's admin", () => {
       return reached || undefined;
     });
     for (const set of [{ [name]: 'soon' }, { 'node.id': '9' }]) {
-      assert.equal(await nameOfFailure(client.admin.alterBrokerConfigs(1, { set })), 'INVALID_REQUEST');
+      assert.equal(await errorNameOf(client.admin.alterBrokerConfigs(1, { set })), 'INVALID_REQUEST');
     }
   });
 
@@ -138,24 +138,24 @@ describe("the client's admin", () => {
       false,
     );
     const bad = { ...topic, configs: { 'retention.ms': 'soon' } };
-    assert.equal(await nameOfFailure(client.createTopic(bad, { validateOnly: true })), 'INVALID_CONFIG');
+    assert.equal(await errorNameOf(client.createTopic(bad, { validateOnly: true })), 'INVALID_CONFIG');
   });
 
   it('adds partitions, and says why it cannot', async () => {
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 1);
+    const topic = await createTestTopic(clean, client, 1);
     const count = async () =>
       (await client.metadata()).topics.find(({ name }) => name === topic)?.partitions.length;
     await client.admin.createPartitions(topic, 3, { validateOnly: true });
     assert.equal(await count(), 1);
     await client.admin.createPartitions(topic, 3);
     assert.equal(await count(), 3);
-    assert.equal(await nameOfFailure(client.admin.createPartitions(topic, 2)), 'INVALID_PARTITIONS');
+    assert.equal(await errorNameOf(client.admin.createPartitions(topic, 2)), 'INVALID_PARTITIONS');
   });
 
   it('deletes records before an offset or all, partition by partition', async () => {
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 3);
+    const topic = await createTestTopic(clean, client, 3);
     const records = [0, 1, 2].flatMap((partition) =>
       Array.from({ length: 5 }, () => ({ topic, partition, value: bytes('v') })),
     );
@@ -186,31 +186,31 @@ describe("the client's admin", () => {
 
   it('finds offsets by time, at the ends and at the latest timestamp', async () => {
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 2);
+    const topic = await createTestTopic(clean, client, 2);
     const start = Date.now() - 100_000;
     for (const [index, delay] of [0, 20_000, 10_000].entries()) {
       await client.produce([{ topic, partition: 0, value: bytes(`${index}`), timestamp: start + delay }]);
     }
     const partitions = [0, 1].map((partition) => ({ topic, partition }));
-    const at = async (time: Parameters<typeof client.admin.offsetsForTimes>[1]) => {
+    const offsetsAt = async (time: Parameters<typeof client.admin.offsetsForTimes>[1]) => {
       const { items, failures } = await client.admin.offsetsForTimes(partitions, time);
       assert.deepEqual(failures, []);
       return items.toSorted((a, b) => a.partition - b.partition).map((item) => [item.offset, item.timestamp]);
     };
-    assert.deepEqual(await at('earliest'), [
+    assert.deepEqual(await offsetsAt('earliest'), [
       [0, undefined],
       [0, undefined],
     ]);
-    assert.deepEqual(await at('latest'), [
+    assert.deepEqual(await offsetsAt('latest'), [
       [3, undefined],
       [0, undefined],
     ]);
-    assert.deepEqual(await at(start + 5_000), [
+    assert.deepEqual(await offsetsAt(start + 5_000), [
       [1, start + 20_000],
       [undefined, undefined],
     ]);
-    if (isSince(3)) {
-      assert.deepEqual(await at('max-timestamp'), [
+    if (isKafkaAtLeast(3)) {
+      assert.deepEqual(await offsetsAt('max-timestamp'), [
         [1, start + 20_000],
         [undefined, undefined],
       ]);
@@ -221,7 +221,7 @@ describe("the client's admin", () => {
         [[], ['UNSUPPORTED', 'UNSUPPORTED']],
       );
     }
-    assert.deepEqual(await at(start + 50_000), [
+    assert.deepEqual(await offsetsAt(start + 50_000), [
       [undefined, undefined],
       [undefined, undefined],
     ]);
@@ -232,7 +232,7 @@ describe("the client's admin", () => {
   it('says that ZooKeeper is no quorum to describe', async function () {
     if (quorumVoters().length > 0) this.skip();
     const client = openClient(clean);
-    assert.equal(await nameOfFailure(client.admin.describeQuorum()), 'UNSUPPORTED');
+    assert.equal(await errorNameOf(client.admin.describeQuorum()), 'UNSUPPORTED');
   });
 
   it('describes the quorum', async function () {
@@ -261,8 +261,8 @@ describe("the client's admin", () => {
 
   it('describes directories and producers', async () => {
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 1);
-    const empty = await newTopic(clean, client, 1);
+    const topic = await createTestTopic(clean, client, 1);
+    const empty = await createTestTopic(clean, client, 1);
     await client.produce([{ topic, partition: 0, value: bytes('x'.repeat(1_000)) }]);
     const { values, errors } = await client.admin.describeLogDirs([topic]);
     assert.equal(errors.size, 0);
@@ -280,11 +280,11 @@ describe("the client's admin", () => {
       { topic: empty, partition: 0 },
       { topic, partition: 5 },
     ]);
-    const of = (name: string) => producers.items.find((item) => item.topic === name)?.producers;
-    assert.equal(of(topic)?.length, 1);
-    assert.equal(of(topic)?.[0]?.lastSequence, 0);
-    assert.equal(of(topic)?.[0]?.transactionStart, undefined);
-    assert.deepEqual(of(empty), []);
+    const producersOf = (name: string) => producers.items.find((item) => item.topic === name)?.producers;
+    assert.equal(producersOf(topic)?.length, 1);
+    assert.equal(producersOf(topic)?.[0]?.lastSequence, 0);
+    assert.equal(producersOf(topic)?.[0]?.transactionStart, undefined);
+    assert.deepEqual(producersOf(empty), []);
     assert.deepEqual(
       producers.failures.map(({ partition, error }) => [partition, error.name]),
       [[5, 'UNKNOWN_TOPIC_OR_PARTITION']],

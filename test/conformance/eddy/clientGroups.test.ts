@@ -1,17 +1,17 @@
 /** What the product's client changes of groups from outside. */
 import assert from 'node:assert/strict';
 import { groupsByTopic } from '../../../src/client/groups/groupsOfTopic.ts';
-import { isSince } from '../cluster.ts';
+import { isKafkaAtLeast } from '../cluster.ts';
 import { collect, openConsumer } from '../platformatic/clients.ts';
 import { cleanUp, eventually, unique } from '../support.ts';
-import { bytes, newTopic, openClient, read } from './clients.ts';
+import { bytes, createTestTopic, openClient, read } from './clients.ts';
 
 describe("the client's groups", () => {
   const clean = cleanUp();
 
   it('sets offsets of a group from outside, forgets them, and deletes it', async () => {
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 2);
+    const topic = await createTestTopic(clean, client, 2);
     await client.produce([0, 1].map((partition) => ({ topic, partition, value: bytes('v') })));
     const groupId = unique('group');
     const committed = async () =>
@@ -20,26 +20,26 @@ describe("the client's groups", () => {
         item.committed,
         item.lag,
       ]);
-    const done = await client.admin.alterGroupOffsets(groupId, [
+    const result = await client.admin.alterGroupOffsets(groupId, [
       { topic, partition: 0, offset: 0 },
       { topic, partition: 1, offset: 1 },
       { topic: unique('missing'), partition: 0, offset: 1 },
     ]);
     assert.deepEqual(
-      done.items.toSorted((a, b) => a.partition - b.partition),
+      result.items.toSorted((a, b) => a.partition - b.partition),
       [0, 1].map((partition) => ({ topic, partition })),
     );
     assert.deepEqual(
-      done.failures.map(({ error }) => error.name),
+      result.failures.map(({ error }) => error.name),
       ['UNKNOWN_TOPIC_OR_PARTITION'],
     );
     assert.deepEqual(await committed(), [
       [0, 0, 1],
       [1, 1, 0],
     ]);
-    const ofTopic = groupsByTopic(await client.describeGroups()).get(topic);
+    const topicGroups = groupsByTopic(await client.describeGroups()).get(topic);
     assert.deepEqual(
-      ofTopic?.map(({ group, lag, members }) => [group.groupId, lag, members]),
+      topicGroups?.map(({ group, lag, members }) => [group.groupId, lag, members]),
       [[groupId, 1, 0]],
     );
     const { failures } = await client.admin.deleteGroupOffsets(groupId, [{ topic, partition: 1 }]);
@@ -54,7 +54,7 @@ describe("the client's groups", () => {
 
   it('counts as lag what can still be read, and tells the rest apart', async () => {
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 1);
+    const topic = await createTestTopic(clean, client, 1);
     const groupId = unique('group');
     const produce = async (count: number) =>
       await client.produce(Array.from({ length: count }, () => ({ topic, partition: 0, value: bytes('v') })));
@@ -83,11 +83,11 @@ describe("the client's groups", () => {
 
   it('says in words that a group in use keeps its offsets and itself, and removes its members', async () => {
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 1);
+    const topic = await createTestTopic(clean, client, 1);
     await client.produce([{ topic, partition: 0, value: bytes('v') }]);
     const groupId = unique('used');
-    const { count } = await read(clean, client, { groupId, topics: [topic], from: 'earliest' });
-    await count(1);
+    const { waitForCount } = await read(clean, client, { groupId, topics: [topic], from: 'earliest' });
+    await waitForCount(1);
     const { items, failures } = await client.admin.alterGroupOffsets(groupId, [
       { topic, partition: 0, offset: 0 },
     ]);
@@ -132,7 +132,7 @@ describe("the client's groups", () => {
 
   it('names a static member by its instance, and removes it by that', async () => {
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 1);
+    const topic = await createTestTopic(clean, client, 1);
     const groupId = unique('static');
     const consumer = openConsumer(clean, groupId, { groupInstanceId: 'one' });
     await collect(consumer, topic);
@@ -153,15 +153,15 @@ describe("the client's groups", () => {
   });
 
   it('describes groups of the newer protocol with epochs, and keeps their offsets while they are used', async function () {
-    if (!isSince(4)) this.skip();
+    if (!isKafkaAtLeast(4)) this.skip();
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 2);
+    const topic = await createTestTopic(clean, client, 2);
     const groupId = unique('consumer');
-    const consumer = openConsumer(clean, groupId, newerProtocol);
+    const consumer = openConsumer(clean, groupId, consumerProtocolOptions);
     await collect(consumer, topic);
     const group = await eventually('the assigned member', async () => {
-      const found = (await client.describeGroups()).find((detail) => detail.groupId === groupId);
-      return found?.members[0]?.assignment[0]?.partitions.length === 2 ? found : undefined;
+      const detailed = (await client.describeGroups()).find((detail) => detail.groupId === groupId);
+      return detailed?.members[0]?.assignment[0]?.partitions.length === 2 ? detailed : undefined;
     });
     const [member] = group.members;
     assert.equal(group.type, 'consumer');
@@ -175,7 +175,7 @@ describe("the client's groups", () => {
 });
 
 /** What the classic protocol's consumer has for its timing, the newer one takes from the group. */
-const newerProtocol = {
+const consumerProtocolOptions = {
   groupProtocol: 'consumer',
   sessionTimeout: undefined,
   rebalanceTimeout: undefined,

@@ -18,7 +18,7 @@ export function openClient(clean: CleanUp): ClusterService {
 }
 
 /** A topic of its own, deleted after the test. */
-export async function newTopic(
+export async function createTestTopic(
   clean: CleanUp,
   client: ClusterService,
   partitions: number,
@@ -30,19 +30,19 @@ export async function newTopic(
   return name;
 }
 
-export interface Reading {
+export interface RecordCollector {
   readonly records: readonly ReceivedRecord[];
   readonly errors: readonly KafkaError[];
   readonly consumption: Consumption;
   /** Resolves when so many records have come. */
-  count(expected: number): Promise<void>;
+  waitForCount(expected: number): Promise<void>;
 }
 
 export async function read(
   clean: CleanUp,
   client: ClusterService,
   options: ConsumeOptions,
-): Promise<Reading> {
+): Promise<RecordCollector> {
   const records: ReceivedRecord[] = [];
   const errors: KafkaError[] = [];
   const consumption = await client.consume(options, {
@@ -54,7 +54,7 @@ export async function read(
     records,
     errors,
     consumption,
-    count: async (expected) => {
+    waitForCount: async (expected) => {
       await eventually(
         `${expected} records, ${records.length} so far`,
         () => records.length >= expected || undefined,

@@ -4,12 +4,15 @@ import { type CloneProgress, cloneTopic } from '../../../src/client/admin/cloneT
 import type { ClusterService } from '../../../src/client/clusterService.ts';
 import type { KafkaError } from '../../../src/client/errors.ts';
 import { cleanUp, failureOf, unique } from '../support.ts';
-import { bytes, newTopic, openClient, read, text } from './clients.ts';
+import { bytes, createTestTopic, openClient, read, text } from './clients.ts';
 
 describe('cloning a topic', () => {
   const clean = cleanUp();
 
-  function targetOf(client: ClusterService): { readonly service: ClusterService; readonly topic: string } {
+  function createTarget(client: ClusterService): {
+    readonly service: ClusterService;
+    readonly topic: string;
+  } {
     const topic = unique('cloned');
     clean.defer(() => client.deleteTopics([topic]));
     return { service: client, topic };
@@ -17,7 +20,7 @@ describe('cloning a topic', () => {
 
   it('keeps partitions, keys, values, headers, times and changed configs', async () => {
     const [client, other] = [openClient(clean), openClient(clean)];
-    const topic = await newTopic(clean, client, 3, 2);
+    const topic = await createTestTopic(clean, client, 3, 2);
     await client.admin.alterTopicConfigs(topic, { set: { 'max.message.bytes': '20000' } });
     const timestamp = Date.now() - 5_000;
     const sent = Array.from({ length: 300 }, (_, index) => ({
@@ -32,26 +35,26 @@ describe('cloning a topic', () => {
       ],
       timestamp: timestamp + index,
     }));
-    for (let at = 0; at < sent.length; at += 30) await client.produce(sent.slice(at, at + 30));
-    const target = targetOf(other);
-    const told: CloneProgress[] = [];
+    for (let start = 0; start < sent.length; start += 30) await client.produce(sent.slice(start, start + 30));
+    const target = createTarget(other);
+    const progressEvents: CloneProgress[] = [];
     const result = await cloneTopic({
       source: { service: client, topic },
       target,
-      onProgress: (progress) => told.push(progress),
+      onProgress: (progress) => progressEvents.push(progress),
     });
     assert.deepEqual(
       [result.records, result.total, result.cancelled, result.failures],
       [300, 300, false, []],
     );
-    assert.ok(told.length > 1, 'chunks of at most max.message.bytes');
-    assert.equal(told.at(-1)?.records, 300);
+    assert.ok(progressEvents.length > 1, 'chunks of at most max.message.bytes');
+    assert.equal(progressEvents.at(-1)?.records, 300);
 
-    const { records, count } = await read(clean, other, { topics: [target.topic], from: 'earliest' });
-    await count(300);
-    const seen = records.toSorted((a, b) => a.timestamp - b.timestamp);
+    const { records, waitForCount } = await read(clean, other, { topics: [target.topic], from: 'earliest' });
+    await waitForCount(300);
+    const received = records.toSorted((a, b) => a.timestamp - b.timestamp);
     assert.deepEqual(
-      seen.map((record) => [
+      received.map((record) => [
         record.partition,
         text(record.key),
         text(record.value),
@@ -81,7 +84,7 @@ describe('cloning a topic', () => {
 
   it('stops when told to', async () => {
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 1);
+    const topic = await createTestTopic(clean, client, 1);
     await client.admin.alterTopicConfigs(topic, { set: { 'max.message.bytes': '2000' } });
     for (let index = 0; index < 50; index++) {
       await client.produce([{ topic, partition: 0, value: bytes('x'.repeat(1_500)) }]);
@@ -89,7 +92,7 @@ describe('cloning a topic', () => {
     const stop = new AbortController();
     const result = await cloneTopic({
       source: { service: client, topic },
-      target: targetOf(client),
+      target: createTarget(client),
       signal: stop.signal,
       onProgress: ({ records }) => records === 3 && stop.abort(),
     });
@@ -98,7 +101,7 @@ describe('cloning a topic', () => {
 
   it('refuses what exists and what does not', async () => {
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 1);
+    const topic = await createTestTopic(clean, client, 1);
     const name = async (from: string, to: string): Promise<string> => {
       const cloning = cloneTopic({
         source: { service: client, topic: from },

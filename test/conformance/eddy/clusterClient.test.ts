@@ -2,12 +2,12 @@
 import assert from 'node:assert/strict';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import type { KafkaError } from '../../../src/client/errors.ts';
-import { captureLog, isOurs, quorumVoters } from '../cluster.ts';
+import { captureLog, isEddy, quorumVoters } from '../cluster.ts';
 import { connectProducer } from '../kafkajs/clients.ts';
 import { cleanUp, eventually, failureOf, unique } from '../support.ts';
-import { bytes, newTopic, openClient, read, text } from './clients.ts';
+import { bytes, createTestTopic, openClient, read, text } from './clients.ts';
 
-async function nameOfFailure(action: Promise<unknown>): Promise<string> {
+async function errorNameOf(action: Promise<unknown>): Promise<string> {
   return ((await failureOf(action)) as KafkaError).name;
 }
 
@@ -16,7 +16,7 @@ describe("the product's client", () => {
 
   it('describes brokers, topics, leaders and replicas in order', async () => {
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 4);
+    const topic = await createTestTopic(clean, client, 4);
     const cluster = await client.metadata();
     assert.deepEqual(
       cluster.brokers.map((broker) => broker.id),
@@ -39,7 +39,7 @@ describe("the product's client", () => {
 
   it('describes a topic that is longer than a page, and all that come after it', async function longTopic() {
     // Kafka itself would be at it for minutes.
-    if (!isOurs()) this.skip();
+    if (!isEddy()) this.skip();
     const client = openClient(clean);
     const [long, after] = [unique('many.a'), unique('many.b')];
     clean.defer(() => client.deleteTopics([long, after]));
@@ -60,18 +60,18 @@ describe("the product's client", () => {
 
   it('names one controller, the same each time', async () => {
     const client = openClient(clean);
-    const named = new Set<number>();
-    for (let look = 0; look < 10; look += 1) {
-      named.add((await client.metadata()).controllerId);
+    const controllerIds = new Set<number>();
+    for (let poll = 0; poll < 10; poll += 1) {
+      controllerIds.add((await client.metadata()).controllerId);
     }
-    assert.equal(named.size, 1, [...named].join(', '));
+    assert.equal(controllerIds.size, 1, [...controllerIds].join(', '));
   });
 
   it('does not create a topic by asking for it', async () => {
     const client = openClient(clean);
     const name = unique('nobody');
     assert.equal(
-      await nameOfFailure(client.consume({ topics: [name], from: 'earliest' }, quiet)),
+      await errorNameOf(client.consume({ topics: [name], from: 'earliest' }, noopHandlers)),
       'UNKNOWN_TOPIC_OR_PARTITION',
     );
     assert.deepEqual(await client.offsets([name]), []);
@@ -84,22 +84,22 @@ describe("the product's client", () => {
 
   it('says why a topic cannot be created or deleted', async () => {
     const client = openClient(clean);
-    const name = await newTopic(clean, client, 1);
-    const again = { name, partitions: 1, replicationFactor: 1 };
-    assert.equal(await nameOfFailure(client.createTopic(again)), 'TOPIC_ALREADY_EXISTS');
+    const name = await createTestTopic(clean, client, 1);
+    const duplicate = { name, partitions: 1, replicationFactor: 1 };
+    assert.equal(await errorNameOf(client.createTopic(duplicate)), 'TOPIC_ALREADY_EXISTS');
     assert.equal(
-      await nameOfFailure(client.createTopic({ ...again, name: 'a b' })),
+      await errorNameOf(client.createTopic({ ...duplicate, name: 'a b' })),
       'INVALID_TOPIC_EXCEPTION',
     );
     const many = { name: unique('many'), partitions: 1, replicationFactor: 9 };
-    assert.equal(await nameOfFailure(client.createTopic(many)), 'INVALID_REPLICATION_FACTOR');
-    assert.equal(await nameOfFailure(client.deleteTopics([unique('none')])), 'UNKNOWN_TOPIC_OR_PARTITION');
+    assert.equal(await errorNameOf(client.createTopic(many)), 'INVALID_REPLICATION_FACTOR');
+    assert.equal(await errorNameOf(client.deleteTopics([unique('none')])), 'UNKNOWN_TOPIC_OR_PARTITION');
   });
 
   it('is done creating when the topic can be seen, and done deleting when it cannot', async () => {
     const client = openClient(clean);
     const name = unique('short.lived');
-    const seen = async (): Promise<boolean> =>
+    const isListed = async (): Promise<boolean> =>
       (await client.metadata()).topics.some((topic) => topic.name === name);
     await client.createTopic({
       name,
@@ -107,16 +107,16 @@ describe("the product's client", () => {
       replicationFactor: 2,
       configs: { 'retention.ms': '60000' },
     });
-    assert.equal(await seen(), true);
+    assert.equal(await isListed(), true);
     assert.deepEqual([...client.ownTopics], [name]);
     await client.deleteTopics([name]);
-    assert.equal(await seen(), false);
+    assert.equal(await isListed(), false);
     assert.equal(client.ownTopics.size, 0);
   });
 
   it('gives back what was produced: keys, headers, tombstones, empty values, times', async () => {
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 1);
+    const topic = await createTestTopic(clean, client, 1);
     const sent = await client.produce([
       { topic, key: bytes('k'), value: bytes('v'), timestamp: 1_700_000_000_123 },
       { topic, partition: 0, key: bytes('k'), value: null },
@@ -134,8 +134,8 @@ describe("the product's client", () => {
       sent,
       [0, 1, 2].map((offset) => ({ topic, partition: 0, offset, inSync: 3, replicas: 3 })),
     );
-    const { records, count } = await read(clean, client, { topics: [topic], from: 'earliest' });
-    await count(3);
+    const { records, waitForCount } = await read(clean, client, { topics: [topic], from: 'earliest' });
+    await waitForCount(3);
     assert.deepEqual(
       records.map((record) => [text(record.key), text(record.value)]),
       [
@@ -157,13 +157,13 @@ describe("the product's client", () => {
 
   it('puts a key where other clients put it', async () => {
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 7);
+    const topic = await createTestTopic(clean, client, 7);
     const keys = Array.from({ length: 40 }, (_, index) => `order-${index}`);
     const ours = await client.produce(keys.map((key) => ({ topic, key: bytes(key), value: bytes('eddy') })));
     const producer = await connectProducer(clean);
     await producer.send({ topic, messages: keys.map((key) => ({ key, value: 'kafkajs' })) });
-    const { records, count } = await read(clean, client, { topics: [topic], from: 'earliest' });
-    await count(80);
+    const { records, waitForCount } = await read(clean, client, { topics: [topic], from: 'earliest' });
+    await waitForCount(80);
     for (const [index, key] of keys.entries()) {
       const theirs = records.find((record) => text(record.key) === key && text(record.value) === 'kafkajs');
       assert.equal(theirs?.partition, ours[index]?.partition, key);
@@ -172,7 +172,7 @@ describe("the product's client", () => {
 
   it('keeps the order of many records, over many requests, each once', async () => {
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 3);
+    const topic = await createTestTopic(clean, client, 3);
     const filler = 'x'.repeat(200);
     const records = Array.from({ length: 9_000 }, (_, index) => ({
       topic,
@@ -183,14 +183,14 @@ describe("the product's client", () => {
     );
     assert.equal(new Set(sent.flat().map(({ partition, offset }) => `${partition}/${offset}`)).size, 9_000);
     const reading = await read(clean, client, { topics: [topic], from: 'earliest' });
-    await reading.count(9_000);
+    await reading.waitForCount(9_000);
     for (const partition of [0, 1, 2]) {
-      const own = reading.records.filter((record) => record.partition === partition);
-      assert.ok(own.length > 0, `nothing in partition ${partition}`);
-      own.forEach((record, index) => {
+      const partitionRecords = reading.records.filter((record) => record.partition === partition);
+      assert.ok(partitionRecords.length > 0, `nothing in partition ${partition}`);
+      partitionRecords.forEach((record, index) => {
         assert.equal(record.offset, index);
       });
-      const numbers = own.map((record) => Number(text(record.value)?.split(' ')[0]));
+      const numbers = partitionRecords.map((record) => Number(text(record.value)?.split(' ')[0]));
       assert.deepEqual(
         numbers,
         numbers.toSorted((a, b) => a - b),
@@ -200,13 +200,13 @@ describe("the product's client", () => {
 
   it('refuses a partition that does not exist, and a record that is too large', async () => {
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 1);
+    const topic = await createTestTopic(clean, client, 1);
     assert.equal(
-      await nameOfFailure(client.produce([{ topic, partition: 5, value: null }])),
+      await errorNameOf(client.produce([{ topic, partition: 5, value: null }])),
       'UNKNOWN_TOPIC_OR_PARTITION',
     );
     const large = { topic, value: new Uint8Array(2_000_000) };
-    assert.equal(await nameOfFailure(client.produce([large])), 'MESSAGE_TOO_LARGE');
+    assert.equal(await errorNameOf(client.produce([large])), 'MESSAGE_TOO_LARGE');
     assert.deepEqual(await client.produce([{ topic, value: bytes('after') }]), [
       { topic, partition: 0, offset: 0, inSync: 3, replicas: 3 },
     ]);
@@ -214,18 +214,18 @@ describe("the product's client", () => {
 
   it('gets an offset and an error by name with acks=1, and neither with acks=0', async () => {
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 1);
-    const place = { topic, partition: 0, inSync: 3, replicas: 3 };
+    const topic = await createTestTopic(clean, client, 1);
+    const expected = { topic, partition: 0, inSync: 3, replicas: 3 };
     assert.deepEqual(await client.produce([{ topic, value: bytes('one') }], { acks: '1' }), [
-      { ...place, offset: 0 },
+      { ...expected, offset: 0 },
     ]);
     const large = [{ topic, value: new Uint8Array(2_000_000) }];
-    assert.equal(await nameOfFailure(client.produce(large, { acks: '1' })), 'MESSAGE_TOO_LARGE');
+    assert.equal(await errorNameOf(client.produce(large, { acks: '1' })), 'MESSAGE_TOO_LARGE');
     assert.deepEqual(await client.produce([{ topic, value: bytes('two') }], { acks: '0' }), [
-      { ...place, offset: -1 },
+      { ...expected, offset: -1 },
     ]);
-    const { records, count } = await read(clean, client, { topics: [topic], from: 'earliest' });
-    await count(2);
+    const { records, waitForCount } = await read(clean, client, { topics: [topic], from: 'earliest' });
+    await waitForCount(2);
     assert.deepEqual(
       records.map((record) => text(record.value)),
       ['one', 'two'],
@@ -238,26 +238,26 @@ describe("the product's client", () => {
 
   it('browses from the end, or from a place, and leaves no group behind', async () => {
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 2);
+    const topic = await createTestTopic(clean, client, 2);
     const before = await client.groups();
-    const put = (partition: number, value: string) =>
+    const produce = (partition: number, value: string) =>
       client.produce([{ topic, partition, value: bytes(value) }]);
     for (const value of ['a', 'b', 'c']) {
-      await put(1, value);
+      await produce(1, value);
     }
     const latest = await read(clean, client, { topics: [topic], from: 'latest' });
-    const placed = await read(clean, client, {
+    const fromOffset = await read(clean, client, {
       topics: [topic],
       from: 'earliest',
       partitions: [{ topic, partition: 1, offset: 2 }],
     });
-    await put(0, 'other partition');
-    await put(1, 'd');
-    await latest.count(2);
-    await placed.count(2);
+    await produce(0, 'other partition');
+    await produce(1, 'd');
+    await latest.waitForCount(2);
+    await fromOffset.waitForCount(2);
     assert.deepEqual(latest.records.map((record) => text(record.value)).toSorted(), ['d', 'other partition']);
     assert.deepEqual(
-      placed.records.map((record) => text(record.value)),
+      fromOffset.records.map((record) => text(record.value)),
       ['c', 'd'],
     );
     assert.deepEqual(
@@ -268,7 +268,7 @@ describe("the product's client", () => {
 
   it('goes on at the first record when it asks for an offset that is gone', async () => {
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 1);
+    const topic = await createTestTopic(clean, client, 1);
     await client.produce([{ topic, value: bytes('a') }]);
     const partitions = [{ topic, partition: 0, offset: 500 }];
     const reading = await read(clean, client, { topics: [topic], from: 'earliest', partitions });
@@ -277,7 +277,7 @@ describe("the product's client", () => {
       () => reading.errors[0]?.name === 'OFFSET_OUT_OF_RANGE' || undefined,
     );
     await client.produce([{ topic, value: bytes('b') }]);
-    await reading.count(1);
+    await reading.waitForCount(1);
     assert.equal(text(reading.records[0]?.value ?? null), 'b');
   });
 
@@ -293,13 +293,13 @@ describe("the product's client", () => {
 
   it('reads as a group member, commits what it read, and goes on there', async () => {
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 3);
+    const topic = await createTestTopic(clean, client, 3);
     const groupId = unique('readers');
-    const put = (value: string) =>
+    const produce = (value: string) =>
       client.produce([0, 1, 2].map((partition) => ({ topic, partition, value: bytes(value) })));
-    await put('first');
+    await produce('first');
     const first = await read(clean, client, { groupId, topics: [topic], from: 'earliest' });
-    await first.count(3);
+    await first.waitForCount(3);
     await first.consumption.close();
     const left = await client.describeGroup(groupId);
     assert.deepEqual(
@@ -307,7 +307,7 @@ describe("the product's client", () => {
       [0, 1, 2].map(() => ({ committed: 1, lag: 0, end: 1, memberId: undefined })),
     );
     assert.equal(left.state, 'Empty');
-    await put('second');
+    await produce('second');
     const second = await read(clean, client, { groupId, topics: [topic], from: 'earliest' });
     await eventually(
       'no lag',
@@ -325,11 +325,13 @@ describe("the product's client", () => {
   });
 
   it('says NETWORK when nobody answers, and CLOSED after close', async () => {
-    const nowhere = new ClusterClient({ profile: { id: 'x', name: 'x', bootstrapServers: ['127.0.0.1:1'] } });
-    assert.equal(await nameOfFailure(nowhere.metadata()), 'NETWORK');
-    await nowhere.close();
-    assert.equal(await nameOfFailure(nowhere.metadata()), 'CLOSED');
+    const unreachable = new ClusterClient({
+      profile: { id: 'x', name: 'x', bootstrapServers: ['127.0.0.1:1'] },
+    });
+    assert.equal(await errorNameOf(unreachable.metadata()), 'NETWORK');
+    await unreachable.close();
+    assert.equal(await errorNameOf(unreachable.metadata()), 'CLOSED');
   });
 });
 
-const quiet = { onRecord: () => {}, onError: () => {} };
+const noopHandlers = { onRecord: () => {}, onError: () => {} };

@@ -6,8 +6,8 @@ import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
 import { type CleanUp, cleanUp, eventually } from '../support.ts';
-import { bytes, newTopic, openClient } from './clients.ts';
-import { linesOf, type Outcome, run, start } from './terminal.ts';
+import { bytes, createTestTopic, openClient } from './clients.ts';
+import { type CliResult, outputLines, run, start } from './terminal.ts';
 
 describe('the command line', () => {
   const clean: CleanUp = cleanUp();
@@ -17,7 +17,7 @@ describe('the command line', () => {
   });
 
   it('reads the oldest first, the newest so many, what is in a range, and what an expression is true for', async () => {
-    const topic = await newTopic(clean, client, 3);
+    const topic = await createTestTopic(clean, client, 3);
     const start = Date.now() - 100_000;
     await client.produce(
       Array.from({ length: 90 }, (_, index) => ({
@@ -27,33 +27,33 @@ describe('the command line', () => {
         value: bytes(index === 50 ? 'fifty' : `{"id": ${index}}`),
       })),
     );
-    const idsOf = (outcome: Outcome): readonly (number | string)[] =>
-      linesOf(outcome).map((line) => {
+    const idsOf = (result: CliResult): readonly (number | string)[] =>
+      outputLines(result).map((line) => {
         const { value } = JSON.parse(line);
         return value === 'fifty' ? value : JSON.parse(value).id;
       });
     const read = (...args: readonly string[]) => run(['read', topic, '--format', 'json', ...args]);
     const all = Array.from({ length: 90 }, (_, index) => (index === 50 ? 'fifty' : index));
-    const [whole, newest, range, some, offsets] = await Promise.all([
+    const [everything, newest, range, filtered, offsets] = await Promise.all([
       read(),
       read('--from', '-7'),
       read('--from', new Date(start + 20_000).toISOString(), '--to', String(start + 23_000)),
       read('--where', 'value.id % 40 == 1', '--max', '2'),
       read('--partition', '1-2', '--from', '3', '--to', '5'),
     ]);
-    assert.deepEqual(idsOf(whole), all);
+    assert.deepEqual(idsOf(everything), all);
     assert.deepEqual(idsOf(newest), all.slice(-7));
     assert.deepEqual(idsOf(range), [20, 21, 22]);
-    assert.deepEqual(idsOf(some), [1, 41]);
+    assert.deepEqual(idsOf(filtered), [1, 41]);
     assert.deepEqual(idsOf(offsets), [22, 23, 28, 29]);
     assert.equal(
-      (await read('--where', 'value.id == 1')).said,
+      (await read('--where', 'value.id == 1')).stderr,
       'eddy: 1 message could not be evaluated: value is a text\n',
     );
   });
 
   it('follows a topic until it has enough, whatever the time of a new message', async () => {
-    const topic = await newTopic(clean, client, 1);
+    const topic = await createTestTopic(clean, client, 1);
     const yesterday = Date.now() - 86_400_000;
     const old = { topic, value: bytes('old'), timestamp: yesterday };
     await client.produce([old, { topic, value: bytes('there') }]);
@@ -71,27 +71,27 @@ describe('the command line', () => {
   });
 
   it('ends quietly when nobody reads on', async () => {
-    const topic = await newTopic(clean, client, 1);
+    const topic = await createTestTopic(clean, client, 1);
     await client.produce(Array.from({ length: 5_000 }, () => ({ topic, value: bytes('a'.repeat(200)) })));
     const child = start('read', topic);
     child.stdout?.once('data', () => child.stdout?.destroy());
     const help = start('read', '--help');
     help.stdout?.destroy();
-    for (const one of [child, help]) {
-      const said = one.stderr && text(one.stderr);
-      if (one.exitCode === null) await once(one, 'exit');
-      assert.deepEqual([one.exitCode, await said], [0, '']);
+    for (const item of [child, help]) {
+      const stderr = item.stderr && text(item.stderr);
+      if (item.exitCode === null) await once(item, 'exit');
+      assert.deepEqual([item.exitCode, await stderr], [0, '']);
     }
   });
 
   it('sends nothing of a file with a fault, and of a stream what comes before it', async () => {
-    const topic = await newTopic(clean, client, 1);
-    const outcome = await run(
+    const topic = await createTestTopic(clean, client, 1);
+    const result = await run(
       ['publish', topic],
       '{"value":"a"}\n{"value":"b","partition":-1}\n{"value":"c"}\n',
     );
-    assert.deepEqual([outcome.code, outcome.out], [1, `1 message sent to ${topic}\n`]);
-    assert.match(outcome.said, /^eddy: line 2: "partition" must be/);
+    assert.deepEqual([result.code, result.stdout], [1, `1 message sent to ${topic}\n`]);
+    assert.match(result.stderr, /^eddy: line 2: "partition" must be/);
     const file = await run([
       'publish',
       topic,
@@ -99,16 +99,16 @@ describe('the command line', () => {
       '--format',
       'json',
     ]);
-    assert.deepEqual([file.code, file.out], [1, '']);
-    assert.match(file.said, /commandLine.test.ts:1: This is not valid JSON: .* No message was sent/);
-    assert.equal(linesOf(await run(['read', topic])).length, 1);
+    assert.deepEqual([file.code, file.stdout], [1, '']);
+    assert.match(file.stderr, /commandLine.test.ts:1: This is not valid JSON: .* No message was sent/);
+    assert.equal(outputLines(await run(['read', topic])).length, 1);
   });
 
   it('says at Ctrl+C how many messages were sent', async () => {
-    const topic = await newTopic(clean, client, 1);
+    const topic = await createTestTopic(clean, client, 1);
     const child = start('publish', topic);
     assert.ok(child.stdout !== null && child.stderr !== null);
-    const [out, said] = [text(child.stdout), text(child.stderr)];
+    const [out, stderr] = [text(child.stdout), text(child.stderr)];
     child.stdin?.write('a\nb\n');
     await eventually(
       'both have arrived',
@@ -116,33 +116,33 @@ describe('the command line', () => {
     );
     child.kill('SIGINT');
     await once(child, 'close');
-    assert.deepEqual([child.exitCode, await out, await said], [130, `2 messages sent to ${topic}\n`, '']);
+    assert.deepEqual([child.exitCode, await out, await stderr], [130, `2 messages sent to ${topic}\n`, '']);
   });
 
   it('tells of topics and groups, a line of JSON each', async () => {
-    const topic = await newTopic(clean, client, 2);
+    const topic = await createTestTopic(clean, client, 2);
     await client.produce([0, 1, 1].map((partition) => ({ topic, partition, value: bytes('a') })));
     await client.admin.alterGroupOffsets(`${topic}-readers`, [{ topic, partition: 1, offset: 1 }]);
     const [topics, groups] = await Promise.all([
       run(['topics', '--format', 'json']),
       run(['groups', `${topic}-readers`, '--format', 'json']),
     ]);
-    const line = linesOf(topics).find((one) => one.includes(topic)) ?? '';
+    const line = outputLines(topics).find((item) => item.includes(topic)) ?? '';
     assert.deepEqual(JSON.parse(line), { topic, partitions: 2, replicas: 3, messages: 3, exact: false });
     const group = { group: `${topic}-readers`, state: 'Empty', topic, partition: 1 };
     const progress = { committed: 1, end: 2, lag: 1, removed: 0, member: null };
     assert.deepEqual(
-      linesOf(groups).map((one) => JSON.parse(one)),
+      outputLines(groups).map((item) => JSON.parse(item)),
       [{ ...group, ...progress }],
     );
   });
 
   it('lists groups by their names', async () => {
-    const topic = await newTopic(clean, client, 1);
+    const topic = await createTestTopic(clean, client, 1);
     const names = ['c', 'a', 'd', 'b'].map((name) => `${topic}-${name}`);
     for (const name of names)
       await client.admin.alterGroupOffsets(name, [{ topic, partition: 0, offset: 0 }]);
-    const listed = linesOf(await run(['groups'])).map((line) => line.split('\t')[0] ?? '');
+    const listed = outputLines(await run(['groups'])).map((line) => line.split('\t')[0] ?? '');
     assert.deepEqual(
       listed.filter((name) => names.includes(name)),
       names.toSorted(),
@@ -150,35 +150,38 @@ describe('the command line', () => {
   });
 
   it('says that a group has committed an offset beyond the end', async () => {
-    const topic = await newTopic(clean, client, 1);
+    const topic = await createTestTopic(clean, client, 1);
     const group = `${topic}-readers`;
     await client.produce(Array.from({ length: 10 }, () => ({ topic, value: bytes('a') })));
     await client.admin.alterGroupOffsets(group, [{ topic, partition: 0, offset: 500 }]);
-    const { code, out, said } = await run(['groups', group]);
-    assert.deepEqual([code, out], [0, `${[group, 'Empty', topic, 0, 500, 10, '-', 0, '-'].join('\t')}\n`]);
-    assert.match(said, /committed offset 500 of \S+-0, which is beyond the end, 10: auto\.offset\.reset/);
+    const { code, stdout, stderr } = await run(['groups', group]);
+    assert.deepEqual([code, stdout], [0, `${[group, 'Empty', topic, 0, 500, 10, '-', 0, '-'].join('\t')}\n`]);
+    assert.match(stderr, /committed offset 500 of \S+-0, which is beyond the end, 10: auto\.offset\.reset/);
   });
 
   it('says what is wrong, and exits with 2 for what is not there and 3 for a cluster that does not answer', async () => {
-    const nothing = await run(['read', 'no-such-topic']);
-    assert.deepEqual([nothing.code, nothing.said], [2, 'eddy: there is no topic no-such-topic\n']);
+    const missingTopic = await run(['read', 'no-such-topic']);
+    assert.deepEqual(
+      [missingTopic.code, missingTopic.stderr],
+      [2, 'eddy: there is no topic no-such-topic\n'],
+    );
     const server = createServer().listen(0, '127.0.0.1');
     await once(server, 'listening');
-    const silent = `127.0.0.1:${(server.address() as AddressInfo).port}`;
+    const closedAddress = `127.0.0.1:${(server.address() as AddressInfo).port}`;
     await once(server.close(), 'close');
-    const unreachable = await run(['topics', '--bootstrap-servers', silent]);
-    assert.deepEqual([unreachable.code, unreachable.out], [3, '']);
-    assert.match(unreachable.said, new RegExp(`^eddy: ${silent}: Connection refused`));
-    const wrong: readonly (readonly [readonly string[], RegExp])[] = [
+    const unreachable = await run(['topics', '--bootstrap-servers', closedAddress]);
+    assert.deepEqual([unreachable.code, unreachable.stdout], [3, '']);
+    assert.match(unreachable.stderr, new RegExp(`^eddy: ${closedAddress}: Connection refused`));
+    const invalidCases: readonly (readonly [readonly string[], RegExp])[] = [
       [['read', 'a', 'b'], /^eddy: read takes one topic, and b is more\nTry --help\.\n$/],
       [['read', 'a', '--where', 'value.id =='], /^eddy: --where value\.id ==: .+\nTry --help\.\n$/],
       [['groups', 'no-such-group'], /^eddy: there is no consumer group no-such-group\n$/],
       [['publish', 'no/topic'], /^eddy: "no\/topic" is not a valid topic name\.\n$/],
     ];
-    for (const [args, sentence] of wrong) {
-      const { code, said } = await run(args, 'a\n');
-      assert.match(said, sentence);
-      assert.equal(code, 2, said);
+    for (const [args, pattern] of invalidCases) {
+      const { code, stderr } = await run(args, 'a\n');
+      assert.match(stderr, pattern);
+      assert.equal(code, 2, stderr);
     }
   });
 });

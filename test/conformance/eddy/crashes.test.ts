@@ -8,13 +8,13 @@ import { findCoordinatorApi } from '../../../src/protocol/messages/findCoordinat
 import { offsetCommitApi } from '../../../src/protocol/messages/offsetCommit.ts';
 import { offsetFetchApi } from '../../../src/protocol/messages/offsetFetch.ts';
 import { zeroUuid } from '../../../src/protocol/schema.ts';
-import { isOurs } from '../cluster.ts';
+import { isEddy } from '../cluster.ts';
 import { connectTo, type RawConnection } from '../raw/connection.ts';
 import { fetchOne } from '../raw/fetching.ts';
 import { stubbornProducer } from '../raw/stubbornProducer.ts';
 import { describeTopic, type RawTopic, valuesIn } from '../raw/topics.ts';
 import { type CleanUp, cleanUp, eventually } from '../support.ts';
-import { KeptCluster } from './keptCluster.ts';
+import { PersistentCluster } from './keptCluster.ts';
 
 /** `npm run test:soak` sets the variable. */
 const kills = process.env.EDDY_SOAK === '1' ? 20 : 4;
@@ -24,26 +24,26 @@ describe('a cluster on disk whose process is killed', function () {
   this.timeout(300_000);
   const clean = cleanUp();
 
-  before(function onlyOurs() {
-    if (!isOurs()) this.skip();
+  before(function skipUnlessEddy() {
+    if (!isEddy()) this.skip();
   });
 
   it(`loses and doubles nothing in ${kills} crashes under load, and opens its logs each time`, async () => {
-    const cluster = await KeptCluster.start(clean, '--topic', 'left:1', '--topic', 'right:1');
+    const cluster = await PersistentCluster.start(clean, '--topic', 'left:1', '--topic', 'right:1');
     const servers = (): readonly string[] => cluster.servers;
     const sent = { left: 0, right: 0 };
     let committed = 0;
-    let over = false;
+    let isDone = false;
     const write = async (name: 'left' | 'right'): Promise<void> => {
       const producer = await stubbornProducer(clean, name, servers);
-      while (!over) {
+      while (!isDone) {
         const offset = await producer.send(`${sent[name]}`);
         assert.equal(offset, sent[name], 'the offset equals the number of earlier records');
         sent[name] += 1;
       }
     };
     const commit = async (): Promise<void> => {
-      while (!over) {
+      while (!isDone) {
         const offset = sent.left;
         if (await commitOffset(clean, cluster, offset)) committed = offset;
         await sleep(5);
@@ -59,14 +59,14 @@ describe('a cluster on disk whose process is killed', function () {
       );
       // Crash at a random point of the load.
       await sleep(Math.random() * 500);
-      await cluster.end('SIGKILL');
+      await cluster.stop('SIGKILL');
       await cluster.start();
     }
-    over = true;
+    isDone = true;
     await Promise.all(work);
     for (const name of ['left', 'right'] as const) {
       const expected = Array.from({ length: sent[name] }, (_, index) => `${index}`);
-      assert.deepEqual(await valuesOf(clean, cluster, name), expected);
+      assert.deepEqual(await readValues(clean, cluster, name), expected);
     }
     assert.ok(committed > 0);
     const stored = await fetchOffset(clean, cluster);
@@ -74,24 +74,28 @@ describe('a cluster on disk whose process is killed', function () {
   });
 
   it('keeps topics, records and offsets when it is stopped and started', async () => {
-    const cluster = await KeptCluster.start(clean, '--topic', 'kept:1', '--flush', 'always');
+    const cluster = await PersistentCluster.start(clean, '--topic', 'kept:1', '--flush', 'always');
     const producer = await stubbornProducer(clean, 'kept', () => cluster.servers);
     for (let value = 0; value < 20; value++) await producer.send(`${value}`);
     // The first commit creates 150 replicas of `__consumer_offsets`. That takes about 500 fsyncs, so the disk
     // sets the pace.
     const commit = async () => (await commitOffset(clean, cluster, 7, 'kept')) || undefined;
     await eventually('a commit', commit, 120_000);
-    await cluster.end('SIGTERM');
+    await cluster.stop('SIGTERM');
     await cluster.start();
-    assert.equal((await valuesOf(clean, cluster, 'kept')).length, 20);
+    assert.equal((await readValues(clean, cluster, 'kept')).length, 20);
     assert.equal(await fetchOffset(clean, cluster, 'kept'), 7);
     assert.equal(await producer.send('20'), 20);
   });
 });
 
-async function valuesOf(clean: CleanUp, cluster: KeptCluster, name: string): Promise<readonly string[]> {
+async function readValues(
+  clean: CleanUp,
+  cluster: PersistentCluster,
+  name: string,
+): Promise<readonly string[]> {
   const values: string[] = [];
-  const { topic, connection } = await leaderOf(clean, cluster, name);
+  const { topic, connection } = await connectToLeader(clean, cluster, name);
   const end = await eventually('all is committed', async () => {
     const { errorCode, highWatermark } = await fetchOne(connection, topic);
     return errorCode === 0 ? highWatermark : undefined;
@@ -103,20 +107,20 @@ async function valuesOf(clean: CleanUp, cluster: KeptCluster, name: string): Pro
   return values;
 }
 
-async function leaderOf(
+async function connectToLeader(
   clean: CleanUp,
-  cluster: KeptCluster,
+  cluster: PersistentCluster,
   name: string,
 ): Promise<{ readonly topic: RawTopic; readonly connection: RawConnection }> {
-  const any = await connectTo(clean, cluster.servers[0] ?? '');
-  const topic = await eventually(`a leader of ${name}`, () => describeTopic(any, name, 1));
+  const bootstrap = await connectTo(clean, cluster.servers[0] ?? '');
+  const topic = await eventually(`a leader of ${name}`, () => describeTopic(bootstrap, name, 1));
   return { topic, connection: await connectTo(clean, topic.partitions[0]?.leader ?? '') };
 }
 
 /** @returns whether the coordinator has taken it; while there is none, or the process is down, it has not */
 async function commitOffset(
   clean: CleanUp,
-  cluster: KeptCluster,
+  cluster: PersistentCluster,
   offset: number,
   topic = 'left',
 ): Promise<boolean> {
@@ -124,7 +128,7 @@ async function commitOffset(
   const topics = [{ name: topic, topicId: zeroUuid, partitions }];
   const request = { groupId, generationIdOrMemberEpoch: -1, memberId: '', topics };
   try {
-    const connection = await coordinator(clean, cluster);
+    const connection = await connectToCoordinator(clean, cluster);
     const response = await connection.request(offsetCommitApi, 8, request);
     connection.socket.destroy();
     return response.topics[0]?.partitions[0]?.errorCode === 0;
@@ -133,20 +137,20 @@ async function commitOffset(
   }
 }
 
-async function fetchOffset(clean: CleanUp, cluster: KeptCluster, topic = 'left'): Promise<number> {
+async function fetchOffset(clean: CleanUp, cluster: PersistentCluster, topic = 'left'): Promise<number> {
   return eventually('the committed offset', async () => {
-    const connection = await coordinator(clean, cluster);
+    const connection = await connectToCoordinator(clean, cluster);
     const request = { groupId, topics: [{ name: topic, partitionIndexes: [0] }] };
     const response = await connection.request(offsetFetchApi, 5, request);
     return response.errorCode === 0 ? response.topics[0]?.partitions[0]?.committedOffset : undefined;
   });
 }
 
-async function coordinator(clean: CleanUp, cluster: KeptCluster): Promise<RawConnection> {
-  const any = await connectTo(clean, cluster.servers[0] ?? '');
-  const found = await any.request(findCoordinatorApi, 4, { coordinatorKeys: [groupId] });
-  any.socket.destroy();
-  const [answer] = found.coordinators;
-  if (answer?.errorCode !== 0) throw new Error('there is no coordinator yet');
-  return connectTo(clean, `${answer.host}:${answer.port}`);
+async function connectToCoordinator(clean: CleanUp, cluster: PersistentCluster): Promise<RawConnection> {
+  const bootstrap = await connectTo(clean, cluster.servers[0] ?? '');
+  const response = await bootstrap.request(findCoordinatorApi, 4, { coordinatorKeys: [groupId] });
+  bootstrap.socket.destroy();
+  const [result] = response.coordinators;
+  if (result?.errorCode !== 0) throw new Error('there is no coordinator yet');
+  return connectTo(clean, `${result.host}:${result.port}`);
 }

@@ -4,19 +4,19 @@ import type { ClusterService } from '../../../src/client/clusterService.ts';
 import { type SendBackPlan, sendBack } from '../../../src/dashboard/messages/sendBack.ts';
 import type { RecordToSend, StoredRecord } from '../../../src/messages/message.ts';
 import { cleanUp, unique } from '../support.ts';
-import { bytes, newTopic, openClient } from './clients.ts';
+import { bytes, createTestTopic, openClient } from './clients.ts';
 
 /** All there is, by partition and offset. */
-async function contentOf(client: ClusterService, topic: string): Promise<readonly StoredRecord[]> {
+async function readTopic(client: ClusterService, topic: string): Promise<readonly StoredRecord[]> {
   const offsets = await client.offsets([topic]);
   const ranges = offsets.map(({ partition, low, high }) => ({ topic, partition, offset: low, until: high }));
   const records: StoredRecord[] = [];
   const reading = await client.read(
     { ranges },
-    { onRecords: (taken) => void records.push(...taken), onError: assert.ifError },
+    { onRecords: (batch) => void records.push(...batch), onError: assert.ifError },
   );
   await reading.done;
-  return records.toSorted((one, other) => one.partition - other.partition || one.offset - other.offset);
+  return records.toSorted((a, b) => a.partition - b.partition || a.offset - b.offset);
 }
 
 const content = ({ partition, key, value, headers }: StoredRecord) => ({ partition, key, value, headers });
@@ -26,9 +26,9 @@ describe('Dead letters', () => {
 
   it('go back byte for byte, and create no topic', async () => {
     const client = openClient(clean);
-    const original = await newTopic(clean, client, 3);
-    const letters = await newTopic(clean, client, 1);
-    const gone = unique('eddy.client.event.gone');
+    const original = await createTestTopic(clean, client, 3);
+    const deadLetterTopic = await createTestTopic(clean, client, 1);
+    const missingTopic = unique('eddy.client.event.gone');
     const messages = Array.from({ length: 1_200 }, (_, index) => ({
       key: bytes(`key-${index % 40}`),
       value: index % 7 === 0 ? null : Uint8Array.of(0, 255, 128, index % 256),
@@ -38,24 +38,24 @@ describe('Dead letters', () => {
       ],
     }));
     await client.produce(messages.map((message): RecordToSend => ({ ...message, topic: original })));
-    const before = await contentOf(client, original);
-    const failed = (topic: string) => ({ key: 'kafka_dlt-original-topic', value: bytes(topic) });
+    const before = await readTopic(client, original);
+    const originHeader = (topic: string) => ({ key: 'kafka_dlt-original-topic', value: bytes(topic) });
     await client.produce([
       ...messages.map(
         (message): RecordToSend => ({
           ...message,
-          topic: letters,
-          headers: [...message.headers, failed(original), failed(letters)],
+          topic: deadLetterTopic,
+          headers: [...message.headers, originHeader(original), originHeader(deadLetterTopic)],
         }),
       ),
-      { topic: letters, value: bytes('lost'), headers: [failed(gone)] },
+      { topic: deadLetterTopic, value: bytes('lost'), headers: [originHeader(missingTopic)] },
     ]);
 
     const plans: SendBackPlan[] = [];
-    const records = await contentOf(client, letters);
+    const records = await readTopic(client, deadLetterTopic);
     const sent: StoredRecord[] = [];
     await sendBack(
-      { records, isPartial: false, wasSent: () => false, onSent: (some) => void sent.push(...some) },
+      { records, isPartial: false, wasSent: () => false, onSent: (batch) => void sent.push(...batch) },
       client,
       {
         checkWritable: () => true,
@@ -70,13 +70,13 @@ describe('Dead letters', () => {
       },
     );
 
-    assert.deepEqual(plans[0]?.missing, [{ topic: gone, count: 1 }]);
+    assert.deepEqual(plans[0]?.missing, [{ topic: missingTopic, count: 1 }]);
     assert.equal(sent.length, messages.length);
-    const after = await contentOf(client, original);
+    const after = await readTopic(client, original);
     const ends = new Map(before.map(({ partition, offset }) => [partition, offset]));
     const added = after.filter(({ partition, offset }) => offset > (ends.get(partition) ?? -1));
     assert.deepEqual(added.map(content), before.map(content));
     const { topics } = await client.metadata();
-    assert.ok(!topics.some(({ name }) => name === gone));
+    assert.ok(!topics.some(({ name }) => name === missingTopic));
   });
 });

@@ -12,7 +12,7 @@ import {
   bootstrapServers,
   healAll,
   healBroker,
-  isOurs,
+  isEddy,
   isolateBroker,
   killBroker,
   startBroker,
@@ -22,9 +22,9 @@ import { connectRaw } from '../raw/connection.ts';
 import { stubbornProducer } from '../raw/stubbornProducer.ts';
 import { batchOf, describeTopic, type RawTopic } from '../raw/topics.ts';
 import { cleanUp, eventually, unique } from '../support.ts';
-import { bytes, newTopic, openClient } from './clients.ts';
+import { bytes, createTestTopic, openClient } from './clients.ts';
 
-const timedOut = 7;
+const requestTimedOut = 7;
 const brokers = [1, 2, 3];
 const numbers = (from: number, to: number): readonly string[] =>
   Array.from({ length: to - from }, (_, index) => `${from + index}`);
@@ -32,11 +32,11 @@ const numbers = (from: number, to: number): readonly string[] =>
 describe('when a broker is isolated', () => {
   const clean = cleanUp();
 
-  before(function onlyOurs() {
-    if (!isOurs()) this.skip();
+  before(function skipUnlessEddy() {
+    if (!isEddy()) this.skip();
   });
 
-  afterEach(async function putBackTogether() {
+  afterEach(async function restoreAfterTest() {
     this.timeout(60_000);
     await healAll();
     const alive = await aliveBrokers();
@@ -48,18 +48,18 @@ describe('when a broker is isolated', () => {
   });
 
   it('all that was acknowledged by all survives, and what the isolated leader took alone is cut off', async () => {
-    const topic = await topicLedBy(2);
+    const topic = await createTopicLedBy(2);
     const producer = await stubbornProducer(clean, topic);
     for (const value of numbers(0, 20)) await producer.send(value);
-    const found = await describe(topic);
+    const rawTopic = await describe(topic);
     await isolateBroker(2);
-    assert.equal(await produceAt(2, found, 'alone', 1), 0);
-    assert.equal(await produceAt(2, found, 'alone, by all', -1), timedOut);
+    assert.equal(await produceAt(2, rawTopic, 'alone', 1), 0);
+    assert.equal(await produceAt(2, rawTopic, 'alone, by all', -1), requestTimedOut);
     for (const value of numbers(20, 40)) await producer.send(value);
     assert.notEqual((await describe(topic)).partitions[0]?.leaderId, 2);
 
     await healBroker(2);
-    await inSync(topic);
+    await waitForIsr(topic);
     await killBroker((await describe(topic)).partitions[0]?.leaderId ?? -1);
     // Whoever leads now, it may be the one that was isolated: nobody has anything else.
     for (const value of numbers(40, 41)) await producer.send(value);
@@ -69,44 +69,44 @@ describe('when a broker is isolated', () => {
   it('the controller is elected anew, and topics are made and records acknowledged without it', async () => {
     const client = openClient(clean);
     const { controllerId } = await client.metadata();
-    const topic = await topicLedBy(controllerId);
+    const topic = await createTopicLedBy(controllerId);
     await client.produce([{ topic, partition: 0, value: bytes('with it') }]);
     await isolateBroker(controllerId);
     const cluster = await client.metadata();
     assert.notEqual(cluster.controllerId, controllerId);
     await client.produce([{ topic, partition: 0, value: bytes('without it') }]);
-    await newTopic(clean, client, 1, 2);
+    await createTestTopic(clean, client, 1, 2);
     await healBroker(controllerId);
-    await inSync(topic);
+    await waitForIsr(topic);
     assert.deepEqual(texts(await readAll(clean, topic, 2)), ['with it', 'without it']);
   });
 
-  for (const [what, change] of [
+  for (const [action, change] of [
     ['isolated', isolateBroker],
     ['killed', killBroker],
   ] as const) {
     for (const nodeId of brokers) {
-      it(`the explorer's next look shows who leads and controls when broker ${nodeId} is ${what}`, async () => {
+      it(`the explorer's next look shows who leads and controls when broker ${nodeId} is ${action}`, async () => {
         const client = openClient(clean);
-        const topic = await newTopic(clean, client, 3);
+        const topic = await createTestTopic(clean, client, 3);
         // As many that each broker most likely coordinates one.
         const groups = Array.from({ length: 8 }, (_, index) => `${topic}-${index}`);
         for (const group of groups) {
           await client.admin.alterGroupOffsets(group, [{ topic, partition: 0, offset: 0 }]);
         }
         clean.defer(() => client.admin.deleteGroups(groups));
-        const look = watching(client);
-        const before = await look();
+        const poll = createPoller(client);
+        const before = await poll();
         const known = before.groups.map(({ groupId }) => groupId);
         assert.ok(groups.every((group) => known.includes(group)));
         await change(nodeId);
-        const { cluster, offsets, groups: after } = await look();
+        const { cluster, offsets, groups: after } = await poll();
         assert.deepEqual(
           after.map(({ groupId }) => groupId),
           known,
         );
         await eventually('a response from every coordinator', async () => {
-          const { groups: now } = await look();
+          const { groups: now } = await poll();
           assert.equal(now.length, known.length);
           return now.every(({ lastKnown }) => lastKnown !== true) || undefined;
         });
@@ -127,7 +127,7 @@ describe('when a broker is isolated', () => {
   }
 
   /** What the explorer does when it looks. */
-  function watching(service: ClusterService): () => Promise<ClusterSnapshot> {
+  function createPoller(service: ClusterService): () => Promise<ClusterSnapshot> {
     const never = () => ({ dispose: () => undefined });
     const clusters = { current: { service }, remote: {}, embedded: undefined };
     const live = new LiveCluster({ ...clusters, onDidChange: never, onDidChangeStatus: never });
@@ -141,7 +141,7 @@ describe('when a broker is isolated', () => {
   }
 
   /** One partition on all brokers. */
-  async function topicLedBy(leader: number): Promise<string> {
+  async function createTopicLedBy(leader: number): Promise<string> {
     const topic = unique('conformance.drill');
     const replicas = [leader, ...brokers.filter((nodeId) => nodeId !== leader)];
     const admin = await connectAdmin(clean);
@@ -155,7 +155,7 @@ describe('when a broker is isolated', () => {
     return eventually(`a leader of ${topic}`, () => describeTopic(connection, topic, 1));
   }
 
-  async function inSync(topic: string): Promise<void> {
+  async function waitForIsr(topic: string): Promise<void> {
     const client = openClient(clean);
     await eventually(`all replicas of ${topic} in sync`, async () => {
       const cluster = await client.metadata();
@@ -170,7 +170,7 @@ describe('when a broker is isolated', () => {
     const connection = await connectRaw(clean, nodeId - 1);
     const partitionData = [{ index: 0, records: batchOf([value]) }];
     const topicData = [{ name: topic.name, topicId: topic.id, partitionData }];
-    const answer = await connection.request(produceApi, 12, { acks, timeoutMs: 500, topicData });
-    return answer.responses[0]?.partitionResponses[0]?.errorCode;
+    const response = await connection.request(produceApi, 12, { acks, timeoutMs: 500, topicData });
+    return response.responses[0]?.partitionResponses[0]?.errorCode;
   }
 });

@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict';
 import type { KafkaError } from '../../../src/client/errors.ts';
-import { bootstrapServers, healAll, injectFault, isOurs } from '../cluster.ts';
+import { bootstrapServers, healAll, injectFault, isEddy } from '../cluster.ts';
 import {
   connectAdmin,
   connectConsumer,
@@ -14,16 +14,16 @@ import {
   texts,
 } from '../kafkajs/clients.ts';
 import { cleanUp, errorNames, eventually, failureOf, unique } from '../support.ts';
-import { bytes, newTopic, openClient } from './clients.ts';
+import { bytes, createTestTopic, openClient } from './clients.ts';
 
 describe('when requests of clients fail', () => {
   const clean = cleanUp();
-  const onAll = async (fault: string): Promise<void> => {
+  const injectOnAllBrokers = async (fault: string): Promise<void> => {
     for (const [index] of bootstrapServers().entries()) await injectFault(index + 1, fault);
   };
 
-  before(function onlyOurs() {
-    if (!isOurs()) this.skip();
+  before(function skipUnlessEddy() {
+    if (!isEddy()) this.skip();
   });
 
   afterEach(healAll);
@@ -31,7 +31,7 @@ describe('when requests of clients fail', () => {
   it('an idempotent producer whose answer was lost sends again, and the record is there once', async () => {
     const topic = await createTopic(clean);
     const producer = await connectProducer(clean, { idempotent: true });
-    await onAll('Produce lost-answer 1');
+    await injectOnAllBrokers('Produce lost-answer 1');
     await producer.send({ topic, messages: [{ value: 'once' }] });
     await producer.send({ topic, messages: [{ value: 'last' }] });
     assert.deepEqual(texts(await readAll(clean, topic, 2)), ['once', 'last']);
@@ -40,7 +40,7 @@ describe('when requests of clients fail', () => {
   it('a producer that is not idempotent writes it twice', async () => {
     const topic = await createTopic(clean);
     const producer = await connectProducer(clean);
-    await onAll('Produce lost-answer 1');
+    await injectOnAllBrokers('Produce lost-answer 1');
     await producer.send({ topic, messages: [{ value: 'twice' }] });
     assert.deepEqual(texts(await readAll(clean, topic, 2)), ['twice', 'twice']);
   });
@@ -48,9 +48,9 @@ describe('when requests of clients fail', () => {
   it('an error that may be retried is, and one that may not reaches the application', async () => {
     const topic = await createTopic(clean);
     const producer = await connectProducer(clean);
-    await onAll('Produce NOT_ENOUGH_REPLICAS 1');
+    await injectOnAllBrokers('Produce NOT_ENOUGH_REPLICAS 1');
     await producer.send({ topic, messages: [{ value: 'at last' }] });
-    await onAll('Produce TOPIC_AUTHORIZATION_FAILED');
+    await injectOnAllBrokers('Produce TOPIC_AUTHORIZATION_FAILED');
     const failure = await failureOf(producer.send({ topic, messages: [{ value: 'never' }] }));
     assert.ok(errorNames(failure).includes('TOPIC_AUTHORIZATION_FAILED'), String(failure));
     await healAll();
@@ -60,10 +60,10 @@ describe('when requests of clients fail', () => {
 
   it('the product’s own producer tells of each failure that may pass, and sends again', async () => {
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 1);
+    const topic = await createTestTopic(clean, client, 1);
     const reasons: string[] = [];
     const onRetry = ({ name }: KafkaError) => void reasons.push(name);
-    await onAll('Produce NOT_ENOUGH_REPLICAS 1');
+    await injectOnAllBrokers('Produce NOT_ENOUGH_REPLICAS 1');
     for (const [offset, acks] of (['1', 'all'] as const).entries()) {
       const [sent] = await client.produce([{ topic, value: bytes(acks) }], { acks, onRetry });
       assert.deepEqual([sent?.offset, sent?.inSync, sent?.replicas], [offset, 3, 3]);
@@ -74,17 +74,17 @@ describe('when requests of clients fail', () => {
   it('the product creates and deletes a topic once, though only the answer was lost', async () => {
     const client = openClient(clean);
     const topic = { name: unique('eddy.client.event.tested'), partitions: 1, replicationFactor: 1 };
-    await onAll('CreateTopics lost-answer 1');
+    await injectOnAllBrokers('CreateTopics lost-answer 1');
     await client.createTopic(topic);
     assert.match(String(await failureOf(client.createTopic(topic))), /exists/);
-    await onAll('DeleteTopics lost-answer 1');
+    await injectOnAllBrokers('DeleteTopics lost-answer 1');
     await client.deleteTopics([topic.name]);
   });
 
   it('the product’s own producer writes without idempotence where it may not have that', async () => {
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 1);
-    await onAll('InitProducerId CLUSTER_AUTHORIZATION_FAILED');
+    const topic = await createTestTopic(clean, client, 1);
+    await injectOnAllBrokers('InitProducerId CLUSTER_AUTHORIZATION_FAILED');
     for (const offset of [0, 1]) {
       assert.equal((await client.produce([{ topic, value: bytes('x') }]))[0]?.offset, offset);
     }
@@ -103,21 +103,21 @@ describe('when requests of clients fail', () => {
     await consumer.subscribe({ topic });
     await consumer.run({ eachMessage: async () => {} });
     await eventually('the first join', async () => (joins >= 1 ? true : undefined));
-    await onAll('Heartbeat REBALANCE_IN_PROGRESS 1');
+    await injectOnAllBrokers('Heartbeat REBALANCE_IN_PROGRESS 1');
     await eventually('another join', async () => (joins >= 2 ? true : undefined));
   });
 
   it('a delay delays, and ends with the drill', async () => {
     const topic = await createTopic(clean);
     const admin = await connectAdmin(clean);
-    const took = async (): Promise<number> => {
+    const measureMs = async (): Promise<number> => {
       const before = performance.now();
       await admin.fetchTopicOffsets(topic);
       return performance.now() - before;
     };
-    await onAll('ListOffsets delay=3000');
-    assert.ok((await took()) >= 2_990);
+    await injectOnAllBrokers('ListOffsets delay=3000');
+    assert.ok((await measureMs()) >= 2_990);
     await healAll();
-    assert.ok((await took()) < 2_990);
+    assert.ok((await measureMs()) < 2_990);
   });
 });

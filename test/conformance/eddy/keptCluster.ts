@@ -15,7 +15,7 @@ const root = join(import.meta.dirname, '../../..');
 const firstPort = 21_000;
 const portSpan = 9_000;
 
-export class KeptCluster {
+export class PersistentCluster {
   readonly directory: string;
   readonly #arguments: readonly string[];
   #port = 0;
@@ -23,7 +23,7 @@ export class KeptCluster {
   /** `host:port` of every broker: the same at each start. */
   servers: readonly string[] = [];
   /** What it has said on standard error since it was started last. */
-  complaints = '';
+  stderr = '';
 
   private constructor(directory: string, args: readonly string[]) {
     this.directory = directory;
@@ -31,11 +31,11 @@ export class KeptCluster {
   }
 
   /** Started, in a directory of its own that goes when the test ends. */
-  static async start(clean: CleanUp, ...args: readonly string[]): Promise<KeptCluster> {
+  static async start(clean: CleanUp, ...args: readonly string[]): Promise<PersistentCluster> {
     const directory = await mkdtemp(join(tmpdir(), 'eddy-kept-'));
     clean.defer(() => rm(directory, { recursive: true, force: true }));
-    const cluster = new KeptCluster(directory, args);
-    clean.defer(() => cluster.end('SIGKILL'));
+    const cluster = new PersistentCluster(directory, args);
+    clean.defer(() => cluster.stop('SIGKILL'));
     await cluster.start();
     return cluster;
   }
@@ -59,7 +59,7 @@ export class KeptCluster {
   }
 
   /** SIGKILL is a crash of the process: nothing more is written. */
-  async end(signal: 'SIGKILL' | 'SIGTERM'): Promise<void> {
+  async stop(signal: 'SIGKILL' | 'SIGTERM'): Promise<void> {
     const child = this.#child;
     this.#child = undefined;
     if (child === undefined || child.exitCode !== null) return;
@@ -75,13 +75,13 @@ export class KeptCluster {
       stdio: ['pipe', 'pipe', 'pipe'],
     });
     this.#child = child;
-    this.complaints = '';
+    this.stderr = '';
     child.stderr.on('data', (chunk: Buffer) => {
-      this.complaints += chunk;
+      this.stderr += chunk;
     });
     const lines = createInterface({ input: child.stdout });
     await new Promise<void>((resolve, reject) => {
-      child.once('exit', (code) => reject(new Error(`the cluster ended with ${code}: ${this.complaints}`)));
+      child.once('exit', (code) => reject(new Error(`the cluster ended with ${code}: ${this.stderr}`)));
       lines.on('line', (line) => {
         const [word, list] = line.split(' ');
         if (word !== 'ready' || list === undefined) return;

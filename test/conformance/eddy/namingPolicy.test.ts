@@ -9,15 +9,15 @@ import { type Admin, Kafka, logLevel } from 'kafkajs';
 import { EmbeddedCluster } from '../../../src/clusters/embedded/embeddedCluster.ts';
 import { defaultConvention } from '../../../src/naming/convention.ts';
 import { cleanUp, errorNames, eventually, failureOf } from '../support.ts';
-import { KeptCluster } from './keptCluster.ts';
+import { PersistentCluster } from './keptCluster.ts';
 
-const good = 'shop.order.event.created.v1';
+const validName = 'shop.order.event.created.v1';
 
 describe('a cluster that enforces the naming convention', () => {
   const clean = cleanUp();
 
-  async function connect(): Promise<{ kafka: Kafka; admin: Admin; cluster: KeptCluster }> {
-    const cluster = await KeptCluster.start(clean, '--brokers', '1', '--enforce-naming');
+  async function connect(): Promise<{ kafka: Kafka; admin: Admin; cluster: PersistentCluster }> {
+    const cluster = await PersistentCluster.start(clean, '--brokers', '1', '--enforce-naming');
     return { ...(await client(cluster.servers)), cluster };
   }
 
@@ -36,8 +36,8 @@ describe('a cluster that enforces the naming convention', () => {
       const failure = await failureOf(admin.createTopics({ topics: [{ topic: 'orders' }], validateOnly }));
       assert.ok(errorNames(failure).includes('POLICY_VIOLATION'), String(failure));
     }
-    await admin.createTopics({ topics: [{ topic: good }, { topic: 'orders-dlt' }] });
-    assert.deepEqual((await admin.listTopics()).sort(), ['orders-dlt', good]);
+    await admin.createTopics({ topics: [{ topic: validName }, { topic: 'orders-dlt' }] });
+    assert.deepEqual((await admin.listTopics()).sort(), ['orders-dlt', validName]);
   });
 
   it('creates nothing by itself for a producer either, and says so in its log', async () => {
@@ -47,11 +47,11 @@ describe('a cluster that enforces the naming convention', () => {
     await producer.connect();
     const failure = await failureOf(producer.send({ topic: 'orders', messages: [{ value: 'x' }] }));
     assert.ok(errorNames(failure).includes('UNKNOWN_TOPIC_OR_PARTITION'), String(failure));
-    const told = () =>
-      cluster.complaints.includes('topic orders was not created: "orders" is missing') ? true : undefined;
-    await eventually('a line in the log', told);
-    await producer.send({ topic: good, messages: [{ value: 'x' }] });
-    assert.deepEqual(await admin.listTopics(), [good]);
+    const isLogged = () =>
+      cluster.stderr.includes('topic orders was not created: "orders" is missing') ? true : undefined;
+    await eventually('a line in the log', isLogged);
+    await producer.send({ topic: validName, messages: [{ value: 'x' }] });
+    assert.deepEqual(await admin.listTopics(), [validName]);
   });
 
   it('takes another convention, or none, while it runs in the editor’s worker', async () => {
@@ -74,15 +74,15 @@ describe('a cluster that enforces the naming convention', () => {
       naming,
     });
     const { admin } = await client(cluster.bootstrapServers);
-    const make = (topic: string) => admin.createTopics({ topics: [{ topic }] });
-    const refusal = async (topic: string) => errorNames(await failureOf(make(topic))).at(-1);
-    assert.equal(await refusal(good), 'POLICY_VIOLATION');
+    const create = (topic: string) => admin.createTopics({ topics: [{ topic }] });
+    const creationError = async (topic: string) => errorNames(await failureOf(create(topic))).at(-1);
+    assert.equal(await creationError(validName), 'POLICY_VIOLATION');
     await cluster.enforceNaming({ convention: defaultConvention });
-    await make(good);
-    assert.equal(await refusal('shop-order'), 'POLICY_VIOLATION');
+    await create(validName);
+    assert.equal(await creationError('shop-order'), 'POLICY_VIOLATION');
     await cluster.enforceNaming(undefined);
-    await make('shop-order');
-    assert.deepEqual((await admin.listTopics()).sort(), ['shop-first', 'shop-order', good]);
+    await create('shop-order');
+    assert.deepEqual((await admin.listTopics()).sort(), ['shop-first', 'shop-order', validName]);
     assert.ok(
       lines.some((line) => line.startsWith('topic shop-order was not created: ')),
       lines.join('\n'),
@@ -91,10 +91,10 @@ describe('a cluster that enforces the naming convention', () => {
 
   it('serves groups: the topics that Kafka makes for itself are nobody’s matter', async () => {
     const { kafka, admin } = await connect();
-    await admin.createTopics({ topics: [{ topic: good, numPartitions: 1 }] });
+    await admin.createTopics({ topics: [{ topic: validName, numPartitions: 1 }] });
     const consumer = kafka.consumer({ groupId: 'any', retry: { retries: 20, initialRetryTime: 50 } });
     clean.defer(() => consumer.disconnect());
-    await consumer.subscribe({ topic: good, fromBeginning: true });
+    await consumer.subscribe({ topic: validName, fromBeginning: true });
     const joined = new Promise((resolve) => consumer.on('consumer.group_join', resolve));
     await consumer.run({ eachMessage: async () => {} });
     await joined;

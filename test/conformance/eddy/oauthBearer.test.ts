@@ -11,15 +11,15 @@ import { signToken } from '../../../src/client/auth/signToken.ts';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import { checkBearerLogin, unsecuredToken } from '../raw/bearerLogin.ts';
 import { cleanUp, eventually } from '../support.ts';
-import { KeptCluster } from './keptCluster.ts';
+import { PersistentCluster } from './keptCluster.ts';
 import { cli } from './terminal.ts';
 
 describe('a cluster that takes tokens', () => {
   const clean = cleanUp();
   const start = (...args: readonly string[]) =>
-    KeptCluster.start(clean, '--brokers', '1', '--sasl', 'oauthbearer', ...args);
+    PersistentCluster.start(clean, '--brokers', '1', '--sasl', 'oauthbearer', ...args);
 
-  const clientOf = ({ servers }: KeptCluster, token: string): ClusterClient => {
+  const createClient = ({ servers }: PersistentCluster, token: string): ClusterClient => {
     const sasl = { mechanism: 'OAUTHBEARER', token } as const;
     const profile = { id: 'x', name: 'x', bootstrapServers: servers, security: { sasl } };
     const client = new ClusterClient({ profile });
@@ -30,19 +30,19 @@ describe('a cluster that takes tokens', () => {
   it('answers as Kafka does, and says in its log why it refuses a token', async () => {
     const cluster = await start();
     await checkBearerLogin(clean, cluster.servers[0] ?? '');
-    assert.match(cluster.complaints, /refused: it expired at/);
+    assert.match(cluster.stderr, /refused: it expired at/);
   });
 
   it('lets KafkaJS in, and again when its token has expired', async () => {
     const cluster = await start('--authorizer', '--super-user', 'anna');
-    const asked: number[] = [];
+    const tokenRequests: number[] = [];
     const kafka = new Kafka({
       brokers: [...cluster.servers],
       logLevel: logLevel.NOTHING,
       sasl: {
         mechanism: 'oauthbearer',
         oauthBearerProvider: async () => {
-          asked.push(Date.now());
+          tokenRequests.push(Date.now());
           return { value: unsecuredToken('anna', 3_000) };
         },
       },
@@ -51,10 +51,10 @@ describe('a cluster that takes tokens', () => {
     clean.defer(() => admin.disconnect());
     await admin.connect();
     await admin.createTopics({ topics: [{ topic: 'a.b', numPartitions: 1 }] });
-    const logins = asked.length;
+    const logins = tokenRequests.length;
     await eventually('a login with the next token', async () => {
       assert.deepEqual(await admin.listTopics(), ['a.b']);
-      return asked.length > logins || undefined;
+      return tokenRequests.length > logins || undefined;
     });
   });
 
@@ -73,13 +73,13 @@ describe('a cluster that takes tokens', () => {
     const claims = ['--issuer', 'https://idp', '--audience', 'kafka', '--scope', 'kafka'];
     const command = [cli, 'token', '--user', 'anna', '--key', keyFile, '--key-id', 'k1', ...claims];
     const token = execFileSync(process.execPath, command, { encoding: 'utf8' }).trim();
-    assert.equal((await clientOf(cluster, token).metadata()).brokers.length, 1);
+    assert.equal((await createClient(cluster, token).metadata()).brokers.length, 1);
     const times = { issuedAt: Date.now(), expiresAt: Date.now() + 60_000 };
     const others = { sub: 'anna', iss: 'https://idp', aud: 'kafka' };
     for (const [bad, status] of [
       [unsecuredToken('anna'), 'invalid_token'],
       [signToken({ ...times, others }, privateKey), 'insufficient_scope'],
     ] as const)
-      await assert.rejects(clientOf(cluster, bad).metadata(), new RegExp(`refuses the token: ${status}`));
+      await assert.rejects(createClient(cluster, bad).metadata(), new RegExp(`refuses the token: ${status}`));
   });
 });

@@ -12,53 +12,57 @@ import {
   startPracticeConsumer,
 } from '../../../src/client/consume/practiceConsumer.ts';
 import type { GroupDetail } from '../../../src/client/model.ts';
-import { isSince } from '../cluster.ts';
+import { isKafkaAtLeast } from '../cluster.ts';
 import { cleanUp, eventually, unique } from '../support.ts';
-import { bytes, newTopic, openClient, profile } from './clients.ts';
+import { bytes, createTestTopic, openClient, profile } from './clients.ts';
 
 describe('practice consumers', () => {
   const clean = cleanUp();
 
   function start(
-    change: Pick<PracticeConsumerOptions, 'groupId' | 'topics' | 'clientId'> &
+    overrides: Pick<PracticeConsumerOptions, 'groupId' | 'topics' | 'clientId'> &
       Partial<PracticeConsumerOptions>,
   ) {
     const consumer = startPracticeConsumer({
       profile: profile(),
       messagesPerSecond: 1_000,
       sessionTimeoutMs: 6_000,
-      ...change,
+      ...overrides,
     });
     clean.defer(() => consumer.close());
     return consumer;
   }
 
-  function team(
+  function startGroup(
     size: number,
     groupId: string,
     topic: string,
-    change: Partial<PracticeConsumerOptions> = {},
+    overrides: Partial<PracticeConsumerOptions> = {},
   ): readonly PracticeConsumer[] {
     return Array.from({ length: size }, (_, index) =>
-      start({ groupId, topics: [topic], clientId: `practice-${index + 1}`, ...change }),
+      start({ groupId, topics: [topic], clientId: `practice-${index + 1}`, ...overrides }),
     );
   }
 
   /**
    * Waits until the group is stable with so many members, and gives how many partitions each has, in order.
    */
-  async function shares(
+  async function waitForPartitionCounts(
     client: ClusterService,
     groupId: string,
     members: number,
   ): Promise<readonly number[]> {
-    const group = await eventually(`${members} members`, () => stable(client, groupId, members), 30_000);
+    const group = await eventually(
+      `${members} members`,
+      () => describeIfStable(client, groupId, members),
+      30_000,
+    );
     return group.members
       .toSorted((a, b) => (a.clientId < b.clientId ? -1 : 1))
       .map((member) => member.assignment.reduce((sum, { partitions }) => sum + partitions.length, 0));
   }
 
-  async function stable(
+  async function describeIfStable(
     client: ClusterService,
     groupId: string,
     members: number,
@@ -67,8 +71,13 @@ describe('practice consumers', () => {
     return group.state === 'Stable' && group.members.length === members ? group : undefined;
   }
 
-  async function fill(client: ClusterService, topic: string, each: number, partitions = 3): Promise<void> {
-    const records = Array.from({ length: each * partitions }, (_, index) => {
+  async function fill(
+    client: ClusterService,
+    topic: string,
+    perPartition: number,
+    partitions = 3,
+  ): Promise<void> {
+    const records = Array.from({ length: perPartition * partitions }, (_, index) => {
       return { topic, partition: index % partitions, value: bytes(`${index}`) };
     });
     await client.produce(records);
@@ -81,15 +90,15 @@ describe('practice consumers', () => {
     ['consumer', 5, [1, 1, 1, 0, 0]],
   ] as const) {
     it(`${size} of the ${protocol} protocol on three partitions have ${expected.join(', ')}`, async function () {
-      if (protocol === 'consumer' && !isSince(4)) this.skip();
+      if (protocol === 'consumer' && !isKafkaAtLeast(4)) this.skip();
       const client = openClient(clean);
-      const topic = await newTopic(clean, client, 3);
+      const topic = await createTestTopic(clean, client, 3);
       const groupId = unique('team');
       await fill(client, topic, 10);
-      const consumers = team(size, groupId, topic, { protocol });
-      const found = await shares(client, groupId, size);
+      const consumers = startGroup(size, groupId, topic, { protocol });
+      const counts = await waitForPartitionCounts(client, groupId, size);
       assert.deepEqual(
-        found.toSorted((one, other) => other - one),
+        counts.toSorted((a, b) => b - a),
         expected,
       );
       await eventually(
@@ -108,9 +117,9 @@ describe('practice consumers', () => {
 
   it('work no faster than they are told, also when that changes', async () => {
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 3);
+    const topic = await createTestTopic(clean, client, 3);
     await fill(client, topic, 100);
-    const [consumer] = team(1, unique('paced'), topic, { messagesPerSecond: 0 });
+    const [consumer] = startGroup(1, unique('paced'), topic, { messagesPerSecond: 0 });
     assert.ok(consumer);
     await eventually('consuming', () => consumer.state.phase === 'consuming' || undefined);
     // No event signals that nothing is processed.
@@ -126,10 +135,10 @@ describe('practice consumers', () => {
 
   it('that are killed are missed only after the session timeout, and lose nothing', async () => {
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 3);
+    const topic = await createTestTopic(clean, client, 3);
     const groupId = unique('crash');
-    const consumers = team(3, groupId, topic, { messagesPerSecond: 40 });
-    await shares(client, groupId, 3);
+    const consumers = startGroup(3, groupId, topic, { messagesPerSecond: 40 });
+    await waitForPartitionCounts(client, groupId, 3);
     await fill(client, topic, 200);
     await eventually('work', () => consumers.every(({ state }) => state.processed > 20) || undefined);
     const [victim, ...others] = consumers;
@@ -142,7 +151,7 @@ describe('practice consumers', () => {
       3,
       'the coordinator does not know yet',
     );
-    assert.deepEqual((await shares(client, groupId, 2)).toSorted(), [1, 2]);
+    assert.deepEqual((await waitForPartitionCounts(client, groupId, 2)).toSorted(), [1, 2]);
     assert.ok(Date.now() - killed > 4_000, `noticed after ${Date.now() - killed} ms`);
     for (const consumer of others) {
       consumer.setMessagesPerSecond(5_000);
@@ -157,37 +166,44 @@ describe('practice consumers', () => {
 
   for (const protocol of ['classic', 'consumer'] as const) {
     it(`that leave by the ${protocol} protocol are missed at once, and have committed everything they did`, async function () {
-      if (protocol === 'consumer' && !isSince(4)) this.skip();
+      if (protocol === 'consumer' && !isKafkaAtLeast(4)) this.skip();
       const client = openClient(clean);
-      const topic = await newTopic(clean, client, 3);
+      const topic = await createTestTopic(clean, client, 3);
       const groupId = unique('leave');
-      const change = { protocol, messagesPerSecond: 100, sessionTimeoutMs: 60_000 };
-      const [stays] = team(1, groupId, topic, change);
-      assert.ok(stays);
-      await eventually('all of it', () => stays.state.assignment[0]?.partitions.length === 3 || undefined);
+      const overrides = { protocol, messagesPerSecond: 100, sessionTimeoutMs: 60_000 };
+      const [remaining] = startGroup(1, groupId, topic, overrides);
+      assert.ok(remaining);
+      await eventually(
+        'all of it',
+        () => remaining.state.assignment[0]?.partitions.length === 3 || undefined,
+      );
       const phases = new Set<PracticePhase>();
-      stays.onChange(({ phase }) => phases.add(phase));
-      const leaves = start({ groupId, topics: [topic], clientId: 'practice-2', ...change });
-      await shares(client, groupId, 2);
+      remaining.onChange(({ phase }) => phases.add(phase));
+      const leaving = start({ groupId, topics: [topic], clientId: 'practice-2', ...overrides });
+      await waitForPartitionCounts(client, groupId, 2);
       if (protocol === 'consumer')
         assert.deepEqual([...phases], ['consuming'], 'continues to consume the partitions that it retains');
       await fill(client, topic, 100);
-      await eventually('work', () => leaves.state.processed > 20 || undefined);
-      await leaves.close();
-      assert.deepEqual(await shares(client, groupId, 1), [3], 'long before its session would have ended');
+      await eventually('work', () => leaving.state.processed > 20 || undefined);
+      await leaving.close();
+      assert.deepEqual(
+        await waitForPartitionCounts(client, groupId, 1),
+        [3],
+        'long before its session would have ended',
+      );
       await eventually(
         'no lag',
         async () =>
           (await client.describeGroup(groupId)).partitions.every(({ lag }) => lag === 0) || undefined,
       );
-      assert.equal(stays.state.processed + leaves.state.processed, 300, 'nothing twice');
+      assert.equal(remaining.state.processed + leaving.state.processed, 300, 'nothing twice');
     });
   }
 
   it('of the new protocol that are static keep their partitions while they are away, and join again when they are removed', async function () {
-    if (!isSince(4)) this.skip();
+    if (!isKafkaAtLeast(4)) this.skip();
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 2);
+    const topic = await createTestTopic(clean, client, 2);
     const groupId = unique('static');
     const join = (instanceId: string): PracticeConsumer =>
       start({ groupId, topics: [topic], clientId: instanceId, protocol: 'consumer', instanceId });
@@ -195,28 +211,28 @@ describe('practice consumers', () => {
       const group = await client.describeGroup(groupId);
       return group.members.find((member) => member.groupInstanceId === instanceId)?.assignment[0]?.partitions;
     };
-    const [away] = [join('one'), join('two')];
-    assert.deepEqual(await shares(client, groupId, 2), [1, 1]);
-    const kept = await partitionsOf('one');
-    await away?.close();
-    assert.deepEqual(await partitionsOf('one'), kept);
-    const back = join('one');
-    await eventually('back', () => back.state.phase === 'consuming' || undefined);
-    assert.deepEqual(back.state.assignment, [{ topic, partitions: kept }]);
+    const [stopped] = [join('one'), join('two')];
+    assert.deepEqual(await waitForPartitionCounts(client, groupId, 2), [1, 1]);
+    const assigned = await partitionsOf('one');
+    await stopped?.close();
+    assert.deepEqual(await partitionsOf('one'), assigned);
+    const restarted = join('one');
+    await eventually('back', () => restarted.state.phase === 'consuming' || undefined);
+    assert.deepEqual(restarted.state.assignment, [{ topic, partitions: assigned }]);
 
-    const before = back.state.memberId;
+    const before = restarted.state.memberId;
     assert.deepEqual(await client.admin.removeMembers(groupId, [{ groupInstanceId: 'one' }]), []);
-    const isThereAgain = async () => (await partitionsOf('one'))?.length === 1 || undefined;
-    await eventually('a member again', isThereAgain, 30_000);
+    const hasRejoined = async () => (await partitionsOf('one'))?.length === 1 || undefined;
+    await eventually('a member again', hasRejoined, 30_000);
     await fill(client, topic, 5, 2);
-    await eventually('it reads', () => back.state.processed === 5 || undefined);
-    assert.equal(back.state.memberId, before);
+    await eventually('it reads', () => restarted.state.processed === 5 || undefined);
+    assert.equal(restarted.state.memberId, before);
   });
 
   it('wait for a topic that does not exist yet', async () => {
     const client = openClient(clean);
     const topic = unique('later');
-    const [consumer] = team(1, unique('early'), topic);
+    const [consumer] = startGroup(1, unique('early'), topic);
     assert.ok(consumer);
     await eventually('idle', () => consumer.state.phase === 'idle' || undefined);
     await client.createTopic({ name: topic, partitions: 3, replicationFactor: 1 });

@@ -9,9 +9,9 @@ import type { MessagesFrom } from '../../../src/dashboard/messages/messagesReque
 import { RecordStore } from '../../../src/dashboard/messages/recordStore.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
 import { type CleanUp, cleanUp, eventually, unique } from '../support.ts';
-import { bytes, newTopic, openClient, text } from './clients.ts';
+import { bytes, createTestTopic, openClient, text } from './clients.ts';
 
-interface Wanted {
+interface ReadRequest {
   readonly topic: string;
   readonly partitions: number;
   readonly from: MessagesFrom;
@@ -21,20 +21,20 @@ interface Wanted {
 async function read(
   clean: CleanUp,
   service: ClusterService,
-  { topic, partitions, from }: Wanted,
+  { topic, partitions, from }: ReadRequest,
 ): Promise<readonly StoredRecord[]> {
   const store = new RecordStore({ records: 5_000, bytes: 64 * 1024 * 1024 }, undefined);
-  const reading = new MessagesReader({
+  const reader = new MessagesReader({
     service,
     query: { topic, from, partitions: null, uncommitted: false },
     partitions: Array.from({ length: partitions }, (_, partition) => partition),
     store,
     onChange: () => undefined,
   });
-  clean.defer(() => reading.cancel());
-  await reading.run();
-  await eventually('the end', () => reading.phase === 'live' || reading.phase === 'ended' || undefined);
-  assert.deepEqual([reading.problems, reading.unsearched], [[], 0]);
+  clean.defer(() => reader.cancel());
+  await reader.run();
+  await eventually('the end', () => reader.phase === 'live' || reader.phase === 'ended' || undefined);
+  assert.deepEqual([reader.problems, reader.unsearched], [[], 0]);
   return store.list.all;
 }
 
@@ -43,12 +43,12 @@ describe('The Messages view', () => {
 
   it('has the newest messages where one of fifty partitions has them all', async () => {
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 50);
+    const topic = await createTestTopic(clean, client, 50);
     await client.produce(
       Array.from({ length: 1_000 }, () => ({ topic, key: bytes('one'), value: bytes('v') })),
     );
-    const found = await read(clean, client, { topic, partitions: 50, from: { kind: 'tail' } });
-    assert.equal(found.length, 1_000);
+    const messages = await read(clean, client, { topic, partitions: 50, from: { kind: 'tail' } });
+    assert.equal(messages.length, 1_000);
   });
 
   it('finds the newest messages behind what compaction has taken away', async () => {
@@ -70,15 +70,15 @@ describe('The Messages view', () => {
       await send(Array.from({ length: 5_000 }, (_, index) => `hot-${index % 2}`));
     }
     await send(['hot-0', 'hot-1']);
-    const kept = await eventually(
+    const retained = await eventually(
       'the cleaned log',
       async () => {
-        const found = await read(clean, client, { topic, partitions: 1, from: { kind: 'tail' } });
-        return found.length <= 110 ? found : undefined;
+        const messages = await read(clean, client, { topic, partitions: 1, from: { kind: 'tail' } });
+        return messages.length <= 110 ? messages : undefined;
       },
       60_000,
     );
-    const keys = new Set(kept.map(({ key }) => text(key)));
+    const keys = new Set(retained.map(({ key }) => text(key)));
     assert.equal(keys.size, 102);
   });
 
@@ -94,9 +94,9 @@ describe('The Messages view', () => {
       // Two producers in turn, a minute apart; the clock of one is an hour ahead.
       const timestampOf = (index: number): number => start + index * 60_000 + (index % 2) * hour;
       for (let index = 0; index < 300; index += 20) {
-        const some = Array.from({ length: 20 }, (_, next) => index + next);
+        const indexes = Array.from({ length: 20 }, (_, next) => index + next);
         await client.produce(
-          some.map((position) => ({
+          indexes.map((position) => ({
             topic,
             partition: Math.floor(position / 2) % 2,
             value: bytes(`${position}`),
@@ -104,14 +104,14 @@ describe('The Messages view', () => {
           })),
         );
       }
-      const isStamped = type === 'LogAppendTime';
-      const at = isStamped ? start : start + 2 * hour;
-      const until = isStamped ? Date.now() + hour : at + 10 * 60_000;
-      const found = await read(clean, client, { topic, partitions: 2, from: { kind: 'time', at, until } });
+      const usesAppendTime = type === 'LogAppendTime';
+      const at = usesAppendTime ? start : start + 2 * hour;
+      const until = usesAppendTime ? Date.now() + hour : at + 10 * 60_000;
+      const messages = await read(clean, client, { topic, partitions: 2, from: { kind: 'time', at, until } });
       const expected = Array.from({ length: 300 }, (_, index) => index).filter(
-        (index) => isStamped || (timestampOf(index) >= at && timestampOf(index) < until),
+        (index) => usesAppendTime || (timestampOf(index) >= at && timestampOf(index) < until),
       );
-      const indices = found.map(({ value }) => Number(text(value)));
+      const indices = messages.map(({ value }) => Number(text(value)));
       assert.deepEqual(
         indices.toSorted((a, b) => a - b),
         expected,
@@ -121,7 +121,7 @@ describe('The Messages view', () => {
 
   it('lets two hundred partitions advance in turn, though one of them has nearly everything', async () => {
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 200, 1);
+    const topic = await createTestTopic(clean, client, 200, 1);
     const busy = Array.from({ length: 2_000 }, () => ({
       topic,
       partition: 0,
@@ -141,15 +141,15 @@ describe('The Messages view', () => {
       offset: 0,
       until: partition === 0 ? 2_000 : 5,
     }));
-    const reading = await client.read(
+    const reader = await client.read(
       { ranges, maxBytes: 512 * 1024, maxPartitionBytes: 128 * 1024 },
       {
         onRecords: (records) => void order.push(...records.map(({ partition }) => partition)),
         onError: assert.fail,
       },
     );
-    clean.defer(() => reading.close());
-    await reading.done;
+    clean.defer(() => reader.close());
+    await reader.done;
     assert.equal(order.length, 2_995);
     const lastOther = order.findLastIndex((partition) => partition !== 0);
     const busyBefore = order.slice(0, lastOther).filter((partition) => partition === 0).length;

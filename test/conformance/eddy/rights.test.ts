@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import kafkajs, { type AclOperationTypes, type AclResourceTypes, Kafka, logLevel } from 'kafkajs';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import { cleanUp } from '../support.ts';
-import { KeptCluster } from './keptCluster.ts';
+import { PersistentCluster } from './keptCluster.ts';
 
 const { AclPermissionTypes, ResourcePatternTypes } = kafkajs;
 const { TOPIC, GROUP } = kafkajs.AclResourceTypes;
@@ -15,8 +15,8 @@ const passwords = { admin: 'root', anna: 'secret' };
 type User = keyof typeof passwords;
 
 /** KafkaJS puts the errors of several topics into one. */
-async function refuses(asked: Promise<unknown>): Promise<void> {
-  await assert.rejects(asked, (error: Error & { readonly errors?: readonly Error[] }) =>
+async function assertUnauthorized(request: Promise<unknown>): Promise<void> {
+  await assert.rejects(request, (error: Error & { readonly errors?: readonly Error[] }) =>
     (error.errors ?? [error]).every(({ message }) => /authoriz/i.test(message)),
   );
 }
@@ -26,7 +26,7 @@ describe('a cluster that looks at rights', () => {
 
   const users = Object.entries(passwords).flatMap(([name, password]) => ['--user', `${name}:${password}`]);
   const start = () =>
-    KeptCluster.start(
+    PersistentCluster.start(
       clean,
       '--brokers',
       '2',
@@ -38,18 +38,18 @@ describe('a cluster that looks at rights', () => {
       'admin',
     );
 
-  const loginOf = (user: User) =>
+  const saslOptions = (user: User) =>
     ({ mechanism: 'plain', username: user, password: passwords[user] }) as const;
-  const kafkaOf = ({ servers }: KeptCluster, user: User): Kafka =>
+  const createKafka = ({ servers }: PersistentCluster, user: User): Kafka =>
     new Kafka({
       brokers: [...servers],
       logLevel: logLevel.NOTHING,
       retry: { retries: 2 },
-      sasl: loginOf(user),
+      sasl: saslOptions(user),
     });
 
-  async function adminOf(cluster: KeptCluster, user: User) {
-    const admin = kafkaOf(cluster, user).admin();
+  async function connectAdminAs(cluster: PersistentCluster, user: User) {
+    const admin = createKafka(cluster, user).admin();
     clean.defer(() => admin.disconnect());
     await admin.connect();
     return admin;
@@ -67,32 +67,32 @@ describe('a cluster that looks at rights', () => {
 
   it('lets a user do what it has been given, tells it what it may not, and goes by that after a restart', async () => {
     const cluster = await start();
-    const admin = await adminOf(cluster, 'admin');
+    const admin = await connectAdminAs(cluster, 'admin');
     await admin.createTopics({ topics: ['shop.orders', 'hr.salaries'].map((topic) => ({ topic })) });
-    const anna = await adminOf(cluster, 'anna');
+    const anna = await connectAdminAs(cluster, 'anna');
     assert.deepEqual(await anna.listTopics(), []);
     await admin.createAcls({
       acl: [allowed(READ, TOPIC, 'shop.'), allowed(WRITE, TOPIC, 'shop.'), allowed(READ, GROUP, 'shop.')],
     });
 
     await useShop(cluster, 'first');
-    await cluster.end('SIGKILL');
+    await cluster.stop('SIGKILL');
     await cluster.start();
     await useShop(cluster, 'second');
   });
 
-  async function useShop(cluster: KeptCluster, value: string): Promise<void> {
-    const kafka = kafkaOf(cluster, 'anna');
-    const anna = await adminOf(cluster, 'anna');
+  async function useShop(cluster: PersistentCluster, value: string): Promise<void> {
+    const kafka = createKafka(cluster, 'anna');
+    const anna = await connectAdminAs(cluster, 'anna');
     assert.deepEqual(await anna.listTopics(), ['shop.orders']);
-    await refuses(anna.createTopics({ topics: [{ topic: 'shop.bills' }] }));
-    await refuses(anna.deleteTopics({ topics: ['shop.orders'] }));
+    await assertUnauthorized(anna.createTopics({ topics: [{ topic: 'shop.bills' }] }));
+    await assertUnauthorized(anna.deleteTopics({ topics: ['shop.orders'] }));
 
     const producer = kafka.producer({ idempotent: true });
     clean.defer(() => producer.disconnect());
     await producer.connect();
     await producer.send({ topic: 'shop.orders', messages: [{ value }] });
-    await refuses(producer.send({ topic: 'hr.salaries', messages: [{ value }] }));
+    await assertUnauthorized(producer.send({ topic: 'hr.salaries', messages: [{ value }] }));
 
     const consumer = kafka.consumer({ groupId: `shop.${value}` });
     clean.defer(() => consumer.disconnect());
@@ -107,23 +107,23 @@ describe('a cluster that looks at rights', () => {
         })
         .catch(reject);
     });
-    const stranger = kafka.consumer({ groupId: 'hr', retry: { retries: 0 } });
-    clean.defer(() => stranger.disconnect());
-    await stranger.connect();
-    await stranger.subscribe({ topic: 'shop.orders' });
+    const unauthorized = kafka.consumer({ groupId: 'hr', retry: { retries: 0 } });
+    clean.defer(() => unauthorized.disconnect());
+    await unauthorized.connect();
+    await unauthorized.subscribe({ topic: 'shop.orders' });
     const crashed = new Promise((_, reject) => {
-      stranger.on(stranger.events.CRASH, ({ payload }) => reject(payload.error));
+      unauthorized.on(unauthorized.events.CRASH, ({ payload }) => reject(payload.error));
     });
-    await stranger.run({ eachMessage: async () => {} });
+    await unauthorized.run({ eachMessage: async () => {} });
     // KafkaJS looks for a coordinator, and keeps to itself why it is told of none.
     await assert.rejects(crashed, { name: 'KafkaJSGroupCoordinatorNotFound' });
   }
 
   it('tells the explorer who may do what, and nobody who may not ask', async () => {
     const cluster = await start();
-    const admin = await adminOf(cluster, 'admin');
+    const admin = await connectAdminAs(cluster, 'admin');
     await admin.createAcls({ acl: [allowed(READ, TOPIC, 'shop.')] });
-    const clientOf = (username: User): ClusterClient => {
+    const createClient = (username: User): ClusterClient => {
       const sasl = { mechanism: 'PLAIN', username, password: passwords[username] } as const;
       const profile = { id: 'x', name: 'x', bootstrapServers: cluster.servers, security: { sasl } };
       const client = new ClusterClient({ profile });
@@ -131,21 +131,21 @@ describe('a cluster that looks at rights', () => {
       return client;
     };
     const rule = { principal: 'User:anna', host: '*', operation: 'Read', isDenied: false };
-    assert.deepEqual(await clientOf('admin').admin.describeAcls(), [
+    assert.deepEqual(await createClient('admin').admin.describeAcls(), [
       { type: 'topic', name: 'shop.', isPrefix: true, rules: [rule] },
     ]);
-    await assert.rejects(clientOf('anna').admin.describeAcls(), { name: 'CLUSTER_AUTHORIZATION_FAILED' });
+    await assert.rejects(createClient('anna').admin.describeAcls(), { name: 'CLUSTER_AUTHORIZATION_FAILED' });
 
-    const explorer = clientOf('admin').admin;
+    const explorer = createClient('admin').admin;
     const anna = { principal: 'User:anna', host: '*', name: 'shop.', isPrefix: true, isDenied: false };
     await explorer.createAcls({ ...anna, type: 'group' }, ['Read', 'Describe']);
     await explorer.createAcls({ ...anna, type: 'topic', isDenied: true }, ['Write']);
     await explorer.deleteAcls({ ...anna, type: 'topic' });
-    const left = (await explorer.describeAcls())?.map(({ type, rules }) => [
+    const remaining = (await explorer.describeAcls())?.map(({ type, rules }) => [
       type,
       ...rules.map(({ operation }) => operation).sort(),
     ]);
-    assert.deepEqual(left, [
+    assert.deepEqual(remaining, [
       ['group', 'Describe', 'Read'],
       ['topic', 'Write'],
     ]);

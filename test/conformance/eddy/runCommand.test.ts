@@ -5,8 +5,8 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { cleanUp, unique } from '../support.ts';
-import { bytes, newTopic, openClient } from './clients.ts';
-import { cli, outcomeOf, run, start } from './terminal.ts';
+import { bytes, createTestTopic, openClient } from './clients.ts';
+import { cli, run, start, waitForResult } from './terminal.ts';
 
 describe('run', () => {
   const clean = cleanUp();
@@ -23,12 +23,15 @@ describe('run', () => {
     return join(folder, name);
   }
 
-  const alone = (...args: readonly string[]) =>
-    outcomeOf(spawn(process.execPath, [cli, 'run', ...args], { cwd: folder }));
+  const runStandalone = (...args: readonly string[]) =>
+    waitForResult(spawn(process.execPath, [cli, 'run', ...args], { cwd: folder }));
 
   it('sees what a service answers, and nothing from before the run', async () => {
     const client = openClient(clean);
-    const [orders, payments] = [await newTopic(clean, client, 1), await newTopic(clean, client, 3)];
+    const [orders, payments] = [
+      await createTestTopic(clean, client, 1),
+      await createTestTopic(clean, client, 3),
+    ];
     await client.produce([{ topic: payments, value: bytes('{"id": "old"}') }]);
     await client.consume(
       { topics: [orders], from: 'earliest' },
@@ -44,44 +47,44 @@ describe('run', () => {
       `${consumer}${group}-- @expect-count: 1`,
       `${consumer}${group}-- @expect-none`,
     );
-    const { code, out, said } = await run(['run', file]);
-    assert.equal(code, 0, out + said);
-    assert.match(out, /^4 passed$/m);
+    const { code, stdout, stderr } = await run(['run', file]);
+    assert.equal(code, 0, stdout + stderr);
+    assert.match(stdout, /^4 passed$/m);
   });
 
   it('does not take a missing topic for one without messages', async () => {
     const block = `CONSUMER\ntopic: ${unique('missing')}\n-- @within: 0s\n-- @expect-none`;
-    const { code, out } = await run(['run', write('a.kafka', block, block)]);
+    const { code, stdout } = await run(['run', write('a.kafka', block, block)]);
     assert.equal(code, 3);
-    assert.match(out, /does not exist.*1 errored, 1 skipped/s);
+    assert.match(stdout, /does not exist.*1 errored, 1 skipped/s);
   });
 
   it('shows the warnings of a block, and names a partition that is missing', async () => {
-    const head = `PRODUCER\ntopic: ${await newTopic(clean, openClient(clean), 1)}\n`;
+    const head = `PRODUCER\ntopic: ${await createTestTopic(clean, openClient(clean), 1)}\n`;
     const file = write('a.kafka', `${head}{"id": "{{string.uuid"}`, `${head}-- @partition: 9\n1`);
-    const { out } = await run(['run', file]);
-    assert.match(out, /Warning: Template "string.uuid" does not end.*has no partition 9/s);
+    const { stdout } = await run(['run', file]);
+    assert.match(stdout, /Warning: Template "string.uuid" does not end.*has no partition 9/s);
   });
 
   it('says how to name its cluster, and takes a name that only one file has', async () => {
     write('a.kafka', '-- @cluster: staging\n-- @do: wait 0s');
     write('b.kafka', '-- @do: wait 0s');
-    assert.match((await run(['run', folder])).said, /--env NAME/);
+    assert.match((await run(['run', folder])).stderr, /--env NAME/);
     assert.equal((await run(['run', folder, '--env', 'staging'])).code, 0);
-    assert.match((await run(['run', folder, '--env', 'stagign'])).said, /--env stagign: neither/);
+    assert.match((await run(['run', folder, '--env', 'stagign'])).stderr, /--env stagign: neither/);
   });
 
   it('does not pass when it is interrupted', async () => {
-    const topic = await newTopic(clean, openClient(clean), 1);
+    const topic = await createTestTopic(clean, openClient(clean), 1);
     const child = start(
       'run',
       write('a.kafka', `CONSUMER\ntopic: ${topic}\n-- @within: 50s\n-- @expect-none`),
     );
-    const outcome = outcomeOf(child);
+    const result = waitForResult(child);
     child.stdout?.once('data', () => child.kill('SIGINT'));
-    const { code, out } = await outcome;
+    const { code, stdout } = await result;
     assert.equal(code, 130);
-    assert.match(out, /^1 skipped$/m);
+    assert.match(stdout, /^1 skipped$/m);
   });
 
   it('decodes by its own registry, and reports no secret', async () => {
@@ -93,12 +96,12 @@ describe('run', () => {
       `PRODUCER\n${formats}key: {{id}}\n{"token": "{{token}}"}`,
       `CONSUMER\n${formats}-- @expect: key == 7 && value.token == "{{token}}"\n-- @expect-none`,
     );
-    const { code, out, said } = await alone(
+    const { code, stdout, stderr } = await runStandalone(
       ...'a.kafka --env ci --var token=se"same --schema a-value=a.avsc --junit a.xml'.split(' '),
     );
-    assert.equal(code, 1, out + said);
-    assert.match(out, /none was expected.*key: 7.*"token":"••••".*at a.kafka:8/s);
-    assert.doesNotMatch(out + readFileSync(join(folder, 'a.xml'), 'utf8'), /same/);
+    assert.equal(code, 1, stdout + stderr);
+    assert.match(stdout, /none was expected.*key: 7.*"token":"••••".*at a.kafka:8/s);
+    assert.doesNotMatch(stdout + readFileSync(join(folder, 'a.xml'), 'utf8'), /same/);
   });
 
   it('publishes through faults, and gives the next file all brokers', async () => {
@@ -114,8 +117,8 @@ describe('run', () => {
       '-- @do: kill 1',
     );
     write('b.kafka', three, count(3));
-    const { code, out, said } = await alone('.', '--topic', 'a:3');
-    assert.equal(code, 0, out + said);
-    assert.match(out, /^2 passed$/m);
+    const { code, stdout, stderr } = await runStandalone('.', '--topic', 'a:3');
+    assert.equal(code, 0, stdout + stderr);
+    assert.match(stdout, /^2 passed$/m);
   });
 });

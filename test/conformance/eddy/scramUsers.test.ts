@@ -10,14 +10,14 @@ import { saslAuthenticateApi } from '../../../src/protocol/messages/saslAuthenti
 import { saslHandshakeApi } from '../../../src/protocol/messages/saslHandshake.ts';
 import { connectTo, type RawConnection } from '../raw/connection.ts';
 import { cleanUp } from '../support.ts';
-import { KeptCluster } from './keptCluster.ts';
+import { PersistentCluster } from './keptCluster.ts';
 
 const sha512 = 2;
 
 describe('a user with a password in the metadata', () => {
   const clean = cleanUp();
 
-  async function administrator({ servers }: KeptCluster): Promise<RawConnection> {
+  async function connectAsAdmin({ servers }: PersistentCluster): Promise<RawConnection> {
     const connection = await connectTo(clean, servers[0] ?? '');
     await connection.request(saslHandshakeApi, 1, { mechanism: 'PLAIN' });
     const authBytes = Buffer.from('\0admin\0root');
@@ -26,7 +26,7 @@ describe('a user with a password in the metadata', () => {
     return connection;
   }
 
-  async function logIn({ servers }: KeptCluster, password: string): Promise<void> {
+  async function logIn({ servers }: PersistentCluster, password: string): Promise<void> {
     const sasl = { mechanism: 'scram-sha-512', username: 'anna', password } as const;
     const kafka = new Kafka({
       brokers: [...servers],
@@ -42,26 +42,33 @@ describe('a user with a password in the metadata', () => {
 
   it('logs in until it is taken away', async () => {
     const mechanisms = ['--sasl', 'plain', '--sasl', 'scram-sha-512'];
-    const cluster = await KeptCluster.start(clean, '--brokers', '1', ...mechanisms, '--user', 'admin:root');
-    const refused = /authentication failed|invalid credentials/i;
-    await assert.rejects(logIn(cluster, 'secret'), refused);
+    const cluster = await PersistentCluster.start(
+      clean,
+      '--brokers',
+      '1',
+      ...mechanisms,
+      '--user',
+      'admin:root',
+    );
+    const authenticationError = /authentication failed|invalid credentials/i;
+    await assert.rejects(logIn(cluster, 'secret'), authenticationError);
 
     const salt = randomBytes(16);
     const saltedPassword = pbkdf2Sync('secret', salt, 4_096, 64, 'sha512');
     const anna = { name: 'anna', mechanism: sha512 };
     const upsertions = [{ ...anna, iterations: 4_096, salt, saltedPassword }];
-    const first = await administrator(cluster);
+    const first = await connectAsAdmin(cluster);
     const body = { deletions: [], upsertions };
     const { results } = await first.request(alterUserScramCredentialsApi, 0, body);
     assert.deepEqual(results, [{ user: 'anna', errorCode: 0, errorMessage: null }]);
     await logIn(cluster, 'secret');
-    await assert.rejects(logIn(cluster, 'wrong'), refused);
+    await assert.rejects(logIn(cluster, 'wrong'), authenticationError);
 
-    await cluster.end('SIGKILL');
+    await cluster.stop('SIGKILL');
     await cluster.start();
     await logIn(cluster, 'secret');
-    const second = await administrator(cluster);
+    const second = await connectAsAdmin(cluster);
     await second.request(alterUserScramCredentialsApi, 0, { deletions: [anna], upsertions: [] });
-    await assert.rejects(logIn(cluster, 'secret'), refused);
+    await assert.rejects(logIn(cluster, 'secret'), authenticationError);
   });
 });

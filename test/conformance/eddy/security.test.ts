@@ -12,7 +12,7 @@ import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import { diagnose } from '../../../src/client/doctor.ts';
 import type { ClusterSecurity } from '../../../src/client/model.ts';
 import { cleanUp } from '../support.ts';
-import { KeptCluster } from './keptCluster.ts';
+import { PersistentCluster } from './keptCluster.ts';
 import { run } from './terminal.ts';
 
 describe('a cluster with TLS and logins', () => {
@@ -25,8 +25,8 @@ describe('a cluster with TLS and logins', () => {
     for (const name of ['broker', 'other']) {
       const files = ['-keyout', join(directory, `${name}.key`), '-out', join(directory, `${name}.pem`)];
       const names = ['-subj', '/CN=localhost', '-addext', 'subjectAltName=DNS:localhost,IP:127.0.0.1'];
-      const make = ['req', '-x509', '-newkey', 'rsa:2048', '-nodes', '-days', '1'];
-      execFileSync('openssl', [...make, ...files, ...names], { stdio: 'ignore' });
+      const requestArgs = ['req', '-x509', '-newkey', 'rsa:2048', '-nodes', '-days', '1'];
+      execFileSync('openssl', [...requestArgs, ...files, ...names], { stdio: 'ignore' });
     }
     cert = readFileSync(join(directory, 'broker.pem'), 'utf8');
     other = readFileSync(join(directory, 'other.pem'), 'utf8');
@@ -35,9 +35,9 @@ describe('a cluster with TLS and logins', () => {
   after(() => rmSync(directory, { recursive: true, force: true }));
 
   const tls = () => ['--tls', `${join(directory, 'broker.pem')},${join(directory, 'broker.key')}`];
-  const start = (...args: readonly string[]) => KeptCluster.start(clean, '--brokers', '1', ...args);
+  const start = (...args: readonly string[]) => PersistentCluster.start(clean, '--brokers', '1', ...args);
 
-  async function kindOf({ servers }: KeptCluster, security: ClusterSecurity): Promise<string> {
+  async function diagnoseKind({ servers }: PersistentCluster, security: ClusterSecurity): Promise<string> {
     const [finding] = await diagnose({ id: 'x', name: 'x', bootstrapServers: servers, security });
     return finding?.kind ?? 'nothing';
   }
@@ -65,8 +65,8 @@ describe('a cluster with TLS and logins', () => {
       assert.deepEqual(await admin.listTopics(), []);
       const wrong = kafka('wrong').admin();
       clean.defer(() => wrong.disconnect());
-      const ask = () => wrong.connect().then(() => wrong.listTopics());
-      await assert.rejects(ask(), /authentication failed|invalid credentials/i);
+      const listTopics = () => wrong.connect().then(() => wrong.listTopics());
+      await assert.rejects(listTopics(), /authentication failed|invalid credentials/i);
 
       const security = { tls: { ca: cert }, sasl: { mechanism, ...login } };
       const profile = { id: 'x', name: 'x', bootstrapServers: cluster.servers, security };
@@ -75,11 +75,14 @@ describe('a cluster with TLS and logins', () => {
       await client.createTopic({ name: 'a.b', partitions: 1, replicationFactor: 1 });
       const [sent] = await client.produce([{ topic: 'a.b', value: Buffer.from('x') }]);
       assert.equal(sent?.offset, 0);
-      assert.equal(await kindOf(cluster, security), 'connected');
-      const refused = { ...security, sasl: { ...security.sasl, password: 'wrong' } };
-      assert.equal(await kindOf(cluster, refused), 'passwordRejected');
-      assert.equal(await kindOf(cluster, { tls: { ca: other }, sasl: security.sasl }), 'unknownAuthority');
-      assert.equal(await kindOf(cluster, { sasl: security.sasl }), 'tlsRequired');
+      assert.equal(await diagnoseKind(cluster, security), 'connected');
+      const wrongPassword = { ...security, sasl: { ...security.sasl, password: 'wrong' } };
+      assert.equal(await diagnoseKind(cluster, wrongPassword), 'passwordRejected');
+      assert.equal(
+        await diagnoseKind(cluster, { tls: { ca: other }, sasl: security.sasl }),
+        'unknownAuthority',
+      );
+      assert.equal(await diagnoseKind(cluster, { sasl: security.sasl }), 'tlsRequired');
     });
   }
 
@@ -95,15 +98,15 @@ describe('a cluster with TLS and logins', () => {
         'ssl.truststore.type=PEM',
         `ssl.truststore.location=${ca}`,
       ].join('\n');
-    for (const [text, code, sentence] of [
+    for (const [text, code, pattern] of [
       [settings('secret', 'broker.pem'), 0, /^$/],
       [settings('wrong', 'broker.pem'), 3, /^eddy: Authentication failed: .+\. Check the user name/],
       [settings('secret', 'other.pem'), 3, /not signed by a trusted CA/],
     ] as const) {
       writeFileSync(file, text);
       for (const command of ['topics', 'publish']) {
-        const outcome = await run([command, ...(command === 'publish' ? ['a'] : []), '--config', file], 'a');
-        assert.deepEqual([outcome.code, outcome.said.match(sentence) !== null], [code, true], outcome.said);
+        const result = await run([command, ...(command === 'publish' ? ['a'] : []), '--config', file], 'a');
+        assert.deepEqual([result.code, result.stderr.match(pattern) !== null], [code, true], result.stderr);
       }
     }
   });
@@ -113,9 +116,9 @@ describe('a cluster with TLS and logins', () => {
     const client = (password: string) => {
       const sasl = { mechanism: 'PLAIN', username: 'me', password } as const;
       const profile = { id: 'x', name: 'x', bootstrapServers: cluster.servers, security: { sasl } };
-      const made = new ClusterClient({ profile });
-      clean.defer(() => made.close());
-      return made;
+      const created = new ClusterClient({ profile });
+      clean.defer(() => created.close());
+      return created;
     };
     const busy = client('secret');
     await busy.createTopic({ name: 'busy', partitions: 1, replicationFactor: 1 });
@@ -142,23 +145,23 @@ describe('a cluster with TLS and logins', () => {
     });
     assert.ok(finding?.kind === 'noSuchMechanism');
     assert.deepEqual(finding.offered, ['SCRAM-SHA-256']);
-    assert.equal(await kindOf(cluster, {}), 'loginRequired');
+    assert.equal(await diagnoseKind(cluster, {}), 'loginRequired');
   });
 
   it('wants a certificate of its clients where it is told to', async () => {
     const cluster = await start(...tls(), '--tls-client-ca', join(directory, 'other.pem'));
-    assert.equal(await kindOf(cluster, { tls: { ca: cert } }), 'clientCertificateRequired');
+    assert.equal(await diagnoseKind(cluster, { tls: { ca: cert } }), 'clientCertificateRequired');
     const key = readFileSync(join(directory, 'other.key'), 'utf8');
-    assert.equal(await kindOf(cluster, { tls: { ca: cert, cert: other, key } }), 'connected');
+    assert.equal(await diagnoseKind(cluster, { tls: { ca: cert, cert: other, key } }), 'connected');
   });
 
   it('knows a client by its certificate where it looks at rights', async () => {
     const key = readFileSync(join(directory, 'other.key'), 'utf8');
-    const tlsOfClient = { ca: cert, cert: other, key };
-    const rights = ['--tls-client-ca', join(directory, 'other.pem'), '--authorizer', '--super-user'];
+    const clientTls = { ca: cert, cert: other, key };
+    const authorizerArgs = ['--tls-client-ca', join(directory, 'other.pem'), '--authorizer', '--super-user'];
     const create = async (superUser: string): Promise<void> => {
-      const { servers } = await start(...tls(), ...rights, superUser);
-      const profile = { id: 'x', name: 'x', bootstrapServers: servers, security: { tls: tlsOfClient } };
+      const { servers } = await start(...tls(), ...authorizerArgs, superUser);
+      const profile = { id: 'x', name: 'x', bootstrapServers: servers, security: { tls: clientTls } };
       const client = new ClusterClient({ profile });
       clean.defer(() => client.close());
       await client.createTopic({ name: 'a.b', partitions: 1, replicationFactor: 1 });

@@ -7,34 +7,34 @@ import { randomUUID } from 'node:crypto';
 import { Wire } from '../../../src/client/connection/wire.ts';
 import { Coordinator } from '../../../src/client/groups/coordinator.ts';
 import { shareGroupHeartbeatApi } from '../../../src/protocol/messages/shareGroupHeartbeat.ts';
-import { isSince } from '../cluster.ts';
+import { isKafkaAtLeast } from '../cluster.ts';
 import { cleanUp, eventually, failureOf, unique } from '../support.ts';
-import { newTopic, openClient, profile } from './clients.ts';
+import { createTestTopic, openClient, profile } from './clients.ts';
 
 describe('the start offsets of a share group', () => {
   const clean = cleanUp();
 
   it('are set and removed while it has no members', async function () {
-    if (!isSince(4.4)) this.skip();
+    if (!isKafkaAtLeast(4.4)) this.skip();
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 2);
+    const topic = await createTestTopic(clean, client, 2);
     const groupId = unique('share');
     const wire = new Wire(profile(), { clientId: 'worker' });
     clean.defer(() => wire.close());
     const coordinator = new Coordinator(wire, groupId);
     const memberId = randomUUID();
-    const beat = async (memberEpoch: number): Promise<void> => {
+    const heartbeat = async (memberEpoch: number): Promise<void> => {
       const body = { groupId, memberId, memberEpoch, subscribedTopicNames: [topic] };
       coordinator.check((await coordinator.request(shareGroupHeartbeatApi, body)).errorCode);
     };
     await eventually('a member', async () => {
-      await beat(0);
+      await heartbeat(0);
       return true;
     });
     const offsets = [0, 1].map((partition) => ({ topic, partition, offset: 0 }));
-    const refusal = await failureOf(client.admin.alterShareOffsets(groupId, offsets));
-    assert.equal(refusal.name, 'NON_EMPTY_GROUP');
-    await beat(-1);
+    const error = await failureOf(client.admin.alterShareOffsets(groupId, offsets));
+    assert.equal(error.name, 'NON_EMPTY_GROUP');
+    await heartbeat(-1);
     assert.deepEqual((await client.admin.alterShareOffsets(groupId, offsets)).failures, []);
     const { type, partitions } = await client.describeGroup(groupId);
     assert.equal(type, 'share');

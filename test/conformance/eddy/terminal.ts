@@ -10,10 +10,10 @@ const root = join(import.meta.dirname, '..', '..', '..');
 /** As the cluster is: what is built, or the sources. */
 export const cli = join(root, process.env.EDDY_CLUSTER === 'dist' ? 'dist/cli.cjs' : 'src/cli/cli.ts');
 
-export interface Outcome {
+export interface CliResult {
   readonly code: number | null;
-  readonly out: string;
-  readonly said: string;
+  readonly stdout: string;
+  readonly stderr: string;
 }
 
 export function start(...args: readonly string[]): ChildProcess {
@@ -23,29 +23,29 @@ export function start(...args: readonly string[]): ChildProcess {
   return spawn(process.execPath, [cli, command, ...servers, ...rest]);
 }
 
-export async function run(args: readonly string[], input = ''): Promise<Outcome> {
+export async function run(args: readonly string[], input = ''): Promise<CliResult> {
   const child = start(...args);
   child.stdin?.end(input);
-  return await outcomeOf(child);
+  return await waitForResult(child);
 }
 
 /** `first | second` */
-export async function pipe(first: readonly string[], second: readonly string[]): Promise<Outcome> {
+export async function pipe(first: readonly string[], second: readonly string[]): Promise<CliResult> {
   const [reader, publisher] = [start(...first), start(...second)];
   assert.ok(reader.stdout !== null && publisher.stdin !== null && reader.stderr !== null);
   reader.stdout.pipe(publisher.stdin);
-  const [said, outcome] = await Promise.all([text(reader.stderr), outcomeOf(publisher)]);
-  assert.equal(said, '');
-  return outcome;
+  const [readerErrors, result] = await Promise.all([text(reader.stderr), waitForResult(publisher)]);
+  assert.equal(readerErrors, '');
+  return result;
 }
 
-export function linesOf({ out }: Outcome): readonly string[] {
-  return out.split('\n').filter((line) => line !== '');
+export function outputLines({ stdout }: CliResult): readonly string[] {
+  return stdout.split('\n').filter((line) => line !== '');
 }
 
-export async function outcomeOf(child: ChildProcess): Promise<Outcome> {
+export async function waitForResult(child: ChildProcess): Promise<CliResult> {
   const { stdout, stderr } = child;
   assert.ok(stdout !== null && stderr !== null);
-  const [out, said] = await Promise.all([text(stdout), text(stderr), once(child, 'close')]);
-  return { code: child.exitCode, out, said };
+  const [out, readerErrors] = await Promise.all([text(stdout), text(stderr), once(child, 'close')]);
+  return { code: child.exitCode, stdout: out, stderr: readerErrors };
 }

@@ -10,60 +10,66 @@ import type { ClusterService } from '../../../src/client/clusterService.ts';
 import type { RecordToSend, StoredRecord } from '../../../src/messages/message.ts';
 import { anyMessage, bytesOfMessage } from '../../unit/messages/randomMessages.ts';
 import { cleanUp, eventually } from '../support.ts';
-import { bytes, newTopic, openClient } from './clients.ts';
+import { bytes, createTestTopic, openClient } from './clients.ts';
 import { pipe, start } from './terminal.ts';
 
-const odd = Buffer.from([0, 255, 128, 65]);
+const binary = Buffer.from([0, 255, 128, 65]);
 const parts = [
   null,
   new Uint8Array(),
-  odd,
+  binary,
   bytes('주문'),
   bytes('9007199254740993'),
   bytes('{"id": 1.0}\r\n'),
 ];
 
 /** Every part as a key beside every part as a value, then what nobody would think of. */
-function oddMessages(topic: string, partitions: number): readonly RecordToSend[] {
+function edgeCaseMessages(topic: string, partitions: number): readonly RecordToSend[] {
   const chosen = parts.flatMap((key) => parts.map((value) => ({ key, value, headers: [] })));
-  const headers = [null, odd, new Uint8Array(), bytes('a=b=c')].map((value) => ({ key: 'a', value }));
+  const headers = [null, binary, new Uint8Array(), bytes('a=b=c')].map((value) => ({ key: 'a', value }));
   const random = fc.sample(anyMessage, 500);
   const now = Date.now();
-  return [...chosen, { key: odd, value: odd, headers }, ...random].map(({ key, value, headers }, index) => ({
-    topic,
-    partition: index % partitions,
-    timestamp: index % 7 === 0 ? -1 : now - index * 1_000,
-    key: key ?? undefined,
-    value,
-    headers,
-  }));
+  return [...chosen, { key: binary, value: binary, headers }, ...random].map(
+    ({ key, value, headers }, index) => ({
+      topic,
+      partition: index % partitions,
+      timestamp: index % 7 === 0 ? -1 : now - index * 1_000,
+      key: key ?? undefined,
+      value,
+      headers,
+    }),
+  );
 }
 
-interface Stored {
+interface StoredMessage {
   readonly partition: number;
   readonly key: string;
   readonly message: unknown;
 }
 
-async function stored(client: ClusterService, topic: string): Promise<readonly Stored[]> {
+async function readStored(client: ClusterService, topic: string): Promise<readonly StoredMessage[]> {
   const offsets = await client.offsets([topic]);
-  const found: Stored[] = [];
+  const messages: StoredMessage[] = [];
   const take = (records: readonly StoredRecord[]): boolean => {
     for (const record of records) {
       const { partition, timestamp, key } = record;
       const message = { timestamp, bytes: bytesOfMessage(record) };
-      found.push({ partition, key: key === null ? 'null' : Buffer.from(key).toString('hex'), message });
+      messages.push({ partition, key: key === null ? 'null' : Buffer.from(key).toString('hex'), message });
     }
     return true;
   };
   const ranges = offsets.map(({ partition, low, high }) => ({ topic, partition, offset: low, until: high }));
   await readRanges(client, ranges, { take, partitionBytes: 1_000_000, responseBytes: 10_000_000 });
-  return found;
+  return messages;
 }
 
-function by(group: 'partition' | 'key', messages: readonly Stored[]): ReadonlyMap<unknown, unknown[]> {
+function groupBy(
+  group: 'partition' | 'key',
+  messages: readonly StoredMessage[],
+): ReadonlyMap<unknown, unknown[]> {
   const groups = new Map<unknown, unknown[]>();
-  for (const one of messages) groups.set(one[group], [...(groups.get(one[group]) ?? []), one.message]);
+  for (const stored of messages)
+    groups.set(stored[group], [...(groups.get(stored[group]) ?? []), stored.message]);
   return groups;
 }
 
@@ -72,24 +78,27 @@ describe('a copy in the terminal', () => {
 
   it('has each message in its partition with --keep-partition: bytes, headers, time and order', async () => {
     const client = openClient(clean);
-    const [from, to] = [await newTopic(clean, client, 3), await newTopic(clean, client, 5)];
-    const sent = oddMessages(from, 3);
+    const [from, to] = [await createTestTopic(clean, client, 3), await createTestTopic(clean, client, 5)];
+    const sent = edgeCaseMessages(from, 3);
     await client.produce(sent);
-    const { code, out, said } = await pipe(
+    const { code, stdout, stderr } = await pipe(
       ['read', from, '--format', 'json'],
       ['publish', to, '--keep-partition'],
     );
-    assert.deepEqual([code, out, said], [0, `${sent.length} messages sent to ${to}\n`, '']);
-    const [original, copy] = [await stored(client, from), await stored(client, to)];
+    assert.deepEqual([code, stdout, stderr], [0, `${sent.length} messages sent to ${to}\n`, '']);
+    const [original, copy] = [await readStored(client, from), await readStored(client, to)];
     assert.equal(original.length, sent.length);
     for (const partition of [0, 1, 2])
-      assert.deepEqual(by('partition', copy).get(partition), by('partition', original).get(partition));
+      assert.deepEqual(
+        groupBy('partition', copy).get(partition),
+        groupBy('partition', original).get(partition),
+      );
     assert.equal(copy.length, sent.length);
   });
 
   it('has each key in the partition that clients look for it, in its order', async () => {
     const client = openClient(clean);
-    const [from, to] = [await newTopic(clean, client, 4), await newTopic(clean, client, 4)];
+    const [from, to] = [await createTestTopic(clean, client, 4), await createTestTopic(clean, client, 4)];
     const keys = [...parts.slice(1), bytes('a'), bytes('b'), bytes('c')];
     const count = 400;
     await client.produce(
@@ -100,17 +109,17 @@ describe('a copy in the terminal', () => {
       })),
     );
     assert.equal((await pipe(['read', from, '--format', 'json'], ['publish', to])).code, 0);
-    const [original, copy] = [await stored(client, from), await stored(client, to)];
+    const [original, copy] = [await readStored(client, from), await readStored(client, to)];
     assert.equal(copy.length, count);
-    assert.deepEqual(by('key', copy), by('key', original));
-    const places = (messages: readonly Stored[]): object =>
+    assert.deepEqual(groupBy('key', copy), groupBy('key', original));
+    const partitionsByKey = (messages: readonly StoredMessage[]): object =>
       Object.fromEntries(messages.map(({ key, partition }) => [key, partition]));
-    assert.deepEqual(places(copy), places(original));
+    assert.deepEqual(partitionsByKey(copy), partitionsByKey(original));
   });
 
   it('sends dead letters back that an expression finds', async () => {
     const client = openClient(clean);
-    const [from, to] = [await newTopic(clean, client, 2), await newTopic(clean, client, 2)];
+    const [from, to] = [await createTestTopic(clean, client, 2), await createTestTopic(clean, client, 2)];
     const letters = ['timeout', 'invalid', 'timeout'].map((reason, index) => ({
       topic: from,
       value: bytes(`${index}`),
@@ -118,20 +127,20 @@ describe('a copy in the terminal', () => {
     }));
     await client.produce(letters);
     const chosen = ['read', from, '--where', 'headers.reason == "timeout"', '--format', 'json'];
-    assert.equal((await pipe(chosen, ['publish', to])).out, `2 messages sent to ${to}\n`);
+    assert.equal((await pipe(chosen, ['publish', to])).stdout, `2 messages sent to ${to}\n`);
   });
 
   it('goes on with --follow: each message is sent when it comes', async () => {
     const client = openClient(clean);
-    const [from, to] = [await newTopic(clean, client, 1), await newTopic(clean, client, 1)];
+    const [from, to] = [await createTestTopic(clean, client, 1), await createTestTopic(clean, client, 1)];
     const [reader, publisher] = [start('read', from, '--follow', '--format', 'json'), start('publish', to)];
     assert.ok(reader.stdout !== null && publisher.stdin !== null);
     reader.stdout.pipe(publisher.stdin);
     const closed = once(publisher, 'close');
     for (const count of [1, 2]) {
-      await client.produce([{ topic: from, value: odd }]);
-      const isThere = async () => (await stored(client, to)).length === count || undefined;
-      await eventually(`message ${count}`, isThere, 60_000);
+      await client.produce([{ topic: from, value: binary }]);
+      const isCopied = async () => (await readStored(client, to)).length === count || undefined;
+      await eventually(`message ${count}`, isCopied, 60_000);
     }
     reader.kill('SIGINT');
     await closed;

@@ -5,8 +5,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { avroOrder, avroText, bytes, orderJson } from '../../unit/client/schemas/orders.ts';
 import { cleanUp } from '../support.ts';
-import { newTopic, openClient } from './clients.ts';
-import { linesOf, run } from './terminal.ts';
+import { createTestTopic, openClient } from './clients.ts';
+import { outputLines, run } from './terminal.ts';
 
 describe('decoding in the terminal', () => {
   const clean = cleanUp();
@@ -20,14 +20,14 @@ describe('decoding in the terminal', () => {
 
   it('shows JSON, says once what it cannot decode, and copies the bytes', async () => {
     const client = openClient(clean);
-    const [topic, copy] = [await newTopic(clean, client, 1), await newTopic(clean, client, 1)];
+    const [topic, copy] = [await createTestTopic(clean, client, 1), await createTestTopic(clean, client, 1)];
     await client.produce([avroOrder, '0206', '0206'].map((hex) => ({ topic, value: bytes(hex) })));
     const schema = ['--value-schema', join(folder, 'order.avsc')];
     const json = await run(['read', topic, ...schema, '--format', 'json']);
-    assert.ok(json.out.includes(`"value":${orderJson}`));
-    assert.match(json.said, /^.*value not decoded, first at 0:1: .*\n$/);
-    await run(['publish', copy], json.out);
-    const values = linesOf(await run(['read', copy, ...schema])).map((line) => line.split('\t').at(-1));
+    assert.ok(json.stdout.includes(`"value":${orderJson}`));
+    assert.match(json.stderr, /^.*value not decoded, first at 0:1: .*\n$/);
+    await run(['publish', copy], json.stdout);
+    const values = outputLines(await run(['read', copy, ...schema])).map((line) => line.split('\t').at(-1));
     assert.deepEqual(values, [orderJson, '0x 02 06', '0x 02 06']);
   });
 });

@@ -9,12 +9,12 @@ import type {
   ReadOptions,
 } from '../../../src/client/clusterService.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
-import { isOurs } from '../cluster.ts';
+import { isEddy } from '../cluster.ts';
 import { connectProducer } from '../kafkajs/clients.ts';
 import { type CleanUp, cleanUp, eventually, unique } from '../support.ts';
-import { bytes, newTopic, openClient, text } from './clients.ts';
+import { bytes, createTestTopic, openClient, text } from './clients.ts';
 
-interface Taken {
+interface StartedRead {
   readonly reading: Reading;
   readonly records: StoredRecord[];
   readonly errors: string[];
@@ -26,14 +26,14 @@ async function start(
   client: ClusterService,
   options: ReadOptions,
   onRecords?: ReadHandlers['onRecords'],
-): Promise<Taken> {
+): Promise<StartedRead> {
   const records: StoredRecord[] = [];
   const errors: string[] = [];
   const ended: number[] = [];
   const reading = await client.read(options, {
-    onRecords: async (taken) => {
-      records.push(...taken);
-      await onRecords?.(taken);
+    onRecords: async (received) => {
+      records.push(...received);
+      await onRecords?.(received);
     },
     onEnd: ({ partition }) => ended.push(partition),
     onError: (error) => errors.push(error.name),
@@ -49,8 +49,12 @@ function offsetsOf(records: readonly StoredRecord[], partition: number): readonl
 describe("the client's reader of ranges", () => {
   const clean = cleanUp();
 
-  async function filled(client: ClusterService, partitions: number, count: number): Promise<string> {
-    const topic = await newTopic(clean, client, partitions);
+  async function createFilledTopic(
+    client: ClusterService,
+    partitions: number,
+    count: number,
+  ): Promise<string> {
+    const topic = await createTestTopic(clean, client, partitions);
     const records = Array.from({ length: count * partitions }, (_, index) => ({
       topic,
       partition: index % partitions,
@@ -62,7 +66,7 @@ describe("the client's reader of ranges", () => {
 
   it('reads from an offset to before another, in order, and ends; no group is seen', async () => {
     const client = openClient(clean);
-    const topic = await filled(client, 2, 20);
+    const topic = await createFilledTopic(client, 2, 20);
     const before = await client.groups();
     const { reading, records, errors, ended } = await start(clean, client, {
       ranges: [
@@ -86,7 +90,7 @@ describe("the client's reader of ranges", () => {
 
   it('ends at once where there is nothing to read', async () => {
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 1);
+    const topic = await createTestTopic(clean, client, 1);
     const { reading, ended } = await start(clean, client, {
       ranges: [{ topic, partition: 0, offset: 0, until: 0 }],
     });
@@ -96,7 +100,7 @@ describe("the client's reader of ranges", () => {
 
   it('tails what comes, and is silent after it is closed', async () => {
     const client = openClient(clean);
-    const topic = await filled(client, 1, 3);
+    const topic = await createFilledTopic(client, 1, 3);
     const { reading, records } = await start(clean, client, { ranges: [{ topic, partition: 0, offset: 2 }] });
     await client.produce([{ topic, partition: 0, value: bytes('new') }]);
     await eventually('the new record', () => offsetsOf(records, 0).includes(3) || undefined);
@@ -110,16 +114,16 @@ describe("the client's reader of ranges", () => {
 
   it('holds back while paused, and while its taker is busy', async () => {
     const client = openClient(clean);
-    const topic = await filled(client, 1, 200);
+    const topic = await createFilledTopic(client, 1, 200);
     let busy = 0;
-    let most = 0;
+    let maxBusy = 0;
     const options = {
       ranges: [{ topic, partition: 0, offset: 0, until: 200 }],
       maxPartitionBytes: 2_000,
     };
     const { reading, records, errors } = await start(clean, client, options, async () => {
       busy += 1;
-      most = Math.max(most, busy);
+      maxBusy = Math.max(maxBusy, busy);
       await sleep(5);
       busy -= 1;
     });
@@ -133,12 +137,12 @@ describe("the client's reader of ranges", () => {
       Array.from({ length: 200 }, (_, index) => index),
     );
     assert.deepEqual(errors, []);
-    assert.equal(most, 1);
+    assert.equal(maxBusy, 1);
   });
 
   it('ends with the failure of a taker that throws', async () => {
     const client = openClient(clean);
-    const topic = await filled(client, 1, 20);
+    const topic = await createFilledTopic(client, 1, 20);
     const options = { ranges: [{ topic, partition: 0, offset: 0 }] };
     const { reading, errors } = await start(clean, client, options, () => {
       throw new Error('no room');
@@ -149,7 +153,7 @@ describe("the client's reader of ranges", () => {
 
   it('goes on from where the log begins when records are gone', async () => {
     const client = openClient(clean);
-    const topic = await filled(client, 1, 10);
+    const topic = await createFilledTopic(client, 1, 10);
     await client.admin.deleteRecords([{ topic, partition: 0, offset: 6 }]);
     const ranges = [{ topic, partition: 0, offset: 2, until: 10 }];
     const { reading, records, errors } = await start(clean, client, { ranges });
@@ -160,7 +164,7 @@ describe("the client's reader of ranges", () => {
 
   it('says that a topic is missing, and reads the others', async () => {
     const client = openClient(clean);
-    const topic = await filled(client, 1, 2);
+    const topic = await createFilledTopic(client, 1, 2);
     const ranges = [
       { topic: unique('missing'), partition: 0, offset: 0 },
       { topic, partition: 0, offset: 0, until: 2 },
@@ -173,7 +177,7 @@ describe("the client's reader of ranges", () => {
 
   it('tells of each record its size and its batch', async () => {
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 1);
+    const topic = await createTestTopic(clean, client, 1);
     const producer = await connectProducer(clean);
     const messages = ['a', 'b', 'c'].map((key) => ({
       key,
@@ -208,9 +212,9 @@ describe("the client's reader of ranges", () => {
 
   it('shows what was aborted to those alone who read the uncommitted', async function () {
     // Our cluster has no transactions yet.
-    if (isOurs()) this.skip();
+    if (isEddy()) this.skip();
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 1);
+    const topic = await createTestTopic(clean, client, 1);
     const transactionalId = unique('transactions');
     const producer = await connectProducer(clean, {
       transactionalId,
@@ -243,7 +247,7 @@ describe("the client's reader of ranges", () => {
   for (const codec of ['Snappy', 'LZ4', 'ZSTD'] as const) {
     it(`reads what was compressed with ${codec}`, async () => {
       const client = openClient(clean);
-      const topic = await newTopic(clean, client, 1);
+      const topic = await createTestTopic(clean, client, 1);
       const producer = await connectProducer(clean);
       const messages = ['a', 'b'].map((key) => ({ key, value: 'v'.repeat(500) }));
       await producer.send({ topic, messages, compression: kafkajs.CompressionTypes[codec] });

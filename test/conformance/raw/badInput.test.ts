@@ -7,7 +7,7 @@ import { randomBytes } from 'node:crypto';
 import { encodeRequestFrame } from '../../../src/protocol/frames.ts';
 import { apiVersionsApi } from '../../../src/protocol/messages/apiVersions.ts';
 import { metadataApi } from '../../../src/protocol/messages/metadata.ts';
-import { bootstrapServers, captureLog, isOurs, residentBytes } from '../cluster.ts';
+import { bootstrapServers, captureLog, isEddy, residentBytes } from '../cluster.ts';
 import { type CleanUp, cleanUp, eventually } from '../support.ts';
 import { connectRaw, type RawConnection, software } from './connection.ts';
 import { fetchAll } from './fetching.ts';
@@ -26,7 +26,7 @@ describe('bad input', () => {
   });
 
   async function expectLogLine(): Promise<void> {
-    if (isOurs()) await eventually('the reason in the log', () => log[0]);
+    if (isEddy()) await eventually('the reason in the log', () => log[0]);
   }
 
   const closed: readonly (readonly [string, () => Buffer])[] = [
@@ -136,7 +136,7 @@ describe('connections that do nothing', () => {
    * Apache Kafka makes room for a whole frame when it is announced: with its small heap here it would die.
    */
   it('announced sizes cost nothing until the bytes come', async function () {
-    if (!isOurs()) this.skip();
+    if (!isEddy()) this.skip();
     const before = residentBytes();
     const connections = await openMany(clean, 200);
     for (const connection of connections) connection.write(framed(randomBytes(100), maxRequestBytes));

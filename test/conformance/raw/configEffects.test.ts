@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { listOffsetsApi } from '../../../src/protocol/messages/listOffsets.ts';
 import { encodeBatch } from '../../../src/protocol/records.ts';
-import { isOurs } from '../cluster.ts';
+import { isEddy } from '../cluster.ts';
 import { cleanUp, eventually } from '../support.ts';
 import { alter, brokerResource, type Resource, remove, set, topicResource } from './configs.ts';
 import { connectRaw, type RawConnection } from './connection.ts';
@@ -44,7 +44,7 @@ describe('altered configs take effect', () => {
 
   /** Apache Kafka does it, too, the next time that it looks: every five minutes. */
   it('retention.ms: old records go at once', async function () {
-    if (!isOurs()) this.skip();
+    if (!isEddy()) this.skip();
     const { topic, leader, resource } = await fresh();
     const records = [{ key: null, value: Buffer.from('a'), timestamp: Date.now() - 10_000 }];
     await produceAnswers(leader, topic, encodeBatch({ records }), 0);

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { initProducerIdApi } from '../../../src/protocol/messages/initProducerId.ts';
 import { produceApi } from '../../../src/protocol/messages/produce.ts';
 import { encodeBatch } from '../../../src/protocol/records.ts';
-import { captureLog, isOurs } from '../cluster.ts';
+import { captureLog, isEddy } from '../cluster.ts';
 import { type CleanUp, cleanUp, eventually, unique } from '../support.ts';
 import { connectRaw, connectTo, type RawConnection } from './connection.ts';
 import { fetchAll } from './fetching.ts';
@@ -28,7 +28,7 @@ describe('Produce: acks', () => {
     const log = captureLog(clean, /closed the connection .*: the request failed/);
     leader.send(produceApi, 9, toFirstPartition(missing, batchOf(['lost']), 0));
     await leader.closed;
-    if (isOurs()) await eventually('the reason in the log', () => log[0]);
+    if (isEddy()) await eventually('the reason in the log', () => log[0]);
   });
 
   it('acks=2 is INVALID_REQUIRED_ACKS', async () => {

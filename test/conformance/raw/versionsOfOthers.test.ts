@@ -13,7 +13,7 @@ import { saslAuthenticateApi } from '../../../src/protocol/messages/saslAuthenti
 import { saslHandshakeApi } from '../../../src/protocol/messages/saslHandshake.ts';
 import { unregisterBrokerApi } from '../../../src/protocol/messages/unregisterBroker.ts';
 import { unregisterControllerApi } from '../../../src/protocol/messages/unregisterController.ts';
-import { isOurs } from '../cluster.ts';
+import { isEddy } from '../cluster.ts';
 import { cleanUp, unique } from '../support.ts';
 import { connectRaw, software } from './connection.ts';
 import { batchOf, connectCoordinator, connectLeader, createRawTopic, produce } from './topics.ts';
@@ -162,7 +162,7 @@ describe('every version: OffsetForLeaderEpoch, OffsetDelete, DescribeQuorum, Unr
 
   /** Apache Kafka serves many more. */
   it('nothing is served that these tests do not ask in every version', async function () {
-    if (!isOurs()) this.skip();
+    if (!isEddy()) this.skip();
     const connection = await connectRaw(clean);
     const { apiKeys } = await connection.request(apiVersionsApi, 0, software);
     const served = apiKeys.map(({ apiKey }) => apiKey);

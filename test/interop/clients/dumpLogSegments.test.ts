@@ -4,8 +4,8 @@
 import assert from 'node:assert/strict';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { isOurs } from '../../conformance/cluster.ts';
-import { KeptCluster } from '../../conformance/eddy/keptCluster.ts';
+import { isEddy } from '../../conformance/cluster.ts';
+import { PersistentCluster } from '../../conformance/eddy/keptCluster.ts';
 import { stubbornProducer } from '../../conformance/raw/stubbornProducer.ts';
 import { cleanUp } from '../../conformance/support.ts';
 import { runJava } from '../javaPrograms.ts';
@@ -19,15 +19,15 @@ describe("Kafka's DumpLogSegments on our files", function () {
   const clean = cleanUp();
 
   before(function onlyOurs() {
-    if (!isOurs()) this.skip();
+    if (!isEddy()) this.skip();
   });
 
   it('reads segments, indexes and the metadata log', async () => {
     const classPath = await resolveJars(pom);
-    const cluster = await KeptCluster.start(clean, '--topic', 'dumped:1');
+    const cluster = await PersistentCluster.start(clean, '--topic', 'dumped:1');
     const producer = await stubbornProducer(clean, 'dumped', () => cluster.servers);
     for (let value = 0; value < records; value++) await producer.send(`${value} ${'x'.repeat(1000)}`);
-    await cluster.end('SIGTERM');
+    await cluster.stop('SIGTERM');
     const dump = (...args: readonly string[]): Promise<string> =>
       runJava(classPath, 'org.apache.kafka.tools.DumpLogSegments', args);
 

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { bootstrapServers, killBroker, mayStopBrokers, startBroker } from '../../conformance/cluster.ts';
+import { bootstrapServers, canStopBrokers, killBroker, startBroker } from '../../conformance/cluster.ts';
 import { cleanUp, eventually, unique } from '../../conformance/support.ts';
 import { runJava } from '../javaPrograms.ts';
 import { resolveJars } from '../mavenJars.ts';
@@ -169,7 +169,7 @@ describe("Kafka's command line tools", function () {
   });
 
   it('kafka-topics names what is under-replicated while a broker is down, and kafka-metadata-quorum who leads', async function () {
-    if (!mayStopBrokers()) this.skip();
+    if (!canStopBrokers()) this.skip();
     const topic = unique('conformance.tools').replaceAll('_', '-');
     await tool('TopicCommand', ['--create', '--topic', topic, '--replica-assignment', '1:2:3']);
     const lacking = async (): Promise<string> =>

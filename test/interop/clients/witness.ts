@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict';
 import type { Suite } from 'mocha';
-import { isOurs } from '../../conformance/cluster.ts';
+import { isEddy } from '../../conformance/cluster.ts';
 import { type ClientResult, type Feature, features, readResults, writeResult } from './clientTable.ts';
 
 export interface Witness {
@@ -17,7 +17,7 @@ export function witness(client: string, version: () => Promise<string>): Witness
   const seen = new Map<Feature, Set<string>>();
   after(async function compare() {
     const suite = this.test?.parent;
-    if (suite === undefined || !isOurs() || !hasPassed(suite)) return;
+    if (suite === undefined || !isEddy() || !hasPassed(suite)) return;
     const ways = features.flatMap((feature) => {
       const found = seen.get(feature);
       return found === undefined ? [] : [[feature, [...found]]];

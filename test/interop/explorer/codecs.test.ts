@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict';
 import { bootstrapServers } from '../../conformance/cluster.ts';
-import { newTopic, openClient, read, text } from '../../conformance/eddy/clients.ts';
+import { createTestTopic, openClient, read, text } from '../../conformance/eddy/clients.ts';
 import { cleanUp } from '../../conformance/support.ts';
 import { compileJava, runJava } from '../javaPrograms.ts';
 
@@ -17,13 +17,13 @@ describe('what the Java producer compresses', function () {
 
   it(`can be read, whichever of ${codecs.join(', ')} it is`, async () => {
     const client = openClient(clean);
-    const topic = await newTopic(clean, client, 1);
+    const topic = await createTestTopic(clean, client, 1);
     const produce = ['produce', bootstrapServers().join(','), topic, codecs.join(','), `${count}`];
     await runJava(await compileJava('java-client'), 'JavaClient', produce, { timeoutMs: 120_000 });
     const {
       records,
       errors,
-      count: received,
+      waitForCount: received,
     } = await read(clean, client, { topics: [topic], from: 'earliest' });
     await received(codecs.length * count);
     assert.deepEqual(errors, []);

@@ -7,7 +7,7 @@ import type { Transaction } from 'kafkajs';
 import { MessagesReader } from '../../../src/dashboard/messages/messagesReader.ts';
 import { RecordStore } from '../../../src/dashboard/messages/recordStore.ts';
 import type { StoredRecord } from '../../../src/messages/message.ts';
-import { newTopic, openClient, read, text } from '../../conformance/eddy/clients.ts';
+import { createTestTopic, openClient, read, text } from '../../conformance/eddy/clients.ts';
 import { connectProducer } from '../../conformance/kafkajs/clients.ts';
 import { cleanUp, eventually, unique } from '../../conformance/support.ts';
 
@@ -29,7 +29,7 @@ describe('a topic with transactions', function () {
 
   it('shows committed messages, and the others marked to who asks for them', async () => {
     const service = openClient(clean);
-    const topic = await newTopic(clean, service, 1);
+    const topic = await createTestTopic(clean, service, 1);
     await (await begin(topic, 'committed')).commit();
     await (await begin(topic, 'aborted')).abort();
     const open = await begin(topic, 'open');
@@ -53,7 +53,7 @@ describe('a topic with transactions', function () {
     const committed = await show(false);
     const all = await show(true);
     const consumer = await read(clean, service, { topics: [topic], from: 'earliest' });
-    await consumer.count(2);
+    await consumer.waitForCount(2);
     const seen = ['committed 1', 'committed 2'];
     assert.deepEqual(committed(), seen);
     assert.deepEqual(all(), [
@@ -69,7 +69,7 @@ describe('a topic with transactions', function () {
     const later = [...seen, 'open 1', 'open 2', 'plain'];
     await eventually('the rest', () => committed().length === later.length || undefined);
     await eventually('the end of the transaction', () => all().includes('open 1: committed') || undefined);
-    await consumer.count(later.length);
+    await consumer.waitForCount(later.length);
     assert.deepEqual(committed(), later);
     assert.deepEqual(
       consumer.records.map(({ value }) => text(value)),
