@@ -1,6 +1,6 @@
 /**
- * Brokers die, stop and come back while clients work. Only where this run may stop brokers. Each test puts
- * the cluster back together before it ends.
+ * Brokers crash, shut down and restart while clients are running. These tests only run if the test run
+ * controls the brokers. The cluster is restored after each test.
  */
 import assert from 'node:assert/strict';
 import type { IResourceConfigEntry } from 'kafkajs';
@@ -34,7 +34,7 @@ describe('when brokers fail', function () {
     await putBackTogether();
   });
 
-  it('killing the leader loses no acknowledged record, and an idempotent producer goes on', async () => {
+  it('loses no acknowledged record when the leader is killed, and an idempotent producer continues', async () => {
     const topic = await createAssignedTopic(clean, [[2, 3, 1]]);
     const producer = await stubbornProducer(clean, topic);
     const send = (value: string) => producer.send(value);
@@ -57,7 +57,7 @@ describe('when brokers fail', function () {
     await waitForIsr(topic, 3);
   });
 
-  it('a controlled shutdown moves the leaders away first', async () => {
+  it('moves leadership to other brokers during a controlled shutdown', async () => {
     const topic = await createAssignedTopic(clean, [
       [3, 1, 2],
       [3, 2, 1],
@@ -75,7 +75,7 @@ describe('when brokers fail', function () {
     await waitForIsr(topic, 3);
   });
 
-  it('a broker that was away catches up and can lead: nothing it missed is lost', async () => {
+  it('lets a restarted broker catch up and become leader without losing records', async () => {
     const topic = await createAssignedTopic(clean, [[3, 2]]);
     const producer = await connectProducer(clean);
     const send = (value: string) => producer.send({ topic, acks: -1, messages: [{ value, partition: 0 }] });
@@ -91,7 +91,7 @@ describe('when brokers fail', function () {
     assert.deepEqual(texts(await readAll(clean, topic, 3)), ['all here', 'while it was away', 'it leads']);
   });
 
-  it('acks=all is refused when fewer are in sync than min.insync.replicas, until that is lowered; acks=1 is not', async () => {
+  it('rejects acks=all but accepts acks=1 while the ISR is smaller than min.insync.replicas', async () => {
     const topic = await createAssignedTopic(
       clean,
       [[1, 2, 3]],
@@ -116,7 +116,7 @@ describe('when brokers fail', function () {
     assert.deepEqual([after.errorCode, after.baseOffset], [0, 2]);
   });
 
-  it('commits and membership survive the death of the coordinator', async () => {
+  it('preserves committed offsets and group membership when the coordinator is killed', async () => {
     const topic = await createAssignedTopic(clean, [[1, 2, 3]]);
     const groupId = unique('conformance.group');
     const producer = await connectProducer(clean);
@@ -132,8 +132,8 @@ describe('when brokers fail', function () {
     const [coordinator] = await admin.findCoordinator({ keyType: 0, keys: [groupId] });
     assert.ok(coordinator !== undefined);
     await killBroker(coordinator.nodeId);
-    // KafkaJS backs off for many seconds before it looks for the new coordinator; until then it could commit
-    // nothing.
+    // KafkaJS backs off for many seconds before it looks up the new coordinator, and cannot commit until
+    // then.
     let hasHeartbeat = false;
     consumer.on(consumer.events.HEARTBEAT, () => {
       hasHeartbeat = true;
@@ -152,7 +152,7 @@ describe('when brokers fail', function () {
   });
 
   for (const nodeId of [1, 2, 3]) {
-    it(`the other two serve, and create topics, when broker ${nodeId} dies`, async () => {
+    it(`serves clients and creates topics on the other two brokers when broker ${nodeId} is killed`, async () => {
       await killBroker(nodeId);
       const others = [1, 2, 3].filter((id) => id !== nodeId);
       const topic = await createAssignedTopic(clean, [others]);
@@ -162,7 +162,7 @@ describe('when brokers fail', function () {
     });
   }
 
-  /** Metadata of one partition, from a broker that is alive. */
+  /** Returns the metadata of one partition from a live broker. */
   async function describePartition(topic: string, partitions: number, index = 0) {
     const admin = openAdmin(clean);
     return eventually(`a leader for ${topic}`, async () => {
@@ -181,7 +181,7 @@ describe('when brokers fail', function () {
   }
 });
 
-/** A topic with the brokers of each partition as they are given; the first of each leads. */
+/** Creates a topic with the given replica assignment. The first replica of each partition is its leader. */
 async function createAssignedTopic(
   clean: CleanUp,
   assignment: readonly (readonly number[])[],

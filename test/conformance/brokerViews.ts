@@ -1,6 +1,6 @@
 /**
- * Whom each broker believes to be alive: one Metadata request on a connection of its own, with no client
- * library between that would retry, cache or prefer a controller.
+ * Finds out which brokers each broker considers alive. It sends one Metadata request on a new connection,
+ * because a client library would retry, cache or prefer the controller.
  */
 import { connect } from 'node:net';
 import { Reader } from '../../src/protocol/bytes.ts';
@@ -11,7 +11,10 @@ import { decodeResponse } from '../../src/protocol/schema.ts';
 const version = 1;
 const timeoutMs = 2000;
 
-/** For every broker that answers, the ids it lists. @param addresses `host:port` */
+/**
+ * Returns the broker IDs in the metadata of each broker that responds.
+ * @param addresses `host:port`
+ */
 export async function fetchBrokerViews(
   addresses: readonly string[],
 ): Promise<readonly (readonly number[])[]> {
@@ -19,7 +22,7 @@ export async function fetchBrokerViews(
   return views.filter((view) => view !== undefined);
 }
 
-/** undefined when the broker does not answer. */
+/** Returns undefined if the broker does not respond. */
 async function fetchBrokerView(address: string): Promise<readonly number[] | undefined> {
   const [host, port] = address.split(':');
   const socket = connect({ host: host ?? '', port: Number(port) });

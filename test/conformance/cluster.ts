@@ -1,7 +1,7 @@
 /**
- * The one cluster that a whole conformance run shares. `EDDY_BOOTSTRAP` names a cluster that is already
- * there; otherwise one is started: ours, or what `EDDY_CLUSTER` names. It must know nothing of what a
- * cluster is made of: it speaks to a process by its standard streams and to brokers by their port.
+ * The cluster that all conformance tests share. `EDDY_BOOTSTRAP` selects a running cluster. Otherwise this
+ * module starts the one that `EDDY_CLUSTER` names, by default Eddy. It must not depend on the cluster's
+ * internals, so it uses only the standard streams of the process and the ports of the brokers.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -15,12 +15,17 @@ import { type CleanUp, eventually } from './support.ts';
 
 const root = join(import.meta.dirname, '../..');
 const startTimeoutMs = 300_000;
-/** Kafka fences a crashed broker after 9 seconds (`broker.session.timeout.ms`); all else is quicker. */
+/**
+ * Kafka fences a crashed broker after 9 seconds (`broker.session.timeout.ms`). All other changes are faster.
+ */
 const changeTimeoutMs = 60_000;
-/** Several times the election timeout plus the broker session timeout of our cluster. */
+/** Several times the sum of Eddy's election timeout and broker session timeout. */
 const registrationTimeoutMs = 5_000;
 
-/** What `EDDY_CLUSTER` may name; each obeys `kill 1`, `stop 1` and `start 1` on standard input. */
+/**
+ * The valid values of `EDDY_CLUSTER`. Each process accepts `kill 1`, `stop 1` and `start 1` on standard
+ * input.
+ */
 const commands = {
   eddy: ['src/cli/cli.ts', 'broker', '--port', '0', '--brokers', '3'],
   dist: ['dist/cli.cjs', 'broker', '--port', '0', '--brokers', '3'],
@@ -29,7 +34,9 @@ const commands = {
   'apache-kafka-2.8': apacheKafkaCommand('2.8'),
 } as const;
 
-/** What our cluster tells of leaders and ISRs that move, and of faults: here they are meant to. */
+/**
+ * Matches Eddy's log lines about leader changes, ISR changes and faults, which the tests cause on purpose.
+ */
 const expectedLogLine = /^eddy: (broker \d+ is|\S+-\d+.*: |broker \d+ closed .*: a fault )/;
 
 type ClusterName = keyof typeof commands;
@@ -41,7 +48,7 @@ function apacheKafkaCommand(release: string): readonly string[] {
 
 let addresses: readonly string[] | undefined;
 let child: ChildProcess | undefined;
-/** Brokers of our cluster that `crashBrokers` has killed and that have not been unfenced since. */
+/** The Eddy brokers that `crashBrokers` has killed and that have not been unfenced since. */
 const crashed = new Set<number>();
 let capture: { readonly pattern: RegExp; readonly lines: string[] } | undefined;
 
@@ -62,7 +69,7 @@ after(async function stopCluster() {
   }
 });
 
-/** `host:port` of every broker. Only inside hooks and tests. */
+/** Returns `host:port` of every broker. Can only be called inside hooks and tests. */
 export function bootstrapServers(): readonly string[] {
   if (addresses === undefined) {
     throw new Error('the cluster has not been started yet');
@@ -71,28 +78,29 @@ export function bootstrapServers(): readonly string[] {
 }
 
 /**
- * Whether this run started our own cluster: some limits Apache Kafka does not have, or would be slow to
- * reach.
+ * Returns true if this run started an Eddy cluster. Apache Kafka lacks some of Eddy's limits, or is slow to
+ * reach them.
  */
 export function isEddy(): boolean {
   return child !== undefined && !clusterName().startsWith('apache-kafka');
 }
 
 /**
- * Whether the cluster is Apache Kafka of this release or a later one, e.g. `3.9`; ours speaks as the newest.
+ * Returns true if the cluster is Apache Kafka of the given release (such as `3.9`) or later. Eddy counts as
+ * the latest release.
  */
 export function isKafkaAtLeast(release: number): boolean {
   const [, older] = /^apache-kafka-(.*)$/.exec(clusterName()) ?? [];
   return older === undefined || Number(older) >= release;
 }
 
-/** Which nodes vote for the controller; nobody does where there is ZooKeeper. */
+/** Returns the node IDs of the controller quorum's voters. A ZooKeeper cluster has none. */
 export function quorumVoters(): readonly number[] {
   if (!isKafkaAtLeast(3)) return [];
   return isKafkaAtLeast(4) ? [1, 2, 3] : [100];
 }
 
-/** Resident memory of the process that holds our cluster, in bytes. Linux only, as this run's machine is. */
+/** Returns the resident memory of the cluster process. Works only on Linux. */
 export function residentBytes(): number {
   const status = readFileSync(`/proc/${child?.pid}/status`, 'utf8');
   return Number(/^VmRSS:\s+(\d+) kB$/m.exec(status)?.[1] ?? 0) * 1024;
@@ -107,17 +115,20 @@ export function captureLog(clean: CleanUp, pattern: RegExp): readonly string[] {
   return capture.lines;
 }
 
-/** Whether this run may stop and start brokers. */
+/** Returns true if this run started the cluster, and can therefore stop and start brokers. */
 export function canStopBrokers(): boolean {
   return child !== undefined;
 }
 
-/** A crash; resolves once no broker lists it any longer. */
+/** Crashes a broker. Resolves when no broker lists it in its metadata. */
 export async function killBroker(nodeId: number): Promise<void> {
   await sendCommand(`kill ${nodeId}`, (views) => views.every((view) => !view.includes(nodeId)));
 }
 
-/** Crashes, be it of a majority that nobody then fences; resolves once none of them answers. */
+/**
+ * Crashes brokers, and resolves when none of them responds. Also works for a majority, which leaves no
+ * controller to fence them.
+ */
 export async function crashBrokers(...nodeIds: readonly number[]): Promise<void> {
   for (const nodeId of nodeIds) write(`kill ${nodeId}`);
   const addresses = nodeIds.map((nodeId) => bootstrapServers()[nodeId - 1] ?? '');
@@ -139,23 +150,23 @@ export async function waitForCrashedBrokers(): Promise<void> {
   crashed.clear();
 }
 
-/** A controlled shutdown; resolves as `killBroker` does. */
+/** Performs a controlled shutdown. Resolves when no broker lists the stopped one in its metadata. */
 export async function stopBroker(nodeId: number): Promise<void> {
   await sendCommand(`stop ${nodeId}`, (views) => views.every((view) => !view.includes(nodeId)));
 }
 
-/** Starts a broker again; resolves once every broker lists it. */
+/** Restarts a broker. Resolves when every broker lists it in its metadata. */
 export async function startBroker(nodeId: number): Promise<void> {
   await startBrokers(nodeId);
 }
 
-/** Starts several at once, which may be what it takes for a majority. */
+/** Restarts several brokers at the same time, which may be necessary to regain a majority. */
 export async function startBrokers(...nodeIds: readonly number[]): Promise<void> {
   for (const nodeId of nodeIds) write(`start ${nodeId}`);
   const started = nodeIds.map((nodeId) => bootstrapServers()[nodeId - 1] ?? '');
   const isComplete = (view: readonly number[]): boolean => nodeIds.every((nodeId) => view.includes(nodeId));
   const check = async (): Promise<true | undefined> => {
-    // Others still list a broker that was not fenced, so those that start have to answer, too.
+    // The others still list a broker that was never fenced, so the restarted brokers must also respond.
     const responding = (await fetchBrokerViews(started)).length;
     const views = await fetchBrokerViews(bootstrapServers());
     return responding === started.length && views.every(isComplete) ? true : undefined;
@@ -164,35 +175,37 @@ export async function startBrokers(...nodeIds: readonly number[]): Promise<void>
 }
 
 /**
- * Cuts a broker of ours off from the others; resolves once no other lists it. It goes on to list them all.
+ * Isolates an Eddy broker from the others. Resolves when no other broker lists it. Its own metadata still
+ * lists all brokers.
  */
 export async function isolateBroker(nodeId: number): Promise<void> {
   const notListed = (view: readonly number[]): boolean => !view.includes(nodeId);
   await sendCommand(`isolate ${nodeId}`, (views) => views.filter(notListed).length === views.length - 1);
 }
 
-/** Ends the isolation; resolves once every broker lists it. */
+/** Ends the isolation of a broker. Resolves when every broker lists it in its metadata. */
 export async function healBroker(nodeId: number): Promise<void> {
   await sendCommand(`heal ${nodeId}`, (views) => views.every((view) => view.includes(nodeId)));
 }
 
 /**
- * Makes requests of a broker's clients fail; resolves at once.
- * @param fault `Produce NOT_ENOUGH_REPLICAS 1`
+ * Makes client requests to a broker fail. Does not wait for the fault to take effect.
+ * @param fault for example `Produce NOT_ENOUGH_REPLICAS 1`
  */
 export async function injectFault(nodeId: number, fault: string): Promise<void> {
   parseFault(fault.split(' '));
   await sendCommand(`fault ${nodeId} ${fault}`, () => true);
 }
 
-/** Ends every drill; resolves at once. */
+/** Removes all faults. Does not wait for the effect. */
 export async function healAll(): Promise<void> {
   await sendCommand('heal', () => true);
 }
 
 /**
- * The first group makes the cluster create `__consumer_offsets`, whose leaders then load one by one. KafkaJS
- * does not repeat an OffsetFetch that meets a coordinator before that, so the tests start behind it.
+ * Waits until the group coordinators have loaded. The first group makes the cluster create
+ * `__consumer_offsets`, whose partitions then load one by one. KafkaJS does not retry an OffsetFetch that
+ * reaches a coordinator too early.
  */
 export async function waitForCoordinators(): Promise<void> {
   const admin = quietClient().admin();
@@ -213,7 +226,7 @@ export async function waitForCoordinators(): Promise<void> {
   }
 }
 
-/** The ids of the brokers that every broker that answers believes to be alive. */
+/** Returns the IDs of the brokers that all responding brokers consider alive. */
 export async function aliveBrokers(): Promise<readonly number[]> {
   const [first = [], ...others] = await fetchBrokerViews(bootstrapServers());
   return first.filter((nodeId) => others.every((view) => view.includes(nodeId)));
@@ -228,7 +241,7 @@ function quietClient(): kafkajs.Kafka {
   });
 }
 
-/** Resolves once the brokers that answer see what they should. */
+/** Sends a control command, and resolves when the metadata of the responding brokers satisfies `reached`. */
 async function sendCommand(
   line: string,
   reached: (views: readonly (readonly number[])[]) => boolean,
@@ -256,7 +269,10 @@ function clusterName(): ClusterName {
   return name as ClusterName;
 }
 
-/** The command prints `ready host:port,host:port,host:port` once every broker serves. */
+/**
+ * Starts the cluster process, which prints `ready host:port,host:port,host:port` when all brokers accept
+ * requests.
+ */
 async function start(): Promise<readonly string[]> {
   const started = spawn(process.execPath, [...commands[clusterName()]], {
     cwd: root,

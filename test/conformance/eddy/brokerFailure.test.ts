@@ -1,5 +1,6 @@
 /**
- * The product's client while brokers die: nothing acknowledged is lost or doubled, and views keep their data.
+ * Eddy's client during broker failures. No acknowledged record is lost or duplicated, and views keep their
+ * data.
  */
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -11,7 +12,7 @@ import { cleanUp, eventually, unique } from '../support.ts';
 import { putBackTimeoutMs, putBackTogether } from '../wholeCluster.ts';
 import { bytes, createTestTopic, openClient, profile, read, text } from './clients.ts';
 
-describe("the product's client when brokers fail", function () {
+describe("Eddy's client when brokers fail", function () {
   this.timeout(180_000);
   const clean = cleanUp();
 
@@ -24,7 +25,7 @@ describe("the product's client when brokers fail", function () {
     await putBackTogether();
   });
 
-  it('produces each record once and in order, and browsing follows the leaders', async () => {
+  it('produces each record once and in order, and consumes from the new leaders', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 3);
     const reading = await read(clean, client, { topics: [topic], from: 'earliest' });
@@ -53,7 +54,7 @@ describe("the product's client when brokers fail", function () {
     );
   });
 
-  it('reads what can be read of a cluster with a dead broker, at every moment', async () => {
+  it('returns the available metadata, offsets and groups throughout a broker crash', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 3);
     await client.produce([0, 1, 2].map((partition) => ({ topic, partition, value: bytes('x') })));
@@ -72,7 +73,7 @@ describe("the product's client when brokers fail", function () {
     await eventually('all offsets', async () => (await client.offsets([topic])).length === 3 || undefined);
   });
 
-  it('reads what can be read of a cluster that has lost its majority', async () => {
+  it('returns the available metadata, offsets and groups after the cluster has lost its majority', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 3);
     await client.metadata();
@@ -87,12 +88,12 @@ describe("the product's client when brokers fail", function () {
     await startBrokers(2, 3);
   });
 
-  it('lists partitions that are being moved, and calls a move off', async () => {
+  it('lists and cancels a partition reassignment', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 1, 1);
     const leader = (await client.metadata()).topics.find(({ name }) => name === topic)?.partitions[0]?.leader;
     const [targetBroker = 0] = [1, 2, 3].filter((id) => id !== leader);
-    // What has to wait for its broker can be looked at.
+    // The reassignment stays in progress while its target broker is down.
     await killBroker(targetBroker);
     const connection = await connectRaw(clean, (leader ?? 1) - 1);
     await connection.request(alterPartitionReassignmentsApi, 0, {
@@ -105,7 +106,7 @@ describe("the product's client when brokers fail", function () {
     await startBrokers(targetBroker);
   });
 
-  it('keeps a group at work when its coordinator dies', async () => {
+  it('keeps a group consuming when its coordinator is killed', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 3);
     const groupId = unique('survivors');
@@ -134,7 +135,7 @@ describe("the product's client when brokers fail", function () {
       );
     const noLag = async () => {
       const { partitions } = await client.describeGroup(groupId);
-      // None are told while the next coordinator loads.
+      // No partitions are returned while the new coordinator loads.
       return (partitions.length === 3 && partitions.every(({ lag }) => lag === 0)) || undefined;
     };
     await produce(300);

@@ -1,7 +1,4 @@
-/**
- * What the product's client asks as an administrator: configs, partitions, records, offsets, and what lies
- * below.
- */
+/** The admin API of Eddy's client: configs, partitions, records, offsets, the quorum and log directories. */
 import assert from 'node:assert/strict';
 import type { KafkaError } from '../../../src/client/errors.ts';
 import { alterPartitionReassignmentsApi } from '../../../src/protocol/messages/alterPartitionReassignments.ts';
@@ -14,10 +11,10 @@ async function errorNameOf(action: Promise<unknown>): Promise<string> {
   return ((await failureOf(action)) as KafkaError).name;
 }
 
-describe("the client's admin", () => {
+describe("Eddy's admin client", () => {
   const clean = cleanUp();
 
-  it('describes configs of topics with source, type, synonyms and documentation, and of unknown ones the error', async () => {
+  it('describes topic configs with source, type, synonyms and documentation, and returns an error for an unknown topic', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 1);
     const missing = unique('missing');
@@ -45,7 +42,7 @@ describe("the client's admin", () => {
     assert.deepEqual(names, names.toSorted());
   });
 
-  it('asks only for the configs it is told to', async () => {
+  it('describes only the requested configs', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 1);
     const { values } = await client.admin.describeTopicConfigs([topic], { names: ['retention.ms'] });
@@ -55,7 +52,7 @@ describe("the client's admin", () => {
     );
   });
 
-  it('sets, removes and only validates configs', async () => {
+  it('sets, deletes and validates topic configs', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 1);
     const retention = async () => {
@@ -74,7 +71,7 @@ describe("the client's admin", () => {
     );
   });
 
-  it('gives preferred leaders their partitions back', async () => {
+  it('elects the preferred leaders', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 3);
     const partitions = async () =>
@@ -88,13 +85,13 @@ describe("the client's admin", () => {
     await connection.request(alterPartitionReassignmentsApi, 0, { topics });
     const { items, failures } = await client.admin.electPreferredLeaders(topic);
     assert.deepEqual(failures, []);
-    // The controller may have looked by itself meanwhile.
+    // The controller may have rebalanced the leaders in the meantime.
     assert.ok([0, 3].includes(items.length), `${items.length}`);
     assert.ok((await partitions()).every(({ leader, replicas }) => leader === replicas[0]));
     assert.deepEqual(await client.admin.electPreferredLeaders(topic), { items: [], failures: [] });
   });
 
-  it('describes configs of brokers, and of absent ones the error', async () => {
+  it('describes broker configs, and returns an error for an unknown broker', async () => {
     const client = openClient(clean);
     const { values, errors } = await client.admin.describeBrokerConfigs([1, 2, 99]);
     assert.deepEqual([...values.keys()].toSorted(), [1, 2]);
@@ -102,7 +99,7 @@ describe("the client's admin", () => {
     assert.equal(values.get(2)?.find(({ name }) => name === 'broker.id' || name === 'node.id')?.value, '2');
   });
 
-  it('changes configs of all brokers and of one, and says what they cannot change', async () => {
+  it('alters cluster-wide and per-broker configs, and rejects invalid changes', async () => {
     const client = openClient(clean);
     const name = 'log.retention.ms';
     const value = async (): Promise<readonly (string | undefined)[]> => {
@@ -141,7 +138,7 @@ describe("the client's admin", () => {
     assert.equal(await errorNameOf(client.createTopic(bad, { validateOnly: true })), 'INVALID_CONFIG');
   });
 
-  it('adds partitions, and says why it cannot', async () => {
+  it('adds partitions, and rejects a lower partition count', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 1);
     const count = async () =>
@@ -153,7 +150,7 @@ describe("the client's admin", () => {
     assert.equal(await errorNameOf(client.admin.createPartitions(topic, 2)), 'INVALID_PARTITIONS');
   });
 
-  it('deletes records before an offset or all, partition by partition', async () => {
+  it('deletes records up to an offset or to the end, with a result for each partition', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 3);
     const records = [0, 1, 2].flatMap((partition) =>
@@ -184,7 +181,7 @@ describe("the client's admin", () => {
     );
   });
 
-  it('finds offsets by time, at the ends and at the latest timestamp', async () => {
+  it('lists offsets by timestamp, earliest, latest and max timestamp', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 2);
     const start = Date.now() - 100_000;
@@ -229,7 +226,7 @@ describe("the client's admin", () => {
     assert.equal(items[0]?.leaderEpoch, 0);
   });
 
-  it('says that ZooKeeper is no quorum to describe', async function () {
+  it('fails to describe the quorum of a ZooKeeper cluster', async function () {
     if (quorumVoters().length > 0) this.skip();
     const client = openClient(clean);
     assert.equal(await errorNameOf(client.admin.describeQuorum()), 'UNSUPPORTED');
@@ -255,11 +252,11 @@ describe("the client's admin", () => {
     assert.ok(quorum.voters.every(({ logEndOffset }) => (logEndOffset ?? 0) > 0));
   });
 
-  it('has no ACLs to list where nobody looks at rights', async () => {
+  it('returns no ACLs if the cluster has no authorizer', async () => {
     assert.equal(await openClient(clean).admin.describeAcls(), undefined);
   });
 
-  it('describes directories and producers', async () => {
+  it('describes log directories and producers', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 1);
     const empty = await createTestTopic(clean, client, 1);

@@ -1,4 +1,4 @@
-/** What the product's client changes of groups from outside. */
+/** Consumer group administration with Eddy's client. */
 import assert from 'node:assert/strict';
 import { groupsByTopic } from '../../../src/client/groups/groupsOfTopic.ts';
 import { isKafkaAtLeast } from '../cluster.ts';
@@ -6,10 +6,10 @@ import { collect, openConsumer } from '../platformatic/clients.ts';
 import { cleanUp, eventually, unique } from '../support.ts';
 import { bytes, createTestTopic, openClient, read } from './clients.ts';
 
-describe("the client's groups", () => {
+describe("group administration with Eddy's client", () => {
   const clean = cleanUp();
 
-  it('sets offsets of a group from outside, forgets them, and deletes it', async () => {
+  it('alters and deletes committed offsets, and deletes the group', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 2);
     await client.produce([0, 1].map((partition) => ({ topic, partition, value: bytes('v') })));
@@ -52,7 +52,7 @@ describe("the client's groups", () => {
     );
   });
 
-  it('counts as lag what can still be read, and tells the rest apart', async () => {
+  it('counts only readable records as lag, and reports deleted records separately', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 1);
     const groupId = unique('group');
@@ -76,12 +76,12 @@ describe("the client's groups", () => {
       return true;
     });
     await eventually('a successful produce', async () => await produce(10));
-    // As a consumer does that has read the topic before, and has not noticed.
+    // Simulates a consumer that has not noticed that the topic was recreated.
     await commit(500);
     assert.deepEqual(await progress(), [0, 500, 10, undefined, 0]);
   });
 
-  it('says in words that a group in use keeps its offsets and itself, and removes its members', async () => {
+  it('rejects offset changes and deletion of an active group, and removes its members', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 1);
     await client.produce([{ topic, partition: 0, value: bytes('v') }]);
@@ -130,7 +130,7 @@ describe("the client's groups", () => {
     });
   });
 
-  it('names a static member by its instance, and removes it by that', async () => {
+  it('describes and removes a static member by its instance ID', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 1);
     const groupId = unique('static');
@@ -152,7 +152,7 @@ describe("the client's groups", () => {
     );
   });
 
-  it('describes groups of the newer protocol with epochs, and keeps their offsets while they are used', async function () {
+  it('describes a consumer protocol group with its epochs, and rejects changes while it is active', async function () {
     if (!isKafkaAtLeast(4)) this.skip();
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 2);
@@ -174,7 +174,7 @@ describe("the client's groups", () => {
   });
 });
 
-/** What the classic protocol's consumer has for its timing, the newer one takes from the group. */
+/** With the consumer protocol, the timeouts come from the group's config, so the client must not set them. */
 const consumerProtocolOptions = {
   groupProtocol: 'consumer',
   sessionTimeout: undefined,

@@ -1,4 +1,4 @@
-/** Transactions as the product's client sees them from outside: which are open, and that one is ended. */
+/** Listing and aborting open transactions with Eddy's client. */
 import assert from 'node:assert/strict';
 import { addPartitionsToTxnApi } from '../../../src/protocol/messages/addPartitionsToTxn.ts';
 import { initProducerIdApi } from '../../../src/protocol/messages/initProducerId.ts';
@@ -7,7 +7,7 @@ import { connectCoordinator } from '../raw/topics.ts';
 import { type CleanUp, cleanUp, eventually, unique } from '../support.ts';
 import { createTestTopic, openClient } from './clients.ts';
 
-/** A producer that writes to one partition, and does not end its transaction. */
+/** Starts a transaction on one partition and leaves it open. */
 async function beginTransaction(clean: CleanUp, topic: string) {
   const transactionalId = unique('eddy.transaction');
   const coordinator = await connectCoordinator(clean, transactionalId, 'transaction');
@@ -29,14 +29,14 @@ async function beginTransaction(clean: CleanUp, topic: string) {
   return { transactionalId, add };
 }
 
-describe("the client's transactions", () => {
+describe("transaction administration with Eddy's client", () => {
   const clean = cleanUp();
 
   before(function () {
     if (!isKafkaAtLeast(3)) this.skip();
   });
 
-  it('are listed while they are open, but for those that have just begun', async () => {
+  it('lists open transactions that have reached the minimum age', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 2);
     const { transactionalId } = await beginTransaction(clean, topic);
@@ -50,7 +50,7 @@ describe("the client's transactions", () => {
     assert.ok(Math.abs(Date.now() - transaction.startedAt) < 30_000);
   });
 
-  it('end when they are aborted, and their producer can write nothing more', async () => {
+  it('aborts a transaction and fences its producer', async () => {
     const client = openClient(clean);
     const { transactionalId, add } = await beginTransaction(clean, await createTestTopic(clean, client, 2));
     await client.admin.abortTransaction(transactionalId);
@@ -59,7 +59,7 @@ describe("the client's transactions", () => {
     assert.ok([47, 90].includes((await add()) ?? 0), 'INVALID_PRODUCER_EPOCH or PRODUCER_FENCED');
   });
 
-  it('leave no lag behind when they are aborted: groups go on behind their end', async () => {
+  it('commits past the abort marker, so that an aborted transaction leaves no lag', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 2);
     const { transactionalId } = await beginTransaction(clean, topic);

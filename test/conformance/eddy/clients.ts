@@ -1,4 +1,4 @@
-/** The product's own client, closed when the test that opened it ends. */
+/** Helpers for tests of Eddy's client. A client is closed when the test that opened it ends. */
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import type { ClusterService, ConsumeOptions, Consumption } from '../../../src/client/clusterService.ts';
 import type { KafkaError } from '../../../src/client/errors.ts';
@@ -17,7 +17,7 @@ export function openClient(clean: CleanUp): ClusterService {
   return client;
 }
 
-/** A topic of its own, deleted after the test. */
+/** Creates a topic with a unique name, and deletes it after the test. */
 export async function createTestTopic(
   clean: CleanUp,
   client: ClusterService,
@@ -34,7 +34,7 @@ export interface RecordCollector {
   readonly records: readonly ReceivedRecord[];
   readonly errors: readonly KafkaError[];
   readonly consumption: Consumption;
-  /** Resolves when so many records have come. */
+  /** Resolves when the expected number of records has been received. */
   waitForCount(expected: number): Promise<void>;
 }
 

@@ -1,4 +1,4 @@
-/** A topic's copy: what it keeps, where it ends, how it is stopped. */
+/** Cloning a topic: the copied data, cancellation and errors. */
 import assert from 'node:assert/strict';
 import { type CloneProgress, cloneTopic } from '../../../src/client/admin/cloneTopic.ts';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
@@ -18,7 +18,7 @@ describe('cloning a topic', () => {
     return { service: client, topic };
   }
 
-  it('keeps partitions, keys, values, headers, times and changed configs', async () => {
+  it('preserves partitions, keys, values, headers, timestamps and config overrides', async () => {
     const [client, other] = [openClient(clean), openClient(clean)];
     const topic = await createTestTopic(clean, client, 3, 2);
     await client.admin.alterTopicConfigs(topic, { set: { 'max.message.bytes': '20000' } });
@@ -82,7 +82,7 @@ describe('cloning a topic', () => {
     );
   });
 
-  it('stops when told to', async () => {
+  it('stops when it is cancelled', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 1);
     await client.admin.alterTopicConfigs(topic, { set: { 'max.message.bytes': '2000' } });
@@ -99,7 +99,7 @@ describe('cloning a topic', () => {
     assert.deepEqual([result.cancelled, result.records, result.total], [true, 3, 50]);
   });
 
-  it('refuses what exists and what does not', async () => {
+  it('rejects an existing target and a missing source', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 1);
     const name = async (from: string, to: string): Promise<string> => {

@@ -1,4 +1,4 @@
-/** What the explorer and the panel ask, as the product's own client asks it. */
+/** The operations of Eddy's client that the explorer and the dashboard use. */
 import assert from 'node:assert/strict';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import type { KafkaError } from '../../../src/client/errors.ts';
@@ -11,7 +11,7 @@ async function errorNameOf(action: Promise<unknown>): Promise<string> {
   return ((await failureOf(action)) as KafkaError).name;
 }
 
-describe("the product's client", () => {
+describe("Eddy's client", () => {
   const clean = cleanUp();
 
   it('describes brokers, topics, leaders and replicas in order', async () => {
@@ -37,8 +37,8 @@ describe("the product's client", () => {
     assert.equal(cluster.topics.find(({ name }) => name === '__consumer_offsets')?.internal, true);
   });
 
-  it('describes a topic that is longer than a page, and all that come after it', async function longTopic() {
-    // Kafka itself would be at it for minutes.
+  it('describes a topic with more partitions than fit on one page, and the topics after it', async function longTopic() {
+    // Apache Kafka would need minutes for this.
     if (!isEddy()) this.skip();
     const client = openClient(clean);
     const [long, after] = [unique('many.a'), unique('many.b')];
@@ -58,7 +58,7 @@ describe("the product's client", () => {
     assert.equal((await client.offsets([long])).length, 2_500);
   });
 
-  it('names one controller, the same each time', async () => {
+  it('reports the same controller every time', async () => {
     const client = openClient(clean);
     const controllerIds = new Set<number>();
     for (let poll = 0; poll < 10; poll += 1) {
@@ -67,7 +67,7 @@ describe("the product's client", () => {
     assert.equal(controllerIds.size, 1, [...controllerIds].join(', '));
   });
 
-  it('does not create a topic by asking for it', async () => {
+  it('does not auto-create a topic when it consumes or lists offsets', async () => {
     const client = openClient(clean);
     const name = unique('nobody');
     assert.equal(
@@ -82,7 +82,7 @@ describe("the product's client", () => {
     );
   });
 
-  it('says why a topic cannot be created or deleted', async () => {
+  it('reports why a topic cannot be created or deleted', async () => {
     const client = openClient(clean);
     const name = await createTestTopic(clean, client, 1);
     const duplicate = { name, partitions: 1, replicationFactor: 1 };
@@ -96,7 +96,7 @@ describe("the product's client", () => {
     assert.equal(await errorNameOf(client.deleteTopics([unique('none')])), 'UNKNOWN_TOPIC_OR_PARTITION');
   });
 
-  it('is done creating when the topic can be seen, and done deleting when it cannot', async () => {
+  it('resolves createTopic and deleteTopics only when the metadata shows the change', async () => {
     const client = openClient(clean);
     const name = unique('short.lived');
     const isListed = async (): Promise<boolean> =>
@@ -114,7 +114,7 @@ describe("the product's client", () => {
     assert.equal(client.ownTopics.size, 0);
   });
 
-  it('gives back what was produced: keys, headers, tombstones, empty values, times', async () => {
+  it('round-trips keys, headers, tombstones, empty values and timestamps', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 1);
     const sent = await client.produce([
@@ -155,7 +155,7 @@ describe("the product's client", () => {
     assert.deepEqual(await client.offsets([topic]), [{ topic, partition: 0, low: 0, high: 3 }]);
   });
 
-  it('puts a key where other clients put it', async () => {
+  it('assigns keys to the same partitions as KafkaJS', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 7);
     const keys = Array.from({ length: 40 }, (_, index) => `order-${index}`);
@@ -170,7 +170,7 @@ describe("the product's client", () => {
     }
   });
 
-  it('keeps the order of many records, over many requests, each once', async () => {
+  it('writes many records in order and without duplicates across several requests', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 3);
     const filler = 'x'.repeat(200);
@@ -198,7 +198,7 @@ describe("the product's client", () => {
     }
   });
 
-  it('refuses a partition that does not exist, and a record that is too large', async () => {
+  it('rejects an unknown partition and an oversized record', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 1);
     assert.equal(
@@ -212,7 +212,7 @@ describe("the product's client", () => {
     ]);
   });
 
-  it('gets an offset and an error by name with acks=1, and neither with acks=0', async () => {
+  it('returns offsets and errors with acks=1, and neither with acks=0', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 1);
     const expected = { topic, partition: 0, inSync: 3, replicas: 3 };
@@ -230,13 +230,14 @@ describe("the product's client", () => {
       records.map((record) => text(record.value)),
       ['one', 'two'],
     );
-    // Nobody says that it was refused; the broker closes the connection, and the next send finds another.
+    // With acks=0 there is no error response. The broker closes the connection, and the next send opens a new
+    // one.
     captureLog(clean, /closed the connection .*: the request failed/);
     await client.produce(large, { acks: '0' });
     assert.equal((await client.produce([{ topic, value: bytes('three') }]))[0]?.offset, 2);
   });
 
-  it('browses from the end, or from a place, and leaves no group behind', async () => {
+  it('consumes from the end or from a given offset without creating a group', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 2);
     const before = await client.groups();
@@ -266,7 +267,7 @@ describe("the product's client", () => {
     );
   });
 
-  it('goes on at the first record when it asks for an offset that is gone', async () => {
+  it('reports an offset that is out of range, and continues with the next new record', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 1);
     await client.produce([{ topic, value: bytes('a') }]);
@@ -281,7 +282,7 @@ describe("the product's client", () => {
     assert.equal(text(reading.records[0]?.value ?? null), 'b');
   });
 
-  it('ends reading a topic that is deleted, with the reason', async () => {
+  it('stops consuming with an error when the topic is deleted', async () => {
     const client = openClient(clean);
     const name = unique('deleted');
     await client.createTopic({ name, partitions: 1, replicationFactor: 1 });
@@ -291,7 +292,7 @@ describe("the product's client", () => {
     assert.match(ended.message, new RegExp(name));
   });
 
-  it('reads as a group member, commits what it read, and goes on there', async () => {
+  it('consumes as a group member, commits, and resumes from the committed offsets', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 3);
     const groupId = unique('readers');
@@ -319,12 +320,12 @@ describe("the product's client", () => {
     );
   });
 
-  it('describes a group nobody knows as Dead', async () => {
+  it('describes an unknown group as Dead', async () => {
     const group = await openClient(clean).describeGroup(unique('nobody'));
     assert.deepEqual([group.state, group.members, group.partitions], ['Dead', [], []]);
   });
 
-  it('says NETWORK when nobody answers, and CLOSED after close', async () => {
+  it('fails with NETWORK if no broker is reachable, and with CLOSED after close', async () => {
     const unreachable = new ClusterClient({
       profile: { id: 'x', name: 'x', bootstrapServers: ['127.0.0.1:1'] },
     });

@@ -1,4 +1,4 @@
-/** What the commands for any cluster print, say and exit with. */
+/** The output, error messages and exit codes of the CLI commands that work with any cluster. */
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type AddressInfo, createServer } from 'node:net';
@@ -16,7 +16,7 @@ describe('the command line', () => {
     client = openClient(clean);
   });
 
-  it('reads the oldest first, the newest so many, what is in a range, and what an expression is true for', async () => {
+  it('reads all messages oldest first, the last N, a range, and those that match an expression', async () => {
     const topic = await createTestTopic(clean, client, 3);
     const start = Date.now() - 100_000;
     await client.produce(
@@ -52,7 +52,7 @@ describe('the command line', () => {
     );
   });
 
-  it('follows a topic until it has enough, whatever the time of a new message', async () => {
+  it('follows a topic until --max is reached, regardless of the timestamps of new messages', async () => {
     const topic = await createTestTopic(clean, client, 1);
     const yesterday = Date.now() - 86_400_000;
     const old = { topic, value: bytes('old'), timestamp: yesterday };
@@ -70,7 +70,7 @@ describe('the command line', () => {
     assert.equal(child.exitCode, 0);
   });
 
-  it('ends quietly when nobody reads on', async () => {
+  it('exits silently when its output pipe is closed', async () => {
     const topic = await createTestTopic(clean, client, 1);
     await client.produce(Array.from({ length: 5_000 }, () => ({ topic, value: bytes('a'.repeat(200)) })));
     const child = start('read', topic);
@@ -84,7 +84,7 @@ describe('the command line', () => {
     }
   });
 
-  it('sends nothing of a file with a fault, and of a stream what comes before it', async () => {
+  it('publishes a stream up to its first invalid line, and nothing from an invalid file', async () => {
     const topic = await createTestTopic(clean, client, 1);
     const result = await run(
       ['publish', topic],
@@ -104,7 +104,7 @@ describe('the command line', () => {
     assert.equal(outputLines(await run(['read', topic])).length, 1);
   });
 
-  it('says at Ctrl+C how many messages were sent', async () => {
+  it('prints the number of sent messages on Ctrl+C', async () => {
     const topic = await createTestTopic(clean, client, 1);
     const child = start('publish', topic);
     assert.ok(child.stdout !== null && child.stderr !== null);
@@ -119,7 +119,7 @@ describe('the command line', () => {
     assert.deepEqual([child.exitCode, await out, await stderr], [130, `2 messages sent to ${topic}\n`, '']);
   });
 
-  it('tells of topics and groups, a line of JSON each', async () => {
+  it('prints topics and groups as JSON lines', async () => {
     const topic = await createTestTopic(clean, client, 2);
     await client.produce([0, 1, 1].map((partition) => ({ topic, partition, value: bytes('a') })));
     await client.admin.alterGroupOffsets(`${topic}-readers`, [{ topic, partition: 1, offset: 1 }]);
@@ -137,7 +137,7 @@ describe('the command line', () => {
     );
   });
 
-  it('lists groups by their names', async () => {
+  it('sorts groups by name', async () => {
     const topic = await createTestTopic(clean, client, 1);
     const names = ['c', 'a', 'd', 'b'].map((name) => `${topic}-${name}`);
     for (const name of names)
@@ -149,7 +149,7 @@ describe('the command line', () => {
     );
   });
 
-  it('says that a group has committed an offset beyond the end', async () => {
+  it('warns about a committed offset beyond the end of the partition', async () => {
     const topic = await createTestTopic(clean, client, 1);
     const group = `${topic}-readers`;
     await client.produce(Array.from({ length: 10 }, () => ({ topic, value: bytes('a') })));
@@ -159,7 +159,7 @@ describe('the command line', () => {
     assert.match(stderr, /committed offset 500 of \S+-0, which is beyond the end, 10: auto\.offset\.reset/);
   });
 
-  it('says what is wrong, and exits with 2 for what is not there and 3 for a cluster that does not answer', async () => {
+  it('prints an error, and exits with 2 for invalid input and with 3 for an unreachable cluster', async () => {
     const missingTopic = await run(['read', 'no-such-topic']);
     assert.deepEqual(
       [missingTopic.code, missingTopic.stderr],

@@ -1,7 +1,4 @@
-/**
- * The process that holds the cluster is killed again and again while clients write: nothing that was
- * acknowledged is lost.
- */
+/** Kills the cluster process repeatedly while clients write. No acknowledged record may be lost. */
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { findCoordinatorApi } from '../../../src/protocol/messages/findCoordinator.ts';
@@ -20,7 +17,7 @@ import { PersistentCluster } from './keptCluster.ts';
 const kills = process.env.EDDY_SOAK === '1' ? 20 : 4;
 const groupId = 'crash.group';
 
-describe('a cluster on disk whose process is killed', function () {
+describe('a persistent cluster whose process is killed', function () {
   this.timeout(300_000);
   const clean = cleanUp();
 
@@ -28,7 +25,7 @@ describe('a cluster on disk whose process is killed', function () {
     if (!isEddy()) this.skip();
   });
 
-  it(`loses and doubles nothing in ${kills} crashes under load, and opens its logs each time`, async () => {
+  it(`recovers its logs without losing or duplicating records in ${kills} crashes under load`, async () => {
     const cluster = await PersistentCluster.start(clean, '--topic', 'left:1', '--topic', 'right:1');
     const servers = (): readonly string[] => cluster.servers;
     const sent = { left: 0, right: 0 };
@@ -73,12 +70,12 @@ describe('a cluster on disk whose process is killed', function () {
     assert.ok(stored >= committed && stored <= sent.left, `${stored} for ${committed}`);
   });
 
-  it('keeps topics, records and offsets when it is stopped and started', async () => {
+  it('preserves topics, records and offsets across a restart', async () => {
     const cluster = await PersistentCluster.start(clean, '--topic', 'kept:1', '--flush', 'always');
     const producer = await stubbornProducer(clean, 'kept', () => cluster.servers);
     for (let value = 0; value < 20; value++) await producer.send(`${value}`);
-    // The first commit creates 150 replicas of `__consumer_offsets`. That takes about 500 fsyncs, so the disk
-    // sets the pace.
+    // The first commit creates 150 replicas of `__consumer_offsets`. That takes about 500 fsyncs, so its
+    // duration depends on the disk.
     const commit = async () => (await commitOffset(clean, cluster, 7, 'kept')) || undefined;
     await eventually('a commit', commit, 120_000);
     await cluster.stop('SIGTERM');
@@ -117,7 +114,10 @@ async function connectToLeader(
   return { topic, connection: await connectTo(clean, topic.partitions[0]?.leader ?? '') };
 }
 
-/** @returns whether the coordinator has taken it; while there is none, or the process is down, it has not */
+/**
+ * Returns true if the commit succeeded, and false if it failed, for example because the process or the
+ * coordinator is down.
+ */
 async function commitOffset(
   clean: CleanUp,
   cluster: PersistentCluster,

@@ -1,4 +1,6 @@
-/** Dead letters go back to real topics: the same messages, where their keys belong. */
+/**
+ * Sends dead letters back to real topics. The messages are unchanged and go to the partitions of their keys.
+ */
 import assert from 'node:assert/strict';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
 import { type SendBackPlan, sendBack } from '../../../src/dashboard/messages/sendBack.ts';
@@ -6,7 +8,7 @@ import type { RecordToSend, StoredRecord } from '../../../src/messages/message.t
 import { cleanUp, unique } from '../support.ts';
 import { bytes, createTestTopic, openClient } from './clients.ts';
 
-/** All there is, by partition and offset. */
+/** Returns all records of a topic, sorted by partition and offset. */
 async function readTopic(client: ClusterService, topic: string): Promise<readonly StoredRecord[]> {
   const offsets = await client.offsets([topic]);
   const ranges = offsets.map(({ partition, low, high }) => ({ topic, partition, offset: low, until: high }));
@@ -21,10 +23,10 @@ async function readTopic(client: ClusterService, topic: string): Promise<readonl
 
 const content = ({ partition, key, value, headers }: StoredRecord) => ({ partition, key, value, headers });
 
-describe('Dead letters', () => {
+describe('sending dead letters back', () => {
   const clean = cleanUp();
 
-  it('go back byte for byte, and create no topic', async () => {
+  it('preserves their bytes and creates no topic', async () => {
     const client = openClient(clean);
     const original = await createTestTopic(clean, client, 3);
     const deadLetterTopic = await createTestTopic(clean, client, 1);

@@ -1,6 +1,7 @@
 /**
- * One broker is cut off from the others while clients still reach it: what all acknowledged survives, what it
- * took alone does not, and the explorer follows those who have a majority.
+ * One broker is isolated from the others while clients can still reach it. Records acknowledged with acks=all
+ * survive, records that only the isolated broker has are lost, and the explorer shows the state of the
+ * majority.
  */
 import assert from 'node:assert/strict';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
@@ -47,7 +48,7 @@ describe('when a broker is isolated', () => {
     );
   });
 
-  it('all that was acknowledged by all survives, and what the isolated leader took alone is cut off', async () => {
+  it('preserves records acknowledged with acks=all, and truncates those that only the isolated leader has', async () => {
     const topic = await createTopicLedBy(2);
     const producer = await stubbornProducer(clean, topic);
     for (const value of numbers(0, 20)) await producer.send(value);
@@ -61,12 +62,12 @@ describe('when a broker is isolated', () => {
     await healBroker(2);
     await waitForIsr(topic);
     await killBroker((await describe(topic)).partitions[0]?.leaderId ?? -1);
-    // Whoever leads now, it may be the one that was isolated: nobody has anything else.
+    // The new leader may be the broker that was isolated. All replicas have the same log by now.
     for (const value of numbers(40, 41)) await producer.send(value);
     assert.deepEqual(texts(await readAll(clean, topic, 41)), numbers(0, 41));
   });
 
-  it('the controller is elected anew, and topics are made and records acknowledged without it', async () => {
+  it('elects a new controller, and continues to create topics and acknowledge records', async () => {
     const client = openClient(clean);
     const { controllerId } = await client.metadata();
     const topic = await createTopicLedBy(controllerId);
@@ -86,10 +87,10 @@ describe('when a broker is isolated', () => {
     ['killed', killBroker],
   ] as const) {
     for (const nodeId of brokers) {
-      it(`the explorer's next look shows who leads and controls when broker ${nodeId} is ${action}`, async () => {
+      it(`shows the new leaders and controller on the explorer's next poll when broker ${nodeId} is ${action}`, async () => {
         const client = openClient(clean);
         const topic = await createTestTopic(clean, client, 3);
-        // As many that each broker most likely coordinates one.
+        // Enough groups that each broker is very likely to coordinate one.
         const groups = Array.from({ length: 8 }, (_, index) => `${topic}-${index}`);
         for (const group of groups) {
           await client.admin.alterGroupOffsets(group, [{ topic, partition: 0, offset: 0 }]);
@@ -126,7 +127,7 @@ describe('when a broker is isolated', () => {
     }
   }
 
-  /** What the explorer does when it looks. */
+  /** Returns a function that polls the cluster as the explorer does. */
   function createPoller(service: ClusterService): () => Promise<ClusterSnapshot> {
     const never = () => ({ dispose: () => undefined });
     const clusters = { current: { service }, remote: {}, embedded: undefined };
@@ -140,7 +141,7 @@ describe('when a broker is isolated', () => {
     };
   }
 
-  /** One partition on all brokers. */
+  /** Creates a topic with one partition that is replicated on all brokers. */
   async function createTopicLedBy(leader: number): Promise<string> {
     const topic = unique('conformance.drill');
     const replicas = [leader, ...brokers.filter((nodeId) => nodeId !== leader)];
@@ -149,7 +150,7 @@ describe('when a broker is isolated', () => {
     return topic;
   }
 
-  /** As the first broker that is in touch with another sees it. */
+  /** Describes the topic from the metadata of the first broker. */
   async function describe(topic: string): Promise<RawTopic> {
     const connection = await connectRaw(clean);
     return eventually(`a leader of ${topic}`, () => describeTopic(connection, topic, 1));
@@ -164,7 +165,7 @@ describe('when a broker is isolated', () => {
     });
   }
 
-  /** @returns the error code */
+  /** Produces to the given broker and returns the error code. */
   async function produceAt(nodeId: number, topic: RawTopic, value: string, acks: number) {
     assert.ok(bootstrapServers()[nodeId - 1] !== undefined);
     const connection = await connectRaw(clean, nodeId - 1);

@@ -1,6 +1,6 @@
 /**
- * Faults that somebody injects, as an application meets them: KafkaJS retries what Kafka says may be retried,
- * and nothing is written twice.
+ * Injected faults from an application's point of view. KafkaJS retries retriable errors, and an idempotent
+ * producer writes no duplicates.
  */
 import assert from 'node:assert/strict';
 import type { KafkaError } from '../../../src/client/errors.ts';
@@ -16,7 +16,7 @@ import {
 import { cleanUp, errorNames, eventually, failureOf, unique } from '../support.ts';
 import { bytes, createTestTopic, openClient } from './clients.ts';
 
-describe('when requests of clients fail', () => {
+describe('injected request faults', () => {
   const clean = cleanUp();
   const injectOnAllBrokers = async (fault: string): Promise<void> => {
     for (const [index] of bootstrapServers().entries()) await injectFault(index + 1, fault);
@@ -28,7 +28,7 @@ describe('when requests of clients fail', () => {
 
   afterEach(healAll);
 
-  it('an idempotent producer whose answer was lost sends again, and the record is there once', async () => {
+  it('cause no duplicate when an idempotent producer retries after a lost response', async () => {
     const topic = await createTopic(clean);
     const producer = await connectProducer(clean, { idempotent: true });
     await injectOnAllBrokers('Produce lost-answer 1');
@@ -37,7 +37,7 @@ describe('when requests of clients fail', () => {
     assert.deepEqual(texts(await readAll(clean, topic, 2)), ['once', 'last']);
   });
 
-  it('a producer that is not idempotent writes it twice', async () => {
+  it('cause a duplicate when a non-idempotent producer retries after a lost response', async () => {
     const topic = await createTopic(clean);
     const producer = await connectProducer(clean);
     await injectOnAllBrokers('Produce lost-answer 1');
@@ -45,7 +45,7 @@ describe('when requests of clients fail', () => {
     assert.deepEqual(texts(await readAll(clean, topic, 2)), ['twice', 'twice']);
   });
 
-  it('an error that may be retried is, and one that may not reaches the application', async () => {
+  it('are retried if the error is retriable, and otherwise reach the application', async () => {
     const topic = await createTopic(clean);
     const producer = await connectProducer(clean);
     await injectOnAllBrokers('Produce NOT_ENOUGH_REPLICAS 1');
@@ -58,7 +58,7 @@ describe('when requests of clients fail', () => {
     assert.deepEqual(texts(await readAll(clean, topic, 2)), ['at last', 'healed']);
   });
 
-  it('the product’s own producer tells of each failure that may pass, and sends again', async () => {
+  it("make Eddy's producer report each retriable error and retry", async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 1);
     const reasons: string[] = [];
@@ -71,7 +71,7 @@ describe('when requests of clients fail', () => {
     assert.deepEqual(reasons, ['NOT_ENOUGH_REPLICAS']);
   });
 
-  it('the product creates and deletes a topic once, though only the answer was lost', async () => {
+  it("do not fail topic creation or deletion in Eddy's client if only the response was lost", async () => {
     const client = openClient(clean);
     const topic = { name: unique('eddy.client.event.tested'), partitions: 1, replicationFactor: 1 };
     await injectOnAllBrokers('CreateTopics lost-answer 1');
@@ -81,7 +81,7 @@ describe('when requests of clients fail', () => {
     await client.deleteTopics([topic.name]);
   });
 
-  it('the product’s own producer writes without idempotence where it may not have that', async () => {
+  it("make Eddy's producer fall back to non-idempotent writes if InitProducerId is not authorized", async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 1);
     await injectOnAllBrokers('InitProducerId CLUSTER_AUTHORIZATION_FAILED');
@@ -92,7 +92,7 @@ describe('when requests of clients fail', () => {
     assert.deepEqual(items[0]?.producers, []);
   });
 
-  it('a member whose heartbeats are refused joins again', async () => {
+  it('make a member rejoin when its heartbeat is rejected', async () => {
     const topic = await createTopic(clean);
     const groupId = unique('faulty');
     const consumer = await connectConsumer(clean, { groupId, heartbeatInterval: 100, sessionTimeout: 6_000 });
@@ -107,7 +107,7 @@ describe('when requests of clients fail', () => {
     await eventually('another join', async () => (joins >= 2 ? true : undefined));
   });
 
-  it('a delay delays, and ends with the drill', async () => {
+  it('delay responses until the fault is removed', async () => {
     const topic = await createTopic(clean);
     const admin = await connectAdmin(clean);
     const measureMs = async (): Promise<number> => {

@@ -1,6 +1,6 @@
 /**
- * Our own process with a data directory, beside the cluster that all share: a test may kill it as often as it
- * likes.
+ * An Eddy process with a data directory. It is separate from the shared cluster, so a test can kill it at any
+ * time.
  */
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -20,9 +20,9 @@ export class PersistentCluster {
   readonly #arguments: readonly string[];
   #port = 0;
   #child: ChildProcess | undefined;
-  /** `host:port` of every broker: the same at each start. */
+  /** `host:port` of every broker. The addresses stay the same across restarts. */
   servers: readonly string[] = [];
-  /** What it has said on standard error since it was started last. */
+  /** The standard error output since the last start. */
   stderr = '';
 
   private constructor(directory: string, args: readonly string[]) {
@@ -30,7 +30,7 @@ export class PersistentCluster {
     this.#arguments = args;
   }
 
-  /** Started, in a directory of its own that goes when the test ends. */
+  /** Starts a cluster in a temporary directory that is deleted when the test ends. */
   static async start(clean: CleanUp, ...args: readonly string[]): Promise<PersistentCluster> {
     const directory = await mkdtemp(join(tmpdir(), 'eddy-kept-'));
     clean.defer(() => rm(directory, { recursive: true, force: true }));
@@ -40,7 +40,7 @@ export class PersistentCluster {
     return cluster;
   }
 
-  /** Serves when this resolves; on other ports only when it starts for the first time. */
+  /** Resolves when the cluster accepts requests. Ports are chosen on the first start only. */
   async start(): Promise<void> {
     if (this.#port !== 0) {
       await this.#spawn(this.#port);
@@ -52,13 +52,13 @@ export class PersistentCluster {
         await this.#spawn(port);
         this.#port = port;
       } catch (error) {
-        // Somebody else may have one of the three ports.
+        // Another process may be using one of the ports.
         if (attempt === 5) throw error;
       }
     }
   }
 
-  /** SIGKILL is a crash of the process: nothing more is written. */
+  /** Stops the process. SIGKILL simulates a crash, in which nothing more is written. */
   async stop(signal: 'SIGKILL' | 'SIGTERM'): Promise<void> {
     const child = this.#child;
     this.#child = undefined;

@@ -1,6 +1,6 @@
 /**
- * An enforced naming convention as an application meets it: KafkaJS is told what is wrong with the name, and
- * does not try again.
+ * An enforced naming convention from an application's point of view. KafkaJS receives an error about the name
+ * and does not retry.
  */
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
@@ -30,7 +30,7 @@ describe('a cluster that enforces the naming convention', () => {
     return { kafka, admin };
   }
 
-  it('answers CreateTopics with POLICY_VIOLATION, also to who only validates, and makes what conforms', async () => {
+  it('returns POLICY_VIOLATION from CreateTopics, also with validateOnly, and creates topics with valid names', async () => {
     const { admin } = await connect();
     for (const validateOnly of [true, false]) {
       const failure = await failureOf(admin.createTopics({ topics: [{ topic: 'orders' }], validateOnly }));
@@ -40,7 +40,7 @@ describe('a cluster that enforces the naming convention', () => {
     assert.deepEqual((await admin.listTopics()).sort(), ['orders-dlt', validName]);
   });
 
-  it('creates nothing by itself for a producer either, and says so in its log', async () => {
+  it('does not auto-create a topic with an invalid name, and logs the reason', async () => {
     const { kafka, admin, cluster } = await connect();
     const producer = kafka.producer({ allowAutoTopicCreation: true });
     clean.defer(() => producer.disconnect());
@@ -54,7 +54,7 @@ describe('a cluster that enforces the naming convention', () => {
     assert.deepEqual(await admin.listTopics(), [validName]);
   });
 
-  it('takes another convention, or none, while it runs in the editor’s worker', async () => {
+  it("changes or removes the convention while it runs in the extension's worker", async () => {
     const file = join(import.meta.dirname, '../../../src/server/worker.ts');
     const lines: string[] = [];
     const cluster = new EmbeddedCluster(
@@ -89,7 +89,7 @@ describe('a cluster that enforces the naming convention', () => {
     );
   });
 
-  it('serves groups: the topics that Kafka makes for itself are nobody’s matter', async () => {
+  it('exempts internal topics, so that consumer groups work', async () => {
     const { kafka, admin } = await connect();
     await admin.createTopics({ topics: [{ topic: validName, numPartitions: 1 }] });
     const consumer = kafka.consumer({ groupId: 'any', retry: { retries: 20, initialRetryTime: 50 } });

@@ -1,4 +1,4 @@
-/** Logins by OAUTHBEARER: frame by frame, with KafkaJS, and with the product's own client. */
+/** OAUTHBEARER authentication with raw requests, KafkaJS and Eddy's client. */
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { generateKeyPairSync } from 'node:crypto';
@@ -14,7 +14,7 @@ import { cleanUp, eventually } from '../support.ts';
 import { PersistentCluster } from './keptCluster.ts';
 import { cli } from './terminal.ts';
 
-describe('a cluster that takes tokens', () => {
+describe('a cluster with OAUTHBEARER authentication', () => {
   const clean = cleanUp();
   const start = (...args: readonly string[]) =>
     PersistentCluster.start(clean, '--brokers', '1', '--sasl', 'oauthbearer', ...args);
@@ -27,13 +27,13 @@ describe('a cluster that takes tokens', () => {
     return client;
   };
 
-  it('answers as Kafka does, and says in its log why it refuses a token', async () => {
+  it('responds as Kafka does, and logs why it rejects a token', async () => {
     const cluster = await start();
     await checkBearerLogin(clean, cluster.servers[0] ?? '');
     assert.match(cluster.stderr, /refused: it expired at/);
   });
 
-  it('lets KafkaJS in, and again when its token has expired', async () => {
+  it('authenticates KafkaJS, and re-authenticates it when its token expires', async () => {
     const cluster = await start('--authorizer', '--super-user', 'anna');
     const tokenRequests: number[] = [];
     const kafka = new Kafka({
@@ -58,7 +58,7 @@ describe('a cluster that takes tokens', () => {
     });
   });
 
-  it('takes the tokens of the command line that a key has signed, and no others', async () => {
+  it('accepts signed tokens from the token command, and rejects unsigned ones and those without the scope', async () => {
     const { privateKey, publicKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
     const directory = mkdtempSync(join(tmpdir(), 'eddy-tokens-'));
     clean.defer(() => rm(directory, { recursive: true }));

@@ -1,6 +1,6 @@
 /**
- * Practice consumers are real members: the seed's three cases, a crash, a farewell, and company of other
- * clients.
+ * Practice consumers are real group members. Covers fewer, as many and more members than partitions, as well
+ * as crashes, graceful leaves and static membership.
  */
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -45,7 +45,8 @@ describe('practice consumers', () => {
   }
 
   /**
-   * Waits until the group is stable with so many members, and gives how many partitions each has, in order.
+   * Waits until the group is stable with the given number of members. Returns each member's partition count,
+   * sorted by client ID.
    */
   async function waitForPartitionCounts(
     client: ClusterService,
@@ -89,7 +90,7 @@ describe('practice consumers', () => {
     ['classic', 5, [1, 1, 1, 0, 0]],
     ['consumer', 5, [1, 1, 1, 0, 0]],
   ] as const) {
-    it(`${size} of the ${protocol} protocol on three partitions have ${expected.join(', ')}`, async function () {
+    it(`share three partitions as ${expected.join(', ')} in a group of ${size} with the ${protocol} protocol`, async function () {
       if (protocol === 'consumer' && !isKafkaAtLeast(4)) this.skip();
       const client = openClient(clean);
       const topic = await createTestTopic(clean, client, 3);
@@ -115,7 +116,7 @@ describe('practice consumers', () => {
     });
   }
 
-  it('work no faster than they are told, also when that changes', async () => {
+  it('respect their rate limit, also after it changes', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 3);
     await fill(client, topic, 100);
@@ -133,7 +134,7 @@ describe('practice consumers', () => {
     await eventually('the rest', () => consumer.state.processed === 300 || undefined, 60_000);
   });
 
-  it('that are killed are missed only after the session timeout, and lose nothing', async () => {
+  it('are removed only after the session timeout when killed, and lose no messages', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 3);
     const groupId = unique('crash');
@@ -165,7 +166,7 @@ describe('practice consumers', () => {
   });
 
   for (const protocol of ['classic', 'consumer'] as const) {
-    it(`that leave by the ${protocol} protocol are missed at once, and have committed everything they did`, async function () {
+    it(`commit their progress and leave the group immediately when closed (${protocol} protocol)`, async function () {
       if (protocol === 'consumer' && !isKafkaAtLeast(4)) this.skip();
       const client = openClient(clean);
       const topic = await createTestTopic(clean, client, 3);
@@ -200,7 +201,7 @@ describe('practice consumers', () => {
     });
   }
 
-  it('of the new protocol that are static keep their partitions while they are away, and join again when they are removed', async function () {
+  it('keep their partitions while stopped if they are static, and rejoin after removal (consumer protocol)', async function () {
     if (!isKafkaAtLeast(4)) this.skip();
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 2);

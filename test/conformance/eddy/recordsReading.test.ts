@@ -1,6 +1,6 @@
 /**
- * What the Messages view finds in real logs: with one busy partition of many, compacted, and written by
- * clocks that differ.
+ * The Messages view on real logs: one busy partition among many, compacted logs, and producers with different
+ * clocks.
  */
 import assert from 'node:assert/strict';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
@@ -17,7 +17,7 @@ interface ReadRequest {
   readonly from: MessagesFrom;
 }
 
-/** What was there, once it has been read. */
+/** Reads the existing messages as the view does, and returns them. */
 async function read(
   clean: CleanUp,
   service: ClusterService,
@@ -38,10 +38,10 @@ async function read(
   return store.list.all;
 }
 
-describe('The Messages view', () => {
+describe('the Messages view', () => {
   const clean = cleanUp();
 
-  it('has the newest messages where one of fifty partitions has them all', async () => {
+  it('finds the newest messages if they are all in one of fifty partitions', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 50);
     await client.produce(
@@ -51,7 +51,7 @@ describe('The Messages view', () => {
     assert.equal(messages.length, 1_000);
   });
 
-  it('finds the newest messages behind what compaction has taken away', async () => {
+  it('finds the newest messages across gaps left by compaction', async () => {
     const client = openClient(clean);
     const topic = unique('eddy.client.log.compacted');
     const configs = { 'cleanup.policy': 'compact', 'segment.ms': '500', 'min.cleanable.dirty.ratio': '0.01' };
@@ -83,7 +83,7 @@ describe('The Messages view', () => {
   });
 
   for (const type of ['CreateTime', 'LogAppendTime']) {
-    it(`finds every message of a range of time, with ${type}`, async () => {
+    it(`finds every message in a time range with ${type}`, async () => {
       const client = openClient(clean);
       const topic = unique('eddy.client.event.timed');
       const configs = { 'message.timestamp.type': type };
@@ -91,7 +91,7 @@ describe('The Messages view', () => {
       clean.defer(() => client.deleteTopics([topic]));
       const hour = 3_600_000;
       const start = Date.now() - 10 * hour;
-      // Two producers in turn, a minute apart; the clock of one is an hour ahead.
+      // Two producers alternate at one-minute intervals. The clock of one is an hour ahead.
       const timestampOf = (index: number): number => start + index * 60_000 + (index % 2) * hour;
       for (let index = 0; index < 300; index += 20) {
         const indexes = Array.from({ length: 20 }, (_, next) => index + next);
@@ -119,7 +119,7 @@ describe('The Messages view', () => {
     });
   }
 
-  it('lets two hundred partitions advance in turn, though one of them has nearly everything', async () => {
+  it('reads two hundred partitions fairly when one of them holds most of the data', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 200, 1);
     const busy = Array.from({ length: 2_000 }, () => ({

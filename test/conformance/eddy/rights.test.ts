@@ -1,6 +1,6 @@
 /**
- * ACLs over sockets: KafkaJS as a user with few rights, the explorer's list of them, and a restart that keeps
- * them.
+ * ACLs over real connections: KafkaJS as a user with few permissions, the explorer's ACL operations, and
+ * persistence across a restart.
  */
 import assert from 'node:assert/strict';
 import kafkajs, { type AclOperationTypes, type AclResourceTypes, Kafka, logLevel } from 'kafkajs';
@@ -14,14 +14,16 @@ const { READ, WRITE } = kafkajs.AclOperationTypes;
 const passwords = { admin: 'root', anna: 'secret' };
 type User = keyof typeof passwords;
 
-/** KafkaJS puts the errors of several topics into one. */
+/**
+ * Asserts that the request fails with authorization errors. KafkaJS aggregates the errors of several topics.
+ */
 async function assertUnauthorized(request: Promise<unknown>): Promise<void> {
   await assert.rejects(request, (error: Error & { readonly errors?: readonly Error[] }) =>
     (error.errors ?? [error]).every(({ message }) => /authoriz/i.test(message)),
   );
 }
 
-describe('a cluster that looks at rights', () => {
+describe('a cluster with an authorizer', () => {
   const clean = cleanUp();
 
   const users = Object.entries(passwords).flatMap(([name, password]) => ['--user', `${name}:${password}`]);
@@ -65,7 +67,7 @@ describe('a cluster that looks at rights', () => {
     permissionType: AclPermissionTypes.ALLOW,
   });
 
-  it('lets a user do what it has been given, tells it what it may not, and goes by that after a restart', async () => {
+  it('allows only the operations that ACLs grant, also after a restart', async () => {
     const cluster = await start();
     const admin = await connectAdminAs(cluster, 'admin');
     await admin.createTopics({ topics: ['shop.orders', 'hr.salaries'].map((topic) => ({ topic })) });
@@ -115,11 +117,11 @@ describe('a cluster that looks at rights', () => {
       unauthorized.on(unauthorized.events.CRASH, ({ payload }) => reject(payload.error));
     });
     await unauthorized.run({ eachMessage: async () => {} });
-    // KafkaJS looks for a coordinator, and keeps to itself why it is told of none.
+    // KafkaJS hides the authorization error of FindCoordinator.
     await assert.rejects(crashed, { name: 'KafkaJSGroupCoordinatorNotFound' });
   }
 
-  it('tells the explorer who may do what, and nobody who may not ask', async () => {
+  it('lets an authorized user describe, create and delete ACLs, and rejects other users', async () => {
     const cluster = await start();
     const admin = await connectAdminAs(cluster, 'admin');
     await admin.createAcls({ acl: [allowed(READ, TOPIC, 'shop.')] });

@@ -1,4 +1,4 @@
-/** `run` as CI calls it: beside a service on the cluster of this run, and on a cluster of its own. */
+/** The `run` command as CI uses it: with a service on the shared cluster, and with its own cluster. */
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -26,7 +26,7 @@ describe('run', () => {
   const runStandalone = (...args: readonly string[]) =>
     waitForResult(spawn(process.execPath, [cli, 'run', ...args], { cwd: folder }));
 
-  it('sees what a service answers, and nothing from before the run', async () => {
+  it('sees the messages that a service produces, and none from before the run', async () => {
     const client = openClient(clean);
     const [orders, payments] = [
       await createTestTopic(clean, client, 1),
@@ -52,21 +52,21 @@ describe('run', () => {
     assert.match(stdout, /^4 passed$/m);
   });
 
-  it('does not take a missing topic for one without messages', async () => {
+  it('does not treat a missing topic as an empty one', async () => {
     const block = `CONSUMER\ntopic: ${unique('missing')}\n-- @within: 0s\n-- @expect-none`;
     const { code, stdout } = await run(['run', write('a.kafka', block, block)]);
     assert.equal(code, 3);
     assert.match(stdout, /does not exist.*1 errored, 1 skipped/s);
   });
 
-  it('shows the warnings of a block, and names a partition that is missing', async () => {
+  it('prints the warnings of a block, and reports a missing partition', async () => {
     const head = `PRODUCER\ntopic: ${await createTestTopic(clean, openClient(clean), 1)}\n`;
     const file = write('a.kafka', `${head}{"id": "{{string.uuid"}`, `${head}-- @partition: 9\n1`);
     const { stdout } = await run(['run', file]);
     assert.match(stdout, /Warning: Template "string.uuid" does not end.*has no partition 9/s);
   });
 
-  it('says how to name its cluster, and takes a name that only one file has', async () => {
+  it('suggests --env for a named cluster, and accepts a name that only one file uses', async () => {
     write('a.kafka', '-- @cluster: staging\n-- @do: wait 0s');
     write('b.kafka', '-- @do: wait 0s');
     assert.match((await run(['run', folder])).stderr, /--env NAME/);
@@ -74,7 +74,7 @@ describe('run', () => {
     assert.match((await run(['run', folder, '--env', 'stagign'])).stderr, /--env stagign: neither/);
   });
 
-  it('does not pass when it is interrupted', async () => {
+  it('fails when it is interrupted', async () => {
     const topic = await createTestTopic(clean, openClient(clean), 1);
     const child = start(
       'run',
@@ -87,7 +87,7 @@ describe('run', () => {
     assert.match(stdout, /^1 skipped$/m);
   });
 
-  it('decodes by its own registry, and reports no secret', async () => {
+  it('decodes with its own schema registry, and masks secrets in its reports', async () => {
     write('.eddy/environments.json', '{"ci": {"token": {"secret": true}, "id": 7}}');
     write('a.avsc', '{"type": "record", "name": "A", "fields": [{"name": "token", "type": "string"}]}');
     const formats = 'topic: a\nkey-format: long\nvalue-format: avro\n';
@@ -104,7 +104,7 @@ describe('run', () => {
     assert.doesNotMatch(stdout + readFileSync(join(folder, 'a.xml'), 'utf8'), /same/);
   });
 
-  it('publishes through faults, and gives the next file all brokers', async () => {
+  it('publishes during faults, and restores all brokers for the next file', async () => {
     const three = 'PRODUCER\ntopic: a\n-- @messages: lines\n1\n2\n3';
     const count = (expected: number) => `CONSUMER\ntopic: a\n-- @within: 0s\n-- @expect-count: ${expected}`;
     write(

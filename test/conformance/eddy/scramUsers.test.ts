@@ -1,7 +1,4 @@
-/**
- * Users that an administrator gives a password while the cluster runs: they log in by SCRAM, after a restart
- * as well.
- */
+/** SCRAM credentials that an administrator creates at runtime. They also work after a restart. */
 import assert from 'node:assert/strict';
 import { pbkdf2Sync, randomBytes } from 'node:crypto';
 import { Kafka, logLevel } from 'kafkajs';
@@ -14,7 +11,7 @@ import { PersistentCluster } from './keptCluster.ts';
 
 const sha512 = 2;
 
-describe('a user with a password in the metadata', () => {
+describe('a SCRAM user stored in the cluster metadata', () => {
   const clean = cleanUp();
 
   async function connectAsAdmin({ servers }: PersistentCluster): Promise<RawConnection> {
@@ -40,7 +37,7 @@ describe('a user with a password in the metadata', () => {
     await admin.listTopics();
   }
 
-  it('logs in until it is taken away', async () => {
+  it('can authenticate until the credential is deleted', async () => {
     const mechanisms = ['--sasl', 'plain', '--sasl', 'scram-sha-512'];
     const cluster = await PersistentCluster.start(
       clean,

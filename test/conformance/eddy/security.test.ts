@@ -1,6 +1,5 @@
 /**
- * TLS and logins over sockets: KafkaJS and the product's own client, with what is right and with what is
- * wrong.
+ * TLS and SASL over real connections, with KafkaJS and Eddy's client, and with valid and invalid settings.
  */
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
@@ -15,12 +14,12 @@ import { cleanUp } from '../support.ts';
 import { PersistentCluster } from './keptCluster.ts';
 import { run } from './terminal.ts';
 
-describe('a cluster with TLS and logins', () => {
+describe('a cluster with TLS and SASL', () => {
   const clean = cleanUp();
   let directory: string;
   let [cert, other] = ['', ''];
 
-  before('make certificates', () => {
+  before('create certificates', () => {
     directory = mkdtempSync(join(tmpdir(), 'eddy-tls-'));
     for (const name of ['broker', 'other']) {
       const files = ['-keyout', join(directory, `${name}.key`), '-out', join(directory, `${name}.pem`)];
@@ -47,10 +46,10 @@ describe('a cluster with TLS and logins', () => {
     ['scram-sha-256', 'SCRAM-SHA-256'],
     ['scram-sha-512', 'SCRAM-SHA-512'],
   ] as const) {
-    it(`lets in who has the password, by ${mechanism} over TLS`, async () => {
+    it(`accepts only the correct password with ${mechanism} over TLS`, async () => {
       const cluster = await start(...tls(), '--sasl', option, '--user', 'team,a=b:secret,with:signs');
       const login = { username: 'team,a=b', password: 'secret,with:signs' };
-      // KafkaJS puts what it made of an object into it: each client has its own.
+      // KafkaJS modifies its options objects, so each client needs its own.
       const kafka = (password: string) =>
         new Kafka({
           brokers: [...cluster.servers],
@@ -86,7 +85,7 @@ describe('a cluster with TLS and logins', () => {
     });
   }
 
-  it('is reached in the terminal with the settings of a Java client, or it says what is wrong with them', async () => {
+  it('is reachable from the CLI with Java client properties, and invalid ones are reported', async () => {
     const { servers } = await start(...tls(), '--sasl', 'scram-sha-256', '--user', 'team,a=b:secret');
     const file = join(directory, 'client.properties');
     const settings = (password: string, ca: string): string =>
@@ -111,7 +110,7 @@ describe('a cluster with TLS and logins', () => {
     }
   });
 
-  it('tells why it refuses a login, however busy its disk is', async () => {
+  it('returns the authentication error even while its disk is busy', async () => {
     const cluster = await start('--sasl', 'plain', '--user', 'me:secret');
     const client = (password: string) => {
       const sasl = { mechanism: 'PLAIN', username: 'me', password } as const;
@@ -134,7 +133,7 @@ describe('a cluster with TLS and logins', () => {
     await producing;
   });
 
-  it('offers what it has to who asks for another mechanism', async () => {
+  it('lists its enabled mechanisms when a client requests another one', async () => {
     const cluster = await start('--sasl', 'scram-sha-256', '--user', 'me:secret');
     const sasl = { mechanism: 'PLAIN', username: 'me', password: 'secret' } as const;
     const [finding] = await diagnose({
@@ -148,14 +147,14 @@ describe('a cluster with TLS and logins', () => {
     assert.equal(await diagnoseKind(cluster, {}), 'loginRequired');
   });
 
-  it('wants a certificate of its clients where it is told to', async () => {
+  it('requires a client certificate with --tls-client-ca', async () => {
     const cluster = await start(...tls(), '--tls-client-ca', join(directory, 'other.pem'));
     assert.equal(await diagnoseKind(cluster, { tls: { ca: cert } }), 'clientCertificateRequired');
     const key = readFileSync(join(directory, 'other.key'), 'utf8');
     assert.equal(await diagnoseKind(cluster, { tls: { ca: cert, cert: other, key } }), 'connected');
   });
 
-  it('knows a client by its certificate where it looks at rights', async () => {
+  it('uses the subject of the client certificate as the principal', async () => {
     const key = readFileSync(join(directory, 'other.key'), 'utf8');
     const clientTls = { ca: cert, cert: other, key };
     const authorizerArgs = ['--tls-client-ca', join(directory, 'other.pem'), '--authorizer', '--super-user'];
@@ -170,7 +169,7 @@ describe('a cluster with TLS and logins', () => {
     await assert.rejects(create('User:CN=somebody'), { name: 'TOPIC_AUTHORIZATION_FAILED' });
   });
 
-  it('tells which address cannot be reached when it advertises one', async () => {
+  it('is diagnosed as advertising an unreachable address', async () => {
     const cluster = await start('--advertise', 'kafka.invalid');
     const [finding] = await diagnose({ id: 'x', name: 'x', bootstrapServers: cluster.servers });
     assert.ok(finding?.kind === 'advertised');
@@ -178,7 +177,7 @@ describe('a cluster with TLS and logins', () => {
     assert.equal(finding.cause.kind, 'noSuchHost');
   });
 
-  it('cuts off who does not log in again in time, and goes on with who does', async () => {
+  it('keeps serving a client that re-authenticates in time', async () => {
     const cluster = await start('--sasl', 'plain', '--user', 'me:secret', '--max-reauth-ms', '1500');
     const sasl = { mechanism: 'PLAIN', username: 'me', password: 'secret' } as const;
     const profile = { id: 'x', name: 'x', bootstrapServers: cluster.servers, security: { sasl } };

@@ -1,6 +1,6 @@
 /**
- * A share group as the explorer sees it: start offsets and no committed ones, which an administrator sets and
- * removes.
+ * Share groups in the explorer. They have start offsets instead of committed offsets, which an administrator
+ * can alter and delete.
  */
 import assert from 'node:assert/strict';
 import { randomUUID } from 'node:crypto';
@@ -14,7 +14,7 @@ import { createTestTopic, openClient, profile } from './clients.ts';
 describe('the start offsets of a share group', () => {
   const clean = cleanUp();
 
-  it('are set and removed while it has no members', async function () {
+  it('can be altered and deleted only while the group is empty', async function () {
     if (!isKafkaAtLeast(4.4)) this.skip();
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 2);

@@ -1,4 +1,4 @@
-/** Runs the command line as it is typed: a process with its streams, told of the cluster of this run. */
+/** Runs the CLI as a child process that connects to the shared cluster. */
 import assert from 'node:assert/strict';
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -7,7 +7,7 @@ import { text } from 'node:stream/consumers';
 import { bootstrapServers } from '../cluster.ts';
 
 const root = join(import.meta.dirname, '..', '..', '..');
-/** As the cluster is: what is built, or the sources. */
+/** The CLI's entry point. Like the cluster, it runs from either the bundle or the sources. */
 export const cli = join(root, process.env.EDDY_CLUSTER === 'dist' ? 'dist/cli.cjs' : 'src/cli/cli.ts');
 
 export interface CliResult {
@@ -18,7 +18,7 @@ export interface CliResult {
 
 export function start(...args: readonly string[]): ChildProcess {
   const [command = '', ...rest] = args;
-  // What a test names counts more.
+  // The test's own connection options take precedence.
   const servers = args.includes('--config') ? [] : ['--bootstrap-servers', bootstrapServers().join(',')];
   return spawn(process.execPath, [cli, command, ...servers, ...rest]);
 }
@@ -29,7 +29,7 @@ export async function run(args: readonly string[], input = ''): Promise<CliResul
   return await waitForResult(child);
 }
 
-/** `first | second` */
+/** Runs `first | second`. */
 export async function pipe(first: readonly string[], second: readonly string[]): Promise<CliResult> {
   const [reader, publisher] = [start(...first), start(...second)];
   assert.ok(reader.stdout !== null && publisher.stdin !== null && reader.stderr !== null);

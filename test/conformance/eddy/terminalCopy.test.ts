@@ -1,6 +1,6 @@
 /**
- * `read --format json | publish` copies a topic, byte for byte. What is compared is in the logs, not what
- * `read` says of them.
+ * `read --format json | publish` copies a topic byte for byte. The tests compare the stored records, not the
+ * output of `read`.
  */
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
@@ -23,7 +23,7 @@ const parts = [
   bytes('{"id": 1.0}\r\n'),
 ];
 
-/** Every part as a key beside every part as a value, then what nobody would think of. */
+/** Returns every combination of `parts` as key and value, followed by random messages. */
 function edgeCaseMessages(topic: string, partitions: number): readonly RecordToSend[] {
   const chosen = parts.flatMap((key) => parts.map((value) => ({ key, value, headers: [] })));
   const headers = [null, binary, new Uint8Array(), bytes('a=b=c')].map((value) => ({ key: 'a', value }));
@@ -73,10 +73,10 @@ function groupBy(
   return groups;
 }
 
-describe('a copy in the terminal', () => {
+describe('copying a topic with the CLI', () => {
   const clean = cleanUp();
 
-  it('has each message in its partition with --keep-partition: bytes, headers, time and order', async () => {
+  it('preserves partitions, bytes, headers, timestamps and order with --keep-partition', async () => {
     const client = openClient(clean);
     const [from, to] = [await createTestTopic(clean, client, 3), await createTestTopic(clean, client, 5)];
     const sent = edgeCaseMessages(from, 3);
@@ -96,7 +96,7 @@ describe('a copy in the terminal', () => {
     assert.equal(copy.length, sent.length);
   });
 
-  it('has each key in the partition that clients look for it, in its order', async () => {
+  it('partitions by key as other clients do, and preserves the order for each key', async () => {
     const client = openClient(clean);
     const [from, to] = [await createTestTopic(clean, client, 4), await createTestTopic(clean, client, 4)];
     const keys = [...parts.slice(1), bytes('a'), bytes('b'), bytes('c')];
@@ -117,7 +117,7 @@ describe('a copy in the terminal', () => {
     assert.deepEqual(partitionsByKey(copy), partitionsByKey(original));
   });
 
-  it('sends dead letters back that an expression finds', async () => {
+  it('copies only the dead letters that match an expression', async () => {
     const client = openClient(clean);
     const [from, to] = [await createTestTopic(clean, client, 2), await createTestTopic(clean, client, 2)];
     const letters = ['timeout', 'invalid', 'timeout'].map((reason, index) => ({
@@ -130,7 +130,7 @@ describe('a copy in the terminal', () => {
     assert.equal((await pipe(chosen, ['publish', to])).stdout, `2 messages sent to ${to}\n`);
   });
 
-  it('goes on with --follow: each message is sent when it comes', async () => {
+  it('copies each new message as it arrives with --follow', async () => {
     const client = openClient(clean);
     const [from, to] = [await createTestTopic(clean, client, 1), await createTestTopic(clean, client, 1)];
     const [reader, publisher] = [start('read', from, '--follow', '--format', 'json'), start('publish', to)];

@@ -1,4 +1,4 @@
-/** `read` with a schema file and no registry. */
+/** The `read` command with a schema file and no registry. */
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -8,7 +8,7 @@ import { cleanUp } from '../support.ts';
 import { createTestTopic, openClient } from './clients.ts';
 import { outputLines, run } from './terminal.ts';
 
-describe('decoding in the terminal', () => {
+describe('decoding with the CLI', () => {
   const clean = cleanUp();
   let folder: string;
 
@@ -18,7 +18,7 @@ describe('decoding in the terminal', () => {
   });
   after(() => rmSync(folder, { recursive: true }));
 
-  it('shows JSON, says once what it cannot decode, and copies the bytes', async () => {
+  it('prints JSON, warns once about undecodable values, and preserves the bytes in a copy', async () => {
     const client = openClient(clean);
     const [topic, copy] = [await createTestTopic(clean, client, 1), await createTestTopic(clean, client, 1)];
     await client.produce([avroOrder, '0206', '0206'].map((hex) => ({ topic, value: bytes(hex) })));

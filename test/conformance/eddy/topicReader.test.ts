@@ -1,4 +1,4 @@
-/** Reading ranges: where it ends, what it holds back, and what it tells of each record. */
+/** Reading offset ranges with Eddy's client: end conditions, backpressure and record details. */
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import kafkajs from 'kafkajs';
@@ -46,7 +46,7 @@ function offsetsOf(records: readonly StoredRecord[], partition: number): readonl
   return records.filter((record) => record.partition === partition).map(({ offset }) => offset);
 }
 
-describe("the client's reader of ranges", () => {
+describe("reading offset ranges with Eddy's client", () => {
   const clean = cleanUp();
 
   async function createFilledTopic(
@@ -64,7 +64,7 @@ describe("the client's reader of ranges", () => {
     return topic;
   }
 
-  it('reads from an offset to before another, in order, and ends; no group is seen', async () => {
+  it('reads each range in order up to its exclusive end, without creating a group', async () => {
     const client = openClient(clean);
     const topic = await createFilledTopic(client, 2, 20);
     const before = await client.groups();
@@ -88,7 +88,7 @@ describe("the client's reader of ranges", () => {
     assert.equal((await client.groups()).length, before.length);
   });
 
-  it('ends at once where there is nothing to read', async () => {
+  it('ends immediately for an empty range', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 1);
     const { reading, ended } = await start(clean, client, {
@@ -98,7 +98,7 @@ describe("the client's reader of ranges", () => {
     assert.deepEqual(ended, [0]);
   });
 
-  it('tails what comes, and is silent after it is closed', async () => {
+  it('tails new records, and delivers none after it is closed', async () => {
     const client = openClient(clean);
     const topic = await createFilledTopic(client, 1, 3);
     const { reading, records } = await start(clean, client, { ranges: [{ topic, partition: 0, offset: 2 }] });
@@ -112,7 +112,7 @@ describe("the client's reader of ranges", () => {
     assert.deepEqual(offsetsOf(records, 0), [2, 3]);
   });
 
-  it('holds back while paused, and while its taker is busy', async () => {
+  it('delivers nothing while it is paused or its handler is busy', async () => {
     const client = openClient(clean);
     const topic = await createFilledTopic(client, 1, 200);
     let busy = 0;
@@ -140,7 +140,7 @@ describe("the client's reader of ranges", () => {
     assert.equal(maxBusy, 1);
   });
 
-  it('ends with the failure of a taker that throws', async () => {
+  it('ends with an error if the handler throws', async () => {
     const client = openClient(clean);
     const topic = await createFilledTopic(client, 1, 20);
     const options = { ranges: [{ topic, partition: 0, offset: 0 }] };
@@ -151,7 +151,7 @@ describe("the client's reader of ranges", () => {
     assert.deepEqual(errors, ['UNKNOWN']);
   });
 
-  it('goes on from where the log begins when records are gone', async () => {
+  it('continues from the log start offset if records were deleted', async () => {
     const client = openClient(clean);
     const topic = await createFilledTopic(client, 1, 10);
     await client.admin.deleteRecords([{ topic, partition: 0, offset: 6 }]);
@@ -162,7 +162,7 @@ describe("the client's reader of ranges", () => {
     assert.deepEqual(errors, ['OFFSET_OUT_OF_RANGE']);
   });
 
-  it('says that a topic is missing, and reads the others', async () => {
+  it('reports a missing topic and reads the others', async () => {
     const client = openClient(clean);
     const topic = await createFilledTopic(client, 1, 2);
     const ranges = [
@@ -175,7 +175,7 @@ describe("the client's reader of ranges", () => {
     assert.ok(errors.includes('UNKNOWN_TOPIC_OR_PARTITION'), errors.join());
   });
 
-  it('tells of each record its size and its batch', async () => {
+  it('reports the size and the batch of each record', async () => {
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 1);
     const producer = await connectProducer(clean);
@@ -210,8 +210,8 @@ describe("the client's reader of ranges", () => {
     assert.equal(typeof last?.batch.producerId, 'number');
   });
 
-  it('shows what was aborted to those alone who read the uncommitted', async function () {
-    // Our cluster has no transactions yet.
+  it('returns aborted records only with read_uncommitted', async function () {
+    // Runs only against Apache Kafka.
     if (isEddy()) this.skip();
     const client = openClient(clean);
     const topic = await createTestTopic(clean, client, 1);
@@ -245,7 +245,7 @@ describe("the client's reader of ranges", () => {
   });
 
   for (const codec of ['Snappy', 'LZ4', 'ZSTD'] as const) {
-    it(`reads what was compressed with ${codec}`, async () => {
+    it(`reads records compressed with ${codec}`, async () => {
       const client = openClient(clean);
       const topic = await createTestTopic(clean, client, 1);
       const producer = await connectProducer(clean);
