@@ -11,7 +11,7 @@ import { fetchOne } from '../raw/fetching.ts';
 import { stubbornProducer } from '../raw/stubbornProducer.ts';
 import { describeTopic, type RawTopic, valuesIn } from '../raw/topics.ts';
 import { type CleanUp, cleanUp, eventually } from '../support.ts';
-import { PersistentCluster } from './keptCluster.ts';
+import { PersistentCluster } from './persistentCluster.ts';
 
 /** `npm run test:soak` sets the variable. */
 const kills = process.env.EDDY_SOAK === '1' ? 20 : 4;

@@ -9,7 +9,7 @@ import { type Admin, Kafka, logLevel } from 'kafkajs';
 import { EmbeddedCluster } from '../../../src/clusters/embedded/embeddedCluster.ts';
 import { defaultConvention } from '../../../src/naming/convention.ts';
 import { cleanUp, errorNames, eventually, failureOf } from '../support.ts';
-import { PersistentCluster } from './keptCluster.ts';
+import { PersistentCluster } from './persistentCluster.ts';
 
 const validName = 'shop.order.event.created.v1';
 

@@ -11,7 +11,7 @@ import { signToken } from '../../../src/client/auth/signToken.ts';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import { checkBearerLogin, unsecuredToken } from '../raw/bearerLogin.ts';
 import { cleanUp, eventually } from '../support.ts';
-import { PersistentCluster } from './keptCluster.ts';
+import { PersistentCluster } from './persistentCluster.ts';
 import { cli } from './terminal.ts';
 
 describe('a cluster with OAUTHBEARER authentication', () => {

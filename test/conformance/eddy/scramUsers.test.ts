@@ -7,7 +7,7 @@ import { saslAuthenticateApi } from '../../../src/protocol/messages/saslAuthenti
 import { saslHandshakeApi } from '../../../src/protocol/messages/saslHandshake.ts';
 import { connectTo, type RawConnection } from '../raw/connection.ts';
 import { cleanUp } from '../support.ts';
-import { PersistentCluster } from './keptCluster.ts';
+import { PersistentCluster } from './persistentCluster.ts';
 
 const sha512 = 2;
 

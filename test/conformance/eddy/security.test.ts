@@ -11,7 +11,7 @@ import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import { diagnose } from '../../../src/client/doctor.ts';
 import type { ClusterSecurity } from '../../../src/client/model.ts';
 import { cleanUp } from '../support.ts';
-import { PersistentCluster } from './keptCluster.ts';
+import { PersistentCluster } from './persistentCluster.ts';
 import { run } from './terminal.ts';
 
 describe('a cluster with TLS and SASL', () => {

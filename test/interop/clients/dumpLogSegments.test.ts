@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isEddy } from '../../conformance/cluster.ts';
-import { PersistentCluster } from '../../conformance/eddy/keptCluster.ts';
+import { PersistentCluster } from '../../conformance/eddy/persistentCluster.ts';
 import { stubbornProducer } from '../../conformance/raw/stubbornProducer.ts';
 import { cleanUp } from '../../conformance/support.ts';
 import { runJava } from '../javaPrograms.ts';

@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import kafkajs, { type AclOperationTypes, type AclResourceTypes, Kafka, logLevel } from 'kafkajs';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import { cleanUp } from '../support.ts';
-import { PersistentCluster } from './keptCluster.ts';
+import { PersistentCluster } from './persistentCluster.ts';
 
 const { AclPermissionTypes, ResourcePatternTypes } = kafkajs;
 const { TOPIC, GROUP } = kafkajs.AclResourceTypes;
