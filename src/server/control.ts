@@ -23,7 +23,7 @@ export type { ErrorName } from '../protocol/errors.ts';
 export type FlushPolicy = 'os' | 'always';
 
 /**
- * What happened to unusable stored data: it was lost, or its directory was moved aside.
+ * The outcome for unusable stored data: it was lost, or its directory was moved aside.
  */
 export type StorageLoss = 'lost' | 'movedAside';
 

@@ -5,7 +5,7 @@ export class Deadline {
   readonly #timers: Timers;
   readonly #onExpire: () => void;
   #timer: Timer | undefined;
-  /** Measured on the timers' elapsed-time clock, not the wall clock. */
+  /** Measured in `Timers.activeMs`, not the wall clock. */
   #dueMs = 0;
 
   constructor(timers: Timers, onExpire: () => void) {

@@ -1,6 +1,6 @@
 /**
  * The leader's view of one follower: its offsets and when it was last caught up (Kafka's ReplicaState). Times
- * use the timers' elapsed-time clock, not the wall clock.
+ * use `Timers.activeMs`, not the wall clock.
  */
 
 export class FollowerState {
@@ -49,8 +49,8 @@ export class FollowerState {
     this.#lastCaughtUpMs = Math.max(this.#lastCaughtUpMs, lastFetchMs);
   }
 
-  isCaughtUp(leaderEnd: number, host: { lived(): number; readonly replicaLagTimeMaxMs: number }): boolean {
+  isCaughtUp(leaderEnd: number, host: { activeMs(): number; readonly replicaLagTimeMaxMs: number }): boolean {
     if (this.logEndOffset === leaderEnd) return true;
-    return this.#lastCaughtUpMs >= 0 && host.lived() - this.#lastCaughtUpMs <= host.replicaLagTimeMaxMs;
+    return this.#lastCaughtUpMs >= 0 && host.activeMs() - this.#lastCaughtUpMs <= host.replicaLagTimeMaxMs;
   }
 }

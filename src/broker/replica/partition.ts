@@ -14,8 +14,8 @@ import { FollowerState } from './followerState.ts';
 export interface PartitionHost {
   readonly nodeId: number;
   now(): number;
-  /** Returns the timers' elapsed time, which is used to measure follower lag. */
-  lived(): number;
+  /** Returns `Timers.activeMs`, which is used to measure follower lag. */
+  activeMs(): number;
   /** `replica.lag.time.max.ms` */
   readonly replicaLagTimeMaxMs: number;
   /** Returns true if the broker may join the ISR: it is registered, not fenced and not shutting down. */
@@ -23,7 +23,7 @@ export interface PartitionHost {
   /** Returns the epoch of the broker's latest known registration, or -1. */
   getBrokerEpoch(brokerId: number): number;
   /**
-   * Returns the elapsed time at the broker's last fetch from this one, or -1. It applies to all partitions on
+   * Returns `activeMs` at the broker's last fetch from this one, or -1. It applies to all partitions on
    * which that broker is caught up.
    */
   getLastFetchMs(brokerId: number): number;
@@ -206,7 +206,7 @@ export class Partition {
     if (brokerEpoch < this.#host.getBrokerEpoch(replica)) return;
     const previousLogStart = follower.logStartOffset;
     follower.brokerEpoch = brokerEpoch;
-    follower.recordFetch(fetchOffset, logStartOffset, this.log.logEndOffset, this.#host.lived());
+    follower.recordFetch(fetchOffset, logStartOffset, this.log.logEndOffset, this.#host.activeMs());
     this.#maybeExpandIsr(replica);
     this.#advanceHighWatermark();
     // A DeleteRecords request may be waiting for this.
@@ -318,7 +318,7 @@ export class Partition {
 
   /** Updates the follower list. A reassignment can add and remove replicas without a leader change. */
   #updateFollowers(): void {
-    const now = this.#host.lived();
+    const now = this.#host.activeMs();
     this.#followers = this.replicas
       .filter((replica) => replica !== this.#host.nodeId)
       .map(

@@ -63,7 +63,7 @@ export class ReplicaManager {
     this.#partitionHost = {
       nodeId: host.nodeId,
       now: () => host.timers.now,
-      lived: () => host.timers.activeMs,
+      activeMs: () => host.timers.activeMs,
       replicaLagTimeMaxMs: host.configs.number('replica.lag.time.max.ms'),
       isEligible: (broker) => host.image.mayLead(broker),
       getBrokerEpoch: (broker) => host.image.brokers.get(broker)?.epoch ?? -1,

@@ -439,11 +439,14 @@ describe('cluster tree', () => {
   it('tells a partition that is being moved from one whose broker is behind', () => {
     const { cluster } = reading();
     const moved = [partition(0, { replicas: [1, 2, 3], isr: [1, 2] })];
-    const moves = [{ topic: orders, partition: 0, to: [3], from: [1] }];
+    const reassignments = [{ topic: orders, partition: 0, to: [3], from: [1] }];
     const draws = (change: object) =>
       draw({ reading: reading({ cluster: { ...cluster, topics: [topic(orders, moved)] }, ...change }) });
-    assert.match(node(`topic ${orders}`, draws({ moves })).view.description ?? '', /moving to broker 3/);
-    assert.equal(node(`partition ${orders}/0`, draws({ moves })).view.context, 'partition.moving');
+    assert.match(
+      node(`topic ${orders}`, draws({ reassignments })).view.description ?? '',
+      /moving to broker 3/,
+    );
+    assert.equal(node(`partition ${orders}/0`, draws({ reassignments })).view.context, 'partition.moving');
     assert.match(node(`topic ${orders}`, draws({})).view.description ?? '', /under-replicated/);
   });
 

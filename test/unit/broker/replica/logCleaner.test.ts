@@ -20,7 +20,7 @@ class CleaningNode {
       const host = {
         nodeId: 1,
         now: () => this.timers.now,
-        lived: () => this.timers.activeMs,
+        activeMs: () => this.timers.activeMs,
         replicaLagTimeMaxMs: 1000,
         minInsyncReplicas: () => 1,
         admit: () => undefined,

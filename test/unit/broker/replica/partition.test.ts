@@ -26,7 +26,7 @@ class Leader {
     const host = {
       nodeId: 1,
       now: () => this.now,
-      lived: () => this.now,
+      activeMs: () => this.now,
       replicaLagTimeMaxMs: 100,
       admit: () => undefined,
       isAlive: () => true,
