@@ -33,7 +33,7 @@ export interface FileRecord {
   hash: string;
   /** True if the text passes the recogniser's keyword prefilter. */
   readonly mayNameTopics: boolean;
-  /** See `Dialect.projectWide`. */
+  /** See `LanguageRules.projectWide`. */
   readonly projectWide: { readonly needsBroker: boolean; readonly namesOtherBroker: boolean } | undefined;
   /** The string literals that are labelled as topics. */
   readonly labelledNames: readonly LocatedName[];

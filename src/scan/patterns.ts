@@ -1,4 +1,4 @@
-/** Builds long regular expressions from named parts. Only the flags passed here apply, not those of a part. */
+/** Builds long regular expressions from named parts. The flags of a part are ignored. */
 
 /** The alternatives of a pattern, in matching order. The keys only document them. */
 type Alternatives = Readonly<Record<string, RegExp>>;

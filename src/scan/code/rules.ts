@@ -141,7 +141,7 @@ export interface LanguageRules {
    * need not be resolved.
    */
   readonly hasNoOptionObjects?: boolean;
-  /** The types of clients that other files may reach through a field. See `ClientField`. */
+  /** The types of clients that other files may reach through a field. See `ClientFieldSink`. */
   readonly clientTypes?: RegExp;
   /**
    * Finds the names in a literal that may contain placeholders. By default, the whole literal is the name.
