@@ -82,7 +82,7 @@ export class ClientMetrics {
   /** @throws an error if the push does not match the client's subscription or push interval */
   push(request: Decoded<typeof pushTelemetryApi.request>, client: ClientAttributes, now: number): void {
     if (request.clientInstanceId === zeroUuid) {
-      throw new ApiError(errorCodes.INVALID_REQUEST, 'The client has no instance id.');
+      throw new ApiError(errorCodes.INVALID_REQUEST, 'The client has no instance ID.');
     }
     const instance = this.#getOrCreateInstance(request.clientInstanceId, client, now);
     try {
@@ -103,7 +103,7 @@ export class ClientMetrics {
   ): void {
     const { subscription, lastGetRequestMs, lastPushMs } = instance;
     if (instance.isTerminating)
-      throw new ApiError(errorCodes.INVALID_REQUEST, 'The client has said goodbye.');
+      throw new ApiError(errorCodes.INVALID_REQUEST, 'The client has already sent its terminating push.');
     const isDue = lastGetRequestMs > lastPushMs || now - lastPushMs >= subscription.intervalMs;
     if (isDue) instance.lastPushMs = now;
     else if (!terminating) throw throttledError();
@@ -113,7 +113,7 @@ export class ClientMetrics {
     if (compressionType !== noCompression && !compressionTypes.includes(compressionType)) {
       throw new ApiError(
         errorCodes.UNSUPPORTED_COMPRESSION_TYPE,
-        `There is no compression ${compressionType}.`,
+        `Unsupported compression type ${compressionType}.`,
       );
     }
     if (metrics.length > this.#configs.number('telemetry.max.bytes')) {
@@ -172,6 +172,6 @@ export class ClientMetrics {
 function throttledError(): ApiError {
   return new ApiError(
     errorCodes.THROTTLING_QUOTA_EXCEEDED,
-    'The client comes before its push interval is over.',
+    'The request arrived before the end of the push interval.',
   );
 }

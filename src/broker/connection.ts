@@ -168,7 +168,7 @@ export class Connection {
     const handler = this.#host.handlers.get(header.apiKey) as Handler;
     const { api } = handler;
     if (authenticator !== undefined && !authenticator.allows(api.key, broker.timers.now)) {
-      throw new ProtocolError(`${api.name} is not answered before a login`);
+      throw new ProtocolError(`${api.name} is not allowed before authentication`);
     }
     if (header.apiVersion < api.minVersion || header.apiVersion > api.maxVersion) {
       this.#rejectVersion(header, slot);
@@ -203,7 +203,7 @@ export class Connection {
       this.#applyFault(fault, api.name, slot, execute, respond);
     } else {
       const errorResponse = handler.failed(request, errorCodes[fault.error], header.apiVersion);
-      if (errorResponse === undefined) this.#disconnect(`a fault refuses ${api.name}`);
+      if (errorResponse === undefined) this.#disconnect(`an injected fault rejected ${api.name}`);
       else respond(errorResponse);
     }
     stopwatch.stop();
@@ -232,9 +232,9 @@ export class Connection {
     respond: Respond,
   ): void {
     const { timers } = this.#host.broker;
-    if (fault.kind === 'cut') this.#disconnect(`a fault cuts ${api}`);
+    if (fault.kind === 'cut') this.#disconnect(`an injected fault interrupted ${api}`);
     else if (fault.kind === 'lostAnswer')
-      execute(() => this.#disconnect(`a fault loses the answer to ${api}`));
+      execute(() => this.#disconnect(`an injected fault dropped the response to ${api}`));
     else {
       const timer = timers.schedule(timers.now + fault.delayMs, () => execute(respond));
       slot.cancel = () => timer.cancel();
@@ -246,7 +246,7 @@ export class Connection {
     const { timers, configs } = this.#host.broker;
     const result = authenticator.authenticate(frame, timers.now);
     if (result.errorCode !== errorCodes.NONE) {
-      const reason = result.reason ?? 'the login was refused';
+      const reason = result.reason ?? 'authentication failed';
       const delayMs = configs.number('connection.failed.authentication.delay.ms');
       timers.schedule(timers.now + delayMs, () => this.#disconnect(reason));
       return;
@@ -281,7 +281,7 @@ export class Connection {
    */
   #rejectVersion(header: RequestHeader, slot: ResponseSlot): void {
     if (header.apiKey !== apiVersionsApi.key) {
-      throw new ProtocolError(`version ${header.apiVersion} of API ${header.apiKey} is not served`);
+      throw new ProtocolError(`version ${header.apiVersion} of API ${header.apiKey} is not supported`);
     }
     const { minVersion, maxVersion } = apiVersionsApi;
     const body = {
@@ -316,7 +316,7 @@ export class Connection {
         this.#closeListeners.add(listener);
         return () => this.#closeListeners.delete(listener);
       },
-      closeConnection: (reason = 'the request failed and wants no answer') => this.#disconnect(reason),
+      closeConnection: (reason = 'a request that expects no response failed') => this.#disconnect(reason),
     };
   }
 

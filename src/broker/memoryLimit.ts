@@ -156,7 +156,7 @@ function memoryFullRejection(origin: AppendOrigin, limitBytes: number): AppendRe
   return {
     error: origin === 'client' ? errorCodes.POLICY_VIOLATION : errorCodes.KAFKA_STORAGE_ERROR,
     message:
-      `The cluster holds as many records as its memory limit of ${mebibytes} MiB allows, and none of them may be ` +
-      'dropped. Delete topics or records, or start it with a higher limit.',
+      `The cluster has reached its memory limit of ${mebibytes} MiB, and no records can be ` +
+      'dropped. Delete topics or records, or restart the cluster with a higher limit.',
   };
 }

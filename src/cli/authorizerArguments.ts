@@ -21,7 +21,7 @@ export function parseAuthorizer(values: AuthorizerArguments): AuthorizerSettings
   }
   if (users.length === 0 && !allowsWithoutAcl) {
     throw new UsageError(
-      '--authorizer requires at least one --super-user NAME, or --allow-everyone-if-no-acl-found: nobody else can create the first ACL',
+      '--authorizer requires at least one --super-user NAME, or --allow-everyone-if-no-acl-found: otherwise no user can create the first ACL',
     );
   }
   return { superUsers: users.map(toPrincipal), allowsWithoutAcl };
@@ -29,6 +29,6 @@ export function parseAuthorizer(values: AuthorizerArguments): AuthorizerSettings
 
 /** Adds the `User:` prefix to a bare user name. */
 function toPrincipal(user: string): string {
-  if (user === '' || user === 'User:') throw new UsageError('--super-user: expected the name of a user');
+  if (user === '' || user === 'User:') throw new UsageError('--super-user: expected a user name');
   return user.startsWith('User:') ? user : `User:${user}`;
 }

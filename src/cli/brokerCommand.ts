@@ -71,7 +71,7 @@ export async function brokerCommand(args: readonly string[]): Promise<void> {
   const addresses = server.listening.map(({ host, port }) => `${host}:${port}`);
   process.stdout.write(`ready ${addresses.join(',')}\n`);
   if (registryUrl !== undefined) process.stdout.write(`registry ${registryUrl}\n`);
-  if (hasStrays) log('start once with --restore-strays to take in again what was put aside');
+  if (hasStrays) log('to restore the directories that were moved aside, start once with --restore-strays');
   const stop = (): void => {
     server.close().then(
       () => process.exit(0),
@@ -111,11 +111,11 @@ function parseBrokerArguments(args: readonly string[]): BrokerArguments {
     ['--flush', flush !== undefined],
     ['--restore-strays', restoresStrays],
   ])
-    if (isGiven === true && directory === undefined) throw new UsageError(`${option} needs --data-dir`);
+    if (isGiven === true && directory === undefined) throw new UsageError(`${option} requires --data-dir`);
   const ports = parsePorts(port, brokers);
   const registryPort = values['schema-registry'];
   if (registryPort === undefined && values.schema.length > 0)
-    throw new UsageError('--schema needs --schema-registry');
+    throw new UsageError('--schema requires --schema-registry');
   return {
     ports,
     schemaRegistryPort:

@@ -49,11 +49,11 @@ export async function readClientConfig(
   const document = await readSettings(path);
   if (servers !== undefined) document.set('bootstrap.servers', { text: servers.join(','), where: '' });
   if (!document.has('bootstrap.servers') && !document.has('metadata.broker.list'))
-    throw new UsageError(`${path} has no bootstrap.servers: name them with --bootstrap-servers`);
+    throw new UsageError(`${path} has no bootstrap.servers. Add it, or use --bootstrap-servers`);
   const imported = await importAll(path, document, warn);
   const saved = { id: 'terminal', name: path, readOnly: false, ...imported.connection };
   if (usesSasl(saved) && saved.mechanism?.match(/^(PLAIN|SCRAM)/) && saved.username === undefined)
-    throw new UsageError(`${path} has no user name: sasl.jaas.config says who logs in`);
+    throw new UsageError(`${path} has no user name. Set it in sasl.jaas.config`);
   const secrets = mergeSecrets({}, imported.secrets);
   return await buildClusterProfile(saved, secrets, (file) => readFile(file, 'utf8'));
 }
@@ -116,7 +116,7 @@ function resolveSettings(
   if (unresolved === undefined) return settings;
   const { name, key } = unresolved;
   throw new UsageError(
-    `${key} uses ${name}, and neither the file nor the environment says what it is: set the variable ${name}`,
+    `${key} uses ${name}, which is not defined in the file or the environment. Set the variable ${name}`,
   );
 }
 

@@ -39,7 +39,7 @@ export async function createDecoding(
         ? findTopicChoice(teamChoices, query.topic, side)
         : { ...originToChoice(parseSchemaOrigin(schema), resolve()), protoPaths: teamChoices.protoPaths };
     if (schema !== undefined && choice?.file !== undefined && !existsSync(choice.file)) {
-      throw new UsageError(`--${side}-schema ${schema}: there is no such file`);
+      throw new UsageError(`--${side}-schema ${schema}: file not found`);
     }
     return message === undefined ? choice : { ...choice, message };
   };
@@ -68,7 +68,7 @@ function reportFailures({ partition, offset, decoded }: StoredRecord, reported: 
     if (reason === undefined || reported.has(reason) || reported.size > maxReasons) continue;
     printError(
       reported.add(reason).size > maxReasons
-        ? 'more messages are not decoded, for other reasons'
+        ? 'more messages could not be decoded, for other reasons'
         : `${side} not decoded, first at ${partition}:${offset}: ${escapeUnprintable(reason)}`,
     );
   }

@@ -37,7 +37,7 @@ export async function followRanges(
       },
       onRecovered: () => {
         isFailing = false;
-        printError('the cluster answers again');
+        printError('the cluster is responding again');
       },
     },
   );

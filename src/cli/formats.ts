@@ -11,5 +11,5 @@ export function parseFormat<Format extends string>(
 ): Format {
   const format = text === undefined ? formats[0] : formats.find((candidate) => candidate === text);
   if (format !== undefined) return format;
-  throw new UsageError(`--format is ${formats.join(' or ')}, not "${text}"`);
+  throw new UsageError(`--format: expected ${formats.join(' or ')}, got "${text}"`);
 }

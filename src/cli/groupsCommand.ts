@@ -25,11 +25,11 @@ interface GroupRow {
 export async function groupsCommand(args: readonly string[]): Promise<number> {
   const { values, positionals } = parseClusterArguments(args, { format: { type: 'string' } });
   const [name, ...extra] = positionals;
-  if (extra.length > 0) throw new UsageError(`groups takes one group, and ${extra.join(' ')} is more`);
+  if (extra.length > 0) throw new UsageError(`groups takes one group; unexpected: ${extra.join(' ')}`);
   const format = parseFormat(values.format, ['text', 'json']);
   return await withCluster(values, async (service) => {
     const exists = name === undefined || (await service.groups()).some(({ groupId }) => groupId === name);
-    if (!exists) throw new UsageError(`there is no consumer group ${name}`);
+    if (!exists) throw new UsageError(`consumer group not found: ${name}`);
     const groups = name === undefined ? await service.describeGroups() : [await service.describeGroup(name)];
     const rows = groups.toSorted((a, b) => (a.groupId < b.groupId ? -1 : 1)).flatMap(toRows);
     await writeStdout(

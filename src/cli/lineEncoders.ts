@@ -36,13 +36,13 @@ export async function loadLineEncoders(
   for (const side of ['key', 'value'] as const) {
     const [schema, message] = [options[`${side}-schema`], options[`${side}-message`]];
     if (schema === undefined && message !== undefined)
-      throw new UsageError(`--${side}-message needs --${side}-schema`);
+      throw new UsageError(`--${side}-message requires --${side}-schema`);
     if (schema === undefined) continue;
     let origin = parseSchemaOrigin(schema);
     if (registry === undefined || options['no-schema-id']) {
       const missing = options['no-schema-id']
-        ? '--no-schema-id needs a file'
-        : 'a subject needs --schema-registry URL';
+        ? '--no-schema-id requires a schema file'
+        : 'a subject requires --schema-registry URL';
       if (origin.type === 'subject') throw new UsageError(`--${side}-schema ${schema}: ${missing}`);
       origin = { type: 'file', path: origin.path };
     }
@@ -64,7 +64,7 @@ export async function loadLineEncoders(
 export function encodeValueLine(line: Buffer, encoders: LineEncoders): EncodedLine {
   const encoder = encoders.get('value');
   if (encoder === undefined || encoders.has('key'))
-    return { reason: '--key-schema needs lines with a key, such as {"key":1,"value":2}.' };
+    return { reason: '--key-schema requires lines with a key, such as {"key":1,"value":2}.' };
   if (!isUtf8(line)) return { reason: 'This is not valid UTF-8.' };
   const encoded = encodeJson(line.toString(), encoder);
   return 'reason' in encoded ? encoded : { value: encoded.bytes };
@@ -99,7 +99,7 @@ function encodeSide(
   const wasDecoded = members.has(side === 'key' ? 'exactKey' : 'exactValue');
   if (!wasDecoded && isBase64(JSON.parse(json))) {
     return {
-      reason: `The ${side} is bytes that were not decoded. Read it with --schema-registry or --${side}-schema.`,
+      reason: `The ${side} contains undecoded bytes. Read it with --schema-registry or --${side}-schema.`,
     };
   }
   const encoded = wasDecoded ? encodeJson(json, encoder) : encodeMember(json, encoder);

@@ -88,7 +88,7 @@ export class LineReader {
 const utf8Bom = Buffer.from('\uFEFF');
 const utf16Boms: readonly Buffer[] = [Buffer.from([0xff, 0xfe]), Buffer.from([0xfe, 0xff])];
 const utf16Message =
-  'This is UTF-16: save it as UTF-8, or take the bytes of each line as they are with --format text.';
+  'The input is UTF-16. Save it as UTF-8, or use --format text to send the bytes of each line unchanged.';
 
 function startsWith(block: Buffer, bom: Buffer): boolean {
   return block.subarray(0, bom.length).equals(bom);

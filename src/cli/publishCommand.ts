@@ -38,8 +38,8 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
   const { values, positionals } = parseClusterArguments(args, options);
   const [topic, file, ...extra] = positionals;
   if (topic === undefined)
-    throw new UsageError('publish wants a topic, for example: publish orders orders.jsonl');
-  if (extra.length > 0) throw new UsageError(`publish takes one file, and ${extra.join(' ')} is more`);
+    throw new UsageError('publish requires a topic, for example: publish orders orders.jsonl');
+  if (extra.length > 0) throw new UsageError(`publish takes one file; unexpected: ${extra.join(' ')}`);
   const query = {
     topic,
     file: file === '-' ? undefined : file,
@@ -60,7 +60,7 @@ export async function publishCommand(args: readonly string[]): Promise<number> {
 /** Other inputs, such as pipes, can be read only once. */
 async function isRegularFile(file: string): Promise<boolean> {
   const stats = await stat(file).catch(() => undefined);
-  if (stats === undefined || stats.isDirectory()) throw new UsageError(`there is no file ${file}`);
+  if (stats === undefined || stats.isDirectory()) throw new UsageError(`file not found: ${file}`);
   return stats.isFile();
 }
 
@@ -87,7 +87,8 @@ async function publish(
     interrupt.abort();
     input.destroy();
   });
-  if (file === undefined && process.stdin.isTTY) printError('each line becomes a message; Ctrl+D ends it');
+  if (file === undefined && process.stdin.isTTY)
+    printError('enter one message per line; press Ctrl+D to finish');
   const lineError = await publishAll(input, reader, publisher).catch((error: unknown) => {
     // Destroying the input on Ctrl+C causes a premature close error, which is expected.
     if (!interrupt.signal.aborted) throw error;
@@ -129,5 +130,7 @@ function formatFailure({ error, line, first, last, sent }: StreamPublishFailure,
   const isPartition = line !== undefined && error.name === 'UNKNOWN_TOPIC_OR_PARTITION';
   const message = isPartition ? error.message : describeKafkaError(error, topic, englishLocalizer).message;
   const text = line === undefined ? message : `line ${line}: ${message}`;
-  return first === last ? text : `${text} Of the lines ${first} to ${last}, ${sent} were acknowledged.`;
+  return first === last
+    ? text
+    : `${text} Of lines ${first} to ${last}, ${sent} ${sent === 1 ? 'was' : 'were'} acknowledged.`;
 }

@@ -49,12 +49,12 @@ const options = {
 export function parseReadArguments(args: readonly string[], now: number): ReadArguments {
   const { values, positionals } = parseClusterArguments(joinNegativeValues(args), options);
   const [topic, ...extra] = positionals;
-  if (topic === undefined) throw new UsageError('read wants a topic, for example: read orders');
-  if (extra.length > 0) throw new UsageError(`read takes one topic, and ${extra.join(' ')} is more`);
+  if (topic === undefined) throw new UsageError('read requires a topic, for example: read orders');
+  if (extra.length > 0) throw new UsageError(`read takes one topic; unexpected: ${extra.join(' ')}`);
   const to = parseReadPosition(values.to, '--to', now);
   if (to.kind === 'newest' || to.kind === 'earliest')
     throw new UsageError(`--to ${values.to}: expected an offset or a time`);
-  if (values.follow && to.kind !== 'latest') throw new UsageError('--follow has no end: leave --to out');
+  if (values.follow && to.kind !== 'latest') throw new UsageError('--follow cannot be combined with --to');
   return {
     cluster: values,
     topic,
@@ -101,7 +101,7 @@ function parsePartitions(text: string): ReadonlySet<number> {
 
 function parseCount(text: string): number {
   if (/^[1-9]\d{0,14}$/.test(text)) return Number(text);
-  throw new UsageError(`--max ${text}: expected a whole number from 1`);
+  throw new UsageError(`--max ${text}: expected 1 or a higher whole number`);
 }
 
 function compileTests(
@@ -113,7 +113,7 @@ function compileTests(
   const compiled = compileFilter({ text, mode, matchCase: false });
   if ('error' in compiled) {
     const { kind, detail } = compiled.error;
-    const reason = kind === 'result' ? `it gives a ${detail}, and not true or false` : detail;
+    const reason = kind === 'result' ? `the result must be true or false, but its type is ${detail}` : detail;
     throw new UsageError(`${option} ${text}: ${reason}`);
   }
   return compiled.test === undefined ? [] : [compiled.test];

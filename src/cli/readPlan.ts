@@ -39,11 +39,11 @@ async function selectPartitions(
 ): Promise<readonly number[]> {
   const { topics } = await service.metadata();
   const info = topics.find(({ name }) => name === topic);
-  if (info === undefined) throw new UsageError(`there is no topic ${topic}`);
+  if (info === undefined) throw new UsageError(`topic not found: ${topic}`);
   const all = info.partitions.map(({ partition }) => partition);
   const missing = [...(requested ?? [])].filter((partition) => !all.includes(partition));
   if (missing.length > 0)
-    throw new UsageError(`${topic} has ${all.length} partitions, and no partition ${missing.join(', ')}`);
+    throw new UsageError(`${topic} has no partition ${missing.join(', ')} (partition count: ${all.length})`);
   return all.filter((partition) => requested?.has(partition) !== false);
 }
 

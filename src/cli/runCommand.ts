@@ -45,7 +45,7 @@ async function run(args: readonly string[]): Promise<number> {
   const misplaced = isEmbedded ? undefined : Object.keys(startOptions).find((name) => name in values);
   if (misplaced !== undefined) {
     throw new UsageError(
-      `--${misplaced} is for the cluster that run starts: leave out --bootstrap-servers and --config`,
+      `--${misplaced} applies only to the embedded cluster and cannot be combined with --bootstrap-servers or --config`,
     );
   }
   const name = values.env ?? (isEmbedded ? 'embedded' : undefined);
@@ -117,7 +117,7 @@ async function runAll(
   });
   const unreached = inputs.slice(files.length).map(({ path }) => ({
     path,
-    results: [notRunResult('Cluster', 'The cluster could not be used. Standard error says why.')],
+    results: [notRunResult('Cluster', 'The cluster could not be used. See standard error for the reason.')],
   }));
   return { code, files: [...files, ...unreached] };
 }

@@ -36,7 +36,8 @@ export async function readInputs(
   name: string | undefined,
   assignments: readonly string[],
 ): Promise<readonly RunInput[]> {
-  if (targets.length === 0) throw new UsageError('missing FILE: name a .kafka file, or a folder with some');
+  if (targets.length === 0)
+    throw new UsageError('missing FILE: specify a .kafka file, or a folder that contains .kafka files');
   const overrides = new Map(assignments.map(parseAssignment));
   const inputs: RunInput[] = [];
   for (const target of targets) {

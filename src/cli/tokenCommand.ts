@@ -23,7 +23,7 @@ const options = {
 export async function tokenCommand(args: readonly string[]): Promise<number> {
   const values = parse(args);
   const { user, issuer, audience, scope, claim = [] } = values;
-  if (user === undefined || user === '') throw new UsageError('token needs --user NAME');
+  if (user === undefined || user === '') throw new UsageError('token requires --user NAME');
   const lifetimeSeconds = Number(values.lifetime);
   // A negative lifetime creates an expired token, which is useful for testing applications.
   if (!Number.isInteger(lifetimeSeconds))
@@ -69,7 +69,7 @@ function loadSigningKey({
   readonly key?: string;
 }): KeyObject | undefined {
   if (secret !== undefined && key !== undefined)
-    throw new UsageError('use --secret or --key, not both of them');
+    throw new UsageError('use either --secret or --key, not both');
   if (secret !== undefined) return createSecretKey(Buffer.from(secret));
   if (key === undefined) return undefined;
   try {

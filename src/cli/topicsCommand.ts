@@ -21,7 +21,8 @@ interface TopicRow {
 
 export async function topicsCommand(args: readonly string[]): Promise<number> {
   const { values, positionals } = parseClusterArguments(args, { format: { type: 'string' } });
-  if (positionals.length > 0) throw new UsageError(`topics lists them all, and takes no ${positionals[0]}`);
+  if (positionals.length > 0)
+    throw new UsageError(`topics takes no arguments; unexpected: ${positionals[0]}`);
   const format = parseFormat(values.format, ['text', 'json']);
   return await withCluster(values, async (service) => {
     const { topics } = await service.metadata();

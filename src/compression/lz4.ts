@@ -41,7 +41,7 @@ export function compressLz4(source: Buffer): Buffer {
 function decompressFrame(source: Buffer, start: number, output: WindowOutput): number {
   if (readUint32(source, start) !== frameMagic) throw new RangeError('Not an LZ4 frame');
   const flags = source[start + 4] ?? 0;
-  if (flags >> 6 !== 1) throw new RangeError('LZ4 frame of unknown version');
+  if (flags >> 6 !== 1) throw new RangeError('LZ4 frame has an unknown version');
   const blockChecksum = (flags & 0x10) === 0 ? 0 : 4;
   const contentSize = (flags & 0x08) === 0 ? 0 : 8;
   const contentChecksum = (flags & 0x04) === 0 ? 0 : 4;
@@ -121,7 +121,7 @@ function pushExtraLength(target: number[], length: number): void {
 }
 
 function readUint32(source: Buffer, position: number): number {
-  if (position + 4 > source.length) throw new RangeError('LZ4 frame is cut short');
+  if (position + 4 > source.length) throw new RangeError('LZ4 frame is truncated');
   return source.readUInt32LE(position);
 }
 

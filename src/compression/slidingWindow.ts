@@ -33,7 +33,7 @@ export class WindowOutput {
   /** Copies `length` bytes from `distance` bytes back. The ranges may overlap, which repeats a pattern. */
   copy(distance: number, length: number): void {
     if (distance < 1 || distance > this.#length)
-      throw new RangeError('Compressed data refers to before its beginning');
+      throw new RangeError('Compressed data refers to a position before its start');
     this.#ensureCapacity(length);
     const buffer = this.#buffer;
     let to = this.#length;

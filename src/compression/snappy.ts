@@ -22,7 +22,7 @@ export function decompressSnappy(source: Buffer, maxBytes: number): Buffer {
     const size = source.readInt32BE(position);
     position += 4;
     if (size < 0 || size > source.length - position)
-      throw new RangeError(`Snappy block of impossible size ${size}`);
+      throw new RangeError(`Snappy block has invalid size ${size}`);
     decompressBlock(source.subarray(position, position + size), output);
     position += size;
   }
@@ -56,9 +56,9 @@ function decompressBlock(source: Buffer, output: WindowOutput): void {
     } else {
       position = copyByTag(source, position, output, start);
     }
-    if (output.length > end) throw new RangeError('Snappy block is longer than it announces');
+    if (output.length > end) throw new RangeError('Snappy block is longer than its declared length');
   }
-  if (output.length !== end) throw new RangeError('Snappy block is shorter than it announces');
+  if (output.length !== end) throw new RangeError('Snappy block is shorter than its declared length');
 }
 
 /** Decodes one copy element. Returns the position after it. */
@@ -69,7 +69,8 @@ function copyByTag(source: Buffer, position: number, output: WindowOutput, block
   const extraBytes = kind === 3 ? 4 : kind;
   const low = readLittleEndian(source, position + 1, extraBytes);
   const distance = kind === 1 ? ((tag >> 5) << 8) | low : low;
-  if (distance > output.length - blockStart) throw new RangeError('Snappy copy refers to before its block');
+  if (distance > output.length - blockStart)
+    throw new RangeError('Snappy copy refers to a position before its block');
   output.copy(distance, length);
   return position + 1 + extraBytes;
 }
@@ -108,7 +109,7 @@ function readLength(source: Buffer): { readonly length: number; readonly next: n
     length += (byte & 127) * 2 ** (7 * next++);
     if (byte < 128) return { length, next };
   }
-  throw new RangeError('Snappy block without a length');
+  throw new RangeError('Snappy block has no length');
 }
 
 function readLittleEndian(source: Buffer, position: number, bytes: number): number {

@@ -137,7 +137,7 @@ export class LessonTools implements LessonActions {
 
   get #connection(): LessonConnection {
     const connection = this.#deps.connection();
-    if (connection === undefined) throw new Error('The embedded cluster does not run.');
+    if (connection === undefined) throw new Error('The embedded cluster is not running.');
     return connection;
   }
 

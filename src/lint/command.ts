@@ -94,7 +94,7 @@ export async function runLintCommand(
     if (format !== 'text') for (const text of formatSkippedLines(report)) writeError(`eddy: ${text}\n`);
     for (const text of formatIncompleteLines(report)) writeError(`eddy: ${text}\n`);
     for (const { path, detail } of report.unreadableTargets)
-      writeError(`eddy: cannot read ${path}, so nothing is known of it: ${detail ?? ''}\n`);
+      writeError(`eddy: cannot read ${path}, so it was not checked: ${detail ?? ''}\n`);
     if (report.unreadableTargets.length > 0) return 3;
     const findings = report.names.flatMap((checkNames) => checkNames.findings);
     return findings.some(({ severity }) => severityRank(severity) >= failOn) ? 1 : 0;
@@ -308,7 +308,7 @@ async function isFilePath(path: string): Promise<boolean> {
       () => true,
       () => false,
     );
-    throw new UsageError(isLink ? `the link ${path} leads nowhere` : `file or folder not found: ${path}`);
+    throw new UsageError(isLink ? `the link ${path} is broken` : `file or folder not found: ${path}`);
   }
 }
 

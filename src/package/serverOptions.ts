@@ -17,7 +17,7 @@ export function parseClusterOptions(options: ClusterOptions): ServerOptions {
   const { defaultReplicationFactor = Math.min(3, brokers), flush = 'os', advertisedHost } = options;
   checkRange('defaultReplicationFactor', defaultReplicationFactor, 1, brokers);
   if (dataDirectory === undefined && options.flush !== undefined)
-    throw new RangeError('flush needs dataDirectory.');
+    throw new RangeError('flush requires dataDirectory.');
   const { schemaRegistry = false } = options;
   if (typeof schemaRegistry !== 'boolean') throw new RangeError('schemaRegistry must be true or false.');
   const security = toListenerSecurity(options);
@@ -71,7 +71,7 @@ function toSaslSettings({
   const acceptsTokens = mechanisms.includes('OAUTHBEARER');
   if (mechanisms.length === 0) throw new RangeError('sasl.mechanisms is empty.');
   if (Object.keys(users).length === 0 && mechanisms.some((mechanism) => mechanism !== 'OAUTHBEARER'))
-    throw new RangeError(`sasl.users is empty: nobody can log in by ${mechanisms.join(', ')}.`);
+    throw new RangeError(`sasl.users is empty. Add at least one user for ${mechanisms.join(', ')}.`);
   return {
     mechanisms,
     users: Object.entries(users).map(([name, password]) => ({ name, password })),

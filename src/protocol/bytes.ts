@@ -113,7 +113,7 @@ export class Reader {
   /** Checks an element count against the remaining bytes. Every element takes at least one byte. */
   count(count: number): number {
     if (count > this.remaining)
-      throw new ProtocolError(`${count} elements announced, ${this.remaining} bytes left`);
+      throw new ProtocolError(`${count} elements declared, ${this.remaining} bytes left`);
     return count;
   }
 
@@ -257,8 +257,7 @@ export class Writer {
 }
 
 function checkSafeInteger(value: number): number {
-  if (!Number.isSafeInteger(value))
-    throw new ProtocolError(`${value} is not an integer that a number holds exactly`);
+  if (!Number.isSafeInteger(value)) throw new ProtocolError(`${value} is not a safe integer`);
   return value;
 }
 

@@ -74,12 +74,12 @@ function lengthPrefixed<T, E>(length: LengthCodec, nullable: boolean, content: C
       const size = length.read(reader);
       if (size >= 0) return content.read(reader, size);
       if (nullable) return null;
-      throw new ProtocolError('null where a value must be');
+      throw new ProtocolError('a non-nullable field is null');
     },
     write(writer: Writer, value: E | null): void {
       if (value !== null) content.write(writer, value, length);
       else if (nullable) length.write(writer, -1);
-      else throw new ProtocolError('null where a value must be');
+      else throw new ProtocolError('a non-nullable field is null');
     },
   } as Codec;
 }
@@ -200,7 +200,8 @@ function tagSection(unsorted: readonly CompiledField[]) {
         const end = reader.remaining - size;
         if (member === undefined) reader.skip(size);
         else values[member.name] = member.codec.read(reader);
-        if (reader.remaining !== end) throw new ProtocolError('a tagged field is not as long as it says');
+        if (reader.remaining !== end)
+          throw new ProtocolError('a tagged field does not match its declared size');
       }
     },
     write(writer: Writer, values: Values): void {

@@ -34,8 +34,8 @@ export function encodeControlKey(type: number): Buffer {
  * @throws RecordError if the key is malformed
  */
 export function decodeControlKey(key: Buffer | null): number {
-  if (key === null || key.length < 4) throw RecordError.invalid('Control record with a malformed key');
-  if (key.readInt16BE(0) < 0) throw RecordError.invalid('Control record of negative version');
+  if (key === null || key.length < 4) throw RecordError.invalid('Control record has a malformed key');
+  if (key.readInt16BE(0) < 0) throw RecordError.invalid('Control record has a negative version');
   return key.readInt16BE(2);
 }
 
@@ -68,7 +68,7 @@ export function readEndTransactionMarker(buffer: Buffer, position: number): EndT
     const type = decodeControlKey(record.key);
     if (type !== controlRecordType.abort && type !== controlRecordType.commit) return undefined;
     if (record.value === null || record.value.length < 6) {
-      throw RecordError.invalid('Transaction marker with a malformed value');
+      throw RecordError.invalid('Transaction marker has a malformed value');
     }
     const coordinatorEpoch = record.value.readInt32BE(2);
     return { type: type === controlRecordType.commit ? 'commit' : 'abort', coordinatorEpoch };

@@ -84,7 +84,7 @@ export class FrameReader {
   #frameSize(buffer: Buffer, position: number): number {
     const length = buffer.readInt32BE(position);
     if (length < 0 || length > this.#maxFrameBytes) {
-      throw new ProtocolError(`a frame of ${length} bytes; ${this.#maxFrameBytes} are allowed`);
+      throw new ProtocolError(`frame size ${length} is outside the limit of ${this.#maxFrameBytes} bytes`);
     }
     return lengthBytes + length;
   }
@@ -126,7 +126,7 @@ export function decodeRequestHeader(
   const apiKey = lookahead.int16();
   const apiVersion = lookahead.int16();
   const api = findApi(apiKey);
-  if (api === undefined) throw new ProtocolError(`no API has the key ${apiKey}`);
+  if (api === undefined) throw new ProtocolError(`unknown API key ${apiKey}`);
   const { correlationId, clientId } = requestHeader.read(requestHeaderVersion(api, apiVersion), reader);
   return { apiKey, apiVersion, correlationId, clientId };
 }

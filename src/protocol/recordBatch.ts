@@ -241,10 +241,10 @@ export function writeCounts(buffer: Buffer, position: number, lastOffsetDelta: n
   buffer.writeInt32BE(count, position + countOffset);
 }
 
-/** Reads an int64 as a number. Throws RecordError if the value is beyond 2^53. */
+/** Reads an int64 as a number. Throws RecordError if the value exceeds 2^53. */
 function readInt64(buffer: Buffer, position: number): number {
   const high = buffer.readInt32BE(position);
-  if (high < -0x200000 || high > 0x1fffff) throw RecordError.invalid('A 64-bit field is beyond 2^53');
+  if (high < -0x200000 || high > 0x1fffff) throw RecordError.invalid('A 64-bit field exceeds 2^53');
   return high * 0x100000000 + buffer.readUInt32BE(position + 4);
 }
 

@@ -49,7 +49,7 @@ export class VarintReader {
       const byte = this.#position < this.#end ? this.#buffer[this.#position++] : undefined;
       if (byte === undefined) throw RecordError.invalid('Record ends inside a varint');
       value += (byte & 127) * scale;
-      if (value > Number.MAX_SAFE_INTEGER) throw RecordError.invalid('Varint is beyond 2^53');
+      if (value > Number.MAX_SAFE_INTEGER) throw RecordError.invalid('Varint exceeds 2^53');
       if (byte < 128) return value % 2 === 0 ? value / 2 : -(value + 1) / 2;
       scale *= 128;
     }
@@ -72,7 +72,9 @@ export class VarintReader {
 
   skip(length: number): void {
     if (length > this.remaining)
-      throw RecordError.invalid(`Record field of ${length} bytes in ${this.remaining}`);
+      throw RecordError.invalid(
+        `Record field has length ${length}, but the remaining size is ${this.remaining}`,
+      );
     this.#position += length;
   }
 }

@@ -109,12 +109,12 @@ export function* decodeRecords(
   maxBytes = defaultMaxBytes,
 ): Generator<DecodedRecord, void, undefined> {
   const size = batchSizeAt(batch, 0);
-  if (size === 0) throw RecordError.corrupt('Record batch is cut short');
+  if (size === 0) throw RecordError.corrupt('Record batch is truncated');
   if (readMagic(batch, 0) !== 2) throw RecordError.invalid('Only record batches of magic 2 can be read');
   const count = readRecordCount(batch, 0);
   const reader = new VarintReader(decompressRecords(batch.subarray(0, size), compression, maxBytes));
   if (count < 0 || count * minRecordBytes > reader.remaining) {
-    throw RecordError.invalid(`Record batch announces ${count} records in ${reader.remaining} bytes`);
+    throw RecordError.invalid(`Record batch declares ${count} records in ${reader.remaining} bytes`);
   }
   const baseOffset = readBaseOffset(batch, 0);
   const baseTimestamp = readBaseTimestamp(batch, 0);
@@ -177,7 +177,7 @@ function decompressRecords(batch: Buffer, compression: Compression | undefined, 
   const codec = compressionCodec(codecId);
   if (codec === undefined) throw RecordError.invalid(`Unknown compression codec ${codecId}`);
   if (compression === undefined)
-    throw RecordError.invalid('Record batch is compressed and no codec is at hand');
+    throw RecordError.invalid('Record batch is compressed but no codec is available');
   try {
     return compression.decompress(codec, records, maxBytes);
   } catch (error) {
@@ -194,7 +194,7 @@ function decodeRecord(
   appendTime: number | undefined,
 ): DecodedRecord {
   const length = reader.varint();
-  if (length < 0) throw RecordError.invalid('Record of negative length');
+  if (length < 0) throw RecordError.invalid('Record has a negative length');
   const end = reader.narrow(length);
   reader.skip(1);
   const timestamp = baseTimestamp + reader.varlong();
@@ -220,12 +220,12 @@ const noHeaders: readonly RecordHeader[] = [];
 function decodeHeaders(reader: VarintReader): readonly RecordHeader[] {
   const count = reader.varint();
   if (count === 0) return noHeaders;
-  if (count < 0) throw RecordError.invalid(`Record announces ${count} headers`);
+  if (count < 0) throw RecordError.invalid(`Record declares ${count} headers`);
   // The array is not preallocated, because the count is untrusted.
   const headers: RecordHeader[] = [];
   for (let index = 0; index < count; index++) {
     const key = reader.text(reader.varint());
-    if (key === null) throw RecordError.invalid('Record header without a key');
+    if (key === null) throw RecordError.invalid('Record header has no key');
     headers.push({ key, value: reader.bytes(reader.varint()) });
   }
   return headers;

@@ -169,7 +169,7 @@ export class Message<S extends AnyStruct> {
     const cached = this.#codecs[version];
     if (cached !== undefined) return cached;
     if (!(version >= this.minVersion && version <= this.maxVersion)) {
-      throw new ProtocolError('not a version of this message');
+      throw new ProtocolError('unsupported message version');
     }
     const codec = compile(this.struct, version, version >= this.flexibleFrom) as Codec<
       Decoded<S>,

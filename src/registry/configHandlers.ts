@@ -11,7 +11,7 @@ export function getLevel(context: HandlerContext): HandlerResult {
     context.store.ownLevel(subject) === undefined &&
     !isFlagSet(context, 'defaultToGlobal')
   )
-    throw new RegistryApiError('noLevel', `Subject '${subject}' has no compatibility level of its own.`);
+    throw new RegistryApiError('noLevel', `Subject '${subject}' has no subject-level compatibility setting.`);
   return { response: { compatibilityLevel: context.store.level(subject) } };
 }
 

@@ -297,7 +297,7 @@ class JsonParser {
   #skipEscape(): void {
     const length = escapePattern.exec(this.#text.slice(this.#position, this.#position + 6))?.[0].length;
     if (length === undefined) {
-      this.#fail('two backslashes for one, or an escape such as \\n or \\u00e9', this.#position + 2);
+      this.#fail('an escaped backslash, or an escape such as \\n or \\u00e9', this.#position + 2);
     }
     this.#position += length;
   }

@@ -234,6 +234,6 @@ function getLeaderChangeReason(
 
 /** @param names the names of the stray directories */
 export function formatStraysMessage(nodeId: number, names: readonly string[]): string {
-  const folders = names.length === 1 ? 'a folder' : `${names.length} folders`;
-  return `broker ${nodeId}: the cluster knows nothing of ${folders} there, now put aside as ${names.join(', ')}`;
+  const folders = names.length === 1 ? 'a directory' : `${names.length} directories`;
+  return `broker ${nodeId}: found ${folders} not listed in the cluster metadata, moved aside to ${names.join(', ')}`;
 }

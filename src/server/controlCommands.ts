@@ -9,16 +9,16 @@ import { UsageError } from './usageError.ts';
 const defaultDelayMs = 200;
 
 export const controlCommandHelp = `  kill N       stop broker N without a clean shutdown, like a crash
-  stop N       move the partition leaders of broker N, then stop it
-  start N      start broker N again with its existing logs
+  stop N       move partition leadership away from broker N, then stop it
+  start N      restart broker N with its existing logs
   isolate N    disconnect broker N from the other brokers; clients can still connect
   slow N [ms]  delay each message between broker N and the others; default: ${defaultDelayMs} ms
   fault N API WHAT [times]
                make client requests to broker N fail. WHAT is an error name, cut (close the connection),
                lost-answer (process the request, drop the response) or delay=MS. Default: until heal
-  heal [N]     end isolate, slow and fault on broker N, or on all brokers
-  advance TIME let 7d, 12h, 10m or 45s pass at once: sessions, transactions and retention expire, brokers stay up
-  status       show port and state of each broker, and memory use in bytes
+  heal [N]     undo isolate, slow and fault on broker N, or on all brokers
+  advance TIME move the clock forward, for example by 7d or 45s, to expire sessions, transactions and messages
+  status       show the port and state of each broker, and memory use in bytes
   quit         stop the cluster, like Ctrl+C
 `;
 

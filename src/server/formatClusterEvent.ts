@@ -5,11 +5,11 @@ import type { BrokerAbsenceReason, ClusterEvent } from './control.ts';
 const maxListedNames = 4;
 
 const absenceDescriptions: Readonly<Record<BrokerAbsenceReason, string>> = {
-  shuttingDown: 'stops',
+  shuttingDown: 'is shutting down',
   heartbeatTimeout: 'sent no heartbeat in time',
   restarted: 'restarted',
   unregistered: 'is no longer registered',
-  leadershipMoved: 'gave up leadership',
+  leadershipMoved: 'resigned as leader',
 };
 
 /** Returns undefined for events that are not logged here. */
@@ -26,9 +26,9 @@ export function formatClusterEvent(event: ClusterEvent): string | undefined {
     case 'leader': {
       const { why } = event;
       const leader = event.leader === -1 ? 'none' : `broker ${event.leader}`;
-      const before = event.before === -1 ? 'nobody' : `broker ${event.before}`;
+      const before = event.before === -1 ? 'none' : `broker ${event.before}`;
       if (why === 'preferred') {
-        return `${formatList(event.partitions)}: ${leader}, the preferred leader, leads instead of ${before}`;
+        return `${formatList(event.partitions)}: ${leader}, the preferred leader, took over from ${before}`;
       }
       const previous = event.before === -1 ? before : `${before}, which ${absenceDescriptions[why]}`;
       return `${formatList(event.partitions)}: new leader: ${leader}; previous leader: ${previous}`;

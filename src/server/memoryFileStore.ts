@@ -61,7 +61,7 @@ export class MemoryFileStore {
       const lock = await DirectoryLock.acquire(dirname(file));
       return new MemoryFileStore(file, lock, readDisks(file, nodeIds, log), log);
     } catch (error) {
-      log(`the cluster will not outlive its window: ${errorMessage(error)}`);
+      log(`the cluster data will be lost when this window closes: ${errorMessage(error)}`);
       return undefined;
     }
   }
@@ -107,10 +107,10 @@ function readDisks(file: string, nodeIds: readonly number[], log: LogFunction): 
   if (!existsSync(file)) return undefined;
   try {
     const saved = readMemoryFile(file);
-    if (saved === undefined) throw new RecoveryError('It was not written to its end.');
+    if (saved === undefined) throw new RecoveryError('The saved file is incomplete.');
     const [savedCount, currentCount] = [saved.nodes.size, nodeIds.length];
     if (savedCount !== currentCount)
-      throw new RecoveryError(`It had ${savedCount} brokers, and this one has ${currentCount}.`);
+      throw new RecoveryError(`The broker count changed from ${savedCount} to ${currentCount}.`);
     const memory = new LogMemory();
     const clusterIds = Array.from(saved.nodes, ([nodeId, files]) =>
       readStoredClusterId(nodeId, nodeIds, files),
@@ -129,10 +129,13 @@ function readDisks(file: string, nodeIds: readonly number[], log: LogFunction): 
     }));
     const disks = recoverDisks(recoveries);
     for (const [topic, messages] of saved.missing)
-      log(`${topic}: there was no time or room to save the oldest ${messages} messages`, 'lost');
+      log(
+        `${topic}: the oldest ${messages === 1 ? 'message was' : `${messages} messages were`} not saved because of the time or size limit`,
+        'lost',
+      );
     return { clusterId, memory, disk: (nodeId) => disks.get(nodeId) };
   } catch (error) {
-    log(`the cluster of before cannot be restored: ${errorMessage(error)}`, 'lost');
+    log(`the previous cluster cannot be restored: ${errorMessage(error)}`, 'lost');
     return undefined;
   }
 }

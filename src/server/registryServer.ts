@@ -78,7 +78,7 @@ export class RegistryServer {
         error instanceof RegistryApiError ? error : new RegistryApiError('internal', String(error));
       // A 404 is routine for clients, so it is not logged.
       if (registryError.status !== 404)
-        this.#log(`the schema registry refused ${message.method} ${message.url}: ${registryError.message}`);
+        this.#log(`the schema registry rejected ${message.method} ${message.url}: ${registryError.message}`);
       send(response, registryError.status, {
         error_code: registryError.code,
         message: registryError.message,

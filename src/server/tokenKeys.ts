@@ -23,12 +23,12 @@ export function createSignatureCheck(keys: readonly JsonWebKey[]): CheckSignatur
     const { kid, alg } = parts.header;
     // A token without a key ID is checked against all keys.
     const candidates = trusted.filter(({ id }) => kid === undefined || id === undefined || id === kid);
-    if (candidates.length === 0) return `no trusted key is called ${String(kid)} (kid)`;
+    if (candidates.length === 0) return `no trusted key has the ID ${String(kid)} (kid)`;
     const results = candidates.map((key) => key.check(parts));
     if (results.includes(true)) return undefined;
     return results.includes(false)
-      ? 'its signature is wrong'
-      : `no trusted key makes signatures of the kind ${String(alg)} (alg)`;
+      ? 'its signature is invalid'
+      : `no trusted key supports the signature algorithm ${String(alg)} (alg)`;
   };
 }
 

@@ -29,7 +29,7 @@ describe('the schema registry of the broker command', () => {
   });
 
   it('does not start with a schema that it cannot register', () => {
-    assertFails('--schema a=order.avsc', 2, /--schema needs --schema-registry/);
+    assertFails('--schema a=order.avsc', 2, /--schema requires --schema-registry/);
     assertFails('--schema-registry 0 --schema order.avsc', 2, /expected SUBJECT=FILE/);
     assertFails('--schema-registry 0 --schema a=missing.avsc', 1, /--schema a=missing.avsc: /);
     assertFails(

@@ -143,7 +143,7 @@ export class BrokerConfigs {
     if (typeof staticValue === 'string') return staticValue;
     // This is a hot path, so take only the first value from the generator.
     const [first] = this.synonymsOf(name);
-    if (first === undefined) throw new RangeError(`Nothing is set for ${name}`);
+    if (first === undefined) throw new RangeError(`No value is set for ${name}`);
     const unit = synonyms.get(name)?.get(first.name);
     if (unit === undefined) return first.value;
     const milliseconds = BigInt(first.value.trim()) * BigInt(unit);

@@ -13,22 +13,28 @@ export const groupConfigs: ReadonlyMap<string, ConfigDefinition> = indexByName([
     'errors.deadletterqueue.copy.record.enable',
     'BOOLEAN',
     'false',
-    'Copy messages into the dead letter queue. Otherwise it gets only what went wrong.',
+    'Copy messages into the dead letter queue. Otherwise, only details of the failure are written.',
   ),
   config(
     'errors.deadletterqueue.topic.name',
     'STRING',
     '',
-    'Topic for messages that the share group fails at. Empty: none.',
+    'Topic for messages that the share group fails to process. Empty: none.',
   ),
   withBrokerLimits('share.assignment.interval.ms', 0),
-  config('share.auto.offset.reset', 'STRING', 'latest', 'Where a new share group begins to read.', {
-    implemented: true,
-    validate: (value) =>
-      /^(earliest|latest|by_duration:P.+)$/i.test(value)
-        ? undefined
-        : "The value must be either 'earliest', 'latest' or of the format 'by_duration:<PnDTnHnMn.nS>'.",
-  }),
+  config(
+    'share.auto.offset.reset',
+    'STRING',
+    'latest',
+    'Position at which a new share group starts reading.',
+    {
+      implemented: true,
+      validate: (value) =>
+        /^(earliest|latest|by_duration:P.+)$/i.test(value)
+          ? undefined
+          : "The value must be either 'earliest', 'latest' or of the format 'by_duration:<PnDTnHnMn.nS>'.",
+    },
+  ),
   withBrokerLimits('share.delivery.count.limit', 2),
   withBrokerLimits('share.heartbeat.interval.ms', 1),
   config(
@@ -77,7 +83,7 @@ export const clientMetricsConfigs: ReadonlyMap<string, ConfigDefinition> = index
       return invalid === undefined ? undefined : `Illegal client matching pattern: ${invalid}`;
     },
   }),
-  config('metrics', 'LIST', '', 'What the names of metrics begin with that clients push. "*": all.'),
+  config('metrics', 'LIST', '', 'Name prefixes of the metrics that clients push. "*": all.'),
 ]);
 
 /** Defines a group config that overrides a broker config. */

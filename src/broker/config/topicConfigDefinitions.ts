@@ -43,7 +43,7 @@ export const topicConfigs: ReadonlyMap<string, ConfigDefinition> = indexByName([
     brokerConfig: 'compression.type',
     values: ['uncompressed', 'zstd', 'lz4', 'snappy', 'gzip', 'producer'],
     documentation:
-      'Codec with which the broker compresses messages again. "producer" leaves them as they were sent.',
+      'Codec that the broker uses to recompress messages. "producer" leaves them as they were sent.',
   },
   {
     name: 'compression.zstd.level',

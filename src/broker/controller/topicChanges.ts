@@ -32,7 +32,7 @@ export function deleteTopics(
     try {
       const topic = findTopic(state, name, topicId);
       if (removed.has(topic.id)) {
-        throw new ApiError(errorCodes.INVALID_REQUEST, 'The topic was given more than once.');
+        throw new ApiError(errorCodes.INVALID_REQUEST, 'The request contains the topic more than once.');
       }
       quota.take(topic.partitions.length);
       removed.add(topic.id);

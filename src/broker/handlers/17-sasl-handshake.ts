@@ -14,7 +14,7 @@ export const saslHandshake = handler({
     }
     const response = authenticator.handshake(request.mechanism, context.apiVersion);
     respond(response);
-    if (response.errorCode !== errorCodes.NONE) context.closeConnection('the login was refused');
+    if (response.errorCode !== errorCodes.NONE) context.closeConnection('authentication failed');
   },
   failed: (_request, errorCode) => ({ errorCode, mechanisms: [] }),
 });

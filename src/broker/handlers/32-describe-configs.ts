@@ -55,7 +55,7 @@ export const describeConfigs = handler({
       results: request.resources.map((resource) => {
         try {
           if (!areTypesKnown)
-            throw new ApiError(errorCodes.INVALID_REQUEST, 'The request asks for an unknown resource type.');
+            throw new ApiError(errorCodes.INVALID_REQUEST, 'The request contains an unknown resource type.');
           return buildResult(
             resource,
             errorCodes.NONE,

@@ -25,7 +25,7 @@ export const saslAuthenticate = handler({
       broker.timers.now + broker.configs.number('connection.failed.authentication.delay.ms'),
       () => {
         respond(response);
-        context.closeConnection(response.reason ?? 'the login was refused');
+        context.closeConnection(response.reason ?? 'authentication failed');
       },
     );
   },

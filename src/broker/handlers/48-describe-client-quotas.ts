@@ -48,7 +48,9 @@ function validateFilter({ components }: Request): string | undefined {
       (matchType === matchExact && match !== null) ||
       ((matchType === matchDefault || matchType === matchAny) && match === null),
   );
-  return isValid ? undefined : 'A match type does not go with its match.';
+  return isValid
+    ? undefined
+    : 'An exact match requires a match string, and the other match types do not allow one.';
 }
 
 function matches({ components, strict }: Request, entity: QuotaEntity): boolean {

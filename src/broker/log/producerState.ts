@@ -72,7 +72,7 @@ export class ProducerState {
       if (original !== undefined) return { kind: 'duplicate', original };
     }
     if (epoch < entry.epoch) {
-      const message = `Producer ${producerId} writes with epoch ${epoch}, the last seen is ${entry.epoch}`;
+      const message = `Producer ${producerId} sent epoch ${epoch}, but its current epoch is ${entry.epoch}`;
       return reject(errorCodes.INVALID_PRODUCER_EPOCH, message);
     }
     if (isControl(records, position)) return checkCoordinatorEpoch(records, position, producerId, entry);
@@ -268,7 +268,7 @@ function checkSequence(
   const epoch = readProducerEpoch(records, position);
   const last = epoch === entry.epoch ? entry.lastSequence : -1;
   if (first === last + 1 || (first === 0 && last === maxSequence)) return undefined;
-  const message = `Producer ${producerId} with epoch ${epoch} sends sequence ${first} after ${last}`;
+  const message = `Producer ${producerId} with epoch ${epoch} sent sequence ${first} after ${last}`;
   return reject(errorCodes.OUT_OF_ORDER_SEQUENCE_NUMBER, message);
 }
 
@@ -280,7 +280,7 @@ function checkCoordinatorEpoch(
 ): ProducerCheckResult | undefined {
   const epoch = readEndTransactionMarker(records, position)?.coordinatorEpoch;
   if (epoch === undefined || epoch >= entry.coordinatorEpoch) return undefined;
-  const message = `Marker for producer ${producerId} has coordinator epoch ${epoch}, after ${entry.coordinatorEpoch}`;
+  const message = `Marker for producer ${producerId} has coordinator epoch ${epoch}, but the current epoch is ${entry.coordinatorEpoch}`;
   return reject(errorCodes.TRANSACTION_COORDINATOR_FENCED, message);
 }
 

@@ -70,7 +70,7 @@ export function validateRecords(records: Buffer, context: ValidationContext): Ap
       if (rejection !== undefined) return rejection;
       position += size;
       if (context.origin === 'client' && batchSizeAt(records, position) > 0) {
-        return invalidRecord('A Produce request carries exactly one record batch per partition');
+        return invalidRecord('A Produce request must contain exactly one record batch per partition');
       }
     }
     return position === 0 ? invalidRecord('No record batch to append') : undefined;
@@ -103,7 +103,7 @@ function validateBatch(
   if (expected !== actual) {
     return {
       error: errorCodes.CORRUPT_MESSAGE,
-      message: `Record batch has CRC ${expected}, its bytes ${actual}`,
+      message: `Record batch has CRC ${expected}, but the computed CRC is ${actual}`,
     };
   }
   // A Raft batch is atomic and can be neither split nor rejected. If it is too large, it gets its own
@@ -124,7 +124,7 @@ function validateClientBatch(records: Buffer, position: number): AppendRejection
   const lastOffsetDelta = readLastOffsetDelta(records, position);
   if (count <= 0 || count !== lastOffsetDelta + 1) {
     return invalidRecord(
-      `Record batch announces ${count} records, the last with offset delta ${lastOffsetDelta}`,
+      `Record batch has a record count of ${count}, but a last offset delta of ${lastOffsetDelta}`,
     );
   }
   if (isControl(records, position)) return invalidRecord('Clients are not allowed to write control records');
@@ -182,11 +182,11 @@ function validateKeys(
   let batchIndex = 0;
   for (const record of decodeRecords(batchView(records, position), compression)) {
     if (record.key === null)
-      recordErrors.push({ batchIndex, message: 'Compacted topics take no record without a key' });
+      recordErrors.push({ batchIndex, message: 'Compacted topics require a key in every record' });
     batchIndex++;
   }
   if (recordErrors.length === 0) return undefined;
-  const message = 'One or more records have been rejected: compacted topics take no record without a key';
+  const message = 'One or more records have been rejected: compacted topics require a key in every record';
   return { error: errorCodes.INVALID_RECORD, message, recordErrors };
 }
 

@@ -109,7 +109,7 @@ export function decodeSnapshot({ bytes, epoch }: Snapshot): SnapshotContents {
     if (ended) throw RecordError.corrupt('Snapshot has data after its footer');
     checkBatch(batch, epoch);
     if (!isControl(batch, 0)) {
-      if (lastContainedLogTimestamp === undefined) throw RecordError.corrupt('Snapshot without a header');
+      if (lastContainedLogTimestamp === undefined) throw RecordError.corrupt('Snapshot has no header');
       records.push(...decodeValues(batch));
     } else if (lastContainedLogTimestamp === undefined) {
       lastContainedLogTimestamp = readHeader(batch);
@@ -134,10 +134,10 @@ export function snapshotTimestamp({ bytes }: Snapshot): number {
 
 function checkBatch(batch: Buffer, epoch: number): void {
   if (readCrc(batch, 0) !== crc32c(batch, crcStart))
-    throw RecordError.corrupt('Snapshot with a wrong checksum');
+    throw RecordError.corrupt('Snapshot has an invalid checksum');
   if (readLeaderEpoch(batch, 0) !== epoch) {
     throw RecordError.invalid(
-      `Snapshot of epoch ${epoch} with a batch of epoch ${readLeaderEpoch(batch, 0)}`,
+      `Snapshot of epoch ${epoch} contains a batch of epoch ${readLeaderEpoch(batch, 0)}`,
     );
   }
 }
@@ -149,7 +149,7 @@ function readHeader(batch: Buffer): number {
       return decodeMessage(snapshotHeaderRecord, writtenVersion, value).lastContainedLogTimestamp;
     }
   }
-  throw RecordError.corrupt('Snapshot without a header');
+  throw RecordError.corrupt('Snapshot has no header');
 }
 
 /**

@@ -46,35 +46,35 @@ export function checkToken(
   const [head = '', body = '', signature = '', ...extra] = token.split('.');
   const [header, claims] = [decodeJsonPart(head), decodeJsonPart(body)];
   if (header === undefined || claims === undefined || extra.length > 0)
-    return invalid('it is no JSON Web Token');
+    return invalid('it is not a JSON Web Token');
   const isUnsecured = header.alg === 'none' && signature === '';
   if (checkSignature === undefined) {
-    if (!isUnsecured) return invalid('it is signed, and this cluster has no key to check signatures with');
+    if (!isUnsecured) return invalid('it is signed, but this cluster has no key to verify signatures');
     return checkClaims(claims, rules, now);
   }
   if (isUnsecured) return invalid('it is not signed');
   const parts = { header, signed: `${head}.${body}`, signature: Buffer.from(signature, 'base64url') };
   const signatureError = checkSignature(parts);
   if (signatureError !== undefined) return invalid(signatureError);
-  if (asNumber(claims.iat) === undefined) return invalid('it does not say when it was issued (iat)');
+  if (asNumber(claims.iat) === undefined) return invalid('it has no issue time (iat)');
   return checkClaims(claims, rules, now, clockSkewMs);
 }
 
 function checkClaims(claims: Claims, rules: TokenRules, now: number, skewMs = 0): TokenValidationResult {
   const { issuer, audience, scope = [], principalClaim = 'sub', scopeClaim = 'scope' } = rules;
   const [expiry, issued, notBefore] = [claims.exp, claims.iat, claims.nbf].map(asNumber);
-  if (expiry === undefined) return invalid('it does not say when it expires (exp)');
+  if (expiry === undefined) return invalid('it has no expiration time (exp)');
   const principal = claims[principalClaim];
   if (typeof principal !== 'string' || principal.trim() === '')
     return invalid(`it has no claim "${principalClaim}", which names the user`);
   if (now - skewMs >= expiry * 1_000) return invalid(`it expired at ${formatTime(expiry)}`);
   if ((issued ?? 0) * 1_000 > now + skewMs) return invalid('it was issued in the future (iat)');
   if (issued !== undefined && expiry <= issued) return invalid('it expired before it was issued');
-  if ((notBefore ?? 0) * 1_000 > now + skewMs) return invalid('it does not hold yet (nbf)');
+  if ((notBefore ?? 0) * 1_000 > now + skewMs) return invalid('it is not valid yet (nbf)');
   if (issuer !== undefined && claims.iss !== issuer)
-    return invalid(`its issuer is ${formatClaim(claims.iss)}, and not ${issuer}`);
+    return invalid(`its issuer is ${formatClaim(claims.iss)}, not ${issuer}`);
   if (audience !== undefined && !audience.some((value) => asStringList(claims.aud).includes(value)))
-    return invalid(`its audience is ${formatClaim(claims.aud)}, and not ${audience.join(' or ')}`);
+    return invalid(`its audience is ${formatClaim(claims.aud)}, not ${audience.join(' or ')}`);
   const scopes = asStringList(claims[scopeClaim]).flatMap((value) => value.split(/\s+/));
   const missing = scope.filter((value) => !scopes.includes(value));
   if (missing.length > 0) {
@@ -85,7 +85,7 @@ function checkClaims(claims: Claims, rules: TokenRules, now: number, skewMs = 0)
 }
 
 function invalid(reason: string): TokenValidationResult {
-  return { status: 'invalid_token', reason: `the token was refused: ${reason}` };
+  return { status: 'invalid_token', reason: `the token was rejected: ${reason}` };
 }
 
 function decodeJsonPart(text: string): Claims | undefined {

@@ -34,13 +34,16 @@ export function recoverDisks(recoveries: readonly NodeRecoveryOptions[]): Readon
   const reports = new Map(recoveries.map(({ nodeId, report }) => [nodeId, report]));
   for (const [nodeId, names] of moveStaleTopicDirectories(disks, image))
     for (const name of names)
-      reports.get(nodeId)?.(`an older topic's directory was put aside as ${name}`, 'movedAside');
+      reports.get(nodeId)?.(
+        `the directory of an earlier topic with the same name was moved aside to ${name}`,
+        'movedAside',
+      );
   recoverLostTopics(recoveries, disks, metadata);
   skipLostOffsets(nodes, disks, image, (nodeId, name, count) =>
-    reports.get(nodeId)?.(`${name}: the last ${formatMessagesWere(count)} gone from every broker`, 'lost'),
+    reports.get(nodeId)?.(`${name}: the last ${formatMessagesWere(count)} lost on all brokers`, 'lost'),
   );
   syncReplicaLogs(disks, image, (nodeId, name, count) =>
-    reports.get(nodeId)?.(`${name} was gone: ${formatMessagesWere(count)} taken from other brokers`),
+    reports.get(nodeId)?.(`${name} was missing: ${formatMessagesWere(count)} restored from other brokers`),
   );
   for (const node of nodes) verifyCleanShutdown(node, disks.get(node.recovery.nodeId), image);
   return disks;
@@ -60,15 +63,15 @@ function recoverLostTopics(
   const shouldRestore = isDamaged || recoveries.some(({ restoresStrays }) => restoresStrays === true);
   const topics =
     shouldRestore && recoveries.length === first?.voters.length ? restoreOrphanedTopics(disks, image) : [];
-  const reason = isDamaged ? 'the metadata was damaged on all brokers' : 'as asked for';
+  const reason = isDamaged ? 'the metadata was damaged on all brokers' : 'as requested';
   const retentionNote =
-    'Their configs are gone, and their messages are kept for ever until you set them again';
+    'Their configs are lost, so their retention is unlimited until you configure it again';
   if (topics.length > 0)
     first?.report(
-      `${reason}: taken in again from their folders: ${topics.join(', ')}. ${retentionNote}`,
+      `${reason}: topics restored from their directories: ${topics.join(', ')}. ${retentionNote}`,
       'lost',
     );
-  else if (isTruncated) first?.report(`${reason}: its last changes are gone`, 'lost');
+  else if (isTruncated) first?.report(`${reason}: the latest metadata changes are lost`, 'lost');
 }
 
 /** Opens a disk with only its metadata log. The partition logs are restored later. */

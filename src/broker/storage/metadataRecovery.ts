@@ -40,7 +40,9 @@ export function recoverSnapshots(node: StoredNode, others: readonly StoredNode[]
     const path = `${metadataDirectory}/${name}`;
     if (validBytes === undefined) storage.remove(path);
     else storage.replace(path, validBytes);
-    report(`${path} was damaged: ${validBytes === undefined ? 'the metadata is read without it' : 'mended'}`);
+    report(
+      `${path} was damaged: ${validBytes === undefined ? 'the metadata is loaded without it' : 'repaired'}`,
+    );
   }
   return snapshots;
 }

@@ -27,7 +27,7 @@ export function restoreLogs(
     if (topicId === undefined) {
       const strayName = unusedStrayName(directory, new Set(node.directories.keys()));
       storage.rename(directory, strayName);
-      report(`${directory} does not say which topic it belongs to: put aside as ${strayName}`, 'movedAside');
+      report(`${directory} has no readable topic ID: moved aside to ${strayName}`, 'movedAside');
       continue;
     }
     if (node.readTopicId(directory) !== topicId)
@@ -85,13 +85,15 @@ export function recoverDirectory(
   if (log.lostEnd > 0) node.lostEnds.set(directory, log.lostEnd);
   const { repairedCount, lostRanges } = log.repairs;
   if (log.tornBytes > 0)
-    report(`${directory}: cut ${log.tornBytes} bytes off that do not make whole batches`);
+    report(
+      `${directory}: truncated ${log.tornBytes} ${log.tornBytes === 1 ? 'byte' : 'bytes'} of incomplete batches`,
+    );
   if (repairedCount > 0)
-    report(`${directory}: ${formatMessagesWere(repairedCount)} damaged, and taken from other brokers`);
+    report(`${directory}: ${formatMessagesWere(repairedCount)} damaged and restored from other brokers`);
   // The metadata log is truncated at a gap, which is reported separately.
   for (const [from, to] of directory === metadataDirectory ? [] : lostRanges) {
-    const description = `${formatMessagesWere(to - from)} damaged on every broker, from offset ${from} on`;
-    report(`${directory}: ${description}. All others can be read`, 'lost');
+    const description = `${formatMessagesWere(to - from)} damaged on all brokers, starting at offset ${from}`;
+    report(`${directory}: ${description}. All other messages are readable`, 'lost');
   }
   return log;
 }

@@ -17,7 +17,7 @@ export function readStoredClusterId(
   if (state !== undefined && state.voters.length !== voters.length) {
     const storedCount = state.voters.length;
     throw new RecoveryError(
-      `The stored cluster has ${storedCount} brokers: start it with ${storedCount}, or delete what is stored.`,
+      `The stored cluster has a broker count of ${storedCount}. Start it with the same count, or delete the stored data.`,
     );
   }
   if (properties === undefined && state === undefined && files.size > 0) {

@@ -136,7 +136,7 @@ function restoreStrays(
   });
   for (const { stray, name } of strays.sort((a, b) => b.number - a.number)) {
     if (directories.has(name)) {
-      report(`${stray} stays aside: there is another ${name} now`);
+      report(`${stray} was not restored: ${name} already exists`);
       continue;
     }
     storage.rename(stray, name);

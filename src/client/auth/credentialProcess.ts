@@ -33,7 +33,9 @@ async function run(
   const options = { timeout: processTimeoutMs, windowsHide: true };
   const { stdout } = await promisify(exec)(command, options).catch(
     ({ stderr, code, killed }: { stderr: string; code: unknown; killed: boolean }) => {
-      const fallbackReason = killed ? `no answer within ${processTimeoutMs / 1000} s.` : `exit code ${code}.`;
+      const fallbackReason = killed
+        ? `no response within ${processTimeoutMs / 1000} s.`
+        : `exit code ${code}.`;
       throw createError(stderr.trim().split('\n').at(-1) || fallbackReason);
     },
   );

@@ -50,7 +50,7 @@ async function authenticateWithToken(
   );
   // Kafka sends the same reason twice. Other brokers add detail in the second message.
   const reasons = new Set([rejection, finalMessage].map(parseErrorStatus));
-  throw localError('AUTHENTICATION', `The broker refuses the token: ${[...reasons].join('. ')}.`);
+  throw localError('AUTHENTICATION', `The broker rejected the token: ${[...reasons].join('. ')}.`);
 }
 
 /** Returns the status of a JSON error, e.g. `invalid_token`. Other text is returned unchanged. */

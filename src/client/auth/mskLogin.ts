@@ -35,7 +35,7 @@ export async function authenticateWithIam(
     if (!message.includes('Access denied')) throw error;
     throw localError(
       'AUTHENTICATION',
-      `The broker rejected the AWS credentials ${from}: ${message}. Check that they have not expired, that their IAM policy allows kafka-cluster:Connect, that the region is ${region}, and that the clock of this computer is right (${now.toUTCString()}).`,
+      `The broker rejected the AWS credentials ${from}: ${message}. Check that they have not expired, that their IAM policy allows kafka-cluster:Connect, that the region is ${region}, and that the clock of this computer is correct (${now.toUTCString()}).`,
       error,
     );
   }

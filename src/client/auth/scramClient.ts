@@ -41,10 +41,7 @@ export class ScramClient {
   async clientFinalMessage(challenge: string): Promise<string> {
     const [, nonce = '', salt = '', iterations = ''] = /^r=([^,]+),s=([^,]+),i=(\d+)/.exec(challenge) ?? [];
     if (!nonce.startsWith(this.#nonce) || Number(iterations) < minIterations) {
-      throw localError(
-        'AUTHENTICATION',
-        'The broker answers the login with a challenge that makes no sense.',
-      );
+      throw localError('AUTHENTICATION', 'The broker sent an invalid SCRAM challenge.');
     }
     const length = this.#digest === 'sha256' ? 32 : 64;
     const salted = await promisify(pbkdf2)(
@@ -71,7 +68,10 @@ export class ScramClient {
       received.length !== this.#serverSignature.length ||
       !timingSafeEqual(received, this.#serverSignature)
     ) {
-      throw localError('AUTHENTICATION', 'The broker cannot show that it knows the password.');
+      throw localError(
+        'AUTHENTICATION',
+        'The SCRAM signature of the broker is invalid, so its identity cannot be verified.',
+      );
     }
   }
 

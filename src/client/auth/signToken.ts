@@ -44,7 +44,7 @@ function selectAlgorithm(key: KeyObject | undefined): string {
   const { asymmetricKeyType: type, asymmetricKeyDetails: details } = key;
   const algorithm =
     type === 'rsa' ? 'RS256' : type === 'ed25519' ? 'EdDSA' : curves[details?.namedCurve ?? ''];
-  if (algorithm === undefined) throw new RangeError(`tokens cannot be signed with a key of the kind ${type}`);
+  if (algorithm === undefined) throw new RangeError(`tokens cannot be signed with a key of type ${type}`);
   return algorithm;
 }
 

@@ -126,7 +126,7 @@ export class BrokerConnection {
     const pendingFrame = this.#awaitResponse(
       correlationId,
       this.#responseTimeoutMs,
-      `The broker did not answer ${api.name}`,
+      `The broker did not respond to ${api.name}`,
     );
     this.#socket.cork();
     for (const part of parts) this.#socket.write(part);
@@ -205,7 +205,7 @@ export class BrokerConnection {
 
   async #open({ host, port }: BrokerAddress): Promise<void> {
     try {
-      await this.#awaitResponse(connectCorrelationId, connectTimeoutMs, `${host}:${port} did not answer`);
+      await this.#awaitResponse(connectCorrelationId, connectTimeoutMs, `${host}:${port} did not respond`);
       await this.#fetchApiVersions();
       const { sasl, tls } = this.#options.security ?? {};
       // Through a tunnel, the broker's real name is the TLS server name.
@@ -233,7 +233,7 @@ export class BrokerConnection {
       const offered = handshake.mechanisms.join(', ') || 'none';
       throw brokerError(
         handshake.errorCode,
-        `The broker does not offer ${mechanism}. It offers: ${offered}.`,
+        `The broker does not support ${mechanism}. Enabled mechanisms: ${offered}.`,
       );
     }
     const version = this.version(saslAuthenticateApi) ?? 0;

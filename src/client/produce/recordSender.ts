@@ -193,7 +193,7 @@ export class RecordSender {
     const count = cluster.topics.find((topic) => topic.name === record.topic)?.partitions.length ?? 0;
     if (record.partition !== undefined) {
       if (record.partition < 0 || record.partition >= count || !Number.isInteger(record.partition)) {
-        const detail = `Topic ${record.topic} has no partition ${record.partition}. It has ${count} partitions, numbered from 0.`;
+        const detail = `Topic ${record.topic} has no partition ${record.partition}. It has ${count} ${count === 1 ? 'partition' : 'partitions'}, numbered from 0.`;
         throw new SendError(brokerError(errorCodes.UNKNOWN_TOPIC_OR_PARTITION, detail), index);
       }
       return record.partition;

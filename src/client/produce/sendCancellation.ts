@@ -83,7 +83,7 @@ export async function runAfter<Result>(
 }
 
 export function cancelledError(): KafkaError {
-  return localError('CANCELLED', 'Cancelled. What was not confirmed may have been written all the same.');
+  return localError('CANCELLED', 'Cancelled. Unacknowledged messages may still have been written.');
 }
 
 function noMajorityError(): KafkaError {

@@ -67,7 +67,7 @@ function readGlueMessage(
   const index = low < 0x80 ? low : low - 0x80 + high * 0x80;
   const name = messages.toSorted()[index];
   if (name === undefined)
-    throw new SchemaError(`The schema has no message at the place that the value names: ${index}.`);
+    throw new SchemaError(`The message index in the value does not exist in the schema: ${index}.`);
   return { name, body: bytes.subarray(low < 0x80 ? 1 : 2) };
 }
 

@@ -101,7 +101,7 @@ export function toRegistryError(url: string, response: RegistryResponse): Regist
     return new RegistryError(status === 409 ? 'incompatible' : 'rejected', detail);
   return new RegistryError(
     'rejected',
-    `The response of ${url} is not that of a schema registry (HTTP ${status}). Check the URL. For Apicurio, it ends with /apis/ccompat/v7.`,
+    `The response of ${url} is not a schema registry response (HTTP ${status}). Check the URL. For Apicurio, it ends with /apis/ccompat/v7.`,
   );
 }
 

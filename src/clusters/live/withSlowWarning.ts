@@ -13,7 +13,7 @@ export async function withSlowWarning<Result>(
   thresholdMs = defaultThresholdMs,
 ): Promise<Result> {
   const timer = setTimeout(
-    () => onSlow(localError('NETWORK', `The cluster has not answered for ${thresholdMs / 1_000} s.`)),
+    () => onSlow(localError('NETWORK', `The cluster has not responded for ${thresholdMs / 1_000} s.`)),
     thresholdMs,
   );
   try {

@@ -38,7 +38,7 @@ class AvroDecoder {
     try {
       const node = this.#read(type);
       const { remaining } = this.#reader;
-      if (remaining > 0) throw new SchemaError(`has more bytes than its schema: ${remaining}`);
+      if (remaining > 0) throw new SchemaError(`has extra bytes at the end: ${remaining}`);
       return node;
     } catch (error) {
       if (!(error instanceof SchemaError)) throw error;
@@ -90,7 +90,7 @@ class AvroDecoder {
         return toJsonNode(null);
       case 'boolean': {
         const byte = reader.byte();
-        if (byte > 1) throw new SchemaError(`has byte ${byte} where 0 or 1 stands for a boolean`);
+        if (byte > 1) throw new SchemaError(`has byte ${byte} for a boolean, which must be 0 or 1`);
         return toJsonNode(byte === 1);
       }
       case 'int':
@@ -123,7 +123,7 @@ class AvroDecoder {
     const index = this.#reader.int();
     const branch = type.branches[index];
     if (branch === undefined) {
-      throw new SchemaError(`has branch ${index} of a union that has ${type.branches.length}`);
+      throw new SchemaError(`has union index ${index}, but the branch count is ${type.branches.length}`);
     }
     return this.#encoder.wrapUnionValue(type, branch, this.#read(branch));
   }

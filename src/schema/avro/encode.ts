@@ -84,7 +84,7 @@ export class AvroEncoder {
 
   #write(type: AvroType, node: JsonNode): void {
     this.#addSteps(1);
-    if (++this.#depth > maxDepth) throw new SchemaError('has defaults that contain too many others');
+    if (++this.#depth > maxDepth) throw new SchemaError('has too many nested defaults');
     this.#writeParts(type, node);
     this.#depth--;
   }
@@ -113,7 +113,7 @@ export class AvroEncoder {
 
   #addSteps(steps: number): void {
     this.#steps += steps;
-    if (this.#steps > maxSteps) throw new SchemaError('has too many ways to fit its unions');
+    if (this.#steps > maxSteps) throw new SchemaError('has too many possible matches for its unions');
   }
 
   #writeScalar(type: AvroScalar, node: JsonNode): void {

@@ -13,7 +13,7 @@ import type { AvroField, AvroPrimitive, AvroRecord, AvroType } from './types.ts'
 export function createAvroExample(type: AvroType): JsonNode {
   try {
     const example = new ExampleBuilder().build(type);
-    if (example === undefined) throw new SchemaError('would contain itself without end');
+    if (example === undefined) throw new SchemaError('would be infinitely recursive');
     return example;
   } catch (error) {
     if (!(error instanceof SchemaError)) throw error;
@@ -67,7 +67,7 @@ class ExampleBuilder {
   #record(type: AvroRecord): JsonNode | undefined {
     if (this.#enclosingRecords.has(type)) return undefined;
     if (this.#enclosingRecords.size > maxRecords)
-      throw new SchemaError(`would have more than ${maxRecords} records inside each other`);
+      throw new SchemaError(`would have more than ${maxRecords} nested records`);
     this.#enclosingRecords.add(type);
     const values = type.fields.map((field) => this.#defaultValue(field) ?? this.build(field.type));
     this.#enclosingRecords.delete(type);

@@ -106,7 +106,7 @@ function writeFloatingPoint(
 function writeText(writer: AvroWriter, logical: LogicalType | undefined, node: JsonNode): string | undefined {
   if (node.type !== 'string') return 'text in double quotes';
   if (logical !== undefined && !uuidPattern.test(node.value)) return 'a UUID';
-  if (/\p{Surrogate}/u.test(node.value)) return 'text without half characters (lone surrogates)';
+  if (/\p{Surrogate}/u.test(node.value)) return 'text without unpaired surrogates';
   writer.bytes(Buffer.from(node.value));
   return undefined;
 }

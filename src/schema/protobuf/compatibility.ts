@@ -37,7 +37,7 @@ export function findProtobufIncompatibilities(
 ): readonly ProtobufIncompatibility[] {
   const [newPackage, oldPackage] = [newer, older].map(({ file }) => file.descriptor.package);
   if (newPackage !== oldPackage) {
-    const message = `The package was ${oldPackage || 'not there'} and is ${newPackage || 'not there'}.`;
+    const message = `The package was ${oldPackage || 'not set'} and is ${newPackage || 'not set'}.`;
     return [{ type: 'PACKAGE_CHANGED', location: '#/', message }];
   }
   const messages = older.registry.getFile(older.file.descriptor.name)?.messages ?? [];
@@ -67,7 +67,7 @@ class CompatibilityChecker {
     const { typeName } = older;
     this.#seen.add(typeName);
     if (newer === undefined) {
-      this.#add('MESSAGE_REMOVED', typeName, '', `The message ${typeName} is gone.`);
+      this.#add('MESSAGE_REMOVED', typeName, '', `The message ${typeName} was removed.`);
       return;
     }
     for (const nested of older.nestedMessages) {
@@ -104,9 +104,10 @@ class CompatibilityChecker {
   }
 
   #checkRemovedField(field: DescField): void {
-    if (isRequired(field)) this.#addField('REQUIRED_FIELD_REMOVED', field, 'is gone, and was required');
+    if (isRequired(field))
+      this.#addField('REQUIRED_FIELD_REMOVED', field, 'was required and has been removed');
     else if (field.oneof !== undefined) {
-      this.#addField('ONEOF_FIELD_REMOVED', field, `is gone from the oneof ${field.oneof.name}`);
+      this.#addField('ONEOF_FIELD_REMOVED', field, `was removed from the oneof ${field.oneof.name}`);
     }
   }
 

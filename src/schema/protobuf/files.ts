@@ -91,7 +91,7 @@ class ImportResolver {
   /** Returns the reason why a path cannot be imported, or undefined if it can. */
   checkImport(path: string): string | undefined {
     try {
-      return this.#import(path) ? undefined : `There is no file ${path}.`;
+      return this.#import(path) ? undefined : `The file ${path} was not found.`;
     } catch (error) {
       if (error instanceof SchemaError) return error.message;
       throw error;
@@ -122,9 +122,9 @@ class ImportResolver {
     if (this.files.has(path)) return !this.#missing.has(path);
     const text = this.#texts.get(path) ?? registryFiles.get(path);
     if (text === undefined) return this.#importWellKnown(path);
-    if (this.#inProgress.has(path)) throw new SchemaError(`${path} imports itself, by way of others.`);
+    if (this.#inProgress.has(path)) throw new SchemaError(`${path} is part of an import cycle.`);
     if (this.#inProgress.size > schemaLimits.depth)
-      throw new SchemaError(`At most ${schemaLimits.depth} files import one another.`);
+      throw new SchemaError(`Imports can be nested at most ${schemaLimits.depth} levels deep.`);
     try {
       this.read(path, text);
       return true;

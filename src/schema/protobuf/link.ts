@@ -36,7 +36,7 @@ export function linkTypes(
     if (fullName !== undefined) return fullName;
     problems.push({
       ...typeRange(node),
-      message: `There is no type ${name} in this file or in what it imports.`,
+      message: `The type ${name} is not defined in this file or its imports.`,
     });
     return name;
   };
@@ -48,7 +48,7 @@ export function linkTypes(
     const { defaultValue } = field;
     const values = names.enums.get(field.typeName)?.value;
     if (Object.hasOwn(field, 'defaultValue') && values?.some(({ name }) => name === defaultValue) === false) {
-      problems.push({ ...typeRange(field), message: `${defaultValue} is no name of this enum.` });
+      problems.push({ ...typeRange(field), message: `${defaultValue} is not a value of this enum.` });
     }
   };
   const linkMessage = (scope: string, message: DescriptorProto): void => {

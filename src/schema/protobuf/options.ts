@@ -86,10 +86,7 @@ export function buildOptions<Desc extends DescMessage>(
     }
     const name = option.value.name[0]?.namePart ?? '';
     if (!schema.fields.some((field) => field.name === name)) {
-      tokens.failAt(
-        option,
-        `There is no option ${name} here; one of your own stands in brackets: (${name}).`,
-      );
+      tokens.failAt(option, `Unknown option ${name}. Write a custom option in parentheses: (${name}).`);
     }
     try {
       mergeFromJson(schema, options, json);
@@ -145,10 +142,10 @@ function readAggregate(tokens: ProtoTokenizer): string {
   const words: string[] = [];
   const open = tokens.expect('{');
   for (let depth = 1; ; ) {
-    if (tokens.current.kind === 'end') tokens.failAt(open, 'This { has no }.');
+    if (tokens.current.kind === 'end') tokens.failAt(open, 'This { has no matching }.');
     if (tokens.at('{')) depth++;
     if (depth > schemaLimits.depth)
-      tokens.failAt(tokens.current, `There are at most ${schemaLimits.depth} levels.`);
+      tokens.failAt(tokens.current, `At most ${schemaLimits.depth} levels of nesting are allowed.`);
     if (tokens.at('}')) depth--;
     const { text } = tokens.take();
     if (depth === 0) return words.join(' ');

@@ -75,9 +75,7 @@ class MessageSchema implements ProtobufSchema {
       referenceDepth(message) > maxReferenceDepth ||
       referenceDepth(message, byNumber) > maxReferenceDepth
     ) {
-      throw new SchemaError(
-        `${name} leads to more than ${maxReferenceDepth} other messages, one from another.`,
-      );
+      throw new SchemaError(`${name} has a chain of more than ${maxReferenceDepth} message references.`);
     }
     this.name = name;
     this.messages = messages;
@@ -120,7 +118,7 @@ class MessageSchema implements ProtobufSchema {
     const [first] = schemas;
     if (first === undefined) {
       throw new SchemaError(
-        `The schema has no message at the place that the value names: ${indexes.join(', ')}.`,
+        `The message index in the value does not exist in the schema: ${indexes.join(', ')}.`,
       );
     }
     return schemas.find((schema) => decodesCompletely(schema, body)) ?? first;
@@ -134,7 +132,7 @@ class MessageSchema implements ProtobufSchema {
     } catch (error) {
       if (error instanceof SchemaError) throw error;
       throw new SchemaError(
-        `The bytes are no ${this.name}: ${error instanceof Error ? error.message : error}`,
+        `The bytes are not a valid ${this.name}: ${error instanceof Error ? error.message : error}`,
       );
     }
   }

@@ -29,7 +29,7 @@ export function readEnum({ tokens, ranges }: ProtoParseContext, type: EnumDescri
       }
       return;
     }
-    const name = tokens.name('a name of the enum');
+    const name = tokens.name('the name of an enum value');
     tokens.expect('=');
     const value = create(EnumValueDescriptorProtoSchema, { name: name.text, number: tokens.integer() });
     setIfDefined(value, 'options', buildOptions(EnumValueOptionsSchema, readBracketOptions(tokens), tokens));

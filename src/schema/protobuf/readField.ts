@@ -49,7 +49,7 @@ export function readField(
   const { tokens, file, ranges, typeRanges } = context;
   const field = create(FieldDescriptorProtoSchema, { label: Label.OPTIONAL });
   if (tokens.at('optional', 'required', 'repeated')) {
-    if (isInOneof) tokens.failAt(tokens.current, `A field of a oneof has no ${tokens.current.text}.`);
+    if (isInOneof) tokens.failAt(tokens.current, `A field in a oneof cannot be ${tokens.current.text}.`);
     const label = tokens.take().text;
     field.label = labels[label] ?? Label.OPTIONAL;
     if (label === 'optional' && file.syntax === 'proto3') field.proto3Optional = true;

@@ -47,7 +47,8 @@ function readSyntax({ tokens, file }: ProtoParseContext): void {
     tokens.expect('=');
     const token = tokens.current;
     const syntax = tokens.text();
-    if (syntax !== 'proto2' && syntax !== 'proto3') tokens.failAt(token, 'The syntax is proto2 or proto3.');
+    if (syntax !== 'proto2' && syntax !== 'proto3')
+      tokens.failAt(token, 'The syntax must be proto2 or proto3.');
     if (syntax === 'proto3') file.syntax = syntax;
     tokens.expect(';');
   } else if (tokens.skip('edition')) {
@@ -55,7 +56,7 @@ function readSyntax({ tokens, file }: ProtoParseContext): void {
     const token = tokens.current;
     const edition = editions.get(tokens.text());
     if (edition === undefined)
-      tokens.failAt(token, `The edition is one of ${[...editions.keys()].join(', ')}.`);
+      tokens.failAt(token, `The edition must be one of ${[...editions.keys()].join(', ')}.`);
     Object.assign(file, { syntax: 'editions', edition });
     tokens.expect(';');
   }

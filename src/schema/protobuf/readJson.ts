@@ -79,7 +79,7 @@ export class ProtoJsonReader {
       const isEmpty = value.type === 'null' && !acceptsNull(field);
       // Only one field of a oneof may be set.
       const slotName = isEmpty ? field.name : (field.oneof?.name ?? field.name);
-      if (seen.has(slotName)) this.#report(name, `${slotName} is there twice. Remove one.`);
+      if (seen.has(slotName)) this.#report(name, `${slotName} appears twice. Remove one.`);
       else if (!isEmpty) this.#readField(message, field, value);
       seen.add(slotName);
     }
@@ -107,7 +107,7 @@ export class ProtoJsonReader {
     for (const { name, value } of members) {
       const key = parseMapKey(keyType, name);
       if (key === undefined) this.#report(name, `Expected ${describeScalar(keyType)}, in quotes.`);
-      else if (map.has(key)) this.#report(name, `${name.value} is there twice. Remove one.`);
+      else if (map.has(key)) this.#report(name, `${name.value} appears twice. Remove one.`);
       else this.#readValue(field, value, (item) => map.set(key, item));
     }
   }
@@ -142,7 +142,7 @@ export class ProtoJsonReader {
       const json = { [name.value]: JSON.parse(printJson(value)) as JsonValue };
       mergeFromJson(desc, message.message, json, { registry: this.#registry });
     } catch {
-      this.#report(value, `This is no value of ${extension.typeName}.`);
+      this.#report(value, `This is not a valid value for ${extension.typeName}.`);
     }
   }
 
@@ -171,14 +171,17 @@ export class ProtoJsonReader {
     if (type === undefined) {
       const bytes = value && parseScalar(ScalarType.BYTES, value);
       if (bytes instanceof Uint8Array) return bytes;
-      this.#report(url, `The schema has no type ${name}. Without it, "value" has the bytes as base64.`);
+      this.#report(
+        url,
+        `The schema has no type ${name}. Without it, "value" must contain the bytes as base64.`,
+      );
       return undefined;
     }
     const before = this.problems.length;
     let message = reflect(type);
     if (getJsonForm(type) === 'message') this.#readMembers(message, members, node);
     else if (value !== undefined) message = this.message(type, value);
-    else this.#report(node, `Expected "value" beside "@type", as ${type.typeName} has it.`);
+    else this.#report(node, `Expected "value" next to "@type", because ${type.typeName} requires it.`);
     return this.problems.length > before ? undefined : toBinary(type, message.message);
   }
 }

@@ -66,7 +66,7 @@ function readVisibility({ tokens, file }: ProtoParseContext): SymbolVisibility |
 export function readMessageBody(context: ProtoParseContext, message: DescriptorProto, depth: number): void {
   const { tokens } = context;
   if (depth > schemaLimits.depth)
-    tokens.failAt(tokens.current, `There are at most ${schemaLimits.depth} levels.`);
+    tokens.failAt(tokens.current, `At most ${schemaLimits.depth} levels of nesting are allowed.`);
   const options = readBody(tokens, () => {
     if (readType(context, message.nestedType, message.enumType, depth + 1)) return;
     if (tokens.skip('extend')) readExtend(context, message);

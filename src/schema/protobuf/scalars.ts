@@ -51,7 +51,7 @@ export function parseScalar(type: ScalarType, node: JsonNode): ProtoScalar | und
 export function describeScalar(type: ScalarType): string {
   switch (type) {
     case ScalarType.STRING:
-      return 'a text in quotes';
+      return 'a quoted string';
     case ScalarType.BOOL:
       return 'true or false';
     case ScalarType.BYTES:

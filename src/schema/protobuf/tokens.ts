@@ -89,7 +89,7 @@ export class ProtoTokenizer {
     while (this.skip('.')) parts.push(this.name().text);
     const range = { start, end: this.end };
     if (parts.length > schemaLimits.depth)
-      this.failAt(range, `A name has at most ${schemaLimits.depth} parts.`);
+      this.failAt(range, `A name can have at most ${schemaLimits.depth} parts.`);
     return { kind: 'name', text: parts.join('.'), ...range };
   }
 
@@ -98,7 +98,7 @@ export class ProtoTokenizer {
    * bytes.
    */
   string(): Uint8Array {
-    if (this.current.kind !== 'string') this.fail('a text in quotes');
+    if (this.current.kind !== 'string') this.fail('a quoted string');
     const bytes: number[] = [];
     while (this.current.kind === 'string')
       for (const byte of unescapeString(this.take().text)) bytes.push(byte);
@@ -146,10 +146,9 @@ export class ProtoTokenizer {
   #failAtCharacter(start: number): never {
     const [text = ''] = /^(?:\/\*|["']|[\w.]+|.)/su.exec(this.#text.slice(start, start + 100)) ?? [];
     const range = { start, end: start + text.length };
-    if (text === '/*') this.failAt(range, 'This comment has no end: */ is missing.');
-    if (text === '"' || text === "'")
-      this.failAt(range, `This text does not end on its line: ${text} is missing.`);
-    this.failAt(range, `${text} has no meaning here.`);
+    if (text === '/*') this.failAt(range, 'Unterminated comment: */ is missing.');
+    if (text === '"' || text === "'") this.failAt(range, `Unterminated string: ${text} is missing.`);
+    this.failAt(range, `Unexpected ${text}.`);
   }
 }
 

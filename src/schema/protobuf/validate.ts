@@ -40,11 +40,10 @@ function checkMessage(message: DescriptorProto, isProto3: boolean, report: Repor
   const isForExtensions = createRangeTest(message.extensionRange);
   const reservedNames = new Set(message.reservedName);
   const numberProblem = ({ name, number }: FieldDescriptorProto): string | undefined => {
-    if (number < 1 || number > maxFieldNumber) return `The number of a field is from 1 to ${maxFieldNumber}.`;
-    if (number >= 19_000 && number <= 19_999)
-      return 'Protobuf keeps the numbers from 19000 to 19999 to itself.';
+    if (number < 1 || number > maxFieldNumber) return `A field number must be from 1 to ${maxFieldNumber}.`;
+    if (number >= 19_000 && number <= 19_999) return 'The numbers 19000 to 19999 are reserved by Protobuf.';
     if (isReserved(number)) return `The number ${number} is reserved.`;
-    if (isForExtensions(number)) return `The number ${number} is kept for extensions.`;
+    if (isForExtensions(number)) return `The number ${number} is reserved for extensions.`;
     return reservedNames.has(name) ? `The name ${name} is reserved.` : undefined;
   };
   for (const candidate of field) {
@@ -52,7 +51,7 @@ function checkMessage(message: DescriptorProto, isProto3: boolean, report: Repor
       numberProblem(candidate) ?? (isProto3 ? proto3Problem(candidate) : defaultProblem(candidate));
     const other = byNumber.get(candidate.number);
     if (problem !== undefined) report(candidate, problem);
-    else if (other !== undefined) report(candidate, `${other} has the number ${candidate.number}, too.`);
+    else if (other !== undefined) report(candidate, `${other} already uses the number ${candidate.number}.`);
     byNumber.set(candidate.number, candidate.name);
   }
   const usedOneofs = new Set(
@@ -62,12 +61,12 @@ function checkMessage(message: DescriptorProto, isProto3: boolean, report: Repor
   );
   for (const [index, oneof] of oneofDecl.entries()) {
     if (!usedOneofs.has(index)) {
-      report(oneof, 'A oneof has at least one field.');
+      report(oneof, 'A oneof must have at least one field.');
     }
   }
   const key = message.options?.mapEntry ? field[0] : undefined;
   if (key !== undefined && invalidKeyTypes.has(key.type)) {
-    report(key, 'The keys of a map are texts, whole numbers or bool.');
+    report(key, 'Map keys must be strings, integers or booleans.');
   }
   for (const type of enumType) checkEnum(type, isProto3, report);
   for (const nested of nestedType) checkMessage(nested, isProto3, report);
@@ -110,9 +109,9 @@ function createRangeTest(ranges: readonly Range[]): (number: number) => boolean 
 
 function proto3Problem(field: FieldDescriptorProto): string | undefined {
   const { label, type } = field;
-  if (Object.hasOwn(field, 'defaultValue')) return 'proto3 has no defaults.';
-  if (label === Label.REQUIRED) return 'proto3 has no required fields.';
-  return type === Type.GROUP ? 'proto3 has no groups' : undefined;
+  if (Object.hasOwn(field, 'defaultValue')) return 'proto3 does not allow default values.';
+  if (label === Label.REQUIRED) return 'proto3 does not allow required fields.';
+  return type === Type.GROUP ? 'proto3 does not allow groups.' : undefined;
 }
 
 /** Checks that a default matches the field type. `link.ts` checks enum defaults. */
@@ -129,18 +128,18 @@ function defaultProblem(field: FieldDescriptorProto): string | undefined {
   const isFloatingPoint = type === Type.DOUBLE || type === Type.FLOAT;
   const pattern =
     type === Type.BOOL ? /^(?:true|false)$/ : isFloatingPoint ? /^-?(?:inf|nan|\d.*)$/ : /^-?\d+$/;
-  return pattern.test(defaultValue) ? undefined : 'The default is not of the type of the field.';
+  return pattern.test(defaultValue) ? undefined : 'The default value does not match the type of the field.';
 }
 
 function checkEnum(type: EnumDescriptorProto, isProto3: boolean, report: Report): void {
   const [first] = type.value;
-  if (first === undefined) report(type, 'An enum has at least one name.');
-  else if (isProto3 && first.number !== 0) report(first, 'The first number of an enum is 0 in proto3.');
+  if (first === undefined) report(type, 'An enum must have at least one value.');
+  else if (isProto3 && first.number !== 0) report(first, 'The first value of an enum must be 0 in proto3.');
   if (type.options?.allowAlias) return;
   const byNumber = new Map<number, string>();
   for (const value of type.value) {
     const other = byNumber.get(value.number);
-    if (other !== undefined) report(value, `${other} has the number ${value.number}, too.`);
+    if (other !== undefined) report(value, `${other} already uses the number ${value.number}.`);
     byNumber.set(value.number, value.name);
   }
 }
@@ -153,7 +152,7 @@ function enumValues(enums: readonly EnumDescriptorProto[]): readonly { readonly 
 function checkNames(nodes: readonly { readonly name: string }[], report: Report): void {
   const seen = new Set<string>();
   for (const node of nodes) {
-    if (seen.has(node.name)) report(node, `${node.name} is there twice.`);
+    if (seen.has(node.name)) report(node, `${node.name} appears twice.`);
     seen.add(node.name);
   }
 }

@@ -39,6 +39,6 @@ export async function offerRestart(
 }
 
 export function notifyRestored(log: vscode.LogOutputChannel): void {
-  log.info('the cluster goes on with the topics, messages and offsets that it had when it was stopped');
+  log.info('restored the topics, messages and offsets from when the cluster was stopped');
   vscode.window.setStatusBarMessage(vscode.l10n.t('Kafka cluster restored'), restoredMessageMs);
 }

@@ -186,7 +186,7 @@ export class LocalCluster implements vscode.Disposable {
     try {
       await this.#embedded.enforceNaming(policy);
     } catch (error) {
-      this.#log.error(`the naming convention did not reach the cluster: ${error}`);
+      this.#log.error(`could not send the naming convention to the cluster: ${error}`);
     }
   }
 
@@ -289,7 +289,7 @@ export class LocalCluster implements vscode.Disposable {
   #attach({ bootstrapServers, owner, schemaRegistry }: AttachedCluster): void {
     this.#detach();
     const attachment = new AttachedClusterMonitor({ bootstrapServers, owner, schemaRegistry }, () => {
-      this.#log.info(`the cluster of ${owner} is ${attachment.isAlive ? 'back' : 'gone'}`);
+      this.#log.info(`the cluster of ${owner} is ${attachment.isAlive ? 'reachable again' : 'unreachable'}`);
       this.#update();
     });
     this.#attachment = attachment;

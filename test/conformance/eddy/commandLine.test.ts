@@ -175,7 +175,7 @@ describe('the command line', () => {
     const invalidCases: readonly (readonly [readonly string[], RegExp])[] = [
       [['read', 'a', 'b'], /^eddy: read takes one topic, and b is more\nTry --help\.\n$/],
       [['read', 'a', '--where', 'value.id =='], /^eddy: --where value\.id ==: .+\nTry --help\.\n$/],
-      [['groups', 'no-such-group'], /^eddy: there is no consumer group no-such-group\n$/],
+      [['groups', 'no-such-group'], /^eddy: consumer group not found: no-such-group\n$/],
       [['publish', 'no/topic'], /^eddy: "no\/topic" is not a valid topic name\.\n$/],
     ];
     for (const [args, pattern] of invalidCases) {

@@ -40,7 +40,7 @@ describe('logins of the product’s client at Apache Kafka', function () {
     assert.equal((await clientOf(clean, bearer(600_000)).metadata()).brokers.length, 1);
     const { name, message } = await failure(bearer(-600_000));
     assert.equal(name, 'AUTHENTICATION');
-    assert.equal(message, 'The broker refuses the token: invalid_token.');
+    assert.equal(message, 'The broker rejected the token: invalid_token.');
   });
 
   it('OAUTHBEARER answers frame by frame as Eddy does', () => checkBearerLogin(clean, loginAddress()));

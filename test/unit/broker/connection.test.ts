@@ -154,7 +154,10 @@ describe('Connection', () => {
       other.connection.receive(other.request(1, 'a'));
       assert.deepEqual([other.began, other.closed], [['a'], undefined]);
       other.answer();
-      assert.deepEqual([other.written, other.closed], [[], 'a fault loses the answer to Heartbeat']);
+      assert.deepEqual(
+        [other.written, other.closed],
+        [[], 'an injected fault dropped the response to Heartbeat'],
+      );
     });
 
     it('carries it out when the delay is over, unless the client has gone', () => {

@@ -14,7 +14,7 @@ describe('the arguments about rights', () => {
 
   for (const [texts, sentence] of [
     [{ authorizer: true }, /requires at least one --super-user/],
-    [{ authorizer: true, 'super-user': [''] }, /expected the name of a user/],
+    [{ authorizer: true, 'super-user': [''] }, /expected a user name/],
     [{ 'super-user': ['admin'] }, /--super-user requires --authorizer/],
     [{ 'allow-everyone-if-no-acl-found': true }, /requires --authorizer/],
   ] as const) {

@@ -481,7 +481,7 @@ describe('a client of a broker that takes connections and says nothing', () => {
       const waiting = new Promise((resolve) => setImmediate(resolve, 'still waits'));
       await assert.rejects(Promise.race([opened, waiting]), {
         name: 'NETWORK',
-        message: 'The broker did not answer ApiVersions within 10 s.',
+        message: 'The broker did not respond to ApiVersions within 10 s.',
       });
     } finally {
       mock.timers.reset();

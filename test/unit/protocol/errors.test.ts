@@ -8,7 +8,7 @@ describe('error codes', () => {
       code: 27,
       name: 'REBALANCE_IN_PROGRESS',
       retriable: false,
-      message: 'The group is rebalancing: join again.',
+      message: 'The group is rebalancing. Rejoin the group.',
     });
   });
 

@@ -119,7 +119,7 @@ describe('headers', () => {
 
   it('of unknown APIs are errors, and so are headers cut short', () => {
     const bytes = Buffer.from('0004 0001 00000007 ffff'.replaceAll(' ', ''), 'hex');
-    assert.throws(() => decodeRequestHeader(new Reader(bytes), findApi), /no API has the key 4/);
+    assert.throws(() => decodeRequestHeader(new Reader(bytes), findApi), /unknown API key 4/);
     bytes[1] = 12;
     assert.equal(decodeRequestHeader(new Reader(bytes), findApi).clientId, null);
     for (let length = 0; length < bytes.length; length++) {

@@ -82,7 +82,7 @@ describe('MemoryPlace', () => {
     await stop();
     truncateSync(file(), statSync(file()).size - 1);
     const after = await start();
-    assert.match(lines.join(), /^the cluster of before cannot be restored: It was not written to its end/);
+    assert.match(lines.join(), /^the previous cluster cannot be restored: It was not written to its end/);
     assert.deepEqual(await after.topics(), []);
     await stop();
   });
@@ -90,7 +90,7 @@ describe('MemoryPlace', () => {
   it('is no reason not to start', async () => {
     writeFileSync(join(directory(), 'memory'), 'a file where the directory should be');
     const wire = await start();
-    assert.match(lines.join(), /^the cluster will not outlive its window: /);
+    assert.match(lines.join(), /^the cluster data will be lost when this window closes: /);
     assert.deepEqual(await wire.topics(), []);
     await stop();
   });

@@ -5,9 +5,15 @@
 import { type ConfigDefinition, config } from '../configDefinition.ts';
 
 export const logs: readonly ConfigDefinition[] = [
-  config('cordoned.log.dirs', 'LIST', '', 'Directories that get no new partitions. "*": all of them.', {
-    dynamic: 'per-broker',
-  }),
+  config(
+    'cordoned.log.dirs',
+    'LIST',
+    '',
+    'Log directories that are excluded from new partition assignments. "*": all of them.',
+    {
+      dynamic: 'per-broker',
+    },
+  ),
   config(
     'log.cleaner.backoff.ms',
     'LONG',
@@ -19,7 +25,7 @@ export const logs: readonly ConfigDefinition[] = [
     'log.cleaner.dedupe.buffer.size',
     'LONG',
     '134217728',
-    'Memory in which all cleaner threads together look for duplicate keys.',
+    'Total memory that the cleaner threads use to find duplicate keys.',
     { dynamic: 'cluster-wide' },
   ),
   config('log.cleaner.enable', 'BOOLEAN', 'true', 'Run the log cleaner, which compacts topics.'),
@@ -34,7 +40,7 @@ export const logs: readonly ConfigDefinition[] = [
     'log.cleaner.io.buffer.size',
     'INT',
     '524288',
-    'Memory in which all cleaner threads together read and write.',
+    'Total memory for the I/O buffers of the cleaner threads.',
     { dynamic: 'cluster-wide', min: 0 },
   ),
   config(
@@ -54,26 +60,26 @@ export const logs: readonly ConfigDefinition[] = [
     'log.dir.failure.timeout.ms',
     'LONG',
     '30000',
-    'How long a broker may fail to tell the controller of a broken directory before it stops.',
+    'Time after which a broker shuts down if it cannot report a failed log directory to the controller.',
   ),
   config('log.dirs', 'LIST', null, 'Directories of the logs.', { implemented: true }),
   config(
     'log.flush.offset.checkpoint.interval.ms',
     'INT',
     '60000',
-    'Interval at which the broker notes how far logs are flushed.',
+    'Interval at which the broker checkpoints the flushed offset of each log.',
   ),
   config(
     'log.flush.scheduler.interval.ms',
     'LONG',
     '9223372036854775807',
-    'Interval between checks whether logs must be flushed to disk.',
+    'Interval between checks for logs that must be flushed to disk.',
   ),
   config(
     'log.flush.start.offset.checkpoint.interval.ms',
     'INT',
     '60000',
-    'Interval at which the broker notes where logs start.',
+    'Interval at which the broker checkpoints the log start offsets.',
   ),
   config(
     'log.retention.check.interval.ms',
@@ -114,7 +120,7 @@ export const logs: readonly ConfigDefinition[] = [
     'num.recovery.threads.per.data.dir',
     'INT',
     '2',
-    'Threads for each directory that read logs at the start and flush them at the end.',
+    'Threads per log directory that recover logs at startup and flush them at shutdown.',
     { dynamic: 'cluster-wide', min: 1, isThreadCount: true },
   ),
   config(

@@ -10,12 +10,7 @@ export const node: readonly ConfigDefinition[] = [
     { implemented: true },
   ),
   config('broker.id', 'INT', '-1', 'Old name of node.id.', { implemented: true }),
-  config(
-    'broker.rack',
-    'STRING',
-    null,
-    'Rack that the broker stands in. Replicas of a partition are spread over racks.',
-  ),
+  config('broker.rack', 'STRING', null, 'Rack of the broker. Replicas of a partition are spread over racks.'),
   config(
     'broker.session.timeout.ms',
     'INT',
@@ -35,7 +30,7 @@ export const node: readonly ConfigDefinition[] = [
     'controller.quorum.auto.join.enable',
     'BOOLEAN',
     'false',
-    'Let a controller that starts join the voters by itself.',
+    'Add a controller to the voters automatically when it starts.',
   ),
   config(
     'controller.quorum.bootstrap.servers',
@@ -47,7 +42,7 @@ export const node: readonly ConfigDefinition[] = [
     'controller.quorum.election.backoff.max.ms',
     'INT',
     '1000',
-    'Longest random wait before a new election after one that nobody won.',
+    'Maximum random backoff after an election without a winner.',
   ),
   config(
     'controller.quorum.election.timeout.ms',
@@ -66,7 +61,7 @@ export const node: readonly ConfigDefinition[] = [
     'controller.quorum.fetch.snapshot.max.bytes',
     'INT',
     '1048576',
-    'Maximum number of bytes that a node fetches of a metadata snapshot in one request.',
+    'Maximum number of bytes that a node fetches from a metadata snapshot in one request.',
   ),
   config(
     'controller.quorum.fetch.timeout.ms',
@@ -79,20 +74,15 @@ export const node: readonly ConfigDefinition[] = [
     'controller.quorum.request.timeout.ms',
     'INT',
     '2000',
-    "How long a node waits for a controller's answer before it asks again.",
+    'How long a node waits for a response from a controller before it retries.',
   ),
   config(
     'controller.quorum.retry.backoff.ms',
     'INT',
     '20',
-    'First wait before a failed request to a controller is repeated.',
+    'Initial backoff before a failed request to a controller is retried.',
   ),
-  config(
-    'controller.quorum.voters',
-    'LIST',
-    '',
-    'Controllers that vote, as "id@host:port", when their number is fixed.',
-  ),
+  config('controller.quorum.voters', 'LIST', '', 'Voters of a static controller quorum, as "id@host:port".'),
   config(
     'controller.socket.timeout.ms',
     'INT',
@@ -107,13 +97,13 @@ export const node: readonly ConfigDefinition[] = [
     'initial.broker.registration.timeout.ms',
     'INT',
     '60000',
-    'How long a broker that starts tries to register before it gives up and ends.',
+    'How long a starting broker tries to register with the controller before it exits.',
   ),
   config(
     'metadata.log.dir',
     'STRING',
     null,
-    'Directory of the metadata log. Without it, the first of log.dirs is used.',
+    'Directory of the metadata log. Defaults to the first entry of log.dirs.',
   ),
   config(
     'metadata.log.max.record.bytes.between.snapshots',
@@ -162,8 +152,8 @@ export const node: readonly ConfigDefinition[] = [
     'How long metadata snapshots are kept. The latest one is always kept. -1: no limit.',
     { implemented: true },
   ),
-  config('node.id', 'INT', null, 'Id of this node in the cluster.', { implemented: true }),
-  config('process.roles', 'LIST', null, 'What this node is: "broker", "controller" or both.', {
+  config('node.id', 'INT', null, 'ID of this node in the cluster.', { implemented: true }),
+  config('process.roles', 'LIST', null, 'Roles of this node: "broker", "controller" or both.', {
     implemented: true,
   }),
 ];

@@ -6,16 +6,16 @@ export const quotas: readonly ConfigDefinition[] = [
     'alter.log.dirs.replication.quota.window.num',
     'INT',
     '11',
-    'Number of samples for the quota of moves between directories.',
+    'Number of samples for the quota on replica moves between log directories.',
   ),
   config(
     'alter.log.dirs.replication.quota.window.size.seconds',
     'INT',
     '1',
-    'Length of a sample for the quota of moves between directories.',
+    'Duration of each sample for the quota on replica moves between log directories.',
   ),
-  config('client.quota.callback.class', 'CLASS', null, 'Class that decides which quotas hold for a client.'),
-  config('controller.quota.window.num', 'INT', '11', 'Number of samples for the quota of topic changes.', {
+  config('client.quota.callback.class', 'CLASS', null, 'Class that decides which quotas apply to a client.'),
+  config('controller.quota.window.num', 'INT', '11', 'Number of samples for the controller mutation quota.', {
     implemented: true,
     min: 1,
   }),
@@ -23,20 +23,20 @@ export const quotas: readonly ConfigDefinition[] = [
     'controller.quota.window.size.seconds',
     'INT',
     '1',
-    'Length of a sample for the quota of topic changes.',
+    'Duration of each sample for the controller mutation quota.',
     { implemented: true, min: 1 },
   ),
   config(
     'delete.records.purgatory.purge.interval.requests',
     'INT',
     '1',
-    'Number of DeleteRecords requests after which answered ones are cleared away.',
+    'Number of DeleteRecords requests after which completed ones are purged from the purgatory.',
   ),
   config(
     'fetch.purgatory.purge.interval.requests',
     'INT',
     '1000',
-    'Number of fetch requests after which answered ones are cleared away.',
+    'Number of fetch requests after which completed ones are purged from the purgatory.',
   ),
   config(
     'kafka.metrics.polling.interval.secs',
@@ -53,29 +53,39 @@ export const quotas: readonly ConfigDefinition[] = [
     { dynamic: 'cluster-wide' },
   ),
   config('metrics.num.samples', 'INT', '2', 'Number of samples that metrics are computed from.'),
-  config('metrics.recording.level', 'STRING', 'INFO', 'How many metrics are recorded: INFO, DEBUG or TRACE.'),
-  config('metrics.sample.window.ms', 'LONG', '30000', 'Length of a sample of metrics.'),
+  config(
+    'metrics.recording.level',
+    'STRING',
+    'INFO',
+    'Level of detail of the recorded metrics: INFO, DEBUG or TRACE.',
+  ),
+  config('metrics.sample.window.ms', 'LONG', '30000', 'Duration of each metrics sample.'),
   config(
     'producer.purgatory.purge.interval.requests',
     'INT',
     '1000',
-    'Number of produce requests after which answered ones are cleared away.',
+    'Number of produce requests after which completed ones are purged from the purgatory.',
   ),
-  config('quota.window.num', 'INT', '11', 'Number of samples for the quotas of clients.', {
+  config('quota.window.num', 'INT', '11', 'Number of samples for client quotas.', {
     implemented: true,
     min: 1,
   }),
-  config('quota.window.size.seconds', 'INT', '1', 'Length of a sample for the quotas of clients.', {
+  config('quota.window.size.seconds', 'INT', '1', 'Duration of each sample for client quotas.', {
     implemented: true,
     min: 1,
   }),
   config('replication.quota.window.num', 'INT', '11', 'Number of samples for replication quotas.'),
-  config('replication.quota.window.size.seconds', 'INT', '1', 'Length of a sample for replication quotas.'),
+  config(
+    'replication.quota.window.size.seconds',
+    'INT',
+    '1',
+    'Duration of each sample for replication quotas.',
+  ),
   config(
     'share.fetch.purgatory.purge.interval.requests',
     'INT',
     '1000',
-    'Number of share fetch requests after which answered ones are cleared away.',
+    'Number of share fetch requests after which completed ones are purged from the purgatory.',
   ),
   config(
     'telemetry.max.bytes',

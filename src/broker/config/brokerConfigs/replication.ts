@@ -2,7 +2,7 @@
 import { type ConfigDefinition, config } from '../configDefinition.ts';
 
 export const replication: readonly ConfigDefinition[] = [
-  config('num.replica.fetchers', 'INT', '1', 'Threads that fetch from each other broker.', {
+  config('num.replica.fetchers', 'INT', '1', 'Number of fetcher threads per source broker.', {
     dynamic: 'cluster-wide',
     min: 1,
     isThreadCount: true,
@@ -34,7 +34,7 @@ export const replication: readonly ConfigDefinition[] = [
     'replica.high.watermark.checkpoint.interval.ms',
     'LONG',
     '5000',
-    'Interval at which the broker notes the high watermarks on disk.',
+    'Interval at which the broker checkpoints the high watermarks to disk.',
   ),
   config(
     'replica.lag.time.max.ms',
@@ -47,7 +47,7 @@ export const replication: readonly ConfigDefinition[] = [
     'replica.selector.class',
     'STRING',
     null,
-    'Class that decides which replica a consumer reads from. Without it, the leader.',
+    'Class that decides which replica a consumer reads from. By default, consumers read from the leader.',
   ),
   config(
     'replica.socket.receive.buffer.bytes',

@@ -6,14 +6,14 @@ export const security: readonly ConfigDefinition[] = [
     'authorizer.class.name',
     'STRING',
     '',
-    'What decides who may do what. Empty: everybody may do everything.',
+    'Class that authorizes requests. Empty: all requests are allowed.',
     { implemented: true },
   ),
   config(
     'config.providers',
     'LIST',
     '',
-    'Names of the providers that read values, such as passwords, from elsewhere.',
+    'Names of the providers that read values, such as passwords, from external sources.',
     { dynamic: 'cluster-wide' },
   ),
   config(
@@ -38,7 +38,7 @@ export const security: readonly ConfigDefinition[] = [
     'delegation.token.secret.key',
     'PASSWORD',
     null,
-    'Secret that signs delegation tokens. Without it there are none.',
+    'Secret that signs delegation tokens. If it is not set, delegation tokens are disabled.',
   ),
   config(
     'principal.builder.class',
@@ -51,29 +51,29 @@ export const security: readonly ConfigDefinition[] = [
     'security.inter.broker.protocol',
     'STRING',
     'PLAINTEXT',
-    'Security protocol that brokers use among themselves.',
+    'Security protocol for communication between brokers.',
   ),
   config('security.providers', 'STRING', null, 'Classes that provide security algorithms to Java.'),
   config(
     'ssl.allow.dn.changes',
     'BOOLEAN',
     'false',
-    'Allow a new certificate to have another distinguished name.',
+    'Allow a new certificate to have a different distinguished name.',
   ),
   config(
     'ssl.allow.san.changes',
     'BOOLEAN',
     'false',
-    'Allow a new certificate to have other alternative names.',
+    'Allow a new certificate to have different subject alternative names.',
   ),
-  config('ssl.cipher.suites', 'LIST', '', 'Cipher suites that may be used. Empty: those of Java.', {
+  config('ssl.cipher.suites', 'LIST', '', 'Cipher suites that may be used. Empty: the Java defaults.', {
     dynamic: 'per-broker',
   }),
   config(
     'ssl.client.auth',
     'STRING',
     'none',
-    'Whether clients must show a certificate: "required", "requested" or "none".',
+    'Whether clients must present a certificate: "required", "requested" or "none".',
     { dynamic: 'per-broker', values: ['required', 'requested', 'none'] },
   ),
   config('ssl.enabled.protocols', 'LIST', 'TLSv1.2,TLSv1.3', 'TLS versions that may be used.', {
@@ -83,10 +83,10 @@ export const security: readonly ConfigDefinition[] = [
     'ssl.endpoint.identification.algorithm',
     'STRING',
     'https',
-    "How a server's certificate is compared with its host name. Empty: not at all.",
+    "How a server's certificate is compared with its host name. Empty: no host name verification.",
     { dynamic: 'per-broker' },
   ),
-  config('ssl.engine.factory.class', 'CLASS', null, 'Class that makes TLS connections.', {
+  config('ssl.engine.factory.class', 'CLASS', null, 'Class that creates TLS engines.', {
     dynamic: 'per-broker',
   }),
   config('ssl.key.password', 'PASSWORD', null, 'Password of the private key.', { dynamic: 'per-broker' }),
@@ -114,7 +114,7 @@ export const security: readonly ConfigDefinition[] = [
     'DEFAULT',
     "Rules that shorten the name in a client's certificate to a user name.",
   ),
-  config('ssl.protocol', 'STRING', 'TLSv1.3', 'TLS version that connections are prepared for.', {
+  config('ssl.protocol', 'STRING', 'TLSv1.3', 'TLS version used to create the SSL context.', {
     dynamic: 'per-broker',
   }),
   config('ssl.provider', 'STRING', null, "Java's security provider for TLS.", { dynamic: 'per-broker' }),

@@ -6,7 +6,7 @@ export const tieredStorage: readonly ConfigDefinition[] = [
     'follower.fetch.last.tiered.offset.enable',
     'BOOLEAN',
     'false',
-    'Let an empty follower begin behind what remote storage has.',
+    'Let an empty follower start replicating after the last offset in remote storage.',
     { dynamic: 'cluster-wide' },
   ),
   config('remote.fetch.max.wait.ms', 'INT', '500', 'How long a fetch request waits for remote storage.', {
@@ -45,13 +45,13 @@ export const tieredStorage: readonly ConfigDefinition[] = [
     'remote.log.manager.copy.quota.window.num',
     'INT',
     '11',
-    'Number of samples for the rate of copying.',
+    'Number of samples for the quota on copying to remote storage.',
   ),
   config(
     'remote.log.manager.copy.quota.window.size.seconds',
     'INT',
     '1',
-    'Length of a sample for the rate of copying.',
+    'Duration of each sample for the quota on copying to remote storage.',
   ),
   config(
     'remote.log.manager.expiration.thread.pool.size',
@@ -71,19 +71,19 @@ export const tieredStorage: readonly ConfigDefinition[] = [
     'remote.log.manager.fetch.quota.window.num',
     'INT',
     '11',
-    'Number of samples for the rate of reading.',
+    'Number of samples for the quota on reading from remote storage.',
   ),
   config(
     'remote.log.manager.fetch.quota.window.size.seconds',
     'INT',
     '1',
-    'Length of a sample for the rate of reading.',
+    'Duration of each sample for the quota on reading from remote storage.',
   ),
   config(
     'remote.log.manager.follower.thread.pool.size',
     'INT',
     '2',
-    'Threads with which followers learn what remote storage has.',
+    'Threads that followers use to look up the highest offset in remote storage.',
     { dynamic: 'cluster-wide', min: 1, isThreadCount: true },
   ),
   config(
@@ -102,7 +102,7 @@ export const tieredStorage: readonly ConfigDefinition[] = [
     'remote.log.metadata.custom.metadata.max.bytes',
     'INT',
     '128',
-    'Maximum size of what a storage plug-in notes for a segment.',
+    'Maximum size of the custom metadata that a storage plugin attaches to a segment.',
   ),
   config(
     'remote.log.metadata.manager.class.name',
@@ -120,9 +120,14 @@ export const tieredStorage: readonly ConfigDefinition[] = [
     'remote.log.metadata.manager.impl.prefix',
     'STRING',
     'rlmm.config.',
-    "What the names of that class's own configs begin with.",
+    'Prefix of the configs that are passed to the remote log metadata manager.',
   ),
-  config('remote.log.metadata.manager.listener.name', 'STRING', null, 'Listener that the class connects to.'),
+  config(
+    'remote.log.metadata.manager.listener.name',
+    'STRING',
+    null,
+    'Listener that the remote log metadata manager connects to.',
+  ),
   config(
     'remote.log.reader.max.pending.tasks',
     'INT',
@@ -145,7 +150,7 @@ export const tieredStorage: readonly ConfigDefinition[] = [
     'remote.log.storage.manager.impl.prefix',
     'STRING',
     'rsm.config.',
-    "What the names of that class's own configs begin with.",
+    'Prefix of the configs that are passed to the remote log metadata manager.',
   ),
   config('remote.log.storage.system.enable', 'BOOLEAN', 'false', 'Enable tiered storage.'),
 ];

@@ -2,7 +2,7 @@
 import { type ConfigDefinition, config } from '../configDefinition.ts';
 
 export const topics: readonly ConfigDefinition[] = [
-  config('alter.config.policy.class.name', 'CLASS', null, 'Class that may refuse changes of configs.'),
+  config('alter.config.policy.class.name', 'CLASS', null, 'Policy class that can reject config changes.'),
   config(
     'auto.create.topics.enable',
     'BOOLEAN',
@@ -17,7 +17,7 @@ export const topics: readonly ConfigDefinition[] = [
     'Move leadership back to preferred leaders automatically.',
     { implemented: true },
   ),
-  config('create.topic.policy.class.name', 'CLASS', null, 'Class that may refuse new topics.'),
+  config('create.topic.policy.class.name', 'CLASS', null, 'Policy class that can reject new topics.'),
   config('default.replication.factor', 'INT', '1', 'Default replication factor for new topics.', {
     implemented: true,
     min: 1,

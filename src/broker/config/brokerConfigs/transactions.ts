@@ -8,7 +8,12 @@ export const transactions: readonly ConfigDefinition[] = [
     '100',
     'How long a broker tries to add partitions to a transaction for a producer.',
   ),
-  config('add.partitions.to.txn.retry.backoff.ms', 'INT', '20', 'Wait between two such attempts.'),
+  config(
+    'add.partitions.to.txn.retry.backoff.ms',
+    'INT',
+    '20',
+    'Backoff between attempts to add partitions to a transaction.',
+  ),
   config(
     'producer.id.expiration.ms',
     'INT',
@@ -33,20 +38,20 @@ export const transactions: readonly ConfigDefinition[] = [
     'transaction.partition.verification.enable',
     'BOOLEAN',
     'true',
-    'Ask the coordinator whether a partition belongs to the transaction before the first write.',
+    'Verify with the coordinator that a partition belongs to the transaction before the first write.',
     { dynamic: 'cluster-wide' },
   ),
   config(
     'transaction.remove.expired.transaction.cleanup.interval.ms',
     'INT',
     '3600000',
-    'Interval between checks for transactional ids that have expired.',
+    'Interval between checks for transactional IDs that have expired.',
   ),
   config(
     'transaction.state.log.load.buffer.size',
     'INT',
     '5242880',
-    'Number of bytes read at once when a new coordinator loads transactions.',
+    'Number of bytes per read when a new coordinator loads transactions.',
   ),
   config('transaction.state.log.min.isr', 'INT', '2', 'min.insync.replicas of __transaction_state.', {
     implemented: true,
@@ -76,13 +81,13 @@ export const transactions: readonly ConfigDefinition[] = [
     'transaction.two.phase.commit.enable',
     'BOOLEAN',
     'false',
-    'Allow transactions that another system decides on (two-phase commit).',
+    'Allow transactions that an external coordinator commits or aborts (two-phase commit).',
   ),
   config(
     'transactional.id.expiration.ms',
     'INT',
     '604800000',
-    'How long a transactional id is kept after its last use.',
+    'How long a transactional ID is kept after its last use.',
     { implemented: true, min: 1 },
   ),
 ];

@@ -112,7 +112,7 @@ for (const end of ['a clean stop', 'a crash'] as const) {
       assert.deepEqual([valuesOf(test, 'orders'), valuesOf(test, 'single')], [written, written]);
       assert.match(
         reports.join(),
-        /taken in again from their folders: orders, single\. Their configs are gone, and their messages are kept/,
+        /topics restored from their directories: orders, single\. Their configs are gone, and their messages are kept/,
       );
     });
 
@@ -181,7 +181,7 @@ it('It is told that the last change of the metadata is gone, when it is damaged 
     const reports: string[] = [];
     startedOn(withoutLastChange(storage.files(), position), reports);
     assert.match(reports.join(), /the metadata was damaged on all brokers: /);
-    assert.doesNotMatch(reports.join(), /All others can be read/);
+    assert.doesNotMatch(reports.join(), /All other messages are readable/);
   }
 });
 

@@ -110,7 +110,7 @@ describe('Recovery of a cluster', () => {
     lost.delete('node-2/strange-0/partition.metadata');
     const again = new RecordedStorage(lost);
     clusterOn(disksOf(again, lost, reports), 4);
-    const aside = '2: strange-0 does not say which topic it belongs to: put aside as strange-0.1-stray';
+    const aside = '2: strange-0 has no readable topic ID: moved aside to strange-0.1-stray';
     assert.ok(reports.includes(aside));
     assert.ok([...again.files().keys()].some((path) => path.startsWith('node-2/strange-0.1-stray/')));
   });

@@ -44,13 +44,13 @@ describe('a login with a token', () => {
   });
 
   it('is refused by an answer without an error code, whatever follows', async () => {
-    const refused = 'The broker refuses the token: invalid_token.';
+    const refused = 'The broker rejected the token: invalid_token.';
     assert.equal(await tryWith(refusal, localError('AUTHENTICATION', refusal)), refused);
     assert.equal(await tryWith(refusal, ''), refused);
   });
 
   it('tells what else the broker says of it', async () => {
     const message = await tryWith(refusal, localError('AUTHENTICATION', 'The token has expired'));
-    assert.equal(message, 'The broker refuses the token: invalid_token. The token has expired.');
+    assert.equal(message, 'The broker rejected the token: invalid_token. The token has expired.');
   });
 });

@@ -135,19 +135,19 @@ describe('problems of a .proto file', () => {
       'mesage A {}',
       'mesage: Expected message, enum, import, option, package, service or extend, found mesage.',
     ],
-    ['/* message A {}', '/*: This comment has no end: */ is missing.'],
-    ['import "a;\n', '": This text does not end on its line: " is missing.'],
+    ['/* message A {}', '/*: Unterminated comment: */ is missing.'],
+    ['import "a;\n', '": Unterminated string: " is missing.'],
     ['message A { int32 é = 1; }', 'é: é has no meaning here.'],
     ['message A { int32 a = 1; int32 b = 1; }', 'b: a has the number 1, too.'],
-    ['message A { int32 a = 1; int32 a = 2; } message A {}', 'a: a is there twice.', 'A: A is there twice.'],
+    ['message A { int32 a = 1; int32 a = 2; } message A {}', 'a: a appears twice.', 'A: A appears twice.'],
     ['message A { reserved 2 to 4; int32 a = 3; }', 'a: The number 3 is reserved.'],
     ['message A { reserved "a"; int32 a = 3; }', 'a: The name a is reserved.'],
-    ['message A { int32 a = 0; }', 'a: The number of a field is from 1 to 536870911.'],
-    ['message A { required int32 a = 1; }', 'a: proto3 has no required fields.'],
-    ['message A { map<float, int32> a = 1; }', 'float: The keys of a map are texts, whole numbers or bool.'],
-    ['message A { oneof a { } }', 'a: A oneof has at least one field.'],
-    ['message A { oneof a { repeated int32 b = 1; } }', 'repeated: A field of a oneof has no repeated.'],
-    ['enum A { B = 1; }', 'B: The first number of an enum is 0 in proto3.'],
+    ['message A { int32 a = 0; }', 'a: A field number must be from 1 to 536870911.'],
+    ['message A { required int32 a = 1; }', 'a: proto3 does not allow required fields.'],
+    ['message A { map<float, int32> a = 1; }', 'float: Map keys must be strings, integers or booleans.'],
+    ['message A { oneof a { } }', 'a: A oneof must have at least one field.'],
+    ['message A { oneof a { repeated int32 b = 1; } }', 'repeated: A field in a oneof cannot be repeated.'],
+    ['enum A { B = 1; }', 'B: The first value of an enum must be 0 in proto3.'],
     ['enum A { B = 0; C = 0; }', 'C: B has the number 0, too.'],
     [
       'option java_pakage = "x";',
@@ -163,10 +163,10 @@ describe('problems of a .proto file', () => {
     const text = `enum E { X = 1; }
       message A { optional E a = 1 [default = Y]; optional int32 b = 2 [default = "x"]; optional bool c = 3 [default = 1];
         optional E d = 4 [default = X]; optional double e = 5 [default = -inf]; optional float f = 6 [default = .5]; }`;
-    const wrong = 'The default is not of the type of the field.';
-    assert.deepEqual(problemsOf(text), ['E: Y is no name of this enum.', `b: ${wrong}`, `c: ${wrong}`]);
+    const wrong = 'The default value does not match the type of the field.';
+    assert.deepEqual(problemsOf(text), ['E: Y is not a value of this enum.', `b: ${wrong}`, `c: ${wrong}`]);
     assert.deepEqual(problemsOf(`${proto3}message A { int32 a = 1 [default = 5]; }`), [
-      'a: proto3 has no defaults.',
+      'a: proto3 does not allow default values.',
     ]);
   });
 

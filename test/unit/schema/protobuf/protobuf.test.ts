@@ -157,10 +157,10 @@ describe('problems of JSON for Protobuf', () => {
       '5: Expected an object with the fields of shop.Order.Line.',
     ],
     ['{"state": "PAYED"}', '"PAYED": Expected one of "OPEN", "PAID".'],
-    ['{"card": "a", "token": ""}', '"token": payment is there twice. Remove one.'],
+    ['{"card": "a", "token": ""}', '"token": payment appears twice. Remove one.'],
     ['{"token": "?"}', '"?": Expected bytes as base64 in quotes.'],
     ['{"lines": {}}', '{}: Expected a list: [ ].'],
-    ['{"totals": {"a": "1", "a": "2"}}', '"a": a is there twice. Remove one.'],
+    ['{"totals": {"a": "1", "a": "2"}}', '"a": a appears twice. Remove one.'],
     ['[]', '[]: Expected an object with the fields of shop.Order.'],
   ];
   for (const [json, ...problems] of cases) {
