@@ -4,7 +4,7 @@ import { readFile } from 'node:fs/promises';
 import { formatFinding } from '../../../src/connection/formatFinding.ts';
 import { buildClusterProfile, type SavedCluster } from '../../../src/connection/savedCluster.ts';
 import { testCluster } from '../../../src/connection/testCluster.ts';
-import { words } from '../sidebar/support.ts';
+import { l10n } from '../sidebar/support.ts';
 
 const saved: SavedCluster = {
   id: 'x',
@@ -20,7 +20,7 @@ describe('the test of a cluster', () => {
   it('names the file that cannot be read', async () => {
     const results = await testCluster(() => buildClusterProfile(saved, {}, (path) => readFile(path, 'utf8')));
     assert.deepEqual(results, [{ kind: 'unreadableFile', file: '/no/such/ca.pem', reason: 'ENOENT' }]);
-    assert.match(results.map((one) => formatFinding(one, words)).join(), /\/no\/such\/ca\.pem.*ENOENT/);
+    assert.match(results.map((one) => formatFinding(one, l10n)).join(), /\/no\/such\/ca\.pem.*ENOENT/);
   });
 
   it('blames no certificate for what the editor does not give', async () => {

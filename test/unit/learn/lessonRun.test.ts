@@ -29,32 +29,32 @@ const lesson: Lesson = {
   why: { question: 'Why?', answer: 'Because.', action },
 };
 
-const moment = (seconds: number, end: number) => createSnapshot({ seconds, ends: [end] });
+const snapshotAt = (seconds: number, end: number) => createSnapshot({ seconds, ends: [end] });
 
 describe('LessonRun', () => {
   it('counts for a step only what happened since it was opened', () => {
-    const run = new LessonRun(lesson, moment(0, 10));
-    assert.equal(run.update(moment(1, 12), []), undefined);
-    assert.equal(run.update(moment(2, 14), [])?.text, '4 came.');
+    const run = new LessonRun(lesson, snapshotAt(0, 10));
+    assert.equal(run.update(snapshotAt(1, 12), []), undefined);
+    assert.equal(run.update(snapshotAt(2, 14), [])?.text, '4 came.');
     assert.equal(run.currentStep?.task, 'Send 5.');
-    assert.equal(run.update(moment(3, 18), []), undefined);
-    run.update(moment(4, 19), []);
+    assert.equal(run.update(snapshotAt(3, 18), []), undefined);
+    run.update(snapshotAt(4, 19), []);
     assert.deepEqual(run.done, [
       { task: 'Send 3.', result: '4 came.' },
       { task: 'Send 5.', result: '5 came.' },
     ]);
     assert.equal(run.currentStep, undefined);
-    assert.equal(run.update(moment(5, 99), []), undefined);
+    assert.equal(run.update(snapshotAt(5, 99), []), undefined);
   });
 
   it('says what is missing 20 s after the button was pressed, and no earlier', () => {
-    const run = new LessonRun(lesson, moment(0, 0));
-    run.update(moment(60, 1), []);
+    const run = new LessonRun(lesson, snapshotAt(0, 0));
+    run.update(snapshotAt(60, 1), []);
     assert.equal(run.missing, undefined);
     run.recordPress(60_000);
-    run.update(moment(79, 1), []);
+    run.update(snapshotAt(79, 1), []);
     assert.equal(run.missing, undefined);
-    run.update(moment(80, 2), []);
+    run.update(snapshotAt(80, 2), []);
     assert.equal(run.missing, '2 of 3');
   });
 });
@@ -66,7 +66,7 @@ describe('The Learn view', () => {
     failure: undefined,
     obstacle: undefined,
     topics: ['learn'],
-    snapshot: { ...moment(0, 0), clients },
+    snapshot: { ...snapshotAt(0, 0), clients },
     isDone: () => false,
   });
 
@@ -78,19 +78,19 @@ describe('The Learn view', () => {
   });
 
   it('names who is connected before a broker is killed', () => {
-    const run = new LessonRun(lesson, moment(0, 0));
-    const [page, quiet] = [state(run, ['shop-1']), state(run)].map((one) =>
-      buildLearnPage(one, englishLocalizer),
+    const run = new LessonRun(lesson, snapshotAt(0, 0));
+    const [page, withoutClients] = [state(run, ['shop-1']), state(run)].map((viewState) =>
+      buildLearnPage(viewState, englishLocalizer),
     );
-    assert.ok(page?.kind === 'lesson' && quiet?.kind === 'lesson');
+    assert.ok(page?.kind === 'lesson' && withoutClients?.kind === 'lesson');
     assert.match(page.warning ?? '', /shop-1/);
-    assert.equal(quiet.warning, null);
+    assert.equal(withoutClients.warning, null);
     assert.deepEqual([page.progress, page.step?.task], ['1 of 2', 'Send 3.']);
   });
 
   it('says what is in the way, with what helps', () => {
-    const obstacle = (facts: Parameters<typeof findObstacle>[0], open?: Lesson) =>
-      findObstacle(facts, open, englishLocalizer);
+    const obstacle = (snapshot: Parameters<typeof findObstacle>[0], openLesson?: Lesson) =>
+      findObstacle(snapshot, openLesson, englishLocalizer);
     assert.equal(obstacle(undefined)?.action.label, 'Start cluster');
     assert.equal(
       obstacle(createSnapshot({ nodes: ['running', 'killed', 'running'] }))?.text,

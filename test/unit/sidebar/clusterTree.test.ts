@@ -9,7 +9,7 @@ import type { NodeStatus } from '../../../src/server/control.ts';
 import { clusterTree, type ExplorerState } from '../../../src/sidebar/clusterTree.ts';
 import { indexTree, type TreeNode } from '../../../src/sidebar/tree.ts';
 import { defaultViewOptions } from '../../../src/sidebar/viewOptions.ts';
-import { heldPartition, orders, partition, reading, topic, words } from './support.ts';
+import { createSnapshot, heldPartition, l10n, orders, partition, topic } from './support.ts';
 
 const running: Extract<ClusterStatus, { readonly kind: 'running' }> = {
   kind: 'running',
@@ -18,18 +18,18 @@ const running: Extract<ClusterStatus, { readonly kind: 'running' }> = {
   memory: undefined,
 };
 
-function drilled(drills: Readonly<Record<number, NodeStatus['networkFault']>>): typeof running {
+function withFaults(faults: Readonly<Record<number, NodeStatus['networkFault']>>): typeof running {
   const nodes = running.nodes.map((item) => {
-    const networkFault = drills[item.nodeId];
+    const networkFault = faults[item.nodeId];
     return networkFault === undefined ? item : { ...item, networkFault };
   });
   return { ...running, nodes };
 }
 
-function draw(change: Partial<ExplorerState> = {}): readonly TreeNode[] {
+function buildTree(change: Partial<ExplorerState> = {}): readonly TreeNode[] {
   const state: ExplorerState = {
     status: running,
-    reading: reading(),
+    reading: createSnapshot(),
     failure: undefined,
     remotes: [],
     currentLocation: 'local',
@@ -43,24 +43,24 @@ function draw(change: Partial<ExplorerState> = {}): readonly TreeNode[] {
     mark: () => undefined,
     ...change,
   };
-  return clusterTree(state, words);
+  return clusterTree(state, l10n);
 }
 
-function node(id: string, roots: readonly TreeNode[] = draw()): TreeNode {
-  const found = indexTree(roots).get(id);
-  assert.ok(found, `no node ${id}`);
-  return found;
+function node(id: string, roots: readonly TreeNode[] = buildTree()): TreeNode {
+  const match = indexTree(roots).get(id);
+  assert.ok(match, `no node ${id}`);
+  return match;
 }
 
 describe('cluster tree', () => {
   it('is empty when the cluster is stopped, so that the welcome shows', () => {
-    assert.deepEqual(draw({ status: { kind: 'stopped' } }), []);
+    assert.deepEqual(buildTree({ status: { kind: 'stopped' } }), []);
   });
 
   it('says which transaction the readers of a topic wait for, in steps', () => {
     const view = (seconds: number) => {
       const transactions = { at: 0, open: [], blockedPartitions: [{ ...heldPartition, seconds }] };
-      return node(`topic ${orders}`, draw({ reading: reading({ transactions }) })).view;
+      return node(`topic ${orders}`, buildTree({ reading: createSnapshot({ transactions }) })).view;
     };
     assert.match(view(47).description ?? '', / · blocked by transaction of billing-1, open for 40 s$/);
     assert.match(view(200).description ?? '', /open for 3 min$/);
@@ -69,7 +69,7 @@ describe('cluster tree', () => {
 
   it('begins with what goes on, each to be stopped', () => {
     const activity = { kind: 'schedule', topic: 'orders', interval: 90_000 } as const;
-    const [row] = draw({ activities: [{ id: 'schedule', activity, stop: () => undefined }] });
+    const [row] = buildTree({ activities: [{ id: 'schedule', activity, stop: () => undefined }] });
     assert.deepEqual([row?.view.label, row?.view.description], ['Running', '1']);
     const [child] = row?.children ?? [];
     assert.deepEqual(
@@ -79,18 +79,18 @@ describe('cluster tree', () => {
   });
 
   it('says that the cluster starts, and that it is read for the first time', () => {
-    assert.equal(draw({ status: { kind: 'starting' } })[0]?.view.label, 'Starting the cluster…');
-    assert.equal(draw({ reading: undefined })[0]?.view.label, 'Loading the cluster…');
+    assert.equal(buildTree({ status: { kind: 'starting' } })[0]?.view.label, 'Starting the cluster…');
+    assert.equal(buildTree({ reading: undefined })[0]?.view.label, 'Loading the cluster…');
   });
 
   it('says what comes next until there is a topic', () => {
     const steps = (change: Partial<ExplorerState> = {}): readonly (string | undefined)[] =>
-      node('cluster', draw(change))
+      node('cluster', buildTree(change))
         .children.filter(({ view }) => view.context === 'next')
         .map(({ view }) => view.command);
-    const { cluster } = reading();
-    const internal = cluster.topics.filter((one) => one.internal);
-    const empty = { ...reading(), cluster: { ...cluster, topics: internal } };
+    const { cluster } = createSnapshot();
+    const internal = cluster.topics.filter((candidate) => candidate.internal);
+    const empty = { ...createSnapshot(), cluster: { ...cluster, topics: internal } };
     assert.deepEqual(steps({ reading: empty }), [
       'eddy.topic.create',
       'eddy.cluster.copyBootstrapServers',
@@ -100,7 +100,7 @@ describe('cluster tree', () => {
   });
 
   it('shows a failed cluster with its reason and a way back', () => {
-    const [row] = draw({ status: { kind: 'failed', reason: 'assertion failed' } });
+    const [row] = buildTree({ status: { kind: 'failed', reason: 'assertion failed' } });
     assert.deepEqual(
       [row?.view.description, row?.view.command],
       ['assertion failed', 'eddy.cluster.restart'],
@@ -109,7 +109,7 @@ describe('cluster tree', () => {
 
   it('keeps what was read last when the cluster does not answer, and says so first', () => {
     const failure = { code: -1, name: 'NETWORK', retriable: true, message: 'connect ECONNREFUSED' };
-    const roots = draw({ failure });
+    const roots = buildTree({ failure });
     assert.deepEqual(
       roots.map((root) => root.id),
       ['notice unreachable', 'cluster'],
@@ -124,7 +124,7 @@ describe('cluster tree', () => {
   });
 
   it('says first that nobody can be elected while there is no majority', () => {
-    const roots = draw({ reading: reading({ withoutMajority: true }) });
+    const roots = buildTree({ reading: createSnapshot({ withoutMajority: true }) });
     assert.deepEqual(
       roots.map((root) => root.view.label),
       ['No majority: no leader can be elected', 'Embedded cluster'],
@@ -133,7 +133,10 @@ describe('cluster tree', () => {
 
   it('shows the lost majority as the cause when the remaining broker does not respond', () => {
     const failure = { code: -1, name: 'NETWORK', retriable: true, message: 'connect ECONNREFUSED' };
-    const roots = draw({ failure, status: drilled({ 2: { kind: 'isolated' }, 3: { kind: 'isolated' } }) });
+    const roots = buildTree({
+      failure,
+      status: withFaults({ 2: { kind: 'isolated' }, 3: { kind: 'isolated' } }),
+    });
     assert.deepEqual(
       roots.map((root) => root.id),
       ['notice majority', 'notice unreachable', 'cluster'],
@@ -141,7 +144,7 @@ describe('cluster tree', () => {
   });
 
   it('calls no broker the controller that is cut off from the others', () => {
-    const { view } = node('broker 1', draw({ status: drilled({ 1: { kind: 'isolated' } }) }));
+    const { view } = node('broker 1', buildTree({ status: withFaults({ 1: { kind: 'isolated' } }) }));
     assert.equal(view.description, 'isolated · leader of 2');
   });
 
@@ -155,9 +158,9 @@ describe('cluster tree', () => {
     const nodes = running.nodes.map((item) =>
       item.nodeId === 3 ? { ...item, state: 'killed' as const } : item,
     );
-    const base = reading();
+    const base = createSnapshot();
     const cluster = { ...base.cluster, brokers: base.cluster.brokers.slice(0, 2) };
-    const roots = draw({ status: { ...running, nodes }, reading: reading({ cluster }) });
+    const roots = buildTree({ status: { ...running, nodes }, reading: createSnapshot({ cluster }) });
     const killed = node('broker 3', roots);
     assert.equal(killed.view.description, 'killed');
     assert.match(killed.view.tooltip ?? '', /^Broker 3: 127\.0\.0\.1:9094, killed\n/);
@@ -172,10 +175,13 @@ describe('cluster tree', () => {
   } as const;
 
   it('keeps the row of a broker that only replicas tell of, or that cannot be reached', () => {
-    const { cluster } = reading();
+    const { cluster } = createSnapshot();
     const [first, second] = cluster.brokers.map((broker) => ({ ...broker, unreachable: broker.id === 2 }));
     const brokers = [first, second].filter((broker) => broker !== undefined);
-    const roots = draw({ status: attached, reading: reading({ cluster: { ...cluster, brokers } }) });
+    const roots = buildTree({
+      status: attached,
+      reading: createSnapshot({ cluster: { ...cluster, brokers } }),
+    });
     assert.equal(node('brokers', roots).view.description, '1 of 3');
     assert.equal(node('broker 2', roots).view.description, 'unreachable');
     assert.match(node('broker 2', roots).view.tooltip ?? '', /Eddy cannot reach it/);
@@ -188,7 +194,9 @@ describe('cluster tree', () => {
   });
 
   it('says by a word and an icon what is done to a broker, and offers to end it', () => {
-    const roots = draw({ status: drilled({ 1: { kind: 'slow', delayMs: 1_500 }, 2: { kind: 'isolated' } }) });
+    const roots = buildTree({
+      status: withFaults({ 1: { kind: 'slow', delayMs: 1_500 }, 2: { kind: 'isolated' } }),
+    });
     const [slow, isolated] = [node('broker 1', roots).view, node('broker 2', roots).view];
     assert.equal(slow.description, 'controller · latency +1,500 ms · leader of 2');
     assert.equal(isolated.description, 'isolated · leader of 1');
@@ -211,19 +219,19 @@ describe('cluster tree', () => {
   });
 
   it('calls a broker fenced, not joining, when a drill keeps it from the others', () => {
-    const base = reading();
+    const base = createSnapshot();
     const cluster = { ...base.cluster, brokers: base.cluster.brokers.slice(0, 2) };
-    const status = drilled({ 3: { kind: 'isolated' } });
-    const view = node('broker 3', draw({ status, reading: reading({ cluster }) })).view;
+    const status = withFaults({ 3: { kind: 'isolated' } });
+    const view = node('broker 3', buildTree({ status, reading: createSnapshot({ cluster }) })).view;
     assert.equal(view.description, 'fenced · isolated · leader of 1');
     assert.match(view.tooltip ?? '', /Fenced: /);
   });
 
   it('keeps a drill on a broker that is down, to be ended before or after its start', () => {
-    const nodes = drilled({ 3: { kind: 'isolated' } }).nodes.map((item) =>
+    const nodes = withFaults({ 3: { kind: 'isolated' } }).nodes.map((item) =>
       item.nodeId === 3 ? { ...item, state: 'killed' as const } : item,
     );
-    const view = node('broker 3', draw({ status: { ...running, nodes } })).view;
+    const view = node('broker 3', buildTree({ status: { ...running, nodes } })).view;
     assert.equal(view.description, 'killed · isolated');
     assert.equal(view.context, 'broker.killed.own.isolated');
   });
@@ -238,26 +246,32 @@ describe('cluster tree', () => {
       ...(item.nodeId === 1 ? {} : { faults: item.nodeId === 2 ? faults : faults.slice(0, 1) }),
       ...(item.nodeId === 3 ? { networkFault: { kind: 'isolated' } as const } : {}),
     }));
-    const roots = draw({ status: { ...running, nodes } });
-    const [two, three] = [node('broker 2', roots).view, node('broker 3', roots).view];
-    assert.equal(two.description, '2 faults · leader of 1');
+    const roots = buildTree({ status: { ...running, nodes } });
+    const [broker2, broker3] = [node('broker 2', roots).view, node('broker 3', roots).view];
+    assert.equal(broker2.description, '2 faults · leader of 1');
     assert.match(
-      two.tooltip ?? '',
+      broker2.tooltip ?? '',
       /Fault: Produce: NOT_ENOUGH_REPLICAS\nFault: Fetch: delayed 500 ms \(2 left\)/,
     );
-    assert.equal(two.context, 'broker.running.own.faulty');
-    assert.equal(three.description, 'isolated · fault on Produce · leader of 1');
-    assert.equal(three.context, 'broker.running.own.isolated.faulty');
+    assert.equal(broker2.context, 'broker.running.own.faulty');
+    assert.equal(broker3.description, 'isolated · fault on Produce · leader of 1');
+    assert.equal(broker3.context, 'broker.running.own.isolated.faulty');
     assert.match(node('cluster', roots).view.description ?? '', /^2 faulty brokers/);
   });
 
   it('says how much memory is in use, and in the row itself when it full', () => {
     const limitBytes = 64 * 1024 * 1024;
     const memory = { logBytes: 0, residentBytes: 0, limitBytes, heldBytes: limitBytes, droppedBytes: 0 };
-    const calm = node('cluster', draw({ status: { ...running, memory: { ...memory, refusing: false } } }));
-    assert.match(calm.view.tooltip ?? '', /\nMemory: 64 of 64 MiB$/);
-    assert.equal(calm.view.description, '127.0.0.1:9092');
-    const full = node('cluster', draw({ status: { ...running, memory: { ...memory, refusing: true } } }));
+    const normal = node(
+      'cluster',
+      buildTree({ status: { ...running, memory: { ...memory, refusing: false } } }),
+    );
+    assert.match(normal.view.tooltip ?? '', /\nMemory: 64 of 64 MiB$/);
+    assert.equal(normal.view.description, '127.0.0.1:9092');
+    const full = node(
+      'cluster',
+      buildTree({ status: { ...running, memory: { ...memory, refusing: true } } }),
+    );
     assert.equal(full.view.description, '127.0.0.1:9092 · memory full');
     assert.match(full.view.accessibilityLabel, /memory full/);
     assert.match(full.view.tooltip ?? '', /Memory is full, and producers get errors\./);
@@ -265,12 +279,12 @@ describe('cluster tree', () => {
 
   it('offers nothing to kill in a cluster of somebody else', () => {
     const status: ClusterStatus = { kind: 'attached', bootstrapServers: ['127.0.0.1:9092'], owner: 'java' };
-    assert.equal(node('broker 1', draw({ status })).view.context, 'broker.running');
-    assert.equal(node('cluster', draw({ status })).view.label, 'Attached cluster');
+    assert.equal(node('broker 1', buildTree({ status })).view.context, 'broker.running');
+    assert.equal(node('cluster', buildTree({ status })).view.label, 'Attached cluster');
   });
 
   it('says that the cluster of somebody else is gone, and starts one of its own instead', () => {
-    const [row, ...others] = draw({
+    const [row, ...others] = buildTree({
       status: { kind: 'gone', owner: 'java (process 7)' },
       reading: undefined,
     });
@@ -296,17 +310,17 @@ describe('cluster tree', () => {
   });
 
   it('hides internal topics until they are asked for', () => {
-    assert.equal(indexTree(draw()).has('topic __consumer_offsets'), false);
-    const shown = node('topic __consumer_offsets', draw({ showInternal: true }));
+    assert.equal(indexTree(buildTree()).has('topic __consumer_offsets'), false);
+    const shown = node('topic __consumer_offsets', buildTree({ showInternal: true }));
     assert.deepEqual([shown.view.context, shown.view.description], ['topic.internal', '1 partition']);
   });
 
   it('says in words and by an icon that replicas are missing, and that a leader is', () => {
     const cluster = {
-      ...reading().cluster,
+      ...createSnapshot().cluster,
       topics: [topic(orders, [partition(0, { isr: [1, 2] }), partition(1, { leader: -1, isr: [] })])],
     };
-    const roots = draw({ reading: reading({ cluster }) });
+    const roots = buildTree({ reading: createSnapshot({ cluster }) });
     assert.match(
       node(`partition ${orders}/0`, roots).view.description ?? '',
       /^leader 1 · under-replicated · 1,000 messages/,
@@ -318,7 +332,7 @@ describe('cluster tree', () => {
 
   it('counts the names that depart from the convention, and leaves what is wrong with each to its tooltip', () => {
     const mark = { label: 'naming', explanation: 'The version is missing.', suggestion: 'a.b.event.c.v1' };
-    const roots = draw({ mark: () => mark, showInternal: true });
+    const roots = buildTree({ mark: () => mark, showInternal: true });
     const { view } = node(`topic ${orders}`, roots);
     assert.deepEqual([view.icon, view.description], ['layers', '3,003 messages · 3 partitions']);
     assert.match(view.tooltip ?? '', /The version is missing\.\nSuggested: a\.b\.event\.c\.v1/);
@@ -334,7 +348,7 @@ describe('cluster tree', () => {
       assert.ok(item.view.accessibilityLabel.length > 0);
       item.children.forEach(visit);
     };
-    draw({ showInternal: true }).forEach(visit);
+    buildTree({ showInternal: true }).forEach(visit);
     assert.equal(new Set(ids).size, ids.length);
   });
 
@@ -355,8 +369,8 @@ describe('cluster tree', () => {
       ['billing', 'group'],
       ['Configs', 'configs'],
     ]);
-    const read = draw({ configs: () => [entry('a.b', 'default'), entry('z', 'dynamic-topic')] });
-    const configs = node(`configs ${orders}`, read);
+    const withConfigs = buildTree({ configs: () => [entry('a.b', 'default'), entry('z', 'dynamic-topic')] });
+    const configs = node(`configs ${orders}`, withConfigs);
     assert.equal(configs.view.description, '1 changed');
     assert.deepEqual(
       configs.children.map(({ view }) => [view.label, view.description]),
@@ -379,13 +393,13 @@ describe('cluster tree', () => {
       synonyms: [{ name: 'log.retention.ms', value: '2', source: 'default' }],
       documentation: undefined,
     };
-    const configs = node('configs broker 1', draw({ configs: () => [entry] }));
+    const configs = node('configs broker 1', buildTree({ configs: () => [entry] }));
     assert.deepEqual(
       [configs.view.context, configs.children[0]?.view.context, configs.children[0]?.view.description],
       ['brokerConfigs', 'brokerConfig', '1 (default: 2)'],
     );
     const nodes = running.nodes.map((item) => ({ ...item, state: 'killed' as const }));
-    assert.deepEqual(node('broker 1', draw({ status: { ...running, nodes } })).children, []);
+    assert.deepEqual(node('broker 1', buildTree({ status: { ...running, nodes } })).children, []);
   });
 
   it('lists rights by resource where the cluster has them, a row for who has several', () => {
@@ -398,7 +412,7 @@ describe('cluster tree', () => {
         rules: [rule, { ...rule, operation: 'Write' }, { ...rule, host: '10.0.0.1', isDenied: true }],
       },
     ] as const;
-    const { view, children } = node('acls', draw({ acls }));
+    const { view, children } = node('acls', buildTree({ acls }));
     assert.equal(view.description, '3');
     assert.deepEqual([children[0]?.view.label, children[0]?.view.description], ['shop.*', 'topic']);
     assert.deepEqual(
@@ -408,15 +422,15 @@ describe('cluster tree', () => {
         ['User:alice', 'denied: Read · from 10.0.0.1'],
       ],
     );
-    assert.equal(node('acls', draw({ acls: brokerError(31) })).view.description, 'cannot be read');
-    assert.equal(indexTree(draw()).has('acls'), false);
+    assert.equal(node('acls', buildTree({ acls: brokerError(31) })).view.description, 'cannot be read');
+    assert.equal(indexTree(buildTree()).has('acls'), false);
   });
 
   it('shows how a secured cluster is reached, and by whom', () => {
-    const draws = (settings: object) =>
-      indexTree(draw({ security: sanitizeSecuritySettings({ users: ['app'], ...settings }) }));
-    assert.equal(draws({}).has('security'), false);
-    const security = draws({ protocol: 'SASL_SSL' }).get('security');
+    const buildWith = (settings: object) =>
+      indexTree(buildTree({ security: sanitizeSecuritySettings({ users: ['app'], ...settings }) }));
+    assert.equal(buildWith({}).has('security'), false);
+    const security = buildWith({ protocol: 'SASL_SSL' }).get('security');
     assert.equal(security?.view.description, 'SASL_SSL');
     assert.deepEqual(
       security?.children.map(({ view }) => [view.label, view.context, view.argument]),
@@ -426,43 +440,50 @@ describe('cluster tree', () => {
       ],
     );
     // Nobody is known by name.
-    assert.equal(draws({ protocol: 'SSL' }).get('security')?.children.length, 1);
+    assert.equal(buildWith({ protocol: 'SSL' }).get('security')?.children.length, 1);
   });
 
   it('says of how many partitions it knows the records while a broker is gone', () => {
-    const { offsets } = reading();
-    const some = draw({ reading: reading({ offsets: offsets.filter(({ partition }) => partition !== 1) }) });
-    assert.match(node(`topic ${orders}`, some).view.description ?? '', /messages in \d of \d partitions/);
+    const { offsets } = createSnapshot();
+    const partial = buildTree({
+      reading: createSnapshot({ offsets: offsets.filter(({ partition }) => partition !== 1) }),
+    });
+    assert.match(node(`topic ${orders}`, partial).view.description ?? '', /messages in \d of \d partitions/);
     assert.doesNotMatch(node(`topic ${orders}`).view.description ?? '', / in /);
   });
 
   it('tells a partition that is being moved from one whose broker is behind', () => {
-    const { cluster } = reading();
+    const { cluster } = createSnapshot();
     const moved = [partition(0, { replicas: [1, 2, 3], isr: [1, 2] })];
     const reassignments = [{ topic: orders, partition: 0, to: [3], from: [1] }];
-    const draws = (change: object) =>
-      draw({ reading: reading({ cluster: { ...cluster, topics: [topic(orders, moved)] }, ...change }) });
+    const buildWith = (change: object) =>
+      buildTree({
+        reading: createSnapshot({ cluster: { ...cluster, topics: [topic(orders, moved)] }, ...change }),
+      });
     assert.match(
-      node(`topic ${orders}`, draws({ reassignments })).view.description ?? '',
+      node(`topic ${orders}`, buildWith({ reassignments })).view.description ?? '',
       /moving to broker 3/,
     );
-    assert.equal(node(`partition ${orders}/0`, draws({ reassignments })).view.context, 'partition.moving');
-    assert.match(node(`topic ${orders}`, draws({})).view.description ?? '', /under-replicated/);
+    assert.equal(
+      node(`partition ${orders}/0`, buildWith({ reassignments })).view.context,
+      'partition.moving',
+    );
+    assert.match(node(`topic ${orders}`, buildWith({})).view.description ?? '', /under-replicated/);
   });
 
   it('says that a move waits for a broker that is down, and lets it be cancelled', () => {
-    const { cluster } = reading();
+    const { cluster } = createSnapshot();
     const moved = [partition(0, { replicas: [1, 3], isr: [1], offlineReplicas: [3] })];
     const reassignments = [{ topic: orders, partition: 0, to: [3], from: [1] }];
-    const tree = draw({
-      reading: reading({ cluster: { ...cluster, topics: [topic(orders, moved)] }, reassignments }),
+    const tree = buildTree({
+      reading: createSnapshot({ cluster: { ...cluster, topics: [topic(orders, moved)] }, reassignments }),
     });
     assert.match(node(`topic ${orders}`, tree).view.description ?? '', /waiting to move to broker 3/);
     assert.equal(node(`partition ${orders}/0`, tree).view.context, 'partition.moving');
   });
 
   it('says that configs may not be read, and which right is missing', () => {
-    const configs = node(`configs ${orders}`, draw({ configs: () => brokerError(29) }));
+    const configs = node(`configs ${orders}`, buildTree({ configs: () => brokerError(29) }));
     assert.equal(configs.view.description, 'cannot be read');
     assert.match(configs.children[0]?.view.label ?? '', /DescribeConfigs/);
   });
@@ -477,20 +498,20 @@ describe('cluster tree', () => {
     };
 
     it('says in its tooltip that it was saved on another machine', () => {
-      const there = { ...saved, savedIn: 'wsl', caFile: '/home/me/ca.pem' };
+      const savedInWsl = { ...saved, savedIn: 'wsl', caFile: '/home/me/ca.pem' };
       const note =
         /\nSaved in a remote window \(wsl\)\. File paths and 127\.0\.0\.1 refer to that machine\.$/;
-      for (const remote of [undefined, there]) {
-        assert.match(draw({ remotes: [there], remote }).at(-1)?.view.tooltip ?? '', note);
+      for (const remote of [undefined, savedInWsl]) {
+        assert.match(buildTree({ remotes: [savedInWsl], remote }).at(-1)?.view.tooltip ?? '', note);
         assert.doesNotMatch(
-          draw({ remotes: [saved], remote: remote && saved }).at(-1)?.view.tooltip ?? '',
+          buildTree({ remotes: [saved], remote: remote && saved }).at(-1)?.view.tooltip ?? '',
           /Saved/,
         );
       }
     });
 
     it('has a row for each, and one to start the embedded one', () => {
-      const rows = draw({ status: { kind: 'stopped' }, reading: undefined, remotes: [saved] });
+      const rows = buildTree({ status: { kind: 'stopped' }, reading: undefined, remotes: [saved] });
       assert.deepEqual(
         rows.map(({ view }) => [view.label, view.context, view.icon, view.command]),
         [
@@ -503,7 +524,7 @@ describe('cluster tree', () => {
     });
 
     it('opens the one that is worked with, and keeps the embedded one a press away', () => {
-      const rows = draw({ remotes: [saved], remote: saved });
+      const rows = buildTree({ remotes: [saved], remote: saved });
       assert.deepEqual(
         rows.map(({ view }) => [view.label, view.context, view.collapsible]),
         [
@@ -516,7 +537,7 @@ describe('cluster tree', () => {
 
     it('keeps its row when it cannot be read, so that it can be edited or left', () => {
       const failure = { code: -1, name: 'NETWORK', retriable: true, message: 'nobody answers' };
-      const rows = draw({ remotes: [saved], remote: saved, reading: undefined, failure });
+      const rows = buildTree({ remotes: [saved], remote: saved, reading: undefined, failure });
       assert.deepEqual(
         rows.map(({ view }) => view.context),
         ['cluster.other.embedded', 'failure.read.remote', 'cluster.other.remote'],

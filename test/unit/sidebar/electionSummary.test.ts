@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { localError } from '../../../src/client/errors.ts';
 import { electionSummary } from '../../../src/sidebar/electionSummary.ts';
-import { words } from './support.ts';
+import { l10n } from './support.ts';
 
 describe('an election of preferred leaders in words', () => {
   const moved = [0, 1].map((partition) => ({ topic: 'orders', partition }));
@@ -11,21 +11,21 @@ describe('an election of preferred leaders in words', () => {
     Array.from({ length: count }, (_, partition) => ({ topic: 'bills', partition, error }));
 
   it('says when there was nothing to do', () => {
-    assert.deepEqual(electionSummary({ items: [], failures: [] }, words), {
+    assert.deepEqual(electionSummary({ items: [], failures: [] }, l10n), {
       text: 'Every partition already has its preferred leader.',
       isWarning: false,
     });
   });
 
   it('says how many partitions have another leader now', () => {
-    assert.deepEqual(electionSummary({ items: moved, failures: [] }, words), {
+    assert.deepEqual(electionSummary({ items: moved, failures: [] }, l10n), {
       text: 'Partitions moved back to their preferred leader: 2.',
       isWarning: false,
     });
   });
 
   it('names the partitions whose preferred leader cannot lead, a few of them', () => {
-    const { text, isWarning } = electionSummary({ items: moved, failures: failed(5) }, words);
+    const { text, isWarning } = electionSummary({ items: moved, failures: failed(5) }, l10n);
     assert.equal(isWarning, true);
     assert.equal(
       text,
@@ -35,7 +35,7 @@ describe('an election of preferred leaders in words', () => {
   });
 
   it('says of other failures what the cluster says', () => {
-    const refused = { topic: 'orders', partition: 0, error: localError('READ_ONLY', 'No.') };
-    assert.equal(electionSummary({ items: [], failures: [refused] }, words).text, 'orders-0: READ_ONLY: No.');
+    const rejected = { topic: 'orders', partition: 0, error: localError('READ_ONLY', 'No.') };
+    assert.equal(electionSummary({ items: [], failures: [rejected] }, l10n).text, 'orders-0: READ_ONLY: No.');
   });
 });

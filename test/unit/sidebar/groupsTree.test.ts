@@ -5,32 +5,32 @@ import type { ExplorerState } from '../../../src/sidebar/clusterTree.ts';
 import { type GroupsTree, groupsTree } from '../../../src/sidebar/groupsTree.ts';
 import { indexTree, type TreeNode } from '../../../src/sidebar/tree.ts';
 import { defaultViewOptions } from '../../../src/sidebar/viewOptions.ts';
-import { heldPartition, orders, reading, words } from './support.ts';
+import { createSnapshot, heldPartition, l10n, orders } from './support.ts';
 
 const failure = { code: -1, name: 'NETWORK', retriable: true, message: 'connect ECONNREFUSED' };
 
-function draw(change: Partial<ExplorerState> = {}): GroupsTree {
+function buildTree(change: Partial<ExplorerState> = {}): GroupsTree {
   return groupsTree(
-    { reading: reading(), failure: undefined, viewOptions: defaultViewOptions, ...change },
-    words,
+    { reading: createSnapshot(), failure: undefined, viewOptions: defaultViewOptions, ...change },
+    l10n,
   );
 }
 
 function node(id: string, change: Partial<ClusterSnapshot> = {}): TreeNode {
-  const found = indexTree(draw({ reading: reading(change) }).rows).get(id);
-  assert.ok(found, `no node ${id}`);
-  return found;
+  const match = indexTree(buildTree({ reading: createSnapshot(change) }).rows).get(id);
+  assert.ok(match, `no node ${id}`);
+  return match;
 }
 
 describe('groups tree', () => {
   it('has a row for each group that the filter leaves, and their number beside its title', () => {
     const ids = (filter: string) => {
-      const { rows, description } = draw({ viewOptions: { ...defaultViewOptions, filter } });
+      const { rows, description } = buildTree({ viewOptions: { ...defaultViewOptions, filter } });
       return [rows.map(({ id }) => id), description];
     };
     assert.deepEqual(ids(''), [['group billing'], '1']);
     assert.deepEqual(ids('ship'), [[], '0 of 1, filtered']);
-    assert.deepEqual(draw({ reading: reading({ groups: [] }) }), { rows: [], description: '' });
+    assert.deepEqual(buildTree({ reading: createSnapshot({ groups: [] }) }), { rows: [], description: '' });
   });
 
   it('tells of each kind of group what Kafka tells of it, in its words', () => {
@@ -49,16 +49,16 @@ describe('groups tree', () => {
       coordinator: 1,
       epoch: 4,
     };
-    const seen = (group: Partial<GroupSnapshot>): string => {
+    const renderGroup = (group: Partial<GroupSnapshot>): string => {
       const members = [member];
       const partitions = [{ ...partition, committed: undefined, lag: undefined }];
       const groups = [{ ...common, members, partitions, ...group }];
-      const all = [...indexTree(draw({ reading: reading({ groups }) }).rows).values()];
-      return all.map(({ view }) => [view.context, view.description, view.tooltip].join('\n')).join('\n');
+      const nodes = [...indexTree(buildTree({ reading: createSnapshot({ groups }) }).rows).values()];
+      return nodes.map(({ view }) => [view.context, view.description, view.tooltip].join('\n')).join('\n');
     };
-    const consumer = seen({ type: 'consumer', members: [{ ...member, revoking: member.assignment }] });
+    const consumer = renderGroup({ type: 'consumer', members: [{ ...member, revoking: member.assignment }] });
     assert.match(consumer, /^group\.fixed\n(.*\n)*Epoch: 4\nMembers that still have to revoke partitions: 1/);
-    const share = seen({
+    const share = renderGroup({
       type: 'share',
       members: [member, { ...member, memberId: 'n' }],
       partitions: [{ ...partition, committed: undefined, startOffset: 5, lag: 2 }],
@@ -67,7 +67,7 @@ describe('groups tree', () => {
     assert.equal(share.match(/partition 0/g)?.length, 2, 'both read it');
     assert.doesNotMatch(share, /commit/);
     const tasks = { active: ['0_1'], standby: ['1_0'], warmup: [] };
-    const streams = seen({ type: 'streams', members: [{ ...member, tasks, endpoint: 'shop:8080' }] });
+    const streams = renderGroup({ type: 'streams', members: [{ ...member, tasks, endpoint: 'shop:8080' }] });
     assert.match(streams, /active 0_1 · standby 1_0(.*\n)*Endpoint shop:8080/);
   });
 
@@ -81,11 +81,11 @@ describe('groups tree', () => {
   });
 
   it('mutes what is old and says how old it is, and does not call a cluster empty that cannot be read', () => {
-    const { rows, description } = draw({ failure });
+    const { rows, description } = buildTree({ failure });
     assert.equal(rows[0]?.view.color, 'disabledForeground');
     assert.match(description, /^as of .* · 1$/);
     const labels = (change: Partial<ExplorerState>) =>
-      draw({ reading: undefined, ...change }).rows.map(({ view }) => view.label);
+      buildTree({ reading: undefined, ...change }).rows.map(({ view }) => view.label);
     assert.deepEqual(labels({}), ['Loading the cluster…']);
     assert.deepEqual(labels({ failure }), ['The cluster is not responding']);
   });
@@ -110,8 +110,8 @@ describe('groups tree', () => {
   });
 
   it('marks a group whose coordinator cannot be asked, and keeps what it knew', () => {
-    const groups = (known: object = {}) =>
-      reading().groups.map((group) => ({ ...group, ...known, lastKnown: true }));
+    const groups = (overrides: object = {}) =>
+      createSnapshot().groups.map((group) => ({ ...group, ...overrides, lastKnown: true }));
     const { description, icon, tooltip, accessibilityLabel } = node('group billing', {
       groups: groups(),
     }).view;
@@ -127,8 +127,8 @@ describe('groups tree', () => {
 
   it('has a group that may not be described as it is listed, and says what is missing', () => {
     const message = 'No Describe permission on group "billing".';
-    const drawn = (name: string) => {
-      const groups = reading().groups.map((group) => ({
+    const nodeWithError = (name: string) => {
+      const groups = createSnapshot().groups.map((group) => ({
         ...group,
         members: [],
         partitions: [],
@@ -136,15 +136,15 @@ describe('groups tree', () => {
       }));
       return node('group billing', { groups });
     };
-    const { view, children } = drawn('GROUP_AUTHORIZATION_FAILED');
+    const { view, children } = nodeWithError('GROUP_AUTHORIZATION_FAILED');
     assert.equal(view.description, 'members unknown: needs Describe on the group');
     assert.deepEqual([view.collapsible, children], ['none', []]);
     assert.ok(view.tooltip?.endsWith(message) && !view.tooltip.includes('Nobody reads'));
-    assert.equal(drawn('UNSUPPORTED').view.description, 'members unknown');
+    assert.equal(nodeWithError('UNSUPPORTED').view.description, 'members unknown');
   });
 
   it('calls nobody idle while the group rebalances', () => {
-    const [group] = reading().groups;
+    const [group] = createSnapshot().groups;
     assert.ok(group);
     const rebalancing = {
       ...group,
@@ -158,7 +158,7 @@ describe('groups tree', () => {
   });
 
   it('says none, not zero, where nothing is committed', () => {
-    const [group] = reading().groups;
+    const [group] = createSnapshot().groups;
     assert.ok(group);
     const partitions = group.partitions.map((item) => ({ ...item, committed: undefined, lag: undefined }));
     assert.equal(

@@ -4,7 +4,7 @@ import { computeLag, countRemoved, totalLag } from '../../../src/client/groups/l
 import type { GroupPartition } from '../../../src/client/model.ts';
 import { messagesText } from '../../../src/sidebar/labels.ts';
 import { lagText, lagTooltipLines } from '../../../src/sidebar/lagLabels.ts';
-import { words } from './support.ts';
+import { l10n } from './support.ts';
 
 function partition(start: number, end: number, committed: number | undefined): GroupPartition {
   const progress = { start, end, committed };
@@ -13,7 +13,7 @@ function partition(start: number, end: number, committed: number | undefined): G
 }
 
 describe('lag in words', () => {
-  const short = (...partitions: readonly GroupPartition[]) => lagText(totalLag(partitions), words);
+  const short = (...partitions: readonly GroupPartition[]) => lagText(totalLag(partitions), l10n);
 
   it('is short in a row', () => {
     assert.equal(short(partition(0, 100, 40)), 'lag 60');
@@ -30,8 +30,8 @@ describe('lag in words', () => {
   });
 
   it('says in a tooltip what happened and what decides', () => {
-    assert.deepEqual(lagTooltipLines([partition(0, 100, 40)], words), []);
-    assert.deepEqual(lagTooltipLines([partition(50, 100, 0), partition(0, 10, 500)], words), [
+    assert.deepEqual(lagTooltipLines([partition(0, 100, 40)], l10n), []);
+    assert.deepEqual(lagTooltipLines([partition(50, 100, 0), partition(0, 10, 500)], l10n), [
       'Messages removed before they were read: 50.',
       'Partition 0: committed offset 500 is beyond the end, 10.',
       'auto.offset.reset determines where its consumers continue.',
@@ -42,7 +42,7 @@ describe('lag in words', () => {
 describe('a number of messages out of offsets', () => {
   it('is exact only where there are none: compaction and transactions leave fewer than offsets', () => {
     assert.deepEqual(
-      [0, 1, 1_001].map((distance) => messagesText(distance, words)),
+      [0, 1, 1_001].map((distance) => messagesText(distance, l10n)),
       ['0 messages', 'up to 1 message', 'up to 1,001 messages'],
     );
   });

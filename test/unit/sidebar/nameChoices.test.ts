@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { checkTopicName } from '../../../src/naming/check.ts';
 import { defaultConvention } from '../../../src/naming/convention.ts';
 import { type NameChoice, nameChoices } from '../../../src/sidebar/nameChoices.ts';
-import { orders, words } from './support.ts';
+import { l10n, orders } from './support.ts';
 
 function choices(name: string, enforce = false, existing: readonly string[] = []): readonly NameChoice[] {
   const rules = {
@@ -12,11 +12,11 @@ function choices(name: string, enforce = false, existing: readonly string[] = []
     check: (typed: string, others: readonly string[]) =>
       checkTopicName(typed, defaultConvention, { service: 'ecommerce', existing: others }),
   };
-  return nameChoices(name, rules, words);
+  return nameChoices(name, rules, l10n);
 }
 
-const actions = (found: readonly NameChoice[]): readonly string[] =>
-  found.map((choice) => `${choice.action} ${choice.name}`);
+const actions = (offered: readonly NameChoice[]): readonly string[] =>
+  offered.map((choice) => `${choice.action} ${choice.name}`);
 
 describe('name choices', () => {
   it('offers nothing for nothing', () => {
@@ -28,21 +28,21 @@ describe('name choices', () => {
   });
 
   it('lets a name through that departs from it, says why, and offers the better one', () => {
-    const found = choices('order-created');
-    assert.equal(found[0]?.action, 'take');
-    assert.equal(found[0]?.icon, 'warning');
-    assert.ok((found[0]?.detail ?? '').length > 0);
-    assert.equal(found[1]?.icon, 'lightbulb');
-    assert.deepEqual(checkTopicName(found[1]?.name ?? '', defaultConvention), []);
+    const offered = choices('order-created');
+    assert.equal(offered[0]?.action, 'take');
+    assert.equal(offered[0]?.icon, 'warning');
+    assert.ok((offered[0]?.detail ?? '').length > 0);
+    assert.equal(offered[1]?.icon, 'lightbulb');
+    assert.deepEqual(checkTopicName(offered[1]?.name ?? '', defaultConvention), []);
   });
 
   it('refuses it when the convention is enforced, with the better one first', () => {
-    const found = choices('order-created', true);
+    const offered = choices('order-created', true);
     assert.deepEqual(
-      found.map((choice) => choice.action),
+      offered.map((choice) => choice.action),
       ['take', 'refuse'],
     );
-    assert.equal(found[0]?.icon, 'lightbulb');
+    assert.equal(offered[0]?.icon, 'lightbulb');
   });
 
   it('has a name completed that holds a part which only the person knows, instead of refusing it', () => {
@@ -58,8 +58,8 @@ describe('name choices', () => {
   });
 
   it('never takes a name that would collide in metric names', () => {
-    const found = choices('ecommerce_order.event.created.v1', false, ['ecommerce.order.event.created.v1']);
-    assert.equal(found[0]?.action, 'refuse');
+    const offered = choices('ecommerce_order.event.created.v1', false, ['ecommerce.order.event.created.v1']);
+    assert.equal(offered[0]?.action, 'refuse');
   });
 
   it('refuses a name that exists', () => {

@@ -3,34 +3,34 @@ import assert from 'node:assert/strict';
 import { checkTopicName } from '../../../src/naming/check.ts';
 import { defaultConvention } from '../../../src/naming/convention.ts';
 import { NamingWarningCache } from '../../../src/sidebar/namingWarningCache.ts';
-import { orders, words } from './support.ts';
+import { l10n, orders } from './support.ts';
 
 describe('naming marks', () => {
   it('marks a departure with a word, the reason and the better name', () => {
-    const marks = new NamingWarningCache(
+    const cache = new NamingWarningCache(
       (name, existing) => checkTopicName(name, defaultConvention, { service: 'ecommerce', existing }),
-      words,
+      l10n,
     );
-    const mark = marks.get('order-created', ['order-created']);
-    assert.equal(mark?.label, 'naming issue');
-    assert.ok((mark?.explanation ?? '').length > 0);
-    assert.ok((mark?.suggestion ?? '').startsWith('ecommerce.'));
-    assert.equal(marks.get(orders, [orders]), undefined);
+    const warning = cache.get('order-created', ['order-created']);
+    assert.equal(warning?.label, 'naming issue');
+    assert.ok((warning?.explanation ?? '').length > 0);
+    assert.ok((warning?.suggestion ?? '').startsWith('ecommerce.'));
+    assert.equal(cache.get(orders, [orders]), undefined);
   });
 
   it('judges again only when the names on the cluster change', () => {
-    let judged = 0;
-    const marks = new NamingWarningCache(() => {
-      judged++;
+    let checkCount = 0;
+    const cache = new NamingWarningCache(() => {
+      checkCount++;
       return [];
-    }, words);
-    marks.get('a', ['a', 'b']);
-    marks.get('a', ['a', 'b']);
-    assert.equal(judged, 1);
-    marks.get('a', ['a', 'b', 'c']);
-    assert.equal(judged, 2);
-    marks.clear();
-    marks.get('a', ['a', 'b', 'c']);
-    assert.equal(judged, 3);
+    }, l10n);
+    cache.get('a', ['a', 'b']);
+    cache.get('a', ['a', 'b']);
+    assert.equal(checkCount, 1);
+    cache.get('a', ['a', 'b', 'c']);
+    assert.equal(checkCount, 2);
+    cache.clear();
+    cache.get('a', ['a', 'b', 'c']);
+    assert.equal(checkCount, 3);
   });
 });

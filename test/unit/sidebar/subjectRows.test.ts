@@ -10,9 +10,9 @@ import { defaultViewOptions } from '../../../src/sidebar/viewOptions.ts';
 
 const l10n = createFormattingLocalizer(englishLocalizer, 'en');
 
-function watching(...subjects: readonly string[]) {
+function setup(...subjects: readonly string[]) {
   const state: { requests: number; failure?: Error | undefined } = { requests: 0 };
-  const answer = async <const Value>(value: Value): Promise<Value> => {
+  const respond = async <const Value>(value: Value): Promise<Value> => {
     state.requests += 1;
     if (state.failure !== undefined) throw state.failure;
     return value;
@@ -20,16 +20,16 @@ function watching(...subjects: readonly string[]) {
   const references = [{ name: 'shop.Money', subject: 'money', version: 1 }];
   const registry: Partial<RegistryAdmin> = {
     url: 'http://registry.example',
-    subjects: (withDeleted) => answer(withDeleted ? [...subjects, 'old'] : subjects),
-    versions: (_, withDeleted) => answer(withDeleted ? [1, 2] : [1]),
-    version: (subject) => answer({ kind: 'AVRO', text: '', references, subject, version: 1, id: 7 }),
-    level: (subject) => answer(subject === undefined ? 'BACKWARD' : 'FULL'),
+    subjects: (withDeleted) => respond(withDeleted ? [...subjects, 'old'] : subjects),
+    versions: (_, withDeleted) => respond(withDeleted ? [1, 2] : [1]),
+    version: (subject) => respond({ kind: 'AVRO', text: '', references, subject, version: 1, id: 7 }),
+    level: (subject) => respond(subject === undefined ? 'BACKWARD' : 'FULL'),
   };
   const watch = new RegistryWatcher(() => {});
   watch.connect(registry as RegistryAdmin);
-  const rows = (arrangement = defaultViewOptions): readonly string[] => {
+  const rows = (viewOptions = defaultViewOptions): readonly string[] => {
     assert.ok(watch.snapshot);
-    return [...indexTree([schemasNode(watch.snapshot, arrangement, l10n)]).values()].map(
+    return [...indexTree([schemasNode(watch.snapshot, viewOptions, l10n)]).values()].map(
       ({ view }) => view.accessibilityLabel,
     );
   };
@@ -38,7 +38,7 @@ function watching(...subjects: readonly string[]) {
 
 describe('subjects in the tree', () => {
   it('shows versions, references and what is deleted softly', async () => {
-    const { watch, rows } = watching('orders-value');
+    const { watch, rows } = setup('orders-value');
     await watch.expand();
     assert.deepEqual(rows(), [
       'Schemas · 1 · registry.example',
@@ -51,7 +51,7 @@ describe('subjects in the tree', () => {
   });
 
   it('asks again only when _schemas has grown', async () => {
-    const { watch, state } = watching('a');
+    const { watch, state } = setup('a');
     await watch.refreshIfNeeded(1);
     const { requests } = state;
     await watch.refreshIfNeeded(1, Date.now() + 3_600_000);
@@ -61,7 +61,7 @@ describe('subjects in the tree', () => {
   });
 
   it('reads no subject of a large registry before it is opened', async () => {
-    const { watch, rows } = watching(...Array.from({ length: 2_000 }, (_, index) => `s${index}`));
+    const { watch, rows } = setup(...Array.from({ length: 2_000 }, (_, index) => `s${index}`));
     await watch.expand();
     await watch.expand('s5');
     assert.deepEqual([...(watch.snapshot?.details.keys() ?? [])], ['s5']);
@@ -74,7 +74,7 @@ describe('subjects in the tree', () => {
     ['unauthorized', false],
   ] as const) {
     it(`keeps the rows when ${failure}, and ${isRetried ? 'tries' : 'does not try'} again by itself`, async () => {
-      const { watch, state, rows } = watching('a');
+      const { watch, state, rows } = setup('a');
       await watch.refreshIfNeeded(1);
       state.failure = new RegistryError(failure, 'Why.');
       await watch.refresh();
@@ -86,21 +86,15 @@ describe('subjects in the tree', () => {
   }
 
   it('drops the answer of a registry that was left', async () => {
-    const { watch } = watching('a');
-    const reading = watch.refresh();
+    const { watch } = setup('a');
+    const refreshing = watch.refresh();
     watch.connect({ url: 'other' } as RegistryAdmin);
-    await reading;
+    await refreshing;
     assert.deepEqual(watch.snapshot, { url: 'other', details: new Map() });
   });
 
   it('gives a topic its own subjects', async () => {
-    const { watch } = watching(
-      'orders-value',
-      'orders-shop.Order',
-      'orders-eu-key',
-      'orders-eu',
-      'shop.Order',
-    );
+    const { watch } = setup('orders-value', 'orders-shop.Order', 'orders-eu-key', 'orders-eu', 'shop.Order');
     await watch.refresh();
     const labels = (topic: string) =>
       topicSubjectNodes(watch.snapshot, l10n)(topic).map(({ view }) => view.label);

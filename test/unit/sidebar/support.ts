@@ -9,7 +9,7 @@ import type { PartitionInfo, TopicInfo } from '../../../src/client/model.ts';
 import type { ClusterSnapshot } from '../../../src/clusters/live/clusterSnapshot.ts';
 import type { BlockedPartition } from '../../../src/clusters/live/transactionSnapshot.ts';
 
-export const words: FormattingLocalizer = createFormattingLocalizer(englishLocalizer, 'en');
+export const l10n: FormattingLocalizer = createFormattingLocalizer(englishLocalizer, 'en');
 
 export const orders = 'ecommerce.order.event.created.v1';
 
@@ -22,7 +22,7 @@ export const heldPartition: BlockedPartition = {
   seconds: 47,
 };
 
-export function partition(number: number, change: Partial<PartitionInfo> = {}): PartitionInfo {
+export function partition(number: number, overrides: Partial<PartitionInfo> = {}): PartitionInfo {
   return {
     partition: number,
     leader: number + 1,
@@ -31,7 +31,7 @@ export function partition(number: number, change: Partial<PartitionInfo> = {}): 
     isr: [1, 2, 3],
     offlineReplicas: [],
     error: undefined,
-    ...change,
+    ...overrides,
   };
 }
 
@@ -39,7 +39,7 @@ export function topic(name: string, partitions: readonly PartitionInfo[], intern
   return { name, id: name, internal, partitions };
 }
 
-export function reading(change: Partial<ClusterSnapshot> = {}): ClusterSnapshot {
+export function createSnapshot(overrides: Partial<ClusterSnapshot> = {}): ClusterSnapshot {
   return {
     at: Date.UTC(2026, 0, 1, 12),
     withoutMajority: false,
@@ -81,6 +81,6 @@ export function reading(change: Partial<ClusterSnapshot> = {}): ClusterSnapshot 
         })),
       },
     ],
-    ...change,
+    ...overrides,
   };
 }

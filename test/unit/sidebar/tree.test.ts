@@ -10,8 +10,8 @@ function node(id: string, children: readonly TreeNode[] = [], label = id): TreeN
 
 describe('tree changes', () => {
   it('finds none between equal trees', () => {
-    const draw = (): readonly TreeNode[] => [node('a', [node('b'), node('c')])];
-    assert.deepEqual(diffTrees(draw(), draw()), { root: false, ids: [] });
+    const buildTree = (): readonly TreeNode[] => [node('a', [node('b'), node('c')])];
+    assert.deepEqual(diffTrees(buildTree(), buildTree()), { root: false, ids: [] });
   });
 
   it('names the one row that differs, not its parents', () => {
@@ -40,11 +40,11 @@ describe('tree changes', () => {
   it('draws the new tree if the named nodes are drawn again, whatever changed', () => {
     const tree = level(level(level(fc.constant(undefined), 0), 3), 3);
     fc.assert(
-      fc.property(tree, tree, (one, two) => {
-        const [before, after] = [[build(one, '')], [build(two, '')]];
+      fc.property(tree, tree, (oldShape, newShape) => {
+        const [before, after] = [[build(oldShape, '')], [build(newShape, '')]];
         const { root, ids } = diffTrees(before, after);
-        const now = indexTree(after);
-        const redrawn = root ? after : before.map((item) => redraw(item, ids, now));
+        const currentNodes = indexTree(after);
+        const redrawn = root ? after : before.map((item) => redraw(item, ids, currentNodes));
         assert.deepEqual(redrawn, after);
       }),
     );
@@ -73,9 +73,13 @@ function build(value: unknown, path: string): TreeNode {
 }
 
 /** What VS Code does: fetches the named nodes and everything below them again. */
-function redraw(item: TreeNode, ids: readonly string[], now: ReadonlyMap<string, TreeNode>): TreeNode {
-  const fresh = now.get(item.id);
+function redraw(
+  item: TreeNode,
+  ids: readonly string[],
+  currentNodes: ReadonlyMap<string, TreeNode>,
+): TreeNode {
+  const fresh = currentNodes.get(item.id);
   return ids.includes(item.id) && fresh !== undefined
     ? fresh
-    : { ...item, children: item.children.map((child) => redraw(child, ids, now)) };
+    : { ...item, children: item.children.map((child) => redraw(child, ids, currentNodes)) };
 }

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { noSecurity } from '../../../src/clusters/embedded/embeddedSecurity.ts';
 import { clusterTree } from '../../../src/sidebar/clusterTree.ts';
 import { arrangeTopics, createNameFilter, defaultViewOptions } from '../../../src/sidebar/viewOptions.ts';
-import { partition, reading, topic, words } from './support.ts';
+import { createSnapshot, l10n, partition, topic } from './support.ts';
 
 const topics = ['b.order', 'a.order', 'c.pay', 'd.order.dlq'].map((name) => topic(name, [partition(0)]));
 const names = (change: Partial<typeof defaultViewOptions>, records: Record<string, number> = {}) =>
@@ -29,14 +29,14 @@ describe('the arrangement of topics', () => {
   });
 
   it('shows so many at once, and says how many are left', () => {
-    const many = Array.from({ length: 10_000 }, (_, index) => topic(`t-${index}`, [partition(0)]));
+    const manyTopics = Array.from({ length: 10_000 }, (_, index) => topic(`t-${index}`, [partition(0)]));
     const roots = clusterTree(
       {
         status: { kind: 'running', bootstrapServers: ['a:1'], nodes: [], memory: undefined },
         remotes: [],
         currentLocation: 'local',
         remote: undefined,
-        reading: reading({ cluster: { ...reading().cluster, topics: many } }),
+        reading: createSnapshot({ cluster: { ...createSnapshot().cluster, topics: manyTopics } }),
         failure: undefined,
         showInternal: false,
         viewOptions: defaultViewOptions,
@@ -46,7 +46,7 @@ describe('the arrangement of topics', () => {
         configs: () => undefined,
         mark: () => undefined,
       },
-      words,
+      l10n,
     );
     const rows = roots[0]?.children[1]?.children ?? [];
     assert.equal(rows.length, 1_001);

@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import type { TreeNode } from '../../../src/sidebar/tree.ts';
 import { type TopicReference, workspaceTopicsTree } from '../../../src/sidebar/workspaceTopicsTree.ts';
-import { words } from './support.ts';
+import { l10n } from './support.ts';
 
-function place(act: TopicReference['act'], service: string, path: string, line = 0): TopicReference {
+function reference(act: TopicReference['act'], service: string, path: string, line = 0): TopicReference {
   const pathInService = path.slice(path.indexOf('/') + 1);
   return {
     name: 'orders',
@@ -19,21 +19,21 @@ function place(act: TopicReference['act'], service: string, path: string, line =
 
 function outline(nodes: readonly TreeNode[], depth = 0): readonly string[] {
   return nodes.flatMap(({ view, children }) => [
-    `${'  '.repeat(depth)}${[view.label, view.description].filter((one) => one !== '').join(' | ')}`,
+    `${'  '.repeat(depth)}${[view.label, view.description].filter((text) => text !== '').join(' | ')}`,
     ...outline(children, depth + 1),
   ]);
 }
 
 describe('Topics in This Workspace', () => {
-  const places = [
-    place('writes', 'shop', 'shop/src/Orders.java', 18),
-    place('reads', 'web', 'web/orders.js', 3),
-    place('reads', 'billing', 'billing/main.go', 7),
-    place('named', 'shop', 'compose.yaml', 2),
+  const references = [
+    reference('writes', 'shop', 'shop/src/Orders.java', 18),
+    reference('reads', 'web', 'web/orders.js', 3),
+    reference('reads', 'billing', 'billing/main.go', 7),
+    reference('named', 'shop', 'compose.yaml', 2),
   ];
 
   it('has below each topic who publishes to it, who reads it, and what else names it', () => {
-    assert.deepEqual(outline(workspaceTopicsTree(places, () => true, words)), [
+    assert.deepEqual(outline(workspaceTopicsTree(references, () => true, l10n)), [
       'orders | shop → billing, web · on the cluster',
       '  shop | publishes',
       '    Orders.java:19 | src',
@@ -47,19 +47,19 @@ describe('Topics in This Workspace', () => {
   });
 
   it('says in words what an arrow shows', () => {
-    const [topic] = workspaceTopicsTree(places.slice(0, 1), () => false, words);
+    const [topic] = workspaceTopicsTree(references.slice(0, 1), () => false, l10n);
     assert.equal(topic?.view.description, 'shop →');
     assert.equal(topic?.view.accessibilityLabel, 'orders · Published by shop');
   });
 
   it('shows an unknown direction once, and only for a service without a known direction', () => {
     const uncertain = [
-      place('writes', 'shop', 'shop/Orders.java'),
-      place('unknown', 'shop', 'shop/application.yml'),
-      place('unknown', 'audit', 'audit/application.yml', 4),
-      place('named', 'audit', 'audit/application.yml', 4),
+      reference('writes', 'shop', 'shop/Orders.java'),
+      reference('unknown', 'shop', 'shop/application.yml'),
+      reference('unknown', 'audit', 'audit/application.yml', 4),
+      reference('named', 'audit', 'audit/application.yml', 4),
     ];
-    assert.deepEqual(outline(workspaceTopicsTree(uncertain, () => false, words)), [
+    assert.deepEqual(outline(workspaceTopicsTree(uncertain, () => false, l10n)), [
       'orders | shop → · direction unknown: audit',
       '  shop | publishes',
       '    Orders.java:1',
@@ -69,8 +69,8 @@ describe('Topics in This Workspace', () => {
   });
 
   it('lists the uses of unknown topics in the last row', () => {
-    const relay = { ...place('writes', 'shop', 'shop/Relay.java'), name: '' };
-    assert.deepEqual(outline(workspaceTopicsTree([relay, ...places], () => false, words)).slice(-3), [
+    const relay = { ...reference('writes', 'shop', 'shop/Relay.java'), name: '' };
+    assert.deepEqual(outline(workspaceTopicsTree([relay, ...references], () => false, l10n)).slice(-3), [
       'Unknown topics | shop',
       '  shop | publishes',
       '    Relay.java:1',
@@ -78,7 +78,7 @@ describe('Topics in This Workspace', () => {
   });
 
   it('opens a place where it is', () => {
-    const [topic] = workspaceTopicsTree(places.slice(0, 1), () => false, words);
+    const [topic] = workspaceTopicsTree(references.slice(0, 1), () => false, l10n);
     const { command, argument } = topic?.children[0]?.children[0]?.view ?? {};
     assert.deepEqual([command, argument], ['eddy.workspaceTopics.open', 'file:///shop/src/Orders.java#18']);
   });

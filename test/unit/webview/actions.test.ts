@@ -27,14 +27,14 @@ import {
   sends,
 } from '../../../webview/publish/publishState.ts';
 import { cluster, view } from '../../../webview/state.ts';
-import { storyMessages, storySnapshot, topicName } from './fixtures/story.ts';
+import { sampleGroupSnapshot, sampleHostMessages, topicName } from './fixtures/story.ts';
 
 /** The webview's surroundings: what it posts, keeps, and how the host's messages reach it. */
 class FakePage {
   posted: DashboardRequest[] = [];
   saved: unknown;
   #listeners: ((event: { readonly data: unknown }) => void)[] = [];
-  #leaving: (() => void)[] = [];
+  #unloadListeners: (() => void)[] = [];
 
   install(): void {
     Object.assign(globalThis, {
@@ -49,25 +49,25 @@ class FakePage {
         addEventListener: (type: string, listener: (event: { readonly data: unknown }) => void) =>
           type === 'message'
             ? this.#listeners.push(listener)
-            : this.#leaving.push(() => listener({ data: undefined })),
+            : this.#unloadListeners.push(() => listener({ data: undefined })),
       },
     });
   }
 
-  hear(message: DashboardUpdate): void {
+  receive(message: DashboardUpdate): void {
     for (const listener of this.#listeners) {
       listener({ data: message });
     }
   }
 
-  end(): void {
-    for (const leave of this.#leaving) {
-      leave();
+  unload(): void {
+    for (const listener of this.#unloadListeners) {
+      listener();
     }
   }
 
   /** What the page has written down, by view. */
-  get kept(): Readonly<Record<string, unknown>> {
+  get savedState(): Readonly<Record<string, unknown>> {
     return this.saved as Readonly<Record<string, unknown>>;
   }
 
@@ -96,8 +96,8 @@ describe('what a person does in the panel', () => {
     sending.value = null;
     pendingRequest.value = null;
     watch.value = { group: 'billing', topic: '' };
-    for (const message of storyMessages()) {
-      page.hear(message);
+    for (const message of sampleHostMessages()) {
+      page.receive(message);
     }
     publishing.changeDraft({ ...initialDraft, topic: topicName });
     draftInfo.value = {
@@ -121,10 +121,10 @@ describe('what a person does in the panel', () => {
 
   it('has kept the view and the group when the page ends the moment after', () => {
     openView('publish');
-    assert.equal(page.kept.view, 'publish');
-    page.hear({ type: 'show', view: 'groups', group: 'shipping' });
-    assert.equal(page.kept.view, 'groups');
-    assert.deepEqual(page.kept.groups, {
+    assert.equal(page.savedState.view, 'publish');
+    page.receive({ type: 'show', view: 'groups', group: 'shipping' });
+    assert.equal(page.savedState.view, 'groups');
+    assert.deepEqual(page.savedState.groups, {
       group: 'shipping',
       topic: '',
       unit: 'messages',
@@ -136,10 +136,14 @@ describe('what a person does in the panel', () => {
   it('keeps what was typed last when the page says that it ends', () => {
     publishing.changeDraft({ value: 'the last word' });
     publishing.keepName('orderCreated');
-    page.end();
+    page.unload();
     const typed = { ...initialDraft, topic: topicName, value: 'the last word' };
-    assert.deepEqual(page.kept.publish, { ...typed, keptNames: ['orderCreated'], onlyThisTopic: false });
-    publishing.publishModel.restore(page.kept.publish);
+    assert.deepEqual(page.savedState.publish, {
+      ...typed,
+      keptNames: ['orderCreated'],
+      onlyThisTopic: false,
+    });
+    publishing.publishModel.restore(page.savedState.publish);
     assert.deepEqual([draft.value, keptNames.value], [typed, new Set(['orderCreated'])]);
   });
 
@@ -148,10 +152,10 @@ describe('what a person does in the panel', () => {
     const value = 'x'.repeat(600_000);
     page.posted = [];
     publishing.changeDraft({ value });
-    page.end();
-    assert.equal((page.kept.publish as Draft).value, 'before');
+    page.unload();
+    assert.equal((page.savedState.publish as Draft).value, 'before');
     const parts = (): readonly string[] =>
-      page.posted.flatMap((one) => (one.type === 'storeLargeValue' ? [one.part] : []));
+      page.posted.flatMap((request) => (request.type === 'storeLargeValue' ? [request.part] : []));
     while (parts().join('').length < value.length) await new Promise((resolve) => setTimeout(resolve));
     assert.deepEqual([parts().length, parts().join('') === value], [3, true]);
     publishing.publish();
@@ -160,7 +164,7 @@ describe('what a person does in the panel', () => {
     publishing.removeLargeValue();
     assert.equal(draft.value.value, 'before');
     assert.deepEqual(page.last('storeLargeValue'), { type: 'storeLargeValue', part: '', from: 0, length: 0 });
-    page.hear({ type: 'largeValue', value });
+    page.receive({ type: 'largeValue', value });
     assert.equal(draft.value.value, value);
   });
 
@@ -192,7 +196,10 @@ describe('what a person does in the panel', () => {
   });
 
   it('sends practice consumers to the watched group if it reads the topic, else to a group of their own', () => {
-    page.hear({ type: 'practice', practice: { group: '', topic: '', protocol: 'classic', consumers: [] } });
+    page.receive({
+      type: 'practice',
+      practice: { group: '', topic: '', protocol: 'classic', consumers: [] },
+    });
     assert.deepEqual(getPracticeTarget(topicName), practice);
     assert.deepEqual(getPracticeTarget('x.y'), { group: 'practice', topic: 'x.y' });
   });
@@ -201,17 +208,17 @@ describe('what a person does in the panel', () => {
     assert.equal(getPracticeCount(practice), 4);
     setPracticeConsumers(practice, getPracticeCount(practice) + 1);
     assert.equal(getPracticeCount(practice), 5);
-    page.hear({ type: 'practice', practice: { ...practice, protocol: 'classic', consumers: [] } });
+    page.receive({ type: 'practice', practice: { ...practice, protocol: 'classic', consumers: [] } });
     assert.equal(getPracticeCount(practice), 5);
-    page.hear({ type: 'error', error: { source: 'action', name: 'NETWORK', message: '', since: 0 } });
+    page.receive({ type: 'error', error: { source: 'action', name: 'NETWORK', message: '', since: 0 } });
     assert.equal(getPracticeCount(practice), 0);
   });
 
   it('counts no practice consumer that was not allowed to join', () => {
     const none = { group: '', topic: '', protocol: 'classic' as const, consumers: [] };
-    page.hear({ type: 'practice', practice: none });
+    page.receive({ type: 'practice', practice: none });
     setPracticeConsumers(practice, 1);
-    page.hear({ type: 'practice', practice: none, rejected: true });
+    page.receive({ type: 'practice', practice: none, rejected: true });
     assert.equal(getPracticeCount(practice), 0);
   });
 
@@ -223,34 +230,37 @@ describe('what a person does in the panel', () => {
   });
 
   it('forgets a choice that a new cluster knows nothing of, and takes the first group there is', () => {
-    page.hear({ type: 'practice', practice: { group: '', topic: '', protocol: 'classic', consumers: [] } });
+    page.receive({
+      type: 'practice',
+      practice: { group: '', topic: '', protocol: 'classic', consumers: [] },
+    });
     watchGroup({ group: 'gone', topic: 'gone.too' });
-    page.hear({ type: 'cluster', cluster: { ...cluster.value, groups: ['shipping'] } });
+    page.receive({ type: 'cluster', cluster: { ...cluster.value, groups: ['shipping'] } });
     assert.deepEqual(watch.value, { group: 'shipping', topic: '' });
   });
 
   it('keeps a group that nobody lists while its coordinator is gone', () => {
     watchGroup({ group: 'billing', topic: '' });
-    page.hear({ type: 'group', group: storySnapshot() });
-    page.hear({ type: 'cluster', cluster: { ...cluster.value, groups: ['shipping'] } });
+    page.receive({ type: 'group', group: sampleGroupSnapshot() });
+    page.receive({ type: 'cluster', cluster: { ...cluster.value, groups: ['shipping'] } });
     assert.deepEqual(watch.value, { group: 'billing', topic: '' });
   });
 
   it('keeps a group that has no consumer yet on a topic that exists', () => {
     watchGroup({ group: 'new', topic: topicName });
-    page.hear({ type: 'cluster', cluster: { ...cluster.value, groups: ['shipping', 'billing'] } });
+    page.receive({ type: 'cluster', cluster: { ...cluster.value, groups: ['shipping', 'billing'] } });
     assert.deepEqual(watch.value, { group: 'new', topic: topicName });
   });
 
   it('goes where a command says', () => {
-    page.hear({ type: 'show', view: 'publish', topic: 'a.b' });
+    page.receive({ type: 'show', view: 'publish', topic: 'a.b' });
     assert.equal(view.value, 'publish');
     assert.deepEqual(page.last('openView'), { type: 'openView', view: 'publish' });
     assert.equal(draft.value.topic, 'a.b');
-    page.hear({ type: 'show', view: 'groups', group: 'billing' });
+    page.receive({ type: 'show', view: 'groups', group: 'billing' });
     assert.equal(view.value, 'groups');
     assert.deepEqual(page.last('watch'), { type: 'watch', watch: { group: 'billing', topic: '' } });
-    page.hear({ type: 'group', group: storySnapshot() });
+    page.receive({ type: 'group', group: sampleGroupSnapshot() });
     assert.equal(live.value?.snapshot.group, 'billing');
   });
 
@@ -272,9 +282,9 @@ describe('what a person does in the panel', () => {
     });
 
     before(() => {
-      page.hear({ type: 'show', view: 'messages', topic: topicName });
-      page.hear({ type: 'records', records: recordsState() });
-      page.hear({ type: 'recordRows', rows: { first: 0, total: 900, items: [row(7), row(6)] } });
+      page.receive({ type: 'show', view: 'messages', topic: topicName });
+      page.receive({ type: 'records', records: messagesState() });
+      page.receive({ type: 'recordRows', rows: { first: 0, total: 900, items: [row(7), row(6)] } });
     });
 
     it('reads the topic that was asked for from its tail', () => {
@@ -306,7 +316,7 @@ describe('what a person does in the panel', () => {
       page.posted = [];
       records.selectRow(500);
       assert.deepEqual(page.posted, []);
-      page.hear({ type: 'recordRows', rows: { first: 500, total: 900, items: [row(3)] } });
+      page.receive({ type: 'recordRows', rows: { first: 500, total: 900, items: [row(3)] } });
       assert.deepEqual(page.last('selectRecord'), {
         type: 'selectRecord',
         position: { partition: 0, offset: 3 },
@@ -320,7 +330,7 @@ describe('what a person does in the panel', () => {
     });
 
     it('holds the list where it was scrolled, and lets it go at the top', () => {
-      page.hear({ type: 'records', records: recordsState() });
+      page.receive({ type: 'records', records: messagesState() });
       list.pauseReason.value = null;
       records.handleScroll(12, 30);
       assert.deepEqual(
@@ -334,7 +344,7 @@ describe('what a person does in the panel', () => {
     it('pauses and follows', () => {
       records.togglePause();
       assert.equal(list.pauseReason.value, 'pause');
-      page.hear({ type: 'records', records: { ...recordsState(), isPaused: true } });
+      page.receive({ type: 'records', records: { ...messagesState(), isPaused: true } });
       records.togglePause();
       assert.deepEqual(
         [page.last('pauseRecords'), list.pauseReason.value],
@@ -355,19 +365,19 @@ describe('what a person does in the panel', () => {
     it('opens a message once its partition is read, and not after something else was to be read', () => {
       const selections = () => page.posted.filter(({ type }) => type === 'selectRecord').length;
       const position = { partition: 1, offset: 40 };
-      const hearRead = () =>
-        page.hear({ type: 'records', records: { ...recordsState(), query: list.query.value } });
+      const receiveRecords = () =>
+        page.receive({ type: 'records', records: { ...messagesState(), query: list.query.value } });
       openMessage(topicName, position);
       assert.equal(selections(), 0);
-      hearRead();
+      receiveRecords();
       assert.deepEqual(page.last('selectRecord'), { type: 'selectRecord', position, all: false });
       openMessage(topicName, position);
       const { query } = list;
-      const wanted = query.value;
+      const requested = query.value;
       records.changeQuery({ from: { kind: 'tail' } });
       const before = selections();
-      records.changeQuery(wanted);
-      hearRead();
+      records.changeQuery(requested);
+      receiveRecords();
       assert.equal(selections(), before);
     });
 
@@ -381,7 +391,7 @@ describe('what a person does in the panel', () => {
   });
 });
 
-function recordsState(): MessagesState {
+function messagesState(): MessagesState {
   return {
     query: { topic: topicName, from: { kind: 'tail' }, partitions: null, uncommitted: false },
     phase: 'live',

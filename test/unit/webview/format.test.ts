@@ -66,8 +66,8 @@ describe('options', () => {
   });
 
   it('are cut at a hundred, and the rest is counted', () => {
-    const many = Array.from({ length: 250 }, (_, index) => `topic-${index}`);
-    const { shown, more } = filterOptions(many, 'topic');
+    const manyOptions = Array.from({ length: 250 }, (_, index) => `topic-${index}`);
+    const { shown, more } = filterOptions(manyOptions, 'topic');
     assert.equal(shown.length, maxShownOptions);
     assert.equal(more, 150);
   });

@@ -7,19 +7,19 @@ import * as watched from '../../../webview/practice/watchedGroup.ts';
 import * as publishing from '../../../webview/publish/publishState.ts';
 import { parseDraft } from '../../../webview/publish/savedDraft.ts';
 import { useFakeClock } from '../fakeClock.ts';
-import { draft, sends, storyMessages, storySnapshot, topicName } from './fixtures/story.ts';
+import { draft, sampleGroupSnapshot, sampleHostMessages, sends, topicName } from './fixtures/story.ts';
 
 function point(at: number): LagPoint {
   return { at, lags: [1], ages: [0], total: 1, produced: 0, consumed: 0 };
 }
 
 function snapshot(at: number, reset: boolean, points: readonly LagPoint[]): GroupSnapshot {
-  return { ...storySnapshot(), at, reset, points };
+  return { ...sampleGroupSnapshot(), at, reset, points };
 }
 
 describe('messages of the host', () => {
   it('are taken when they carry their payload', () => {
-    for (const message of storyMessages()) {
+    for (const message of sampleHostMessages()) {
       assert.equal(parseHostMessage(message), message);
     }
     assert.deepEqual(parseHostMessage({ type: 'group', group: null }), { type: 'group', group: null });
@@ -60,7 +60,7 @@ describe('the state of the panel', () => {
   it('keeps fifteen minutes of points', () => {
     groups.receive({ type: 'group', group: snapshot(1_000_000, true, [point(1_000), point(399_000)]) });
     assert.deepEqual(
-      watched.live.value?.points.map((one) => one.at),
+      watched.live.value?.points.map((lagPoint) => lagPoint.at),
       [399_000],
     );
   });
@@ -69,29 +69,29 @@ describe('the state of the panel', () => {
     const failure = { name: 'GROUP_AUTHORIZATION_FAILED', message: '' };
     groups.receive({ type: 'group', group: null, failure });
     assert.equal(watched.failure.value, failure);
-    groups.receive({ type: 'group', group: storySnapshot() });
+    groups.receive({ type: 'group', group: sampleGroupSnapshot() });
     assert.equal(watched.failure.value, undefined);
   });
 
   it('does not take the answer to an earlier choice', () => {
     watched.watch.value = { group: 'shipping', topic: '' };
-    groups.receive({ type: 'group', group: storySnapshot() });
+    groups.receive({ type: 'group', group: sampleGroupSnapshot() });
     assert.equal(watched.live.value, undefined);
     watched.watch.value = { group: 'billing', topic: 'another' };
-    groups.receive({ type: 'group', group: storySnapshot() });
+    groups.receive({ type: 'group', group: sampleGroupSnapshot() });
     assert.equal(watched.live.value, undefined);
     watched.watch.value = { group: 'billing', topic: topicName };
-    groups.receive({ type: 'group', group: storySnapshot() });
+    groups.receive({ type: 'group', group: sampleGroupSnapshot() });
     assert.notEqual(watched.live.value, undefined);
   });
 
   it('holds the picture still while paused, and samples on', () => {
-    groups.receive({ type: 'group', group: storySnapshot() });
+    groups.receive({ type: 'group', group: sampleGroupSnapshot() });
     watched.pausedGroup.value = watched.live.value ?? null;
-    const held = groups.shownGroup.value;
-    groups.receive({ type: 'group', group: snapshot(storySnapshot().at + 1_000, false, []) });
-    assert.equal(groups.shownGroup.value, held);
-    assert.notEqual(watched.live.value, held);
+    const paused = groups.shownGroup.value;
+    groups.receive({ type: 'group', group: snapshot(sampleGroupSnapshot().at + 1_000, false, []) });
+    assert.equal(groups.shownGroup.value, paused);
+    assert.notEqual(watched.live.value, paused);
   });
 
   it('shows the result of the publish that is under way, and no other', () => {
@@ -122,8 +122,8 @@ describe('saved state', () => {
 
   it('is replaced part by part where it is not what it should be', () => {
     assert.deepEqual(parseDraft(undefined, publishing.initialDraft), publishing.initialDraft);
-    const odd = { topic: 3, headers: [null, { key: 'a' }], copies: -1, partition: 'x' };
-    const parsed = parseDraft(odd, publishing.initialDraft);
+    const invalid = { topic: 3, headers: [null, { key: 'a' }], copies: -1, partition: 'x' };
+    const parsed = parseDraft(invalid, publishing.initialDraft);
     assert.equal(parsed.topic, '');
     assert.equal(parsed.copies, 1);
     assert.equal(parsed.partition, null);

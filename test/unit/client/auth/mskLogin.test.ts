@@ -12,7 +12,7 @@ import { formatFinding } from '../../../../src/connection/formatFinding.ts';
 import { metadataApi } from '../../../../src/protocol/messages/metadata.ts';
 import { saslAuthenticateApi } from '../../../../src/protocol/messages/saslAuthenticate.ts';
 import { saslHandshakeApi } from '../../../../src/protocol/messages/saslHandshake.ts';
-import { words } from '../../sidebar/support.ts';
+import { l10n } from '../../sidebar/support.ts';
 import { answers, FakeBroker } from '../fakeBroker.ts';
 
 const keys = { accessKeyId: 'AKIDEXAMPLE', secretAccessKey: 'wJalrXUtnFEMI/K7MDENG+bPxRfiCYEXAMPLEKEY' };
@@ -157,7 +157,7 @@ describe('a broker of Amazon MSK', () => {
     );
     const [finding] = await diagnose(profileWith(login));
     assert.ok(finding?.kind === 'loginFailed');
-    assert.match(formatFinding(finding, words), /^The login failed: The broker rejected the AWS credentials/);
+    assert.match(formatFinding(finding, l10n), /^The login failed: The broker rejected the AWS credentials/);
   });
 
   it('is sent nothing when its region or the keys are unknown', async () => {

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { type ClusterStatus, statusBarView } from '../../../../src/clusters/embedded/clusterStatus.ts';
 import type { MemoryStatus, NodeState } from '../../../../src/server/control.ts';
-import { words } from '../../sidebar/support.ts';
+import { l10n } from '../../sidebar/support.ts';
 
 function running(...states: readonly NodeState[]): ClusterStatus {
   const nodes = states.map((state, index) => ({ nodeId: index + 1, port: 9092 + index, state }));
@@ -26,13 +26,13 @@ function withMemory(memory: Partial<MemoryStatus>): ClusterStatus {
 
 describe('status bar', () => {
   it('shows the number of running brokers', () => {
-    const view = statusBarView(running('running', 'running'), words);
+    const view = statusBarView(running('running', 'running'), l10n);
     assert.deepEqual([view.text, view.severity], ['$(server) Kafka 2', 'none']);
     assert.match(view.tooltip, /2 of 2 brokers running at 127\.0\.0\.1:9092,127\.0\.0\.1:9093/);
   });
 
   it('warns while a broker is down', () => {
-    const view = statusBarView(running('running', 'killed', 'running'), words);
+    const view = statusBarView(running('running', 'killed', 'running'), l10n);
     assert.deepEqual([view.text, view.severity], ['$(warning) Kafka 2/3', 'warning']);
   });
 
@@ -43,9 +43,9 @@ describe('status bar', () => {
     assert.ok(first !== undefined && second !== undefined);
     const slow = { ...first, networkFault: { kind: 'slow', delayMs: 150 } } as const;
     const isolated = { ...second, networkFault: { kind: 'isolated' } } as const;
-    const oneFault = statusBarView({ ...status, nodes: [slow, second] }, words);
+    const oneFault = statusBarView({ ...status, nodes: [slow, second] }, l10n);
     assert.deepEqual([oneFault.text, oneFault.severity], ['$(warning) Kafka: 1 faulty broker', 'warning']);
-    const twoFaults = statusBarView({ ...status, nodes: [slow, isolated] }, words);
+    const twoFaults = statusBarView({ ...status, nodes: [slow, isolated] }, l10n);
     assert.equal(twoFaults.text, '$(warning) Kafka: 2 faulty brokers');
     assert.match(
       twoFaults.tooltip,
@@ -54,27 +54,27 @@ describe('status bar', () => {
   });
 
   it('shows memory usage and reports when old messages were deleted', () => {
-    const quiet = statusBarView(withMemory({}), words);
+    const quiet = statusBarView(withMemory({}), l10n);
     assert.match(quiet.tooltip, /\nMemory: 812 of 1024 MiB$/);
-    const dropping = statusBarView(withMemory({ droppedBytes: 1 }), words);
+    const dropping = statusBarView(withMemory({ droppedBytes: 1 }), l10n);
     assert.match(dropping.tooltip, /Memory: 812 of 1024 MiB\. The oldest messages were deleted/);
     assert.deepEqual([dropping.text, dropping.severity], ['$(server) Kafka 2', 'none']);
   });
 
   it('warns while producers are rejected because memory is full', () => {
-    const view = statusBarView(withMemory({ droppedBytes: 1, refusing: true }), words);
+    const view = statusBarView(withMemory({ droppedBytes: 1, refusing: true }), l10n);
     assert.deepEqual([view.text, view.severity], ['$(warning) Kafka: memory full', 'warning']);
     assert.match(view.tooltip, /Memory: .*producers get errors/i);
   });
 
   it('shows the reason for a failure', () => {
-    const view = statusBarView({ kind: 'failed', reason: 'assertion failed' }, words);
+    const view = statusBarView({ kind: 'failed', reason: 'assertion failed' }, l10n);
     assert.equal(view.severity, 'error');
     assert.match(view.tooltip, /assertion failed/);
   });
 
   it('warns when the attached cluster has stopped', () => {
-    const view = statusBarView({ kind: 'gone', owner: 'java (process 7)' }, words);
+    const view = statusBarView({ kind: 'gone', owner: 'java (process 7)' }, l10n);
     assert.equal(view.severity, 'warning');
     assert.match(view.tooltip, /The Kafka cluster run by java \(process 7\) has stopped\./);
   });
@@ -82,7 +82,7 @@ describe('status bar', () => {
   it('shows the owner of an attached cluster', () => {
     const view = statusBarView(
       { kind: 'attached', bootstrapServers: ['127.0.0.1:9092'], owner: 'java (process 7)' },
-      words,
+      l10n,
     );
     assert.match(view.tooltip, /java \(process 7\)/);
   });

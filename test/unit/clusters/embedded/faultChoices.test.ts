@@ -8,12 +8,12 @@ import {
   effectChoices,
 } from '../../../../src/clusters/embedded/faultChoices.ts';
 import { validateFault } from '../../../../src/server/faultValidation.ts';
-import { words } from '../../sidebar/support.ts';
+import { l10n } from '../../sidebar/support.ts';
 
 describe('fault choices', () => {
   it('offers every API that supports faults', () => {
     assert.deepEqual(
-      apiChoices(words)
+      apiChoices(l10n)
         .map(({ api }) => api)
         .toSorted(),
       [...faultableApis].toSorted(),
@@ -21,8 +21,8 @@ describe('fault choices', () => {
   });
 
   it('offers only valid faults', () => {
-    for (const { api } of apiChoices(words)) {
-      for (const { effect, description } of effectChoices(api, words)) {
+    for (const { api } of apiChoices(l10n)) {
+      for (const { effect, description } of effectChoices(api, l10n)) {
         assert.notEqual(description, '');
         const completeEffect =
           effect === delayPlaceholder ? { kind: 'delay' as const, delayMs: 200 } : effect;
@@ -32,10 +32,10 @@ describe('fault choices', () => {
   });
 
   it('describes an active fault in one line', () => {
-    assert.equal(describeFault({ api: 'Fetch', effect: { kind: 'cut' } }, words), 'Fetch: connection closed');
+    assert.equal(describeFault({ api: 'Fetch', effect: { kind: 'cut' } }, l10n), 'Fetch: connection closed');
     const error = { kind: 'error', error: 'NOT_COORDINATOR' } as const;
     assert.equal(
-      describeFault({ api: 'Heartbeat', effect: error, times: 2 }, words),
+      describeFault({ api: 'Heartbeat', effect: error, times: 2 }, l10n),
       'Heartbeat: NOT_COORDINATOR (2 left)',
     );
   });

@@ -4,7 +4,7 @@ import type { ClusterService } from '../../../../src/client/clusterService.ts';
 import { KafkaError } from '../../../../src/client/errors.ts';
 import type { ClusterInfo, GroupDetail } from '../../../../src/client/model.ts';
 import { type GroupSnapshot, readClusterDetails } from '../../../../src/clusters/live/clusterSnapshot.ts';
-import { orders, partition, reading, topic } from '../../sidebar/support.ts';
+import { createSnapshot, orders, partition, topic } from '../../sidebar/support.ts';
 
 const group = (groupId: string, state = 'Stable'): GroupDetail => ({
   groupId,
@@ -29,7 +29,7 @@ function clusterWith(
 }
 
 const read = async (service: ClusterService, before: readonly GroupSnapshot[]) =>
-  (await readClusterDetails(service, reading().cluster, [], before)).groups.map(
+  (await readClusterDetails(service, createSnapshot().cluster, [], before)).groups.map(
     ({ groupId, state, lastKnown }) =>
       [groupId, state, lastKnown === true ? 'last known' : ''].join(' ').trim(),
   );
@@ -97,7 +97,7 @@ describe('the moves of partitions', () => {
   };
   const read = async (isr: readonly number[], changes: Partial<ClusterInfo> = {}) => {
     const topics = [topic(orders, [partition(0, { replicas: [1, 9], isr })])];
-    const cluster = { ...reading().cluster, topics, ...changes };
+    const cluster = { ...createSnapshot().cluster, topics, ...changes };
     return (await readClusterDetails(service as unknown as ClusterService, cluster, [], [])).reassignments;
   };
 
@@ -110,7 +110,10 @@ describe('the moves of partitions', () => {
   });
 
   it('are not requested without a reachable controller', async () => {
-    const brokers = reading().cluster.brokers.map((broker) => ({ ...broker, unreachable: broker.id === 2 }));
+    const brokers = createSnapshot().cluster.brokers.map((broker) => ({
+      ...broker,
+      unreachable: broker.id === 2,
+    }));
     assert.deepEqual(await read([1], { controllerId: -1 }), []);
     assert.deepEqual(await read([1], { controllerId: 2, brokers }), []);
     assert.deepEqual(await read([1], { controllerId: 1, brokers }), moves);

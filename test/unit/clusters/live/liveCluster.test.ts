@@ -6,9 +6,9 @@ import type { ReadableCluster } from '../../../../src/clusters/live/clusterSnaps
 import { LiveCluster } from '../../../../src/clusters/live/liveCluster.ts';
 import type { NodeStatus } from '../../../../src/server/control.ts';
 import { useFakeClock } from '../../fakeClock.ts';
-import { orders, reading } from '../../sidebar/support.ts';
+import { createSnapshot, orders } from '../../sidebar/support.ts';
 
-const known = reading();
+const known = createSnapshot();
 const [billing] = known.groups as [GroupDetail];
 
 describe('LiveCluster', () => {

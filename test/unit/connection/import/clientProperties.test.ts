@@ -6,14 +6,14 @@ import assert from 'node:assert/strict';
 import { type ImportNote, importCluster } from '../../../../src/connection/import/clientProperties.ts';
 import { formatImportNote } from '../../../../src/connection/import/formatImportNote.ts';
 import { readProperties } from '../../../../src/connection/import/propertiesFile.ts';
-import { words } from '../../sidebar/support.ts';
+import { l10n } from '../../sidebar/support.ts';
 import { textsOf } from './texts.ts';
 
 function read(text: string) {
   const [document = new Map()] = readProperties({ name: 'client.properties', text });
   const { connection, secrets, notes } = importCluster(textsOf(document));
   const placeOf = (note: ImportNote) => ('key' in note ? document.get(note.key)?.where : undefined);
-  return { connection, secrets, notes: notes.map((note) => formatImportNote(note, words, placeOf(note))) };
+  return { connection, secrets, notes: notes.map((note) => formatImportNote(note, l10n, placeOf(note))) };
 }
 
 const jaas = 'org.apache.kafka.common.security';
@@ -265,7 +265,7 @@ sasl.password="hidden"`);
       'bootstrap.servers=a:1\nsecurity.protocol=SSL\nssl.ca.location=C:\\certs\\ca.pem',
     ).connection;
     assert.match(
-      formatImportNote({ kind: 'missingFile', file: caFile }, words),
+      formatImportNote({ kind: 'missingFile', file: caFile }, l10n),
       /write every backslash twice/,
     );
   });

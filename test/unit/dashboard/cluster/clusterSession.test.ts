@@ -9,7 +9,7 @@ import { ClusterSession } from '../../../../src/dashboard/cluster/clusterSession
 import type { DashboardUpdate } from '../../../../src/dashboard/dashboardProtocol.ts';
 import type { DashboardFrame } from '../../../../src/dashboard/viewSession.ts';
 import type { NodeRequest, NodeStatus } from '../../../../src/server/control.ts';
-import { reading } from '../../sidebar/support.ts';
+import { createSnapshot } from '../../sidebar/support.ts';
 
 const nodes: readonly NodeStatus[] = [{ nodeId: 1, port: 9092, state: 'running' }];
 
@@ -45,7 +45,7 @@ describe('ClusterSession', () => {
           },
         },
       },
-      cluster: reading().cluster,
+      cluster: createSnapshot().cluster,
       view: 'cluster',
       post: (message: DashboardUpdate) => posted.push(message),
       postIfChanged: (message: DashboardUpdate) => posted.push(message),
@@ -138,7 +138,7 @@ describe('ClusterSession', () => {
 
   it('posts open transactions with their age, and aborts one on request', async () => {
     const billing = { transactionalId: 'billing-1', state: 'open', topics: [] } as const;
-    snapshot = reading({
+    snapshot = createSnapshot({
       transactions: { at: 1_000, open: [{ ...billing, startedAt: 1_000 }], blockedPartitions: [] },
     });
     clock = 41_400;

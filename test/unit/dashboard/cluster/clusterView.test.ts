@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { buildClusterView } from '../../../../src/dashboard/cluster/clusterView.ts';
 import { RequestRates } from '../../../../src/dashboard/cluster/requestRates.ts';
 import type { NodeStatus } from '../../../../src/server/control.ts';
-import { orders, partition, reading, topic } from '../../sidebar/support.ts';
+import { createSnapshot, orders, partition, topic } from '../../sidebar/support.ts';
 
 const nodes: readonly NodeStatus[] = [1, 2, 3].map((nodeId) => ({
   nodeId,
@@ -14,7 +14,7 @@ const embedded = { nodes, requestsPerSecond: () => undefined, formatFault: () =>
 
 describe('broker cards', () => {
   it('keeps the card of a broker that is down and marks its partitions as off', () => {
-    const { cluster } = reading();
+    const { cluster } = createSnapshot();
     const alive = { ...cluster, brokers: cluster.brokers.filter(({ id }) => id !== 2) };
     const down = nodes.map((node) => (node.nodeId === 2 ? { ...node, state: 'killed' as const } : node));
     const view = buildClusterView(alive, undefined, { ...embedded, nodes: down });
@@ -33,7 +33,7 @@ describe('broker cards', () => {
   });
 
   it('counts leaderless, under-replicated and moving partitions', () => {
-    const { cluster } = reading();
+    const { cluster } = createSnapshot();
     const brokers = cluster.brokers.map((broker) => ({ ...broker, unreachable: broker.id === 2 }));
     const withUnreachable = buildClusterView({ ...cluster, brokers }, undefined, undefined);
     assert.deepEqual(
@@ -59,7 +59,7 @@ describe('broker cards', () => {
   });
 
   it('includes faults and request rates only for the embedded cluster', () => {
-    const { cluster } = reading();
+    const { cluster } = createSnapshot();
     const faults = [{ api: 'Produce', effect: { kind: 'cut' } }] as const;
     const embeddedInfo = {
       nodes: nodes.map((node) => (node.nodeId === 3 ? { ...node, faults } : node)),
@@ -81,7 +81,7 @@ describe('broker cards', () => {
 
   it('counts the partitions of all topics even when the topic list is truncated', () => {
     const topics = Array.from({ length: 250 }, (_, index) => topic(`t${index}`, [partition(0)]));
-    const [card] = buildClusterView({ ...reading().cluster, topics }, undefined, embedded).brokers;
+    const [card] = buildClusterView({ ...createSnapshot().cluster, topics }, undefined, embedded).brokers;
     assert.deepEqual([card?.leads, card?.replicas, card?.topics.length], [250, 250, 200]);
   });
 
@@ -90,7 +90,9 @@ describe('broker cards', () => {
       ...partition(index, { leader: 1 }),
       isr: [1, 2],
     }));
-    const { cluster } = reading({ cluster: { ...reading().cluster, topics: [topic(orders, partitions)] } });
+    const { cluster } = createSnapshot({
+      cluster: { ...createSnapshot().cluster, topics: [topic(orders, partitions)] },
+    });
     const [first, , third] = buildClusterView(cluster, undefined, embedded).brokers;
     assert.deepEqual(first?.topics[0]?.partitions, []);
     assert.deepEqual(first?.topics[0]?.counts, { leads: 13, follows: 0, out: 0 });
@@ -99,7 +101,7 @@ describe('broker cards', () => {
 });
 
 describe('quorum', () => {
-  const { cluster } = reading();
+  const { cluster } = createSnapshot();
   const voter = (id: number, lastFetchTimestamp: number | undefined) => ({
     id,
     logEndOffset: 10,

@@ -7,7 +7,7 @@ import type {
   FaultComparison,
 } from '../../../../src/dashboard/comparison/comparisonProtocol.ts';
 import type { ClusterEvent, NodeRequest } from '../../../../src/server/control.ts';
-import { partition, reading, topic } from '../../sidebar/support.ts';
+import { createSnapshot, partition, topic } from '../../sidebar/support.ts';
 
 const brokerIds = [1, 2, 3];
 const defaultSelection: ComparisonSelection = { fault: 'latest', partitions: 100_000 };
@@ -23,7 +23,7 @@ function cluster(dead: readonly number[] = [], newLeader = -1): ClusterInfo {
       const isr = brokerIds.filter((id) => !dead.includes(id));
       return partition(number, { leader: dead.includes(leader) ? newLeader : leader, isr });
     });
-  const { cluster: healthy } = reading();
+  const { cluster: healthy } = createSnapshot();
   const brokers = healthy.brokers.filter(({ id }) => !dead.includes(id));
   return {
     ...healthy,

@@ -8,7 +8,7 @@ import { ComparisonSession } from '../../../../src/dashboard/comparison/comparis
 import type { DashboardUpdate } from '../../../../src/dashboard/dashboardProtocol.ts';
 import { DashboardViewState } from '../../../../src/dashboard/dashboardViewState.ts';
 import type { DashboardFrame } from '../../../../src/dashboard/viewSession.ts';
-import { reading } from '../../sidebar/support.ts';
+import { createSnapshot } from '../../sidebar/support.ts';
 
 const selection: ComparisonSelection = { fault: 'latest', partitions: 1_000 };
 
@@ -27,7 +27,7 @@ describe('ComparisonSession', () => {
     };
     const frame = {
       connection: { service: { admin } },
-      cluster: reading().cluster,
+      cluster: createSnapshot().cluster,
       postIfChanged: (message: DashboardUpdate) => posted.push(message),
       now: () => 5_000,
     } as unknown as DashboardFrame;

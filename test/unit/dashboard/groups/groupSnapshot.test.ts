@@ -8,14 +8,14 @@ import {
   listGroupTopics,
 } from '../../../../src/dashboard/groups/groupSnapshot.ts';
 import { getPartitionLag, getProcessedOffset } from '../../../../src/dashboard/groups/lagHistory.ts';
-import { detail, storySnapshot, topic, topicName } from '../../webview/fixtures/story.ts';
+import { detail, sampleGroupSnapshot, topic, topicName } from '../../webview/fixtures/story.ts';
 
 function member(memberId: string, clientId: string): GroupMember {
   return { memberId, clientId, host: '/127.0.0.1', assignment: [] };
 }
 
 describe('group snapshot', () => {
-  const snapshot = storySnapshot();
+  const snapshot = sampleGroupSnapshot();
 
   it('sorts partitions by number and consumers by name', () => {
     assert.deepEqual(
@@ -36,7 +36,7 @@ describe('group snapshot', () => {
       { ...first, assignment: second.assignment },
       ...rest,
     ];
-    const after = storySnapshot({ members: swapped });
+    const after = sampleGroupSnapshot({ members: swapped });
     assert.deepEqual(
       after.consumers.map((row) => row.name),
       snapshot.consumers.map((row) => row.name),
@@ -82,7 +82,7 @@ describe('group snapshot', () => {
       repartitionTopics: [],
       changelogTopics: [],
     };
-    const after = storySnapshot({ type: 'streams', topology: [subtopology] });
+    const after = sampleGroupSnapshot({ type: 'streams', topology: [subtopology] });
     assert.deepEqual(after.topology, [{ ...subtopology, missing: ['missing'] }]);
     assert.deepEqual(after.diagnosis, { kind: 'missingTopics', topics: ['missing'] });
     assert.equal(after.canRemove, false);
@@ -93,7 +93,7 @@ describe('group snapshot', () => {
       ...member(id, id),
       assignment: [{ topic: topicName, partitions: [0] }],
     }));
-    const after = storySnapshot({ type: 'share', members });
+    const after = sampleGroupSnapshot({ type: 'share', members });
     assert.deepEqual(
       after.consumers.map(({ perSecond }) => perSecond),
       [null, null],
@@ -104,7 +104,7 @@ describe('group snapshot', () => {
 
   it('allows removing only members that Kafka can remove', () => {
     const canRemove = (change: Partial<GroupMember>, type: 'classic' | 'consumer'): boolean =>
-      storySnapshot({ type, members: [{ ...member('a', 'a'), ...change }] }).canRemove;
+      sampleGroupSnapshot({ type, members: [{ ...member('a', 'a'), ...change }] }).canRemove;
     assert.equal(canRemove({}, 'classic'), true);
     assert.equal(canRemove({}, 'consumer'), false);
     assert.equal(canRemove({ groupInstanceId: 'static' }, 'consumer'), true);
@@ -113,7 +113,7 @@ describe('group snapshot', () => {
 
   it('does not count a consumer of another topic as idle', () => {
     const otherTopicMember = { ...member('m', 'other'), assignment: [{ topic: 'x.y', partitions: [0, 1] }] };
-    const row = storySnapshot({ members: [otherTopicMember] }).consumers[0];
+    const row = sampleGroupSnapshot({ members: [otherTopicMember] }).consumers[0];
     assert.equal(row?.otherTopicPartitions, 2);
     assert.deepEqual(row?.partitions, []);
   });

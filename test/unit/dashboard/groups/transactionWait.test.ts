@@ -1,10 +1,10 @@
 /** Tests when a group's lag is attributed to an open transaction. */
 import assert from 'node:assert/strict';
 import { withTransactionWait } from '../../../../src/dashboard/groups/transactionWait.ts';
-import { storySnapshot } from '../../webview/fixtures/story.ts';
+import { sampleGroupSnapshot } from '../../webview/fixtures/story.ts';
 
 describe('withTransactionWait', () => {
-  const group = storySnapshot();
+  const group = sampleGroupSnapshot();
   const row = group.partitions[1];
   const held = (lastStableOffset: number) => [
     { topic: group.topic, partition: 1, lastStableOffset, transactionalId: 'billing-1', seconds: 40 },

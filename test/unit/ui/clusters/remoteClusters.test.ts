@@ -12,22 +12,26 @@ import type { SavedCluster, SecretChanges } from '../../../../src/connection/sav
 import { RemoteClusters } from '../../../../src/ui/clusters/remoteClusters.ts';
 
 function setup() {
-  const memory = new Map<string, unknown>();
-  const vault = new Map<string, string>();
+  const storedState = new Map<string, unknown>();
+  const storedSecrets = new Map<string, string>();
   const globalState: Memento & { setKeysForSync(): void } = {
-    keys: () => [...memory.keys()],
-    get: <Value>(key: string, otherwise?: Value) => (memory.get(key) ?? otherwise) as Value,
+    keys: () => [...storedState.keys()],
+    get: <Value>(key: string, fallback?: Value) => (storedState.get(key) ?? fallback) as Value,
     // As the editor does: what is kept is a text.
-    update: async (key, value) => void memory.set(key, JSON.parse(JSON.stringify(value))),
+    update: async (key, value) => void storedState.set(key, JSON.parse(JSON.stringify(value))),
     setKeysForSync: () => undefined,
   };
   const secrets: SecretStorage = {
-    get: async (key) => vault.get(key),
-    store: async (key, value) => void vault.set(key, value),
-    delete: async (key) => void vault.delete(key),
+    get: async (key) => storedSecrets.get(key),
+    store: async (key, value) => void storedSecrets.set(key, value),
+    delete: async (key) => void storedSecrets.delete(key),
     onDidChange: () => ({ dispose: () => undefined }),
   };
-  return { remotes: new RemoteClusters({ globalState, secrets }, 'wsl'), memory, vault };
+  return {
+    remotes: new RemoteClusters({ globalState, secrets }, 'wsl'),
+    memory: storedState,
+    vault: storedSecrets,
+  };
 }
 
 const saved: SavedCluster = {
@@ -39,7 +43,7 @@ const saved: SavedCluster = {
   mechanism: 'PLAIN',
   username: 'me',
 };
-const all: Required<SecretChanges> = {
+const allSecrets: Required<SecretChanges> = {
   'registry.password': 'hidden-registry-password',
   'registry.token': 'hidden-registry-token',
   'registry.clientSecret': 'hidden-registry-clientSecret',
@@ -57,12 +61,12 @@ const all: Required<SecretChanges> = {
 
 describe('added clusters', () => {
   it('keep every secret in the secret storage, and none in the memory', async () => {
-    const { remotes, memory, vault } = setup();
-    await remotes.save(saved, all);
-    assert.doesNotMatch(JSON.stringify([...memory]), /hidden/);
-    assert.deepEqual(JSON.parse(vault.get('eddy.cluster.x1') ?? ''), all);
+    const { remotes, memory: storedState, vault: storedSecrets } = setup();
+    await remotes.save(saved, allSecrets);
+    assert.doesNotMatch(JSON.stringify([...storedState]), /hidden/);
+    assert.deepEqual(JSON.parse(storedSecrets.get('eddy.cluster.x1') ?? ''), allSecrets);
     assert.doesNotMatch(JSON.stringify(remotes.list), /hidden/);
-    assert.deepEqual(await remotes.storedSecrets('x1'), new Set(Object.keys(all)));
+    assert.deepEqual(await remotes.storedSecrets('x1'), new Set(Object.keys(allSecrets)));
   });
 
   it('keep secrets there that an import has found', async () => {
@@ -82,21 +86,21 @@ describe('added clusters', () => {
       { 'sasl.mechanism': 'PLAIN', 'sasl.username': 'me', 'sasl.password': 'hidden-7' },
     ];
     for (const settings of files) {
-      const { remotes, memory, vault } = setup();
-      const where = { 'bootstrap.servers': 'a:1', 'security.protocol': 'SASL_SSL' };
-      const imported = importCluster(new Map(Object.entries({ ...where, ...settings })));
+      const { remotes, memory: storedState, vault: storedSecrets } = setup();
+      const connectionSettings = { 'bootstrap.servers': 'a:1', 'security.protocol': 'SASL_SSL' };
+      const imported = importCluster(new Map(Object.entries({ ...connectionSettings, ...settings })));
       await remotes.save({ ...saved, ...imported.connection }, imported.secrets);
-      assert.doesNotMatch(JSON.stringify([...memory]), /hidden/);
+      assert.doesNotMatch(JSON.stringify([...storedState]), /hidden/);
       assert.doesNotMatch(JSON.stringify(imported.notes), /hidden/);
-      assert.match([...vault.values()].join(), /hidden/);
+      assert.match([...storedSecrets.values()].join(), /hidden/);
     }
   });
 
   it('keep what is not typed anew, and forget what is given up', async () => {
-    const { remotes, vault } = setup();
+    const { remotes, vault: storedSecrets } = setup();
     await remotes.save(saved, { password: 'hidden-1', passphrase: 'hidden-2' });
     await remotes.save({ ...saved, name: 'other' }, { passphrase: null });
-    assert.deepEqual(JSON.parse(vault.get('eddy.cluster.x1') ?? ''), { password: 'hidden-1' });
+    assert.deepEqual(JSON.parse(storedSecrets.get('eddy.cluster.x1') ?? ''), { password: 'hidden-1' });
     assert.deepEqual(
       remotes.list.map(({ name }) => name),
       ['other'],
@@ -106,10 +110,10 @@ describe('added clusters', () => {
   });
 
   it('say where they were saved last, unless an older version has saved them', async () => {
-    const { remotes, memory } = setup();
+    const { remotes, memory: storedState } = setup();
     const before =
       '{"id":"x1","name":"staging","bootstrapServers":["127.0.0.1:1"],"readOnly":false,"protocol":"PLAINTEXT"}';
-    memory.set('eddy.clusters', [JSON.parse(before)]);
+    storedState.set('eddy.clusters', [JSON.parse(before)]);
     const [old] = remotes.list;
     assert.ok(old !== undefined);
     assert.equal(JSON.stringify(old), before);
@@ -120,18 +124,18 @@ describe('added clusters', () => {
   });
 
   it('leave nothing behind when they are removed, and tell of each change', async () => {
-    const { remotes, memory, vault } = setup();
-    let told = 0;
+    const { remotes, memory: storedState, vault: storedSecrets } = setup();
+    let changeCount = 0;
     const listener = remotes.onDidChange(() => {
-      told += 1;
+      changeCount += 1;
     });
-    await remotes.save(saved, all);
+    await remotes.save(saved, allSecrets);
     await remotes.remove('x1');
-    assert.deepEqual([vault.size, memory.get('eddy.clusters')], [0, []]);
-    assert.equal(told, 2);
+    assert.deepEqual([storedSecrets.size, storedState.get('eddy.clusters')], [0, []]);
+    assert.equal(changeCount, 2);
     listener.dispose();
     await remotes.save(saved, {});
-    assert.equal(told, 2);
+    assert.equal(changeCount, 2);
   });
 
   it('read certificates that PowerShell has written, and say of others that they are no PEM', async () => {

@@ -3,14 +3,14 @@ import assert from 'node:assert/strict';
 import { resetUser, user } from '../fakeVscode.ts';
 
 const { promptText } = await import('../../../../src/ui/common/wizard.ts');
-const place = { title: 'Connect', step: 1, total: 1 };
+const position = { title: 'Connect', step: 1, total: 1 };
 
 describe('askText', () => {
   afterEach(resetUser);
 
   it('trims ordinary text', async () => {
     user.types = ' orders ';
-    assert.deepEqual(await promptText({ prompt: 'Name', value: '' }, place), {
+    assert.deepEqual(await promptText({ prompt: 'Name', value: '' }, position), {
       kind: 'next',
       value: 'orders',
     });
@@ -20,8 +20,8 @@ describe('askText', () => {
     user.types = ' secret ';
     const validated = new Set<string>();
     const validate = (text: string) => void validated.add(text);
-    const answer = await promptText({ prompt: 'Password', value: '', password: true, validate }, place);
-    assert.deepEqual(answer, { kind: 'next', value: ' secret ' });
+    const result = await promptText({ prompt: 'Password', value: '', password: true, validate }, position);
+    assert.deepEqual(result, { kind: 'next', value: ' secret ' });
     assert.deepEqual([...validated], [' secret ']);
   });
 });

@@ -36,9 +36,12 @@ describe('lenses of a producer', () => {
       'Publish messages…',
       'Embedded cluster',
     ]);
-    const [one, ten] = lenses(producer);
-    assert.deepEqual([one?.command, one?.arguments[1], ten?.arguments[1]], ['eddy.kafkaFile.produce', 1, 10]);
-    assert.equal(one?.tooltip, 'Publish to orders on Embedded cluster');
+    const [publishOne, publishTen] = lenses(producer);
+    assert.deepEqual(
+      [publishOne?.command, publishOne?.arguments[1], publishTen?.arguments[1]],
+      ['eddy.kafkaFile.produce', 1, 10],
+    );
+    assert.equal(publishOne?.tooltip, 'Publish to orders on Embedded cluster');
   });
 
   it('say first what the message includes by mistake', () => {
@@ -85,9 +88,9 @@ describe('lenses of a producer', () => {
   it('start and stop a schedule', () => {
     assert.ok(titles(scheduled).includes('Start scheduled producer (every 3s)'));
     const running = { producer: { ...idleProducerState, scheduledCount: 12 } };
-    const found = lenses(scheduled, running);
+    const runningLenses = lenses(scheduled, running);
     assert.deepEqual(
-      found
+      runningLenses
         .filter(({ command }) => command.includes('Schedule'))
         .map(({ title, command }) => [title, command]),
       [['$(debug-stop) Stop scheduled producer (every 3s, 12 sent)', 'eddy.kafkaFile.stopSchedule']],

@@ -32,7 +32,7 @@ const rebalance = (at: number, groupId: string, generation: number) =>
 const stable = (at: number, groupId: string, generation: number) =>
   ({ type: 'group', at, event: { type: 'stable', at, groupId, generation } }) as const;
 
-function shape(events: readonly ClusterEvent[]): unknown {
+function groupTimes(events: readonly ClusterEvent[]): unknown {
   return groupEventsByCause(events).map(({ cause, consequences }) => [
     cause.at,
     ...consequences.map(({ at }) => at),
@@ -42,17 +42,17 @@ function shape(events: readonly ClusterEvent[]): unknown {
 describe('the timeline', () => {
   it('puts what follows under its cause, in the order in which it came, the newest cause first', () => {
     const start = { ...kill, at: 60_000, request: { type: 'startNode', nodeId: 1 } } as const;
-    assert.deepEqual(shape([kill, elected, fenced, leader, start]), [[60_000], [0, 600, 1_100, 1_110]]);
+    assert.deepEqual(groupTimes([kill, elected, fenced, leader, start]), [[60_000], [0, 600, 1_100, 1_110]]);
   });
 
   it('does not take for a consequence what comes long after', () => {
-    assert.deepEqual(shape([kill, { ...elected, at: 20_000 }]), [[20_000], [0]]);
-    assert.deepEqual(shape([kill, { ...elected, at: 5_000 }]), [[5_000], [0]], 'a gap of seconds');
+    assert.deepEqual(groupTimes([kill, { ...elected, at: 20_000 }]), [[20_000], [0]]);
+    assert.deepEqual(groupTimes([kill, { ...elected, at: 5_000 }]), [[5_000], [0]], 'a gap of seconds');
   });
 
   it('tells the rebalances of each group as stories of their own', () => {
     const events = [rebalance(0, 'a', 1), rebalance(10, 'b', 7), stable(20, 'a', 2), stable(30, 'b', 8)];
-    assert.deepEqual(shape(events), [
+    assert.deepEqual(groupTimes(events), [
       [10, 30],
       [0, 20],
     ]);
@@ -66,38 +66,38 @@ describe('the timeline', () => {
     });
     const topic = { type: 'topic', at: 0, topic: 'a' } as const;
     assert.deepEqual(findEventTarget({ ...topic, change: 'created' }), { view: 'messages', topic: 'a' });
-    const nowhere = [kill, fenced, elected, { ...topic, change: 'deleted' }] as const;
-    for (const event of [...nowhere, { ...leader, partitions: ['__consumer_offsets-3'] }]) {
+    const withoutTarget = [kill, fenced, elected, { ...topic, change: 'deleted' }] as const;
+    for (const event of [...withoutTarget, { ...leader, partitions: ['__consumer_offsets-3'] }]) {
       assert.equal(findEventTarget(event), undefined);
     }
   });
 
   it('says what happened and why', () => {
-    const said = (event: ClusterEvent): string => {
+    const format = (event: ClusterEvent): string => {
       const { kind, what, why } = describeEvent(event, strings);
       return [`${kind}: ${what}`, ...(why === '' ? [] : [why])].join('; ');
     };
-    assert.equal(said(kill), 'Action: Broker 1 killed');
-    assert.equal(said(elected), 'Election: Broker 2 is now the controller; previously broker 1');
-    assert.equal(said(fenced), 'Broker: Broker 1 fenced; broker 1 sent no heartbeat in time');
+    assert.equal(format(kill), 'Action: Broker 1 killed');
+    assert.equal(format(elected), 'Election: Broker 2 is now the controller; previously broker 1');
+    assert.equal(format(fenced), 'Broker: Broker 1 fenced; broker 1 sent no heartbeat in time');
     assert.equal(
-      said(leader),
+      format(leader),
       'Leader: a-0 and 1 more: broker 2 is now the leader; broker 1 sent no heartbeat in time',
     );
     assert.equal(
-      said({ ...leader, leader: 1, before: 2, why: 'preferred', partitions: ['a-0'] }),
+      format({ ...leader, leader: 1, before: 2, why: 'preferred', partitions: ['a-0'] }),
       'Leader: a-0: broker 1 is now the leader; broker 1 is the preferred leader',
     );
     const created = { type: 'topic', at: 0, change: 'created', topic: 'a' } as const;
-    assert.equal(said(created), 'Topic: a created');
-    assert.equal(said({ ...created, client: 'shop-1' }), 'Topic: a created by client shop-1');
-    assert.equal(said({ ...created, again: true }), 'Topic: a created again');
+    assert.equal(format(created), 'Topic: a created');
+    assert.equal(format({ ...created, client: 'shop-1' }), 'Topic: a created by client shop-1');
+    assert.equal(format({ ...created, again: true }), 'Topic: a created again');
     assert.equal(
-      said({ ...created, again: true, client: 'shop-1' }),
+      format({ ...created, again: true, client: 'shop-1' }),
       'Topic: a created again by client shop-1',
     );
     assert.equal(
-      said(rebalance(0, 'billing', 3)),
+      format(rebalance(0, 'billing', 3)),
       'Rebalance: billing: rebalance started, generation 3 ends; app-1 joined',
     );
     for (const [effect, times, expected] of [
@@ -112,7 +112,7 @@ describe('the timeline', () => {
         at: 0,
         request: { type: 'injectFault', nodeId: 1, fault },
       };
-      assert.equal(said(event), `Action: Fault injected into broker 1: ${expected}`);
+      assert.equal(format(event), `Action: Fault injected into broker 1: ${expected}`);
     }
   });
 });

@@ -6,7 +6,7 @@ import type {
 } from '../../../../src/dashboard/dashboardProtocol.ts';
 import { NumberFormatter } from '../../../../webview/format.ts';
 import { describeDiagnosis, describeRemovedMessages } from '../../../../webview/groups/describeDiagnosis.ts';
-import { storySnapshot, strings } from '../fixtures/story.ts';
+import { sampleGroupSnapshot, strings } from '../fixtures/story.ts';
 
 const behind = {
   kind: 'fallingBehind',
@@ -18,7 +18,7 @@ const behind = {
   idleConsumers: 2,
 } as const;
 
-function said(
+function format(
   diagnosis: GroupDiagnosis,
   events: readonly GroupEvent[] = [],
   kind: GroupSnapshot['kind'] = 'classic',
@@ -30,7 +30,7 @@ function said(
 describe('the sentence of a reading', () => {
   it('says why, and that idle consumers cannot help', () => {
     assert.equal(
-      said(behind),
+      format(behind),
       'Partition 1 is falling behind: practice-3 processes 21.2 of the 32.0 messages that arrive per second. ' +
         'Only one consumer of a group can read a partition, so idle consumers cannot help.',
     );
@@ -38,16 +38,16 @@ describe('the sentence of a reading', () => {
 
   it('says what becomes of a committed offset beyond the end', () => {
     assert.equal(
-      said({ kind: 'beyondEnd', partition: 0, committed: 500, end: 10 }),
+      format({ kind: 'beyondEnd', partition: 0, committed: 500, end: 10 }),
       'Partition 0: committed offset 500 is beyond the end, 10. ' +
         'auto.offset.reset determines where its consumers continue.',
     );
   });
 
   it('says no word of commits of a share group, and that consumers can share a partition', () => {
-    const words = said(behind, [], 'share');
-    assert.match(words, /21\.2 of the 32\.0 .* several can read one partition/);
-    const readings: readonly GroupDiagnosis[] = [
+    const text = format(behind, [], 'share');
+    assert.match(text, /21\.2 of the 32\.0 .* several can read one partition/);
+    const diagnoses: readonly GroupDiagnosis[] = [
       behind,
       { kind: 'neverCommitted' },
       { kind: 'noConsumers', waiting: 0 },
@@ -57,37 +57,37 @@ describe('the sentence of a reading', () => {
       { kind: 'keepingUp', producedPerSecond: 3 },
       { kind: 'idle' },
     ];
-    for (const reading of readings) assert.doesNotMatch(said(reading, [], 'share'), /commit|Only one/);
+    for (const diagnosis of diagnoses) assert.doesNotMatch(format(diagnosis, [], 'share'), /commit|Only one/);
   });
 
   it('adds what was removed before it was read', () => {
-    const [first, ...others] = storySnapshot().partitions;
+    const [first, ...others] = sampleGroupSnapshot().partitions;
     assert.ok(first !== undefined);
-    const words = (removed: number) =>
+    const text = (removed: number) =>
       describeRemovedMessages([{ ...first, removed }, ...others], strings, new NumberFormatter('en'));
-    assert.match(words(1_050), /^Messages removed before they were read: 1,050\. auto\.offset\.reset/);
-    assert.equal(words(0), '');
+    assert.match(text(1_050), /^Messages removed before they were read: 1,050\. auto\.offset\.reset/);
+    assert.equal(text(0), '');
   });
 
   it('says why partitions wait or are handed out again', () => {
     assert.equal(
-      said({ kind: 'killed', consumer: 'practice-1', seconds: 10 }),
+      format({ kind: 'killed', consumer: 'practice-1', seconds: 10 }),
       'practice-1 stopped: its partitions are reassigned within 10 s, when its session times out.',
     );
     const reason = { type: 'memberLeft', memberIds: ['practice-2'], clientReason: null } as const;
     const open = { at: 1, kind: 'rebalance', from: 3, to: null, reason, joined: [], left: [] } as const;
-    assert.match(said({ kind: 'rebalancing' }, [open]), /^Rebalancing, practice-2 left: partitions are/);
-    assert.match(said({ kind: 'rebalancing' }, [{ ...open, to: 4 }]), /^Rebalancing: partitions are/);
+    assert.match(format({ kind: 'rebalancing' }, [open]), /^Rebalancing, practice-2 left: partitions are/);
+    assert.match(format({ kind: 'rebalancing' }, [{ ...open, to: 4 }]), /^Rebalancing: partitions are/);
   });
 
   it('gives the next step that fits', () => {
     assert.match(
-      said({ ...behind, ownedByConsumer: 3, idleConsumers: 0 }),
+      format({ ...behind, ownedByConsumer: 3, idleConsumers: 0 }),
       /practice-3 reads 3 partitions\. Add a consumer/,
     );
-    assert.match(said({ ...behind, idleConsumers: 0 }), /Make the consumer faster or add partitions\./);
+    assert.match(format({ ...behind, idleConsumers: 0 }), /Make the consumer faster or add partitions\./);
     assert.equal(
-      said({ ...behind, consumer: null }),
+      format({ ...behind, consumer: null }),
       'Partition 1 is falling behind: no consumer is assigned to it.',
     );
   });
@@ -95,14 +95,14 @@ describe('the sentence of a reading', () => {
   it('rounds the time to catch up, so that it does not tick', () => {
     const catching = { kind: 'catchingUp', consumedPerSecond: 150, producedPerSecond: 0 } as const;
     assert.match(
-      said({ ...catching, seconds: 41.7 }),
+      format({ ...catching, seconds: 41.7 }),
       /^Catching up in about 40 s: 150 messages per second .* no new messages arrive/,
     );
     assert.match(
-      said({ ...catching, seconds: 3.2, producedPerSecond: 20 }),
+      format({ ...catching, seconds: 3.2, producedPerSecond: 20 }),
       /about 3 s: 150 .* and 20\.0 arrive\./,
     );
-    assert.match(said({ ...catching, seconds: 0.1 }), /about 1 s/);
+    assert.match(format({ ...catching, seconds: 0.1 }), /about 1 s/);
   });
 
   it('has words for every kind', () => {
@@ -117,9 +117,9 @@ describe('the sentence of a reading', () => {
       { kind: 'stalled', partition: 2, consumer: 'c', waiting: 9 },
       { kind: 'waitingForTransaction', partition: 2, transactionalId: 'billing-1', seconds: 40 },
       { kind: 'keepingUp', producedPerSecond: 96 },
-      storySnapshot().diagnosis,
+      sampleGroupSnapshot().diagnosis,
     ];
-    const sentences = kinds.map((reading) => said(reading));
+    const sentences = kinds.map((diagnosis) => format(diagnosis));
     assert.equal(new Set(sentences).size, kinds.length);
     assert.ok(
       sentences.every((sentence) => sentence.endsWith('.') && !/\{\d\}|undefined|NaN/.test(sentence)),

@@ -51,11 +51,11 @@ describe('idle consumers', () => {
   it('stand apart; one that reads another topic is not idle', () => {
     const { active, idle } = splitConsumers([consumer('a', [0]), consumer('b', []), consumer('c', [], 2)]);
     assert.deepEqual(
-      active.map((one) => one.name),
+      active.map((row) => row.name),
       ['a', 'c'],
     );
     assert.deepEqual(
-      idle.map((one) => one.name),
+      idle.map((row) => row.name),
       ['b'],
     );
   });

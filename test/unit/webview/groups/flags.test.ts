@@ -5,54 +5,57 @@ import {
   layOutFlags,
   summarizeGroupEvent,
 } from '../../../../webview/groups/chartFlags.ts';
-import { storySnapshot, strings } from '../fixtures/story.ts';
+import { sampleGroupSnapshot, strings } from '../fixtures/story.ts';
 
 const text = '14:07:31 practice-1 joined';
-const at = (...parts: readonly number[]) =>
-  parts.map((fraction) => ({ fraction, text, title: `at ${fraction}` }));
-const places = (labels: Parameters<typeof layOutFlags>[0], width = 800) =>
+const labelsAt = (...fractions: readonly number[]) =>
+  fractions.map((fraction) => ({ fraction, text, title: `at ${fraction}` }));
+const slots = (labels: Parameters<typeof layOutFlags>[0], width = 800) =>
   layOutFlags(labels, width).map((flag) => flag.slot && `${flag.slot.side} ${flag.slot.row}`);
 
 describe('the flags on the chart', () => {
   it('stand to the right of their line, near the edge to the left', () => {
-    assert.deepEqual(places(at(0.1)), ['right 0']);
-    assert.deepEqual(places(at(0.95)), ['left 0']);
+    assert.deepEqual(slots(labelsAt(0.1)), ['right 0']);
+    assert.deepEqual(slots(labelsAt(0.95)), ['left 0']);
   });
 
   it('give way to later ones: to the other side, then a row lower', () => {
-    assert.deepEqual(places(at(0.4, 0.45)), ['left 0', 'right 0']);
-    assert.deepEqual(places(at(0.4, 0.42, 0.44)), ['right 1', 'left 0', 'right 0']);
+    assert.deepEqual(slots(labelsAt(0.4, 0.45)), ['left 0', 'right 0']);
+    assert.deepEqual(slots(labelsAt(0.4, 0.42, 0.44)), ['right 1', 'left 0', 'right 0']);
   });
 
   it('lose their words, never their line, where no row is free', () => {
-    const flags = layOutFlags(at(...Array.from({ length: 9 }, (_, index) => 0.4 + index * 0.02)), 800);
+    const flags = layOutFlags(labelsAt(...Array.from({ length: 9 }, (_, index) => 0.4 + index * 0.02)), 800);
     assert.equal(flags.length, 9);
     assert.equal(flags.filter((flag) => flag.slot === undefined).length, 3);
     assert.ok(flags.every((flag) => flag.title !== ''));
   });
 
   it('that one could not tell apart are one, with a count and everything in its title', () => {
-    const [flag, ...others] = layOutFlags(at(0.5, 0.505, 0.51), 800);
+    const [flag, ...others] = layOutFlags(labelsAt(0.5, 0.505, 0.51), 800);
     assert.deepEqual(others, []);
     assert.equal(flag?.more, 2);
     assert.equal(flag?.title, 'at 0.5\nat 0.505\nat 0.51');
   });
 
   it('are as long as the letters are wide', () => {
-    const korean = at(0.3, 0.45).map((label) => ({ ...label, text: '14:07:31 연습 들어' }));
-    const latin = at(0.3, 0.45).map((label) => ({ ...label, text: '14:07:31 ab cd' }));
-    assert.deepEqual(places(latin, 760), ['right 0', 'right 0']);
-    assert.deepEqual(places(korean, 760), ['left 0', 'right 0']);
+    const korean = labelsAt(0.3, 0.45).map((label) => ({ ...label, text: '14:07:31 연습 들어' }));
+    const latin = labelsAt(0.3, 0.45).map((label) => ({ ...label, text: '14:07:31 ab cd' }));
+    assert.deepEqual(slots(latin, 760), ['right 0', 'right 0']);
+    assert.deepEqual(slots(korean, 760), ['left 0', 'right 0']);
   });
 
   it('never cover each other, and stand for every event', () => {
-    const parts = fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { maxLength: 40 });
+    const fractions = fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { maxLength: 40 });
     fc.assert(
-      fc.property(parts, fc.integer({ min: 300, max: 2_000 }), (some, width) => {
-        const flags = layOutFlags(at(...some.toSorted((one, other) => one - other)), width);
+      fc.property(fractions, fc.integer({ min: 300, max: 2_000 }), (generated, width) => {
+        const flags = layOutFlags(
+          labelsAt(...generated.toSorted((fraction, other) => fraction - other)),
+          width,
+        );
         assert.equal(
           flags.reduce((sum, flag) => sum + 1 + flag.more, 0),
-          some.length,
+          generated.length,
         );
         const boxes = flags.flatMap(({ fraction, slot, more }) => {
           const length = Math.min(text.length * 6.6 + 8, width * 0.45) + (more > 0 ? 24 : 0);
@@ -60,12 +63,12 @@ describe('the flags on the chart', () => {
           return slot === undefined ? [] : [{ row: slot.row, from, to: from + length }];
         });
         for (const [index, box] of boxes.entries()) {
-          const over = boxes
+          const overlapping = boxes
             .slice(index + 1)
             .filter(
               (other) => other.row === box.row && other.from < box.to - 0.01 && box.from < other.to - 0.01,
             );
-          assert.deepEqual(over, []);
+          assert.deepEqual(overlapping, []);
         }
       }),
     );
@@ -74,7 +77,7 @@ describe('the flags on the chart', () => {
 
 describe('the words of a flag', () => {
   it('say what was done to a broker, and a rebalance with its generations and its reason', () => {
-    const [kill, rebalance] = storySnapshot().events;
+    const [kill, rebalance] = sampleGroupSnapshot().events;
     assert.ok(kill !== undefined && rebalance !== undefined);
     assert.equal(summarizeGroupEvent(kill, strings), 'Broker 1 killed');
     assert.equal(summarizeGroupEvent(rebalance, strings), 'rebalance 13 → 14: practice-4-id joined');
@@ -85,7 +88,7 @@ describe('the words of a flag', () => {
   });
 
   it('say who was kicked and why, and nothing of a generation that is not there yet', () => {
-    const kicked = {
+    const timedOut = {
       at: 0,
       kind: 'rebalance',
       from: 3,
@@ -95,7 +98,7 @@ describe('the words of a flag', () => {
       left: ['app'],
     } as const;
     assert.equal(
-      describeGroupEvent(kicked, strings),
+      describeGroupEvent(timedOut, strings),
       'rebalancing, generation 3: app sent no heartbeat within its session timeout; left: app',
     );
     assert.equal(summarizeGroupEvent({ at: 0, kind: 'left', names: ['a', 'b'] }, strings), 'a, b left');

@@ -39,9 +39,9 @@ describe('the scale of a chart', () => {
 
 describe('labels', () => {
   it('are pushed apart, keep their order and stay within', () => {
-    const wanted = fc.array(fc.float({ min: 0, max: 200, noNaN: true }), { maxLength: 12 });
+    const anyPositions = fc.array(fc.float({ min: 0, max: 200, noNaN: true }), { maxLength: 12 });
     fc.assert(
-      fc.property(wanted, (positions) => {
+      fc.property(anyPositions, (positions) => {
         const placed = spreadLabels(positions, 16, 200);
         const inOrder = positions
           .map((_, index) => index)

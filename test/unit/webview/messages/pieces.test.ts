@@ -22,7 +22,7 @@ import {
 import { prettyLines, rawLines } from '../../../../webview/messages/valueLines.ts';
 import { isUtc } from '../../../../webview/timeZone.ts';
 
-const textsOf = (
+const toTexts = (
   lines: Iterable<{ readonly tokens: readonly { readonly text: string }[] }>,
 ): readonly string[] => [...lines].map(({ tokens }) => tokens.map(({ text }) => text).join(''));
 
@@ -30,7 +30,7 @@ describe('a value in lines', () => {
   it('sets JSON out with a line for each item, and short groups on one', () => {
     const text =
       '{"id":"a","customer":{"name":"김","grade":1},"items":[{"sku":"x","deep":{"a":[1]}}],"e":[],"t":true}';
-    assert.deepEqual(textsOf(prettyLines(text)), [
+    assert.deepEqual(toTexts(prettyLines(text)), [
       '{',
       '  "id": "a",',
       '  "customer": { "name": "김", "grade": 1 },',
@@ -58,10 +58,10 @@ describe('a value in lines', () => {
     fc.assert(
       fc.property(fc.jsonValue(), (value) => {
         const text = JSON.stringify(value);
-        assert.deepEqual(JSON.parse(textsOf(prettyLines(text)).join('\n')), JSON.parse(text));
+        assert.deepEqual(JSON.parse(toTexts(prettyLines(text)).join('\n')), JSON.parse(text));
       }),
     );
-    assert.deepEqual(textsOf(prettyLines('[12345678901234567890.10, [1]]'))[1], '  12345678901234567890.10,');
+    assert.deepEqual(toTexts(prettyLines('[12345678901234567890.10, [1]]'))[1], '  12345678901234567890.10,');
   });
 
   it('takes what is cut off or no JSON at all as it comes', () => {
@@ -81,7 +81,7 @@ describe('a value in lines', () => {
       lines.map(({ number }) => number),
       [1, 2, undefined, undefined, 3],
     );
-    assert.equal(textsOf(lines).join('').length, 2_501);
+    assert.equal(toTexts(lines).join('').length, 2_501);
   });
 
   it('knows which field a key names', () => {
@@ -188,7 +188,7 @@ describe('times in words', () => {
 
 describe('what the Messages view keeps', () => {
   it('comes back as it was', () => {
-    const kept = {
+    const saved = {
       query: {
         topic: 'a',
         from: { kind: 'time', at: 5, until: null },
@@ -200,7 +200,7 @@ describe('what the Messages view keeps', () => {
       order: 'offset',
       widths: { key: 200 },
     };
-    assert.deepEqual(parseSavedState(JSON.parse(JSON.stringify(kept))), kept);
+    assert.deepEqual(parseSavedState(JSON.parse(JSON.stringify(saved))), saved);
   });
 
   it('is checked part by part', () => {

@@ -2,13 +2,15 @@ import assert from 'node:assert/strict';
 import { describeConsumerCount } from '../../../../webview/practice/describeConsumerCount.ts';
 import { strings } from '../fixtures/story.ts';
 
-function words(partitions: number, own = 0): readonly string[] {
-  return [0, 1, 2, 3, 4, 5].map((count) => describeConsumerCount(count, own, partitions, strings));
+function descriptions(partitions: number, applicationConsumers = 0): readonly string[] {
+  return [0, 1, 2, 3, 4, 5].map((count) =>
+    describeConsumerCount(count, applicationConsumers, partitions, strings),
+  );
 }
 
 describe('what a number of consumers means', () => {
   it('is said for three partitions', () => {
-    assert.deepEqual(words(3), [
+    assert.deepEqual(descriptions(3), [
       'no consumer',
       'reads all partitions',
       'up to 2 partitions each',
@@ -19,7 +21,7 @@ describe('what a number of consumers means', () => {
   });
 
   it('counts the consumers of the user too', () => {
-    assert.deepEqual(words(3, 1), [
+    assert.deepEqual(descriptions(3, 1), [
       'none added',
       'up to 2 partitions each',
       'one partition each',
@@ -30,7 +32,7 @@ describe('what a number of consumers means', () => {
   });
 
   it('is right for one partition', () => {
-    assert.deepEqual(words(1).slice(0, 3), [
+    assert.deepEqual(descriptions(1).slice(0, 3), [
       'no consumer',
       'one partition each',
       '1 idle: more consumers than partitions',

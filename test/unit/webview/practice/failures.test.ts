@@ -4,7 +4,7 @@ import { dashboardStrings } from '../../../../src/dashboard/strings.ts';
 import { groupPracticeFailures } from '../../../../webview/practice/failures.ts';
 
 const strings = dashboardStrings({ t: (message) => message });
-const refused = { name: 'INCONSISTENT_GROUP_PROTOCOL', message: 'No protocol in common.' };
+const protocolError = { name: 'INCONSISTENT_GROUP_PROTOCOL', message: 'No protocol in common.' };
 
 function row(name: string, phase: PracticeRow['phase'], error: PracticeRow['error'] = null): PracticeRow {
   return { name, phase, partitions: [], messagesPerSecond: 50, error };
@@ -12,7 +12,7 @@ function row(name: string, phase: PracticeRow['phase'], error: PracticeRow['erro
 
 describe('practice consumers that cannot join', () => {
   it('are told once for all, with why and what to do', () => {
-    const rows = [row('practice-1', 'failed', refused), row('practice-2', 'failed', refused)];
+    const rows = [row('practice-1', 'failed', protocolError), row('practice-2', 'failed', protocolError)];
     const error = `INCONSISTENT_GROUP_PROTOCOL: ${strings.otherAssignor}`;
     assert.deepEqual(groupPracticeFailures(rows, strings), [{ names: ['practice-1', 'practice-2'], error }]);
     assert.match(error, /another group, or stop/);
@@ -30,7 +30,12 @@ describe('practice consumers that cannot join', () => {
   });
 
   it('are only those outside: one that works says nothing here', () => {
-    const rows = [row('a', 'joining'), row('b', 'idle'), row('c', 'consuming', refused), row('d', 'killed')];
+    const rows = [
+      row('a', 'joining'),
+      row('b', 'idle'),
+      row('c', 'consuming', protocolError),
+      row('d', 'killed'),
+    ];
     assert.deepEqual(groupPracticeFailures(rows, strings), []);
   });
 });

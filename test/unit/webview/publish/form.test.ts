@@ -31,16 +31,16 @@ describe('header rows', () => {
 
   it('lose empty ones at the end, not between', () => {
     assert.deepEqual(editRow(rows, 0, { key: '', value: '' }), []);
-    const two = [...rows, { key: 'b', value: '2' }];
-    assert.deepEqual(editRow(two, 0, { key: '', value: '' }), [
+    const twoRows = [...rows, { key: 'b', value: '2' }];
+    assert.deepEqual(editRow(twoRows, 0, { key: '', value: '' }), [
       { key: '', value: '' },
       { key: 'b', value: '2' },
     ]);
   });
 
   it('stay when they say no more than their format', () => {
-    const named = [{ key: '', value: '', format: 'null' }];
-    assert.deepEqual(editRow(named, 1, {}), named);
+    const formatOnly = [{ key: '', value: '', format: 'null' }];
+    assert.deepEqual(editRow(formatOnly, 1, {}), formatOnly);
   });
 
   it('can be removed', () =>
@@ -153,12 +153,12 @@ describe('the colours of the value', () => {
 
 describe('a send in words', () => {
   const numbers = new NumberFormatter('en');
-  const [one, , many, failed] = sends;
-  assert.ok(one !== undefined && many !== undefined && failed !== undefined);
+  const [single, , many, failed] = sends;
+  assert.ok(single !== undefined && many !== undefined && failed !== undefined);
 
   it('names partition and offset of one record', () => {
     assert.equal(
-      describePublishResult(one, strings, numbers),
+      describePublishResult(single, strings, numbers),
       'Published to partition 0, offset 20288, in 4 ms',
     );
   });
@@ -174,13 +174,13 @@ describe('a send in words', () => {
       'Published 3 messages to partition 0 in 9 ms',
     );
     assert.deepEqual(formatOffsetRanges(many), ['0: 18912–18914', '1: 18818–18821', '2: 18867–18869']);
-    assert.deepEqual(formatOffsetRanges(one), ['0: 20288']);
+    assert.deepEqual(formatOffsetRanges(single), ['0: 20288']);
   });
 
   it('says in its own words that there is no majority, and that it was cancelled', () => {
     const error = { message: 'as the client says it', retriable: false };
     const line = (name: string) =>
-      describePublishResult({ ...one, partitions: [], error: { ...error, name } }, strings, numbers);
+      describePublishResult({ ...single, partitions: [], error: { ...error, name } }, strings, numbers);
     assert.equal(
       line('NO_MAJORITY'),
       'No majority: no leader can be elected. Start a stopped broker, then try again.',
@@ -190,15 +190,15 @@ describe('a send in words', () => {
   });
 
   it('says how many replicas were in sync, and what had to be sent again', () => {
-    assert.equal(describeReplicas(one, strings), 'ISR 2 of 3');
-    const again = { ...one, retries: { count: 2, reasons: ['NOT_LEADER_OR_FOLLOWER'] } };
-    assert.equal(describeHistoryDetail(again, strings, numbers), 'retries: 2 (NOT_LEADER_OR_FOLLOWER)');
+    assert.equal(describeReplicas(single, strings), 'ISR 2 of 3');
+    const retried = { ...single, retries: { count: 2, reasons: ['NOT_LEADER_OR_FOLLOWER'] } };
+    assert.equal(describeHistoryDetail(retried, strings, numbers), 'retries: 2 (NOT_LEADER_OR_FOLLOWER)');
     assert.equal(
-      describePublishResult(again, strings, numbers),
+      describePublishResult(retried, strings, numbers),
       'Published to partition 0, offset 20288, in 4 ms, retries: 2 (NOT_LEADER_OR_FOLLOWER)',
     );
     assert.deepEqual(
-      [getResultStyle(one).className, getResultStyle(again).className, getResultStyle(failed).className],
+      [getResultStyle(single).className, getResultStyle(retried).className, getResultStyle(failed).className],
       ['ok', 'warn', 'bad'],
     );
   });
@@ -208,7 +208,7 @@ describe('a send in words', () => {
     assert.equal(describePublishResult({ ...many, acks: '0' }, strings, numbers), line);
     assert.equal(getResultStyle({ ...many, acks: '0' }).className, 'muted');
     assert.equal(describeHistoryDetail({ ...many, acks: '0' }, strings, numbers), many.topic);
-    assert.equal(describeReplicas({ ...one, acks: '0' }, strings), '');
+    assert.equal(describeReplicas({ ...single, acks: '0' }, strings), '');
   });
 
   it('says the error by name and cause, and how many got through', () => {
@@ -222,9 +222,9 @@ describe('a send in words', () => {
       describeHistoryDetail(unexplained, strings, numbers),
       'gone (ecommerce.coupon.event.issued.v1)',
     );
-    const some = { ...failed, copies: 1_000, partitions: many.partitions };
+    const partial = { ...failed, copies: 1_000, partitions: many.partitions };
     assert.equal(
-      describePublishResult(some, strings, numbers),
+      describePublishResult(partial, strings, numbers),
       'Published 10 of 1,000, then failed: NOT_ENOUGH_REPLICAS: ISR 1, min 2',
     );
   });
