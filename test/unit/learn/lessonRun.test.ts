@@ -1,4 +1,4 @@
-/** A lesson that is being taken: steps that open one after the other, and what is said to whoever waits. */
+/** Tests the progress of a lesson through its steps, and the Learn view that displays it. */
 
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
@@ -10,7 +10,7 @@ import { createSnapshot } from './lessonFixtures.ts';
 
 const action: LessonAction = { label: 'Do it', run: () => undefined };
 
-/** Two steps, each done when the topic has got that many messages since it was opened. */
+/** A lesson with two steps. Each completes when enough messages have arrived since the step opened. */
 const lesson: Lesson = {
   id: 'counting',
   title: 'Counting',
@@ -32,7 +32,7 @@ const lesson: Lesson = {
 const snapshotAt = (seconds: number, end: number) => createSnapshot({ seconds, ends: [end] });
 
 describe('LessonRun', () => {
-  it('counts for a step only what happened since it was opened', () => {
+  it('counts only what happened since the step opened', () => {
     const run = new LessonRun(lesson, snapshotAt(0, 10));
     assert.equal(run.update(snapshotAt(1, 12), []), undefined);
     assert.equal(run.update(snapshotAt(2, 14), [])?.text, '4 came.');
@@ -47,7 +47,7 @@ describe('LessonRun', () => {
     assert.equal(run.update(snapshotAt(5, 99), []), undefined);
   });
 
-  it('says what is missing 20 s after the button was pressed, and no earlier', () => {
+  it('reports what is missing 20 s after the button was clicked, and no earlier', () => {
     const run = new LessonRun(lesson, snapshotAt(0, 0));
     run.update(snapshotAt(60, 1), []);
     assert.equal(run.missing, undefined);
@@ -59,7 +59,7 @@ describe('LessonRun', () => {
   });
 });
 
-describe('The Learn view', () => {
+describe('Learn view', () => {
   const state = (run: LessonRun | undefined, clients: readonly string[] = []) => ({
     lessons: [lesson],
     run,
@@ -70,14 +70,14 @@ describe('The Learn view', () => {
     isDone: () => false,
   });
 
-  it('lists lessons, and what they have left', () => {
+  it('lists the lessons and their leftover topics', () => {
     const page = buildLearnPage(state(undefined), englishLocalizer);
     assert.ok(page.kind === 'list');
     assert.deepEqual(page.lessons, [{ id: 'counting', title: '1. Counting', state: 'next', note: '1 min' }]);
     assert.equal(page.leftovers?.text, 'Lesson topics: learn.');
   });
 
-  it('names who is connected before a broker is killed', () => {
+  it('warns about connected clients before a broker is killed', () => {
     const run = new LessonRun(lesson, snapshotAt(0, 0));
     const [page, withoutClients] = [state(run, ['shop-1']), state(run)].map((viewState) =>
       buildLearnPage(viewState, englishLocalizer),
@@ -88,7 +88,7 @@ describe('The Learn view', () => {
     assert.deepEqual([page.progress, page.step?.task], ['1 of 2', 'Send 3.']);
   });
 
-  it('says what is in the way, with what helps', () => {
+  it('reports what blocks a lesson and offers a fix', () => {
     const obstacle = (snapshot: Parameters<typeof findObstacle>[0], openLesson?: Lesson) =>
       findObstacle(snapshot, openLesson, englishLocalizer);
     assert.equal(obstacle(undefined)?.action.label, 'Start cluster');

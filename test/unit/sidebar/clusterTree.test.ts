@@ -1,4 +1,4 @@
-/** What the tree says, state by state. */
+/** Tests the rows of the cluster tree in each cluster state. */
 import assert from 'node:assert/strict';
 import type { ConfigEntry } from '../../../src/client/adminService.ts';
 import { brokerError } from '../../../src/client/errors.ts';
@@ -53,11 +53,11 @@ function node(id: string, roots: readonly TreeNode[] = buildTree()): TreeNode {
 }
 
 describe('cluster tree', () => {
-  it('is empty when the cluster is stopped, so that the welcome shows', () => {
+  it('is empty while the cluster is stopped, so that the welcome view shows', () => {
     assert.deepEqual(buildTree({ status: { kind: 'stopped' } }), []);
   });
 
-  it('says which transaction the readers of a topic wait for, in steps', () => {
+  it('shows the transaction that blocks a topic, with its rounded age', () => {
     const view = (seconds: number) => {
       const transactions = { at: 0, open: [], blockedPartitions: [{ ...heldPartition, seconds }] };
       return node(`topic ${orders}`, buildTree({ reading: createSnapshot({ transactions }) })).view;
@@ -67,7 +67,7 @@ describe('cluster tree', () => {
     assert.equal(view(47).icon, 'watch');
   });
 
-  it('begins with what goes on, each to be stopped', () => {
+  it('lists running activities first, each with a stop action', () => {
     const activity = { kind: 'schedule', topic: 'orders', interval: 90_000 } as const;
     const [row] = buildTree({ activities: [{ id: 'schedule', activity, stop: () => undefined }] });
     assert.deepEqual([row?.view.label, row?.view.description], ['Running', '1']);
@@ -78,12 +78,12 @@ describe('cluster tree', () => {
     );
   });
 
-  it('says that the cluster starts, and that it is read for the first time', () => {
+  it('shows a placeholder while the cluster starts and loads', () => {
     assert.equal(buildTree({ status: { kind: 'starting' } })[0]?.view.label, 'Starting the cluster…');
     assert.equal(buildTree({ reading: undefined })[0]?.view.label, 'Loading the cluster…');
   });
 
-  it('says what comes next until there is a topic', () => {
+  it('suggests next steps until a topic exists', () => {
     const steps = (change: Partial<ExplorerState> = {}): readonly (string | undefined)[] =>
       node('cluster', buildTree(change))
         .children.filter(({ view }) => view.context === 'next')
@@ -99,7 +99,7 @@ describe('cluster tree', () => {
     assert.deepEqual(steps(), []);
   });
 
-  it('shows a failed cluster with its reason and a way back', () => {
+  it('shows a failed cluster with its reason and a restart command', () => {
     const [row] = buildTree({ status: { kind: 'failed', reason: 'assertion failed' } });
     assert.deepEqual(
       [row?.view.description, row?.view.command],
@@ -107,7 +107,7 @@ describe('cluster tree', () => {
     );
   });
 
-  it('keeps what was read last when the cluster does not answer, and says so first', () => {
+  it('keeps the last snapshot below a notice when the cluster is unreachable', () => {
     const failure = { code: -1, name: 'NETWORK', retriable: true, message: 'connect ECONNREFUSED' };
     const roots = buildTree({ failure });
     assert.deepEqual(
@@ -123,7 +123,7 @@ describe('cluster tree', () => {
     );
   });
 
-  it('says first that nobody can be elected while there is no majority', () => {
+  it('shows a notice first while there is no majority', () => {
     const roots = buildTree({ reading: createSnapshot({ withoutMajority: true }) });
     assert.deepEqual(
       roots.map((root) => root.view.label),
@@ -143,12 +143,12 @@ describe('cluster tree', () => {
     );
   });
 
-  it('calls no broker the controller that is cut off from the others', () => {
+  it('does not label an isolated broker as the controller', () => {
     const { view } = node('broker 1', buildTree({ status: withFaults({ 1: { kind: 'isolated' } }) }));
     assert.equal(view.description, 'isolated · leader of 2');
   });
 
-  it('marks the controller by a word and an icon of its own', () => {
+  it('marks the controller with text and a distinct icon', () => {
     assert.equal(node('broker 1').view.description, 'controller · leader of 2');
     assert.notEqual(node('broker 1').view.icon, node('broker 2').view.icon);
     assert.match(node('broker 1').view.accessibilityLabel, /controller/);
@@ -174,7 +174,7 @@ describe('cluster tree', () => {
     bootstrapServers: ['127.0.0.1:9092'],
   } as const;
 
-  it('keeps the row of a broker that only replicas tell of, or that cannot be reached', () => {
+  it('keeps rows for brokers that are unreachable or known only as replicas', () => {
     const { cluster } = createSnapshot();
     const [first, second] = cluster.brokers.map((broker) => ({ ...broker, unreachable: broker.id === 2 }));
     const brokers = [first, second].filter((broker) => broker !== undefined);
@@ -193,7 +193,7 @@ describe('cluster tree', () => {
     assert.equal(node(`partition ${orders}/0`, roots).view.icon, undefined);
   });
 
-  it('says by a word and an icon what is done to a broker, and offers to end it', () => {
+  it("shows a broker's network fault with text and an icon, and offers to clear it", () => {
     const roots = buildTree({
       status: withFaults({ 1: { kind: 'slow', delayMs: 1_500 }, 2: { kind: 'isolated' } }),
     });
@@ -218,7 +218,7 @@ describe('cluster tree', () => {
     assert.equal(node('cluster').view.context, 'cluster.running');
   });
 
-  it('calls a broker fenced, not joining, when a drill keeps it from the others', () => {
+  it('labels an isolated broker that is missing from the metadata as fenced', () => {
     const base = createSnapshot();
     const cluster = { ...base.cluster, brokers: base.cluster.brokers.slice(0, 2) };
     const status = withFaults({ 3: { kind: 'isolated' } });
@@ -227,7 +227,7 @@ describe('cluster tree', () => {
     assert.match(view.tooltip ?? '', /Fenced: /);
   });
 
-  it('keeps a drill on a broker that is down, to be ended before or after its start', () => {
+  it('keeps showing the fault of a killed broker, so that it can be cleared', () => {
     const nodes = withFaults({ 3: { kind: 'isolated' } }).nodes.map((item) =>
       item.nodeId === 3 ? { ...item, state: 'killed' as const } : item,
     );
@@ -236,7 +236,7 @@ describe('cluster tree', () => {
     assert.equal(view.context, 'broker.killed.own.isolated');
   });
 
-  it('says which faults the clients of a broker suffer, beside what the network does to it', () => {
+  it("shows a broker's request faults together with its network fault", () => {
     const faults = [
       { api: 'Produce', effect: { kind: 'error', error: 'NOT_ENOUGH_REPLICAS' } },
       { api: 'Fetch', effect: { kind: 'delay', delayMs: 500 }, times: 2 },
@@ -259,7 +259,7 @@ describe('cluster tree', () => {
     assert.match(node('cluster', roots).view.description ?? '', /^2 faulty brokers/);
   });
 
-  it('says how much memory is in use, and in the row itself when it full', () => {
+  it('shows memory usage in the tooltip, and in the row when memory is full', () => {
     const limitBytes = 64 * 1024 * 1024;
     const memory = { logBytes: 0, residentBytes: 0, limitBytes, heldBytes: limitBytes, droppedBytes: 0 };
     const normal = node(
@@ -277,13 +277,13 @@ describe('cluster tree', () => {
     assert.match(full.view.tooltip ?? '', /Memory is full, and producers get errors\./);
   });
 
-  it('offers nothing to kill in a cluster of somebody else', () => {
+  it('offers no kill action for an attached cluster', () => {
     const status: ClusterStatus = { kind: 'attached', bootstrapServers: ['127.0.0.1:9092'], owner: 'java' };
     assert.equal(node('broker 1', buildTree({ status })).view.context, 'broker.running');
     assert.equal(node('cluster', buildTree({ status })).view.label, 'Attached cluster');
   });
 
-  it('says that the cluster of somebody else is gone, and starts one of its own instead', () => {
+  it('reports that the attached cluster stopped and offers to start the embedded one', () => {
     const [row, ...others] = buildTree({
       status: { kind: 'gone', owner: 'java (process 7)' },
       reading: undefined,
@@ -294,7 +294,7 @@ describe('cluster tree', () => {
     assert.equal(row?.view.command, 'eddy.cluster.start');
   });
 
-  it('gives messages, offsets and leader of a partition, short in the row and in full to screen readers', () => {
+  it("shows a partition's messages, offsets and leader, with a full label for screen readers", () => {
     const { label, description, accessibilityLabel } = node(`partition ${orders}/1`).view;
     assert.deepEqual([label, description], ['P1', '1,001 messages · 0–1001 · leader 2']);
     assert.equal(
@@ -309,13 +309,13 @@ describe('cluster tree', () => {
     assert.match(tooltip ?? '', /up to 3,003 messages/);
   });
 
-  it('hides internal topics until they are asked for', () => {
+  it('hides internal topics by default', () => {
     assert.equal(indexTree(buildTree()).has('topic __consumer_offsets'), false);
     const shown = node('topic __consumer_offsets', buildTree({ showInternal: true }));
     assert.deepEqual([shown.view.context, shown.view.description], ['topic.internal', '1 partition']);
   });
 
-  it('says in words and by an icon that replicas are missing, and that a leader is', () => {
+  it('marks under-replicated and leaderless partitions with text and an icon', () => {
     const cluster = {
       ...createSnapshot().cluster,
       topics: [topic(orders, [partition(0, { isr: [1, 2] }), partition(1, { leader: -1, isr: [] })])],
@@ -330,7 +330,7 @@ describe('cluster tree', () => {
     assert.equal(node(`topic ${orders}`, roots).view.icon, 'error');
   });
 
-  it('counts the names that depart from the convention, and leaves what is wrong with each to its tooltip', () => {
+  it("counts naming issues and explains each in the topic's tooltip", () => {
     const mark = { label: 'naming', explanation: 'The version is missing.', suggestion: 'a.b.event.c.v1' };
     const roots = buildTree({ mark: () => mark, showInternal: true });
     const { view } = node(`topic ${orders}`, roots);
@@ -341,7 +341,7 @@ describe('cluster tree', () => {
     assert.deepEqual([node('topics').view.description, node('topics').view.context], ['1', 'topics']);
   });
 
-  it('gives every row a sentence of its own and no two rows one id', () => {
+  it('gives every row an accessibility label and a unique ID', () => {
     const ids: string[] = [];
     const visit = (item: TreeNode): void => {
       ids.push(item.id);
@@ -352,7 +352,7 @@ describe('cluster tree', () => {
     assert.equal(new Set(ids).size, ids.length);
   });
 
-  it('shows who reads a topic beside it, and its configs once they were read', () => {
+  it("lists a topic's consumer groups, and its configs once they are loaded", () => {
     const entry = (name: string, source: ConfigEntry['source']): ConfigEntry => ({
       name,
       value: '1',
@@ -381,7 +381,7 @@ describe('cluster tree', () => {
     );
   });
 
-  it('shows the configs of a broker that runs, with what was set for all of them', () => {
+  it("shows a running broker's configs, including cluster-wide defaults", () => {
     const entry: ConfigEntry = {
       name: 'log.retention.ms',
       value: '1',
@@ -402,7 +402,7 @@ describe('cluster tree', () => {
     assert.deepEqual(node('broker 1', buildTree({ status: { ...running, nodes } })).children, []);
   });
 
-  it('lists rights by resource where the cluster has them, a row for who has several', () => {
+  it('lists ACLs by resource and merges the operations of one principal', () => {
     const rule = { principal: 'User:alice', host: '*', operation: 'Read', isDenied: false };
     const acls = [
       {
@@ -426,7 +426,7 @@ describe('cluster tree', () => {
     assert.equal(indexTree(buildTree()).has('acls'), false);
   });
 
-  it('shows how a secured cluster is reached, and by whom', () => {
+  it('shows the protocol, users and CA certificate of a secured cluster', () => {
     const buildWith = (settings: object) =>
       indexTree(buildTree({ security: sanitizeSecuritySettings({ users: ['app'], ...settings }) }));
     assert.equal(buildWith({}).has('security'), false);
@@ -439,11 +439,11 @@ describe('cluster tree', () => {
         ['CA certificate', 'security.certificate', undefined],
       ],
     );
-    // Nobody is known by name.
+    // SSL without client certificates has no users.
     assert.equal(buildWith({ protocol: 'SSL' }).get('security')?.children.length, 1);
   });
 
-  it('says of how many partitions it knows the records while a broker is gone', () => {
+  it('shows how many partitions the message count covers while a broker is down', () => {
     const { offsets } = createSnapshot();
     const partial = buildTree({
       reading: createSnapshot({ offsets: offsets.filter(({ partition }) => partition !== 1) }),
@@ -452,7 +452,7 @@ describe('cluster tree', () => {
     assert.doesNotMatch(node(`topic ${orders}`).view.description ?? '', / in /);
   });
 
-  it('tells a partition that is being moved from one whose broker is behind', () => {
+  it('distinguishes a reassignment from under-replication', () => {
     const { cluster } = createSnapshot();
     const moved = [partition(0, { replicas: [1, 2, 3], isr: [1, 2] })];
     const reassignments = [{ topic: orders, partition: 0, to: [3], from: [1] }];
@@ -471,7 +471,7 @@ describe('cluster tree', () => {
     assert.match(node(`topic ${orders}`, buildWith({})).view.description ?? '', /under-replicated/);
   });
 
-  it('says that a move waits for a broker that is down, and lets it be cancelled', () => {
+  it('shows that a reassignment waits for a broker that is down, and allows cancelling it', () => {
     const { cluster } = createSnapshot();
     const moved = [partition(0, { replicas: [1, 3], isr: [1], offlineReplicas: [3] })];
     const reassignments = [{ topic: orders, partition: 0, to: [3], from: [1] }];
@@ -482,13 +482,13 @@ describe('cluster tree', () => {
     assert.equal(node(`partition ${orders}/0`, tree).view.context, 'partition.moving');
   });
 
-  it('says that configs may not be read, and which right is missing', () => {
+  it('names the missing permission when configs cannot be read', () => {
     const configs = node(`configs ${orders}`, buildTree({ configs: () => brokerError(29) }));
     assert.equal(configs.view.description, 'cannot be read');
     assert.match(configs.children[0]?.view.label ?? '', /DescribeConfigs/);
   });
 
-  describe('with clusters that were added', () => {
+  describe('with saved clusters', () => {
     const saved: SavedCluster = {
       id: 'x1',
       name: 'staging',
@@ -497,7 +497,7 @@ describe('cluster tree', () => {
       protocol: 'SASL_SSL',
     };
 
-    it('says in its tooltip that it was saved on another machine', () => {
+    it('notes in the tooltip that a cluster was saved on another machine', () => {
       const savedInWsl = { ...saved, savedIn: 'wsl', caFile: '/home/me/ca.pem' };
       const note =
         /\nSaved in a remote window \(wsl\)\. File paths and 127\.0\.0\.1 refer to that machine\.$/;
@@ -510,7 +510,7 @@ describe('cluster tree', () => {
       }
     });
 
-    it('has a row for each, and one to start the embedded one', () => {
+    it('shows a row for each cluster and one that starts the embedded cluster', () => {
       const rows = buildTree({ status: { kind: 'stopped' }, reading: undefined, remotes: [saved] });
       assert.deepEqual(
         rows.map(({ view }) => [view.label, view.context, view.icon, view.command]),
@@ -523,7 +523,7 @@ describe('cluster tree', () => {
       assert.match(rows[1]?.view.description ?? '', /read-only/);
     });
 
-    it('opens the one that is worked with, and keeps the embedded one a press away', () => {
+    it('expands the selected cluster and keeps a row for the embedded one', () => {
       const rows = buildTree({ remotes: [saved], remote: saved });
       assert.deepEqual(
         rows.map(({ view }) => [view.label, view.context, view.collapsible]),
@@ -535,7 +535,7 @@ describe('cluster tree', () => {
       assert.equal(rows[1]?.children.length, 2);
     });
 
-    it('keeps its row when it cannot be read, so that it can be edited or left', () => {
+    it('keeps the row of an unreachable cluster so that it can be edited', () => {
       const failure = { code: -1, name: 'NETWORK', retriable: true, message: 'nobody answers' };
       const rows = buildTree({ remotes: [saved], remote: saved, reading: undefined, failure });
       assert.deepEqual(

@@ -1,4 +1,4 @@
-/** What the view of consumer groups says. */
+/** Tests the rows of the consumer groups tree. */
 import assert from 'node:assert/strict';
 import type { ClusterSnapshot, GroupSnapshot } from '../../../src/clusters/live/clusterSnapshot.ts';
 import type { ExplorerState } from '../../../src/sidebar/clusterTree.ts';
@@ -23,7 +23,7 @@ function node(id: string, change: Partial<ClusterSnapshot> = {}): TreeNode {
 }
 
 describe('groups tree', () => {
-  it('has a row for each group that the filter leaves, and their number beside its title', () => {
+  it('lists the groups that match the filter and counts them in the description', () => {
     const ids = (filter: string) => {
       const { rows, description } = buildTree({ viewOptions: { ...defaultViewOptions, filter } });
       return [rows.map(({ id }) => id), description];
@@ -33,7 +33,7 @@ describe('groups tree', () => {
     assert.deepEqual(buildTree({ reading: createSnapshot({ groups: [] }) }), { rows: [], description: '' });
   });
 
-  it('tells of each kind of group what Kafka tells of it, in its words', () => {
+  it('shows the details of consumer, share and streams groups', () => {
     const member = {
       memberId: 'm',
       clientId: 'c',
@@ -71,7 +71,7 @@ describe('groups tree', () => {
     assert.match(streams, /active 0_1 · standby 1_0(.*\n)*Endpoint shop:8080/);
   });
 
-  it('says which transaction a group waits for, where it has read everything before it', () => {
+  it('shows the blocking transaction once the group has reached it', () => {
     const description = (lastStableOffset: number) =>
       node('group billing', {
         transactions: { at: 0, open: [], blockedPartitions: [{ ...heldPartition, lastStableOffset }] },
@@ -80,7 +80,7 @@ describe('groups tree', () => {
     assert.doesNotMatch(description(1001) ?? '', /waits/);
   });
 
-  it('mutes what is old and says how old it is, and does not call a cluster empty that cannot be read', () => {
+  it('dims stale rows and shows their age, and shows a notice without a snapshot', () => {
     const { rows, description } = buildTree({ failure });
     assert.equal(rows[0]?.view.color, 'disabledForeground');
     assert.match(description, /^as of .* · 1$/);
@@ -90,13 +90,13 @@ describe('groups tree', () => {
     assert.deepEqual(labels({ failure }), ['The cluster is not responding']);
   });
 
-  it('sums lag per group and per member, and points out who idles', () => {
+  it('sums lag per group and per member, and marks idle members', () => {
     assert.equal(node('group billing').view.description, 'lag 3 · 2 members · 1 idle');
     assert.equal(node('member billing a').view.description, 'lag 1 · partitions 0, 1');
     assert.equal(node('member billing b').view.description, 'idle: no partition assigned');
   });
 
-  it('orders members by client, and puts partitions nobody reads behind them', () => {
+  it('sorts members by client ID, followed by unassigned partitions', () => {
     assert.deepEqual(
       node('group billing').children.map((child) => child.id),
       ['member billing b', 'member billing a', `lag billing ${orders}/2`],
@@ -109,7 +109,7 @@ describe('groups tree', () => {
     );
   });
 
-  it('marks a group whose coordinator cannot be asked, and keeps what it knew', () => {
+  it('shows the last known state of a group whose coordinator is unavailable', () => {
     const groups = (overrides: object = {}) =>
       createSnapshot().groups.map((group) => ({ ...group, ...overrides, lastKnown: true }));
     const { description, icon, tooltip, accessibilityLabel } = node('group billing', {
@@ -125,7 +125,7 @@ describe('groups tree', () => {
     assert.match(accessibilityLabel ?? '', /last known/);
   });
 
-  it('has a group that may not be described as it is listed, and says what is missing', () => {
+  it('lists a group that cannot be described and names the missing permission', () => {
     const message = 'No Describe permission on group "billing".';
     const nodeWithError = (name: string) => {
       const groups = createSnapshot().groups.map((group) => ({
@@ -143,7 +143,7 @@ describe('groups tree', () => {
     assert.equal(nodeWithError('UNSUPPORTED').view.description, 'members unknown');
   });
 
-  it('calls nobody idle while the group rebalances', () => {
+  it('marks no member as idle during a rebalance', () => {
     const [group] = createSnapshot().groups;
     assert.ok(group);
     const rebalancing = {
@@ -157,7 +157,7 @@ describe('groups tree', () => {
     assert.equal(node('member billing a', changed).view.description, 'waiting for partitions');
   });
 
-  it('says none, not zero, where nothing is committed', () => {
+  it('shows "no committed offset" instead of zero lag', () => {
     const [group] = createSnapshot().groups;
     assert.ok(group);
     const partitions = group.partitions.map((item) => ({ ...item, committed: undefined, lag: undefined }));

@@ -1,4 +1,4 @@
-/** Lag in words, and numbers of messages that nobody has counted. */
+/** Tests the labels for lag and for estimated message counts. */
 import assert from 'node:assert/strict';
 import { computeLag, countRemoved, totalLag } from '../../../src/client/groups/lag.ts';
 import type { GroupPartition } from '../../../src/client/model.ts';
@@ -12,10 +12,10 @@ function partition(start: number, end: number, committed: number | undefined): G
   return { topic: 't', partition: 0, memberId: undefined, ...progress, ...counted };
 }
 
-describe('lag in words', () => {
+describe('lag labels', () => {
   const short = (...partitions: readonly GroupPartition[]) => lagText(totalLag(partitions), l10n);
 
-  it('is short in a row', () => {
+  it('formats a short label for a row', () => {
     assert.equal(short(partition(0, 100, 40)), 'lag 60');
     assert.equal(short(partition(50, 100, 0)), 'lag 50, 50 removed unread');
     assert.equal(short(partition(0, 10, 500)), 'offset beyond the end');
@@ -23,13 +23,13 @@ describe('lag in words', () => {
     assert.equal(short(partition(0, 10, undefined)), 'lag unknown');
   });
 
-  it('says of how many partitions it is while the others have no leader', () => {
+  it('shows how many partitions the lag covers while some have no leader', () => {
     const leaderless = { ...partition(0, 0, 7), end: undefined, lag: undefined };
     assert.equal(short(partition(0, 100, 40), leaderless), 'lag 60 in 1 of 2 partitions');
     assert.equal(short(leaderless), 'lag unknown');
   });
 
-  it('says in a tooltip what happened and what decides', () => {
+  it('explains removed messages and invalid offsets in the tooltip', () => {
     assert.deepEqual(lagTooltipLines([partition(0, 100, 40)], l10n), []);
     assert.deepEqual(lagTooltipLines([partition(50, 100, 0), partition(0, 10, 500)], l10n), [
       'Messages removed before they were read: 50.',
@@ -39,8 +39,8 @@ describe('lag in words', () => {
   });
 });
 
-describe('a number of messages out of offsets', () => {
-  it('is exact only where there are none: compaction and transactions leave fewer than offsets', () => {
+describe('message count label', () => {
+  it('shows an upper bound unless the count is zero, because offsets can have gaps', () => {
     assert.deepEqual(
       [0, 1, 1_001].map((distance) => messagesText(distance, l10n)),
       ['0 messages', 'up to 1 message', 'up to 1,001 messages'],

@@ -1,4 +1,4 @@
-/** Create Topic warns, blocks only what Kafka would refuse, and offers the better name. */
+/** Tests the choices that Create Topic offers for a name: warnings, rejections and suggestions. */
 import assert from 'node:assert/strict';
 import { checkTopicName } from '../../../src/naming/check.ts';
 import { defaultConvention } from '../../../src/naming/convention.ts';
@@ -19,15 +19,15 @@ const actions = (offered: readonly NameChoice[]): readonly string[] =>
   offered.map((choice) => `${choice.action} ${choice.name}`);
 
 describe('name choices', () => {
-  it('offers nothing for nothing', () => {
+  it('offers nothing for a blank name', () => {
     assert.deepEqual(choices('  '), []);
   });
 
-  it('takes a name that follows the convention, and only that', () => {
+  it('offers only the name itself if it follows the convention', () => {
     assert.deepEqual(actions(choices(orders)), [`take ${orders}`]);
   });
 
-  it('lets a name through that departs from it, says why, and offers the better one', () => {
+  it('allows a name that breaks the convention, with a warning and a suggestion', () => {
     const offered = choices('order-created');
     assert.equal(offered[0]?.action, 'take');
     assert.equal(offered[0]?.icon, 'warning');
@@ -36,7 +36,7 @@ describe('name choices', () => {
     assert.deepEqual(checkTopicName(offered[1]?.name ?? '', defaultConvention), []);
   });
 
-  it('refuses it when the convention is enforced, with the better one first', () => {
+  it('rejects that name if the convention is enforced, and lists the suggestion first', () => {
     const offered = choices('order-created', true);
     assert.deepEqual(
       offered.map((choice) => choice.action),
@@ -45,24 +45,24 @@ describe('name choices', () => {
     assert.equal(offered[0]?.icon, 'lightbulb');
   });
 
-  it('has a name completed that holds a part which only the person knows, instead of refusing it', () => {
+  it('lets the user edit a suggestion that contains a placeholder', () => {
     const suggested = 'ecommerce.orders.event.<description>.v1';
     assert.deepEqual(actions(choices('orders')), ['take orders', `edit ${suggested}`]);
     assert.deepEqual(actions(choices(suggested)), [`edit ${suggested}`]);
   });
 
-  it('never takes what Kafka refuses', () => {
+  it('rejects names that Kafka rejects', () => {
     for (const name of ['order created', 'é', '..', 'a'.repeat(250)]) {
       assert.equal(choices(name)[0]?.action, 'refuse', name);
     }
   });
 
-  it('never takes a name that would collide in metric names', () => {
+  it('rejects a name that would collide in metric names', () => {
     const offered = choices('ecommerce_order.event.created.v1', false, ['ecommerce.order.event.created.v1']);
     assert.equal(offered[0]?.action, 'refuse');
   });
 
-  it('refuses a name that exists', () => {
+  it('rejects an existing name', () => {
     assert.deepEqual(actions(choices(orders, false, [orders])), [`refuse ${orders}`]);
   });
 });

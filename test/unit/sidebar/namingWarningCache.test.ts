@@ -1,12 +1,12 @@
-/** Marks are kept as long as they hold. */
+/** Tests that naming warnings are cached until the topic list changes. */
 import assert from 'node:assert/strict';
 import { checkTopicName } from '../../../src/naming/check.ts';
 import { defaultConvention } from '../../../src/naming/convention.ts';
 import { NamingWarningCache } from '../../../src/sidebar/namingWarningCache.ts';
 import { l10n, orders } from './support.ts';
 
-describe('naming marks', () => {
-  it('marks a departure with a word, the reason and the better name', () => {
+describe('NamingWarningCache', () => {
+  it('returns a label, an explanation and a suggestion for an invalid name', () => {
     const cache = new NamingWarningCache(
       (name, existing) => checkTopicName(name, defaultConvention, { service: 'ecommerce', existing }),
       l10n,
@@ -18,7 +18,7 @@ describe('naming marks', () => {
     assert.equal(cache.get(orders, [orders]), undefined);
   });
 
-  it('judges again only when the names on the cluster change', () => {
+  it('checks a name again only after the topic list changes or the cache is cleared', () => {
     let checkCount = 0;
     const cache = new NamingWarningCache(() => {
       checkCount++;

@@ -1,4 +1,4 @@
-/** From a registry to the rows of the tree, and how seldom it is asked for them. */
+/** Tests the schema registry rows of the tree, and how often the registry is queried. */
 import assert from 'node:assert/strict';
 import { createFormattingLocalizer } from '../../../src/base/formattingLocalizer.ts';
 import { englishLocalizer } from '../../../src/base/localizer.ts';
@@ -36,8 +36,8 @@ function setup(...subjects: readonly string[]) {
   return { watch, state, rows };
 }
 
-describe('subjects in the tree', () => {
-  it('shows versions, references and what is deleted softly', async () => {
+describe('subject rows', () => {
+  it('shows versions, references and soft-deleted entries', async () => {
     const { watch, rows } = setup('orders-value');
     await watch.expand();
     assert.deepEqual(rows(), [
@@ -50,7 +50,7 @@ describe('subjects in the tree', () => {
     ]);
   });
 
-  it('asks again only when _schemas has grown', async () => {
+  it('queries the registry again only when _schemas has grown', async () => {
     const { watch, state } = setup('a');
     await watch.refreshIfNeeded(1);
     const { requests } = state;
@@ -60,7 +60,7 @@ describe('subjects in the tree', () => {
     assert.equal(state.requests, 2 * requests);
   });
 
-  it('reads no subject of a large registry before it is opened', async () => {
+  it('loads the subjects of a large registry only when they are expanded', async () => {
     const { watch, rows } = setup(...Array.from({ length: 2_000 }, (_, index) => `s${index}`));
     await watch.expand();
     await watch.expand('s5');
@@ -73,7 +73,7 @@ describe('subjects in the tree', () => {
     ['unreachable', true],
     ['unauthorized', false],
   ] as const) {
-    it(`keeps the rows when ${failure}, and ${isRetried ? 'tries' : 'does not try'} again by itself`, async () => {
+    it(`keeps the rows when ${failure}, and ${isRetried ? 'retries' : 'does not retry'} automatically`, async () => {
       const { watch, state, rows } = setup('a');
       await watch.refreshIfNeeded(1);
       state.failure = new RegistryError(failure, 'Why.');
@@ -85,7 +85,7 @@ describe('subjects in the tree', () => {
     });
   }
 
-  it('drops the answer of a registry that was left', async () => {
+  it('discards a response from the previous registry', async () => {
     const { watch } = setup('a');
     const refreshing = watch.refresh();
     watch.connect({ url: 'other' } as RegistryAdmin);
@@ -93,7 +93,7 @@ describe('subjects in the tree', () => {
     assert.deepEqual(watch.snapshot, { url: 'other', details: new Map() });
   });
 
-  it('gives a topic its own subjects', async () => {
+  it("lists only a topic's own subjects under it", async () => {
     const { watch } = setup('orders-value', 'orders-shop.Order', 'orders-eu-key', 'orders-eu', 'shop.Order');
     await watch.refresh();
     const labels = (topic: string) =>

@@ -1,4 +1,4 @@
-/** A cluster reading to draw trees from, and words without a language. */
+/** Fixtures for the tree tests: a cluster snapshot and an English localizer. */
 
 import {
   createFormattingLocalizer,
@@ -13,7 +13,7 @@ export const l10n: FormattingLocalizer = createFormattingLocalizer(englishLocali
 
 export const orders = 'ecommerce.order.event.created.v1';
 
-/** Of the topic with orders, by an open transaction. */
+/** A partition of the orders topic that an open transaction blocks. */
 export const heldPartition: BlockedPartition = {
   topic: orders,
   partition: 0,

@@ -1,4 +1,4 @@
-/** What is said above a topic's name in source code, and in its hover. */
+/** Tests the texts of the CodeLens and the hover for a topic name in source code. */
 import assert from 'node:assert/strict';
 import {
   consumerGroupsText,
@@ -14,7 +14,7 @@ function ordersSummary(): TopicSummary {
   return summary;
 }
 
-/** The group of the reading, under several ids. */
+/** Returns the summary with the fixture's group repeated under these IDs. */
 function readBy(...ids: readonly string[]): TopicSummary {
   const [billing] = ordersSummary().groups;
   assert.ok(billing !== undefined);
@@ -24,29 +24,29 @@ function readBy(...ids: readonly string[]): TopicSummary {
   };
 }
 
-describe('what is said of a topic in code', () => {
-  it('who reads it, and how far behind', () => {
+describe('topic summary', () => {
+  it('lists consumer groups with their lag', () => {
     assert.equal(consumerGroupsText(ordersSummary(), l10n), 'billing: lag 3');
     assert.equal(consumerGroupsText(readBy('a', 'b'), l10n), 'a: lag 3 · b: lag 3');
   });
 
-  it('that nobody does', () => {
+  it('reports that there is no consumer group', () => {
     assert.equal(consumerGroupsText({ ...ordersSummary(), groups: [] }, l10n), 'no consumer group');
   });
 
-  it('not that nobody does where a group may not be described', () => {
+  it('reports "no known consumer group" if a group cannot be described', () => {
     const failure = { name: 'GROUP_AUTHORIZATION_FAILED', message: '', retriable: false };
     const groups = createSnapshot().groups.map((group) => ({ ...group, partitions: [], failure }));
     const hidden = summarizeTopics(createSnapshot({ groups })).get(orders);
     assert.equal(hidden && consumerGroupsText(hidden, l10n), 'no known consumer group');
   });
 
-  it('as many groups as a line holds', () => {
+  it('truncates a long list of groups', () => {
     assert.match(consumerGroupsText(readBy('a', 'b', 'c', 'd'), l10n), /c: lag 3 · 1 more group$/);
     assert.match(consumerGroupsText(readBy('a', 'b', 'c', 'd', 'e'), l10n), / · 2 more groups$/);
   });
 
-  it('how large it is, as far as anybody can say', () => {
+  it('shows the partition count, and the message count if it is known', () => {
     assert.equal(topicSizeText(ordersSummary(), l10n), '3 partitions · up to 3,003 messages');
     assert.equal(
       topicSizeText({ ...ordersSummary(), partitions: 1, messages: undefined }, l10n),
@@ -54,7 +54,7 @@ describe('what is said of a topic in code', () => {
     );
   });
 
-  it('nothing of a topic that is not there', () => {
+  it('has no entry for a topic that does not exist', () => {
     assert.equal(summarizeTopics(createSnapshot()).get('orders'), undefined);
   });
 });

@@ -1,4 +1,4 @@
-/** Only what changed is drawn again, and everything that changed is. */
+/** Tests that a tree diff covers every changed node and nothing else. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { diffTrees, indexTree, type TreeNode } from '../../../src/sidebar/tree.ts';
@@ -8,36 +8,36 @@ function node(id: string, children: readonly TreeNode[] = [], label = id): TreeN
   return { id, target: {}, view, children };
 }
 
-describe('tree changes', () => {
-  it('finds none between equal trees', () => {
+describe('diffTrees', () => {
+  it('finds no changes between equal trees', () => {
     const buildTree = (): readonly TreeNode[] => [node('a', [node('b'), node('c')])];
     assert.deepEqual(diffTrees(buildTree(), buildTree()), { root: false, ids: [] });
   });
 
-  it('names the one row that differs, not its parents', () => {
+  it('returns the changed node, not its parents', () => {
     const before = [node('a', [node('b', [node('c')]), node('d')])];
     const after = [node('a', [node('b', [node('c', [], 'new')]), node('d')])];
     assert.deepEqual(diffTrees(before, after), { root: false, ids: ['c'] });
   });
 
-  it('names the parent whose children came, went or moved', () => {
+  it('returns the parent when children are added, removed or reordered', () => {
     const before = [node('a', [node('b'), node('c')])];
     for (const children of [[node('b')], [node('b'), node('c'), node('d')], [node('c'), node('b')]]) {
       assert.deepEqual(diffTrees(before, [node('a', children)]), { root: false, ids: ['a'] });
     }
   });
 
-  it('names nothing below a node that is drawn again anyway', () => {
+  it('omits the descendants of a changed node', () => {
     const before = [node('a', [node('b')])];
     const after = [node('a', [node('b', [], 'new')], 'new')];
     assert.deepEqual(diffTrees(before, after), { root: false, ids: ['a'] });
   });
 
-  it('says root when the top level differs', () => {
+  it('reports the root when the top level differs', () => {
     assert.deepEqual(diffTrees([node('a')], [node('b')]), { root: true, ids: [] });
   });
 
-  it('draws the new tree if the named nodes are drawn again, whatever changed', () => {
+  it('yields the new tree when the returned nodes are refreshed, for any change', () => {
     const tree = level(level(level(fc.constant(undefined), 0), 3), 3);
     fc.assert(
       fc.property(tree, tree, (oldShape, newShape) => {
@@ -72,7 +72,7 @@ function build(value: unknown, path: string): TreeNode {
   return node(id, [...built.values()], String(label));
 }
 
-/** What VS Code does: fetches the named nodes and everything below them again. */
+/** Simulates VS Code, which reloads each listed node and its descendants. */
 function redraw(
   item: TreeNode,
   ids: readonly string[],

@@ -1,4 +1,4 @@
-/** Which topics the tree shows: filtered, pinned ones first, and no more at once than can be drawn. */
+/** Tests filtering, sorting, pinning and paging of the topics in the tree. */
 import assert from 'node:assert/strict';
 import { noSecurity } from '../../../src/clusters/embedded/embeddedSecurity.ts';
 import { clusterTree } from '../../../src/sidebar/clusterTree.ts';
@@ -11,24 +11,24 @@ const names = (change: Partial<typeof defaultViewOptions>, records: Record<strin
     ({ name }) => name,
   );
 
-describe('the arrangement of topics', () => {
-  it('is by name, pinned ones first', () => {
+describe('arrangeTopics', () => {
+  it('sorts by name, with pinned topics first', () => {
     assert.deepEqual(names({}), ['a.order', 'b.order', 'c.pay', 'd.order.dlq']);
     assert.deepEqual(names({ pinned: new Set(['c.pay', 'gone']) })[0], 'c.pay');
   });
 
-  it('is by records where that is wanted, unknown ones last', () => {
+  it('sorts by message count on request, with unknown counts last', () => {
     const records = { 'b.order': 5, 'c.pay': 50 };
     assert.deepEqual(names({ sort: 'records' }, records), ['c.pay', 'b.order', 'a.order', 'd.order.dlq']);
   });
 
-  it('leaves out what does not contain every word of the filter', () => {
+  it('keeps only topics that contain every word of the filter', () => {
     assert.deepEqual(names({ filter: 'ORDER' }), ['a.order', 'b.order', 'd.order.dlq']);
     assert.deepEqual(names({ filter: 'dlq order' }), ['d.order.dlq']);
     assert.equal(createNameFilter('  ')('anything'), true);
   });
 
-  it('shows so many at once, and says how many are left', () => {
+  it('shows 1,000 topics and a row that counts the rest', () => {
     const manyTopics = Array.from({ length: 10_000 }, (_, index) => topic(`t-${index}`, [partition(0)]));
     const roots = clusterTree(
       {

@@ -1,4 +1,4 @@
-/** What the view Topics in This Workspace shows of a topic. */
+/** Tests the rows of the Topics in This Workspace view. */
 import assert from 'node:assert/strict';
 import type { TreeNode } from '../../../src/sidebar/tree.ts';
 import { type TopicReference, workspaceTopicsTree } from '../../../src/sidebar/workspaceTopicsTree.ts';
@@ -32,7 +32,7 @@ describe('Topics in This Workspace', () => {
     reference('named', 'shop', 'compose.yaml', 2),
   ];
 
-  it('has below each topic who publishes to it, who reads it, and what else names it', () => {
+  it("lists each topic's producers, consumers and other references", () => {
     assert.deepEqual(outline(workspaceTopicsTree(references, () => true, l10n)), [
       'orders | shop → billing, web · on the cluster',
       '  shop | publishes',
@@ -46,7 +46,7 @@ describe('Topics in This Workspace', () => {
     ]);
   });
 
-  it('says in words what an arrow shows', () => {
+  it('spells out the arrow in the accessibility label', () => {
     const [topic] = workspaceTopicsTree(references.slice(0, 1), () => false, l10n);
     assert.equal(topic?.view.description, 'shop →');
     assert.equal(topic?.view.accessibilityLabel, 'orders · Published by shop');
@@ -77,7 +77,7 @@ describe('Topics in This Workspace', () => {
     ]);
   });
 
-  it('opens a place where it is', () => {
+  it('opens a reference at its line', () => {
     const [topic] = workspaceTopicsTree(references.slice(0, 1), () => false, l10n);
     const { command, argument } = topic?.children[0]?.children[0]?.view ?? {};
     assert.deepEqual([command, argument], ['eddy.workspaceTopics.open', 'file:///shop/src/Orders.java#18']);

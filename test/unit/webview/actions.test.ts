@@ -29,7 +29,10 @@ import {
 import { cluster, view } from '../../../webview/state.ts';
 import { sampleGroupSnapshot, sampleHostMessages, topicName } from './fixtures/story.ts';
 
-/** The webview's surroundings: what it posts, keeps, and how the host's messages reach it. */
+/**
+ * A fake webview environment. It records posted requests and saved state, and delivers messages from the
+ * host.
+ */
 class FakePage {
   posted: DashboardRequest[] = [];
   saved: unknown;
@@ -66,7 +69,7 @@ class FakePage {
     }
   }
 
-  /** What the page has written down, by view. */
+  /** The state that the page has saved, by view. */
   get savedState(): Readonly<Record<string, unknown>> {
     return this.saved as Readonly<Record<string, unknown>>;
   }
@@ -76,7 +79,7 @@ class FakePage {
   }
 }
 
-describe('what a person does in the panel', () => {
+describe('dashboard actions', () => {
   const page = new FakePage();
   const practice = { group: 'billing', topic: topicName };
 
@@ -114,12 +117,12 @@ describe('what a person does in the panel', () => {
     };
   });
 
-  it('comes back to the view and the group of before', () => {
+  it('restores the previous view and group', () => {
     assert.equal(view.value, 'groups');
     assert.equal(watch.value.group, 'billing');
   });
 
-  it('has kept the view and the group when the page ends the moment after', () => {
+  it('saves the view and the group immediately', () => {
     openView('publish');
     assert.equal(page.savedState.view, 'publish');
     page.receive({ type: 'show', view: 'groups', group: 'shipping' });
@@ -133,7 +136,7 @@ describe('what a person does in the panel', () => {
     });
   });
 
-  it('keeps what was typed last when the page says that it ends', () => {
+  it('saves the latest input when the page unloads', () => {
     publishing.changeDraft({ value: 'the last word' });
     publishing.keepName('orderCreated');
     page.unload();
@@ -147,7 +150,7 @@ describe('what a person does in the panel', () => {
     assert.deepEqual([draft.value, keptNames.value], [typed, new Set(['orderCreated'])]);
   });
 
-  it('hands a large value to the host in parts, and shows and keeps a small one', async () => {
+  it('sends a large value to the host in parts, and keeps the last small value in the page state', async () => {
     publishing.changeDraft({ value: 'before' });
     const value = 'x'.repeat(600_000);
     page.posted = [];
@@ -168,7 +171,7 @@ describe('what a person does in the panel', () => {
     assert.equal(draft.value.value, value);
   });
 
-  it('sends once, however often Publish is pressed', () => {
+  it('publishes once when Publish is clicked repeatedly', () => {
     publishing.publish(10);
     publishing.publish(10);
     assert.equal(page.posted.filter((message) => message.type === 'publish').length, 1);
@@ -177,7 +180,7 @@ describe('what a person does in the panel', () => {
     assert.equal(draft.value.copies, 1);
   });
 
-  it('sends nothing to a topic that does not exist, to no topic, or to a partition there is not', () => {
+  it('does not publish without an existing topic and partition', () => {
     publishing.changeDraft({ partition: 3 });
     publishing.publish();
     publishing.changeDraft({ partition: null, topic: 'other' });
@@ -187,7 +190,7 @@ describe('what a person does in the panel', () => {
     assert.equal(page.last('publish'), undefined);
   });
 
-  it('fills the form with an earlier record and sends nothing', () => {
+  it('fills the form from an earlier message without publishing', () => {
     const [send] = sends.value;
     assert.ok(send !== undefined);
     publishing.editAgain(send);
@@ -195,7 +198,7 @@ describe('what a person does in the panel', () => {
     assert.equal(page.last('publish'), undefined);
   });
 
-  it('sends practice consumers to the watched group if it reads the topic, else to a group of their own', () => {
+  it('adds practice consumers to the watched group if it reads the topic, and otherwise to their own group', () => {
     page.receive({
       type: 'practice',
       practice: { group: '', topic: '', protocol: 'classic', consumers: [] },
@@ -204,7 +207,7 @@ describe('what a person does in the panel', () => {
     assert.deepEqual(getPracticeTarget('x.y'), { group: 'practice', topic: 'x.y' });
   });
 
-  it('counts quick presses before the host has followed', () => {
+  it('shows the requested consumer count before the host confirms it', () => {
     assert.equal(getPracticeCount(practice), 4);
     setPracticeConsumers(practice, getPracticeCount(practice) + 1);
     assert.equal(getPracticeCount(practice), 5);
@@ -214,7 +217,7 @@ describe('what a person does in the panel', () => {
     assert.equal(getPracticeCount(practice), 0);
   });
 
-  it('counts no practice consumer that was not allowed to join', () => {
+  it('resets the consumer count when joining is declined', () => {
     const none = { group: '', topic: '', protocol: 'classic' as const, consumers: [] };
     page.receive({ type: 'practice', practice: none });
     setPracticeConsumers(practice, 1);
@@ -222,14 +225,14 @@ describe('what a person does in the panel', () => {
     assert.equal(getPracticeCount(practice), 0);
   });
 
-  it('holds the picture and lets it go on', () => {
+  it('pauses and resumes the Groups view', () => {
     groups.togglePause();
     assert.equal(pausedGroup.value, live.value);
     groups.togglePause();
     assert.equal(pausedGroup.value, null);
   });
 
-  it('forgets a choice that a new cluster knows nothing of, and takes the first group there is', () => {
+  it('selects the first group if the watched one does not exist in the new cluster', () => {
     page.receive({
       type: 'practice',
       practice: { group: '', topic: '', protocol: 'classic', consumers: [] },
@@ -239,20 +242,20 @@ describe('what a person does in the panel', () => {
     assert.deepEqual(watch.value, { group: 'shipping', topic: '' });
   });
 
-  it('keeps a group that nobody lists while its coordinator is gone', () => {
+  it('keeps watching an unlisted group while its coordinator is down', () => {
     watchGroup({ group: 'billing', topic: '' });
     page.receive({ type: 'group', group: sampleGroupSnapshot() });
     page.receive({ type: 'cluster', cluster: { ...cluster.value, groups: ['shipping'] } });
     assert.deepEqual(watch.value, { group: 'billing', topic: '' });
   });
 
-  it('keeps a group that has no consumer yet on a topic that exists', () => {
+  it('keeps watching a new group on an existing topic', () => {
     watchGroup({ group: 'new', topic: topicName });
     page.receive({ type: 'cluster', cluster: { ...cluster.value, groups: ['shipping', 'billing'] } });
     assert.deepEqual(watch.value, { group: 'new', topic: topicName });
   });
 
-  it('goes where a command says', () => {
+  it('navigates to the view that a command requests', () => {
     page.receive({ type: 'show', view: 'publish', topic: 'a.b' });
     assert.equal(view.value, 'publish');
     assert.deepEqual(page.last('openView'), { type: 'openView', view: 'publish' });
@@ -287,7 +290,7 @@ describe('what a person does in the panel', () => {
       page.receive({ type: 'recordRows', rows: { first: 0, total: 900, items: [row(7), row(6)] } });
     });
 
-    it('reads the topic that was asked for from its tail', () => {
+    it('reads the requested topic from its tail', () => {
       const query = { topic: topicName, from: { kind: 'tail' }, partitions: null, uncommitted: false };
       assert.deepEqual(list.query.value, query);
       records.readAgain();
@@ -295,7 +298,7 @@ describe('what a person does in the panel', () => {
       assert.equal(view.value, 'messages');
     });
 
-    it('asks for an offset or a time before it reads from there', () => {
+    it('waits for a valid offset before reading from it', () => {
       page.posted = [];
       records.startFrom('offset');
       records.submitStartPosition('many');
@@ -306,7 +309,7 @@ describe('what a person does in the panel', () => {
       records.startFrom('tail');
     });
 
-    it('selects a row that is known at once, and any other when it arrives', () => {
+    it('selects a loaded row immediately, and any other row when it arrives', () => {
       records.selectRow(1);
       assert.deepEqual(page.last('selectRecord'), {
         type: 'selectRecord',
@@ -324,12 +327,12 @@ describe('what a person does in the panel', () => {
       });
     });
 
-    it('asks for the rows around those in view', () => {
+    it('requests the rows around the visible ones', () => {
       records.handleScroll(640, 30);
       assert.deepEqual(page.last('recordsWindow'), { type: 'recordsWindow', first: 500, count: 400 });
     });
 
-    it('holds the list where it was scrolled, and lets it go at the top', () => {
+    it('pauses when scrolled down and resumes at the top', () => {
       page.receive({ type: 'records', records: messagesState() });
       list.pauseReason.value = null;
       records.handleScroll(12, 30);
@@ -341,7 +344,7 @@ describe('what a person does in the panel', () => {
       assert.deepEqual(page.last('pauseRecords'), { type: 'pauseRecords', isPaused: false });
     });
 
-    it('pauses and follows', () => {
+    it('pauses and resumes', () => {
       records.togglePause();
       assert.equal(list.pauseReason.value, 'pause');
       page.receive({ type: 'records', records: { ...messagesState(), isPaused: true } });
@@ -352,17 +355,17 @@ describe('what a person does in the panel', () => {
       );
     });
 
-    it('keeps how values are shown by topic', () => {
+    it('remembers the value format per topic', () => {
       records.chooseFormat('hex');
       assert.equal(list.formats.value[topicName], 'hex');
     });
 
-    it('reads the time of the brush, to now when it reaches there', () => {
+    it('reads the selected time range, with an open end if it reaches the present', () => {
       records.readTimeRange(1_000.4, null);
       assert.deepEqual(list.query.value.from, { kind: 'time', at: 1_000, until: null });
     });
 
-    it('opens a message once its partition is read, and not after something else was to be read', () => {
+    it('opens a message once its partition is loaded, unless the query has changed since', () => {
       const selections = () => page.posted.filter(({ type }) => type === 'selectRecord').length;
       const position = { partition: 1, offset: 40 };
       const receiveRecords = () =>
@@ -381,7 +384,7 @@ describe('what a person does in the panel', () => {
       assert.equal(selections(), before);
     });
 
-    it('leaves a time and partitions behind with their topic', () => {
+    it('resets the time range and partitions when the topic changes', () => {
       records.readTimeRange(1_000, 2_000);
       records.changeQuery({ partitions: [1] });
       records.changeQuery({ topic: 'other' });

@@ -3,17 +3,17 @@ import { fillPlaceholders } from '../../../src/base/localizer.ts';
 import { filterOptions, maxShownOptions } from '../../../webview/filterOptions.ts';
 import { byteLength, formatClock, NumberFormatter, normalizeLanguage } from '../../../webview/format.ts';
 
-describe('words', () => {
-  it('fill placeholders, and leave those without a value', () => {
+describe('formatting', () => {
+  it('fills placeholders and leaves those without a value', () => {
     assert.equal(fillPlaceholders('{1} of {0} {2}', 'a', 3), '3 of a {2}');
     assert.equal(fillPlaceholders('nothing'), 'nothing');
   });
 
-  it('are not filled twice: a value with braces stays as it is', () => {
+  it('does not expand placeholders inside values', () => {
     assert.equal(fillPlaceholders('{0} {1}', '{1}', 'x'), '{1} x');
   });
 
-  it('tell a long time in the largest unit that it fills', () => {
+  it('formats a long duration in the largest whole unit', () => {
     const numbers = new NumberFormatter('en');
     assert.deepEqual(
       [10_080, 2_160, 90].map((minutes) => numbers.span(minutes)),
@@ -21,11 +21,11 @@ describe('words', () => {
     );
   });
 
-  it('are in a language that Intl takes, whatever the system calls it', () => {
+  it('normalizes system locales for Intl', () => {
     assert.deepEqual(['en-US@posix', 'de_DE.UTF-8', 'ko'].map(normalizeLanguage), ['en-US', 'en', 'ko']);
   });
 
-  it('write counts with separators and rates with one digit below a hundred', () => {
+  it('formats counts with separators, and rates below 100 with one decimal', () => {
     const numbers = new NumberFormatter('en');
     assert.equal(numbers.count(1_204.4), '1,204');
     assert.equal(numbers.rate(21.16), '21.2');
@@ -33,7 +33,7 @@ describe('words', () => {
     assert.equal(numbers.rate(150.4), '150');
   });
 
-  it('write times in seconds, then in minutes', () => {
+  it('formats durations in seconds or minutes', () => {
     const numbers = new NumberFormatter('en');
     assert.equal(numbers.duration(400), '0.4 s');
     assert.equal(numbers.duration(37_640), '37.6 s');
@@ -43,29 +43,29 @@ describe('words', () => {
     assert.equal(numbers.seconds(190), '3 min 10 s');
   });
 
-  it('follow the language, and fall back when it is none', () => {
+  it('uses the locale, and falls back to English for an invalid one', () => {
     assert.equal(new NumberFormatter('de').count(1_204), '1.204');
     assert.equal(new NumberFormatter('qps-ploc_!').count(1_204), '1,204');
   });
 
-  it('tell the local time of day', () => {
+  it('formats the local time of day', () => {
     assert.equal(formatClock(new Date(2026, 0, 2, 4, 5, 6).getTime()), '04:05:06');
   });
 
-  it('measure text in UTF-8', () => assert.equal(byteLength('aé값'), 6));
+  it('measures text in UTF-8 bytes', () => assert.equal(byteLength('aé값'), 6));
 });
 
-describe('options', () => {
+describe('filterOptions', () => {
   const options = ['ecommerce.order.event.created.v1', 'ecommerce.pay.cmd.refund_requested.v1', 'Shipping'];
 
-  it('are left when they contain every word typed, in their own order', () => {
+  it('keeps options that contain every typed word, in their original order', () => {
     assert.deepEqual(filterOptions(options, 'v1 ecom').shown, options.slice(0, 2));
     assert.deepEqual(filterOptions(options, 'SHIP').shown, ['Shipping']);
     assert.deepEqual(filterOptions(options, ' ').shown, options);
     assert.deepEqual(filterOptions(options, 'x').shown, []);
   });
 
-  it('are cut at a hundred, and the rest is counted', () => {
+  it('shows at most 100 options and counts the rest', () => {
     const manyOptions = Array.from({ length: 250 }, (_, index) => `topic-${index}`);
     const { shown, more } = filterOptions(manyOptions, 'topic');
     assert.equal(shown.length, maxShownOptions);

@@ -17,8 +17,8 @@ function snapshot(at: number, reset: boolean, points: readonly LagPoint[]): Grou
   return { ...sampleGroupSnapshot(), at, reset, points };
 }
 
-describe('messages of the host', () => {
-  it('are taken when they carry their payload', () => {
+describe('parseHostMessage', () => {
+  it('accepts known messages', () => {
     for (const message of sampleHostMessages()) {
       assert.equal(parseHostMessage(message), message);
     }
@@ -26,7 +26,7 @@ describe('messages of the host', () => {
     assert.deepEqual(parseHostMessage({ type: 'group' }), { type: 'group' });
   });
 
-  it('are dropped when they are not ours', () => {
+  it('ignores unknown or malformed messages', () => {
     for (const other of [
       null,
       'x',
@@ -41,14 +41,14 @@ describe('messages of the host', () => {
   });
 });
 
-describe('the state of the panel', () => {
+describe('dashboard state', () => {
   beforeEach(() => {
     watched.watch.value = { group: 'billing', topic: '' };
     watched.live.value = undefined;
     watched.pausedGroup.value = null;
   });
 
-  it('adds points to what it has, and starts over when told', () => {
+  it('appends chart points, and replaces them on a reset', () => {
     const at = 1_000_000;
     groups.receive({ type: 'group', group: snapshot(at, true, [point(at - 1_000), point(at)]) });
     groups.receive({ type: 'group', group: snapshot(at + 1_000, false, [point(at + 1_000)]) });
@@ -65,7 +65,7 @@ describe('the state of the panel', () => {
     );
   });
 
-  it('knows why a group is not known until it is', () => {
+  it("keeps a group's error until a snapshot arrives", () => {
     const failure = { name: 'GROUP_AUTHORIZATION_FAILED', message: '' };
     groups.receive({ type: 'group', group: null, failure });
     assert.equal(watched.failure.value, failure);
@@ -73,7 +73,7 @@ describe('the state of the panel', () => {
     assert.equal(watched.failure.value, undefined);
   });
 
-  it('does not take the answer to an earlier choice', () => {
+  it('ignores a snapshot for an earlier selection', () => {
     watched.watch.value = { group: 'shipping', topic: '' };
     groups.receive({ type: 'group', group: sampleGroupSnapshot() });
     assert.equal(watched.live.value, undefined);
@@ -85,7 +85,7 @@ describe('the state of the panel', () => {
     assert.notEqual(watched.live.value, undefined);
   });
 
-  it('holds the picture still while paused, and samples on', () => {
+  it('freezes the display while paused and keeps collecting samples', () => {
     groups.receive({ type: 'group', group: sampleGroupSnapshot() });
     watched.pausedGroup.value = watched.live.value ?? null;
     const paused = groups.shownGroup.value;
@@ -94,7 +94,7 @@ describe('the state of the panel', () => {
     assert.notEqual(watched.live.value, paused);
   });
 
-  it('shows the result of the publish that is under way, and no other', () => {
+  it('shows the result of the current publish only', () => {
     publishing.sending.value = { id: 'a', sent: 0, total: 1 };
     publishing.result.value = null;
     publishing.receive({ type: 'sends', sends, finished: 'b' });
@@ -106,7 +106,7 @@ describe('the state of the panel', () => {
     assert.equal(publishing.result.value, sends[0]);
   });
 
-  it('shows what a schedule came to that has ended by itself', () => {
+  it('shows the result of a schedule that ended by itself', () => {
     publishing.result.value = null;
     publishing.schedule.value = { id: 'a', topic: 'a', intervalMs: 3_000, sent: 2, isStopping: false };
     publishing.receive({ type: 'sends', sends, finished: 'a' });
@@ -116,11 +116,11 @@ describe('the state of the panel', () => {
 });
 
 describe('saved state', () => {
-  it('comes back as it was', () => {
+  it('restores a valid draft unchanged', () => {
     assert.deepEqual(parseDraft(JSON.parse(JSON.stringify(draft)), publishing.initialDraft), draft);
   });
 
-  it('is replaced part by part where it is not what it should be', () => {
+  it('replaces invalid fields with defaults', () => {
     assert.deepEqual(parseDraft(undefined, publishing.initialDraft), publishing.initialDraft);
     const invalid = { topic: 3, headers: [null, { key: 'a' }], copies: -1, partition: 'x' };
     const parsed = parseDraft(invalid, publishing.initialDraft);
@@ -134,10 +134,10 @@ describe('saved state', () => {
   });
 });
 
-describe('announcements', () => {
+describe('Announcer', () => {
   const clock = useFakeClock();
 
-  it('come at most one each five seconds, the last one wins', async () => {
+  it('announces at most once every five seconds, using the latest text', async () => {
     const announcer = new Announcer(() => Date.now());
     announcer.announce('first');
     assert.equal(announcer.text.value, 'first');

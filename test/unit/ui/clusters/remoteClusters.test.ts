@@ -1,7 +1,4 @@
-/**
- * Where things of an added cluster are kept: secrets in the secret storage, and in nothing else that is
- * written anywhere.
- */
+/** Tests how remote clusters are stored. Secrets must go to the secret storage and nowhere else. */
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -17,7 +14,7 @@ function setup() {
   const globalState: Memento & { setKeysForSync(): void } = {
     keys: () => [...storedState.keys()],
     get: <Value>(key: string, fallback?: Value) => (storedState.get(key) ?? fallback) as Value,
-    // As the editor does: what is kept is a text.
+    // VS Code stores values as JSON.
     update: async (key, value) => void storedState.set(key, JSON.parse(JSON.stringify(value))),
     setKeysForSync: () => undefined,
   };
@@ -59,8 +56,8 @@ const allSecrets: Required<SecretChanges> = {
   passphrase: 'hidden-phrase',
 };
 
-describe('added clusters', () => {
-  it('keep every secret in the secret storage, and none in the memory', async () => {
+describe('RemoteClusters', () => {
+  it('stores every secret in the secret storage and none in globalState', async () => {
     const { remotes, memory: storedState, vault: storedSecrets } = setup();
     await remotes.save(saved, allSecrets);
     assert.doesNotMatch(JSON.stringify([...storedState]), /hidden/);
@@ -69,7 +66,7 @@ describe('added clusters', () => {
     assert.deepEqual(await remotes.storedSecrets('x1'), new Set(Object.keys(allSecrets)));
   });
 
-  it('keep secrets there that an import has found', async () => {
+  it('stores imported secrets only in the secret storage', async () => {
     const module = 'org.apache.kafka.common.security';
     const files: readonly Readonly<Record<string, string>>[] = [
       {
@@ -96,7 +93,7 @@ describe('added clusters', () => {
     }
   });
 
-  it('keep what is not typed anew, and forget what is given up', async () => {
+  it('keeps unchanged secrets and deletes cleared ones', async () => {
     const { remotes, vault: storedSecrets } = setup();
     await remotes.save(saved, { password: 'hidden-1', passphrase: 'hidden-2' });
     await remotes.save({ ...saved, name: 'other' }, { passphrase: null });
@@ -109,7 +106,7 @@ describe('added clusters', () => {
     assert.deepEqual(security?.sasl, { mechanism: 'PLAIN', username: 'me', password: 'tried' });
   });
 
-  it('say where they were saved last, unless an older version has saved them', async () => {
+  it('records where a cluster was saved, and reads entries of older versions', async () => {
     const { remotes, memory: storedState } = setup();
     const before =
       '{"id":"x1","name":"staging","bootstrapServers":["127.0.0.1:1"],"readOnly":false,"protocol":"PLAINTEXT"}';
@@ -123,7 +120,7 @@ describe('added clusters', () => {
     assert.deepEqual(remotes.list, [{ ...old, savedIn: 'wsl' }]);
   });
 
-  it('leave nothing behind when they are removed, and tell of each change', async () => {
+  it('deletes all data of a removed cluster and fires change events', async () => {
     const { remotes, memory: storedState, vault: storedSecrets } = setup();
     let changeCount = 0;
     const listener = remotes.onDidChange(() => {
@@ -138,7 +135,7 @@ describe('added clusters', () => {
     assert.equal(changeCount, 2);
   });
 
-  it('read certificates that PowerShell has written, and say of others that they are no PEM', async () => {
+  it('reads UTF-16 certificates from PowerShell and rejects files that are not PEM', async () => {
     const { remotes } = setup();
     const directory = mkdtempSync(join(tmpdir(), 'eddy-ca-'));
     const caFile = join(directory, 'ca.pem');

@@ -5,7 +5,7 @@ import { resetUser, user } from '../fakeVscode.ts';
 const { promptText } = await import('../../../../src/ui/common/wizard.ts');
 const position = { title: 'Connect', step: 1, total: 1 };
 
-describe('askText', () => {
+describe('promptText', () => {
   afterEach(resetUser);
 
   it('trims ordinary text', async () => {

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { renderWebviewHtml } from '../../../../src/ui/dashboard/html.ts';
 
-describe('the page of the panel', () => {
+describe('renderWebviewHtml', () => {
   const page = renderWebviewHtml({
     cspSource: 'https://host.example',
     nonce: 'n0nce',
@@ -23,7 +23,7 @@ describe('the page of the panel', () => {
     assert.ok(!page.includes('style="'));
   });
 
-  it('escapes what it is given', () => {
+  it('escapes interpolated values', () => {
     assert.ok(page.includes('data-kept="{&#34;value&#34;:&#34;&#60;/div&#62;\\&#34;&#60;script&#62;&#34;}"'));
     assert.ok(page.includes('<title>&#60;Eddy&#62;</title>'));
     assert.ok(page.includes('webview.js?a=1&#38;b=2'));

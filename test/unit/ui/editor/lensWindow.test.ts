@@ -1,9 +1,9 @@
-/** Links of a file with thousands of blocks: about what is on the screen. */
+/** Tests that a file with thousands of blocks gets CodeLenses only near the visible lines. */
 import assert from 'node:assert/strict';
 import { parseKafkaFile } from '../../../../src/kafkaFile/parse.ts';
 import { blocksAround, lensWindowSize } from '../../../../src/ui/editor/lensWindow.ts';
 
-describe('links of a large file', () => {
+describe('blocksAround', () => {
   const { blocks } = parseKafkaFile('CONSUMER g\n'.repeat(2000));
   const around = (...indexes: readonly number[]) =>
     blocksAround(
@@ -11,18 +11,18 @@ describe('links of a large file', () => {
       indexes.map((index) => blocks[index]?.start ?? 0),
     ).map((block) => blocks.indexOf(block));
 
-  it('are those before and after the first visible line', () => {
+  it('returns the blocks before and after the first visible line', () => {
     const shown = around(1000);
     assert.deepEqual([shown.length, shown[0], shown.at(-1)], [lensWindowSize, 900, 1099]);
   });
 
-  it('are shared among several editors, and end with the file', () => {
+  it('splits the window among editors and clamps it to the file', () => {
     const shown = around(0, 1999);
     assert.deepEqual([shown.length, shown[0], shown.at(-1)], [101, 0, 1999]);
     assert.ok(shown.includes(49) && !shown.includes(50) && shown.includes(1949));
   });
 
-  it('are none when no editor shows it', () => {
+  it('returns nothing if no editor shows the file', () => {
     assert.deepEqual(around(), []);
   });
 });

@@ -1,4 +1,4 @@
-/** What the links above a block say and run, whatever the block is doing. */
+/** Tests the titles and commands of a block's CodeLenses in each state. */
 
 import assert from 'node:assert/strict';
 import { englishLocalizer } from '../../../../src/base/localizer.ts';
@@ -19,7 +19,7 @@ function lenses(text: string, state: Partial<BlockState> = {}) {
   );
 }
 
-/** Titles without their icons. */
+/** Returns the lens titles without their icons. */
 function titles(text: string, state: Partial<BlockState> = {}): readonly string[] {
   return lenses(text, state).map(({ title }) => title.replace(/^\$\([\w~-]+\) /, ''));
 }
@@ -28,8 +28,8 @@ const producer = 'PRODUCER a\ntopic: orders\nv';
 const scheduled = 'PRODUCER a\ntopic: orders\nevery: 3s\nv';
 const consumer = 'CONSUMER g\ntopic: orders';
 
-describe('lenses of a producer', () => {
-  it('offer one record, ten, and any number, on the named cluster', () => {
+describe('producer lenses', () => {
+  it('offers to publish one, ten or any number of messages, and names the cluster', () => {
     assert.deepEqual(titles(producer), [
       'Publish message',
       'Publish 10 messages',
@@ -44,7 +44,7 @@ describe('lenses of a producer', () => {
     assert.equal(publishOne?.tooltip, 'Publish to orders on Embedded cluster');
   });
 
-  it('say first what the message includes by mistake', () => {
+  it('warns first if the message seems to contain a misplaced property', () => {
     const [first, second] = lenses('PRODUCER a\ntopic: orders\nKey: a\nv');
     assert.deepEqual(
       [first?.title, first?.command],
@@ -53,7 +53,7 @@ describe('lenses of a producer', () => {
     assert.equal(second?.command, 'eddy.kafkaFile.produce');
   });
 
-  it('offer to start a cluster when there is none', () => {
+  it('offers to start the cluster if none is running', () => {
     const last = lenses(producer, { cluster: undefined }).at(-1);
     assert.deepEqual(
       [last?.title, last?.command],
@@ -61,7 +61,7 @@ describe('lenses of a producer', () => {
     );
   });
 
-  it('say how many rows there are', () => {
+  it('shows the number of rows', () => {
     assert.deepEqual(titles('PRODUCER\n-- @messages: lines\na\nb'), [
       'Publish 2 messages',
       'Embedded cluster',
@@ -70,7 +70,7 @@ describe('lenses of a producer', () => {
     assert.equal(titles('PRODUCER\n-- @messages: a.csv')[0], 'Publish messages');
   });
 
-  it('open what was sent in Messages', () => {
+  it('opens the published message in the Messages view', () => {
     const messagesLocation = { topic: 'orders', partition: 1, offset: 7 };
     const open = lenses(producer, {
       producer: { ...idleProducerState, lastResult: 'sent', messagesLocation },
@@ -81,11 +81,11 @@ describe('lenses of a producer', () => {
     );
   });
 
-  it('name another cluster that the block insists on', () => {
+  it('names the other cluster that a block requires', () => {
     assert.equal(titles(producer, { otherCluster: 'prod' }).at(-1), 'Runs only on prod');
   });
 
-  it('start and stop a schedule', () => {
+  it('starts and stops a schedule', () => {
     assert.ok(titles(scheduled).includes('Start scheduled producer (every 3s)'));
     const running = { producer: { ...idleProducerState, scheduledCount: 12 } };
     const runningLenses = lenses(scheduled, running);
@@ -98,7 +98,7 @@ describe('lenses of a producer', () => {
     assert.ok(titles(scheduled.replace('3s', '10x')).includes('Start scheduled producer (every 10x?)'));
   });
 
-  it('say where the last records went, and nothing to press while sending', () => {
+  it('shows the last result, and no actions while publishing', () => {
     const sent = { producer: { ...idleProducerState, lastResult: 'partition 0, offset 12' } };
     assert.equal(titles(producer, sent).at(-2), 'partition 0, offset 12');
     assert.deepEqual(titles(producer, { producer: { ...idleProducerState, sending: true } }), [
@@ -108,8 +108,8 @@ describe('lenses of a producer', () => {
   });
 });
 
-describe('lenses of a consumer', () => {
-  it('follow its state', () => {
+describe('consumer lenses', () => {
+  it("reflects the consumer's state", () => {
     const first = (state: BlockState['consumer']) => titles(consumer, { consumer: state })[0];
     assert.deepEqual(
       [first('stopped'), first('starting'), first('running'), first('stopping')],
@@ -118,8 +118,8 @@ describe('lenses of a consumer', () => {
   });
 });
 
-describe('references to blocks', () => {
-  it('survive edits of a block and tell blocks of one label apart', () => {
+describe('block references', () => {
+  it('keeps keys stable across edits and distinguishes blocks with the same label', () => {
     const keys = (text: string) => keyedBlocks(parseKafkaFile(text)).map(({ key }) => key);
     assert.deepEqual(keys(`${consumer}\n${consumer}\nPRODUCER`), [
       'consumer g 1',
@@ -129,7 +129,7 @@ describe('references to blocks', () => {
     assert.deepEqual(keys(consumer.replace('orders', 'other')), keys(consumer));
   });
 
-  it('are told from anything else a command may be called with', () => {
+  it('rejects command arguments that are not block references', () => {
     const reference = { uri: 'file:///a', key: 'consumer g 1' };
     assert.deepEqual(toBlockReference(reference), reference);
     assert.equal(blockId(reference), 'file:///a\nconsumer g 1');

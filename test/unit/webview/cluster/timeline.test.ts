@@ -1,4 +1,4 @@
-/** The timeline: what follows from what, and every event in words. */
+/** Tests how the timeline groups events by cause, and how it describes them. */
 import assert from 'node:assert/strict';
 import type { ClusterEvent } from '../../../../src/dashboard/dashboardProtocol.ts';
 import { describeEvent } from '../../../../webview/cluster/describeEvent.ts';
@@ -39,18 +39,18 @@ function groupTimes(events: readonly ClusterEvent[]): unknown {
   ]);
 }
 
-describe('the timeline', () => {
-  it('puts what follows under its cause, in the order in which it came, the newest cause first', () => {
+describe('timeline', () => {
+  it('lists consequences in order under their cause, with the newest cause first', () => {
     const start = { ...kill, at: 60_000, request: { type: 'startNode', nodeId: 1 } } as const;
     assert.deepEqual(groupTimes([kill, elected, fenced, leader, start]), [[60_000], [0, 600, 1_100, 1_110]]);
   });
 
-  it('does not take for a consequence what comes long after', () => {
+  it('does not attribute a much later event to an earlier cause', () => {
     assert.deepEqual(groupTimes([kill, { ...elected, at: 20_000 }]), [[20_000], [0]]);
     assert.deepEqual(groupTimes([kill, { ...elected, at: 5_000 }]), [[5_000], [0]], 'a gap of seconds');
   });
 
-  it('tells the rebalances of each group as stories of their own', () => {
+  it('groups the rebalances of each consumer group separately', () => {
     const events = [rebalance(0, 'a', 1), rebalance(10, 'b', 7), stable(20, 'a', 2), stable(30, 'b', 8)];
     assert.deepEqual(groupTimes(events), [
       [10, 30],
@@ -58,7 +58,7 @@ describe('the timeline', () => {
     ]);
   });
 
-  it('leads to the group or the topic that an event is about', () => {
+  it('links an event to its group or topic', () => {
     assert.deepEqual(findEventTarget(rebalance(0, 'billing', 1)), { view: 'groups', group: 'billing' });
     assert.deepEqual(findEventTarget({ ...leader, partitions: ['a-b-12'] }), {
       view: 'messages',
@@ -72,7 +72,7 @@ describe('the timeline', () => {
     }
   });
 
-  it('says what happened and why', () => {
+  it('describes each event and its reason', () => {
     const format = (event: ClusterEvent): string => {
       const { kind, what, why } = describeEvent(event, strings);
       return [`${kind}: ${what}`, ...(why === '' ? [] : [why])].join('; ');

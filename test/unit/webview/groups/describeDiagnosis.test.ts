@@ -27,8 +27,8 @@ function format(
   return `${lead} ${rest}`.trim();
 }
 
-describe('the sentence of a reading', () => {
-  it('says why, and that idle consumers cannot help', () => {
+describe('describeDiagnosis', () => {
+  it('explains growing lag, and that idle consumers cannot help', () => {
     assert.equal(
       format(behind),
       'Partition 1 is falling behind: practice-3 processes 21.2 of the 32.0 messages that arrive per second. ' +
@@ -36,7 +36,7 @@ describe('the sentence of a reading', () => {
     );
   });
 
-  it('says what becomes of a committed offset beyond the end', () => {
+  it('explains what happens to a committed offset beyond the end', () => {
     assert.equal(
       format({ kind: 'beyondEnd', partition: 0, committed: 500, end: 10 }),
       'Partition 0: committed offset 500 is beyond the end, 10. ' +
@@ -44,7 +44,7 @@ describe('the sentence of a reading', () => {
     );
   });
 
-  it('says no word of commits of a share group, and that consumers can share a partition', () => {
+  it('does not mention commits for a share group, and notes that consumers can share a partition', () => {
     const text = format(behind, [], 'share');
     assert.match(text, /21\.2 of the 32\.0 .* several can read one partition/);
     const diagnoses: readonly GroupDiagnosis[] = [
@@ -60,7 +60,7 @@ describe('the sentence of a reading', () => {
     for (const diagnosis of diagnoses) assert.doesNotMatch(format(diagnosis, [], 'share'), /commit|Only one/);
   });
 
-  it('adds what was removed before it was read', () => {
+  it('reports messages that were removed before they were read', () => {
     const [first, ...others] = sampleGroupSnapshot().partitions;
     assert.ok(first !== undefined);
     const text = (removed: number) =>
@@ -69,7 +69,7 @@ describe('the sentence of a reading', () => {
     assert.equal(text(0), '');
   });
 
-  it('says why partitions wait or are handed out again', () => {
+  it('explains a killed consumer and a rebalance', () => {
     assert.equal(
       format({ kind: 'killed', consumer: 'practice-1', seconds: 10 }),
       'practice-1 stopped: its partitions are reassigned within 10 s, when its session times out.',
@@ -80,7 +80,7 @@ describe('the sentence of a reading', () => {
     assert.match(format({ kind: 'rebalancing' }, [{ ...open, to: 4 }]), /^Rebalancing: partitions are/);
   });
 
-  it('gives the next step that fits', () => {
+  it('suggests a suitable next step', () => {
     assert.match(
       format({ ...behind, ownedByConsumer: 3, idleConsumers: 0 }),
       /practice-3 reads 3 partitions\. Add a consumer/,
@@ -92,7 +92,7 @@ describe('the sentence of a reading', () => {
     );
   });
 
-  it('rounds the time to catch up, so that it does not tick', () => {
+  it('rounds the catch-up time so that the text stays stable', () => {
     const catching = { kind: 'catchingUp', consumedPerSecond: 150, producedPerSecond: 0 } as const;
     assert.match(
       format({ ...catching, seconds: 41.7 }),
@@ -105,7 +105,7 @@ describe('the sentence of a reading', () => {
     assert.match(format({ ...catching, seconds: 0.1 }), /about 1 s/);
   });
 
-  it('has words for every kind', () => {
+  it('returns a distinct sentence for every kind', () => {
     const kinds: readonly GroupDiagnosis[] = [
       { kind: 'unknown' },
       { kind: 'rebalancing' },

@@ -22,7 +22,7 @@ function consumer(name: string, partitions: readonly number[], otherTopicPartiti
 }
 
 describe('links between partitions and consumers', () => {
-  it('run from the middle of one row to the middle of the other', () => {
+  it('connects the middle of a partition row to the middle of a consumer row', () => {
     const links = buildLinks([0, 1, 2], [consumer('a', [0]), consumer('b', [2]), consumer('c', [1])], 44);
     assert.deepEqual(links, [
       { partition: 0, path: 'M0 22C50 22 50 22 100 22' },
@@ -31,24 +31,24 @@ describe('links between partitions and consumers', () => {
     ]);
   });
 
-  it('end in one card when one consumer has all', () => {
+  it('ends all links at one card if one consumer has all partitions', () => {
     const ends = buildLinks([0, 1, 2], [consumer('a', [0, 1, 2])], 44).map((link) =>
       link.path.split(' ').at(-1),
     );
     assert.deepEqual(ends, ['22', '22', '22']);
   });
 
-  it('leave out partitions that are not shown', () => {
+  it('omits partitions that are not shown', () => {
     assert.deepEqual(buildLinks([0], [consumer('a', [7])], 44), []);
   });
 
-  it('are lower in rows of many', () => {
+  it('uses shorter rows when there are many', () => {
     assert.ok(getRowHeight(12) < getRowHeight(3));
   });
 });
 
-describe('idle consumers', () => {
-  it('stand apart; one that reads another topic is not idle', () => {
+describe('splitConsumers', () => {
+  it('separates idle consumers, and treats a consumer of another topic as active', () => {
     const { active, idle } = splitConsumers([consumer('a', [0]), consumer('b', []), consumer('c', [], 2)]);
     assert.deepEqual(
       active.map((row) => row.name),
@@ -61,18 +61,18 @@ describe('idle consumers', () => {
   });
 });
 
-describe('a sparkline', () => {
+describe('buildSparklinePath', () => {
   const values = (...lags: readonly (number | null)[]) =>
     lags.map((value, index) => ({ at: index * 1_000, value }));
 
-  it('ends at the right edge now and shows one minute', () => {
+  it('shows the last minute and ends at the right edge', () => {
     const path = buildSparklinePath(values(...Array.from({ length: 91 }, (_, lag) => lag)), 90_000);
     assert.ok(path.startsWith('M0.0 15.3'), path);
     assert.ok(path.endsWith('L60.0 1.7'), path);
     assert.equal(path.split('L').length, 61);
   });
 
-  it('stays flat when the lag is steady, however small its noise', () => {
+  it('stays flat for steady lag with little noise', () => {
     const heights = [
       ...buildSparklinePath(values(1_000, 1_001, 1_000), 2_000).matchAll(/[ML][\d.]+ ([\d.]+)/g),
     ];
@@ -80,7 +80,7 @@ describe('a sparkline', () => {
     assert.ok(heights.every((match) => Math.abs(Number(match[1]) - 8.5) < 1));
   });
 
-  it('breaks where nothing is known, and is empty without two values', () => {
+  it('breaks at unknown values, and is empty with fewer than two values', () => {
     assert.equal(buildSparklinePath(values(1, null, 3), 2_000).split('M').length - 1, 2);
     assert.equal(buildSparklinePath(values(null, 4), 1_000), '');
     assert.equal(buildSparklinePath([], 0), '');

@@ -13,39 +13,39 @@ const labelsAt = (...fractions: readonly number[]) =>
 const slots = (labels: Parameters<typeof layOutFlags>[0], width = 800) =>
   layOutFlags(labels, width).map((flag) => flag.slot && `${flag.slot.side} ${flag.slot.row}`);
 
-describe('the flags on the chart', () => {
-  it('stand to the right of their line, near the edge to the left', () => {
+describe('layOutFlags', () => {
+  it('places a flag to the right of its line, or to the left near the edge', () => {
     assert.deepEqual(slots(labelsAt(0.1)), ['right 0']);
     assert.deepEqual(slots(labelsAt(0.95)), ['left 0']);
   });
 
-  it('give way to later ones: to the other side, then a row lower', () => {
+  it('moves earlier flags to the other side, and then to a lower row', () => {
     assert.deepEqual(slots(labelsAt(0.4, 0.45)), ['left 0', 'right 0']);
     assert.deepEqual(slots(labelsAt(0.4, 0.42, 0.44)), ['right 1', 'left 0', 'right 0']);
   });
 
-  it('lose their words, never their line, where no row is free', () => {
+  it('hides the label but keeps the line if no row is free', () => {
     const flags = layOutFlags(labelsAt(...Array.from({ length: 9 }, (_, index) => 0.4 + index * 0.02)), 800);
     assert.equal(flags.length, 9);
     assert.equal(flags.filter((flag) => flag.slot === undefined).length, 3);
     assert.ok(flags.every((flag) => flag.title !== ''));
   });
 
-  it('that one could not tell apart are one, with a count and everything in its title', () => {
+  it('merges nearby flags into one with a count and a combined title', () => {
     const [flag, ...others] = layOutFlags(labelsAt(0.5, 0.505, 0.51), 800);
     assert.deepEqual(others, []);
     assert.equal(flag?.more, 2);
     assert.equal(flag?.title, 'at 0.5\nat 0.505\nat 0.51');
   });
 
-  it('are as long as the letters are wide', () => {
+  it('accounts for wide characters', () => {
     const korean = labelsAt(0.3, 0.45).map((label) => ({ ...label, text: '14:07:31 연습 들어' }));
     const latin = labelsAt(0.3, 0.45).map((label) => ({ ...label, text: '14:07:31 ab cd' }));
     assert.deepEqual(slots(latin, 760), ['right 0', 'right 0']);
     assert.deepEqual(slots(korean, 760), ['left 0', 'right 0']);
   });
 
-  it('never cover each other, and stand for every event', () => {
+  it('never overlaps flags and represents every event', () => {
     const fractions = fc.array(fc.double({ min: 0, max: 1, noNaN: true }), { maxLength: 40 });
     fc.assert(
       fc.property(fractions, fc.integer({ min: 300, max: 2_000 }), (generated, width) => {
@@ -75,8 +75,8 @@ describe('the flags on the chart', () => {
   });
 });
 
-describe('the words of a flag', () => {
-  it('say what was done to a broker, and a rebalance with its generations and its reason', () => {
+describe('flag labels', () => {
+  it('describes a broker fault, and a rebalance with its generations and reason', () => {
     const [kill, rebalance] = sampleGroupSnapshot().events;
     assert.ok(kill !== undefined && rebalance !== undefined);
     assert.equal(summarizeGroupEvent(kill, strings), 'Broker 1 killed');
@@ -87,7 +87,7 @@ describe('the words of a flag', () => {
     );
   });
 
-  it('say who was kicked and why, and nothing of a generation that is not there yet', () => {
+  it('names a member that timed out, and omits the next generation until it exists', () => {
     const timedOut = {
       at: 0,
       kind: 'rebalance',

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { listTicks, nextScale, spreadLabels } from '../../../../webview/groups/scale.ts';
 
-describe('the scale of a chart', () => {
-  it('has two to five round ticks that hold the highest value', () => {
+describe('chart scale', () => {
+  it('has two to five round ticks that cover the highest value', () => {
     fc.assert(
       fc.property(fc.integer({ min: 0, max: 10_000_000 }), (highest) => {
         const scale = nextScale(undefined, highest, 0);
@@ -16,12 +16,12 @@ describe('the scale of a chart', () => {
     );
   });
 
-  it('is the one of the picture', () => {
+  it('chooses the expected ticks for sample values', () => {
     assert.deepEqual(listTicks(nextScale(undefined, 1_247, 0)), [0, 500, 1_000, 1_500]);
     assert.deepEqual(listTicks(nextScale(undefined, 0, 0)), [0, 5, 10]);
   });
 
-  it('grows at once and shrinks only after half a minute', () => {
+  it('grows immediately and shrinks only after 30 s', () => {
     const large = nextScale(nextScale(undefined, 40, 0), 900, 1_000);
     assert.equal(large.top, 1_000);
     const waiting = nextScale(large, 40, 2_000);
@@ -30,15 +30,15 @@ describe('the scale of a chart', () => {
     assert.equal(nextScale(waiting, 40, 32_000).top, 40);
   });
 
-  it('forgets that it was too large when it is needed again', () => {
+  it('cancels a pending shrink when the range is needed again', () => {
     const waiting = nextScale(nextScale(undefined, 900, 0), 40, 1_000);
     const needed = nextScale(waiting, 950, 20_000);
     assert.equal(nextScale(needed, 40, 40_000).top, 1_000);
   });
 });
 
-describe('labels', () => {
-  it('are pushed apart, keep their order and stay within', () => {
+describe('spreadLabels', () => {
+  it('separates labels, keeping them in order and within bounds', () => {
     const anyPositions = fc.array(fc.float({ min: 0, max: 200, noNaN: true }), { maxLength: 12 });
     fc.assert(
       fc.property(anyPositions, (positions) => {
@@ -55,11 +55,11 @@ describe('labels', () => {
     );
   });
 
-  it('stay where they are when there is room', () => {
+  it('leaves labels in place when there is room', () => {
     assert.deepEqual(spreadLabels([190, 20, 100], 16, 200), [190, 20, 100]);
   });
 
-  it('are pressed together evenly when there is none', () => {
+  it('spaces labels evenly when there is not enough room', () => {
     assert.deepEqual(spreadLabels([0, 0, 0, 0, 0], 100, 200), [0, 50, 100, 150, 200]);
   });
 });

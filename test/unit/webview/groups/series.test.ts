@@ -18,8 +18,8 @@ function point(at: number, lags: readonly (number | null)[]): LagPoint {
   };
 }
 
-describe('columns of the chart', () => {
-  it('are seconds, totals, a line for each partition, and rates', () => {
+describe('toLagColumns', () => {
+  it('returns seconds, totals, a line per partition and rates', () => {
     const columns = toLagColumns([point(1_000, [1, 2]), point(2_000, [3, null])]);
     assert.deepEqual(columns.x, [1, 2]);
     assert.deepEqual(columns.total, [3, 3]);
@@ -37,19 +37,19 @@ describe('columns of the chart', () => {
     );
   });
 
-  it('break where polling was silent: a gap is never a line', () => {
+  it('inserts a gap where polling paused', () => {
     const columns = toLagColumns([point(1_000, [1]), point(2_000, [1]), point(60_000, [9])]);
     assert.deepEqual(columns.total, [1, 1, null, 9]);
     assert.deepEqual(columns.lines[0]?.values, [1, 1, null, 9]);
     assert.deepEqual(columns.produced, [1, 1, null, 1]);
   });
 
-  it('follow a topic that gets more partitions', () => {
+  it('adds lines when the topic gains partitions', () => {
     const columns = toLagColumns([point(1_000, [1]), point(2_000, [1, 5])]);
     assert.deepEqual(columns.lines[1]?.values, [null, 5]);
   });
 
-  it('draw the five with the most lag of many, and the rest as a band', () => {
+  it('draws the five partitions with the most lag, and the rest as a band', () => {
     const lags = Array.from({ length: 20 }, (_, partition) => partition);
     const columns = toLagColumns([point(1_000, lags)]);
     assert.deepEqual(
@@ -61,20 +61,20 @@ describe('columns of the chart', () => {
   });
 });
 
-describe('points in seconds', () => {
-  it('have ages for lags, and the oldest for the total', () => {
+describe('toTimeLagPoints', () => {
+  it('uses ages as lags and the highest age as the total', () => {
     const [first, second] = toTimeLagPoints([point(1_000, [1, 4, null]), point(2_000, [null])]);
     assert.deepEqual([first?.lags, first?.total], [[0.5, 2, null], 2]);
     assert.equal(second?.total, null);
   });
 });
 
-describe('the point at the cursor', () => {
+describe('findNearestPoint', () => {
   const points = [point(1_000, [1]), point(2_000, [2]), point(9_000, [9])];
 
-  it('is the nearest one', () => assert.equal(findNearestPoint(points, 1_600)?.at, 2_000));
+  it('returns the nearest point', () => assert.equal(findNearestPoint(points, 1_600)?.at, 2_000));
 
-  it('is none in a gap', () => assert.equal(findNearestPoint(points, 5_500), undefined));
+  it('returns undefined in a gap', () => assert.equal(findNearestPoint(points, 5_500), undefined));
 
-  it('is none without points', () => assert.equal(findNearestPoint([], 0), undefined));
+  it('returns undefined without points', () => assert.equal(findNearestPoint([], 0), undefined));
 });

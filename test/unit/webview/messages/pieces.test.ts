@@ -26,8 +26,8 @@ const toTexts = (
   lines: Iterable<{ readonly tokens: readonly { readonly text: string }[] }>,
 ): readonly string[] => [...lines].map(({ tokens }) => tokens.map(({ text }) => text).join(''));
 
-describe('a value in lines', () => {
-  it('sets JSON out with a line for each item, and short groups on one', () => {
+describe('value rendering', () => {
+  it('prints JSON with one item per line, and short containers on one line', () => {
     const text =
       '{"id":"a","customer":{"name":"김","grade":1},"items":[{"sku":"x","deep":{"a":[1]}}],"e":[],"t":true}';
     assert.deepEqual(toTexts(prettyLines(text)), [
@@ -48,13 +48,13 @@ describe('a value in lines', () => {
     ]);
   });
 
-  it('tells keys from strings, numbers and words', () => {
+  it('distinguishes keys, strings, numbers and keywords', () => {
     const tokens = [...prettyLines('{"a":"b","c":-1.5e3,"d":null}')].flatMap((line) => line.tokens);
     const kinds = tokens.filter(({ kind }) => kind !== 'plain').map(({ kind, text }) => `${kind} ${text}`);
     assert.deepEqual(kinds, ['key "a"', 'string "b"', 'key "c"', 'number -1.5e3', 'key "d"', 'word null']);
   });
 
-  it('changes nothing of what JSON says, to the last digit', () => {
+  it('preserves the JSON value and every digit', () => {
     fc.assert(
       fc.property(fc.jsonValue(), (value) => {
         const text = JSON.stringify(value);
@@ -64,7 +64,7 @@ describe('a value in lines', () => {
     assert.deepEqual(toTexts(prettyLines('[12345678901234567890.10, [1]]'))[1], '  12345678901234567890.10,');
   });
 
-  it('takes what is cut off or no JSON at all as it comes', () => {
+  it('does not throw for truncated or invalid JSON', () => {
     fc.assert(fc.property(fc.string(), (text) => void [...prettyLines(text)]));
     fc.assert(
       fc.property(
@@ -75,7 +75,7 @@ describe('a value in lines', () => {
     );
   });
 
-  it('folds lines that are too long, and numbers only those of the value', () => {
+  it('wraps long lines and numbers only the original lines', () => {
     const lines = [...rawLines(`a\r\n${'x'.repeat(2_500)}\n`)];
     assert.deepEqual(
       lines.map(({ number }) => number),
@@ -84,7 +84,7 @@ describe('a value in lines', () => {
     assert.equal(toTexts(lines).join('').length, 2_501);
   });
 
-  it('knows which field a key names', () => {
+  it('finds the field path of a key', () => {
     const text = '{"a": 1, "b": {"c": [5, {"x": "a", "d\\n": [[], {"e": 2}]}, {"f,": 3}]}, "a": {"g": 4}}';
     const keys = [...prettyLines(text)].flatMap(({ tokens }) => tokens.filter(({ kind }) => kind === 'key'));
     assert.deepEqual(
@@ -93,14 +93,14 @@ describe('a value in lines', () => {
     );
   });
 
-  it('shows bytes sixteen a line', () => {
+  it('shows sixteen bytes per hex line', () => {
     const bytes = new Uint8Array(18).fill(0x41).fill(0, 17);
     assert.equal(countHexLines(bytes), 2);
     assert.deepEqual(formatHexLine(bytes, 1), { offset: '000010', hex: '41 00', text: 'A.' });
   });
 });
 
-describe('the brush', () => {
+describe('histogram brush', () => {
   const histogram = {
     topic: 'a',
     from: 1_000,
@@ -110,20 +110,20 @@ describe('the brush', () => {
     outliers: 0,
   };
 
-  it('covers every bucket its time touches', () => {
+  it('covers every bucket that its time range touches', () => {
     assert.deepEqual(rangeToBrush(histogram, { from: 1_250, until: 1_400 }), { from: 2, until: 5 });
     assert.deepEqual(rangeToBrush(histogram, { from: 0, until: 9_999 }), { from: 0, until: 10 });
     assert.equal(rangeToBrush(histogram, { from: 3_000, until: 4_000 }), undefined);
     assert.deepEqual(brushToRange(histogram, { from: 2, until: 5 }), { from: 1_200, until: 1_500 });
   });
 
-  it('is drawn between two places in any order, and holds at least one bucket', () => {
+  it('spans two positions in either order and covers at least one bucket', () => {
     assert.deepEqual(brushBetween(10, 0.55, 0.21), { from: 2, until: 6 });
     assert.deepEqual(brushBetween(10, 1, 1), { from: 9, until: 10 });
     assert.deepEqual(brushBetween(10, -3, -2), { from: 0, until: 1 });
   });
 
-  it('moves an edge as far as the other and the ends allow', () => {
+  it('clamps a moved edge to the other edge and the chart', () => {
     const brush = { from: 2, until: 5 };
     assert.deepEqual(moveEdge(brush, 'from', 5, 10), { from: 4, until: 5 });
     assert.deepEqual(moveEdge(brush, 'from', -5, 10), { from: 0, until: 5 });
@@ -131,15 +131,15 @@ describe('the brush', () => {
     assert.deepEqual(moveEdge(brush, 'until', -9, 10), { from: 2, until: 3 });
   });
 
-  it('has an axis that ends at a round number', () => {
+  it('rounds the axis maximum up', () => {
     assert.deepEqual([0, 3, 7, 120, 501, 6_100].map(roundUpAxisMax), [1, 3, 8, 150, 600, 8_000]);
   });
 });
 
-describe('times in words', () => {
+describe('time parsing and formatting', () => {
   const now = new Date(2026, 10, 22, 14, 7, 31).getTime();
 
-  it('reads a time of day, a date, how long ago, and milliseconds', () => {
+  it('parses a time of day, a date, a relative time and epoch milliseconds', () => {
     assert.equal(parseTime('14:05', now), new Date(2026, 10, 22, 14, 5).getTime());
     assert.equal(parseTime('2026-11-21 9:30:15.5', now), new Date(2026, 10, 21, 9, 30, 15, 500).getTime());
     assert.equal(parseTime('2026-11-21', now), new Date(2026, 10, 21).getTime());
@@ -151,7 +151,7 @@ describe('times in words', () => {
     }
   });
 
-  it('takes and gives them in UTC when that is chosen', () => {
+  it('parses and formats in UTC when that is selected', () => {
     isUtc.value = true;
     try {
       assert.equal(parseTime('2026-11-21 9:30', now), Date.UTC(2026, 10, 21, 9, 30));
@@ -165,11 +165,11 @@ describe('times in words', () => {
     assert.equal(formatShortDate(new Date(1970, 0, 20).getTime(), now), '1970-01-20');
   });
 
-  it('has none where a message has none', () => {
+  it('shows a placeholder for a message without a timestamp', () => {
     assert.deepEqual(renderRowTime(-1, true, { noTimestamp: 'none' }).values, ['none']);
   });
 
-  it('writes them short', () => {
+  it('formats times and durations compactly', () => {
     assert.equal(formatTimeOfDay(now + 47), '14:07:31.047');
     assert.deepEqual([5_000, 120_000, 10_800_000, 604_800_000].map(formatBucketWidth), [
       '5 s',
@@ -186,8 +186,8 @@ describe('times in words', () => {
   });
 });
 
-describe('what the Messages view keeps', () => {
-  it('comes back as it was', () => {
+describe('saved state of the Messages view', () => {
+  it('restores valid state unchanged', () => {
     const saved = {
       query: {
         topic: 'a',
@@ -203,7 +203,7 @@ describe('what the Messages view keeps', () => {
     assert.deepEqual(parseSavedState(JSON.parse(JSON.stringify(saved))), saved);
   });
 
-  it('is checked part by part', () => {
+  it('replaces invalid fields with defaults', () => {
     fc.assert(fc.property(fc.anything(), (value) => void parseSavedState(value)));
     const { query, formats, widths } = parseSavedState({
       query: { topic: 1, from: { kind: 'offset', offset: -1 }, partitions: ['a'] },

@@ -8,8 +8,8 @@ function descriptions(partitions: number, applicationConsumers = 0): readonly st
   );
 }
 
-describe('what a number of consumers means', () => {
-  it('is said for three partitions', () => {
+describe('describeConsumerCount', () => {
+  it('describes each count for three partitions', () => {
     assert.deepEqual(descriptions(3), [
       'no consumer',
       'reads all partitions',
@@ -20,7 +20,7 @@ describe('what a number of consumers means', () => {
     ]);
   });
 
-  it('counts the consumers of the user too', () => {
+  it("includes the application's own consumers", () => {
     assert.deepEqual(descriptions(3, 1), [
       'none added',
       'up to 2 partitions each',
@@ -31,7 +31,7 @@ describe('what a number of consumers means', () => {
     ]);
   });
 
-  it('is right for one partition', () => {
+  it('describes each count for one partition', () => {
     assert.deepEqual(descriptions(1).slice(0, 3), [
       'no consumer',
       'one partition each',

@@ -10,15 +10,15 @@ function row(name: string, phase: PracticeRow['phase'], error: PracticeRow['erro
   return { name, phase, partitions: [], messagesPerSecond: 50, error };
 }
 
-describe('practice consumers that cannot join', () => {
-  it('are told once for all, with why and what to do', () => {
+describe('groupPracticeFailures', () => {
+  it('groups consumers with the same error and suggests a fix', () => {
     const rows = [row('practice-1', 'failed', protocolError), row('practice-2', 'failed', protocolError)];
     const error = `INCONSISTENT_GROUP_PROTOCOL: ${strings.otherAssignor}`;
     assert.deepEqual(groupPracticeFailures(rows, strings), [{ names: ['practice-1', 'practice-2'], error }]);
     assert.match(error, /another group, or stop/);
   });
 
-  it('keep the words of Kafka for every other error', () => {
+  it('keeps the original message of other errors', () => {
     const rows = [
       row('practice-1', 'joining', { name: 'NETWORK', message: 'Nobody answers.' }),
       row('practice-2', 'failed'),
@@ -29,7 +29,7 @@ describe('practice consumers that cannot join', () => {
     ]);
   });
 
-  it('are only those outside: one that works says nothing here', () => {
+  it('omits consumers that have not failed to join', () => {
     const rows = [
       row('a', 'joining'),
       row('b', 'idle'),

@@ -18,18 +18,18 @@ import { sends, strings } from '../fixtures/story.ts';
 describe('header rows', () => {
   const rows = [{ key: 'a', value: '1' }];
 
-  it('end with an empty one, which makes the next when typed into', () => {
+  it('appends an empty row, and another when that one is edited', () => {
     assert.deepEqual(withEmptyRow(rows), [...rows, { key: '', value: '' }]);
     const next = editRow(rows, 1, { key: 'b' });
     assert.deepEqual(next, [...rows, { key: 'b', value: '' }]);
     assert.equal(withEmptyRow(next).length, 3);
   });
 
-  it('keep a value typed before its name', () => {
+  it('keeps a value that is typed before its name', () => {
     assert.deepEqual(editRow([], 0, { value: 'x' }), [{ key: '', value: 'x' }]);
   });
 
-  it('lose empty ones at the end, not between', () => {
+  it('drops empty rows only at the end', () => {
     assert.deepEqual(editRow(rows, 0, { key: '', value: '' }), []);
     const twoRows = [...rows, { key: 'b', value: '2' }];
     assert.deepEqual(editRow(twoRows, 0, { key: '', value: '' }), [
@@ -38,24 +38,24 @@ describe('header rows', () => {
     ]);
   });
 
-  it('stay when they say no more than their format', () => {
+  it('keeps a row that has only a format', () => {
     const formatOnly = [{ key: '', value: '', format: 'null' }];
     assert.deepEqual(editRow(formatOnly, 1, {}), formatOnly);
   });
 
-  it('can be removed', () =>
+  it('removes a row', () =>
     assert.deepEqual(removeRow([...rows, { key: 'b', value: '' }], 0), [{ key: 'b', value: '' }]));
 });
 
-describe('the hint at the value', () => {
-  it('knows JSON, text and nothing', () => {
+describe('classifyValue', () => {
+  it('recognizes JSON, text and an empty value', () => {
     assert.deepEqual(classifyValue('{"a":{"b":1}}'), { kind: 'json' });
     assert.deepEqual(classifyValue(' 12.5e3 '), { kind: 'json' });
     assert.deepEqual(classifyValue('hello'), { kind: 'text' });
     assert.deepEqual(classifyValue(' \n'), { kind: 'empty' });
   });
 
-  it('takes templates for what they will be', () => {
+  it('treats templates as valid JSON values', () => {
     const value = '{ "id": "{{string.uuid}}", "at": {{$timestamp}}, "n": {{number.int({"min":1})}} }';
     assert.deepEqual(classifyValue(value), { kind: 'json' });
     assert.deepEqual(classifyValue('{ "at": {{$timestamp}}\n}}'), {
@@ -64,7 +64,7 @@ describe('the hint at the value', () => {
     });
   });
 
-  it('says where JSON breaks', () => {
+  it('reports the position of a JSON error', () => {
     const at = (line: number, column: number) => ({ kind: 'brokenJson', at: { line, column } });
     assert.deepEqual(classifyValue('{\n  "a": 1,\n}'), at(3, 1));
     assert.deepEqual(classifyValue('{\n  "a": 1'), at(2, 9));
@@ -72,8 +72,8 @@ describe('the hint at the value', () => {
   });
 });
 
-describe('text that is sent as it is', () => {
-  it('is known from templates, and JSON around it stays JSON', () => {
+describe('literal and encoded text', () => {
+  it('distinguishes escaped literals from templates and keeps the surrounding JSON valid', () => {
     const literal = `{ "text": "Hello {{'{{person.firstName}}'}}" }`;
     assert.deepEqual([hasLiteral(literal), hasTemplate(literal)], [true, false]);
     assert.equal(hasTemplate(`${literal} {{$timestamp}}`), true);
@@ -81,7 +81,7 @@ describe('text that is sent as it is', () => {
     assert.ok(tokenizeValue(literal)?.every(({ kind }) => kind !== 'template'));
   });
 
-  it('has the same bytes in base64 and in hex', () => {
+  it('converts between base64 and hex', () => {
     assert.equal(convertFormat('AP+AQQ==', 'string(base64)', 'string(hex)'), '00ff8041');
     assert.equal(convertFormat('00 ff 80 41', 'string(hex)', 'string(base64)'), 'AP+AQQ==');
     assert.equal(convertFormat('{{string.uuid}}', 'string(base64)', 'string(hex)'), '{{string.uuid}}');
@@ -98,17 +98,17 @@ describe('text that is sent as it is', () => {
     assert.equal(countEncodedBytes('a', ''), undefined);
   });
 
-  it('keeps the line ends that it came with', () => {
+  it('preserves the original line endings', () => {
     assert.equal(preserveLineEndings('a\r\nb', 'a\nbc'), 'a\r\nbc');
     assert.equal(preserveLineEndings('a\nb', 'a\nbc'), 'a\nbc');
   });
 });
 
-describe('the colours of the value', () => {
+describe('tokenizeValue', () => {
   const kinds = (text: string) =>
     (tokenizeValue(text) ?? []).flatMap(({ kind, text: piece }) => (kind === 'plain' ? [] : [[kind, piece]]));
 
-  it('tell keys, strings, numbers, words and templates apart', () => {
+  it('distinguishes keys, strings, numbers, keywords and templates', () => {
     assert.deepEqual(
       kinds('{ "id": "a-{{string.uuid}}", "n": -8.5e3,\n "ok": true, "at": {{$timestamp}} }'),
       [
@@ -126,7 +126,7 @@ describe('the colours of the value', () => {
     );
   });
 
-  it('leave the quotes in a template to it, and bear what is half typed', () => {
+  it('handles quotes inside templates and incomplete input', () => {
     assert.deepEqual(kinds('["{{number.int({"min":1})}}"').slice(0, 2), [
       ['string', '"'],
       ['template', '{{number.int({"min":1})}}'],
@@ -139,11 +139,11 @@ describe('the colours of the value', () => {
     ]);
   });
 
-  it('know only templates in a text that is no JSON', () => {
+  it('highlights only templates in text that is not JSON', () => {
     assert.deepEqual(kinds('order 1 of {{person.fullName}}: "true"'), [['template', '{{person.fullName}}']]);
   });
 
-  it('lose no character, and give up on what is too long', () => {
+  it('preserves every character and skips very long values', () => {
     for (const text of ['', '  {"a" : [1,null , "x\\"y"]}\n', '{{x', '[tru, "\\', '{"가": {{a.b}}}\t']) {
       assert.equal((tokenizeValue(text) ?? []).map((token) => token.text).join(''), text);
     }
@@ -151,12 +151,12 @@ describe('the colours of the value', () => {
   });
 });
 
-describe('a send in words', () => {
+describe('publish result descriptions', () => {
   const numbers = new NumberFormatter('en');
   const [single, , many, failed] = sends;
   assert.ok(single !== undefined && many !== undefined && failed !== undefined);
 
-  it('names partition and offset of one record', () => {
+  it('shows the partition and offset of a single message', () => {
     assert.equal(
       describePublishResult(single, strings, numbers),
       'Published to partition 0, offset 20288, in 4 ms',
@@ -177,7 +177,7 @@ describe('a send in words', () => {
     assert.deepEqual(formatOffsetRanges(single), ['0: 20288']);
   });
 
-  it('says in its own words that there is no majority, and that it was cancelled', () => {
+  it('uses specific messages for a lost majority and a cancellation', () => {
     const error = { message: 'as the client says it', retriable: false };
     const line = (name: string) =>
       describePublishResult({ ...single, partitions: [], error: { ...error, name } }, strings, numbers);
@@ -189,7 +189,7 @@ describe('a send in words', () => {
     assert.equal(line('NETWORK'), 'NETWORK: as the client says it');
   });
 
-  it('says how many replicas were in sync, and what had to be sent again', () => {
+  it('shows the ISR size and retries', () => {
     assert.equal(describeReplicas(single, strings), 'ISR 2 of 3');
     const retried = { ...single, retries: { count: 2, reasons: ['NOT_LEADER_OR_FOLLOWER'] } };
     assert.equal(describeHistoryDetail(retried, strings, numbers), 'retries: 2 (NOT_LEADER_OR_FOLLOWER)');
@@ -203,7 +203,7 @@ describe('a send in words', () => {
     );
   });
 
-  it('claims nothing of what nobody has confirmed', () => {
+  it('does not claim delivery with acks=0', () => {
     const line = 'Messages sent: 10. With acks=0, delivery is not confirmed.';
     assert.equal(describePublishResult({ ...many, acks: '0' }, strings, numbers), line);
     assert.equal(getResultStyle({ ...many, acks: '0' }).className, 'muted');
@@ -211,7 +211,7 @@ describe('a send in words', () => {
     assert.equal(describeReplicas({ ...single, acks: '0' }, strings), '');
   });
 
-  it('says the error by name and cause, and how many got through', () => {
+  it("shows the error's name and cause, and how many messages were published", () => {
     assert.equal(describePublishResult(failed, strings, numbers), 'NOT_ENOUGH_REPLICAS: ISR 1, min 2');
     assert.deepEqual(
       [describeHistoryDetail(failed, strings, numbers), describeReplicas(failed, strings)],
