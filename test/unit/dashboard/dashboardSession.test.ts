@@ -14,7 +14,7 @@ import { DashboardSession } from '../../../src/dashboard/dashboardSession.ts';
 import { DashboardViewState } from '../../../src/dashboard/dashboardViewState.ts';
 import { PracticePool } from '../../../src/dashboard/groups/practicePool.ts';
 import { countingFunctions } from '../kafkaFile/functions.ts';
-import { strings } from '../webview/fixtures/story.ts';
+import { strings } from '../webview/fixtures/sampleData.ts';
 import { FakeCluster } from './fakeCluster.ts';
 import { noSchemas } from './messages/noSchemas.ts';
 import { noDialogs } from './messages/recordFixtures.ts';

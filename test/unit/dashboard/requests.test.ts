@@ -9,7 +9,7 @@ import { groupsRequest } from '../../../src/dashboard/groups/groupsRequests.ts';
 import { filtersRequest } from '../../../src/dashboard/messages/filtersProtocol.ts';
 import { messagesRequest } from '../../../src/dashboard/messages/messagesRequests.ts';
 import { draftLimits, publishRequest } from '../../../src/dashboard/publish/publishRequests.ts';
-import { draft } from '../webview/fixtures/story.ts';
+import { draft } from '../webview/fixtures/sampleData.ts';
 
 const watch = { group: 'billing', topic: 'a.b' };
 const from = { kind: 'offset', offset: 7 } as const;

@@ -27,7 +27,7 @@ import {
   sends,
 } from '../../../webview/publish/publishState.ts';
 import { cluster, view } from '../../../webview/state.ts';
-import { sampleGroupSnapshot, sampleHostMessages, topicName } from './fixtures/story.ts';
+import { sampleGroupSnapshot, sampleHostMessages, topicName } from './fixtures/sampleData.ts';
 
 /**
  * A fake webview environment. It records posted requests and saved state, and delivers messages from the

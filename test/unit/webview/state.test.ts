@@ -7,7 +7,7 @@ import * as watched from '../../../webview/practice/watchedGroup.ts';
 import * as publishing from '../../../webview/publish/publishState.ts';
 import { parseDraft } from '../../../webview/publish/savedDraft.ts';
 import { useFakeClock } from '../fakeClock.ts';
-import { draft, sampleGroupSnapshot, sampleHostMessages, sends, topicName } from './fixtures/story.ts';
+import { draft, sampleGroupSnapshot, sampleHostMessages, sends, topicName } from './fixtures/sampleData.ts';
 
 function point(at: number): LagPoint {
   return { at, lags: [1], ages: [0], total: 1, produced: 0, consumed: 0 };

@@ -8,7 +8,7 @@ import {
   listGroupTopics,
 } from '../../../../src/dashboard/groups/groupSnapshot.ts';
 import { getPartitionLag, getProcessedOffset } from '../../../../src/dashboard/groups/lagHistory.ts';
-import { detail, sampleGroupSnapshot, topic, topicName } from '../../webview/fixtures/story.ts';
+import { detail, sampleGroupSnapshot, topic, topicName } from '../../webview/fixtures/sampleData.ts';
 
 function member(memberId: string, clientId: string): GroupMember {
   return { memberId, clientId, host: '/127.0.0.1', assignment: [] };

@@ -1,7 +1,7 @@
 /** Tests when a group's lag is attributed to an open transaction. */
 import assert from 'node:assert/strict';
 import { withTransactionWait } from '../../../../src/dashboard/groups/transactionWait.ts';
-import { sampleGroupSnapshot } from '../../webview/fixtures/story.ts';
+import { sampleGroupSnapshot } from '../../webview/fixtures/sampleData.ts';
 
 describe('withTransactionWait', () => {
   const group = sampleGroupSnapshot();

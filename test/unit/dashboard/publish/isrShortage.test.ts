@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import type { PublishResult } from '../../../../src/dashboard/dashboardProtocol.ts';
 import { withIsrShortage } from '../../../../src/dashboard/publish/isrShortage.ts';
-import { sends } from '../../webview/fixtures/story.ts';
+import { sends } from '../../webview/fixtures/sampleData.ts';
 
 type Service = Parameters<typeof withIsrShortage>[0];
 

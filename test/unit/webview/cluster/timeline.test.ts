@@ -4,7 +4,7 @@ import type { ClusterEvent } from '../../../../src/dashboard/dashboardProtocol.t
 import { describeEvent } from '../../../../webview/cluster/describeEvent.ts';
 import { groupEventsByCause } from '../../../../webview/cluster/eventBlocks.ts';
 import { findEventTarget } from '../../../../webview/cluster/eventTarget.ts';
-import { strings } from '../fixtures/story.ts';
+import { strings } from '../fixtures/sampleData.ts';
 
 const kill = { type: 'nodeAction', at: 0, request: { type: 'killNode', nodeId: 1 } } as const;
 const elected = { type: 'controller', at: 600, nodeId: 2, before: 1 } as const;

@@ -6,7 +6,7 @@ import type {
 } from '../../../../src/dashboard/dashboardProtocol.ts';
 import { NumberFormatter } from '../../../../webview/format.ts';
 import { describeDiagnosis, describeRemovedMessages } from '../../../../webview/groups/describeDiagnosis.ts';
-import { sampleGroupSnapshot, strings } from '../fixtures/story.ts';
+import { sampleGroupSnapshot, strings } from '../fixtures/sampleData.ts';
 
 const behind = {
   kind: 'fallingBehind',

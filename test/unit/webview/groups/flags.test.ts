@@ -5,7 +5,7 @@ import {
   layOutFlags,
   summarizeGroupEvent,
 } from '../../../../webview/groups/chartFlags.ts';
-import { sampleGroupSnapshot, strings } from '../fixtures/story.ts';
+import { sampleGroupSnapshot, strings } from '../fixtures/sampleData.ts';
 
 const text = '14:07:31 practice-1 joined';
 const labelsAt = (...fractions: readonly number[]) =>

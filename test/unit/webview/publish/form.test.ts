@@ -13,7 +13,7 @@ import { hasLiteral, hasTemplate, unescapeLiterals } from '../../../../webview/p
 import { preserveLineEndings } from '../../../../webview/publish/valueEditor.ts';
 import { classifyValue } from '../../../../webview/publish/valueHint.ts';
 import { tokenizeValue } from '../../../../webview/publish/valueTokens.ts';
-import { sends, strings } from '../fixtures/story.ts';
+import { sends, strings } from '../fixtures/sampleData.ts';
 
 describe('header rows', () => {
   const rows = [{ key: 'a', value: '1' }];
