@@ -34,7 +34,7 @@ class Node {
       {
         nodeId: 1,
         now: () => this.timers.now,
-        lived: () => this.timers.activeMs,
+        activeMs: () => this.timers.activeMs,
         replicaLagTimeMaxMs: 1_000,
         isEligible: () => true,
         getBrokerEpoch: () => 0,

@@ -76,7 +76,7 @@ export class TestFollower {
       {
         nodeId: 2,
         now: () => this.timers.now,
-        lived: () => this.timers.activeMs,
+        activeMs: () => this.timers.activeMs,
         replicaLagTimeMaxMs: 1_000,
         isEligible: () => true,
         getBrokerEpoch: () => 0,
