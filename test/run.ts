@@ -116,7 +116,7 @@ async function runEndToEnd(): Promise<void> {
   try {
     prepareExtensions(extensions, packagedVsix);
     process.env.EDDY_TEST_EXTENSIONS = extensions;
-    const slowest = ['product', 'learn', 'windows', 'remote', 'schemas', 'panel'].map((name) =>
+    const slowest = ['product', 'learn', 'windows', 'remote', 'schemas', 'dashboard'].map((name) =>
       join('test', 'e2e', `${name}.test.ts`),
     );
     const files = new Set([...slowest, ...globSync('test/e2e/*.test.ts', { cwd: root })]);
