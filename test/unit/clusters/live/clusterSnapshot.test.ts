@@ -62,7 +62,7 @@ describe('groups that are not listed any more', () => {
     const many = Array.from({ length: 100 }, (_, index) => group(`g-${String(index).padStart(2, '0')}`));
     const left = await read(service, many);
     assert.equal(asked + left.length, 100);
-    assert.ok(asked < 50, `${asked} at once`);
+    assert.ok(asked < 50, `${asked} requests in one refresh`);
     assert.ok(left.every((words) => words.endsWith('last known')));
   });
 

@@ -53,6 +53,6 @@ describe('a deleted topic that comes back', () => {
   it('is not told where topics have no ids, nor when it was created here', () => {
     assert.deepEqual(look([before], undefined), [], 'every id is the same');
     assert.deepEqual(look([after], undefined, ['orders']), []);
-    assert.deepEqual(look([after], undefined), [], 'it is settled');
+    assert.deepEqual(look([after], undefined), [], 'the topic is no longer tracked');
   });
 });

@@ -17,7 +17,7 @@ function clusterWith(
     offsets: async (topics, options) => {
       assert.deepEqual(topics, ['t']);
       const isStable = options?.isolation === 'read_committed';
-      return (stableEnds ?? assert.fail('not to be asked')).map((end, partition) => ({
+      return (stableEnds ?? assert.fail('unexpected request')).map((end, partition) => ({
         topic: 't',
         partition,
         low: 0,
@@ -31,7 +31,7 @@ describe('the reading of open transactions', () => {
   useFakeClock();
 
   it('asks again at once while one is open, and else only after some seconds', async () => {
-    const nobody = clusterWith(async () => assert.fail('not to be asked'));
+    const nobody = clusterWith(async () => assert.fail('unexpected request'));
     const quiet = { at: Date.now(), open: [], blockedPartitions: [] };
     assert.equal(await readTransactions(nobody, quiet), quiet);
     const cluster = clusterWith(async () => [billing]);

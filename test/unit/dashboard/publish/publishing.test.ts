@@ -137,10 +137,10 @@ describe('renderCopies', () => {
 describe('templates', () => {
   it('renders templates for each copy and applies the formats', () => {
     const change = { key: '{{number.int}}', value: '258', valueFormat: 'short', timestamp: '7', copies: 2 };
-    const [firstResult, secondResult] = records(change, 0, 2);
-    assert.notDeepEqual(firstResult?.key, secondResult?.key);
-    assert.deepEqual(firstResult?.value, Buffer.from([1, 2]));
-    assert.equal(firstResult?.timestamp, 7);
+    const [first, second] = records(change, 0, 2);
+    assert.notDeepEqual(first?.key, second?.key);
+    assert.deepEqual(first?.value, Buffer.from([1, 2]));
+    assert.equal(first?.timestamp, 7);
   });
 
   it('stops at a copy that fails to encode and reports what was sent', async () => {
