@@ -205,8 +205,8 @@ describe('lessons', function () {
   }
 
   /** Clicks the primary button of the next `count` steps, and waits for each step to complete. */
-  async function runSteps(count: number, before = 0): Promise<void> {
-    for (let index = before; index < before + count; index++) {
+  async function runSteps(count: number, completed = 0): Promise<void> {
+    for (let index = completed; index < completed + count; index++) {
       await click(currentStep().locator('.primary'));
       await waitForSteps(index + 1);
     }

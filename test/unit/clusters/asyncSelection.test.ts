@@ -16,7 +16,7 @@ class Connection {
 }
 
 /** Opens when it is told to. */
-function slow(name: string) {
+function deferredConnection(name: string) {
   const connection = new Connection(name);
   let finish: () => void = () => undefined;
   let fail: () => void = () => undefined;
@@ -30,7 +30,7 @@ function slow(name: string) {
 describe('the selected cluster', () => {
   it('is the last one that was asked for, whichever is open first', async () => {
     const selection = new AsyncSelection<Connection>();
-    const [first, second] = [slow('first'), slow('second')];
+    const [first, second] = [deferredConnection('first'), deferredConnection('second')];
     const selecting = [selection.select(first.open), selection.select(second.open)];
     second.finish();
     first.finish();
@@ -43,7 +43,11 @@ describe('the selected cluster', () => {
 
   it('leaves nothing open behind it', async () => {
     const selection = new AsyncSelection<Connection>();
-    const [first, second, third] = [slow('first'), slow('second'), slow('third')];
+    const [first, second, third] = [
+      deferredConnection('first'),
+      deferredConnection('second'),
+      deferredConnection('third'),
+    ];
     first.finish();
     await selection.select(first.open);
     const selecting = [selection.select(second.open), selection.select(third.open)];
@@ -59,7 +63,7 @@ describe('the selected cluster', () => {
 
   it('is nothing when that was asked for last', async () => {
     const selection = new AsyncSelection<Connection>();
-    const first = slow('first');
+    const first = deferredConnection('first');
     const selecting = selection.select(first.open);
     assert.equal(await selection.select(undefined), true);
     first.finish();
@@ -70,22 +74,26 @@ describe('the selected cluster', () => {
 
   it('stays when another one cannot be opened; who was overtaken does not complain', async () => {
     const selection = new AsyncSelection<Connection>();
-    const [first, second, third] = [slow('first'), slow('second'), slow('third')];
+    const [first, second, third] = [
+      deferredConnection('first'),
+      deferredConnection('second'),
+      deferredConnection('third'),
+    ];
     first.finish();
     await selection.select(first.open);
     const failing = selection.select(second.open);
     second.fail();
     await assert.rejects(failing, /second/);
     assert.equal(selection.current, first.connection);
-    const overtaken = selection.select(third.open);
+    const superseded = selection.select(third.open);
     assert.equal(await selection.select(undefined), true);
     third.fail();
-    assert.equal(await overtaken, false);
+    assert.equal(await superseded, false);
   });
 
   it('closes what comes after the end', async () => {
     const selection = new AsyncSelection<Connection>();
-    const late = slow('late');
+    const late = deferredConnection('late');
     const selecting = selection.select(late.open);
     await selection.close();
     late.finish();

@@ -23,43 +23,53 @@ describe('a cluster of another window', () => {
 
   /** Calls the returned function to wait for the next change. */
   function attachTo(...ports: readonly number[]): () => Promise<boolean> {
-    let told: (isThere: boolean) => void = () => undefined;
+    let notify: (isThere: boolean) => void = () => undefined;
     const bootstrapServers = ports.map((port) => `127.0.0.1:${port}`);
-    const one = new AttachedClusterMonitor({ bootstrapServers, owner: 'x' }, () => told(one.isAlive), 10);
-    attachment = one;
+    const monitor = new AttachedClusterMonitor(
+      { bootstrapServers, owner: 'x' },
+      () => notify(monitor.isAlive),
+      10,
+    );
+    attachment = monitor;
     return () =>
       new Promise((resolve) => {
-        told = resolve;
+        notify = resolve;
       });
   }
 
   it('is gone when its owner has closed, and back when it is there again', async () => {
     const { server, port } = await listen();
-    const next = attachTo(port);
+    const nextChange = attachTo(port);
     assert.equal(attachment?.isAlive, true);
     server.close();
-    assert.equal(await next(), false);
-    const back = next();
+    assert.equal(await nextChange(), false);
+    const reconnected = nextChange();
     await listen(port);
-    assert.equal(await back, true);
+    assert.equal(await reconnected, true);
   });
 
   it('is there as long as one of its brokers is', async () => {
     const [first, second] = [await listen(), await listen()];
-    const next = attachTo(first.port, second.port);
+    const nextChange = attachTo(first.port, second.port);
     first.server.close();
-    const changed = await Promise.race([next(), new Promise((resolve) => setTimeout(resolve, 100, 'quiet'))]);
+    const changed = await Promise.race([
+      nextChange(),
+      new Promise((resolve) => setTimeout(resolve, 100, 'quiet')),
+    ]);
     assert.equal(changed, 'quiet');
     second.server.close();
-    assert.equal(await next(), false);
+    assert.equal(await nextChange(), false);
   });
 
   it('says nothing more when it was let go of', async () => {
     const { server, port } = await listen();
-    const next = attachTo(port);
+    const nextChange = attachTo(port);
     attachment?.close();
     server.close();
-    const changed = await Promise.race([next(), new Promise((resolve) => setTimeout(resolve, 100, 'quiet'))]);
+    const changed = await Promise.race([
+      nextChange(),
+      new Promise((resolve) => setTimeout(resolve, 100, 'quiet')),
+    ]);
     assert.equal(changed, 'quiet');
   });
 });

@@ -14,8 +14,8 @@ describe('data of a workspace', () => {
   for (const workspace of ['0c1d2e3f4a5b6c7d8e9f0a1b2c3d4e5f', '-1f2e3d4c', '-7']) {
     it(`is in one place for every window of ${workspace}`, async () => {
       await mkdir(cluster('another'), { recursive: true });
-      for (const given of [workspace, `${workspace}-1`, `${workspace}-9`]) {
-        assert.equal(resolveDataPaths(storage(given)).dataDirectory, cluster(workspace));
+      for (const storageName of [workspace, `${workspace}-1`, `${workspace}-9`]) {
+        assert.equal(resolveDataPaths(storage(storageName)).dataDirectory, cluster(workspace));
       }
       await mkdir(cluster(workspace), { recursive: true });
       assert.equal(resolveDataPaths(storage(`${workspace}-1`)).dataDirectory, cluster(workspace));
@@ -24,8 +24,8 @@ describe('data of a workspace', () => {
 
   it('is found where an older version has left it', async () => {
     await mkdir(cluster('abc-2'), { recursive: true });
-    for (const given of ['abc', 'abc-1', 'abc-2']) {
-      assert.equal(resolveDataPaths(storage(given)).dataDirectory, cluster('abc-2'));
+    for (const storageName of ['abc', 'abc-1', 'abc-2']) {
+      assert.equal(resolveDataPaths(storage(storageName)).dataDirectory, cluster('abc-2'));
     }
     assert.ok(listCandidateDirectories(cluster('abc-2')).includes(cluster('abc')));
   });

@@ -15,7 +15,12 @@ const group = (groupId: string, state = 'Stable'): GroupDetail => ({
   members: [],
   partitions: [],
 });
-const moving = new KafkaError({ code: 16, name: 'NOT_COORDINATOR', retriable: true, message: '' });
+const notCoordinatorError = new KafkaError({
+  code: 16,
+  name: 'NOT_COORDINATOR',
+  retriable: true,
+  message: '',
+});
 
 /** A cluster that lists these groups, and answers for one asked by name as told. */
 function clusterWith(
@@ -36,7 +41,7 @@ const read = async (service: ClusterService, before: readonly GroupSnapshot[]) =
 
 describe('groups that are not listed any more', () => {
   it('stay as they were last known while their coordinator moves', async () => {
-    const service = clusterWith([group('audit')], () => Promise.reject(moving));
+    const service = clusterWith([group('audit')], () => Promise.reject(notCoordinatorError));
     assert.deepEqual(await read(service, [group('audit'), group('billing')]), [
       'audit Stable',
       'billing Stable last known',
@@ -54,24 +59,24 @@ describe('groups that are not listed any more', () => {
   });
 
   it('are asked for a few at a time, however many there were', async () => {
-    let asked = 0;
+    let requestCount = 0;
     const service = clusterWith([], async (groupId) => {
-      asked += 1;
+      requestCount += 1;
       return group(groupId, 'Dead');
     });
-    const many = Array.from({ length: 100 }, (_, index) => group(`g-${String(index).padStart(2, '0')}`));
-    const left = await read(service, many);
-    assert.equal(asked + left.length, 100);
-    assert.ok(asked < 50, `${asked} requests in one refresh`);
-    assert.ok(left.every((words) => words.endsWith('last known')));
+    const groups = Array.from({ length: 100 }, (_, index) => group(`g-${String(index).padStart(2, '0')}`));
+    const remaining = await read(service, groups);
+    assert.equal(requestCount + remaining.length, 100);
+    assert.ok(requestCount < 50, `${requestCount} requests in one refresh`);
+    assert.ok(remaining.every((label) => label.endsWith('last known')));
   });
 
   it('are asked for by name while they cannot be described, and else stay as they are listed', async () => {
     const failure = { name: 'NOT_COORDINATOR', message: '', retriable: true };
     const listed = ['audit', 'billing', 'new'].map((groupId) => ({ ...group(groupId, 'Listed'), failure }));
-    const answer = async (groupId: string) =>
-      groupId === 'audit' ? group(groupId, 'Empty') : Promise.reject(moving);
-    assert.deepEqual(await read(clusterWith(listed, answer), [group('audit'), group('billing')]), [
+    const describeGroup = async (groupId: string) =>
+      groupId === 'audit' ? group(groupId, 'Empty') : Promise.reject(notCoordinatorError);
+    assert.deepEqual(await read(clusterWith(listed, describeGroup), [group('audit'), group('billing')]), [
       'audit Empty',
       'billing Stable last known',
       'new Listed',

@@ -11,48 +11,48 @@ const before = { ...topic('orders', []), id: 'first' };
 const after = { ...before, id: 'second' };
 
 describe('a deleted topic that comes back', () => {
-  let returned: RecreatedTopicDetector;
+  let detector: RecreatedTopicDetector;
 
-  const look = (
+  const check = (
     topics: readonly TopicInfo[],
     events: readonly ClusterEvent[] | undefined,
     own: readonly string[] = [],
-  ) => returned.detect(topics, new Set(own), events);
+  ) => detector.detect(topics, new Set(own), events);
 
   beforeEach(() => {
-    returned = new RecreatedTopicDetector();
-    returned.recordDeleted(['orders'], [before]);
+    detector = new RecreatedTopicDetector();
+    detector.recordDeleted(['orders'], [before]);
   });
 
   it('is told with the client that the embedded cluster names, once', () => {
     const events = [deleted, { ...created, client: 'shop-1' }];
-    assert.deepEqual(look([after], events), [{ topic: 'orders', client: 'shop-1' }]);
-    assert.deepEqual(look([after], events), []);
+    assert.deepEqual(check([after], events), [{ topic: 'orders', client: 'shop-1' }]);
+    assert.deepEqual(check([after], events), []);
   });
 
   it('waits until the event has come, and goes by no older one', () => {
     const older = [{ ...created, at: 0, client: 'old' }, deleted];
-    assert.deepEqual(look([after], older), []);
+    assert.deepEqual(check([after], older), []);
     const events = [...older, { ...created, client: 'new' }];
-    assert.deepEqual(look([after], events), [{ topic: 'orders', client: 'new' }]);
+    assert.deepEqual(check([after], events), [{ topic: 'orders', client: 'new' }]);
   });
 
   it('is no news when somebody has created it on purpose', () => {
-    assert.deepEqual(look([after], [deleted, created]), []);
+    assert.deepEqual(check([after], [deleted, created]), []);
     const later = [deleted, created, deleted, { ...created, client: 'shop-1' }];
-    assert.deepEqual(look([after], later), []);
+    assert.deepEqual(check([after], later), []);
   });
 
   it('is known elsewhere by another id, and nobody knows by whom', () => {
-    assert.deepEqual(look([before], undefined), [], 'a broker that lags behind');
-    assert.deepEqual(look([], undefined), []);
-    assert.deepEqual(look([after], undefined), [{ topic: 'orders', client: undefined }]);
-    assert.deepEqual(look([after], undefined), []);
+    assert.deepEqual(check([before], undefined), [], 'a broker that lags behind');
+    assert.deepEqual(check([], undefined), []);
+    assert.deepEqual(check([after], undefined), [{ topic: 'orders', client: undefined }]);
+    assert.deepEqual(check([after], undefined), []);
   });
 
   it('is not told where topics have no ids, nor when it was created here', () => {
-    assert.deepEqual(look([before], undefined), [], 'every id is the same');
-    assert.deepEqual(look([after], undefined, ['orders']), []);
-    assert.deepEqual(look([after], undefined), [], 'the topic is no longer tracked');
+    assert.deepEqual(check([before], undefined), [], 'every id is the same');
+    assert.deepEqual(check([after], undefined, ['orders']), []);
+    assert.deepEqual(check([after], undefined), [], 'the topic is no longer tracked');
   });
 });

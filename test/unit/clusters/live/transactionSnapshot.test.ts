@@ -31,9 +31,9 @@ describe('the reading of open transactions', () => {
   useFakeClock();
 
   it('asks again at once while one is open, and else only after some seconds', async () => {
-    const nobody = clusterWith(async () => assert.fail('unexpected request'));
-    const quiet = { at: Date.now(), open: [], blockedPartitions: [] };
-    assert.equal(await readTransactions(nobody, quiet), quiet);
+    const unusedCluster = clusterWith(async () => assert.fail('unexpected request'));
+    const recent = { at: Date.now(), open: [], blockedPartitions: [] };
+    assert.equal(await readTransactions(unusedCluster, recent), recent);
     const cluster = clusterWith(async () => [billing]);
     assert.deepEqual((await readTransactions(cluster, { at: 0, open: [], blockedPartitions: [] })).open, [
       billing,
@@ -49,8 +49,8 @@ describe('the reading of open transactions', () => {
     const topics = [{ topic: 't', partitions: [0, 1] }];
     const open = (transactionalId: string, seconds: number) =>
       ({ transactionalId, state: 'open', startedAt: Date.now() - seconds * 1_000, topics }) as const;
-    const young = clusterWith(async () => [open('new', 5)]);
-    assert.deepEqual((await readTransactions(young, undefined)).blockedPartitions, []);
+    const withRecentTransaction = clusterWith(async () => [open('new', 5)]);
+    assert.deepEqual((await readTransactions(withRecentTransaction, undefined)).blockedPartitions, []);
     // Partition 1 has nothing behind the transaction, and no transaction has written to partition 2.
     const cluster = clusterWith(async () => [open('billing-1', 40), open('billing-2', 30)], [4, 9, 4]);
     const { blockedPartitions } = await readTransactions(cluster, undefined);
@@ -63,21 +63,21 @@ describe('the reading of open transactions', () => {
   });
 
   it('keeps what was known while nobody answers', async () => {
-    const silent = clusterWith(() => Promise.reject(localError('NETWORK', 'nobody answers')));
+    const unreachable = clusterWith(() => Promise.reject(localError('NETWORK', 'nobody answers')));
     const before = { at: 0, open: [billing], blockedPartitions: [] };
-    assert.equal(await readTransactions(silent, before), before);
+    assert.equal(await readTransactions(unreachable, before), before);
   });
 
   it('knows why a cluster does not list them', async () => {
-    const refusal = async (error: Error) =>
+    const reasonFor = async (error: Error) =>
       (
         await readTransactions(
           clusterWith(() => Promise.reject(error)),
           undefined,
         )
       ).unavailableReason;
-    assert.equal(await refusal(localError('UNSUPPORTED', 'too old')), 'unsupported');
-    assert.equal(await refusal(brokerError(31)), 'forbidden');
-    assert.equal(await refusal(localError('NETWORK', 'nobody answers')), undefined);
+    assert.equal(await reasonFor(localError('UNSUPPORTED', 'too old')), 'unsupported');
+    assert.equal(await reasonFor(brokerError(31)), 'forbidden');
+    assert.equal(await reasonFor(localError('NETWORK', 'nobody answers')), undefined);
   });
 });

@@ -7,15 +7,15 @@ describe('patience with a cluster', () => {
   const clock = useFakeClock();
 
   it('ends before the answer does, is told once, and the answer still counts', async () => {
-    const told: string[] = [];
-    const response = withSlowWarning(pause(60, 'late'), ({ name }) => told.push(name), 10);
+    const warnings: string[] = [];
+    const response = withSlowWarning(pause(60, 'late'), ({ name }) => warnings.push(name), 10);
     await clock.advance(60);
-    assert.deepEqual([await response, told], ['late', ['NETWORK']]);
+    assert.deepEqual([await response, warnings], ['late', ['NETWORK']]);
   });
 
   it('says nothing of an answer that comes in time', async () => {
-    const told: string[] = [];
-    await Promise.all([withSlowWarning(pause(1), ({ name }) => told.push(name), 20), clock.advance(40)]);
-    assert.deepEqual(told, []);
+    const warnings: string[] = [];
+    await Promise.all([withSlowWarning(pause(1), ({ name }) => warnings.push(name), 20), clock.advance(40)]);
+    assert.deepEqual(warnings, []);
   });
 });

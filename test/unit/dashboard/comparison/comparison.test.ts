@@ -62,12 +62,12 @@ const controllerKilled: readonly ClusterEvent[] = [
 
 function compare(
   events: readonly ClusterEvent[],
-  now: ClusterInfo,
+  metadata: ClusterInfo,
   at = 20_000,
   selection: ComparisonSelection = defaultSelection,
 ): FaultComparison {
   const comparison = buildComparison(selection, {
-    cluster: now,
+    cluster: metadata,
     events,
     brokers: 3,
     sessionMs: 1_000,
