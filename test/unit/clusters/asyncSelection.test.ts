@@ -1,4 +1,4 @@
-/** Quick switches from one cluster to another: one connection is left, and it is the right one. */
+/** Tests that rapid switches between clusters leave only the last selected connection open. */
 import assert from 'node:assert/strict';
 import { AsyncSelection } from '../../../src/clusters/asyncSelection.ts';
 
@@ -15,7 +15,7 @@ class Connection {
   }
 }
 
-/** Opens when it is told to. */
+/** Returns a connection that opens when `finish` is called. */
 function deferredConnection(name: string) {
   const connection = new Connection(name);
   let finish: () => void = () => undefined;
@@ -27,8 +27,8 @@ function deferredConnection(name: string) {
   return { connection, open: () => promise, finish: () => finish(), fail: () => fail() };
 }
 
-describe('the selected cluster', () => {
-  it('is the last one that was asked for, whichever is open first', async () => {
+describe('AsyncSelection', () => {
+  it('selects the last requested cluster, whichever opens first', async () => {
     const selection = new AsyncSelection<Connection>();
     const [first, second] = [deferredConnection('first'), deferredConnection('second')];
     const selecting = [selection.select(first.open), selection.select(second.open)];
@@ -41,7 +41,7 @@ describe('the selected cluster', () => {
     assert.deepEqual([first.connection.isClosed, second.connection.isClosed], [true, false]);
   });
 
-  it('leaves nothing open behind it', async () => {
+  it('closes replaced and superseded connections', async () => {
     const selection = new AsyncSelection<Connection>();
     const [first, second, third] = [
       deferredConnection('first'),
@@ -61,7 +61,7 @@ describe('the selected cluster', () => {
     assert.deepEqual([first.connection.isClosed, second.connection.isClosed], [true, true]);
   });
 
-  it('is nothing when that was asked for last', async () => {
+  it('selects nothing if the last request cleared the selection', async () => {
     const selection = new AsyncSelection<Connection>();
     const first = deferredConnection('first');
     const selecting = selection.select(first.open);
@@ -72,7 +72,7 @@ describe('the selected cluster', () => {
     assert.equal(first.connection.isClosed, true);
   });
 
-  it('stays when another one cannot be opened; who was overtaken does not complain', async () => {
+  it('keeps the current cluster if another fails to open, and ignores errors of superseded requests', async () => {
     const selection = new AsyncSelection<Connection>();
     const [first, second, third] = [
       deferredConnection('first'),
@@ -91,7 +91,7 @@ describe('the selected cluster', () => {
     assert.equal(await superseded, false);
   });
 
-  it('closes what comes after the end', async () => {
+  it('closes a connection that opens after close()', async () => {
     const selection = new AsyncSelection<Connection>();
     const late = deferredConnection('late');
     const selecting = selection.select(late.open);

@@ -1,10 +1,10 @@
-/** Whether somebody else's cluster is still there, on real sockets. */
+/** Tests, with real sockets, detecting whether another process's cluster is reachable. */
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Server } from 'node:net';
 import { AttachedClusterMonitor } from '../../../../src/clusters/embedded/attachedClusterMonitor.ts';
 
-describe('a cluster of another window', () => {
+describe('AttachedClusterMonitor', () => {
   const servers: Server[] = [];
   let attachment: AttachedClusterMonitor | undefined;
 
@@ -21,7 +21,7 @@ describe('a cluster of another window', () => {
     return { server, port: (server.address() as AddressInfo).port };
   }
 
-  /** Calls the returned function to wait for the next change. */
+  /** Monitors the ports, and returns a function that waits for the next change of reachability. */
   function attachTo(...ports: readonly number[]): () => Promise<boolean> {
     let notify: (isThere: boolean) => void = () => undefined;
     const bootstrapServers = ports.map((port) => `127.0.0.1:${port}`);
@@ -37,7 +37,7 @@ describe('a cluster of another window', () => {
       });
   }
 
-  it('is gone when its owner has closed, and back when it is there again', async () => {
+  it('reports when the cluster stops and when it restarts', async () => {
     const { server, port } = await listen();
     const nextChange = attachTo(port);
     assert.equal(attachment?.isAlive, true);
@@ -48,7 +48,7 @@ describe('a cluster of another window', () => {
     assert.equal(await reconnected, true);
   });
 
-  it('is there as long as one of its brokers is', async () => {
+  it('stays reachable while at least one broker listens', async () => {
     const [first, second] = [await listen(), await listen()];
     const nextChange = attachTo(first.port, second.port);
     first.server.close();
@@ -61,7 +61,7 @@ describe('a cluster of another window', () => {
     assert.equal(await nextChange(), false);
   });
 
-  it('says nothing more when it was let go of', async () => {
+  it('reports no changes after it is closed', async () => {
     const { server, port } = await listen();
     const nextChange = attachTo(port);
     attachment?.close();

@@ -1,4 +1,6 @@
-/** What a window finds of the cluster in memory that ran when it closed: times are those of files. */
+/**
+ * Tests restoring an in-memory cluster after its window closed. A snapshot's age comes from its file time.
+ */
 import assert from 'node:assert/strict';
 import { existsSync, mkdirSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -19,7 +21,7 @@ const options: ServerOptions = {
   topics: [],
 };
 
-describe('a cluster in memory whose window closed', () => {
+describe('MemoryClusterTracker', () => {
   const root = temporaryDirectory();
   const snapshotPath = (workspace: string): string =>
     join(root(), workspace, 'eddy.eddy-kafka', 'memory', 'saved');
@@ -43,13 +45,13 @@ describe('a cluster in memory whose window closed', () => {
     utimesSync(snapshotPath(workspace), modifiedAt, modifiedAt);
   }
 
-  it('goes on as it was when the window is back soon', async () => {
+  it('resumes the cluster if the window reopens soon', async () => {
     await createTracker().markRunning(options);
     save('a', 5);
     assert.deepEqual(await createTracker().findPrevious(), { kind: 'fresh', options });
   });
 
-  it('waits for its start when the window is back later, and is not missed twice', async () => {
+  it('keeps an older snapshot without resuming the cluster', async () => {
     await createTracker().markRunning(options);
     save('a', hourSeconds);
     assert.deepEqual(await createTracker().findPrevious(), { kind: 'none' });
@@ -57,7 +59,7 @@ describe('a cluster in memory whose window closed', () => {
     assert.deepEqual(await createTracker().findPrevious(), { kind: 'none' });
   });
 
-  it('is lost when its process died before it was written, and not when it was stopped', async () => {
+  it('reports the cluster as lost only if its process died before saving it', async () => {
     mkdirSync(dirname(snapshotPath('a')), { recursive: true });
     await createTracker().markRunning(options);
     assert.deepEqual(await createTracker().findPrevious(), { kind: 'none' });
@@ -70,7 +72,7 @@ describe('a cluster in memory whose window closed', () => {
     assert.deepEqual(await createTracker().findPrevious(), { kind: 'none' });
   });
 
-  it('is forgotten after a week, in all workspaces', async () => {
+  it('deletes snapshots older than a week in all workspaces', async () => {
     save('a', 6 * 24 * hourSeconds);
     save('b', 8 * 24 * hourSeconds);
     await removeExpiredMemoryFiles(snapshotPath('a'));

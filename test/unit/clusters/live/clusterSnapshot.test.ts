@@ -1,4 +1,4 @@
-/** What the tree knows of groups while their coordinator cannot be asked. */
+/** Tests reading groups whose coordinator is unavailable, and reading partition reassignments. */
 import assert from 'node:assert/strict';
 import type { ClusterService } from '../../../../src/client/clusterService.ts';
 import { KafkaError } from '../../../../src/client/errors.ts';
@@ -22,7 +22,7 @@ const notCoordinatorError = new KafkaError({
   message: '',
 });
 
-/** A cluster that lists these groups, and answers for one asked by name as told. */
+/** Returns a fake cluster that lists these groups and describes single groups with `describeGroup`. */
 function clusterWith(
   listed: readonly GroupDetail[],
   describeGroup: (groupId: string) => Promise<GroupDetail>,
@@ -39,8 +39,8 @@ const read = async (service: ClusterService, before: readonly GroupSnapshot[]) =
       [groupId, state, lastKnown === true ? 'last known' : ''].join(' ').trim(),
   );
 
-describe('groups that are not listed any more', () => {
-  it('stay as they were last known while their coordinator moves', async () => {
+describe('groups that are no longer listed', () => {
+  it('keeps the last known state while the coordinator moves', async () => {
     const service = clusterWith([group('audit')], () => Promise.reject(notCoordinatorError));
     assert.deepEqual(await read(service, [group('audit'), group('billing')]), [
       'audit Stable',
@@ -48,17 +48,17 @@ describe('groups that are not listed any more', () => {
     ]);
   });
 
-  it('go when the coordinator says so', async () => {
+  it('removes a group that the coordinator reports as Dead', async () => {
     const service = clusterWith([], async (groupId) => group(groupId, 'Dead'));
     assert.deepEqual(await read(service, [group('billing')]), []);
   });
 
-  it('are as the new coordinator has them once it answers', async () => {
+  it('uses the state from the new coordinator once it responds', async () => {
     const service = clusterWith([], async (groupId) => group(groupId, 'Empty'));
     assert.deepEqual(await read(service, [{ ...group('billing'), lastKnown: true }]), ['billing Empty']);
   });
 
-  it('are asked for a few at a time, however many there were', async () => {
+  it('limits the number of groups that it describes per refresh', async () => {
     let requestCount = 0;
     const service = clusterWith([], async (groupId) => {
       requestCount += 1;
@@ -71,7 +71,7 @@ describe('groups that are not listed any more', () => {
     assert.ok(remaining.every((label) => label.endsWith('last known')));
   });
 
-  it('are asked for by name while they cannot be described, and else stay as they are listed', async () => {
+  it('describes failed groups individually, and falls back to the last known or listed state', async () => {
     const failure = { name: 'NOT_COORDINATOR', message: '', retriable: true };
     const listed = ['audit', 'billing', 'new'].map((groupId) => ({ ...group(groupId, 'Listed'), failure }));
     const describeGroup = async (groupId: string) =>
@@ -83,18 +83,18 @@ describe('groups that are not listed any more', () => {
     ]);
   });
 
-  it('are not asked for where they may not be described', async () => {
+  it('does not retry a group after an authorization error', async () => {
     const failure = { name: 'GROUP_AUTHORIZATION_FAILED', message: '', retriable: false };
     const service = clusterWith([{ ...group('billing', 'Empty'), failure }], assert.fail);
     assert.deepEqual(await read(service, [group('billing')]), ['billing Empty']);
   });
 
-  it('were never known at the first look', async () => {
+  it('describes no extra groups on the first refresh', async () => {
     assert.deepEqual(await read(clusterWith([group('a')], assert.fail), []), ['a Stable']);
   });
 });
 
-describe('the moves of partitions', () => {
+describe('partition reassignments', () => {
   const moves = [{ topic: orders, partition: 0, to: [9], from: [1] }];
   const service = {
     ...clusterWith([], async (groupId) => group(groupId)),
@@ -106,15 +106,15 @@ describe('the moves of partitions', () => {
     return (await readClusterDetails(service as unknown as ClusterService, cluster, [], [])).reassignments;
   };
 
-  it('are known also where the broker that they lead to is down', async () => {
+  it('lists a reassignment whose target broker is down', async () => {
     assert.deepEqual(await read([1]), moves);
   });
 
-  it('are not asked for while all replicas are in sync', async () => {
+  it('skips the request while all replicas are in sync', async () => {
     assert.deepEqual(await read([1, 9]), []);
   });
 
-  it('are not requested without a reachable controller', async () => {
+  it('skips the request without a reachable controller', async () => {
     const brokers = createSnapshot().cluster.brokers.map((broker) => ({
       ...broker,
       unreachable: broker.id === 2,

@@ -1,4 +1,7 @@
-/** Topics that come back after somebody has deleted them: told once, and only as far as it is known. */
+/**
+ * Tests detecting topics that are re-created after deletion. Each is reported once, with the client if it is
+ * known.
+ */
 import assert from 'node:assert/strict';
 import type { TopicInfo } from '../../../../src/client/model.ts';
 import { RecreatedTopicDetector } from '../../../../src/clusters/live/recreatedTopicDetector.ts';
@@ -10,7 +13,7 @@ const created: ClusterEvent = { type: 'topic', at: 2, change: 'created', topic: 
 const before = { ...topic('orders', []), id: 'first' };
 const after = { ...before, id: 'second' };
 
-describe('a deleted topic that comes back', () => {
+describe('RecreatedTopicDetector', () => {
   let detector: RecreatedTopicDetector;
 
   const check = (
@@ -24,33 +27,33 @@ describe('a deleted topic that comes back', () => {
     detector.recordDeleted(['orders'], [before]);
   });
 
-  it('is told with the client that the embedded cluster names, once', () => {
+  it("reports the topic once, with the client from the embedded cluster's event", () => {
     const events = [deleted, { ...created, client: 'shop-1' }];
     assert.deepEqual(check([after], events), [{ topic: 'orders', client: 'shop-1' }]);
     assert.deepEqual(check([after], events), []);
   });
 
-  it('waits until the event has come, and goes by no older one', () => {
+  it('waits for the creation event and ignores older ones', () => {
     const older = [{ ...created, at: 0, client: 'old' }, deleted];
     assert.deepEqual(check([after], older), []);
     const events = [...older, { ...created, client: 'new' }];
     assert.deepEqual(check([after], events), [{ topic: 'orders', client: 'new' }]);
   });
 
-  it('is no news when somebody has created it on purpose', () => {
+  it('does not report a topic that was created explicitly', () => {
     assert.deepEqual(check([after], [deleted, created]), []);
     const later = [deleted, created, deleted, { ...created, client: 'shop-1' }];
     assert.deepEqual(check([after], later), []);
   });
 
-  it('is known elsewhere by another id, and nobody knows by whom', () => {
+  it('detects re-creation on a remote cluster by the topic ID, without a client', () => {
     assert.deepEqual(check([before], undefined), [], 'a broker that lags behind');
     assert.deepEqual(check([], undefined), []);
     assert.deepEqual(check([after], undefined), [{ topic: 'orders', client: undefined }]);
     assert.deepEqual(check([after], undefined), []);
   });
 
-  it('is not told where topics have no ids, nor when it was created here', () => {
+  it('does not report a topic whose ID is unchanged or that this window created', () => {
     assert.deepEqual(check([before], undefined), [], 'every id is the same');
     assert.deepEqual(check([after], undefined, ['orders']), []);
     assert.deepEqual(check([after], undefined), [], 'the topic is no longer tracked');

@@ -1,4 +1,4 @@
-/** How often a cluster is asked for open transactions, and what is known where it does not tell. */
+/** Tests how often open transactions are polled, and the result when the cluster does not list them. */
 import assert from 'node:assert/strict';
 import type { OpenTransaction } from '../../../../src/client/adminService.ts';
 import { brokerError, localError } from '../../../../src/client/errors.ts';
@@ -7,7 +7,10 @@ import { useFakeClock } from '../../fakeClock.ts';
 
 const billing = { transactionalId: 'billing-1', state: 'open', startedAt: 0, topics: [] } as const;
 
-/** Each partition of `t` ends at 9; its readers of committed messages get as far as told, or nobody asks. */
+/**
+ * Returns a fake cluster in which each partition of `t` ends at offset 9. `stableEnds` holds the last stable
+ * offsets. Without it, an offsets request fails the test.
+ */
 function clusterWith(
   describeOpenTransactions: () => Promise<readonly OpenTransaction[]>,
   stableEnds?: readonly number[],
@@ -27,10 +30,10 @@ function clusterWith(
   };
 }
 
-describe('the reading of open transactions', () => {
+describe('transaction snapshot', () => {
   useFakeClock();
 
-  it('asks again at once while one is open, and else only after some seconds', async () => {
+  it('polls on every refresh while a transaction is open, and otherwise every few seconds', async () => {
     const unusedCluster = clusterWith(async () => assert.fail('unexpected request'));
     const recent = { at: Date.now(), open: [], blockedPartitions: [] };
     assert.equal(await readTransactions(unusedCluster, recent), recent);
@@ -45,13 +48,13 @@ describe('the reading of open transactions', () => {
     );
   });
 
-  it('tells who is held up: only where messages wait behind a transaction that has been open for long', async () => {
+  it('reports a blocked partition only if messages wait behind a long-running transaction', async () => {
     const topics = [{ topic: 't', partitions: [0, 1] }];
     const open = (transactionalId: string, seconds: number) =>
       ({ transactionalId, state: 'open', startedAt: Date.now() - seconds * 1_000, topics }) as const;
     const withRecentTransaction = clusterWith(async () => [open('new', 5)]);
     assert.deepEqual((await readTransactions(withRecentTransaction, undefined)).blockedPartitions, []);
-    // Partition 1 has nothing behind the transaction, and no transaction has written to partition 2.
+    // Partition 1 has no messages behind the transaction, and no transaction has written to partition 2.
     const cluster = clusterWith(async () => [open('billing-1', 40), open('billing-2', 30)], [4, 9, 4]);
     const { blockedPartitions } = await readTransactions(cluster, undefined);
     assert.deepEqual(blockedPartitions, [
@@ -62,13 +65,13 @@ describe('the reading of open transactions', () => {
     assert.deepEqual([group(3), group(4), group(5)], [undefined, blockedPartitions[0], undefined]);
   });
 
-  it('keeps what was known while nobody answers', async () => {
+  it('returns the previous result while the cluster is unreachable', async () => {
     const unreachable = clusterWith(() => Promise.reject(localError('NETWORK', 'nobody answers')));
     const before = { at: 0, open: [billing], blockedPartitions: [] };
     assert.equal(await readTransactions(unreachable, before), before);
   });
 
-  it('knows why a cluster does not list them', async () => {
+  it('reports whether listing transactions is unsupported or forbidden', async () => {
     const reasonFor = async (error: Error) =>
       (
         await readTransactions(
