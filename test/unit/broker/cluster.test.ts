@@ -6,8 +6,8 @@ const day = 24 * 3600 * 1000;
 
 describe('the clock of a cluster', () => {
   for (const [what, ms] of [
-    ['its thread was held up for a moment', 300],
-    ['its thread was held up for seconds', 4_000],
+    ['the thread was blocked briefly', 300],
+    ['the thread was blocked for seconds', 4_000],
     ['the machine slept', day],
   ] as const) {
     it(`takes nobody for dead because ${what}`, () => {

@@ -114,7 +114,7 @@ describe('Connection', () => {
     test.connection.receive(Buffer.concat([test.request(1, 'a'), test.request(2, 'b')]));
     test.waiting.shift()?.();
     assert.deepEqual(test.answered, [1]);
-    assert.deepEqual(test.began, ['a'], 'the answer came from the middle of something');
+    assert.deepEqual(test.began, ['a'], 'the next request is deferred');
     for (const run of test.woken.splice(0)) run();
     assert.deepEqual(test.began, ['a', 'b']);
   });
@@ -141,7 +141,7 @@ describe('Connection', () => {
       test.connection.receive(test.request(8, 'a'));
       for (const run of test.woken.splice(0)) run();
       test.answer();
-      assert.deepEqual(test.answered, [7, 8], 'the connection goes on');
+      assert.deepEqual(test.answered, [7, 8], 'the connection stays open');
     });
 
     it('cuts the connection before the request is carried out, or after it', () => {
@@ -229,46 +229,15 @@ describe('Connection', () => {
     test.answer();
     test.connection.receive(test.request(3));
     assert.deepEqual([test.written.length, test.began.length, test.connection.backlogBytes], [0, 1, 0]);
-    assert.equal(test.closed, undefined, 'the host closed it and need not be told');
+    assert.equal(test.closed, undefined, 'the host closed it and needs no notification');
   });
 
   const malformed: Readonly<Record<string, Buffer>> = {
     'an unknown API': Buffer.from([0, 0, 0, 8, 0x7f, 0xff, 0, 0, 0, 0, 0, 1]),
-    'a version that is not served': Buffer.from([
-      0,
-      0,
-      0,
-      10,
-      0,
-      heartbeatApi.key,
-      0,
-      99,
-      0,
-      0,
-      0,
-      1,
-      0xff,
-      0xff,
-    ]),
+    'an unsupported version': Buffer.from([0, 0, 0, 10, 0, heartbeatApi.key, 0, 99, 0, 0, 0, 1, 0xff, 0xff]),
     'a frame that is too long': Buffer.from([0x7f, 0, 0, 0]),
     'a negative length': Buffer.from([0xff, 0xff, 0xff, 0xff]),
-    'a body that ends early': Buffer.from([
-      0,
-      0,
-      0,
-      11,
-      0,
-      heartbeatApi.key,
-      0,
-      0,
-      0,
-      0,
-      0,
-      1,
-      0xff,
-      0xff,
-      0,
-    ]),
+    'a truncated body': Buffer.from([0, 0, 0, 11, 0, heartbeatApi.key, 0, 0, 0, 0, 0, 1, 0xff, 0xff, 0]),
     'an empty frame': Buffer.from([0, 0, 0, 0]),
     'an HTTP request': Buffer.from('GET / HTTP/1.1\r\nHost: localhost\r\n\r\n'),
   };
@@ -397,7 +366,7 @@ describe('Produce requests in a row', () => {
     test.network.isCut = (from) => from !== 1;
     client.send(Buffer.concat([requestOf(test, 1, -1), requestOf(test, 2, 1), requestOf(test, 3, -1)]));
     assert.equal(test.replica(1, 'orders').log.logEndOffset, 3);
-    assert.deepEqual(answeredBy(client), [], 'acks=1 has its answer, and waits for its turn');
+    assert.deepEqual(answeredBy(client), [], 'the acks=1 response waits for the previous one');
     test.network.isCut = () => false;
     test.until('all are answered', () => client.received.length === 3);
     assert.deepEqual(answeredBy(client), [1, 2, 3]);

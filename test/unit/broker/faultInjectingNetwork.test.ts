@@ -34,7 +34,7 @@ describe('DrillNetwork', () => {
     assert.deepEqual(post.at(1_000), ['1>1', '1>3', '2>2', '3>1', '3>3']);
     post.network.clearFault(2);
     post.send(1, 2);
-    assert.deepEqual(post.at(1_000), ['1>2'], 'what was lost stays lost');
+    assert.deepEqual(post.at(1_000), ['1>2'], 'dropped messages are not delivered later');
   });
 
   it('a slow node is slow in both directions, and two slow nodes are slower still', () => {
@@ -65,7 +65,7 @@ describe('DrillNetwork', () => {
   });
 
   for (const [what, change] of [
-    ['is healed', (network: FaultInjectingNetwork) => network.clearFault(1)],
+    ['recovers', (network: FaultInjectingNetwork) => network.clearFault(1)],
     [
       'becomes less slow',
       (network: FaultInjectingNetwork) => network.injectFault(1, { kind: 'slow', delayMs: 1 }),

@@ -113,14 +113,14 @@ describe('IncrementalAlterConfigs at the broker that is asked', () => {
       'INVALID_REQUEST: Unexpected broker id, expected 1, but received 2',
     ],
     [
-      'a broker that is no number',
+      'a non-numeric broker ID',
       brokerResource,
       'x',
       [],
       'INVALID_REQUEST: Node id must be an integer, but it is: x',
     ],
     [
-      'what only a restart changes',
+      'read-only configs',
       brokerResource,
       '',
       [
@@ -145,7 +145,7 @@ describe('IncrementalAlterConfigs at the broker that is asked', () => {
       'INVALID_CONFIG: Config value append is not allowed for config key: log.retention.ms',
     ],
     [
-      'a list operation on the unknown',
+      'a list operation on an unknown config',
       brokerResource,
       '1',
       [['no.such', 3, '5']],
@@ -159,14 +159,14 @@ describe('IncrementalAlterConfigs at the broker that is asked', () => {
       'INVALID_REQUEST: Unknown operations type 7',
     ],
     [
-      'no value',
+      'a null value',
       topicResource,
       'orders',
       [['retention.ms', set, null]],
       'INVALID_REQUEST: Null value not supported for : retention.ms',
     ],
     [
-      'a config twice',
+      'a duplicate config',
       topicResource,
       'orders',
       [
@@ -235,7 +235,7 @@ describe('ListConfigResources', () => {
     assert.deepEqual(
       test.ask(1, listConfigResourcesApi, {}, 0).configResources,
       [],
-      'v0 knows client metrics only',
+      'v0 lists only client metrics',
     );
   });
 });

@@ -20,7 +20,7 @@ describe('the manual of configs', () => {
     const [intro = ''] = before.split(/^## /m);
     const after = `${intro}${withEffect()}\n${await withoutEffect()}`;
     if (process.env.EDDY_REWRITE === '1') writeFileSync(manual, after);
-    else assert.equal(before, after, 'EDDY_REWRITE=1 writes it anew');
+    else assert.equal(before, after, 'run with EDDY_REWRITE=1 to regenerate it');
   });
 
   it('calls a config obeyed when some code names it, or what takes its default or its limits from it', () => {

@@ -51,7 +51,7 @@ describe('BrokerConfigs', () => {
     set('', '500');
     assert.equal(configs.number('message.max.bytes'), 500);
     set('1', '600');
-    assert.equal(configs.number('message.max.bytes'), 500, 'of another broker');
+    assert.equal(configs.number('message.max.bytes'), 500, 'the config belongs to another broker');
     set('2', '700');
     assert.equal(configs.number('message.max.bytes'), 700);
     set('2', null);

@@ -47,11 +47,7 @@ describe('configs of groups', () => {
       'group.share.max.session.timeout.ms': '50000',
     });
     const name = 'share.session.timeout.ms';
-    assert.equal(
-      resolveGroupConfig(state, 'orders', name),
-      '900',
-      'what brokers say for all is no choice of a group',
-    );
+    assert.equal(resolveGroupConfig(state, 'orders', name), '900', 'the broker default is not clamped');
     const value = { resourceType: groupResource, resourceName: 'orders', name, value: '60000' };
     state.replay({ type: 'Config', value });
     assert.equal(resolveGroupConfig(state, 'orders', name), '50000');

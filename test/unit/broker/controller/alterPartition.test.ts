@@ -33,16 +33,16 @@ describe('AlterPartition', () => {
 
   const refusals: readonly (readonly [string, Asked, Parameters<typeof assertError>[1]])[] = [
     ['an older leader epoch', { leaderEpoch: 4 }, 'FENCED_LEADER_EPOCH'],
-    ['a leader epoch that is not known here yet', { leaderEpoch: 6 }, 'NOT_CONTROLLER'],
+    ['a newer leader epoch', { leaderEpoch: 6 }, 'NOT_CONTROLLER'],
     ['an older partition epoch', { partitionEpoch: 8 }, 'INVALID_UPDATE_VERSION'],
-    ['a partition epoch that is not known here yet', { partitionEpoch: 10 }, 'NOT_CONTROLLER'],
+    ['a newer partition epoch', { partitionEpoch: 10 }, 'NOT_CONTROLLER'],
     ['a broker that does not lead', { brokerId: 2, brokerEpoch: 1 }, 'INVALID_REQUEST'],
     ['an ISR without the leader', { isr: [member(2), member(3)] }, 'INVALID_REQUEST'],
-    ['an ISR with a stranger', { isr: [member(1), member(4, 3)] }, 'INVALID_REQUEST'],
-    ['an ISR that names one twice', { isr: [member(1), member(2), member(2)] }, 'INVALID_REQUEST'],
+    ['an ISR with a non-replica', { isr: [member(1), member(4, 3)] }, 'INVALID_REQUEST'],
+    ['an ISR with a duplicate', { isr: [member(1), member(2), member(2)] }, 'INVALID_REQUEST'],
     ['an empty ISR', { isr: [] }, 'INVALID_REQUEST'],
-    ['an earlier start of a member', { isr: [member(1), member(2, 0)] }, 'INELIGIBLE_REPLICA'],
-    ['a topic that is gone', { topicId: 'A'.repeat(22) }, 'UNKNOWN_TOPIC_ID'],
+    ['a member with a stale broker epoch', { isr: [member(1), member(2, 0)] }, 'INELIGIBLE_REPLICA'],
+    ['a deleted topic', { topicId: 'A'.repeat(22) }, 'UNKNOWN_TOPIC_ID'],
     ['a partition that does not exist', { partition: 7 }, 'UNKNOWN_TOPIC_OR_PARTITION'],
     ['a leader that would have to recover again', { leaderRecoveryState: 1 }, 'INVALID_REQUEST'],
   ];
@@ -54,7 +54,7 @@ describe('AlterPartition', () => {
 
   for (const [what, change] of [
     ['is fenced', { fenced: true }],
-    ['is about to stop', { fenced: false, inControlledShutdown: true }],
+    ['is in controlled shutdown', { fenced: false, inControlledShutdown: true }],
   ] as const) {
     it(`refuses a replica that ${what}: INELIGIBLE_REPLICA`, () => {
       const { state, ask } = leading();
@@ -97,7 +97,7 @@ describe('AlterPartition', () => {
   });
 
   for (const [what, asked] of [
-    ['an earlier start of the leader', { brokerEpoch: 99 }],
+    ['a leader with a stale broker epoch', { brokerEpoch: 99 }],
     ['a broker that is not registered', { brokerId: 9, brokerEpoch: 9 }],
   ] as const) {
     it(`refuses the whole request of ${what}`, () => {

@@ -83,18 +83,18 @@ describe('AlterPartitionReassignments', () => {
   });
 
   const refusals: readonly (readonly [string, Parameters<typeof assertError>[1], ...unknown[]])[] = [
-    ['a topic that is not there', 'UNKNOWN_TOPIC_OR_PARTITION', [1], { name: 'nothing' }],
-    ['a partition that is not there', 'UNKNOWN_TOPIC_OR_PARTITION', [1], { partition: 7 }],
+    ['a topic that does not exist', 'UNKNOWN_TOPIC_OR_PARTITION', [1], { name: 'nothing' }],
+    ['a partition that does not exist', 'UNKNOWN_TOPIC_OR_PARTITION', [1], { partition: 7 }],
     ['no replicas', 'INVALID_REPLICA_ASSIGNMENT', []],
-    ['a replica twice', 'INVALID_REPLICA_ASSIGNMENT', [1, 1]],
+    ['a duplicate replica', 'INVALID_REPLICA_ASSIGNMENT', [1, 1]],
     ['a broker that is not registered', 'INVALID_REPLICA_ASSIGNMENT', [1, 9]],
     [
-      'another replication factor where that was not asked for',
+      'a replication factor change that the request disallows',
       'INVALID_REPLICATION_FACTOR',
       [1],
       { mayChangeFactor: false },
     ],
-    ['to call off what is not under way', 'NO_REASSIGNMENT_IN_PROGRESS', null],
+    ['a cancellation without a reassignment', 'NO_REASSIGNMENT_IN_PROGRESS', null],
   ];
   for (const [what, error, replicas, more] of refusals) {
     it(`refuses ${what}: ${error}`, () => {

@@ -289,7 +289,7 @@ describe('unregisterBroker', () => {
     assert.deepEqual([...state.image.brokers.keys()], [2, 3]);
     assert.deepEqual(partition(state), { leader: 2, isr: [2, 3], leaderEpoch: 1 });
     state.time += 1_000_000;
-    assert.deepEqual(state.sessions.removeExpired(state.time), [2, 3], 'nobody waits for it');
+    assert.deepEqual(state.sessions.removeExpired(state.time), [2, 3], 'its session is removed');
     assertError(unregisterBroker(state, { brokerId: 1 }).response.errorCode, 'BROKER_ID_NOT_REGISTERED');
   });
 });

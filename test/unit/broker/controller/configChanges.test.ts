@@ -48,7 +48,7 @@ describe('IncrementalAlterConfigs at the controller', () => {
       "INVALID_CONFIG: Can't APPEND to key retention.ms because its type is not LIST.",
     ],
     [
-      'a value that does not go with another',
+      'a value that conflicts with another',
       ['max.compaction.lag.ms', set, '10'],
       'INVALID_CONFIG: conflict topic config setting min.compaction.lag.ms (100) > max.compaction.lag.ms (10)',
     ],
@@ -63,7 +63,7 @@ describe('IncrementalAlterConfigs at the controller', () => {
       'INVALID_CONFIG: Tiered Storage functionality is disabled in the broker. ' +
         'Topic cannot be configured with remote log storage.',
     ],
-    ['an operation that is none', ['retention.ms', 9, '1'], 'UNKNOWN_SERVER_ERROR: Unknown operation.'],
+    ['an unknown operation', ['retention.ms', 9, '1'], 'UNKNOWN_SERVER_ERROR: Unknown operation.'],
   ];
   for (const [what, asked, error] of refused) {
     it(`refuses ${what}, and what came with it`, () => {
@@ -126,7 +126,7 @@ describe('IncrementalAlterConfigs at the controller', () => {
       /^INVALID_CONFIG: Cluster-level/,
     );
     assert.equal(ask(state, brokerResource, '', [minIsr(set, '2')]).error, 'NONE');
-    assert.equal(change(state, minIsr(set, '2')).error, 'NONE', 'a topic has its own');
+    assert.equal(change(state, minIsr(set, '2')).error, 'NONE', 'a topic can override it');
   });
 });
 

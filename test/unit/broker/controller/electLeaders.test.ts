@@ -112,7 +112,7 @@ describe('elections of the controller itself', () => {
     });
     state.replay(...electUncleanLeaders(state));
     assert.equal(leaderOf(state, 'offline'), 2);
-    assert.equal(leaderOf(state, 'moved'), 2, 'who has a leader keeps it');
+    assert.equal(leaderOf(state, 'moved'), 2, 'an existing leader is not replaced');
   });
 });
 

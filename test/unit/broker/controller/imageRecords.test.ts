@@ -28,15 +28,15 @@ const small = fc.nat(5);
 
 type Value<Type extends MetadataRecord['type']> = Extract<MetadataRecord, { type: Type }>['value'];
 
-function of<Type extends MetadataRecord['type']>(
+function recordArbitrary<Type extends MetadataRecord['type']>(
   type: Type,
   value: fc.Arbitrary<Value<Type>>,
 ): fc.Arbitrary<MetadataRecord> {
-  return value.map((each) => ({ type, value: each }) as MetadataRecord);
+  return value.map((fields) => ({ type, value: fields }) as MetadataRecord);
 }
 
 const records: fc.Arbitrary<MetadataRecord> = fc.oneof(
-  of(
+  recordArbitrary(
     'FeatureLevel',
     fc.record({ name: fc.constantFrom('metadata.version', 'group.version'), featureLevel: small }),
   ),
@@ -50,8 +50,8 @@ const records: fc.Arbitrary<MetadataRecord> = fc.oneof(
       incarnationId: topicIds,
     })
     .map(({ id, ...change }) => registration(id, change)),
-  of('UnregisterBroker', fc.record({ brokerId: brokerIds, brokerEpoch: small })),
-  of(
+  recordArbitrary('UnregisterBroker', fc.record({ brokerId: brokerIds, brokerEpoch: small })),
+  recordArbitrary(
     'BrokerRegistrationChange',
     fc.record({
       brokerId: brokerIds,
@@ -62,8 +62,8 @@ const records: fc.Arbitrary<MetadataRecord> = fc.oneof(
       cordonedLogDirs: fc.constant(null),
     }),
   ),
-  of('RemoveTopic', fc.record({ topicId: topicIds })),
-  of(
+  recordArbitrary('RemoveTopic', fc.record({ topicId: topicIds })),
+  recordArbitrary(
     'AccessControlEntry',
     fc.record({
       id: topicIds,
@@ -76,7 +76,7 @@ const records: fc.Arbitrary<MetadataRecord> = fc.oneof(
       permissionType: fc.constantFrom(2, 3),
     }),
   ),
-  of(
+  recordArbitrary(
     'UserScramCredential',
     fc.record({
       name: fc.constantFrom('anna', 'bert'),
@@ -87,11 +87,11 @@ const records: fc.Arbitrary<MetadataRecord> = fc.oneof(
       iterations: small,
     }),
   ),
-  of(
+  recordArbitrary(
     'RemoveUserScramCredential',
     fc.record({ name: fc.constantFrom('anna', 'bert'), mechanism: fc.constantFrom(1, 2) }),
   ),
-  of(
+  recordArbitrary(
     'ClientQuota',
     fc.record({
       entity: fc.constantFrom(
@@ -107,8 +107,8 @@ const records: fc.Arbitrary<MetadataRecord> = fc.oneof(
       remove: fc.boolean(),
     }),
   ),
-  of('RemoveAccessControlEntry', fc.record({ id: topicIds })),
-  of(
+  recordArbitrary('RemoveAccessControlEntry', fc.record({ id: topicIds })),
+  recordArbitrary(
     'PartitionChange',
     fc.record({
       partitionId: fc.nat(2),
@@ -124,7 +124,7 @@ const records: fc.Arbitrary<MetadataRecord> = fc.oneof(
       lastKnownElr: fc.option(replicas),
     }),
   ),
-  of(
+  recordArbitrary(
     'Config',
     fc.record({
       resourceType: fc.constantFrom(topicResource, brokerResource),
@@ -133,8 +133,11 @@ const records: fc.Arbitrary<MetadataRecord> = fc.oneof(
       value: fc.option(fc.constantFrom('1', '2')),
     }),
   ),
-  of('ClearElr', fc.record({ topicName: fc.oneof(topicNames, fc.constant('')) })),
-  of('ProducerIds', fc.record({ brokerId: brokerIds, brokerEpoch: small, nextProducerId: fc.nat(100_000) })),
+  recordArbitrary('ClearElr', fc.record({ topicName: fc.oneof(topicNames, fc.constant('')) })),
+  recordArbitrary(
+    'ProducerIds',
+    fc.record({ brokerId: brokerIds, brokerEpoch: small, nextProducerId: fc.nat(100_000) }),
+  ),
 );
 
 interface NewTopic {
@@ -206,7 +209,10 @@ function written(image: MetadataImage): MetadataRecord[] {
 /** All that there is in an image, orders included. */
 function contents(image: MetadataImage): unknown {
   const { brokers, topicsById, topicsByName, featureLevels, nextProducerId, offset } = image;
-  const configs = [...image.allConfigs()].map(({ values, ...of }) => ({ ...of, values: [...values] }));
+  const configs = [...image.allConfigs()].map(({ values, ...resource }) => ({
+    ...resource,
+    values: [...values],
+  }));
   return {
     brokers: [...brokers],
     topicsById: [...topicsById],
@@ -285,7 +291,7 @@ describe('the difference of two images', () => {
           assert.equal(told.has(`broker ${id}`), !isDeepStrictEqual(old, now));
         }
         for (const { resourceType, resourceName } of [...before.allConfigs(), ...after.allConfigs()]) {
-          const [old, now] = [before, after].map((each) => each.getConfigs(resourceType, resourceName));
+          const [old, now] = [before, after].map((image) => image.getConfigs(resourceType, resourceName));
           const isTold = told.has(`config ${resourceType}:${resourceName}`);
           assert.equal(isTold, !isDeepStrictEqual(old, now), resourceName);
         }

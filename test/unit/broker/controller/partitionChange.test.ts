@@ -157,7 +157,7 @@ describe('changePartition: eligible leader replicas', () => {
 
   it('when nobody is eligible any more the last known leader leads, with no claim to have everything', () => {
     const offline = partition({ isr: [], lastKnownElr: [2], leader: -1 });
-    assert.equal(change(offline, { alive: [1, 3] }), undefined, 'others do not');
+    assert.equal(change(offline, { alive: [1, 3] }), undefined, 'other replicas are not elected');
     const after = change(offline, { alive: [1, 2, 3] });
     assert.deepEqual(roles(after), [2, [2], [], []]);
     assert.equal(after?.leaderRecoveryState, leaderRecovering);
@@ -184,7 +184,7 @@ describe('changePartition: eligible leader replicas', () => {
         const staying = isr.filter((replica) => !leaving.includes(replica));
         const may = alive.filter((replica) => !leaving.includes(replica));
         const after = change(before, { isr: staying, alive: may, minIsr }) ?? before;
-        assert.ok(after.isr.length + after.elr.length > 0, 'somebody has everything');
+        assert.ok(after.isr.length + after.elr.length > 0, 'some replica has all records');
         assert.ok([...after.isr, ...after.elr].every((replica) => isr.includes(replica)));
         assert.ok(!after.isr.some((replica) => after.elr.includes(replica)));
         assert.ok(after.leader === -1 || after.isr.includes(after.leader));

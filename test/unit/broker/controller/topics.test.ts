@@ -112,9 +112,9 @@ describe('CreateTopics', () => {
     ['an unknown config', { configs: { 'no.such': '1' } }, 'INVALID_CONFIG'],
     ['an illegal value', { configs: { 'retention.ms': 'long' } }, 'INVALID_CONFIG'],
     ['a null value', { configs: { 'retention.ms': null } }, 'INVALID_CONFIG'],
-    ['counts beside an assignment', { partitions: 1, assignments: [[1]] }, 'INVALID_REQUEST'],
+    ['counts together with an assignment', { partitions: 1, assignments: [[1]] }, 'INVALID_REQUEST'],
     ['an empty replica list', { assignments: [[]] }, 'INVALID_REPLICA_ASSIGNMENT'],
-    ['a broker named twice', { assignments: [[1, 1]] }, 'INVALID_REPLICA_ASSIGNMENT'],
+    ['a duplicate broker', { assignments: [[1, 1]] }, 'INVALID_REPLICA_ASSIGNMENT'],
     ['a broker that does not exist', { assignments: [[1, 9]] }, 'INVALID_REPLICA_ASSIGNMENT'],
   ];
   for (const [what, topic, error] of refusals) {

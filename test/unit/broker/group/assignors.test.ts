@@ -72,9 +72,9 @@ for (const [name, assign] of Object.entries({ range: assignRanges, uniform: assi
     const reads = fc.array(fc.subarray(['a', 'b', 'c']), { minLength: 1, maxLength: 6 });
     fc.assert(
       fc.property(reads, reads, (some, others) => {
-        const names = others.map((one) => one.join(''));
-        const assigned = again(assign, subscribers(...some.map((one) => one.join(''))), names);
-        const read = topics.filter(({ id }) => names.some((one) => one.includes(id)));
+        const names = others.map((ids) => ids.join(''));
+        const assigned = again(assign, subscribers(...some.map((ids) => ids.join(''))), names);
+        const read = topics.filter(({ id }) => names.some((ids) => ids.includes(id)));
         const expected = read.flatMap(({ id, partitions }) =>
           Array.from({ length: partitions }, (_, index) => partitionKey(id, index)),
         );

@@ -78,9 +78,12 @@ describe('a topology of Kafka Streams', () => {
   });
 
   const impossible: readonly (readonly [string, Subtopologies])[] = [
-    ['goes round in circles', [through('0', 'a', 'b'), through('1', 'b', 'a')]],
-    ['reads what nobody writes', [subtopology('0', { repartitionSourceTopics: [internal('a')] })]],
-    ['reads nothing', [subtopology('0', { stateChangelogTopics: [internal('log')] })]],
+    ['has a cycle', [through('0', 'a', 'b'), through('1', 'b', 'a')]],
+    [
+      'reads a repartition topic that is never written',
+      [subtopology('0', { repartitionSourceTopics: [internal('a')] })],
+    ],
+    ['has no source topic', [subtopology('0', { stateChangelogTopics: [internal('log')] })]],
     [
       'joins topics that it does not read',
       [
