@@ -7,29 +7,29 @@ import { errorCodes } from '../../../src/protocol/errors.ts';
 import { brokerHeartbeatApi } from '../../../src/protocol/messages/brokerHeartbeat.ts';
 import type { Api } from '../../../src/protocol/schema.ts';
 
-interface Asked {
+interface SentRequest {
   readonly name: string;
   readonly body: { readonly brokerEpoch?: number; readonly wantShutDown?: boolean };
   reply(response: object | undefined): void;
 }
 
-class Controllers {
-  readonly asked: Asked[] = [];
+class FakeControllerChannel {
+  readonly requests: SentRequest[] = [];
 
   send(api: Api, _version: number, body: object, reply: (response: never) => void): void {
     const name = api === brokerHeartbeatApi ? 'beat' : 'register';
-    this.asked.push({ name, body, reply: (response) => reply(response as never) });
+    this.requests.push({ name, body, reply: (response) => reply(response as never) });
   }
 
-  take(name: string): Asked {
-    const [first] = this.asked.splice(0, 1);
+  take(name: string): SentRequest {
+    const [first] = this.requests.splice(0, 1);
     assert.equal(first?.name, name);
-    return first as Asked;
+    return first as SentRequest;
   }
 }
 
-function started() {
-  const controllers = new Controllers();
+function startLifecycle() {
+  const controllers = new FakeControllerChannel();
   const timers = new Timers(0);
   const lifecycle = new BrokerLifecycle({
     registration: {
@@ -56,8 +56,8 @@ function started() {
 const fenced = { errorCode: 0, isCaughtUp: false, isFenced: true, shouldShutDown: false };
 const active = { errorCode: 0, isCaughtUp: true, isFenced: false, shouldShutDown: false };
 
-function registered() {
-  const test = started();
+function startRegistered() {
+  const test = startLifecycle();
   test.controllers.take('register').reply({ errorCode: 0, brokerEpoch: 7 });
   test.controllers.take('beat').reply(active);
   return test;
@@ -65,10 +65,10 @@ function registered() {
 
 describe('BrokerLifecycle', () => {
   it('registers until it is taken, then beats with the epoch it was given', () => {
-    const { controllers, lifecycle, advance } = started();
+    const { controllers, lifecycle, advance } = startLifecycle();
     assert.equal(lifecycle.brokerEpoch, -1);
     controllers.take('register').reply(undefined);
-    assert.equal(controllers.asked.length, 0);
+    assert.equal(controllers.requests.length, 0);
     advance(100);
     controllers.take('register').reply({ errorCode: errorCodes.DUPLICATE_BROKER_REGISTRATION });
     advance(100);
@@ -87,7 +87,7 @@ describe('BrokerLifecycle', () => {
   });
 
   it('beats soon while it is fenced or unheard, and at leisure then', () => {
-    const { controllers, advance } = started();
+    const { controllers, advance } = startLifecycle();
     controllers.take('register').reply({ errorCode: 0, brokerEpoch: 7 });
     controllers.take('beat').reply(fenced);
     advance(100);
@@ -95,14 +95,14 @@ describe('BrokerLifecycle', () => {
     advance(100);
     controllers.take('beat').reply(active);
     advance(900);
-    assert.equal(controllers.asked.length, 0);
+    assert.equal(controllers.requests.length, 0);
     advance(100);
     controllers.take('beat');
   });
 
   for (const error of ['STALE_BROKER_EPOCH', 'BROKER_ID_NOT_REGISTERED'] as const) {
     it(`registers anew when the controller does not know it any more: ${error}`, () => {
-      const { controllers, lifecycle, advance } = registered();
+      const { controllers, lifecycle, advance } = startRegistered();
       advance(1_000);
       controllers.take('beat').reply({ ...fenced, errorCode: errorCodes[error] });
       controllers.take('register').reply({ errorCode: 0, brokerEpoch: 9 });
@@ -112,40 +112,40 @@ describe('BrokerLifecycle', () => {
   }
 
   it('asks to leave, again and again, and goes when it may', () => {
-    const { controllers, lifecycle, advance } = registered();
-    let gone = 0;
+    const { controllers, lifecycle, advance } = startRegistered();
+    let stopped = 0;
     lifecycle.beginControlledShutdown(() => {
-      gone += 1;
+      stopped += 1;
     });
     const first = controllers.take('beat');
     assert.equal(first.body.wantShutDown, true);
     first.reply(active);
     advance(100);
     controllers.take('beat').reply({ ...active, shouldShutDown: true });
-    assert.equal(gone, 1);
+    assert.equal(stopped, 1);
     advance(60_000);
-    assert.deepEqual([gone, controllers.asked.length], [1, 0]);
+    assert.deepEqual([stopped, controllers.requests.length], [1, 0]);
   });
 
   it('goes at once when it was never taken', () => {
-    const { lifecycle } = started();
-    let gone = false;
+    const { lifecycle } = startLifecycle();
+    let stopped = false;
     lifecycle.beginControlledShutdown(() => {
-      gone = true;
+      stopped = true;
     });
-    assert.ok(gone);
+    assert.ok(stopped);
   });
 
   it('goes without leave when no controller answers: the last of a quorum must be able to stop', () => {
-    const { controllers, lifecycle, advance } = registered();
-    let gone = 0;
+    const { controllers, lifecycle, advance } = startRegistered();
+    let stopped = 0;
     lifecycle.beginControlledShutdown(() => {
-      gone += 1;
+      stopped += 1;
     });
     for (let time = 0; time < 60_000; time += 100) {
-      for (const each of controllers.asked.splice(0)) each.reply(undefined);
+      for (const request of controllers.requests.splice(0)) request.reply(undefined);
       advance(100);
     }
-    assert.equal(gone, 1);
+    assert.equal(stopped, 1);
   });
 });

@@ -2,13 +2,13 @@ import assert from 'node:assert/strict';
 import { produceApi } from '../../../src/protocol/messages/produce.ts';
 import { batchOf, produceBody, TestCluster } from './testCluster.ts';
 
-const day = 24 * 3600 * 1000;
+const dayMs = 24 * 3600 * 1000;
 
 describe('the clock of a cluster', () => {
   for (const [what, ms] of [
     ['the thread was blocked briefly', 300],
     ['the thread was blocked for seconds', 4_000],
-    ['the machine slept', day],
+    ['the machine slept', dayMs],
   ] as const) {
     it(`takes nobody for dead because ${what}`, () => {
       const test = TestCluster.started();
@@ -37,7 +37,7 @@ describe('the clock of a cluster', () => {
     const test = TestCluster.started();
     test.createTopic('orders', [[1, 2, 3]]);
     test.cluster.killNode(1);
-    test.now += day;
+    test.now += dayMs;
     test.cluster.advanceTo(test.now);
     test.until('another leads', () => test.replica(2, 'orders').leader !== 1, 5_000);
   });
@@ -46,20 +46,20 @@ describe('the clock of a cluster', () => {
 describe('a leap in time', () => {
   it('lets what is stored expire, and brokers miss nobody', () => {
     const test = TestCluster.started();
-    test.createTopic('orders', [[1, 2, 3]], { 'retention.ms': String(day) });
+    test.createTopic('orders', [[1, 2, 3]], { 'retention.ms': String(dayMs) });
     test.createTopic('kept', [[1, 2, 3]], { 'retention.ms': '-1' });
     for (const topic of ['orders', 'kept']) assert.equal(test.produce(1, topic, ['a'])?.errorCode, 0);
     const { controllerId } = test;
     const offsets = test.running.map(({ image }) => image.offset);
-    const starts = (topic: string) =>
+    const logStartOffsets = (topic: string) =>
       test.cluster.nodeIds.map((id) => test.replica(id, topic).log.logStartOffset);
 
-    test.leap(day - 60_000);
-    assert.deepEqual(starts('orders'), [0, 0, 0]);
+    test.leap(dayMs - 60_000);
+    assert.deepEqual(logStartOffsets('orders'), [0, 0, 0]);
     test.leap(10 * 60_000);
-    assert.deepEqual(starts('orders'), [1, 1, 1]);
-    test.leap(3_650 * day);
-    assert.deepEqual(starts('kept'), [0, 0, 0]);
+    assert.deepEqual(logStartOffsets('orders'), [1, 1, 1]);
+    test.leap(3_650 * dayMs);
+    assert.deepEqual(logStartOffsets('kept'), [0, 0, 0]);
 
     test.advance(10_000);
     assert.equal(test.controllerId, controllerId);
@@ -76,21 +76,21 @@ describe('a leap in time', () => {
     const configs = { 'cleanup.policy': 'compact', 'min.cleanable.dirty.ratio': '0', 'segment.ms': '60000' };
     test.createTopic('prices', [[1]], configs);
     const { log } = test.replica(1, 'prices');
-    const price = (value: string): void => {
-      const answer = test.ask(
+    const producePrice = (value: string): void => {
+      const response = test.ask(
         1,
         produceApi,
         produceBody('prices', batchOf([value], test.now, {}, 'apple')),
         12,
       );
-      assert.equal(answer.responses[0]?.partitionResponses[0]?.errorCode, 0);
+      assert.equal(response.responses[0]?.partitionResponses[0]?.errorCode, 0);
     };
-    price('a price that is replaced '.repeat(100));
-    test.leap(day);
-    price('1');
-    test.leap(day);
+    producePrice('a price that is replaced '.repeat(100));
+    test.leap(dayMs);
+    producePrice('1');
+    test.leap(dayMs);
     // It closes the segment before it.
-    price('2');
+    producePrice('2');
     assert.ok(log.sizeBytes > 2_000);
     test.leap(60_000);
     assert.ok(log.sizeBytes < 500);

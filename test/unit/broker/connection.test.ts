@@ -20,15 +20,15 @@ import { syncGroupApi } from '../../../src/protocol/messages/syncGroup.ts';
 import { batchOf, produceBody, TestCluster } from './testCluster.ts';
 
 /** Requests of one API, answered when the test says so. */
-class Scripted {
+class ConnectionHarness {
   readonly written: Buffer[] = [];
   readonly waiting: (() => void)[] = [];
-  readonly began: string[] = [];
-  readonly woken: (() => void)[] = [];
-  closed: string | undefined;
+  readonly started: string[] = [];
+  readonly deferred: (() => void)[] = [];
+  closeReason: string | undefined;
   drained = 0;
-  forgotten = 0;
-  answersAtOnce = false;
+  cancelled = 0;
+  respondsImmediately = false;
   fault: FaultEffect | undefined;
   readonly timers = new Timers(0);
   readonly handler: Handler;
@@ -39,16 +39,16 @@ class Scripted {
       api: heartbeatApi,
       acls: {},
       handle: (_broker, request, context, respond) => {
-        this.began.push(request.memberId);
-        const answer = (): void => respond({ errorCode: 0 });
+        this.started.push(request.memberId);
+        const sendResponse = (): void => respond({ errorCode: 0 });
         if (request.memberId === 'close') context.closeConnection();
         else if (request.memberId === 'silent') respond(undefined);
-        else if (this.answersAtOnce) answer();
+        else if (this.respondsImmediately) sendResponse();
         else {
           context.onClose(() => {
-            this.forgotten += 1;
+            this.cancelled += 1;
           });
-          this.waiting.push(answer);
+          this.waiting.push(sendResponse);
         }
       },
       failed: (_request, errorCode) => ({ errorCode }),
@@ -68,9 +68,9 @@ class Scripted {
       maxRequestBytes: 10_000,
       write: (parts) => this.written.push(Buffer.concat(parts)),
       close: (reason) => {
-        this.closed = reason;
+        this.closeReason = reason;
       },
-      defer: (run) => this.woken.push(run),
+      defer: (run) => this.deferred.push(run),
       drained: () => {
         this.drained += 1;
       },
@@ -85,151 +85,153 @@ class Scripted {
   }
 
   /** Answers the oldest request that waits, and lets the connection go on. */
-  answer(): void {
+  respondNext(): void {
     this.waiting.shift()?.();
-    for (const run of this.woken.splice(0)) run();
+    for (const run of this.deferred.splice(0)) run();
   }
 
-  get answered(): readonly number[] {
+  get respondedIds(): readonly number[] {
     return this.written.map((frame) => frame.readInt32BE(4));
   }
 }
 
 describe('Connection', () => {
   it('begins a request only when the one before is answered', () => {
-    const test = new Scripted();
+    const test = new ConnectionHarness();
     test.connection.receive(
       Buffer.concat([test.request(1, 'a'), test.request(2, 'b'), test.request(3, 'c')]),
     );
-    assert.deepEqual(test.began, ['a']);
-    test.answer();
-    assert.deepEqual(test.began, ['a', 'b']);
-    test.answer();
-    test.answer();
-    assert.deepEqual(test.answered, [1, 2, 3]);
+    assert.deepEqual(test.started, ['a']);
+    test.respondNext();
+    assert.deepEqual(test.started, ['a', 'b']);
+    test.respondNext();
+    test.respondNext();
+    assert.deepEqual(test.respondedIds, [1, 2, 3]);
   });
 
   it('does not begin the next request within whatever answers this one', () => {
-    const test = new Scripted();
+    const test = new ConnectionHarness();
     test.connection.receive(Buffer.concat([test.request(1, 'a'), test.request(2, 'b')]));
     test.waiting.shift()?.();
-    assert.deepEqual(test.answered, [1]);
-    assert.deepEqual(test.began, ['a'], 'the next request is deferred');
-    for (const run of test.woken.splice(0)) run();
-    assert.deepEqual(test.began, ['a', 'b']);
+    assert.deepEqual(test.respondedIds, [1]);
+    assert.deepEqual(test.started, ['a'], 'the next request is deferred');
+    for (const run of test.deferred.splice(0)) run();
+    assert.deepEqual(test.started, ['a', 'b']);
   });
 
   it('tells who watches which error an answer has, be it of one part', () => {
-    const told: string[] = [];
-    const observer = { requestCompleted: ({ error }: { readonly error: string }) => void told.push(error) };
-    const test = new Scripted(observer);
-    test.answersAtOnce = true;
+    const reportedErrors: string[] = [];
+    const observer = {
+      requestCompleted: ({ error }: { readonly error: string }) => void reportedErrors.push(error),
+    };
+    const test = new ConnectionHarness(observer);
+    test.respondsImmediately = true;
     test.connection.receive(test.request(1));
     test.fault = { kind: 'error', error: 'UNKNOWN_MEMBER_ID' };
     test.connection.receive(test.request(2));
-    assert.deepEqual(told, ['NONE', 'UNKNOWN_MEMBER_ID']);
+    assert.deepEqual(reportedErrors, ['NONE', 'UNKNOWN_MEMBER_ID']);
   });
 
   describe('with a fault on its API', () => {
     it('answers with the error, and carries nothing out', () => {
-      const test = new Scripted();
+      const test = new ConnectionHarness();
       test.fault = { kind: 'error', error: 'NOT_COORDINATOR' };
       test.connection.receive(test.request(7));
-      assert.deepEqual(test.began, []);
+      assert.deepEqual(test.started, []);
       assert.equal(test.written[0]?.readInt16BE(8), errorCodes.NOT_COORDINATOR);
       test.fault = undefined;
       test.connection.receive(test.request(8, 'a'));
-      for (const run of test.woken.splice(0)) run();
-      test.answer();
-      assert.deepEqual(test.answered, [7, 8], 'the connection stays open');
+      for (const run of test.deferred.splice(0)) run();
+      test.respondNext();
+      assert.deepEqual(test.respondedIds, [7, 8], 'the connection stays open');
     });
 
     it('cuts the connection before the request is carried out, or after it', () => {
-      const test = new Scripted();
+      const test = new ConnectionHarness();
       test.fault = { kind: 'cut' };
       test.connection.receive(test.request(1));
-      assert.deepEqual([test.began, test.closed], [[], 'a fault cuts Heartbeat']);
-      const other = new Scripted();
+      assert.deepEqual([test.started, test.closeReason], [[], 'a fault cuts Heartbeat']);
+      const other = new ConnectionHarness();
       other.fault = { kind: 'lostAnswer' };
       other.connection.receive(other.request(1, 'a'));
-      assert.deepEqual([other.began, other.closed], [['a'], undefined]);
-      other.answer();
+      assert.deepEqual([other.started, other.closeReason], [['a'], undefined]);
+      other.respondNext();
       assert.deepEqual(
-        [other.written, other.closed],
+        [other.written, other.closeReason],
         [[], 'an injected fault dropped the response to Heartbeat'],
       );
     });
 
     it('carries it out when the delay is over, unless the client has gone', () => {
-      for (const isGone of [false, true]) {
-        const test = new Scripted();
+      for (const isDisconnected of [false, true]) {
+        const test = new ConnectionHarness();
         test.fault = { kind: 'delay', delayMs: 50 };
         test.connection.receive(test.request(1, 'a'));
         test.timers.advanceTo(49);
-        assert.deepEqual(test.began, []);
-        if (isGone) test.connection.close();
+        assert.deepEqual(test.started, []);
+        if (isDisconnected) test.connection.close();
         test.timers.advanceTo(50);
-        assert.deepEqual(test.began, isGone ? [] : ['a']);
+        assert.deepEqual(test.started, isDisconnected ? [] : ['a']);
       }
     });
   });
 
   it('takes frames in any pieces', () => {
-    const test = new Scripted();
-    test.answersAtOnce = true;
+    const test = new ConnectionHarness();
+    test.respondsImmediately = true;
     for (const byte of Buffer.concat([test.request(1), test.request(2)])) {
       test.connection.receive(Buffer.from([byte]));
     }
-    assert.deepEqual(test.answered, [1, 2]);
+    assert.deepEqual(test.respondedIds, [1, 2]);
   });
 
   it('answers thousands of small requests in one chunk without growing the stack', () => {
-    const test = new Scripted();
-    test.answersAtOnce = true;
+    const test = new ConnectionHarness();
+    test.respondsImmediately = true;
     const count = 10_000;
     test.connection.receive(Buffer.concat(Array.from({ length: count }, (_, index) => test.request(index))));
     assert.equal(test.written.length, count);
-    assert.equal(test.answered.at(-1), count - 1);
+    assert.equal(test.respondedIds.at(-1), count - 1);
     assert.equal(test.connection.backlogBytes, 0);
     assert.equal(test.drained, 1);
   });
 
   it('counts what waits, and tells when it is worked off', () => {
-    const test = new Scripted();
+    const test = new ConnectionHarness();
     const frame = test.request(2);
     test.connection.receive(Buffer.concat([test.request(1), frame, frame.subarray(0, 7)]));
     assert.equal(test.connection.backlogBytes, frame.length - 4);
     assert.equal(test.drained, 0);
-    test.answer();
-    test.answer();
+    test.respondNext();
+    test.respondNext();
     assert.equal(test.connection.backlogBytes, 0);
     assert.ok(test.drained > 0);
   });
 
   it('goes on after a request that has no answer', () => {
-    const test = new Scripted();
-    test.answersAtOnce = true;
+    const test = new ConnectionHarness();
+    test.respondsImmediately = true;
     test.connection.receive(Buffer.concat([test.request(1, 'silent'), test.request(2)]));
-    assert.deepEqual(test.answered, [2]);
+    assert.deepEqual(test.respondedIds, [2]);
   });
 
   it('is closed by a handler that cannot tell its error otherwise, and begins nothing more', () => {
-    const test = new Scripted();
-    test.answersAtOnce = true;
+    const test = new ConnectionHarness();
+    test.respondsImmediately = true;
     test.connection.receive(Buffer.concat([test.request(1, 'close'), test.request(2)]));
-    assert.notEqual(test.closed, undefined);
-    assert.deepEqual(test.began, ['close']);
+    assert.notEqual(test.closeReason, undefined);
+    assert.deepEqual(test.started, ['close']);
   });
 
   it('forgets what a client waits for when it goes, and answers nothing after', () => {
-    const test = new Scripted();
+    const test = new ConnectionHarness();
     test.connection.receive(Buffer.concat([test.request(1), test.request(2)]));
     test.connection.close();
-    assert.equal(test.forgotten, 1);
-    test.answer();
+    assert.equal(test.cancelled, 1);
+    test.respondNext();
     test.connection.receive(test.request(3));
-    assert.deepEqual([test.written.length, test.began.length, test.connection.backlogBytes], [0, 1, 0]);
-    assert.equal(test.closed, undefined, 'the host closed it and needs no notification');
+    assert.deepEqual([test.written.length, test.started.length, test.connection.backlogBytes], [0, 1, 0]);
+    assert.equal(test.closeReason, undefined, 'the host closed it and needs no notification');
   });
 
   const malformed: Readonly<Record<string, Buffer>> = {
@@ -243,22 +245,22 @@ describe('Connection', () => {
   };
   for (const [what, bytes] of Object.entries(malformed)) {
     it(`is closed by ${what}`, () => {
-      const test = new Scripted();
-      test.answersAtOnce = true;
+      const test = new ConnectionHarness();
+      test.respondsImmediately = true;
       test.connection.receive(Buffer.concat([test.request(1), bytes]));
-      assert.equal(test.answered[0] ?? 1, 1);
-      assert.notEqual(test.closed, undefined);
+      assert.equal(test.respondedIds[0] ?? 1, 1);
+      assert.notEqual(test.closeReason, undefined);
       test.connection.receive(test.request(2));
       assert.ok(test.written.length <= 1);
     });
   }
 
   it('answers an unknown version of ApiVersions in version 0, and goes on', () => {
-    const test = new Scripted();
-    test.answersAtOnce = true;
+    const test = new ConnectionHarness();
+    test.respondsImmediately = true;
     const unknown = Buffer.from([0, 0, 0, 11, 0, 18, 0, 99, 0, 0, 0, 7, 0xff, 0xff, 0]);
     test.connection.receive(Buffer.concat([unknown, test.request(8)]));
-    assert.deepEqual(test.answered, [7, 8]);
+    assert.deepEqual(test.respondedIds, [7, 8]);
     const { minVersion, maxVersion } = apiVersionsApi;
     const expected = Buffer.from([
       0,
@@ -286,25 +288,25 @@ describe('Connection', () => {
   });
 
   it('throws what is a bug of ours and not a fault of the client', () => {
-    const test = new Scripted();
+    const test = new ConnectionHarness();
     test.connection.receive(test.request(1));
-    const broken = new Scripted();
+    const broken = new ConnectionHarness();
     const host = {
       handlers: new Map([[heartbeatApi.key, { ...broken.handler, handle: () => assert.fail('a bug') }]]),
     };
-    const connection = new Connection({ ...hostOf(broken), ...host }, { host: '' });
+    const connection = new Connection({ ...createHost(broken), ...host }, { host: '' });
     assert.throws(() => connection.receive(broken.request(1)), /a bug/);
   });
 });
 
-function hostOf(test: Scripted): ConnectionHost {
+function createHost(test: ConnectionHarness): ConnectionHost {
   return {
     handlers: new Map(),
     broker: { observer: {}, purgatory: new Purgatory(new Timers(0)) } as never,
     maxRequestBytes: 1_000,
     write: () => {},
     close: (reason) => {
-      test.closed = reason;
+      test.closeReason = reason;
     },
     defer: () => {},
     drained: () => {},
@@ -318,8 +320,8 @@ describe('requests that wait behind a long one', () => {
       const { coordinators } = test.ask(1, findCoordinatorApi, { coordinatorKeys: ['g'] });
       return coordinators[0]?.errorCode === 0;
     });
-    const [found] = test.ask(1, findCoordinatorApi, { coordinatorKeys: ['g'] }).coordinators;
-    const node = found?.nodeId ?? 1;
+    const [coordinator] = test.ask(1, findCoordinatorApi, { coordinatorKeys: ['g'] }).coordinators;
+    const node = coordinator?.nodeId ?? 1;
     const join = (memberId: string) => ({
       groupId: 'g',
       sessionTimeoutMs: 10_000,
@@ -335,7 +337,9 @@ describe('requests that wait behind a long one', () => {
       'both have joined',
       () => firstJoin.response !== undefined && secondJoin.response !== undefined,
     );
-    const member = [firstJoin.response, secondJoin.response].find((each) => each?.leader !== each?.memberId);
+    const member = [firstJoin.response, secondJoin.response].find(
+      (response) => response?.leader !== response?.memberId,
+    );
     const client = member === firstJoin.response ? first : second;
     const { memberId = '', generationId = -1 } = member ?? {};
     // It asks for its assignment, which its leader has not made yet, and says goodbye behind that.
@@ -348,65 +352,69 @@ describe('requests that wait behind a long one', () => {
 });
 
 describe('Produce requests in a row', () => {
-  const requestOf = (test: TestCluster, correlationId: number, acks: number): Buffer => {
+  const encodeProduce = (test: TestCluster, correlationId: number, acks: number): Buffer => {
     const body = produceBody('orders', batchOf([`${correlationId}`], test.now), acks);
     return Buffer.concat(encodeRequestFrame(produceApi, 9, { correlationId, clientId: null }, body));
   };
-  const started = (): TestCluster => {
+  const startCluster = (): TestCluster => {
     const test = TestCluster.started();
     test.createTopic('orders', [[1, 2, 3]]);
     return test;
   };
-  const answeredBy = ({ received }: { readonly received: readonly Buffer[] }): readonly number[] =>
+  const getCorrelationIds = ({ received }: { readonly received: readonly Buffer[] }): readonly number[] =>
     received.map((frame) => frame.readInt32BE(0));
 
   it('wait for their replicas together, and are answered in their order', () => {
-    const test = started();
+    const test = startCluster();
     const client = test.client(1);
     test.network.isCut = (from) => from !== 1;
-    client.send(Buffer.concat([requestOf(test, 1, -1), requestOf(test, 2, 1), requestOf(test, 3, -1)]));
+    client.send(
+      Buffer.concat([encodeProduce(test, 1, -1), encodeProduce(test, 2, 1), encodeProduce(test, 3, -1)]),
+    );
     assert.equal(test.replica(1, 'orders').log.logEndOffset, 3);
-    assert.deepEqual(answeredBy(client), [], 'the acks=1 response waits for the previous one');
+    assert.deepEqual(getCorrelationIds(client), [], 'the acks=1 response waits for the previous one');
     test.network.isCut = () => false;
     test.until('all are answered', () => client.received.length === 3);
-    assert.deepEqual(answeredBy(client), [1, 2, 3]);
+    assert.deepEqual(getCorrelationIds(client), [1, 2, 3]);
   });
 
   it('take one round of replication, however many came at once', () => {
-    const test = started();
+    const test = startCluster();
     const client = test.client(1);
-    const messagesFor = (requests: number): number => {
+    const countMessages = (requests: number): number => {
       let sent = 0;
       test.network.isCut = () => {
         sent += 1;
         return false;
       };
-      client.send(Buffer.concat(Array.from({ length: requests }, (_, index) => requestOf(test, index, -1))));
+      client.send(
+        Buffer.concat(Array.from({ length: requests }, (_, index) => encodeProduce(test, index, -1))),
+      );
       return sent;
     };
-    assert.equal(messagesFor(20), messagesFor(1));
+    assert.equal(countMessages(20), countMessages(1));
     assert.equal(client.received.length, 21);
   });
 
   it('hold up a request of another kind that follows them', () => {
-    const test = started();
+    const test = startCluster();
     const client = test.client(1);
     test.network.isCut = (from) => from !== 1;
     const header = { correlationId: 2, clientId: null };
     const versions = { clientSoftwareName: 'test', clientSoftwareVersion: '1' };
     const other = Buffer.concat(encodeRequestFrame(apiVersionsApi, 3, header, versions));
-    client.send(Buffer.concat([requestOf(test, 1, -1), other, requestOf(test, 3, -1)]));
+    client.send(Buffer.concat([encodeProduce(test, 1, -1), other, encodeProduce(test, 3, -1)]));
     assert.equal(test.replica(1, 'orders').log.logEndOffset, 1);
     test.network.isCut = () => false;
     test.until('all are answered', () => client.received.length === 3);
-    assert.deepEqual(answeredBy(client), [1, 2, 3]);
+    assert.deepEqual(getCorrelationIds(client), [1, 2, 3]);
   });
 
   it('are forgotten with their client', () => {
-    const test = started();
+    const test = startCluster();
     const client = test.client(1);
     test.network.isCut = (from) => from !== 1;
-    client.send(Buffer.concat([requestOf(test, 1, -1), requestOf(test, 2, -1)]));
+    client.send(Buffer.concat([encodeProduce(test, 1, -1), encodeProduce(test, 2, -1)]));
     const watched = test.cluster.broker(1)?.purgatory.watchedKeys ?? 0;
     client.disconnect();
     assert.ok((test.cluster.broker(1)?.purgatory.watchedKeys ?? 0) < watched);

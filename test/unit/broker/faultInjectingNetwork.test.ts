@@ -2,16 +2,16 @@
 import assert from 'node:assert/strict';
 import { FaultInjectingNetwork } from '../../../src/broker/faultInjectingNetwork.ts';
 
-class Post {
+class NetworkHarness {
   readonly network = new FaultInjectingNetwork(0);
   readonly arrived: string[] = [];
 
-  send(from: number, to: number, letter = ''): void {
-    this.network.deliver(from, to, () => this.arrived.push(`${from}>${to}${letter}`));
+  send(from: number, to: number, label = ''): void {
+    this.network.deliver(from, to, () => this.arrived.push(`${from}>${to}${label}`));
   }
 
   /** What has arrived since the last time. */
-  at(now: number): readonly string[] {
+  receiveAt(now: number): readonly string[] {
     this.network.advanceTo(now);
     return this.arrived.splice(0);
   }
@@ -19,49 +19,49 @@ class Post {
 
 describe('DrillNetwork', () => {
   it('without a drill delivers at once and in order', () => {
-    const post = new Post();
-    post.send(1, 2);
-    post.send(2, 3);
-    assert.equal(post.network.nextArrival(), 0);
-    assert.deepEqual(post.at(0), ['1>2', '2>3']);
-    assert.equal(post.network.nextArrival(), undefined);
+    const harness = new NetworkHarness();
+    harness.send(1, 2);
+    harness.send(2, 3);
+    assert.equal(harness.network.nextArrival(), 0);
+    assert.deepEqual(harness.receiveAt(0), ['1>2', '2>3']);
+    assert.equal(harness.network.nextArrival(), undefined);
   });
 
   it('an isolated node hears itself and nobody else; the others hear each other', () => {
-    const post = new Post();
-    post.network.injectFault(2, { kind: 'isolated' });
-    for (const from of [1, 2, 3]) for (const to of [1, 2, 3]) post.send(from, to);
-    assert.deepEqual(post.at(1_000), ['1>1', '1>3', '2>2', '3>1', '3>3']);
-    post.network.clearFault(2);
-    post.send(1, 2);
-    assert.deepEqual(post.at(1_000), ['1>2'], 'dropped messages are not delivered later');
+    const harness = new NetworkHarness();
+    harness.network.injectFault(2, { kind: 'isolated' });
+    for (const from of [1, 2, 3]) for (const to of [1, 2, 3]) harness.send(from, to);
+    assert.deepEqual(harness.receiveAt(1_000), ['1>1', '1>3', '2>2', '3>1', '3>3']);
+    harness.network.clearFault(2);
+    harness.send(1, 2);
+    assert.deepEqual(harness.receiveAt(1_000), ['1>2'], 'dropped messages are not delivered later');
   });
 
   it('a slow node is slow in both directions, and two slow nodes are slower still', () => {
-    const post = new Post();
-    post.network.injectFault(2, { kind: 'slow', delayMs: 100 });
-    post.network.injectFault(3, { kind: 'slow', delayMs: 50 });
+    const harness = new NetworkHarness();
+    harness.network.injectFault(2, { kind: 'slow', delayMs: 100 });
+    harness.network.injectFault(3, { kind: 'slow', delayMs: 50 });
     for (const [from, to] of [
       [2, 3],
       [1, 2],
       [3, 1],
       [2, 2],
     ] as const)
-      post.send(from, to);
-    assert.deepEqual(post.at(0), ['2>2']);
-    assert.equal(post.network.nextArrival(), 50);
-    assert.deepEqual(post.at(99), ['3>1']);
-    assert.deepEqual(post.at(100), ['1>2']);
-    assert.deepEqual(post.at(149), []);
-    assert.deepEqual(post.at(150), ['2>3']);
+      harness.send(from, to);
+    assert.deepEqual(harness.receiveAt(0), ['2>2']);
+    assert.equal(harness.network.nextArrival(), 50);
+    assert.deepEqual(harness.receiveAt(99), ['3>1']);
+    assert.deepEqual(harness.receiveAt(100), ['1>2']);
+    assert.deepEqual(harness.receiveAt(149), []);
+    assert.deepEqual(harness.receiveAt(150), ['2>3']);
   });
 
   it('counts a delay from when the message was sent', () => {
-    const post = new Post();
-    post.network.injectFault(1, { kind: 'slow', delayMs: 10 });
-    post.at(1_000);
-    post.send(1, 2);
-    assert.equal(post.network.nextArrival(), 1_010);
+    const harness = new NetworkHarness();
+    harness.network.injectFault(1, { kind: 'slow', delayMs: 10 });
+    harness.receiveAt(1_000);
+    harness.send(1, 2);
+    assert.equal(harness.network.nextArrival(), 1_010);
   });
 
   for (const [what, change] of [
@@ -72,29 +72,29 @@ describe('DrillNetwork', () => {
     ],
   ] as const) {
     it(`no message overtakes another when a node ${what}`, () => {
-      const post = new Post();
-      post.network.injectFault(1, { kind: 'slow', delayMs: 500 });
-      post.send(1, 2, 'a');
-      post.send(1, 2, 'b');
-      change(post.network);
-      post.send(1, 2, 'c');
-      assert.equal(post.network.nextArrival(), 0);
-      assert.deepEqual(post.at(1), ['1>2a', '1>2b', '1>2c']);
-      assert.deepEqual(post.at(1_000), []);
+      const harness = new NetworkHarness();
+      harness.network.injectFault(1, { kind: 'slow', delayMs: 500 });
+      harness.send(1, 2, 'a');
+      harness.send(1, 2, 'b');
+      change(harness.network);
+      harness.send(1, 2, 'c');
+      assert.equal(harness.network.nextArrival(), 0);
+      assert.deepEqual(harness.receiveAt(1), ['1>2a', '1>2b', '1>2c']);
+      assert.deepEqual(harness.receiveAt(1_000), []);
     });
   }
 
   it('isolation loses what was under way to the node, and nothing else', () => {
-    const post = new Post();
-    post.network.injectFault(1, { kind: 'slow', delayMs: 10 });
-    post.send(1, 2);
-    post.send(1, 3);
-    post.network.injectFault(2, { kind: 'isolated' });
-    assert.deepEqual(post.at(1_000), ['1>3']);
+    const harness = new NetworkHarness();
+    harness.network.injectFault(1, { kind: 'slow', delayMs: 10 });
+    harness.send(1, 2);
+    harness.send(1, 3);
+    harness.network.injectFault(2, { kind: 'isolated' });
+    assert.deepEqual(harness.receiveAt(1_000), ['1>3']);
   });
 
   it('a node has one drill, and says which', () => {
-    const { network } = new Post();
+    const { network } = new NetworkHarness();
     assert.equal(network.getFault(1), undefined);
     network.injectFault(1, { kind: 'isolated' });
     network.injectFault(1, { kind: 'slow', delayMs: 10 });

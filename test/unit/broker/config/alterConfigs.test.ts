@@ -15,7 +15,7 @@ const [set, remove] = [0, 1] as const;
 
 describe('altered configs', () => {
   it('of a topic hold on every replica', () => {
-    const test = cluster();
+    const test = startCluster();
     alter(test, 1, topicResource, 'orders', {
       'max.message.bytes': '77',
       'message.timestamp.type': 'LogAppendTime',
@@ -28,7 +28,7 @@ describe('altered configs', () => {
   });
 
   it('of all brokers hold where neither the topic nor the broker says otherwise', () => {
-    const test = cluster();
+    const test = startCluster();
     test.createTopic('own', [[1, 2, 3]], { 'retention.ms': '9' });
     alter(test, 2, brokerResource, '', { 'log.retention.ms': '5' });
     alter(test, 3, brokerResource, '3', { 'log.retention.ms': '7' });
@@ -41,7 +41,7 @@ describe('altered configs', () => {
   });
 
   it('of a broker are there again when it starts again', () => {
-    const test = cluster();
+    const test = startCluster();
     alter(test, 2, brokerResource, '2', { 'message.max.bytes': '77' });
     test.cluster.killNode(2);
     test.advance(3_000);
@@ -52,18 +52,18 @@ describe('altered configs', () => {
   });
 
   it('let old segments go at once, where they are committed', () => {
-    const test = cluster();
+    const test = startCluster();
     test.produce(1, 'orders', ['a', 'b']);
     test.advance(5_000);
-    const starts = (): number[] =>
+    const logStartOffsets = (): number[] =>
       [1, 2, 3].map((nodeId) => test.replica(nodeId, 'orders').log.logStartOffset);
-    assert.deepEqual(starts(), [0, 0, 0]);
+    assert.deepEqual(logStartOffsets(), [0, 0, 0]);
     alter(test, 1, topicResource, 'orders', { 'retention.ms': '1' });
-    assert.deepEqual(starts(), [2, 2, 2]);
+    assert.deepEqual(logStartOffsets(), [2, 2, 2]);
   });
 
   it('commit what waited for more replicas than are wanted now', () => {
-    const test = cluster();
+    const test = startCluster();
     test.createTopic('paired', [[1, 2]], { 'min.insync.replicas': '2' });
     test.cluster.killNode(2);
     test.until('1 is alone', () => test.replica(1, 'paired').isr.length === 1);
@@ -76,7 +76,7 @@ describe('altered configs', () => {
   });
 
   it('unclean.leader.election.enable brings a leader back, at once', () => {
-    const test = cluster();
+    const test = startCluster();
     test.createTopic('risky', [[2, 3]]);
     const controller = test.controllerId;
     assert.ok(controller > 0);
@@ -84,27 +84,27 @@ describe('altered configs', () => {
     test.until('2 is alone', () => test.replica(2, 'risky').isr.length === 1);
     test.cluster.killNode(2);
     test.cluster.startNode(3);
-    test.until('no leader', () => registration(test)?.leader === -1 && active(test, 3));
+    test.until('no leader', () => getRiskyPartition(test)?.leader === -1 && isActive(test, 3));
     alter(test, 1, topicResource, 'risky', { 'unclean.leader.election.enable': 'true' });
-    test.until('3 leads', () => registration(test)?.leader === 3, 200);
+    test.until('3 leads', () => getRiskyPartition(test)?.leader === 3, 200);
   });
 
   it('leave nothing behind when they are taken back', () => {
-    const test = cluster();
-    const altered = (): readonly string[] =>
+    const test = startCluster();
+    const alteredTopics = (): readonly string[] =>
       [...(test.cluster.broker(1)?.image.allConfigs() ?? [])]
         .filter(({ resourceType }) => resourceType === topicResource)
         .map(({ resourceName }) => resourceName);
     alter(test, 1, topicResource, 'orders', { 'retention.ms': '5' });
-    assert.deepEqual(altered(), ['orders']);
+    assert.deepEqual(alteredTopics(), ['orders']);
     alter(test, 1, topicResource, 'orders', { 'retention.ms': null });
-    assert.deepEqual(altered(), []);
+    assert.deepEqual(alteredTopics(), []);
   });
 });
 
 describe('IncrementalAlterConfigs at the broker that is asked', () => {
   const dynamic = 'log.retention.ms';
-  const refused: readonly (readonly [string, number, string, readonly Change[], string])[] = [
+  const rejections: readonly (readonly [string, number, string, readonly Change[], string])[] = [
     [
       'another broker',
       brokerResource,
@@ -177,28 +177,28 @@ describe('IncrementalAlterConfigs at the broker that is asked', () => {
     ],
     ['a resource of an unknown type', 5, 'x', [], 'INVALID_REQUEST: Unknown resource type 5'],
   ];
-  for (const [what, resourceType, name, changes, error] of refused) {
+  for (const [what, resourceType, name, changes, error] of rejections) {
     it(`refuses ${what}`, () =>
-      assert.deepEqual(errorsOf(cluster(), [[resourceType, name, changes]]), [error]));
+      assert.deepEqual(alterAndGetErrors(startCluster(), [[resourceType, name, changes]]), [error]));
   }
 
   it('refuses a resource that is named twice, and passes the others on', () => {
-    const test = cluster();
-    const twice = 'INVALID_REQUEST: Each resource must appear at most once.';
+    const test = startCluster();
+    const duplicate = 'INVALID_REQUEST: Each resource must appear at most once.';
     const change: readonly Change[] = [['retention.ms', set, '5']];
-    const asked = [
+    const requested = [
       [topicResource, 'orders', change],
       [topicResource, 'gone', change],
       [topicResource, 'orders', []],
     ] as const;
-    const gone = "UNKNOWN_TOPIC_OR_PARTITION: The topic 'gone' does not exist.";
-    assert.deepEqual(errorsOf(test, asked), [twice, gone, twice]);
+    const unknownTopic = "UNKNOWN_TOPIC_OR_PARTITION: The topic 'gone' does not exist.";
+    assert.deepEqual(alterAndGetErrors(test, requested), [duplicate, unknownTopic, duplicate]);
   });
 
   it('takes a config that nobody knows, and shows nobody its value', () => {
-    const test = cluster();
+    const test = startCluster();
     alter(test, 1, brokerResource, '1', { 'plug.in': 'secret' });
-    const [config] = describeOnly(test, 1, brokerResource, '1', ['plug.in']);
+    const [config] = describeConfigs(test, 1, brokerResource, '1', ['plug.in']);
     assert.deepEqual(
       [config?.value, config?.isSensitive, config?.synonyms],
       [null, true, [{ name: 'plug.in', value: null, source: 2 }]],
@@ -208,7 +208,7 @@ describe('IncrementalAlterConfigs at the broker that is asked', () => {
 
 describe('AlterConfigs', () => {
   it('takes back what it does not name', () => {
-    const test = cluster();
+    const test = startCluster();
     alter(test, 1, topicResource, 'orders', { 'retention.ms': '5' });
     const configs = [{ name: 'segment.ms', value: '6' }];
     const resources = [{ resourceType: topicResource, resourceName: 'orders', configs }];
@@ -220,9 +220,9 @@ describe('AlterConfigs', () => {
 
 describe('ListConfigResources', () => {
   it('names the brokers that live, their loggers, and the topics', () => {
-    const test = cluster();
+    const test = startCluster();
     test.cluster.killNode(3);
-    test.until('3 is fenced', () => !active(test, 3));
+    test.until('3 is fenced', () => !isActive(test, 3));
     const list = (...resourceTypes: number[]) => test.ask(1, listConfigResourcesApi, { resourceTypes });
     assert.deepEqual(
       list().configResources.map(({ resourceName }) => resourceName),
@@ -242,7 +242,7 @@ describe('ListConfigResources', () => {
 
 type Change = readonly [name: string, operation: number, value: string | null];
 
-function cluster(configs: Readonly<Record<string, string>> = {}): TestCluster {
+function startCluster(configs: Readonly<Record<string, string>> = {}): TestCluster {
   const test = TestCluster.started({ configs });
   test.createTopic('orders', [[1, 2, 3]]);
   return test;
@@ -259,7 +259,7 @@ function alter(
   const changes = Object.entries(values).map(
     ([key, value]): Change => [key, value === null ? remove : set, value],
   );
-  assert.deepEqual(errorsOf(test, [[resourceType, name, changes]], nodeId), ['NONE']);
+  assert.deepEqual(alterAndGetErrors(test, [[resourceType, name, changes]], nodeId), ['NONE']);
   test.until('every node knows', () =>
     test.running.every(({ image }) =>
       Object.entries(values).every(
@@ -269,12 +269,12 @@ function alter(
   );
 }
 
-function errorsOf(
+function alterAndGetErrors(
   test: TestCluster,
-  asked: readonly (readonly [number, string, readonly Change[]])[],
+  requested: readonly (readonly [number, string, readonly Change[]])[],
   nodeId = 1,
 ): string[] {
-  const resources = asked.map(([resourceType, resourceName, changes]) => ({
+  const resources = requested.map(([resourceType, resourceName, changes]) => ({
     resourceType,
     resourceName,
     configs: changes.map(([name, configOperation, value]) => ({ name, configOperation, value })),
@@ -286,7 +286,7 @@ function errorsOf(
   });
 }
 
-function describeOnly(
+function describeConfigs(
   test: TestCluster,
   nodeId: number,
   resourceType: number,
@@ -297,10 +297,10 @@ function describeOnly(
   return test.ask(nodeId, describeConfigsApi, { resources, includeSynonyms: true }).results[0]?.configs ?? [];
 }
 
-function registration(test: TestCluster) {
+function getRiskyPartition(test: TestCluster) {
   return test.cluster.broker(1)?.image.topicsByName.get('risky')?.partitions[0];
 }
 
-function active(test: TestCluster, nodeId: number): boolean {
+function isActive(test: TestCluster, nodeId: number): boolean {
   return test.cluster.broker(1)?.image.isActive(nodeId) === true;
 }

@@ -18,7 +18,7 @@ describe('the manual of configs', () => {
   it('tells which do something here, and which are kept and described', async () => {
     const before = readFileSync(manual, 'utf8');
     const [intro = ''] = before.split(/^## /m);
-    const after = `${intro}${withEffect()}\n${await withoutEffect()}`;
+    const after = `${intro}${renderImplementedConfigs()}\n${await renderIgnoredConfigs()}`;
     if (process.env.EDDY_REWRITE === '1') writeFileSync(manual, after);
     else assert.equal(before, after, 'run with EDDY_REWRITE=1 to regenerate it');
   });
@@ -28,19 +28,19 @@ describe('the manual of configs', () => {
       .filter((file) => !/configDefinitions?\.ts|ConfigDefinitions\.ts|brokerConfigs/i.test(file))
       .map((file) => readFileSync(join(root, file), 'utf8'))
       .join('\n');
-    const read = [...code.matchAll(/\bconfigs\.(?:string|number|boolean)\('([^']+)'\)/g)].map(
+    const readNames = [...code.matchAll(/\bconfigs\.(?:string|number|boolean)\('([^']+)'\)/g)].map(
       ([, name = '']) => name,
     );
     assert.deepEqual(
-      read.filter((name) => brokerConfigs.get(name)?.implemented !== true),
+      readNames.filter((name) => brokerConfigs.get(name)?.implemented !== true),
       [],
     );
-    const heirs = [...topicConfigs.values(), ...groupConfigs.values()];
-    const silent = [...brokerConfigs.values(), ...heirs].filter(
+    const derivedConfigs = [...topicConfigs.values(), ...groupConfigs.values()];
+    const unusedConfigs = [...brokerConfigs.values(), ...derivedConfigs].filter(
       ({ name, implemented }) =>
         implemented === true &&
         !code.includes(`'${name}'`) &&
-        !heirs.some(
+        !derivedConfigs.some(
           ({ implemented, brokerConfig, limitedBy }) =>
             (brokerConfig === name && implemented === true) ||
             limitedBy?.min === name ||
@@ -48,17 +48,17 @@ describe('the manual of configs', () => {
         ),
     );
     assert.deepEqual(
-      silent.map(({ name }) => name),
+      unusedConfigs.map(({ name }) => name),
       [],
     );
   });
 });
 
-function withEffect(): string {
-  const rows = sorted(brokerConfigs.values())
+function renderImplementedConfigs(): string {
+  const rows = sortByName(brokerConfigs.values())
     .filter(({ implemented }) => implemented === true)
-    .map(({ name, default: byDefault, dynamic = 'read-only', documentation }) => {
-      return `| \`${name}\` | ${byDefault || '-'} | ${dynamic} | ${documentation} |`;
+    .map(({ name, default: defaultValue, dynamic = 'read-only', documentation }) => {
+      return `| \`${name}\` | ${defaultValue || '-'} | ${dynamic} | ${documentation} |`;
     });
   return [
     '## Configs of brokers that take effect',
@@ -70,7 +70,7 @@ function withEffect(): string {
   ].join('\n');
 }
 
-async function withoutEffect(): Promise<string> {
+async function renderIgnoredConfigs(): Promise<string> {
   const subjects = new Map<string, Iterable<ConfigDefinition>>();
   for (const file of readdirSync(join(definitions, 'brokerConfigs')).sort()) {
     const subject = basename(file, '.ts');
@@ -89,7 +89,7 @@ async function withoutEffect(): Promise<string> {
   subjects.set('configs of a group', groupConfigs.values());
   subjects.set('configs of a metrics subscription', clientMetricsConfigs.values());
   const rows = [...subjects].flatMap(([subject, configs]) => {
-    const names = sorted(configs).filter(({ implemented }) => implemented !== true);
+    const names = sortByName(configs).filter(({ implemented }) => implemented !== true);
     return names.length === 0
       ? []
       : [`| ${subject} | ${names.map(({ name }) => `\`${name}\``).join(', ')} |`];
@@ -97,6 +97,6 @@ async function withoutEffect(): Promise<string> {
   return ['## Configs without effect', '', '| subject | |', '|---|---|', ...rows, ''].join('\n');
 }
 
-function sorted(configs: Iterable<ConfigDefinition>): readonly ConfigDefinition[] {
-  return [...configs].sort((one, other) => (one.name < other.name ? -1 : 1));
+function sortByName(configs: Iterable<ConfigDefinition>): readonly ConfigDefinition[] {
+  return [...configs].sort((a, b) => (a.name < b.name ? -1 : 1));
 }

@@ -12,8 +12,8 @@ describe('BrokerConfigs', () => {
   it('takes the topic before this broker, this broker before all brokers, those before the file, it before defaults', () => {
     const broker = new Map([['log.retention.bytes', '2']]);
     const allBrokers = new Map([['log.retention.bytes', '3']]);
-    const started = new BrokerConfigs({ 'log.retention.bytes': '4' });
-    const configs = started.withDynamicConfigs({ broker, allBrokers });
+    const staticConfigs = new BrokerConfigs({ 'log.retention.bytes': '4' });
+    const configs = staticConfigs.withDynamicConfigs({ broker, allBrokers });
     const retention = (overrides = none): number => configs.topicNumber(overrides, 'retention.bytes');
     assert.equal(retention(new Map([['retention.bytes', '1']])), 1);
     assert.equal(retention(), 2);
@@ -29,14 +29,14 @@ describe('BrokerConfigs', () => {
       broker: new Map([['log.retention.bytes', '2']]),
       allBrokers: new Map([['log.retention.bytes', '3']]),
     });
-    const { dynamicBroker, dynamicDefaultBroker, staticBroker, default: byDefault } = configSource;
+    const { dynamicBroker, dynamicDefaultBroker, staticBroker, default: defaultSource } = configSource;
     assert.deepEqual(
       Array.from(configs.synonymsOf('log.retention.bytes'), ({ value, source }) => [value, source]),
       [
         ['2', dynamicBroker],
         ['3', dynamicDefaultBroker],
         ['4', staticBroker],
-        ['-1', byDefault],
+        ['-1', defaultSource],
       ],
     );
   });
@@ -85,7 +85,7 @@ describe('BrokerConfigs', () => {
 });
 
 describe('values of configs', () => {
-  const refusals: readonly (readonly [string, string, string])[] = [
+  const rejections: readonly (readonly [string, string, string])[] = [
     ['retention.ms', 'soon', 'Invalid value soon for configuration retention.ms: Not a number of type LONG'],
     ['retention.ms', '-2', 'Invalid value -2 for configuration retention.ms: Value must be at least -1'],
     [
@@ -119,19 +119,23 @@ describe('values of configs', () => {
       'Invalid value 0 for configuration compression.gzip.level: Value must be between 1 and 9 or equal to -1',
     ],
   ];
-  for (const [name, value, reason] of refusals) {
-    it(`${name}=${value} is refused`, () => assert.equal(validateConfigValue(defined(name), value), reason));
+  for (const [name, value, reason] of rejections) {
+    it(`${name}=${value} is refused`, () =>
+      assert.equal(validateConfigValue(getDefinition(name), value), reason));
   }
 
   it('are shown as Kafka writes them', () => {
-    assert.equal(canonicalValue(defined('preallocate'), ' TRUE'), 'true');
-    assert.equal(canonicalValue(defined('retention.ms'), ' +077 '), '77');
-    assert.equal(canonicalValue(defined('min.cleanable.dirty.ratio'), '1'), '1.0');
-    assert.equal(canonicalValue(defined('cleanup.policy'), 'compact, delete,compact'), 'compact,delete');
+    assert.equal(canonicalValue(getDefinition('preallocate'), ' TRUE'), 'true');
+    assert.equal(canonicalValue(getDefinition('retention.ms'), ' +077 '), '77');
+    assert.equal(canonicalValue(getDefinition('min.cleanable.dirty.ratio'), '1'), '1.0');
+    assert.equal(
+      canonicalValue(getDefinition('cleanup.policy'), 'compact, delete,compact'),
+      'compact,delete',
+    );
   });
 
   it('a list may be empty', () =>
-    assert.equal(validateConfigValue(defined('cleanup.policy'), ''), undefined));
+    assert.equal(validateConfigValue(getDefinition('cleanup.policy'), ''), undefined));
 
   it('every default is legal', () => {
     for (const definition of [...topicConfigs.values(), ...brokerConfigs.values()]) {
@@ -141,7 +145,7 @@ describe('values of configs', () => {
   });
 });
 
-function defined(name: string) {
+function getDefinition(name: string) {
   const definition = topicConfigs.get(name);
   assert.ok(definition !== undefined, name);
   return definition;

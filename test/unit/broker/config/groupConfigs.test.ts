@@ -18,14 +18,14 @@ describe('configs of groups', () => {
       'group.consumer.max.session.timeout.ms': '10000',
       'group.streams.max.standby.replicas': '3',
     });
-    assert.equal(refusal(state, { [timeout]: '6000' }), null);
+    assert.equal(validate(state, { [timeout]: '6000' }), null);
     assert.equal(
-      refusal(state, { [timeout]: '45000' }),
+      validate(state, { [timeout]: '45000' }),
       `${timeout} must be in the range 6000 to 10000 inclusive.`,
     );
-    assert.equal(refusal(state, { 'streams.num.standby.replicas': '3' }), null);
+    assert.equal(validate(state, { 'streams.num.standby.replicas': '3' }), null);
     assert.equal(
-      refusal(state, { 'streams.num.standby.replicas': '4' }),
+      validate(state, { 'streams.num.standby.replicas': '4' }),
       'streams.num.standby.replicas must be less than or equal to 3',
     );
   });
@@ -35,10 +35,10 @@ describe('configs of groups', () => {
       'group.consumer.min.session.timeout.ms': '6000',
       'group.consumer.heartbeat.interval.ms': '7000',
     });
-    const why = `${timeout} must be greater than ${interval}`;
-    assert.equal(refusal(state, { [timeout]: '7000' }), why);
-    assert.equal(refusal(state, { [timeout]: '7000', [interval]: '6999' }), null);
-    assert.equal(refusal(state, { [timeout]: '7000', [interval]: '7000' }), why);
+    const message = `${timeout} must be greater than ${interval}`;
+    assert.equal(validate(state, { [timeout]: '7000' }), message);
+    assert.equal(validate(state, { [timeout]: '7000', [interval]: '6999' }), null);
+    assert.equal(validate(state, { [timeout]: '7000', [interval]: '7000' }), message);
   });
 
   it('of an older cluster are bounded by the limits of today', () => {
@@ -55,7 +55,7 @@ describe('configs of groups', () => {
 });
 
 describe('clients that a metrics subscription matches', () => {
-  for (const [match, wrong] of [
+  for (const [match, invalidPattern] of [
     ['client_id=app.*, client_source_port=[0-9]+', undefined],
     ['client_id=(?i)app', undefined],
     ['client_id=[', 'client_id=['],
@@ -63,20 +63,20 @@ describe('clients that a metrics subscription matches', () => {
     ['client_id=a=b', 'client_id=a=b'],
     ['colour=red', 'colour=red'],
   ] as const) {
-    it(`${match} is ${wrong === undefined ? 'a pattern' : 'refused'}`, () => {
-      const reason = refusal(new TestState(), { match }, clientMetricsResource);
-      const why = wrong && `Illegal client matching pattern: ${wrong}`;
-      assert.equal(reason?.split(': ').slice(1).join(': '), why);
+    it(`${match} is ${invalidPattern === undefined ? 'a pattern' : 'refused'}`, () => {
+      const reason = validate(new TestState(), { match }, clientMetricsResource);
+      const message = invalidPattern && `Illegal client matching pattern: ${invalidPattern}`;
+      assert.equal(reason?.split(': ').slice(1).join(': '), message);
     });
   }
 });
 
-function refusal(
+function validate(
   state: TestState,
-  set: Readonly<Record<string, string>>,
+  values: Readonly<Record<string, string>>,
   resourceType = groupResource,
 ): string | null {
-  const configs = Object.entries(set).map(([name, value]) => ({ name, value, configOperation: 0 }));
+  const configs = Object.entries(values).map(([name, value]) => ({ name, value, configOperation: 0 }));
   const resources = [{ resourceType, resourceName: 'x', configs }];
   const { response } = incrementalAlterConfigs(state, { resources, validateOnly: true });
   return response.responses[0]?.errorMessage ?? null;

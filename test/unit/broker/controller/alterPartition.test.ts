@@ -5,7 +5,7 @@ import { errorCodes } from '../../../../src/protocol/errors.ts';
 import { assertError } from '../testCluster.ts';
 import { registration, TestState } from './controllerState.ts';
 
-interface Asked {
+interface RequestOverrides {
   readonly brokerId?: number;
   readonly brokerEpoch?: number;
   readonly leaderEpoch?: number;
@@ -20,8 +20,8 @@ const member = (brokerId: number, brokerEpoch = brokerId - 1) => ({ brokerId, br
 
 describe('AlterPartition', () => {
   it('changes the ISR and the partition epoch, and leaves the leader and its epoch', () => {
-    const { state, ask } = leading();
-    const { records, result } = ask({ isr: [member(1), member(2), member(3)] });
+    const { state, ask: alter } = createState();
+    const { records, result } = alter({ isr: [member(1), member(2), member(3)] });
     assertError(result?.errorCode, 'NONE');
     assert.deepEqual(
       [result?.isr, result?.leaderId, result?.leaderEpoch, result?.partitionEpoch],
@@ -31,7 +31,7 @@ describe('AlterPartition', () => {
     assert.deepEqual(state.image.topicsByName.get('orders')?.partitions[0]?.isr, [1, 2, 3]);
   });
 
-  const refusals: readonly (readonly [string, Asked, Parameters<typeof assertError>[1]])[] = [
+  const rejections: readonly (readonly [string, RequestOverrides, Parameters<typeof assertError>[1]])[] = [
     ['an older leader epoch', { leaderEpoch: 4 }, 'FENCED_LEADER_EPOCH'],
     ['a newer leader epoch', { leaderEpoch: 6 }, 'NOT_CONTROLLER'],
     ['an older partition epoch', { partitionEpoch: 8 }, 'INVALID_UPDATE_VERSION'],
@@ -46,9 +46,9 @@ describe('AlterPartition', () => {
     ['a partition that does not exist', { partition: 7 }, 'UNKNOWN_TOPIC_OR_PARTITION'],
     ['a leader that would have to recover again', { leaderRecoveryState: 1 }, 'INVALID_REQUEST'],
   ];
-  for (const [what, asked, error] of refusals) {
+  for (const [what, overrides, error] of rejections) {
     it(`refuses ${what}: ${error}`, () => {
-      assertError(leading().ask(asked).result?.errorCode, error);
+      assertError(createState().ask(overrides).result?.errorCode, error);
     });
   }
 
@@ -57,18 +57,18 @@ describe('AlterPartition', () => {
     ['is in controlled shutdown', { fenced: false, inControlledShutdown: true }],
   ] as const) {
     it(`refuses a replica that ${what}: INELIGIBLE_REPLICA`, () => {
-      const { state, ask } = leading();
+      const { state, ask: alter } = createState();
       state.replay(registration(3, { brokerEpoch: 2, ...change }));
-      assertError(ask({ isr: [member(1), member(3)] }).result?.errorCode, 'INELIGIBLE_REPLICA');
+      assertError(alter({ isr: [member(1), member(3)] }).result?.errorCode, 'INELIGIBLE_REPLICA');
     });
   }
 
   it('ends what it began: a leader that comes back from an unclean election says that it has recovered', () => {
-    const { state, ask } = leading({ isr: [1], leaderRecoveryState: 1 });
+    const { state, ask: alter } = createState({ isr: [1], leaderRecoveryState: 1 });
     const both = [member(1), member(2)];
-    assertError(ask({ isr: both, leaderRecoveryState: 1 }).result?.errorCode, 'INVALID_REQUEST');
-    assert.deepEqual(ask({ isr: [member(1)], leaderRecoveryState: 1 }).result?.leaderRecoveryState, 1);
-    const { records, result } = ask({ isr: both });
+    assertError(alter({ isr: both, leaderRecoveryState: 1 }).result?.errorCode, 'INVALID_REQUEST');
+    assert.deepEqual(alter({ isr: [member(1)], leaderRecoveryState: 1 }).result?.leaderRecoveryState, 1);
+    const { records, result } = alter({ isr: both });
     assert.deepEqual([result?.isr, result?.leaderRecoveryState], [[1, 2], 0]);
     state.replay(...records);
     assert.equal(state.image.topicsByName.get('orders')?.partitions[0]?.leaderRecoveryState, 0);
@@ -76,8 +76,8 @@ describe('AlterPartition', () => {
 
   it('completes a reassignment, and tells a leader that leaves by it: NEW_LEADER_ELECTED', () => {
     const moving = { replicas: [3, 1], isr: [1], addingReplicas: [3], removingReplicas: [1] };
-    const { state, ask } = leading(moving);
-    const { records, result } = ask({ isr: [member(1), member(3)] });
+    const { state, ask: alter } = createState(moving);
+    const { records, result } = alter({ isr: [member(1), member(3)] });
     assertError(result?.errorCode, 'NEW_LEADER_ELECTED');
     state.replay(...records);
     const after = state.image.topicsByName.get('orders')?.partitions[0];
@@ -85,30 +85,30 @@ describe('AlterPartition', () => {
   });
 
   it('makes those eligible that leave when too few stay in sync', () => {
-    const { state, ask } = leading();
+    const { state, ask: alter } = createState();
     const value = { resourceType: 2, resourceName: 'orders', name: 'min.insync.replicas', value: '2' };
     state.replay({ type: 'Config', value });
-    state.replay(...ask({ isr: [member(1)] }).records);
+    state.replay(...alter({ isr: [member(1)] }).records);
     assert.deepEqual(state.image.topicsByName.get('orders')?.partitions[0]?.elr, [2]);
   });
 
   it('knows a member without an epoch by its id alone', () => {
-    assertError(leading().ask({ isr: [member(1, -1), member(2, -1)] }).result?.errorCode, 'NONE');
+    assertError(createState().ask({ isr: [member(1, -1), member(2, -1)] }).result?.errorCode, 'NONE');
   });
 
-  for (const [what, asked] of [
+  for (const [what, overrides] of [
     ['a leader with a stale broker epoch', { brokerEpoch: 99 }],
     ['a broker that is not registered', { brokerId: 9, brokerEpoch: 9 }],
   ] as const) {
     it(`refuses the whole request of ${what}`, () => {
-      const { response, records } = leading().ask(asked);
+      const { response, records } = createState().ask(overrides);
       assertError(response.errorCode, 'STALE_BROKER_EPOCH');
       assert.deepEqual([response.topics, records], [[], []]);
     });
   }
 
   it('confirms a refusal in the log, so that only a present controller can end what a leader asked for', () => {
-    const { records } = leading().ask({ isr: [member(1), member(2, 0)] });
+    const { records } = createState().ask({ isr: [member(1), member(2, 0)] });
     assert.deepEqual(
       records.map(({ type }) => type),
       ['NoOp'],
@@ -117,12 +117,18 @@ describe('AlterPartition', () => {
 });
 
 /** Broker 1 leads in leader epoch 5 and partition epoch 9; 2 is in sync, 3 is not, 4 holds no replica. */
-function leading(change: Parameters<TestState['topic']>[1][number] = {}) {
+function createState(change: Parameters<TestState['topic']>[1][number] = {}) {
   const state = new TestState().brokers(1, 2, 3, 4);
   const id = state.topic('orders', [
     { replicas: [1, 2, 3], isr: [1, 2], leader: 1, leaderEpoch: 5, partitionEpoch: 9, ...change },
   ]);
-  const ask = ({ brokerId = 1, brokerEpoch = 0, topicId = id, partition = 0, ...asked }: Asked) => {
+  const alter = ({
+    brokerId = 1,
+    brokerEpoch = 0,
+    topicId = id,
+    partition = 0,
+    ...overrides
+  }: RequestOverrides) => {
     const { records, response } = alterPartition(state, {
       brokerId,
       brokerEpoch,
@@ -132,11 +138,11 @@ function leading(change: Parameters<TestState['topic']>[1][number] = {}) {
           partitions: [
             {
               partitionIndex: partition,
-              leaderEpoch: asked.leaderEpoch ?? 5,
-              partitionEpoch: asked.partitionEpoch ?? 9,
+              leaderEpoch: overrides.leaderEpoch ?? 5,
+              partitionEpoch: overrides.partitionEpoch ?? 9,
               newIsr: [],
-              newIsrWithEpochs: asked.isr ?? [member(1), member(2)],
-              leaderRecoveryState: asked.leaderRecoveryState ?? 0,
+              newIsrWithEpochs: overrides.isr ?? [member(1), member(2)],
+              leaderRecoveryState: overrides.leaderRecoveryState ?? 0,
             },
           ],
         },
@@ -145,5 +151,5 @@ function leading(change: Parameters<TestState['topic']>[1][number] = {}) {
     assert.ok(response.errorCode !== errorCodes.NONE || response.topics.length === 1);
     return { records, response, result: response.topics[0]?.partitions[0] };
   };
-  return { state, ask };
+  return { state, ask: alter };
 }

@@ -11,18 +11,18 @@ import { TestState } from './controllerState.ts';
 type Partition = Parameters<TestState['topic']>[1][number];
 
 /** Broker 1 leads `orders` on 1 and 2; 3 and 4 hold nothing of it. */
-function serving(change: Partition = {}): TestState {
+function createState(change: Partition = {}): TestState {
   const state = new TestState().brokers(1, 2, 3, 4);
   state.topic('orders', [{ replicas: [1, 2], isr: [1, 2], leader: 1, ...change }]);
   return state;
 }
 
-function move(
+function reassign(
   state: TestState,
   replicas: readonly number[] | null,
-  more: { readonly name?: string; readonly partition?: number; readonly mayChangeFactor?: boolean } = {},
+  options: { readonly name?: string; readonly partition?: number; readonly mayChangeFactor?: boolean } = {},
 ) {
-  const { name = 'orders', partition = 0, mayChangeFactor = true } = more;
+  const { name = 'orders', partition = 0, mayChangeFactor = true } = options;
   const { records, response } = alterReassignments(state, {
     timeoutMs: 0,
     allowReplicationFactorChange: mayChangeFactor,
@@ -33,56 +33,56 @@ function move(
 }
 
 function partition(state: TestState) {
-  const found = state.image.topicsByName.get('orders')?.partitions[0];
-  assert.ok(found !== undefined);
-  return found;
+  const registration = state.image.topicsByName.get('orders')?.partitions[0];
+  assert.ok(registration !== undefined);
+  return registration;
 }
 
 describe('AlterPartitionReassignments', () => {
   it('adds the new replicas and waits for them; leader and leader epoch stay', () => {
-    const state = serving();
-    assertError(move(state, [3, 1]), 'NONE');
+    const state = createState();
+    assertError(reassign(state, [3, 1]), 'NONE');
     const { replicas, addingReplicas, removingReplicas, isr, leader, leaderEpoch } = partition(state);
     assert.deepEqual([replicas, addingReplicas, removingReplicas], [[3, 1, 2], [3], [2]]);
     assert.deepEqual([isr, leader, leaderEpoch], [[1, 2], 1, 0]);
   });
 
   it('is done at once when nobody is new: who leaves is fenced by a new leader epoch', () => {
-    const state = serving();
-    assertError(move(state, [2]), 'NONE');
+    const state = createState();
+    assertError(reassign(state, [2]), 'NONE');
     const { replicas, removingReplicas, isr, leader, leaderEpoch } = partition(state);
     assert.deepEqual([replicas, removingReplicas, isr, leader, leaderEpoch], [[2], [], [2], 2, 1]);
   });
 
   it('reorders replicas without a new leader epoch', () => {
-    const state = serving();
-    assertError(move(state, [2, 1]), 'NONE');
+    const state = createState();
+    assertError(reassign(state, [2, 1]), 'NONE');
     const { replicas, leader, leaderEpoch } = partition(state);
     assert.deepEqual([replicas, leader, leaderEpoch], [[2, 1], 1, 0]);
   });
 
   it('writes nothing when the partition is where it should be', () => {
-    const state = serving();
+    const state = createState();
     const { offset } = state.image;
-    assertError(move(state, [1, 2]), 'NONE');
+    assertError(reassign(state, [1, 2]), 'NONE');
     assert.equal(state.image.offset, offset);
   });
 
   it('takes the place of a move that is under way', () => {
-    const state = serving();
-    move(state, [3, 1]);
-    assertError(move(state, [4, 1]), 'NONE');
+    const state = createState();
+    reassign(state, [3, 1]);
+    assertError(reassign(state, [4, 1]), 'NONE');
     const { replicas, addingReplicas, removingReplicas } = partition(state);
     assert.deepEqual([replicas, addingReplicas, removingReplicas], [[4, 1, 2, 3], [4], [2, 3]]);
   });
 
   it('goes to brokers that are fenced, too: they come back', () => {
-    const state = serving();
+    const state = createState();
     state.replay(...fenceBroker(state, 3));
-    assertError(move(state, [3]), 'NONE');
+    assertError(reassign(state, [3]), 'NONE');
   });
 
-  const refusals: readonly (readonly [string, Parameters<typeof assertError>[1], ...unknown[]])[] = [
+  const rejections: readonly (readonly [string, Parameters<typeof assertError>[1], ...unknown[]])[] = [
     ['a topic that does not exist', 'UNKNOWN_TOPIC_OR_PARTITION', [1], { name: 'nothing' }],
     ['a partition that does not exist', 'UNKNOWN_TOPIC_OR_PARTITION', [1], { partition: 7 }],
     ['no replicas', 'INVALID_REPLICA_ASSIGNMENT', []],
@@ -96,19 +96,19 @@ describe('AlterPartitionReassignments', () => {
     ],
     ['a cancellation without a reassignment', 'NO_REASSIGNMENT_IN_PROGRESS', null],
   ];
-  for (const [what, error, replicas, more] of refusals) {
+  for (const [what, error, replicas, options] of rejections) {
     it(`refuses ${what}: ${error}`, () => {
-      const state = serving();
+      const state = createState();
       const { offset } = state.image;
-      assertError(move(state, replicas as readonly number[] | null, more ?? {}), error);
+      assertError(reassign(state, replicas as readonly number[] | null, options ?? {}), error);
       assert.equal(state.image.offset, offset, 'nothing is written');
     });
   }
 
   it('counts for the replication factor what a move under way comes to', () => {
-    const state = serving();
-    move(state, [3, 1]);
-    assertError(move(state, [4, 1], { mayChangeFactor: false }), 'NONE');
+    const state = createState();
+    reassign(state, [3, 1]);
+    assertError(reassign(state, [4, 1], { mayChangeFactor: false }), 'NONE');
   });
 
   it('is called off: the new replicas leave, and a leader among them is replaced', () => {
@@ -119,19 +119,19 @@ describe('AlterPartitionReassignments', () => {
       isr: [1, 3],
       leader: 3,
     };
-    const state = serving(moving);
-    assertError(move(state, null), 'NONE');
+    const state = createState(moving);
+    assertError(reassign(state, null), 'NONE');
     const { replicas, addingReplicas, removingReplicas, isr, leader } = partition(state);
     assert.deepEqual([replicas, addingReplicas, removingReplicas, isr, leader], [[1, 2], [], [], [1], 1]);
   });
 
   it('is not called off where only the new replicas have every record', () => {
     const moving = { replicas: [3, 1, 2], addingReplicas: [3], removingReplicas: [2], isr: [3], leader: 3 };
-    assertError(move(serving(moving), null), 'INVALID_REPLICA_ASSIGNMENT');
-    const state = serving(moving);
+    assertError(reassign(createState(moving), null), 'INVALID_REPLICA_ASSIGNMENT');
+    const state = createState(moving);
     const name = 'unclean.leader.election.enable';
     state.replay({ type: 'Config', value: { resourceType: 2, resourceName: 'orders', name, value: 'true' } });
-    assertError(move(state, null), 'NONE');
+    assertError(reassign(state, null), 'NONE');
     assert.deepEqual([partition(state).isr, partition(state).leader], [[1], 1]);
   });
 });
@@ -141,9 +141,9 @@ describe('ListPartitionReassignments', () => {
     listReassignments(state, { topics, timeoutMs: 0 }).response.topics;
 
   it('lists what moves, of all topics or of those that are named', () => {
-    const state = serving();
+    const state = createState();
     assert.deepEqual(list(state, null), []);
-    move(state, [3, 1]);
+    reassign(state, [3, 1]);
     const moving = [
       {
         name: 'orders',

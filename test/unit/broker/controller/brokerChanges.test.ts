@@ -11,19 +11,19 @@ import { assertError } from '../testCluster.ts';
 import { registration, TestState } from './controllerState.ts';
 
 /** Broker 1 leads, all three are in sync. */
-function running(): TestState {
+function createState(): TestState {
   const state = new TestState().brokers(1, 2, 3);
   state.topic('orders', [{ replicas: [1, 2, 3], isr: [1, 2, 3], leader: 1 }]);
   return state;
 }
 
-function partition(state: TestState, topic = 'orders') {
+function getPartition(state: TestState, topic = 'orders') {
   const { leader, isr, leaderEpoch } = state.image.topicsByName.get(topic)?.partitions[0] ?? {};
   return { leader, isr, leaderEpoch };
 }
 
 /** What KIP-966 adds to that. */
-function eligible(state: TestState, topic = 'orders') {
+function getElr(state: TestState, topic = 'orders') {
   const { elr, lastKnownElr } = state.image.topicsByName.get(topic)?.partitions[0] ?? {};
   return { elr, lastKnownElr };
 }
@@ -45,7 +45,7 @@ function register(state: TestState, brokerId: number, incarnationId: string, pre
   return { records, response };
 }
 
-function beat(
+function heartbeat(
   state: TestState,
   brokerId: number,
   change: { wantShutDown?: boolean; offset?: number; epoch?: number },
@@ -80,23 +80,23 @@ describe('registerBroker', () => {
   });
 
   it('refuses another start while the earlier one is heard of, and takes it when its session has ended', () => {
-    const state = running();
+    const state = createState();
     assertError(register(state, 1, 'another').response.errorCode, 'DUPLICATE_BROKER_REGISTRATION');
     state.time += state.configs.number('broker.session.timeout.ms');
     assertError(register(state, 1, 'another').response.errorCode, 'NONE');
   });
 
   it('takes another start at once when the broker proves that the earlier one ended well', () => {
-    const state = running();
+    const state = createState();
     const { epoch } = state.image.brokers.get(1) ?? {};
     assertError(register(state, 1, 'another', epoch).response.errorCode, 'NONE');
   });
 
   it('takes every leadership and ISR place of the earlier start away', () => {
-    const state = running();
+    const state = createState();
     state.time += 1_000_000;
     const { response } = register(state, 1, 'another');
-    assert.deepEqual(partition(state), { leader: 2, isr: [2, 3], leaderEpoch: 1 });
+    assert.deepEqual(getPartition(state), { leader: 2, isr: [2, 3], leaderEpoch: 1 });
     assert.equal(
       response.brokerEpoch,
       state.image.offset,
@@ -105,7 +105,7 @@ describe('registerBroker', () => {
   });
 
   it('takes another start of a fenced broker at once', () => {
-    const state = running();
+    const state = createState();
     state.replay(...fenceBroker(state, 3));
     assertError(register(state, 3, 'another').response.errorCode, 'NONE');
   });
@@ -113,7 +113,7 @@ describe('registerBroker', () => {
 
 describe('a broker that comes back after the last replica went', () => {
   /** Broker 1 was the last one in sync, and went. */
-  function offline(): TestState {
+  function createOfflineState(): TestState {
     const state = new TestState().brokers(1, 2);
     state.topic('orders', [{ replicas: [1, 2], isr: [1], leader: 1 }]);
     state.replay(...fenceBroker(state, 1), ...fenceBroker(state, 2));
@@ -121,11 +121,11 @@ describe('a broker that comes back after the last replica went', () => {
   }
 
   it('is still eligible after a clean stop: it leads as soon as it is unfenced, and nothing is lost', () => {
-    const state = offline();
+    const state = createOfflineState();
     register(state, 1, 'another', state.image.brokers.get(1)?.epoch);
-    assert.deepEqual(eligible(state), { elr: [1], lastKnownElr: [1] });
-    beat(state, 1, {});
-    assert.deepEqual(partition(state), { leader: 1, isr: [1], leaderEpoch: 2 });
+    assert.deepEqual(getElr(state), { elr: [1], lastKnownElr: [1] });
+    heartbeat(state, 1, {});
+    assert.deepEqual(getPartition(state), { leader: 1, isr: [1], leaderEpoch: 2 });
     assert.equal(state.image.topicsByName.get('orders')?.partitions[0]?.leaderRecoveryState, 0);
   });
 
@@ -134,31 +134,31 @@ describe('a broker that comes back after the last replica went', () => {
     ['a crash since an earlier clean stop', 7],
   ] as const) {
     it(`is not eligible after ${what}: it leads because it led last, and may have lost records`, () => {
-      const state = offline();
+      const state = createOfflineState();
       register(state, 1, 'another', previousBrokerEpoch);
-      assert.deepEqual(eligible(state), { elr: [], lastKnownElr: [1] });
-      beat(state, 1, {});
-      assert.deepEqual(partition(state), { leader: 1, isr: [1], leaderEpoch: 2 });
-      assert.deepEqual(eligible(state), { elr: [], lastKnownElr: [] });
+      assert.deepEqual(getElr(state), { elr: [], lastKnownElr: [1] });
+      heartbeat(state, 1, {});
+      assert.deepEqual(getPartition(state), { leader: 1, isr: [1], leaderEpoch: 2 });
+      assert.deepEqual(getElr(state), { elr: [], lastKnownElr: [] });
       assert.equal(state.image.topicsByName.get('orders')?.partitions[0]?.leaderRecoveryState, 1);
     });
   }
 
   it('leaves others out that did not lead last', () => {
-    const state = offline();
+    const state = createOfflineState();
     register(state, 2, 'another');
-    beat(state, 2, {});
-    assert.deepEqual(partition(state), { leader: -1, isr: [], leaderEpoch: 1 });
+    heartbeat(state, 2, {});
+    assert.deepEqual(getPartition(state), { leader: -1, isr: [], leaderEpoch: 1 });
   });
 
   it('after a crash of all three at once the one that comes last leads', () => {
-    const state = running();
+    const state = createState();
     state.time += 1_000_000;
     for (const brokerId of [2, 1, 3]) {
       register(state, brokerId, 'another');
-      beat(state, brokerId, {});
+      heartbeat(state, brokerId, {});
     }
-    assert.deepEqual(partition(state), { leader: 3, isr: [3], leaderEpoch: 3 });
+    assert.deepEqual(getPartition(state), { leader: 3, isr: [3], leaderEpoch: 3 });
   });
 });
 
@@ -166,9 +166,9 @@ describe('heartbeat', () => {
   it('unfences a broker that has replayed its own registration, and not before', () => {
     const state = new TestState();
     const epoch = register(state, 1, 'a').response.brokerEpoch ?? -1;
-    const early = beat(state, 1, { offset: epoch - 1 });
+    const early = heartbeat(state, 1, { offset: epoch - 1 });
     assert.deepEqual([early.isCaughtUp, early.isFenced], [false, true]);
-    const late = beat(state, 1, { offset: epoch });
+    const late = heartbeat(state, 1, { offset: epoch });
     assert.deepEqual([late.isCaughtUp, late.isFenced], [true, false]);
     assert.ok(state.image.isActive(1));
   });
@@ -177,23 +177,23 @@ describe('heartbeat', () => {
     const state = new TestState().brokers(1, 2);
     state.topic('orders', [{ replicas: [1, 2], isr: [1], leader: 1 }]);
     state.replay(...fenceBroker(state, 1));
-    assert.deepEqual(partition(state), { leader: -1, isr: [], leaderEpoch: 1 });
-    assert.deepEqual(eligible(state), { elr: [1], lastKnownElr: [1] });
-    beat(state, 1, {});
-    assert.deepEqual(partition(state), { leader: 1, isr: [1], leaderEpoch: 2 });
-    assert.deepEqual(eligible(state), { elr: [], lastKnownElr: [] });
+    assert.deepEqual(getPartition(state), { leader: -1, isr: [], leaderEpoch: 1 });
+    assert.deepEqual(getElr(state), { elr: [1], lastKnownElr: [1] });
+    heartbeat(state, 1, {});
+    assert.deepEqual(getPartition(state), { leader: 1, isr: [1], leaderEpoch: 2 });
+    assert.deepEqual(getElr(state), { elr: [], lastKnownElr: [] });
   });
 
   it('is not taken from a broker that is not known, or from an earlier start', () => {
-    const state = running();
-    assertError(beat(state, 9, {}).errorCode, 'BROKER_ID_NOT_REGISTERED');
-    assertError(beat(state, 1, { epoch: 99 }).errorCode, 'STALE_BROKER_EPOCH');
+    const state = createState();
+    assertError(heartbeat(state, 9, {}).errorCode, 'BROKER_ID_NOT_REGISTERED');
+    assertError(heartbeat(state, 1, { epoch: 99 }).errorCode, 'STALE_BROKER_EPOCH');
   });
 
   it('keeps the session alive', () => {
-    const state = running();
+    const state = createState();
     state.time += 8_000;
-    beat(state, 1, {});
+    heartbeat(state, 1, {});
     state.time += 8_000;
     assert.deepEqual(state.sessions.removeExpired(state.time), [2, 3]);
   });
@@ -201,18 +201,18 @@ describe('heartbeat', () => {
 
 describe('a controlled shutdown', () => {
   it('moves the leaders first, and lets the broker go with the next heartbeat', () => {
-    const state = running();
-    const first = beat(state, 1, { wantShutDown: true });
+    const state = createState();
+    const first = heartbeat(state, 1, { wantShutDown: true });
     assert.deepEqual([first.shouldShutDown, first.isFenced], [false, false]);
-    assert.deepEqual(partition(state), { leader: 2, isr: [2, 3], leaderEpoch: 1 });
-    const second = beat(state, 1, { wantShutDown: true });
+    assert.deepEqual(getPartition(state), { leader: 2, isr: [2, 3], leaderEpoch: 1 });
+    const second = heartbeat(state, 1, { wantShutDown: true });
     assert.deepEqual([second.shouldShutDown, second.isFenced], [true, true]);
     assert.equal(state.image.isActive(1), false);
   });
 
   it('gives topics that are made meanwhile to the others', () => {
-    const state = running();
-    beat(state, 1, { wantShutDown: true });
+    const state = createState();
+    heartbeat(state, 1, { wantShutDown: true });
     const { records } = createTopics(state, {
       topics: [{ name: 'new', numPartitions: 3, replicationFactor: 3, assignments: [], configs: [] }],
       timeoutMs: 0,
@@ -228,25 +228,25 @@ describe('a controlled shutdown', () => {
   });
 
   it('takes the broker out of whatever it still holds when it goes', () => {
-    const state = running();
-    beat(state, 1, { wantShutDown: true });
+    const state = createState();
+    heartbeat(state, 1, { wantShutDown: true });
     state.topic('late', [{ replicas: [1, 2], isr: [1, 2], leader: 1 }]);
-    beat(state, 1, { wantShutDown: true });
-    assert.deepEqual(partition(state, 'late'), { leader: 2, isr: [2], leaderEpoch: 1 });
+    heartbeat(state, 1, { wantShutDown: true });
+    assert.deepEqual(getPartition(state, 'late'), { leader: 2, isr: [2], leaderEpoch: 1 });
   });
 
   it('is over at once for a broker that is fenced', () => {
-    const state = running();
+    const state = createState();
     state.replay(...fenceBroker(state, 1));
-    assert.equal(beat(state, 1, { wantShutDown: true }).shouldShutDown, true);
+    assert.equal(heartbeat(state, 1, { wantShutDown: true }).shouldShutDown, true);
   });
 
   it('leaves a partition without a leader that nobody else can lead', () => {
     const state = new TestState().brokers(1, 2);
     state.topic('orders', [{ replicas: [1, 2], isr: [1], leader: 1 }]);
-    beat(state, 1, { wantShutDown: true });
-    assert.deepEqual(partition(state), { leader: -1, isr: [], leaderEpoch: 1 });
-    assert.deepEqual(eligible(state), { elr: [1], lastKnownElr: [1] });
+    heartbeat(state, 1, { wantShutDown: true });
+    assert.deepEqual(getPartition(state), { leader: -1, isr: [], leaderEpoch: 1 });
+    assert.deepEqual(getElr(state), { elr: [1], lastKnownElr: [1] });
   });
 });
 
@@ -257,10 +257,10 @@ describe('fenceBroker', () => {
   });
 
   it('elects only among those that live and stay', () => {
-    const state = running();
-    beat(state, 2, { wantShutDown: true });
+    const state = createState();
+    heartbeat(state, 2, { wantShutDown: true });
     state.replay(...fenceBroker(state, 1));
-    assert.deepEqual(partition(state), { leader: 3, isr: [3], leaderEpoch: 1 });
+    assert.deepEqual(getPartition(state), { leader: 3, isr: [3], leaderEpoch: 1 });
   });
 
   it('elects uncleanly only where the topic says so', () => {
@@ -275,19 +275,19 @@ describe('fenceBroker', () => {
     };
     state.replay({ type: 'Config', value: config });
     state.replay(...fenceBroker(state, 1));
-    assert.deepEqual(partition(state, 'strict'), { leader: -1, isr: [], leaderEpoch: 1 });
-    assert.deepEqual(partition(state, 'loose'), { leader: 2, isr: [2], leaderEpoch: 1 });
+    assert.deepEqual(getPartition(state, 'strict'), { leader: -1, isr: [], leaderEpoch: 1 });
+    assert.deepEqual(getPartition(state, 'loose'), { leader: 2, isr: [2], leaderEpoch: 1 });
   });
 });
 
 describe('unregisterBroker', () => {
   it('forgets a broker and its places, and refuses what is not known', () => {
-    const state = running();
+    const state = createState();
     const { records, response } = unregisterBroker(state, { brokerId: 1 });
     assertError(response.errorCode, 'NONE');
     state.replay(...records);
     assert.deepEqual([...state.image.brokers.keys()], [2, 3]);
-    assert.deepEqual(partition(state), { leader: 2, isr: [2, 3], leaderEpoch: 1 });
+    assert.deepEqual(getPartition(state), { leader: 2, isr: [2, 3], leaderEpoch: 1 });
     state.time += 1_000_000;
     assert.deepEqual(state.sessions.removeExpired(state.time), [2, 3], 'its session is removed');
     assertError(unregisterBroker(state, { brokerId: 1 }).response.errorCode, 'BROKER_ID_NOT_REGISTERED');

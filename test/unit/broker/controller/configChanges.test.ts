@@ -10,32 +10,34 @@ type Change = readonly [name: string, operation: number, value: string | null];
 
 describe('IncrementalAlterConfigs at the controller', () => {
   it('sets some configs and leaves the others', () => {
-    const state = orders({ 'retention.ms': '1', 'retention.bytes': '2' });
-    assert.deepEqual(change(state, ['retention.ms', set, '5'], ['segment.ms', set, '6']), {
+    const state = createState({ 'retention.ms': '1', 'retention.bytes': '2' });
+    assert.deepEqual(alterOrders(state, ['retention.ms', set, '5'], ['segment.ms', set, '6']), {
       error: 'NONE',
       records: { 'retention.ms': '5', 'segment.ms': '6' },
     });
   });
 
   it('takes a config back, whether it was set or not', () => {
-    const state = orders({ 'retention.ms': '1' });
-    assert.deepEqual(change(state, ['retention.ms', remove, null], ['segment.ms', remove, null]), {
+    const state = createState({ 'retention.ms': '1' });
+    assert.deepEqual(alterOrders(state, ['retention.ms', remove, null], ['segment.ms', remove, null]), {
       error: 'NONE',
       records: { 'retention.ms': null },
     });
   });
 
   it('adds to a list what is not in it, and takes from it; from the default when nothing is set', () => {
-    const state = orders({});
-    assert.deepEqual(change(state, ['cleanup.policy', append, 'compact,delete']).records, {
+    const state = createState({});
+    assert.deepEqual(alterOrders(state, ['cleanup.policy', append, 'compact,delete']).records, {
       'cleanup.policy': 'delete,compact',
     });
-    assert.deepEqual(change(state, ['cleanup.policy', subtract, 'delete']).records, { 'cleanup.policy': '' });
-    const compacted = orders({ 'cleanup.policy': 'compact' });
-    assert.deepEqual(change(compacted, ['cleanup.policy', append, 'compact']).records, {});
+    assert.deepEqual(alterOrders(state, ['cleanup.policy', subtract, 'delete']).records, {
+      'cleanup.policy': '',
+    });
+    const compacted = createState({ 'cleanup.policy': 'compact' });
+    assert.deepEqual(alterOrders(compacted, ['cleanup.policy', append, 'compact']).records, {});
   });
 
-  const refused: readonly (readonly [string, Change, string])[] = [
+  const rejections: readonly (readonly [string, Change, string])[] = [
     ['an unknown config', ['no.such', set, '1'], 'INVALID_CONFIG: Unknown topic config name: no.such'],
     [
       'an illegal value',
@@ -65,22 +67,31 @@ describe('IncrementalAlterConfigs at the controller', () => {
     ],
     ['an unknown operation', ['retention.ms', 9, '1'], 'UNKNOWN_SERVER_ERROR: Unknown operation.'],
   ];
-  for (const [what, asked, error] of refused) {
+  for (const [what, invalidChange, error] of rejections) {
     it(`refuses ${what}, and what came with it`, () => {
-      const state = orders({ 'min.compaction.lag.ms': '100' });
-      assert.deepEqual(change(state, ['retention.bytes', set, '5'], asked), { error, records: {} });
+      const state = createState({ 'min.compaction.lag.ms': '100' });
+      assert.deepEqual(alterOrders(state, ['retention.bytes', set, '5'], invalidChange), {
+        error,
+        records: {},
+      });
     });
   }
 
   it('refuses topics that are not there, and topics without a name', () => {
-    const state = orders({});
-    assert.match(ask(state, topicResource, 'gone', [['retention.ms', set, '5']]).error, /^UNKNOWN_TOPIC_OR/);
-    assert.match(ask(state, topicResource, '', [['retention.ms', set, '5']]).error, /^INVALID_REQUEST/);
-    assert.match(ask(state, topicResource, 'a b', []).error, /^INVALID_TOPIC_EXCEPTION/);
+    const state = createState({});
+    assert.match(
+      alterResource(state, topicResource, 'gone', [['retention.ms', set, '5']]).error,
+      /^UNKNOWN_TOPIC_OR/,
+    );
+    assert.match(
+      alterResource(state, topicResource, '', [['retention.ms', set, '5']]).error,
+      /^INVALID_REQUEST/,
+    );
+    assert.match(alterResource(state, topicResource, 'a b', []).error, /^INVALID_TOPIC_EXCEPTION/);
   });
 
   it('decides on each resource for itself', () => {
-    const state = orders({});
+    const state = createState({});
     state.topic('payments', []);
     const body = (name: string, value: string) => ({
       resourceType: topicResource,
@@ -97,7 +108,7 @@ describe('IncrementalAlterConfigs at the controller', () => {
   });
 
   it('writes nothing when it is asked to validate only', () => {
-    const state = orders({});
+    const state = createState({});
     const configs = [{ name: 'retention.ms', configOperation: set, value: '7' }];
     const resources = [{ resourceType: topicResource, resourceName: 'orders', configs }];
     const { records, response } = incrementalAlterConfigs(state, { resources, validateOnly: true });
@@ -105,9 +116,9 @@ describe('IncrementalAlterConfigs at the controller', () => {
   });
 
   it('writes what a broker is told once more, so that the broker acts on it', () => {
-    const state = orders({}).replay(configRecord(brokerResource, '1', 'log.retention.ms', '5'));
-    const told = ask(state, brokerResource, '1', [['log.retention.ms', set, '5']]);
-    assert.deepEqual(told, { error: 'NONE', records: { 'log.retention.ms': '5' } });
+    const state = createState({}).replay(configRecord(brokerResource, '1', 'log.retention.ms', '5'));
+    const result = alterResource(state, brokerResource, '1', [['log.retention.ms', set, '5']]);
+    assert.deepEqual(result, { error: 'NONE', records: { 'log.retention.ms': '5' } });
   });
 
   it('keeps min.insync.replicas the same for all brokers while eligible leader replicas hang on it', () => {
@@ -116,23 +127,26 @@ describe('IncrementalAlterConfigs at the controller', () => {
       operation,
       value,
     ];
-    const before = orders({});
-    assert.equal(ask(before, brokerResource, '1', [minIsr(set, '2')]).error, 'NONE');
+    const before = createState({});
+    assert.equal(alterResource(before, brokerResource, '1', [minIsr(set, '2')]).error, 'NONE');
     const name = 'eligible.leader.replicas.version';
     const state = before.replay({ type: 'FeatureLevel', value: { name, featureLevel: 1 } });
-    assert.match(ask(state, brokerResource, '1', [minIsr(set, '2')]).error, /^INVALID_CONFIG: Broker-level/);
     assert.match(
-      ask(state, brokerResource, '', [minIsr(remove, null)]).error,
+      alterResource(state, brokerResource, '1', [minIsr(set, '2')]).error,
+      /^INVALID_CONFIG: Broker-level/,
+    );
+    assert.match(
+      alterResource(state, brokerResource, '', [minIsr(remove, null)]).error,
       /^INVALID_CONFIG: Cluster-level/,
     );
-    assert.equal(ask(state, brokerResource, '', [minIsr(set, '2')]).error, 'NONE');
-    assert.equal(change(state, minIsr(set, '2')).error, 'NONE', 'a topic can override it');
+    assert.equal(alterResource(state, brokerResource, '', [minIsr(set, '2')]).error, 'NONE');
+    assert.equal(alterOrders(state, minIsr(set, '2')).error, 'NONE', 'a topic can override it');
   });
 });
 
 describe('AlterConfigs at the controller', () => {
   it('leaves a resource with what the request names and nothing else', () => {
-    const state = orders({ 'retention.ms': '1', 'retention.bytes': '2' });
+    const state = createState({ 'retention.ms': '1', 'retention.bytes': '2' });
     const configs = [
       { name: 'retention.ms', value: '1' },
       { name: 'segment.ms', value: '3' },
@@ -140,11 +154,11 @@ describe('AlterConfigs at the controller', () => {
     const resources = [{ resourceType: topicResource, resourceName: 'orders', configs }];
     const { records, response } = alterConfigs(state, { resources, validateOnly: false });
     assert.equal(response.responses[0]?.errorCode, 0);
-    assert.deepEqual(written(records), { 'retention.bytes': null, 'segment.ms': '3' });
+    assert.deepEqual(toConfigValues(records), { 'retention.bytes': null, 'segment.ms': '3' });
   });
 });
 
-function orders(configs: Readonly<Record<string, string>>): TestState {
+function createState(configs: Readonly<Record<string, string>>): TestState {
   const state = new TestState().brokers(1, 2, 3);
   state.topic('orders', []);
   for (const [name, value] of Object.entries(configs)) {
@@ -157,21 +171,26 @@ function configRecord(resourceType: number, resourceName: string, name: string, 
   return { type: 'Config', value: { resourceType, resourceName, name, value } } as const;
 }
 
-function change(state: TestState, ...changes: readonly Change[]) {
-  return ask(state, topicResource, 'orders', changes);
+function alterOrders(state: TestState, ...changes: readonly Change[]) {
+  return alterResource(state, topicResource, 'orders', changes);
 }
 
-function ask(state: TestState, resourceType: number, resourceName: string, changes: readonly Change[]) {
+function alterResource(
+  state: TestState,
+  resourceType: number,
+  resourceName: string,
+  changes: readonly Change[],
+) {
   const configs = changes.map(([name, configOperation, value]) => ({ name, configOperation, value }));
   const request = { resources: [{ resourceType, resourceName, configs }], validateOnly: false };
   const { records, response } = incrementalAlterConfigs(state, request);
-  const [answer] = response.responses;
-  const name = errorByCode(answer?.errorCode ?? -1).name;
-  const message = answer?.errorMessage ?? null;
-  return { error: message === null ? name : `${name}: ${message}`, records: written(records) };
+  const [resourceResponse] = response.responses;
+  const name = errorByCode(resourceResponse?.errorCode ?? -1).name;
+  const message = resourceResponse?.errorMessage ?? null;
+  return { error: message === null ? name : `${name}: ${message}`, records: toConfigValues(records) };
 }
 
-function written(
+function toConfigValues(
   records: ReturnType<typeof alterConfigs>['records'],
 ): Readonly<Record<string, string | null>> {
   return Object.fromEntries(

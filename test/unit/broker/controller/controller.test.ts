@@ -11,13 +11,13 @@ import { registration } from './controllerState.ts';
 /** A quorum that commits when the test says so. */
 class FakeQuorum {
   logEndOffset = 10;
-  leads = true;
+  isLeader = true;
   readonly appended: (readonly Buffer[])[] = [];
   #committed = 10;
   #waiting: { readonly offset: number; readonly callback: (ok: boolean) => void }[] = [];
 
   append(values: readonly Buffer[]): number | undefined {
-    if (!this.leads) return undefined;
+    if (!this.isLeader) return undefined;
     this.appended.push(values);
     this.logEndOffset += values.length;
     return this.logEndOffset - 1;
@@ -25,7 +25,7 @@ class FakeQuorum {
 
   whenCommitted(offset: number, callback: (ok: boolean) => void): void {
     if (offset < this.#committed) callback(true);
-    else if (this.leads) this.#waiting.push({ offset, callback });
+    else if (this.isLeader) this.#waiting.push({ offset, callback });
     else callback(false);
   }
 
@@ -36,8 +36,8 @@ class FakeQuorum {
     for (const { callback } of done) callback(true);
   }
 
-  lose(): void {
-    this.leads = false;
+  loseLeadership(): void {
+    this.isLeader = false;
     for (const { callback } of this.#waiting.splice(0)) callback(false);
   }
 }
@@ -46,63 +46,63 @@ describe('Controller', () => {
   const topic: MetadataRecord = { type: 'Topic', value: { name: 'orders', topicId: 'A'.repeat(22) } };
 
   it('acts on what it has appended at once, and answers when that is committed', () => {
-    const { controller, quorum } = made();
-    const answers: unknown[] = [];
+    const { controller, quorum } = createController();
+    const responses: unknown[] = [];
     controller.apply(
       () => ({ records: [topic], response: 'created' }),
-      (answer) => answers.push(answer),
+      (response) => responses.push(response),
     );
     assert.ok(controller.state.image.topicsByName.has('orders'));
     assert.equal(controller.state.image.offset, 10);
-    assert.deepEqual(answers, []);
+    assert.deepEqual(responses, []);
     quorum.commit();
-    assert.deepEqual(answers, ['created']);
+    assert.deepEqual(responses, ['created']);
   });
 
   it('answers what needs no record at once, when everything it decides from is committed', () => {
-    const { controller } = made();
-    const answers: unknown[] = [];
+    const { controller } = createController();
+    const responses: unknown[] = [];
     controller.apply(
       () => ({ records: [], response: 'fine' }),
-      (answer) => answers.push(answer),
+      (response) => responses.push(response),
     );
-    assert.deepEqual(answers, ['fine']);
+    assert.deepEqual(responses, ['fine']);
   });
 
   it('does not tell what might still be lost: what needs no record waits for the records before it', () => {
-    const { controller, quorum } = made();
-    const answers: unknown[] = [];
+    const { controller, quorum } = createController();
+    const responses: unknown[] = [];
     controller.apply(
       () => ({ records: [topic], response: 'created' }),
-      (answer) => answers.push(answer),
+      (response) => responses.push(response),
     );
     controller.apply(
       (state) => ({ records: [], response: state.image.topicsByName.has('orders') ? 'exists' : 'unknown' }),
-      (answer) => answers.push(answer),
+      (response) => responses.push(response),
     );
-    assert.deepEqual(answers, []);
+    assert.deepEqual(responses, []);
     quorum.commit();
-    assert.deepEqual(answers, ['created', 'exists']);
+    assert.deepEqual(responses, ['created', 'exists']);
   });
 
   it('answers nobody when it is none any more', () => {
-    const { controller, quorum } = made();
-    const answers: unknown[] = [];
-    const ask = (records: readonly MetadataRecord[]): void =>
+    const { controller, quorum } = createController();
+    const responses: unknown[] = [];
+    const apply = (records: readonly MetadataRecord[]): void =>
       controller.apply(
         () => ({ records, response: 'done' }),
-        (answer) => answers.push(answer),
+        (response) => responses.push(response),
       );
-    ask([topic]);
-    ask([]);
-    quorum.lose();
-    assert.deepEqual(answers, [undefined, undefined]);
-    ask([topic]);
-    assert.deepEqual(answers, [undefined, undefined, undefined]);
+    apply([topic]);
+    apply([]);
+    quorum.loseLeadership();
+    assert.deepEqual(responses, [undefined, undefined]);
+    apply([topic]);
+    assert.deepEqual(responses, [undefined, undefined, undefined]);
   });
 
   it('gives every broker one session to be heard of, then fences it', () => {
-    const { controller, quorum, timers } = made();
+    const { controller, quorum, timers } = createController();
     timers.advanceTo(900);
     assert.equal(quorum.appended.length, 0);
     controller.state.sessions.touch(1, timers.now);
@@ -112,14 +112,14 @@ describe('Controller', () => {
   });
 
   it('fences nobody when it is closed', () => {
-    const { controller, quorum, timers } = made();
+    const { controller, quorum, timers } = createController();
     controller.close();
     timers.advanceTo(10_000);
     assert.equal(quorum.appended.length, 0);
   });
 });
 
-function made() {
+function createController() {
   const timers = new Timers(0);
   const quorum = new FakeQuorum();
   const image = new MetadataImage();

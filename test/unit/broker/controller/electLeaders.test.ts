@@ -14,7 +14,7 @@ const preferred = 0;
 const unclean = 1;
 
 /** Broker 2 leads what 1 should; nobody leads what only 3 had, and 3 is gone. */
-function waiting(): TestState {
+function createState(): TestState {
   const state = new TestState().brokers(1, 2, 3);
   state.topic('moved', [{ replicas: [1, 2], isr: [1, 2], leader: 2 }]);
   state.topic('offline', [{ replicas: [3, 2], isr: [3], leader: 3 }]);
@@ -22,59 +22,59 @@ function waiting(): TestState {
   return state;
 }
 
-function ask(state: TestState, electionType: number, topics: readonly string[] | null, partition = 0) {
+function elect(state: TestState, electionType: number, topics: readonly string[] | null, partition = 0) {
   const topicPartitions = topics?.map((topic) => ({ topic, partitions: [partition] })) ?? null;
   const { records, response } = electLeaders(state, { electionType, topicPartitions, timeoutMs: 0 });
   state.replay(...records);
   return response;
 }
 
-function outcome(state: TestState, electionType: number, topic: string, partition = 0) {
-  return ask(state, electionType, [topic], partition).replicaElectionResults[0]?.partitionResult[0]
+function electOne(state: TestState, electionType: number, topic: string, partition = 0) {
+  return elect(state, electionType, [topic], partition).replicaElectionResults[0]?.partitionResult[0]
     ?.errorCode;
 }
 
-function leaderOf(state: TestState, topic: string): number | undefined {
+function getLeader(state: TestState, topic: string): number | undefined {
   return state.image.topicsByName.get(topic)?.partitions[0]?.leader;
 }
 
 describe('ElectLeaders', () => {
   it('gives the preferred leader its partition back', () => {
-    const state = waiting();
-    assertError(outcome(state, preferred, 'moved'), 'NONE');
-    assert.equal(leaderOf(state, 'moved'), 1);
-    assertError(outcome(state, preferred, 'moved'), 'ELECTION_NOT_NEEDED');
+    const state = createState();
+    assertError(electOne(state, preferred, 'moved'), 'NONE');
+    assert.equal(getLeader(state, 'moved'), 1);
+    assertError(electOne(state, preferred, 'moved'), 'ELECTION_NOT_NEEDED');
   });
 
   it('says when the preferred leader cannot lead', () => {
-    const state = waiting();
+    const state = createState();
     state.replay(...fenceBroker(state, 1));
-    assertError(outcome(state, preferred, 'moved'), 'PREFERRED_LEADER_NOT_AVAILABLE');
-    assertError(outcome(state, preferred, 'offline'), 'PREFERRED_LEADER_NOT_AVAILABLE');
+    assertError(electOne(state, preferred, 'moved'), 'PREFERRED_LEADER_NOT_AVAILABLE');
+    assertError(electOne(state, preferred, 'offline'), 'PREFERRED_LEADER_NOT_AVAILABLE');
   });
 
   it('elects whoever lives, whatever the config says, for who asks for an unclean election', () => {
-    const state = waiting();
-    assertError(outcome(state, unclean, 'offline'), 'NONE');
-    assert.equal(leaderOf(state, 'offline'), 2);
+    const state = createState();
+    assertError(electOne(state, unclean, 'offline'), 'NONE');
+    assert.equal(getLeader(state, 'offline'), 2);
     assert.equal(state.image.topicsByName.get('offline')?.partitions[0]?.leaderRecoveryState, 1);
-    assertError(outcome(state, unclean, 'offline'), 'ELECTION_NOT_NEEDED');
+    assertError(electOne(state, unclean, 'offline'), 'ELECTION_NOT_NEEDED');
   });
 
   it('says when nobody lives', () => {
-    const state = waiting();
+    const state = createState();
     state.replay(...fenceBroker(state, 2));
-    assertError(outcome(state, unclean, 'offline'), 'ELIGIBLE_LEADERS_NOT_AVAILABLE');
+    assertError(electOne(state, unclean, 'offline'), 'ELIGIBLE_LEADERS_NOT_AVAILABLE');
   });
 
   it('does not know topics and partitions that are not there', () => {
-    assertError(outcome(waiting(), preferred, 'nothing'), 'UNKNOWN_TOPIC_OR_PARTITION');
-    assertError(outcome(waiting(), preferred, 'moved', 7), 'UNKNOWN_TOPIC_OR_PARTITION');
+    assertError(electOne(createState(), preferred, 'nothing'), 'UNKNOWN_TOPIC_OR_PARTITION');
+    assertError(electOne(createState(), preferred, 'moved', 7), 'UNKNOWN_TOPIC_OR_PARTITION');
   });
 
   it('elects everywhere when no topic is named, and leaves out what was well', () => {
-    const state = waiting();
-    const { replicaElectionResults } = ask(state, unclean, null);
+    const state = createState();
+    const { replicaElectionResults } = elect(state, unclean, null);
     assert.deepEqual(
       replicaElectionResults.map(({ topic, partitionResult }) => [
         topic,
@@ -88,7 +88,7 @@ describe('ElectLeaders', () => {
   });
 
   it('refuses an election that it does not know, for every partition', () => {
-    const response = ask(waiting(), 7, ['moved']);
+    const response = elect(createState(), 7, ['moved']);
     assertError(response.errorCode, 'INVALID_REQUEST');
     assertError(response.replicaElectionResults[0]?.partitionResult[0]?.errorCode, 'INVALID_REQUEST');
   });
@@ -96,14 +96,14 @@ describe('ElectLeaders', () => {
 
 describe('elections of the controller itself', () => {
   it('give every preferred leader that may lead its partition back', () => {
-    const state = waiting();
+    const state = createState();
     state.replay(...electPreferredLeaders(state));
-    assert.deepEqual([leaderOf(state, 'moved'), leaderOf(state, 'offline')], [1, -1]);
+    assert.deepEqual([getLeader(state, 'moved'), getLeader(state, 'offline')], [1, -1]);
     assert.deepEqual(electPreferredLeaders(state), []);
   });
 
   it('are unclean only where the topic allows it', () => {
-    const state = waiting();
+    const state = createState();
     assert.deepEqual(electUncleanLeaders(state), []);
     const name = 'unclean.leader.election.enable';
     state.replay({
@@ -111,8 +111,8 @@ describe('elections of the controller itself', () => {
       value: { resourceType: 2, resourceName: 'offline', name, value: 'true' },
     });
     state.replay(...electUncleanLeaders(state));
-    assert.equal(leaderOf(state, 'offline'), 2);
-    assert.equal(leaderOf(state, 'moved'), 2, 'an existing leader is not replaced');
+    assert.equal(getLeader(state, 'offline'), 2);
+    assert.equal(getLeader(state, 'moved'), 2, 'an existing leader is not replaced');
   });
 });
 
@@ -129,19 +129,19 @@ describe('another min.insync.replicas', () => {
       return [elr, partitionEpoch];
     });
   };
-  const kept = [[2], 0];
-  const forgotten = [[], 1];
+  const unchanged = [[2], 0];
+  const cleared = [[], 1];
 
   it('makes the topic forget who was eligible: they may lack what is committed from now on', () => {
-    assert.deepEqual(change(2, 'orders'), [forgotten, kept]);
+    assert.deepEqual(change(2, 'orders'), [cleared, unchanged]);
   });
 
   it('makes every topic forget when it is that of the cluster', () => {
-    assert.deepEqual(change(4, ''), [forgotten, forgotten]);
+    assert.deepEqual(change(4, ''), [cleared, cleared]);
   });
 
   it('is the only config of which that is so', () => {
-    assert.deepEqual(change(2, 'orders', 'retention.ms'), [kept, kept]);
+    assert.deepEqual(change(2, 'orders', 'retention.ms'), [unchanged, unchanged]);
   });
 
   it('writes nothing where there is nothing to forget', () => {

@@ -146,13 +146,13 @@ interface NewTopic {
   readonly partitions: readonly (readonly number[])[];
 }
 
-type Step = { readonly record: MetadataRecord } | { readonly topic: NewTopic };
+type HistoryStep = { readonly record: MetadataRecord } | { readonly topic: NewTopic };
 
 /**
  * A topic is made whole: with its partitions, and unless its name or id is taken.
  * @param ids of the topics that are made
  */
-function stepsWith(ids: readonly string[]): fc.Arbitrary<Step[]> {
+function stepsWith(ids: readonly string[]): fc.Arbitrary<HistoryStep[]> {
   const topics = fc.record({
     name: topicNames,
     topicId: fc.constantFrom(...ids),
@@ -170,7 +170,7 @@ function stepsWith(ids: readonly string[]): fc.Arbitrary<Step[]> {
 const steps = stepsWith(firstIds);
 const laterSteps = stepsWith(laterIds);
 
-function replay(image: MetadataImage, history: readonly Step[]): MetadataImage {
+function replay(image: MetadataImage, history: readonly HistoryStep[]): MetadataImage {
   for (const step of history) {
     if ('record' in step) image.replay(step.record, image.offset + 1);
     else addTopic(image, step.topic);
@@ -202,12 +202,12 @@ function addTopic(image: MetadataImage, { name, topicId, partitions }: NewTopic)
 }
 
 /** Through their bytes, as a snapshot has them. */
-function written(image: MetadataImage): MetadataRecord[] {
+function toSnapshotRecords(image: MetadataImage): MetadataRecord[] {
   return [...imageRecords(image)].map((record) => decodeMetadataRecord(encodeMetadataRecord(record)));
 }
 
 /** All that there is in an image, orders included. */
-function contents(image: MetadataImage): unknown {
+function getContents(image: MetadataImage): unknown {
   const { brokers, topicsById, topicsByName, featureLevels, nextProducerId, offset } = image;
   const configs = [...image.allConfigs()].map(({ values, ...resource }) => ({
     ...resource,
@@ -233,8 +233,8 @@ describe('the records of an image', () => {
       fc.property(steps, steps, (history, other) => {
         const image = replay(new MetadataImage(), history);
         const loaded = replay(new MetadataImage(), other);
-        loaded.load(written(image), image.offset);
-        assert.deepEqual(contents(loaded), contents(image));
+        loaded.load(toSnapshotRecords(image), image.offset);
+        assert.deepEqual(getContents(loaded), getContents(image));
       }),
       { numRuns: 300 },
     );
@@ -251,7 +251,7 @@ describe('the records of an image', () => {
       addTopic(image, { name: 'brief', topicId: 'AAAAAAAAAAAAAAAAAAAAAw', partitions: [[1]] });
       image.replay({ type: 'RemoveTopic', value: { topicId: 'AAAAAAAAAAAAAAAAAAAAAw' } }, image.offset + 1);
     }
-    const types = written(image).map(({ type }) => type);
+    const types = toSnapshotRecords(image).map(({ type }) => type);
     assert.deepEqual(types, ['RegisterBroker', 'Topic', 'Partition', 'Partition', 'ProducerIds']);
   });
 
@@ -261,9 +261,9 @@ describe('the records of an image', () => {
         const image = replay(new MetadataImage(), history);
         const loaded = new MetadataImage();
         loaded.load([...imageRecords(image)], image.offset);
-        const before = contents(loaded);
+        const before = getContents(loaded);
         replay(image, more);
-        assert.deepEqual(contents(loaded), before);
+        assert.deepEqual(getContents(loaded), before);
       }),
     );
   });
@@ -275,25 +275,25 @@ describe('the difference of two images', () => {
       fc.property(steps, laterSteps, (history, more) => {
         const before = replay(new MetadataImage(), history);
         const after = replay(before.clone(), more);
-        const told = new Set([...diffImages(before, after)].map(show));
+        const changes = new Set([...diffImages(before, after)].map(formatChange));
         for (const topic of before.topicsById.values()) {
-          assert.equal(told.has(`gone ${topic.id}`), !after.topicsById.has(topic.id));
+          assert.equal(changes.has(`gone ${topic.id}`), !after.topicsById.has(topic.id));
         }
         for (const topic of after.topicsById.values()) {
           topic.partitions.forEach((partition, index) => {
-            const known = before.topicsById.get(topic.id)?.partitions[index];
-            const isSame = JSON.stringify(known) === JSON.stringify(partition);
-            if (!isSame) assert.ok(told.has(`partition ${topic.id} ${index}`), `${topic.name}-${index}`);
+            const previous = before.topicsById.get(topic.id)?.partitions[index];
+            const isSame = JSON.stringify(previous) === JSON.stringify(partition);
+            if (!isSame) assert.ok(changes.has(`partition ${topic.id} ${index}`), `${topic.name}-${index}`);
           });
         }
         for (const id of [1, 2, 3]) {
           const [old, now] = [before, after].map(({ brokers }) => brokers.get(id));
-          assert.equal(told.has(`broker ${id}`), !isDeepStrictEqual(old, now));
+          assert.equal(changes.has(`broker ${id}`), !isDeepStrictEqual(old, now));
         }
         for (const { resourceType, resourceName } of [...before.allConfigs(), ...after.allConfigs()]) {
           const [old, now] = [before, after].map((image) => image.getConfigs(resourceType, resourceName));
-          const isTold = told.has(`config ${resourceType}:${resourceName}`);
-          assert.equal(isTold, !isDeepStrictEqual(old, now), resourceName);
+          const isReported = changes.has(`config ${resourceType}:${resourceName}`);
+          assert.equal(isReported, !isDeepStrictEqual(old, now), resourceName);
         }
       }),
     );
@@ -310,7 +310,7 @@ describe('the difference of two images', () => {
     addTopic(before, { name: 'orders', topicId: 'AAAAAAAAAAAAAAAAAAAAAg', partitions: [[1]] });
     const after = new MetadataImage();
     addTopic(after, { name: 'orders', topicId: 'AAAAAAAAAAAAAAAAAAAAAw', partitions: [[1]] });
-    assert.deepEqual([...diffImages(before, after)].map(show), [
+    assert.deepEqual([...diffImages(before, after)].map(formatChange), [
       'gone AAAAAAAAAAAAAAAAAAAAAg',
       'partition AAAAAAAAAAAAAAAAAAAAAw 0',
     ]);
@@ -322,11 +322,13 @@ describe('the difference of two images', () => {
     const after = before.clone();
     const config = { resourceType: topicResource, resourceName: 'orders', name: 'retention.ms', value: '1' };
     after.replay({ type: 'Config', value: config }, after.offset + 1);
-    assert.deepEqual([...diffImages(before, after)].map(show), ['config 2:orders']);
+    assert.deepEqual([...diffImages(before, after)].map(formatChange), ['config 2:orders']);
   });
 });
 
-function show(change: ReturnType<typeof diffImages> extends Iterable<infer Change> ? Change : never): string {
+function formatChange(
+  change: ReturnType<typeof diffImages> extends Iterable<infer Change> ? Change : never,
+): string {
   switch (change.type) {
     case 'topicRemoved':
       return `gone ${change.topic.id}`;

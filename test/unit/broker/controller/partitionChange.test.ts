@@ -32,14 +32,14 @@ function partition(change: Partial<PartitionRegistration>): PartitionRegistratio
   };
 }
 
-interface Circumstances extends PartitionTarget {
+interface ChangeOptions extends PartitionTarget {
   readonly alive?: readonly number[];
   readonly election?: Election;
   readonly minIsr?: number;
 }
 
-function changeOf(before: PartitionRegistration, circumstances: Circumstances) {
-  const { alive = [1, 2, 3], election = 'online', minIsr = 1, ...target } = circumstances;
+function buildChangeRecord(before: PartitionRegistration, options: ChangeOptions) {
+  const { alive = [1, 2, 3], election = 'online', minIsr = 1, ...target } = options;
   return changePartition(
     id,
     before,
@@ -49,11 +49,8 @@ function changeOf(before: PartitionRegistration, circumstances: Circumstances) {
 }
 
 /** What becomes of the partition; undefined when nothing does. */
-function change(
-  before: PartitionRegistration,
-  circumstances: Circumstances,
-): PartitionRegistration | undefined {
-  const record = changeOf(before, circumstances);
+function change(before: PartitionRegistration, options: ChangeOptions): PartitionRegistration | undefined {
+  const record = buildChangeRecord(before, options);
   return record === undefined ? undefined : mergePartition(before, record);
 }
 
@@ -73,7 +70,7 @@ describe('changePartition: elections', () => {
       [after?.isr, after?.leader, after?.leaderEpoch, after?.partitionEpoch],
       [[1, 3], 1, 4, 10],
     );
-    assert.equal(changeOf(partition({}), { isr: [1, 3] })?.leader, noLeaderChange);
+    assert.equal(buildChangeRecord(partition({}), { isr: [1, 3] })?.leader, noLeaderChange);
   });
 
   it('elects the first in-sync replica in the order of the assignment, in a new epoch', () => {
@@ -118,10 +115,10 @@ describe('changePartition: eligible leader replicas', () => {
   });
 
   it('who leaves when too few are left is eligible, and stays so while others leave', () => {
-    const one = change(partition({}), { isr: [1], minIsr: 2, alive: [1] });
-    assert.deepEqual(roles(one), [1, [1], [2, 3], []]);
-    const none = change(one ?? partition({}), { isr: [], minIsr: 2, alive: [] });
-    assert.deepEqual(roles(none), [-1, [], [1, 2, 3], [1]]);
+    const oneInSync = change(partition({}), { isr: [1], minIsr: 2, alive: [1] });
+    assert.deepEqual(roles(oneInSync), [1, [1], [2, 3], []]);
+    const noneInSync = change(oneInSync ?? partition({}), { isr: [], minIsr: 2, alive: [] });
+    assert.deepEqual(roles(noneInSync), [-1, [], [1, 2, 3], [1]]);
   });
 
   it('keeps the last in-sync replica as an eligible one, and remembers who led', () => {
@@ -182,8 +179,8 @@ describe('changePartition: eligible leader replicas', () => {
         fc.pre(isr.length > 0);
         const before = partition({ replicas: [3, 1, 5, 2, 4], isr, leader: isr[at % isr.length] ?? -1 });
         const staying = isr.filter((replica) => !leaving.includes(replica));
-        const may = alive.filter((replica) => !leaving.includes(replica));
-        const after = change(before, { isr: staying, alive: may, minIsr }) ?? before;
+        const acceptable = alive.filter((replica) => !leaving.includes(replica));
+        const after = change(before, { isr: staying, alive: acceptable, minIsr }) ?? before;
         assert.ok(after.isr.length + after.elr.length > 0, 'some replica has all records');
         assert.ok([...after.isr, ...after.elr].every((replica) => isr.includes(replica)));
         assert.ok(!after.isr.some((replica) => after.elr.includes(replica)));
@@ -215,9 +212,9 @@ describe('changePartition: reassignment', () => {
   });
 
   it('leaves nobody eligible who has left', () => {
-    const back = { isr: [1], replicas: [1, 2], removingReplicas: [], addingReplicas: [], minIsr: 2 };
-    assert.deepEqual(change({ ...moving, isr: [1, 4] }, back)?.elr, []);
-    assert.deepEqual(change({ ...moving, isr: [1, 2, 4] }, back)?.elr, [2]);
+    const revert = { isr: [1], replicas: [1, 2], removingReplicas: [], addingReplicas: [], minIsr: 2 };
+    assert.deepEqual(change({ ...moving, isr: [1, 4] }, revert)?.elr, []);
+    assert.deepEqual(change({ ...moving, isr: [1, 2, 4] }, revert)?.elr, [2]);
   });
 
   it('names the leader again when a replica leaves, so that it is fenced', () => {

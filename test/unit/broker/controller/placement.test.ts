@@ -14,8 +14,8 @@ describe('placeReplicas', () => {
 
   it('shifts the followers with each round, so that not one broker inherits all of a lost one', () => {
     const placed = placeReplicas({ alive: [1, 2, 3], fenced: [] }, 0, 6, 2, 0);
-    const heirs = placed.filter(([leader]) => leader === 1).map(([, follower]) => follower);
-    assert.deepEqual(heirs, [2, 3]);
+    const successors = placed.filter(([leader]) => leader === 1).map(([, follower]) => follower);
+    assert.deepEqual(successors, [2, 3]);
   });
 
   it('goes on where the partitions that exist have ended', () => {
@@ -45,26 +45,26 @@ describe('placeReplicas', () => {
       fc.property(counts, ({ brokers, fenced, partitions, factor, start }) => {
         const alive = Array.from({ length: brokers }, (_, index) => index + 1);
         const dead = Array.from({ length: fenced }, (_, index) => 100 + index);
-        const wanted = Math.min(factor, brokers + fenced);
+        const replicationFactor = Math.min(factor, brokers + fenced);
         const first = start % brokers;
-        const placed = placeReplicas({ alive, fenced: dead }, 0, partitions, wanted, first);
+        const placed = placeReplicas({ alive, fenced: dead }, 0, partitions, replicationFactor, first);
         for (const replicas of placed) {
-          assert.equal(replicas.length, wanted);
-          assert.equal(new Set(replicas).size, wanted);
+          assert.equal(replicas.length, replicationFactor);
+          assert.equal(new Set(replicas).size, replicationFactor);
           assert.ok(alive.includes(replicas[0] ?? -1));
         }
-        spreadEvenly(
+        assertEvenSpread(
           placed.flatMap(([leader]) => leader ?? []),
           alive,
         );
         // Followers shift by whole rounds over the brokers: after whole rounds they are even, too.
-        if (partitions % (brokers * Math.max(1, brokers - 1)) === 0) spreadEvenly(placed.flat(), alive);
+        if (partitions % (brokers * Math.max(1, brokers - 1)) === 0) assertEvenSpread(placed.flat(), alive);
       }),
     );
   });
 });
 
-function spreadEvenly(taken: readonly number[], brokers: readonly number[]): void {
-  const counts = brokers.map((broker) => taken.filter((each) => each === broker).length);
+function assertEvenSpread(assigned: readonly number[], brokers: readonly number[]): void {
+  const counts = brokers.map((broker) => assigned.filter((id) => id === broker).length);
   assert.ok(Math.max(...counts) - Math.min(...counts) <= 1, `${counts}`);
 }

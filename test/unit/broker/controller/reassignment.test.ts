@@ -39,8 +39,8 @@ describe('reassignment', () => {
 
   it('goes back to what was before, and to those that are in sync of it', () => {
     const assignment = { replicas: [4, 1, 2], removingReplicas: [1, 2], addingReplicas: [4] };
-    const back = revertReassignment({ ...assignment, isr: [1, 4] });
-    assert.deepEqual(back, { replicas: [1, 2], isr: [1], unclean: false });
+    const reverted = revertReassignment({ ...assignment, isr: [1, 4] });
+    assert.deepEqual(reverted, { replicas: [1, 2], isr: [1], unclean: false });
     const lossy = revertReassignment({ ...assignment, isr: [4] });
     assert.deepEqual(lossy, { replicas: [1, 2], isr: [1], unclean: true });
   });

@@ -4,25 +4,25 @@ import { TopicChangeHistory } from '../../../../src/broker/controller/topicChang
 
 describe('RecentTopics', () => {
   it('tells those that changed behind an offset, each once, the first to change first', () => {
-    const recent = new TopicChangeHistory(4);
+    const history = new TopicChangeHistory(4);
     for (const [offset, topicId] of [
       [5, 'a'],
       [6, 'b'],
       [7, 'a'],
       [9, 'c'],
     ] as const) {
-      recent.record(topicId, offset);
+      history.record(topicId, offset);
     }
-    assert.deepEqual([...(recent.since(4) ?? [])], ['a', 'b', 'c']);
-    assert.deepEqual([...(recent.since(6) ?? [])], ['a', 'c']);
-    assert.deepEqual([...(recent.since(9) ?? [])], []);
-    assert.equal(recent.since(3), undefined);
+    assert.deepEqual([...(history.since(4) ?? [])], ['a', 'b', 'c']);
+    assert.deepEqual([...(history.since(6) ?? [])], ['a', 'c']);
+    assert.deepEqual([...(history.since(9) ?? [])], []);
+    assert.equal(history.since(3), undefined);
   });
 
   it('forgets the oldest, and says so', () => {
-    const recent = new TopicChangeHistory(-1);
-    for (let offset = 0; offset < 10_000; offset += 1) recent.record(`topic-${offset}`, offset);
-    assert.equal(recent.since(10), undefined);
-    assert.deepEqual([...(recent.since(9_997) ?? [])], ['topic-9998', 'topic-9999']);
+    const history = new TopicChangeHistory(-1);
+    for (let offset = 0; offset < 10_000; offset += 1) history.record(`topic-${offset}`, offset);
+    assert.equal(history.since(10), undefined);
+    assert.deepEqual([...(history.since(9_997) ?? [])], ['topic-9998', 'topic-9999']);
   });
 });

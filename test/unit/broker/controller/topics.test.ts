@@ -31,7 +31,8 @@ function create(state: TestState, topics: readonly NewTopic[], validateOnly = fa
   return { records, topics: response.topics };
 }
 
-const partitionsOf = (state: TestState, name: string) => state.image.topicsByName.get(name)?.partitions ?? [];
+const getPartitions = (state: TestState, name: string) =>
+  state.image.topicsByName.get(name)?.partitions ?? [];
 
 describe('CreateTopics', () => {
   it('makes topic, configs and partitions, and answers with the id and the counts', () => {
@@ -43,7 +44,7 @@ describe('CreateTopics', () => {
     assert.equal(topic?.topicId, state.image.topicsByName.get('orders')?.id);
     assert.equal(state.image.getConfigs(2, 'orders').get('min.insync.replicas'), '2');
     assert.deepEqual(
-      partitionsOf(state, 'orders').map(({ isr }) => isr.length),
+      getPartitions(state, 'orders').map(({ isr }) => isr.length),
       [3, 3, 3, 3],
     );
   });
@@ -56,7 +57,7 @@ describe('CreateTopics', () => {
     );
     create(state, [{ partitions: -1 }]);
     assert.deepEqual(
-      partitionsOf(state, 'orders').map(({ replicas }) => replicas.length),
+      getPartitions(state, 'orders').map(({ replicas }) => replicas.length),
       [2, 2, 2, 2, 2],
     );
   });
@@ -72,7 +73,7 @@ describe('CreateTopics', () => {
       },
     ]);
     assert.deepEqual(
-      partitionsOf(state, 'orders').map(({ replicas, leader }) => [replicas, leader]),
+      getPartitions(state, 'orders').map(({ replicas, leader }) => [replicas, leader]),
       [
         [[2, 3], 2],
         [[3, 1], 3],
@@ -84,7 +85,7 @@ describe('CreateTopics', () => {
     const state = new TestState().brokers(1, 2, 3);
     state.replay(...fenceBroker(state, 2));
     create(state, [{ factor: 3 }]);
-    const [partition] = partitionsOf(state, 'orders');
+    const [partition] = getPartitions(state, 'orders');
     assert.deepEqual([partition?.replicas.length, [...(partition?.isr ?? [])].sort()], [3, [1, 3]]);
   });
 
@@ -102,7 +103,7 @@ describe('CreateTopics', () => {
     assert.deepEqual([...state.image.topicsByName.keys()], ['good']);
   });
 
-  const refusals: readonly (readonly [string, NewTopic, Parameters<typeof assertError>[1]])[] = [
+  const rejections: readonly (readonly [string, NewTopic, Parameters<typeof assertError>[1]])[] = [
     ['a name that is taken', { name: 'taken.topic' }, 'TOPIC_ALREADY_EXISTS'],
     ['a name that collides', { name: 'taken_topic' }, 'INVALID_TOPIC_EXCEPTION'],
     ['no partitions', { partitions: 0 }, 'INVALID_PARTITIONS'],
@@ -117,7 +118,7 @@ describe('CreateTopics', () => {
     ['a duplicate broker', { assignments: [[1, 1]] }, 'INVALID_REPLICA_ASSIGNMENT'],
     ['a broker that does not exist', { assignments: [[1, 9]] }, 'INVALID_REPLICA_ASSIGNMENT'],
   ];
-  for (const [what, topic, error] of refusals) {
+  for (const [what, topic, error] of rejections) {
     it(`refuses ${what}: ${error}`, () => {
       const state = new TestState().brokers(1, 2, 3);
       state.topic('taken.topic', []);
@@ -135,14 +136,14 @@ describe('CreateTopics', () => {
   });
 
   describe('with a policy', () => {
-    const strict = (): TestState => {
+    const createStateWithPolicy = (): TestState => {
       const state = new TestState({}, (name) => (name.startsWith('bad') ? `${name} is bad` : undefined));
       return state.brokers(1, 2, 3);
     };
     const bad = (topic: NewTopic = {}) => ({ name: 'bad', ...topic });
 
     it('refuses what the policy refuses, in its words, and makes the rest of the request', () => {
-      const state = strict();
+      const state = createStateWithPolicy();
       const { topics } = create(state, [bad(), { name: 'good' }, bad({ name: 'bad2', assignments: [[1]] })]);
       assertError(topics[0]?.errorCode, 'POLICY_VIOLATION');
       assert.equal(topics[0]?.errorMessage, 'bad is bad');
@@ -152,11 +153,11 @@ describe('CreateTopics', () => {
     });
 
     it('refuses it as well when it only validates', () => {
-      assertError(create(strict(), [bad()], true).topics[0]?.errorCode, 'POLICY_VIOLATION');
+      assertError(create(createStateWithPolicy(), [bad()], true).topics[0]?.errorCode, 'POLICY_VIOLATION');
     });
 
     it('asks the policy last: everything else that is wrong is said first, as in Kafka', () => {
-      const wrong: readonly (readonly [NewTopic, Parameters<typeof assertError>[1]])[] = [
+      const invalidTopics: readonly (readonly [NewTopic, Parameters<typeof assertError>[1]])[] = [
         [{ name: 'bad name' }, 'INVALID_TOPIC_EXCEPTION'],
         [{ name: 'bad_old' }, 'INVALID_TOPIC_EXCEPTION'],
         [{ name: 'bad.old' }, 'TOPIC_ALREADY_EXISTS'],
@@ -165,15 +166,18 @@ describe('CreateTopics', () => {
         [{ factor: 4 }, 'INVALID_REPLICATION_FACTOR'],
         [{ assignments: [[9]] }, 'INVALID_REPLICA_ASSIGNMENT'],
       ];
-      for (const [topic, error] of wrong) {
-        const state = strict();
+      for (const [topic, error] of invalidTopics) {
+        const state = createStateWithPolicy();
         state.topic('bad.old', []);
         assertError(create(state, [bad(topic)]).topics[0]?.errorCode, error);
       }
     });
 
     it('lets a name that was refused be asked for again under another that collides with it', () => {
-      const { topics } = create(strict(), [bad({ name: 'bad.twin' }), bad({ name: 'bad_twin' })]);
+      const { topics } = create(createStateWithPolicy(), [
+        bad({ name: 'bad.twin' }),
+        bad({ name: 'bad_twin' }),
+      ]);
       for (const topic of topics) assertError(topic.errorCode, 'POLICY_VIOLATION');
     });
   });
@@ -182,8 +186,8 @@ describe('CreateTopics', () => {
     const state = new TestState().brokers(1);
     state.replay(...fenceBroker(state, 1));
     assertError(create(state, [{ factor: 1 }]).topics[0]?.errorCode, 'INVALID_REPLICATION_FACTOR');
-    const byHand = create(state, [{ assignments: [[1]] }]).topics[0]?.errorCode;
-    assertError(byHand, 'INVALID_REPLICA_ASSIGNMENT');
+    const manualErrorCode = create(state, [{ assignments: [[1]] }]).topics[0]?.errorCode;
+    assertError(manualErrorCode, 'INVALID_REPLICA_ASSIGNMENT');
   });
 });
 
@@ -193,23 +197,23 @@ describe('CreatePartitions', () => {
     count: number,
     assignments: readonly (readonly number[])[] | null = null,
   ) => {
-    const asked = assignments === null ? null : assignments.map((brokerIds) => ({ brokerIds }));
-    const topics = [{ name: 'orders', count, assignments: asked }];
+    const requested = assignments === null ? null : assignments.map((brokerIds) => ({ brokerIds }));
+    const topics = [{ name: 'orders', count, assignments: requested }];
     const { records, response } = createPartitions(state, { topics, timeoutMs: 0, validateOnly: false });
     state.replay(...records);
     return response.results[0]?.errorCode;
   };
-  const withTwo = (): TestState => {
+  const createStateWithTwoPartitions = (): TestState => {
     const state = new TestState().brokers(1, 2, 3);
     create(state, [{ partitions: 2, factor: 2 }]);
     return state;
   };
 
   it('adds partitions with as many replicas as there are, and leaves the others', () => {
-    const state = withTwo();
-    const before = [...partitionsOf(state, 'orders')];
+    const state = createStateWithTwoPartitions();
+    const before = [...getPartitions(state, 'orders')];
     assertError(grow(state, 5), 'NONE');
-    const after = partitionsOf(state, 'orders');
+    const after = getPartitions(state, 'orders');
     assert.deepEqual(after.slice(0, 2), before);
     assert.deepEqual(
       after.map(({ replicas }) => replicas.length),
@@ -218,13 +222,13 @@ describe('CreatePartitions', () => {
   });
 
   it('places them as the client says', () => {
-    const state = withTwo();
+    const state = createStateWithTwoPartitions();
     assertError(grow(state, 3, [[3, 1]]), 'NONE');
-    assert.deepEqual(partitionsOf(state, 'orders')[2]?.replicas, [3, 1]);
+    assert.deepEqual(getPartitions(state, 'orders')[2]?.replicas, [3, 1]);
   });
 
   it('refuses to shrink, to stay, and assignments of another number', () => {
-    const state = withTwo();
+    const state = createStateWithTwoPartitions();
     assertError(grow(state, 1), 'INVALID_PARTITIONS');
     assertError(grow(state, 2), 'INVALID_PARTITIONS');
     assertError(grow(state, 4, [[1]]), 'INVALID_REPLICA_ASSIGNMENT');

@@ -8,25 +8,28 @@ import { assignUniformly } from '../../../../src/broker/group/consumer/uniformAs
 import { partitionKey } from '../../../../src/broker/partitionKey.ts';
 
 const topics = ['a', 'b', 'c'].map((id, index) => ({ id, partitions: [4, 4, 3][index] ?? 0 }));
-const nothing: ReadonlySet<string> = new Set();
+const noPartitions: ReadonlySet<string> = new Set();
 
-function subscribers(...reads: readonly string[]): Subscriber[] {
-  return reads.map((names, index) => ({
+function subscribers(...subscriptions: readonly string[]): Subscriber[] {
+  return subscriptions.map((names, index) => ({
     memberId: `m${index}`,
     topics: topics.filter(({ id }) => names.includes(id)),
-    previousTarget: nothing,
+    previousTarget: noPartitions,
   }));
 }
 
 /** The next round, with what the first one gave. */
-function again(assign: Assignor, before: readonly Subscriber[], reads: readonly string[]) {
-  const given = assign(before);
+function reassign(assign: Assignor, before: readonly Subscriber[], subscriptions: readonly string[]) {
+  const previous = assign(before);
   return assign(
-    subscribers(...reads).map((one) => ({ ...one, previousTarget: given.get(one.memberId) ?? nothing })),
+    subscribers(...subscriptions).map((subscriber) => ({
+      ...subscriber,
+      previousTarget: previous.get(subscriber.memberId) ?? noPartitions,
+    })),
   );
 }
 
-const shown = (assigned: ReadonlyMap<string, ReadonlySet<string>>): string[] =>
+const formatAssignment = (assigned: ReadonlyMap<string, ReadonlySet<string>>): string[] =>
   Array.from(assigned.values(), (keys) =>
     groupByTopic([...keys].sort())
       .map(({ topicId, partitions }) => `${topicId}${partitions.join('')}`)
@@ -35,13 +38,21 @@ const shown = (assigned: ReadonlyMap<string, ReadonlySet<string>>): string[] =>
 
 describe('range', () => {
   it('gives each member partitions of the same numbers', () => {
-    assert.deepEqual(shown(assignRanges(subscribers('ab', 'ab'))), ['a01 b01', 'a23 b23']);
-    assert.deepEqual(shown(assignRanges(subscribers('abc', 'ab', 'a'))), ['a01 b01 c012', 'a2 b23', 'a3']);
+    assert.deepEqual(formatAssignment(assignRanges(subscribers('ab', 'ab'))), ['a01 b01', 'a23 b23']);
+    assert.deepEqual(formatAssignment(assignRanges(subscribers('abc', 'ab', 'a'))), [
+      'a01 b01 c012',
+      'a2 b23',
+      'a3',
+    ]);
   });
 
   it('leaves what it can where it is', () => {
-    assert.deepEqual(shown(again(assignRanges, subscribers('a'), ['a', 'a'])), ['a01', 'a23']);
-    assert.deepEqual(shown(again(assignRanges, subscribers('a', 'a'), ['a', 'a', 'a'])), ['a01', 'a2', 'a3']);
+    assert.deepEqual(formatAssignment(reassign(assignRanges, subscribers('a'), ['a', 'a'])), ['a01', 'a23']);
+    assert.deepEqual(formatAssignment(reassign(assignRanges, subscribers('a', 'a'), ['a', 'a', 'a'])), [
+      'a01',
+      'a2',
+      'a3',
+    ]);
   });
 });
 
@@ -54,7 +65,7 @@ describe('uniform', () => {
   it('moves no more than it must', () => {
     const before = subscribers('abc', 'abc', 'abc');
     const first = assignUniformly(before);
-    const second = again(assignUniformly, before, ['abc', 'abc', 'abc', 'abc']);
+    const second = reassign(assignUniformly, before, ['abc', 'abc', 'abc', 'abc']);
     const stayed = [...first].flatMap(([memberId, keys]) =>
       [...keys].filter((key) => second.get(memberId)?.has(key)),
     );
@@ -69,13 +80,13 @@ describe('uniform', () => {
 
 for (const [name, assign] of Object.entries({ range: assignRanges, uniform: assignUniformly })) {
   it(`${name} gives every partition to one member who reads it, whatever was before`, () => {
-    const reads = fc.array(fc.subarray(['a', 'b', 'c']), { minLength: 1, maxLength: 6 });
+    const subscriptions = fc.array(fc.subarray(['a', 'b', 'c']), { minLength: 1, maxLength: 6 });
     fc.assert(
-      fc.property(reads, reads, (some, others) => {
-        const names = others.map((ids) => ids.join(''));
-        const assigned = again(assign, subscribers(...some.map((ids) => ids.join(''))), names);
-        const read = topics.filter(({ id }) => names.some((ids) => ids.includes(id)));
-        const expected = read.flatMap(({ id, partitions }) =>
+      fc.property(subscriptions, subscriptions, (before, after) => {
+        const names = after.map((ids) => ids.join(''));
+        const assigned = reassign(assign, subscribers(...before.map((ids) => ids.join(''))), names);
+        const subscribed = topics.filter(({ id }) => names.some((ids) => ids.includes(id)));
+        const expected = subscribed.flatMap(({ id, partitions }) =>
           Array.from({ length: partitions }, (_, index) => partitionKey(id, index)),
         );
         assert.deepEqual([...assigned.values()].flatMap((keys) => [...keys]).sort(), expected.sort());

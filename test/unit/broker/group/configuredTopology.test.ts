@@ -11,17 +11,17 @@ function configure(topics: Readonly<Record<string, number>>, ...subtopologies: S
   const {
     missingTopics,
     problem,
-    subtopologies: found,
+    subtopologies: configured,
   } = configureTopology({ epoch: 0, subtopologies }, new Topics(topics).directory);
   return {
     missing: Object.fromEntries(missingTopics.map(({ name, partitions }) => [name, partitions])),
-    tasks: Array.from(found?.values() ?? [], ({ tasks }) => tasks),
-    why: problem?.message,
+    tasks: Array.from(configured?.values() ?? [], ({ tasks }) => tasks),
+    message: problem?.message,
   };
 }
 
 /** Reads `from`, and writes into the repartition topic `into`. */
-const through = (id: string, from: string, into: string) =>
+const repartitioning = (id: string, from: string, into: string) =>
   subtopology(id, { repartitionSourceTopics: [internal(from)], repartitionSinkTopics: [into] });
 
 describe('a topology of Kafka Streams', () => {
@@ -34,8 +34,8 @@ describe('a topology of Kafka Streams', () => {
     const { missing, tasks } = configure(
       { in: 2, more: 5 },
       last,
-      through('2', 'b', 'c'),
-      through('1', 'a', 'b'),
+      repartitioning('2', 'b', 'c'),
+      repartitioning('1', 'a', 'b'),
       first,
     );
     assert.deepEqual(missing, { a: 5, b: 5, c: 5, log: 5 });
@@ -48,7 +48,7 @@ describe('a topology of Kafka Streams', () => {
     assert.deepEqual(configure({ in: 2 }, first, second), {
       missing: { a: 7 },
       tasks: [2, 7],
-      why: 'Internal topics are missing: a',
+      message: 'Internal topics are missing: a',
     });
   });
 
@@ -62,7 +62,7 @@ describe('a topology of Kafka Streams', () => {
       });
     assert.deepEqual(configure({ in: 2, table: 6 }, first, join(0)).missing, { a: 6 });
     assert.equal(
-      configure({ in: 2, table: 6 }, first, join(4)).why,
+      configure({ in: 2, table: 6 }, first, join(4)).message,
       "Number of partitions [4] of repartition topic [a] doesn't match number of partitions [6] of the source topic.",
     );
   });
@@ -72,13 +72,16 @@ describe('a topology of Kafka Streams', () => {
       sourceTopics: ['d', 'c', 'b', 'a'],
       stateChangelogTopics: [internal('log')],
     });
-    assert.equal(configure({}, reading).why, 'Source topics a, b, c and 1 additional topics are missing.');
-    const { why } = configure({ a: 1, b: 1, c: 1, d: 2, log: 1 }, reading);
-    assert.equal(why, 'Existing topic log has different number of partitions: expected 2, found 1');
+    assert.equal(
+      configure({}, reading).message,
+      'Source topics a, b, c and 1 additional topics are missing.',
+    );
+    const { message } = configure({ a: 1, b: 1, c: 1, d: 2, log: 1 }, reading);
+    assert.equal(message, 'Existing topic log has different number of partitions: expected 2, found 1');
   });
 
-  const impossible: readonly (readonly [string, Subtopologies])[] = [
-    ['has a cycle', [through('0', 'a', 'b'), through('1', 'b', 'a')]],
+  const invalidTopologies: readonly (readonly [string, Subtopologies])[] = [
+    ['has a cycle', [repartitioning('0', 'a', 'b'), repartitioning('1', 'b', 'a')]],
     [
       'reads a repartition topic that is never written',
       [subtopology('0', { repartitionSourceTopics: [internal('a')] })],
@@ -94,7 +97,7 @@ describe('a topology of Kafka Streams', () => {
       ],
     ],
   ];
-  for (const [what, subtopologies] of impossible) {
+  for (const [what, subtopologies] of invalidTopologies) {
     it(`is refused when it ${what}`, () => {
       assert.throws(() => configure({ in: 1 }, ...subtopologies), {
         name: 'ApiError',
