@@ -1,4 +1,4 @@
-/** A broker's standing with the controller, whatever the controller answers or fails to. */
+/** Tests broker registration, heartbeats and controlled shutdown against a fake controller. */
 import assert from 'node:assert/strict';
 import { BrokerLifecycle } from '../../../src/broker/brokerLifecycle.ts';
 import type { ControllerChannel } from '../../../src/broker/controllerChannel.ts';
@@ -64,7 +64,7 @@ function startRegistered() {
 }
 
 describe('BrokerLifecycle', () => {
-  it('registers until it is taken, then beats with the epoch it was given', () => {
+  it('retries registration until it succeeds, then sends heartbeats with the assigned epoch', () => {
     const { controllers, lifecycle, advance } = startLifecycle();
     assert.equal(lifecycle.brokerEpoch, -1);
     controllers.take('register').reply(undefined);
@@ -86,7 +86,7 @@ describe('BrokerLifecycle', () => {
     });
   });
 
-  it('beats soon while it is fenced or unheard, and at leisure then', () => {
+  it('sends heartbeats early while fenced or after a failure, and otherwise at the configured interval', () => {
     const { controllers, advance } = startLifecycle();
     controllers.take('register').reply({ errorCode: 0, brokerEpoch: 7 });
     controllers.take('beat').reply(fenced);
@@ -101,7 +101,7 @@ describe('BrokerLifecycle', () => {
   });
 
   for (const error of ['STALE_BROKER_EPOCH', 'BROKER_ID_NOT_REGISTERED'] as const) {
-    it(`registers anew when the controller does not know it any more: ${error}`, () => {
+    it(`registers again after ${error}`, () => {
       const { controllers, lifecycle, advance } = startRegistered();
       advance(1_000);
       controllers.take('beat').reply({ ...fenced, errorCode: errorCodes[error] });
@@ -111,7 +111,7 @@ describe('BrokerLifecycle', () => {
     });
   }
 
-  it('asks to leave, again and again, and goes when it may', () => {
+  it('repeats the shutdown request until the controller approves it', () => {
     const { controllers, lifecycle, advance } = startRegistered();
     let stopped = 0;
     lifecycle.beginControlledShutdown(() => {
@@ -127,7 +127,7 @@ describe('BrokerLifecycle', () => {
     assert.deepEqual([stopped, controllers.requests.length], [1, 0]);
   });
 
-  it('goes at once when it was never taken', () => {
+  it('shuts down immediately if it never registered', () => {
     const { lifecycle } = startLifecycle();
     let stopped = false;
     lifecycle.beginControlledShutdown(() => {
@@ -136,7 +136,7 @@ describe('BrokerLifecycle', () => {
     assert.ok(stopped);
   });
 
-  it('goes without leave when no controller answers: the last of a quorum must be able to stop', () => {
+  it('shuts down without approval if no controller responds, so that the last voter can stop', () => {
     const { controllers, lifecycle, advance } = startRegistered();
     let stopped = 0;
     lifecycle.beginControlledShutdown(() => {

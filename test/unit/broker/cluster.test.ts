@@ -4,13 +4,13 @@ import { batchOf, produceBody, TestCluster } from './testCluster.ts';
 
 const dayMs = 24 * 3600 * 1000;
 
-describe('the clock of a cluster', () => {
+describe('cluster clock', () => {
   for (const [what, ms] of [
     ['the thread was blocked briefly', 300],
     ['the thread was blocked for seconds', 4_000],
     ['the machine slept', dayMs],
   ] as const) {
-    it(`takes nobody for dead because ${what}`, () => {
+    it(`fences no broker when ${what}`, () => {
       const test = TestCluster.started();
       test.createTopic('orders', [[1, 2, 3]]);
       const { controllerId } = test;
@@ -33,7 +33,7 @@ describe('the clock of a cluster', () => {
     });
   }
 
-  it('still notices who is dead, only as much later', () => {
+  it('still detects a dead broker after a pause', () => {
     const test = TestCluster.started();
     test.createTopic('orders', [[1, 2, 3]]);
     test.cluster.killNode(1);
@@ -43,8 +43,8 @@ describe('the clock of a cluster', () => {
   });
 });
 
-describe('a leap in time', () => {
-  it('lets what is stored expire, and brokers miss nobody', () => {
+describe('time jump', () => {
+  it('applies retention without fencing any broker', () => {
     const test = TestCluster.started();
     test.createTopic('orders', [[1, 2, 3]], { 'retention.ms': String(dayMs) });
     test.createTopic('kept', [[1, 2, 3]], { 'retention.ms': '-1' });
@@ -71,7 +71,7 @@ describe('a leap in time', () => {
     assert.equal(test.produce(1, 'kept', ['b'])?.baseOffset, 1);
   });
 
-  it('compacts what has been replaced', () => {
+  it('compacts superseded records', () => {
     const test = TestCluster.started({ nodes: 1 });
     const configs = { 'cleanup.policy': 'compact', 'min.cleanable.dirty.ratio': '0', 'segment.ms': '60000' };
     test.createTopic('prices', [[1]], configs);
@@ -89,7 +89,7 @@ describe('a leap in time', () => {
     test.leap(dayMs);
     producePrice('1');
     test.leap(dayMs);
-    // It closes the segment before it.
+    // This record rolls the previous segment.
     producePrice('2');
     assert.ok(log.sizeBytes > 2_000);
     test.leap(60_000);

@@ -1,4 +1,4 @@
-/** One connection: answers in the order of the requests, and what becomes of bytes that are no requests. */
+/** Tests response ordering, fault injection and malformed input on a single connection. */
 import assert from 'node:assert/strict';
 import { BrokerConfigs } from '../../../src/broker/config/configs.ts';
 import { Connection, type ConnectionHost } from '../../../src/broker/connection.ts';
@@ -19,7 +19,7 @@ import { produceApi } from '../../../src/protocol/messages/produce.ts';
 import { syncGroupApi } from '../../../src/protocol/messages/syncGroup.ts';
 import { batchOf, produceBody, TestCluster } from './testCluster.ts';
 
-/** Requests of one API, answered when the test says so. */
+/** A connection with one handler whose responses the test releases. */
 class ConnectionHarness {
   readonly written: Buffer[] = [];
   readonly waiting: (() => void)[] = [];
@@ -84,7 +84,7 @@ class ConnectionHarness {
     return Buffer.concat(encodeRequestFrame(heartbeatApi, 0, header, body));
   }
 
-  /** Answers the oldest request that waits, and lets the connection go on. */
+  /** Responds to the oldest pending request and resumes the connection. */
   respondNext(): void {
     this.waiting.shift()?.();
     for (const run of this.deferred.splice(0)) run();
@@ -96,7 +96,7 @@ class ConnectionHarness {
 }
 
 describe('Connection', () => {
-  it('begins a request only when the one before is answered', () => {
+  it('starts a request only after responding to the previous one', () => {
     const test = new ConnectionHarness();
     test.connection.receive(
       Buffer.concat([test.request(1, 'a'), test.request(2, 'b'), test.request(3, 'c')]),
@@ -109,7 +109,7 @@ describe('Connection', () => {
     assert.deepEqual(test.respondedIds, [1, 2, 3]);
   });
 
-  it('does not begin the next request within whatever answers this one', () => {
+  it('defers the next request instead of starting it inside the response callback', () => {
     const test = new ConnectionHarness();
     test.connection.receive(Buffer.concat([test.request(1, 'a'), test.request(2, 'b')]));
     test.waiting.shift()?.();
@@ -119,7 +119,7 @@ describe('Connection', () => {
     assert.deepEqual(test.started, ['a', 'b']);
   });
 
-  it('tells who watches which error an answer has, be it of one part', () => {
+  it('reports the error of each response to the observer', () => {
     const reportedErrors: string[] = [];
     const observer = {
       requestCompleted: ({ error }: { readonly error: string }) => void reportedErrors.push(error),
@@ -132,8 +132,8 @@ describe('Connection', () => {
     assert.deepEqual(reportedErrors, ['NONE', 'UNKNOWN_MEMBER_ID']);
   });
 
-  describe('with a fault on its API', () => {
-    it('answers with the error, and carries nothing out', () => {
+  describe('with an injected fault', () => {
+    it('returns the error without running the handler', () => {
       const test = new ConnectionHarness();
       test.fault = { kind: 'error', error: 'NOT_COORDINATOR' };
       test.connection.receive(test.request(7));
@@ -146,7 +146,7 @@ describe('Connection', () => {
       assert.deepEqual(test.respondedIds, [7, 8], 'the connection stays open');
     });
 
-    it('cuts the connection before the request is carried out, or after it', () => {
+    it('closes the connection before or after handling the request', () => {
       const test = new ConnectionHarness();
       test.fault = { kind: 'cut' };
       test.connection.receive(test.request(1));
@@ -162,7 +162,7 @@ describe('Connection', () => {
       );
     });
 
-    it('carries it out when the delay is over, unless the client has gone', () => {
+    it('handles the request after the delay, unless the client has disconnected', () => {
       for (const isDisconnected of [false, true]) {
         const test = new ConnectionHarness();
         test.fault = { kind: 'delay', delayMs: 50 };
@@ -176,7 +176,7 @@ describe('Connection', () => {
     });
   });
 
-  it('takes frames in any pieces', () => {
+  it('accepts frames that are split at any byte', () => {
     const test = new ConnectionHarness();
     test.respondsImmediately = true;
     for (const byte of Buffer.concat([test.request(1), test.request(2)])) {
@@ -185,7 +185,7 @@ describe('Connection', () => {
     assert.deepEqual(test.respondedIds, [1, 2]);
   });
 
-  it('answers thousands of small requests in one chunk without growing the stack', () => {
+  it('handles thousands of small requests in one chunk without growing the stack', () => {
     const test = new ConnectionHarness();
     test.respondsImmediately = true;
     const count = 10_000;
@@ -196,7 +196,7 @@ describe('Connection', () => {
     assert.equal(test.drained, 1);
   });
 
-  it('counts what waits, and tells when it is worked off', () => {
+  it('tracks the backlog and reports when it is drained', () => {
     const test = new ConnectionHarness();
     const frame = test.request(2);
     test.connection.receive(Buffer.concat([test.request(1), frame, frame.subarray(0, 7)]));
@@ -208,14 +208,14 @@ describe('Connection', () => {
     assert.ok(test.drained > 0);
   });
 
-  it('goes on after a request that has no answer', () => {
+  it('continues after a request that has no response', () => {
     const test = new ConnectionHarness();
     test.respondsImmediately = true;
     test.connection.receive(Buffer.concat([test.request(1, 'silent'), test.request(2)]));
     assert.deepEqual(test.respondedIds, [2]);
   });
 
-  it('is closed by a handler that cannot tell its error otherwise, and begins nothing more', () => {
+  it('stops processing requests after a handler closes the connection', () => {
     const test = new ConnectionHarness();
     test.respondsImmediately = true;
     test.connection.receive(Buffer.concat([test.request(1, 'close'), test.request(2)]));
@@ -223,7 +223,7 @@ describe('Connection', () => {
     assert.deepEqual(test.started, ['close']);
   });
 
-  it('forgets what a client waits for when it goes, and answers nothing after', () => {
+  it('cancels pending requests and sends nothing after it is closed', () => {
     const test = new ConnectionHarness();
     test.connection.receive(Buffer.concat([test.request(1), test.request(2)]));
     test.connection.close();
@@ -244,7 +244,7 @@ describe('Connection', () => {
     'an HTTP request': Buffer.from('GET / HTTP/1.1\r\nHost: localhost\r\n\r\n'),
   };
   for (const [what, bytes] of Object.entries(malformed)) {
-    it(`is closed by ${what}`, () => {
+    it(`closes on ${what}`, () => {
       const test = new ConnectionHarness();
       test.respondsImmediately = true;
       test.connection.receive(Buffer.concat([test.request(1), bytes]));
@@ -255,7 +255,7 @@ describe('Connection', () => {
     });
   }
 
-  it('answers an unknown version of ApiVersions in version 0, and goes on', () => {
+  it('responds to an unknown ApiVersions version in version 0 and stays open', () => {
     const test = new ConnectionHarness();
     test.respondsImmediately = true;
     const unknown = Buffer.from([0, 0, 0, 11, 0, 18, 0, 99, 0, 0, 0, 7, 0xff, 0xff, 0]);
@@ -287,7 +287,7 @@ describe('Connection', () => {
     assert.deepEqual(test.written[0], expected);
   });
 
-  it('throws what is a bug of ours and not a fault of the client', () => {
+  it('rethrows an internal error', () => {
     const test = new ConnectionHarness();
     test.connection.receive(test.request(1));
     const broken = new ConnectionHarness();
@@ -313,8 +313,8 @@ function createHost(test: ConnectionHarness): ConnectionHost {
   };
 }
 
-describe('requests that wait behind a long one', () => {
-  it('begin after the state that released it is whole again: a member that leaves as the group rebalances', () => {
+describe('requests queued behind a delayed request', () => {
+  it('run only when the group state is consistent again, for a member that leaves during a rebalance', () => {
     const test = TestCluster.started({ configs: { 'group.initial.rebalance.delay.ms': '100' } });
     test.until('a coordinator', () => {
       const { coordinators } = test.ask(1, findCoordinatorApi, { coordinatorKeys: ['g'] });
@@ -342,16 +342,16 @@ describe('requests that wait behind a long one', () => {
     );
     const client = member === firstJoin.response ? first : second;
     const { memberId = '', generationId = -1 } = member ?? {};
-    // It asks for its assignment, which its leader has not made yet, and says goodbye behind that.
+    // The member sends SyncGroup before the leader has assigned partitions, and queues LeaveGroup behind it.
     client.begin(syncGroupApi, { groupId: 'g', generationId, memberId, assignments: [] }, 3);
     const left = client.begin(leaveGroupApi, { groupId: 'g', memberId }, 0);
     third.begin(joinGroupApi, join(''), 3);
-    test.until('the goodbye is answered', () => left.response !== undefined);
+    test.until('the LeaveGroup response arrives', () => left.response !== undefined);
     assert.equal(left.response?.errorCode, 0);
   });
 });
 
-describe('Produce requests in a row', () => {
+describe('pipelined Produce requests', () => {
   const encodeProduce = (test: TestCluster, correlationId: number, acks: number): Buffer => {
     const body = produceBody('orders', batchOf([`${correlationId}`], test.now), acks);
     return Buffer.concat(encodeRequestFrame(produceApi, 9, { correlationId, clientId: null }, body));
@@ -364,7 +364,7 @@ describe('Produce requests in a row', () => {
   const getCorrelationIds = ({ received }: { readonly received: readonly Buffer[] }): readonly number[] =>
     received.map((frame) => frame.readInt32BE(0));
 
-  it('wait for their replicas together, and are answered in their order', () => {
+  it('wait for replication together and get their responses in order', () => {
     const test = startCluster();
     const client = test.client(1);
     test.network.isCut = (from) => from !== 1;
@@ -374,11 +374,11 @@ describe('Produce requests in a row', () => {
     assert.equal(test.replica(1, 'orders').log.logEndOffset, 3);
     assert.deepEqual(getCorrelationIds(client), [], 'the acks=1 response waits for the previous one');
     test.network.isCut = () => false;
-    test.until('all are answered', () => client.received.length === 3);
+    test.until('all responses arrive', () => client.received.length === 3);
     assert.deepEqual(getCorrelationIds(client), [1, 2, 3]);
   });
 
-  it('take one round of replication, however many came at once', () => {
+  it('need only one replication round when they arrive together', () => {
     const test = startCluster();
     const client = test.client(1);
     const countMessages = (requests: number): number => {
@@ -396,7 +396,7 @@ describe('Produce requests in a row', () => {
     assert.equal(client.received.length, 21);
   });
 
-  it('hold up a request of another kind that follows them', () => {
+  it('block a following request of another API', () => {
     const test = startCluster();
     const client = test.client(1);
     test.network.isCut = (from) => from !== 1;
@@ -406,11 +406,11 @@ describe('Produce requests in a row', () => {
     client.send(Buffer.concat([encodeProduce(test, 1, -1), other, encodeProduce(test, 3, -1)]));
     assert.equal(test.replica(1, 'orders').log.logEndOffset, 1);
     test.network.isCut = () => false;
-    test.until('all are answered', () => client.received.length === 3);
+    test.until('all responses arrive', () => client.received.length === 3);
     assert.deepEqual(getCorrelationIds(client), [1, 2, 3]);
   });
 
-  it('are forgotten with their client', () => {
+  it('are removed from the purgatory when the client disconnects', () => {
     const test = startCluster();
     const client = test.client(1);
     test.network.isCut = (from) => from !== 1;

@@ -1,4 +1,4 @@
-/** What arrives, when and in which order, while a node is isolated or slow. */
+/** Tests message delivery and ordering while a node is isolated or slow. */
 import assert from 'node:assert/strict';
 import { FaultInjectingNetwork } from '../../../src/broker/faultInjectingNetwork.ts';
 
@@ -10,15 +10,15 @@ class NetworkHarness {
     this.network.deliver(from, to, () => this.arrived.push(`${from}>${to}${label}`));
   }
 
-  /** What has arrived since the last time. */
+  /** Advances the clock and returns the messages that arrived since the last call. */
   receiveAt(now: number): readonly string[] {
     this.network.advanceTo(now);
     return this.arrived.splice(0);
   }
 }
 
-describe('DrillNetwork', () => {
-  it('without a drill delivers at once and in order', () => {
+describe('FaultInjectingNetwork', () => {
+  it('delivers immediately and in order without a fault', () => {
     const harness = new NetworkHarness();
     harness.send(1, 2);
     harness.send(2, 3);
@@ -27,7 +27,7 @@ describe('DrillNetwork', () => {
     assert.equal(harness.network.nextArrival(), undefined);
   });
 
-  it('an isolated node hears itself and nobody else; the others hear each other', () => {
+  it('drops only the messages between an isolated node and other nodes', () => {
     const harness = new NetworkHarness();
     harness.network.injectFault(2, { kind: 'isolated' });
     for (const from of [1, 2, 3]) for (const to of [1, 2, 3]) harness.send(from, to);
@@ -37,7 +37,7 @@ describe('DrillNetwork', () => {
     assert.deepEqual(harness.receiveAt(1_000), ['1>2'], 'dropped messages are not delivered later');
   });
 
-  it('a slow node is slow in both directions, and two slow nodes are slower still', () => {
+  it('delays a slow node in both directions, and adds the delays of two slow nodes', () => {
     const harness = new NetworkHarness();
     harness.network.injectFault(2, { kind: 'slow', delayMs: 100 });
     harness.network.injectFault(3, { kind: 'slow', delayMs: 50 });
@@ -56,7 +56,7 @@ describe('DrillNetwork', () => {
     assert.deepEqual(harness.receiveAt(150), ['2>3']);
   });
 
-  it('counts a delay from when the message was sent', () => {
+  it('measures a delay from the send time', () => {
     const harness = new NetworkHarness();
     harness.network.injectFault(1, { kind: 'slow', delayMs: 10 });
     harness.receiveAt(1_000);
@@ -71,7 +71,7 @@ describe('DrillNetwork', () => {
       (network: FaultInjectingNetwork) => network.injectFault(1, { kind: 'slow', delayMs: 1 }),
     ],
   ] as const) {
-    it(`no message overtakes another when a node ${what}`, () => {
+    it(`preserves message order when a node ${what}`, () => {
       const harness = new NetworkHarness();
       harness.network.injectFault(1, { kind: 'slow', delayMs: 500 });
       harness.send(1, 2, 'a');
@@ -84,7 +84,7 @@ describe('DrillNetwork', () => {
     });
   }
 
-  it('isolation loses what was under way to the node, and nothing else', () => {
+  it('drops only the in-flight messages of a node that becomes isolated', () => {
     const harness = new NetworkHarness();
     harness.network.injectFault(1, { kind: 'slow', delayMs: 10 });
     harness.send(1, 2);
@@ -93,7 +93,7 @@ describe('DrillNetwork', () => {
     assert.deepEqual(harness.receiveAt(1_000), ['1>3']);
   });
 
-  it('a node has one drill, and says which', () => {
+  it('keeps at most one fault per node', () => {
     const { network } = new NetworkHarness();
     assert.equal(network.getFault(1), undefined);
     network.injectFault(1, { kind: 'isolated' });

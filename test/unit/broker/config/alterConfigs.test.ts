@@ -1,6 +1,4 @@
-/**
- * Configs that are altered while the cluster runs: who refuses what, and that the rest takes effect at once.
- */
+/** Tests that dynamic config changes are validated and take effect immediately. */
 import assert from 'node:assert/strict';
 import { errorByCode, errorCodes } from '../../../../src/protocol/errors.ts';
 import { alterConfigsApi } from '../../../../src/protocol/messages/alterConfigs.ts';
@@ -13,8 +11,8 @@ const topicResource = 2;
 const brokerResource = 4;
 const [set, remove] = [0, 1] as const;
 
-describe('altered configs', () => {
-  it('of a topic hold on every replica', () => {
+describe('dynamic configs', () => {
+  it('applies a topic config on every replica', () => {
     const test = startCluster();
     alter(test, 1, topicResource, 'orders', {
       'max.message.bytes': '77',
@@ -27,7 +25,7 @@ describe('altered configs', () => {
     assertError(test.produce(1, 'orders', ['x'.repeat(100)])?.errorCode, 'MESSAGE_TOO_LARGE');
   });
 
-  it('of all brokers hold where neither the topic nor the broker says otherwise', () => {
+  it('applies a cluster default unless the topic or the broker overrides it', () => {
     const test = startCluster();
     test.createTopic('own', [[1, 2, 3]], { 'retention.ms': '9' });
     alter(test, 2, brokerResource, '', { 'log.retention.ms': '5' });
@@ -40,7 +38,7 @@ describe('altered configs', () => {
     assert.deepEqual(retention('later'), [5, 5, 7]);
   });
 
-  it('of a broker are there again when it starts again', () => {
+  it('restores a broker config after a restart', () => {
     const test = startCluster();
     alter(test, 2, brokerResource, '2', { 'message.max.bytes': '77' });
     test.cluster.killNode(2);
@@ -51,7 +49,7 @@ describe('altered configs', () => {
     assert.equal(test.replica(2, 'orders').log.configs.maxMessageBytes, 77);
   });
 
-  it('let old segments go at once, where they are committed', () => {
+  it('deletes expired committed segments as soon as retention is lowered', () => {
     const test = startCluster();
     test.produce(1, 'orders', ['a', 'b']);
     test.advance(5_000);
@@ -62,7 +60,7 @@ describe('altered configs', () => {
     assert.deepEqual(logStartOffsets(), [2, 2, 2]);
   });
 
-  it('commit what waited for more replicas than are wanted now', () => {
+  it('advances the high watermark when min.insync.replicas is lowered', () => {
     const test = startCluster();
     test.createTopic('paired', [[1, 2]], { 'min.insync.replicas': '2' });
     test.cluster.killNode(2);
@@ -75,7 +73,7 @@ describe('altered configs', () => {
     assertError(test.produce(1, 'paired', ['b'])?.errorCode, 'NONE');
   });
 
-  it('unclean.leader.election.enable brings a leader back, at once', () => {
+  it('elects a leader as soon as unclean.leader.election.enable is set', () => {
     const test = startCluster();
     test.createTopic('risky', [[2, 3]]);
     const controller = test.controllerId;
@@ -89,7 +87,7 @@ describe('altered configs', () => {
     test.until('3 leads', () => getRiskyPartition(test)?.leader === 3, 200);
   });
 
-  it('leave nothing behind when they are taken back', () => {
+  it('removes the resource from the image when its last config is deleted', () => {
     const test = startCluster();
     const alteredTopics = (): readonly string[] =>
       [...(test.cluster.broker(1)?.image.allConfigs() ?? [])]
@@ -102,7 +100,7 @@ describe('altered configs', () => {
   });
 });
 
-describe('IncrementalAlterConfigs at the broker that is asked', () => {
+describe('IncrementalAlterConfigs on the receiving broker', () => {
   const dynamic = 'log.retention.ms';
   const rejections: readonly (readonly [string, number, string, readonly Change[], string])[] = [
     [
@@ -178,11 +176,11 @@ describe('IncrementalAlterConfigs at the broker that is asked', () => {
     ['a resource of an unknown type', 5, 'x', [], 'INVALID_REQUEST: Unknown resource type 5'],
   ];
   for (const [what, resourceType, name, changes, error] of rejections) {
-    it(`refuses ${what}`, () =>
+    it(`rejects ${what}`, () =>
       assert.deepEqual(alterAndGetErrors(startCluster(), [[resourceType, name, changes]]), [error]));
   }
 
-  it('refuses a resource that is named twice, and passes the others on', () => {
+  it('rejects a duplicate resource and forwards the others', () => {
     const test = startCluster();
     const duplicate = 'INVALID_REQUEST: Each resource must appear at most once.';
     const change: readonly Change[] = [['retention.ms', set, '5']];
@@ -195,7 +193,7 @@ describe('IncrementalAlterConfigs at the broker that is asked', () => {
     assert.deepEqual(alterAndGetErrors(test, requested), [duplicate, unknownTopic, duplicate]);
   });
 
-  it('takes a config that nobody knows, and shows nobody its value', () => {
+  it('accepts an unknown config and treats its value as sensitive', () => {
     const test = startCluster();
     alter(test, 1, brokerResource, '1', { 'plug.in': 'secret' });
     const [config] = describeConfigs(test, 1, brokerResource, '1', ['plug.in']);
@@ -207,19 +205,19 @@ describe('IncrementalAlterConfigs at the broker that is asked', () => {
 });
 
 describe('AlterConfigs', () => {
-  it('takes back what it does not name', () => {
+  it('deletes configs that the request omits', () => {
     const test = startCluster();
     alter(test, 1, topicResource, 'orders', { 'retention.ms': '5' });
     const configs = [{ name: 'segment.ms', value: '6' }];
     const resources = [{ resourceType: topicResource, resourceName: 'orders', configs }];
     assert.equal(test.ask(2, alterConfigsApi, { resources }).responses[0]?.errorCode, errorCodes.NONE);
-    test.until('everywhere', () => test.replica(3, 'orders').log.configs.segmentMs === 6);
+    test.until('the config is propagated', () => test.replica(3, 'orders').log.configs.segmentMs === 6);
     assert.equal(test.replica(3, 'orders').log.configs.retentionMs, 604_800_000);
   });
 });
 
 describe('ListConfigResources', () => {
-  it('names the brokers that live, their loggers, and the topics', () => {
+  it('lists live brokers, their loggers and topics', () => {
     const test = startCluster();
     test.cluster.killNode(3);
     test.until('3 is fenced', () => !isActive(test, 3));
@@ -248,7 +246,7 @@ function startCluster(configs: Readonly<Record<string, string>> = {}): TestClust
   return test;
 }
 
-/** Sets configs, or takes back those whose value is null; done when every node knows it. */
+/** Sets configs, deleting those whose value is null, and waits until every node has the change. */
 function alter(
   test: TestCluster,
   nodeId: number,
@@ -260,7 +258,7 @@ function alter(
     ([key, value]): Change => [key, value === null ? remove : set, value],
   );
   assert.deepEqual(alterAndGetErrors(test, [[resourceType, name, changes]], nodeId), ['NONE']);
-  test.until('every node knows', () =>
+  test.until('every node has the change', () =>
     test.running.every(({ image }) =>
       Object.entries(values).every(
         ([key, value]) => (image.getConfigs(resourceType, name).get(key) ?? null) === value,

@@ -1,6 +1,6 @@
 /**
- * `docs/broker-configs.md` says which configs do something here. Its tables are made from the definitions,
- * and those are held to the code: what no code reads does nothing. `EDDY_REWRITE=1` writes the tables anew.
+ * Checks that `docs/broker-configs.md` matches the config definitions, and that a config is marked as
+ * implemented only if the code reads it. Set `EDDY_REWRITE=1` to regenerate the tables.
  */
 import assert from 'node:assert/strict';
 import { globSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -14,8 +14,8 @@ const root = join(import.meta.dirname, '../../../..');
 const definitions = join(root, 'src/broker/config');
 const manual = join(root, 'docs/broker-configs.md');
 
-describe('the manual of configs', () => {
-  it('tells which do something here, and which are kept and described', async () => {
+describe('docs/broker-configs.md', () => {
+  it('lists the implemented configs and those that are only stored', async () => {
     const before = readFileSync(manual, 'utf8');
     const [intro = ''] = before.split(/^## /m);
     const after = `${intro}${renderImplementedConfigs()}\n${await renderIgnoredConfigs()}`;
@@ -23,7 +23,7 @@ describe('the manual of configs', () => {
     else assert.equal(before, after, 'run with EDDY_REWRITE=1 to regenerate it');
   });
 
-  it('calls a config obeyed when some code names it, or what takes its default or its limits from it', () => {
+  it('marks a config as implemented only if the code uses it, directly or as a default or limit', () => {
     const code = globSync(['src/broker/**/*.ts', 'src/server/**/*.ts'], { cwd: root })
       .filter((file) => !/configDefinitions?\.ts|ConfigDefinitions\.ts|brokerConfigs/i.test(file))
       .map((file) => readFileSync(join(root, file), 'utf8'))

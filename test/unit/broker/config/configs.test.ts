@@ -1,4 +1,4 @@
-/** Which value of a config holds: layers over layers, and configs that say the same in other units. */
+/** Tests config precedence, synonyms in other units, and value validation. */
 import assert from 'node:assert/strict';
 import { brokerConfigs } from '../../../../src/broker/config/configDefinitions.ts';
 import { BrokerConfigs, configSource, dynamicConfigs } from '../../../../src/broker/config/configs.ts';
@@ -9,7 +9,7 @@ import { brokerResource, MetadataImage } from '../../../../src/broker/controller
 const none = new Map<string, string>();
 
 describe('BrokerConfigs', () => {
-  it('takes the topic before this broker, this broker before all brokers, those before the file, it before defaults', () => {
+  it('resolves in this order: topic, broker, cluster default, static config, default', () => {
     const broker = new Map([['log.retention.bytes', '2']]);
     const allBrokers = new Map([['log.retention.bytes', '3']]);
     const staticConfigs = new BrokerConfigs({ 'log.retention.bytes': '4' });
@@ -24,7 +24,7 @@ describe('BrokerConfigs', () => {
     assert.equal(new BrokerConfigs({}).topicNumber(none, 'retention.bytes'), -1);
   });
 
-  it('tells every layer, the one that holds first', () => {
+  it('lists synonyms in order of precedence', () => {
     const configs = new BrokerConfigs({ 'log.retention.bytes': '4' }).withDynamicConfigs({
       broker: new Map([['log.retention.bytes', '2']]),
       allBrokers: new Map([['log.retention.bytes', '3']]),
@@ -41,7 +41,7 @@ describe('BrokerConfigs', () => {
     );
   });
 
-  it('follows the metadata image as it changes', () => {
+  it('follows changes to the metadata image', () => {
     const image = new MetadataImage();
     const configs = new BrokerConfigs({}).withDynamicConfigs(dynamicConfigs(image, 2));
     const set = (resourceName: string, value: string | null): void => {
@@ -58,7 +58,7 @@ describe('BrokerConfigs', () => {
     assert.equal(configs.number('message.max.bytes'), 500);
   });
 
-  it('reads hours where neither minutes nor milliseconds are set, a nearer layer before a finer unit', () => {
+  it('prefers milliseconds to minutes, and minutes to hours', () => {
     const hours = new BrokerConfigs({ 'log.retention.hours': '2' });
     assert.equal(hours.topicNumber(none, 'retention.ms'), 7_200_000);
     const minutes = new BrokerConfigs({ 'log.retention.hours': '2', 'log.retention.minutes': '3' });
@@ -71,12 +71,12 @@ describe('BrokerConfigs', () => {
     assert.equal(defaults.topicString(none, 'flush.ms'), '9223372036854775807');
   });
 
-  it('takes any negative retention of a broker as none', () => {
+  it('treats any negative broker retention as unlimited', () => {
     const configs = new BrokerConfigs({ 'log.retention.ms': '-2' });
     assert.equal(configs.topicNumber(none, 'retention.ms'), -1);
   });
 
-  it('gives every config of a topic the default that Kafka states', () => {
+  it("uses Kafka's default for every topic config", () => {
     const configs = new BrokerConfigs({});
     for (const { name, default: value } of topicConfigs.values()) {
       assert.equal(configs.topicString(none, name), value, name);
@@ -84,7 +84,7 @@ describe('BrokerConfigs', () => {
   });
 });
 
-describe('values of configs', () => {
+describe('config values', () => {
   const rejections: readonly (readonly [string, string, string])[] = [
     ['retention.ms', 'soon', 'Invalid value soon for configuration retention.ms: Not a number of type LONG'],
     ['retention.ms', '-2', 'Invalid value -2 for configuration retention.ms: Value must be at least -1'],
@@ -120,11 +120,11 @@ describe('values of configs', () => {
     ],
   ];
   for (const [name, value, reason] of rejections) {
-    it(`${name}=${value} is refused`, () =>
+    it(`rejects ${name}=${value}`, () =>
       assert.equal(validateConfigValue(getDefinition(name), value), reason));
   }
 
-  it('are shown as Kafka writes them', () => {
+  it('formats values as Kafka does', () => {
     assert.equal(canonicalValue(getDefinition('preallocate'), ' TRUE'), 'true');
     assert.equal(canonicalValue(getDefinition('retention.ms'), ' +077 '), '77');
     assert.equal(canonicalValue(getDefinition('min.cleanable.dirty.ratio'), '1'), '1.0');
@@ -134,10 +134,10 @@ describe('values of configs', () => {
     );
   });
 
-  it('a list may be empty', () =>
+  it('accepts an empty list', () =>
     assert.equal(validateConfigValue(getDefinition('cleanup.policy'), ''), undefined));
 
-  it('every default is legal', () => {
+  it('accepts every default value', () => {
     for (const definition of [...topicConfigs.values(), ...brokerConfigs.values()]) {
       if (definition.default === null) continue;
       assert.equal(validateConfigValue(definition, definition.default), undefined, definition.name);

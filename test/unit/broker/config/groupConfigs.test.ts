@@ -1,6 +1,6 @@
 /**
- * What a group and a metrics subscription may set, in Kafka 4.4's words, and what holds for a group once
- * brokers allow less.
+ * Tests the validation of group and client metrics configs, with Kafka 4.4's error messages, and how broker
+ * limits bound stored values.
  */
 import assert from 'node:assert/strict';
 import { resolveGroupConfig } from '../../../../src/broker/config/resolveGroupConfig.ts';
@@ -11,8 +11,8 @@ import { TestState } from '../controller/controllerState.ts';
 const timeout = 'consumer.session.timeout.ms';
 const interval = 'consumer.heartbeat.interval.ms';
 
-describe('configs of groups', () => {
-  it('lie between the limits that brokers have, not those of Kafka', () => {
+describe('group configs', () => {
+  it("validates against the broker's limits instead of Kafka's defaults", () => {
     const state = new TestState({
       'group.consumer.min.session.timeout.ms': '6000',
       'group.consumer.max.session.timeout.ms': '10000',
@@ -30,7 +30,7 @@ describe('configs of groups', () => {
     );
   });
 
-  it('leave time for a heartbeat in a session, also where one of the two comes from the broker', () => {
+  it('requires a session timeout above the heartbeat interval, even if one comes from the broker', () => {
     const state = new TestState({
       'group.consumer.min.session.timeout.ms': '6000',
       'group.consumer.heartbeat.interval.ms': '7000',
@@ -41,7 +41,7 @@ describe('configs of groups', () => {
     assert.equal(validate(state, { [timeout]: '7000', [interval]: '7000' }), message);
   });
 
-  it('of an older cluster are bounded by the limits of today', () => {
+  it('clamps stored values to the current limits', () => {
     const state = new TestState({
       'group.share.session.timeout.ms': '900',
       'group.share.max.session.timeout.ms': '50000',
@@ -54,7 +54,7 @@ describe('configs of groups', () => {
   });
 });
 
-describe('clients that a metrics subscription matches', () => {
+describe('client metrics match patterns', () => {
   for (const [match, invalidPattern] of [
     ['client_id=app.*, client_source_port=[0-9]+', undefined],
     ['client_id=(?i)app', undefined],
@@ -63,7 +63,7 @@ describe('clients that a metrics subscription matches', () => {
     ['client_id=a=b', 'client_id=a=b'],
     ['colour=red', 'colour=red'],
   ] as const) {
-    it(`${match} is ${invalidPattern === undefined ? 'a pattern' : 'refused'}`, () => {
+    it(`${invalidPattern === undefined ? 'accepts' : 'rejects'} ${match}`, () => {
       const reason = validate(new TestState(), { match }, clientMetricsResource);
       const message = invalidPattern && `Illegal client matching pattern: ${invalidPattern}`;
       assert.equal(reason?.split(': ').slice(1).join(': '), message);

@@ -1,4 +1,4 @@
-/** Who may change an ISR, and to what (KIP-497, KIP-903). */
+/** Tests the validation of ISR changes (KIP-497, KIP-903). */
 import assert from 'node:assert/strict';
 import { alterPartition } from '../../../../src/broker/controller/alterPartition.ts';
 import { errorCodes } from '../../../../src/protocol/errors.ts';
@@ -19,7 +19,7 @@ interface RequestOverrides {
 const member = (brokerId: number, brokerEpoch = brokerId - 1) => ({ brokerId, brokerEpoch });
 
 describe('AlterPartition', () => {
-  it('changes the ISR and the partition epoch, and leaves the leader and its epoch', () => {
+  it('updates the ISR and partition epoch, but not the leader or leader epoch', () => {
     const { state, ask: alter } = createState();
     const { records, result } = alter({ isr: [member(1), member(2), member(3)] });
     assertError(result?.errorCode, 'NONE');
@@ -47,7 +47,7 @@ describe('AlterPartition', () => {
     ['a leader that would have to recover again', { leaderRecoveryState: 1 }, 'INVALID_REQUEST'],
   ];
   for (const [what, overrides, error] of rejections) {
-    it(`refuses ${what}: ${error}`, () => {
+    it(`rejects ${what}: ${error}`, () => {
       assertError(createState().ask(overrides).result?.errorCode, error);
     });
   }
@@ -56,14 +56,14 @@ describe('AlterPartition', () => {
     ['is fenced', { fenced: true }],
     ['is in controlled shutdown', { fenced: false, inControlledShutdown: true }],
   ] as const) {
-    it(`refuses a replica that ${what}: INELIGIBLE_REPLICA`, () => {
+    it(`rejects a replica that ${what}: INELIGIBLE_REPLICA`, () => {
       const { state, ask: alter } = createState();
       state.replay(registration(3, { brokerEpoch: 2, ...change }));
       assertError(alter({ isr: [member(1), member(3)] }).result?.errorCode, 'INELIGIBLE_REPLICA');
     });
   }
 
-  it('ends what it began: a leader that comes back from an unclean election says that it has recovered', () => {
+  it('lets an uncleanly elected leader expand the ISR only once it has recovered', () => {
     const { state, ask: alter } = createState({ isr: [1], leaderRecoveryState: 1 });
     const both = [member(1), member(2)];
     assertError(alter({ isr: both, leaderRecoveryState: 1 }).result?.errorCode, 'INVALID_REQUEST');
@@ -74,7 +74,7 @@ describe('AlterPartition', () => {
     assert.equal(state.image.topicsByName.get('orders')?.partitions[0]?.leaderRecoveryState, 0);
   });
 
-  it('completes a reassignment, and tells a leader that leaves by it: NEW_LEADER_ELECTED', () => {
+  it('completes a reassignment and returns NEW_LEADER_ELECTED to a removed leader', () => {
     const moving = { replicas: [3, 1], isr: [1], addingReplicas: [3], removingReplicas: [1] };
     const { state, ask: alter } = createState(moving);
     const { records, result } = alter({ isr: [member(1), member(3)] });
@@ -84,7 +84,7 @@ describe('AlterPartition', () => {
     assert.deepEqual([after?.replicas, after?.isr, after?.leader, after?.leaderEpoch], [[3], [3], 3, 6]);
   });
 
-  it('makes those eligible that leave when too few stay in sync', () => {
+  it('moves removed replicas to the ELR when the ISR falls below the minimum', () => {
     const { state, ask: alter } = createState();
     const value = { resourceType: 2, resourceName: 'orders', name: 'min.insync.replicas', value: '2' };
     state.replay({ type: 'Config', value });
@@ -92,7 +92,7 @@ describe('AlterPartition', () => {
     assert.deepEqual(state.image.topicsByName.get('orders')?.partitions[0]?.elr, [2]);
   });
 
-  it('knows a member without an epoch by its id alone', () => {
+  it('skips the epoch check for a member without a broker epoch', () => {
     assertError(createState().ask({ isr: [member(1, -1), member(2, -1)] }).result?.errorCode, 'NONE');
   });
 
@@ -100,14 +100,14 @@ describe('AlterPartition', () => {
     ['a leader with a stale broker epoch', { brokerEpoch: 99 }],
     ['a broker that is not registered', { brokerId: 9, brokerEpoch: 9 }],
   ] as const) {
-    it(`refuses the whole request of ${what}`, () => {
+    it(`rejects the whole request from ${what}`, () => {
       const { response, records } = createState().ask(overrides);
       assertError(response.errorCode, 'STALE_BROKER_EPOCH');
       assert.deepEqual([response.topics, records], [[], []]);
     });
   }
 
-  it('confirms a refusal in the log, so that only a present controller can end what a leader asked for', () => {
+  it('writes a NoOp record for a rejection, so that only the active controller can reject a change', () => {
     const { records } = createState().ask({ isr: [member(1), member(2, 0)] });
     assert.deepEqual(
       records.map(({ type }) => type),
@@ -116,7 +116,10 @@ describe('AlterPartition', () => {
   });
 });
 
-/** Broker 1 leads in leader epoch 5 and partition epoch 9; 2 is in sync, 3 is not, 4 holds no replica. */
+/**
+ * Creates a state in which broker 1 leads with leader epoch 5 and partition epoch 9. Broker 2 is in sync, 3
+ * is not, and 4 has no replica.
+ */
 function createState(change: Parameters<TestState['topic']>[1][number] = {}) {
   const state = new TestState().brokers(1, 2, 3, 4);
   const id = state.topic('orders', [

@@ -1,4 +1,4 @@
-/** Moves of partitions begin, are listed and are called off (KIP-455, KIP-860). */
+/** Tests starting, listing and cancelling partition reassignments (KIP-455, KIP-860). */
 import assert from 'node:assert/strict';
 import {
   alterReassignments,
@@ -10,7 +10,7 @@ import { TestState } from './controllerState.ts';
 
 type Partition = Parameters<TestState['topic']>[1][number];
 
-/** Broker 1 leads `orders` on 1 and 2; 3 and 4 hold nothing of it. */
+/** Creates a state in which `orders` has replicas on brokers 1 (the leader) and 2, but not on 3 and 4. */
 function createState(change: Partition = {}): TestState {
   const state = new TestState().brokers(1, 2, 3, 4);
   state.topic('orders', [{ replicas: [1, 2], isr: [1, 2], leader: 1, ...change }]);
@@ -39,7 +39,7 @@ function partition(state: TestState) {
 }
 
 describe('AlterPartitionReassignments', () => {
-  it('adds the new replicas and waits for them; leader and leader epoch stay', () => {
+  it('adds the new replicas without changing the leader or leader epoch', () => {
     const state = createState();
     assertError(reassign(state, [3, 1]), 'NONE');
     const { replicas, addingReplicas, removingReplicas, isr, leader, leaderEpoch } = partition(state);
@@ -47,7 +47,7 @@ describe('AlterPartitionReassignments', () => {
     assert.deepEqual([isr, leader, leaderEpoch], [[1, 2], 1, 0]);
   });
 
-  it('is done at once when nobody is new: who leaves is fenced by a new leader epoch', () => {
+  it('completes immediately if no replica is added, and bumps the leader epoch to fence removed replicas', () => {
     const state = createState();
     assertError(reassign(state, [2]), 'NONE');
     const { replicas, removingReplicas, isr, leader, leaderEpoch } = partition(state);
@@ -61,14 +61,14 @@ describe('AlterPartitionReassignments', () => {
     assert.deepEqual([replicas, leader, leaderEpoch], [[2, 1], 1, 0]);
   });
 
-  it('writes nothing when the partition is where it should be', () => {
+  it('writes no record if the assignment is unchanged', () => {
     const state = createState();
     const { offset } = state.image;
     assertError(reassign(state, [1, 2]), 'NONE');
     assert.equal(state.image.offset, offset);
   });
 
-  it('takes the place of a move that is under way', () => {
+  it('replaces a reassignment in progress', () => {
     const state = createState();
     reassign(state, [3, 1]);
     assertError(reassign(state, [4, 1]), 'NONE');
@@ -76,7 +76,7 @@ describe('AlterPartitionReassignments', () => {
     assert.deepEqual([replicas, addingReplicas, removingReplicas], [[4, 1, 2, 3], [4], [2, 3]]);
   });
 
-  it('goes to brokers that are fenced, too: they come back', () => {
+  it('accepts fenced brokers as targets', () => {
     const state = createState();
     state.replay(...fenceBroker(state, 3));
     assertError(reassign(state, [3]), 'NONE');
@@ -97,7 +97,7 @@ describe('AlterPartitionReassignments', () => {
     ['a cancellation without a reassignment', 'NO_REASSIGNMENT_IN_PROGRESS', null],
   ];
   for (const [what, error, replicas, options] of rejections) {
-    it(`refuses ${what}: ${error}`, () => {
+    it(`rejects ${what}: ${error}`, () => {
       const state = createState();
       const { offset } = state.image;
       assertError(reassign(state, replicas as readonly number[] | null, options ?? {}), error);
@@ -105,13 +105,13 @@ describe('AlterPartitionReassignments', () => {
     });
   }
 
-  it('counts for the replication factor what a move under way comes to', () => {
+  it('checks the replication factor against the target of a reassignment in progress', () => {
     const state = createState();
     reassign(state, [3, 1]);
     assertError(reassign(state, [4, 1], { mayChangeFactor: false }), 'NONE');
   });
 
-  it('is called off: the new replicas leave, and a leader among them is replaced', () => {
+  it('removes the added replicas on cancellation, and replaces a leader that is one of them', () => {
     const moving = {
       replicas: [3, 1, 2],
       addingReplicas: [3],
@@ -125,7 +125,7 @@ describe('AlterPartitionReassignments', () => {
     assert.deepEqual([replicas, addingReplicas, removingReplicas, isr, leader], [[1, 2], [], [], [1], 1]);
   });
 
-  it('is not called off where only the new replicas have every record', () => {
+  it('rejects a cancellation that needs an unclean election, unless the topic allows it', () => {
     const moving = { replicas: [3, 1, 2], addingReplicas: [3], removingReplicas: [2], isr: [3], leader: 3 };
     assertError(reassign(createState(moving), null), 'INVALID_REPLICA_ASSIGNMENT');
     const state = createState(moving);
@@ -140,7 +140,7 @@ describe('ListPartitionReassignments', () => {
   const list = (state: TestState, topics: Parameters<typeof listReassignments>[1]['topics']) =>
     listReassignments(state, { topics, timeoutMs: 0 }).response.topics;
 
-  it('lists what moves, of all topics or of those that are named', () => {
+  it('lists reassignments in progress for all topics or the requested ones', () => {
     const state = createState();
     assert.deepEqual(list(state, null), []);
     reassign(state, [3, 1]);

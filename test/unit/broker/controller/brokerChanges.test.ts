@@ -1,4 +1,4 @@
-/** Brokers come and go: what the controller writes down, and what that does to partitions. */
+/** Tests how the controller registers, fences and shuts down brokers, and the effect on partitions. */
 import assert from 'node:assert/strict';
 import {
   fenceBroker,
@@ -10,7 +10,7 @@ import { createTopics } from '../../../../src/broker/controller/createTopics.ts'
 import { assertError } from '../testCluster.ts';
 import { registration, TestState } from './controllerState.ts';
 
-/** Broker 1 leads, all three are in sync. */
+/** Creates a state in which broker 1 leads and all three brokers are in sync. */
 function createState(): TestState {
   const state = new TestState().brokers(1, 2, 3);
   state.topic('orders', [{ replicas: [1, 2, 3], isr: [1, 2, 3], leader: 1 }]);
@@ -22,13 +22,13 @@ function getPartition(state: TestState, topic = 'orders') {
   return { leader, isr, leaderEpoch };
 }
 
-/** What KIP-966 adds to that. */
+/** Returns the eligible leader replicas of a partition (KIP-966). */
 function getElr(state: TestState, topic = 'orders') {
   const { elr, lastKnownElr } = state.image.topicsByName.get(topic)?.partitions[0] ?? {};
   return { elr, lastKnownElr };
 }
 
-/** @param previousBrokerEpoch what a clean stop has left on the disk */
+/** @param previousBrokerEpoch The epoch that a clean shutdown stored on disk. */
 function register(state: TestState, brokerId: number, incarnationId: string, previousBrokerEpoch = -1) {
   const { records, response } = registerBroker(state, {
     brokerId,
@@ -64,7 +64,7 @@ function heartbeat(
 }
 
 describe('registerBroker', () => {
-  it('takes a new broker, fenced, with the offset of its record as its epoch', () => {
+  it('registers a new broker as fenced, with the record offset as its epoch', () => {
     const state = new TestState().brokers(1);
     const { response } = register(state, 2, 'a');
     assert.deepEqual([response.errorCode, response.brokerEpoch], [0, state.image.offset]);
@@ -72,27 +72,27 @@ describe('registerBroker', () => {
     assert.equal(state.image.isActive(2), false);
   });
 
-  it('answers a repeated request of the same start with the same epoch', () => {
+  it('returns the same epoch for a retry from the same incarnation', () => {
     const state = new TestState();
     const first = register(state, 1, 'a').response.brokerEpoch;
     const again = register(state, 1, 'a');
     assert.deepEqual([again.response.brokerEpoch, again.records], [first, []]);
   });
 
-  it('refuses another start while the earlier one is heard of, and takes it when its session has ended', () => {
+  it('rejects a new incarnation until the previous session expires', () => {
     const state = createState();
     assertError(register(state, 1, 'another').response.errorCode, 'DUPLICATE_BROKER_REGISTRATION');
     state.time += state.configs.number('broker.session.timeout.ms');
     assertError(register(state, 1, 'another').response.errorCode, 'NONE');
   });
 
-  it('takes another start at once when the broker proves that the earlier one ended well', () => {
+  it('accepts a new incarnation immediately after a clean shutdown', () => {
     const state = createState();
     const { epoch } = state.image.brokers.get(1) ?? {};
     assertError(register(state, 1, 'another', epoch).response.errorCode, 'NONE');
   });
 
-  it('takes every leadership and ISR place of the earlier start away', () => {
+  it('removes the previous incarnation as leader and from all ISRs', () => {
     const state = createState();
     state.time += 1_000_000;
     const { response } = register(state, 1, 'another');
@@ -104,15 +104,15 @@ describe('registerBroker', () => {
     );
   });
 
-  it('takes another start of a fenced broker at once', () => {
+  it('accepts a new incarnation of a fenced broker immediately', () => {
     const state = createState();
     state.replay(...fenceBroker(state, 3));
     assertError(register(state, 3, 'another').response.errorCode, 'NONE');
   });
 });
 
-describe('a broker that comes back after the last replica went', () => {
-  /** Broker 1 was the last one in sync, and went. */
+describe('broker restart while its partition is offline', () => {
+  /** Creates a state in which both brokers are fenced, and broker 1 was the last in-sync replica. */
   function createOfflineState(): TestState {
     const state = new TestState().brokers(1, 2);
     state.topic('orders', [{ replicas: [1, 2], isr: [1], leader: 1 }]);
@@ -120,7 +120,7 @@ describe('a broker that comes back after the last replica went', () => {
     return state;
   }
 
-  it('is still eligible after a clean stop: it leads as soon as it is unfenced, and nothing is lost', () => {
+  it('keeps the broker eligible after a clean shutdown and elects it cleanly when it is unfenced', () => {
     const state = createOfflineState();
     register(state, 1, 'another', state.image.brokers.get(1)?.epoch);
     assert.deepEqual(getElr(state), { elr: [1], lastKnownElr: [1] });
@@ -133,7 +133,7 @@ describe('a broker that comes back after the last replica went', () => {
     ['a crash', -1],
     ['a crash since an earlier clean stop', 7],
   ] as const) {
-    it(`is not eligible after ${what}: it leads because it led last, and may have lost records`, () => {
+    it(`removes the broker from the ELR after ${what}, and elects it uncleanly as the last known leader`, () => {
       const state = createOfflineState();
       register(state, 1, 'another', previousBrokerEpoch);
       assert.deepEqual(getElr(state), { elr: [], lastKnownElr: [1] });
@@ -144,14 +144,14 @@ describe('a broker that comes back after the last replica went', () => {
     });
   }
 
-  it('leaves others out that did not lead last', () => {
+  it('does not elect a broker that is not the last known leader', () => {
     const state = createOfflineState();
     register(state, 2, 'another');
     heartbeat(state, 2, {});
     assert.deepEqual(getPartition(state), { leader: -1, isr: [], leaderEpoch: 1 });
   });
 
-  it('after a crash of all three at once the one that comes last leads', () => {
+  it('elects the broker that registers last after all three crash', () => {
     const state = createState();
     state.time += 1_000_000;
     for (const brokerId of [2, 1, 3]) {
@@ -163,7 +163,7 @@ describe('a broker that comes back after the last replica went', () => {
 });
 
 describe('heartbeat', () => {
-  it('unfences a broker that has replayed its own registration, and not before', () => {
+  it('unfences a broker only after it has replayed its own registration', () => {
     const state = new TestState();
     const epoch = register(state, 1, 'a').response.brokerEpoch ?? -1;
     const early = heartbeat(state, 1, { offset: epoch - 1 });
@@ -173,7 +173,7 @@ describe('heartbeat', () => {
     assert.ok(state.image.isActive(1));
   });
 
-  it('brings partitions back that only this broker can lead', () => {
+  it('restores partitions that only this broker can lead', () => {
     const state = new TestState().brokers(1, 2);
     state.topic('orders', [{ replicas: [1, 2], isr: [1], leader: 1 }]);
     state.replay(...fenceBroker(state, 1));
@@ -184,7 +184,7 @@ describe('heartbeat', () => {
     assert.deepEqual(getElr(state), { elr: [], lastKnownElr: [] });
   });
 
-  it('is not taken from a broker that is not known, or from an earlier start', () => {
+  it('rejects an unknown broker and a stale epoch', () => {
     const state = createState();
     assertError(heartbeat(state, 9, {}).errorCode, 'BROKER_ID_NOT_REGISTERED');
     assertError(heartbeat(state, 1, { epoch: 99 }).errorCode, 'STALE_BROKER_EPOCH');
@@ -199,8 +199,8 @@ describe('heartbeat', () => {
   });
 });
 
-describe('a controlled shutdown', () => {
-  it('moves the leaders first, and lets the broker go with the next heartbeat', () => {
+describe('controlled shutdown', () => {
+  it('moves leadership first and approves the shutdown on the next heartbeat', () => {
     const state = createState();
     const first = heartbeat(state, 1, { wantShutDown: true });
     assert.deepEqual([first.shouldShutDown, first.isFenced], [false, false]);
@@ -210,7 +210,7 @@ describe('a controlled shutdown', () => {
     assert.equal(state.image.isActive(1), false);
   });
 
-  it('gives topics that are made meanwhile to the others', () => {
+  it('excludes the broker from the ISR of new topics', () => {
     const state = createState();
     heartbeat(state, 1, { wantShutDown: true });
     const { records } = createTopics(state, {
@@ -227,7 +227,7 @@ describe('a controlled shutdown', () => {
     }
   });
 
-  it('takes the broker out of whatever it still holds when it goes', () => {
+  it('removes the broker from any remaining partitions when it stops', () => {
     const state = createState();
     heartbeat(state, 1, { wantShutDown: true });
     state.topic('late', [{ replicas: [1, 2], isr: [1, 2], leader: 1 }]);
@@ -235,13 +235,13 @@ describe('a controlled shutdown', () => {
     assert.deepEqual(getPartition(state, 'late'), { leader: 2, isr: [2], leaderEpoch: 1 });
   });
 
-  it('is over at once for a broker that is fenced', () => {
+  it('completes immediately for a fenced broker', () => {
     const state = createState();
     state.replay(...fenceBroker(state, 1));
     assert.equal(heartbeat(state, 1, { wantShutDown: true }).shouldShutDown, true);
   });
 
-  it('leaves a partition without a leader that nobody else can lead', () => {
+  it('leaves a partition offline if no other replica can lead', () => {
     const state = new TestState().brokers(1, 2);
     state.topic('orders', [{ replicas: [1, 2], isr: [1], leader: 1 }]);
     heartbeat(state, 1, { wantShutDown: true });
@@ -251,19 +251,19 @@ describe('a controlled shutdown', () => {
 });
 
 describe('fenceBroker', () => {
-  it('is nothing for a broker that is fenced or not known', () => {
+  it('does nothing for a fenced or unknown broker', () => {
     const state = new TestState().replay(registration(1));
     assert.deepEqual([fenceBroker(state, 1), fenceBroker(state, 2)], [[], []]);
   });
 
-  it('elects only among those that live and stay', () => {
+  it('does not elect a broker that is shutting down', () => {
     const state = createState();
     heartbeat(state, 2, { wantShutDown: true });
     state.replay(...fenceBroker(state, 1));
     assert.deepEqual(getPartition(state), { leader: 3, isr: [3], leaderEpoch: 1 });
   });
 
-  it('elects uncleanly only where the topic says so', () => {
+  it('elects uncleanly only if the topic allows it', () => {
     const state = new TestState().brokers(1, 2);
     state.topic('strict', [{ replicas: [1, 2], isr: [1], leader: 1 }]);
     state.topic('loose', [{ replicas: [1, 2], isr: [1], leader: 1 }]);
@@ -281,7 +281,7 @@ describe('fenceBroker', () => {
 });
 
 describe('unregisterBroker', () => {
-  it('forgets a broker and its places, and refuses what is not known', () => {
+  it('removes the broker from the image and from ISRs, and rejects an unknown broker', () => {
     const state = createState();
     const { records, response } = unregisterBroker(state, { brokerId: 1 });
     assertError(response.errorCode, 'NONE');

@@ -1,4 +1,4 @@
-/** AlterConfigs and IncrementalAlterConfigs at the controller: what is written, and what is refused. */
+/** Tests the records and errors that the controller produces for AlterConfigs and IncrementalAlterConfigs. */
 import assert from 'node:assert/strict';
 import { alterConfigs, incrementalAlterConfigs } from '../../../../src/broker/controller/configChanges.ts';
 import { brokerResource, topicResource } from '../../../../src/broker/controller/metadataImage.ts';
@@ -9,7 +9,7 @@ const [set, remove, append, subtract] = [0, 1, 2, 3] as const;
 type Change = readonly [name: string, operation: number, value: string | null];
 
 describe('IncrementalAlterConfigs at the controller', () => {
-  it('sets some configs and leaves the others', () => {
+  it('sets the given configs and keeps the others', () => {
     const state = createState({ 'retention.ms': '1', 'retention.bytes': '2' });
     assert.deepEqual(alterOrders(state, ['retention.ms', set, '5'], ['segment.ms', set, '6']), {
       error: 'NONE',
@@ -17,7 +17,7 @@ describe('IncrementalAlterConfigs at the controller', () => {
     });
   });
 
-  it('takes a config back, whether it was set or not', () => {
+  it('deletes a config, and ignores one that is not set', () => {
     const state = createState({ 'retention.ms': '1' });
     assert.deepEqual(alterOrders(state, ['retention.ms', remove, null], ['segment.ms', remove, null]), {
       error: 'NONE',
@@ -25,7 +25,7 @@ describe('IncrementalAlterConfigs at the controller', () => {
     });
   });
 
-  it('adds to a list what is not in it, and takes from it; from the default when nothing is set', () => {
+  it('appends to and subtracts from a list, starting from the default if it is not set', () => {
     const state = createState({});
     assert.deepEqual(alterOrders(state, ['cleanup.policy', append, 'compact,delete']).records, {
       'cleanup.policy': 'delete,compact',
@@ -68,7 +68,7 @@ describe('IncrementalAlterConfigs at the controller', () => {
     ['an unknown operation', ['retention.ms', 9, '1'], 'UNKNOWN_SERVER_ERROR: Unknown operation.'],
   ];
   for (const [what, invalidChange, error] of rejections) {
-    it(`refuses ${what}, and what came with it`, () => {
+    it(`rejects all changes to a resource because of ${what}`, () => {
       const state = createState({ 'min.compaction.lag.ms': '100' });
       assert.deepEqual(alterOrders(state, ['retention.bytes', set, '5'], invalidChange), {
         error,
@@ -77,7 +77,7 @@ describe('IncrementalAlterConfigs at the controller', () => {
     });
   }
 
-  it('refuses topics that are not there, and topics without a name', () => {
+  it('rejects unknown topics and invalid topic names', () => {
     const state = createState({});
     assert.match(
       alterResource(state, topicResource, 'gone', [['retention.ms', set, '5']]).error,
@@ -90,7 +90,7 @@ describe('IncrementalAlterConfigs at the controller', () => {
     assert.match(alterResource(state, topicResource, 'a b', []).error, /^INVALID_TOPIC_EXCEPTION/);
   });
 
-  it('decides on each resource for itself', () => {
+  it('validates each resource independently', () => {
     const state = createState({});
     state.topic('payments', []);
     const body = (name: string, value: string) => ({
@@ -107,7 +107,7 @@ describe('IncrementalAlterConfigs at the controller', () => {
     assert.equal(records.length, 1);
   });
 
-  it('writes nothing when it is asked to validate only', () => {
+  it('writes no records with validateOnly', () => {
     const state = createState({});
     const configs = [{ name: 'retention.ms', configOperation: set, value: '7' }];
     const resources = [{ resourceType: topicResource, resourceName: 'orders', configs }];
@@ -115,13 +115,13 @@ describe('IncrementalAlterConfigs at the controller', () => {
     assert.deepEqual([records, response.responses[0]?.errorCode], [[], 0]);
   });
 
-  it('writes what a broker is told once more, so that the broker acts on it', () => {
+  it('writes an unchanged broker config again, so that the broker reapplies it', () => {
     const state = createState({}).replay(configRecord(brokerResource, '1', 'log.retention.ms', '5'));
     const result = alterResource(state, brokerResource, '1', [['log.retention.ms', set, '5']]);
     assert.deepEqual(result, { error: 'NONE', records: { 'log.retention.ms': '5' } });
   });
 
-  it('keeps min.insync.replicas the same for all brokers while eligible leader replicas hang on it', () => {
+  it('rejects per-broker min.insync.replicas and deleting the cluster default while ELR is enabled', () => {
     const minIsr = (operation: number, value: string | null): Change => [
       'min.insync.replicas',
       operation,
@@ -145,7 +145,7 @@ describe('IncrementalAlterConfigs at the controller', () => {
 });
 
 describe('AlterConfigs at the controller', () => {
-  it('leaves a resource with what the request names and nothing else', () => {
+  it('replaces all configs of the resource', () => {
     const state = createState({ 'retention.ms': '1', 'retention.bytes': '2' });
     const configs = [
       { name: 'retention.ms', value: '1' },

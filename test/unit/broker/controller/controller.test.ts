@@ -1,4 +1,4 @@
-/** The active controller: what it answers, and when, as its records are committed or lost. */
+/** Tests when the active controller responds, depending on whether its records are committed. */
 import assert from 'node:assert/strict';
 import { BrokerConfigs } from '../../../../src/broker/config/configs.ts';
 import { Controller } from '../../../../src/broker/controller/controller.ts';
@@ -8,7 +8,7 @@ import type { QuorumNode } from '../../../../src/broker/quorum/quorumNode.ts';
 import { Timers } from '../../../../src/broker/timers.ts';
 import { registration } from './controllerState.ts';
 
-/** A quorum that commits when the test says so. */
+/** A fake quorum whose commits the test controls. */
 class FakeQuorum {
   logEndOffset = 10;
   isLeader = true;
@@ -45,7 +45,7 @@ class FakeQuorum {
 describe('Controller', () => {
   const topic: MetadataRecord = { type: 'Topic', value: { name: 'orders', topicId: 'A'.repeat(22) } };
 
-  it('acts on what it has appended at once, and answers when that is committed', () => {
+  it('applies records immediately and responds when they are committed', () => {
     const { controller, quorum } = createController();
     const responses: unknown[] = [];
     controller.apply(
@@ -59,7 +59,7 @@ describe('Controller', () => {
     assert.deepEqual(responses, ['created']);
   });
 
-  it('answers what needs no record at once, when everything it decides from is committed', () => {
+  it('responds immediately to a read if all earlier records are committed', () => {
     const { controller } = createController();
     const responses: unknown[] = [];
     controller.apply(
@@ -69,7 +69,7 @@ describe('Controller', () => {
     assert.deepEqual(responses, ['fine']);
   });
 
-  it('does not tell what might still be lost: what needs no record waits for the records before it', () => {
+  it('delays a read until earlier records are committed', () => {
     const { controller, quorum } = createController();
     const responses: unknown[] = [];
     controller.apply(
@@ -85,7 +85,7 @@ describe('Controller', () => {
     assert.deepEqual(responses, ['created', 'exists']);
   });
 
-  it('answers nobody when it is none any more', () => {
+  it('completes requests without a response after losing leadership', () => {
     const { controller, quorum } = createController();
     const responses: unknown[] = [];
     const apply = (records: readonly MetadataRecord[]): void =>
@@ -101,7 +101,7 @@ describe('Controller', () => {
     assert.deepEqual(responses, [undefined, undefined, undefined]);
   });
 
-  it('gives every broker one session to be heard of, then fences it', () => {
+  it('fences a broker that sends no heartbeat within one session timeout', () => {
     const { controller, quorum, timers } = createController();
     timers.advanceTo(900);
     assert.equal(quorum.appended.length, 0);
@@ -111,7 +111,7 @@ describe('Controller', () => {
     assert.equal(controller.state.image.isActive(2), false);
   });
 
-  it('fences nobody when it is closed', () => {
+  it('fences no broker after it is closed', () => {
     const { controller, quorum, timers } = createController();
     controller.close();
     timers.advanceTo(10_000);

@@ -1,4 +1,4 @@
-/** The state that a controller decides from, made of records as the metadata log would bring them. */
+/** A controller state for tests, built by replaying metadata records. */
 import { BrokerConfigs } from '../../../../src/broker/config/configs.ts';
 import { BrokerSessions } from '../../../../src/broker/controller/brokerSessions.ts';
 import type { ControllerState, CreateTopicPolicy } from '../../../../src/broker/controller/controller.ts';
@@ -40,7 +40,7 @@ export class TestState implements ControllerState {
     return this;
   }
 
-  /** Brokers that are registered and unfenced, their epochs 1, 2, … in this order. */
+  /** Registers unfenced brokers. The epoch of each is the offset of its record. */
   brokers(...ids: readonly number[]): this {
     for (const id of ids) {
       this.replay(registration(id, { fenced: false, brokerEpoch: this.nextOffset }));

@@ -1,4 +1,4 @@
-/** Elections that somebody asks for (KIP-460), and those that the controller holds now and then. */
+/** Tests requested leader elections (KIP-460) and the controller's periodic elections. */
 import assert from 'node:assert/strict';
 import { fenceBroker } from '../../../../src/broker/controller/brokerChanges.ts';
 import {
@@ -13,7 +13,10 @@ import { TestState } from './controllerState.ts';
 const preferred = 0;
 const unclean = 1;
 
-/** Broker 2 leads what 1 should; nobody leads what only 3 had, and 3 is gone. */
+/**
+ * Creates a state in which broker 2 leads `moved` instead of the preferred broker 1, and `offline` has no
+ * leader because broker 3 is fenced.
+ */
 function createState(): TestState {
   const state = new TestState().brokers(1, 2, 3);
   state.topic('moved', [{ replicas: [1, 2], isr: [1, 2], leader: 2 }]);
@@ -39,21 +42,21 @@ function getLeader(state: TestState, topic: string): number | undefined {
 }
 
 describe('ElectLeaders', () => {
-  it('gives the preferred leader its partition back', () => {
+  it('elects the preferred leader', () => {
     const state = createState();
     assertError(electOne(state, preferred, 'moved'), 'NONE');
     assert.equal(getLeader(state, 'moved'), 1);
     assertError(electOne(state, preferred, 'moved'), 'ELECTION_NOT_NEEDED');
   });
 
-  it('says when the preferred leader cannot lead', () => {
+  it('returns an error if the preferred leader is unavailable', () => {
     const state = createState();
     state.replay(...fenceBroker(state, 1));
     assertError(electOne(state, preferred, 'moved'), 'PREFERRED_LEADER_NOT_AVAILABLE');
     assertError(electOne(state, preferred, 'offline'), 'PREFERRED_LEADER_NOT_AVAILABLE');
   });
 
-  it('elects whoever lives, whatever the config says, for who asks for an unclean election', () => {
+  it('elects any live replica in an unclean election, regardless of the config', () => {
     const state = createState();
     assertError(electOne(state, unclean, 'offline'), 'NONE');
     assert.equal(getLeader(state, 'offline'), 2);
@@ -61,18 +64,18 @@ describe('ElectLeaders', () => {
     assertError(electOne(state, unclean, 'offline'), 'ELECTION_NOT_NEEDED');
   });
 
-  it('says when nobody lives', () => {
+  it('returns an error if no replica is alive', () => {
     const state = createState();
     state.replay(...fenceBroker(state, 2));
     assertError(electOne(state, unclean, 'offline'), 'ELIGIBLE_LEADERS_NOT_AVAILABLE');
   });
 
-  it('does not know topics and partitions that are not there', () => {
+  it('rejects unknown topics and partitions', () => {
     assertError(electOne(createState(), preferred, 'nothing'), 'UNKNOWN_TOPIC_OR_PARTITION');
     assertError(electOne(createState(), preferred, 'moved', 7), 'UNKNOWN_TOPIC_OR_PARTITION');
   });
 
-  it('elects everywhere when no topic is named, and leaves out what was well', () => {
+  it('covers all partitions if no topic is given, and omits those that need no election', () => {
     const state = createState();
     const { replicaElectionResults } = elect(state, unclean, null);
     assert.deepEqual(
@@ -87,22 +90,22 @@ describe('ElectLeaders', () => {
     );
   });
 
-  it('refuses an election that it does not know, for every partition', () => {
+  it('rejects an unknown election type for every partition', () => {
     const response = elect(createState(), 7, ['moved']);
     assertError(response.errorCode, 'INVALID_REQUEST');
     assertError(response.replicaElectionResults[0]?.partitionResult[0]?.errorCode, 'INVALID_REQUEST');
   });
 });
 
-describe('elections of the controller itself', () => {
-  it('give every preferred leader that may lead its partition back', () => {
+describe('periodic elections', () => {
+  it('elect every available preferred leader', () => {
     const state = createState();
     state.replay(...electPreferredLeaders(state));
     assert.deepEqual([getLeader(state, 'moved'), getLeader(state, 'offline')], [1, -1]);
     assert.deepEqual(electPreferredLeaders(state), []);
   });
 
-  it('are unclean only where the topic allows it', () => {
+  it('are unclean only if the topic allows it', () => {
     const state = createState();
     assert.deepEqual(electUncleanLeaders(state), []);
     const name = 'unclean.leader.election.enable';
@@ -116,7 +119,7 @@ describe('elections of the controller itself', () => {
   });
 });
 
-describe('another min.insync.replicas', () => {
+describe('changing min.insync.replicas', () => {
   const change = (resourceType: number, resourceName: string, name = 'min.insync.replicas') => {
     const state = new TestState().brokers(1, 2, 3);
     for (const topic of ['orders', 'payments']) {
@@ -132,19 +135,19 @@ describe('another min.insync.replicas', () => {
   const unchanged = [[2], 0];
   const cleared = [[], 1];
 
-  it('makes the topic forget who was eligible: they may lack what is committed from now on', () => {
+  it('clears the ELR of the topic, because those replicas may miss later commits', () => {
     assert.deepEqual(change(2, 'orders'), [cleared, unchanged]);
   });
 
-  it('makes every topic forget when it is that of the cluster', () => {
+  it('clears the ELR of all topics if the cluster default changes', () => {
     assert.deepEqual(change(4, ''), [cleared, cleared]);
   });
 
-  it('is the only config of which that is so', () => {
+  it('is the only config change that clears the ELR', () => {
     assert.deepEqual(change(2, 'orders', 'retention.ms'), [unchanged, unchanged]);
   });
 
-  it('writes nothing where there is nothing to forget', () => {
+  it('writes no record if there is no ELR to clear', () => {
     const value = { resourceType: 4, resourceName: '', name: 'min.insync.replicas', value: '2' };
     assert.deepEqual(clearElrRecords(new TestState(), [{ type: 'Config', value }]), []);
   });

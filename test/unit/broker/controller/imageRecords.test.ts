@@ -1,4 +1,7 @@
-/** An image, written down as records, comes back as it was; and what lies between two images is told. */
+/**
+ * Tests that a metadata image survives a round trip through records, and that `diffImages` reports every
+ * change.
+ */
 import assert from 'node:assert/strict';
 import { isDeepStrictEqual } from 'node:util';
 import fc from 'fast-check';
@@ -16,10 +19,10 @@ import {
 } from '../../../../src/broker/controller/metadataRecord.ts';
 import { registration } from './controllerState.ts';
 
-/** Few names, so that things are made, changed, removed and made again. */
+/** The value sets are small, so that the same entities are created, changed, removed and created again. */
 const brokerIds = fc.integer({ min: 1, max: 3 });
 const firstIds = ['AAAAAAAAAAAAAAAAAAAAAg', 'AAAAAAAAAAAAAAAAAAAAAw'];
-/** No topic gets the id of one that was. */
+/** Separate IDs for later topics, because a topic ID is never reused. */
 const laterIds = ['AAAAAAAAAAAAAAAAAAAABA', 'AAAAAAAAAAAAAAAAAAAABQ'];
 const topicIds = fc.constantFrom(...firstIds, ...laterIds);
 const topicNames = fc.constantFrom('orders', 'payments', 'a:b');
@@ -149,8 +152,8 @@ interface NewTopic {
 type HistoryStep = { readonly record: MetadataRecord } | { readonly topic: NewTopic };
 
 /**
- * A topic is made whole: with its partitions, and unless its name or id is taken.
- * @param ids of the topics that are made
+ * Generates a history. A topic is created together with its partitions, unless its name or ID is in use.
+ * @param ids The IDs for new topics.
  */
 function stepsWith(ids: readonly string[]): fc.Arbitrary<HistoryStep[]> {
   const topics = fc.record({
@@ -201,12 +204,12 @@ function addTopic(image: MetadataImage, { name, topicId, partitions }: NewTopic)
   });
 }
 
-/** Through their bytes, as a snapshot has them. */
+/** Returns the records of an image after encoding and decoding them, as in a snapshot. */
 function toSnapshotRecords(image: MetadataImage): MetadataRecord[] {
   return [...imageRecords(image)].map((record) => decodeMetadataRecord(encodeMetadataRecord(record)));
 }
 
-/** All that there is in an image, orders included. */
+/** Returns the complete contents of an image, including iteration order. */
 function getContents(image: MetadataImage): unknown {
   const { brokers, topicsById, topicsByName, featureLevels, nextProducerId, offset } = image;
   const configs = [...image.allConfigs()].map(({ values, ...resource }) => ({
@@ -227,8 +230,8 @@ function getContents(image: MetadataImage): unknown {
   };
 }
 
-describe('the records of an image', () => {
-  it('make the same image again, whatever led to it, and whatever image loads them', () => {
+describe('imageRecords', () => {
+  it('restores the same image for any history and any target image', () => {
     fc.assert(
       fc.property(steps, steps, (history, other) => {
         const image = replay(new MetadataImage(), history);
@@ -240,7 +243,7 @@ describe('the records of an image', () => {
     );
   });
 
-  it('are as many as there are things, however many records led there', () => {
+  it('emits one record per entity, regardless of the length of the history', () => {
     const image = new MetadataImage();
     addTopic(image, { name: 'orders', topicId: 'AAAAAAAAAAAAAAAAAAAAAg', partitions: [[1], [2]] });
     for (let round = 0; round < 100; round++) {
@@ -255,7 +258,7 @@ describe('the records of an image', () => {
     assert.deepEqual(types, ['RegisterBroker', 'Topic', 'Partition', 'Partition', 'ProducerIds']);
   });
 
-  it('share nothing with an image that goes on', () => {
+  it('shares no mutable state with the source image', () => {
     fc.assert(
       fc.property(steps, steps, (history, more) => {
         const image = replay(new MetadataImage(), history);
@@ -269,8 +272,8 @@ describe('the records of an image', () => {
   });
 });
 
-describe('the difference of two images', () => {
-  it('names every topic that went, and every partition, broker and config that is not as it was', () => {
+describe('diffImages', () => {
+  it('reports every deleted topic and every changed partition, broker and config', () => {
     fc.assert(
       fc.property(steps, laterSteps, (history, more) => {
         const before = replay(new MetadataImage(), history);
@@ -299,13 +302,13 @@ describe('the difference of two images', () => {
     );
   });
 
-  it('is nothing between an image and itself', () => {
+  it('reports nothing for equal images', () => {
     const image = new MetadataImage();
     addTopic(image, { name: 'orders', topicId: 'AAAAAAAAAAAAAAAAAAAAAg', partitions: [[1], [2]] });
     assert.deepEqual([...diffImages(image, image.clone())], []);
   });
 
-  it('tells of a topic that was made again as of two topics, the old one first', () => {
+  it('reports a recreated topic as a deletion followed by a creation', () => {
     const before = new MetadataImage();
     addTopic(before, { name: 'orders', topicId: 'AAAAAAAAAAAAAAAAAAAAAg', partitions: [[1]] });
     const after = new MetadataImage();
@@ -316,7 +319,7 @@ describe('the difference of two images', () => {
     ]);
   });
 
-  it('tells of configs that changed on a topic that stayed', () => {
+  it('reports config changes of an existing topic', () => {
     const before = new MetadataImage();
     addTopic(before, { name: 'orders', topicId: 'AAAAAAAAAAAAAAAAAAAAAg', partitions: [[1]] });
     const after = before.clone();

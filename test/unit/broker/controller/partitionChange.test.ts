@@ -1,4 +1,4 @@
-/** What one change makes of a partition (Kafka's PartitionChangeBuilder, KIP-966). */
+/** Tests partition changes, modelled on Kafka's PartitionChangeBuilder (KIP-966). */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import {
@@ -48,23 +48,23 @@ function buildChangeRecord(before: PartitionRegistration, options: ChangeOptions
   );
 }
 
-/** What becomes of the partition; undefined when nothing does. */
+/** Returns the changed partition, or undefined if nothing changes. */
 function change(before: PartitionRegistration, options: ChangeOptions): PartitionRegistration | undefined {
   const record = buildChangeRecord(before, options);
   return record === undefined ? undefined : mergePartition(before, record);
 }
 
-/** Leader, ISR, ELR and the last known leader: what KIP-966 is about. */
+/** Returns the leader, ISR, ELR and last known ELR (KIP-966). */
 function roles(after: PartitionRegistration | undefined) {
   return after === undefined ? undefined : [after.leader, after.isr, after.elr, after.lastKnownElr];
 }
 
 describe('changePartition: elections', () => {
-  it('changes nothing where nothing is wanted and the leader may stay', () => {
+  it('changes nothing if no change is requested and the leader is acceptable', () => {
     assert.equal(change(partition({ isr: [1, 2] }), { alive: [1, 2] }), undefined);
   });
 
-  it('takes a follower out of the ISR and leaves leader and leader epoch', () => {
+  it('removes a follower from the ISR without changing the leader or leader epoch', () => {
     const after = change(partition({}), { isr: [1, 3], alive: [1, 3] });
     assert.deepEqual(
       [after?.isr, after?.leader, after?.leaderEpoch, after?.partitionEpoch],
@@ -73,17 +73,17 @@ describe('changePartition: elections', () => {
     assert.equal(buildChangeRecord(partition({}), { isr: [1, 3] })?.leader, noLeaderChange);
   });
 
-  it('elects the first in-sync replica in the order of the assignment, in a new epoch', () => {
+  it('elects the first in-sync replica in assignment order and bumps the epoch', () => {
     const after = change(partition({ replicas: [1, 3, 2] }), { isr: [2, 3], alive: [2, 3] });
     assert.deepEqual([after?.isr, after?.leader, after?.leaderEpoch], [[2, 3], 3, 5]);
   });
 
-  it('passes over replicas that are not in sync or may not lead', () => {
+  it('skips replicas that are out of sync or cannot lead', () => {
     const before = partition({ replicas: [1, 2, 3, 4], isr: [1, 3, 4] });
     assert.equal(change(before, { isr: [3, 4], alive: [2, 4] })?.leader, 4);
   });
 
-  it('leaves a leader that is not the preferred one, unless the preferred one is asked for', () => {
+  it('keeps a non-preferred leader except in a preferred election', () => {
     const before = partition({ leader: 2 });
     assert.equal(change(before, {}), undefined);
     assert.deepEqual(roles(change(before, { election: 'preferred' })), [1, [1, 2, 3], [], []]);
@@ -91,18 +91,18 @@ describe('changePartition: elections', () => {
     assert.equal(change(partition({ leader: 2, isr: [2, 3] }), { election: 'preferred' }), undefined);
   });
 
-  it('elects whoever lives when that is allowed, alone in sync and recovering', () => {
+  it('elects a live replica uncleanly, as the only ISR member and in the recovering state', () => {
     const after = change(partition({ isr: [1] }), { isr: [], alive: [3], election: 'unclean' });
     assert.deepEqual(roles(after), [3, [3], [], []]);
     assert.equal(after?.leaderRecoveryState, leaderRecovering);
   });
 
-  it('elects cleanly where that is possible, also when otherwise is allowed', () => {
+  it('prefers a clean election even if an unclean one is allowed', () => {
     const after = change(partition({}), { isr: [2, 3], alive: [2, 3], election: 'unclean' });
     assert.deepEqual([after?.isr, after?.leader, after?.leaderRecoveryState], [[2, 3], 2, 0]);
   });
 
-  it('takes the word of a leader that has recovered', () => {
+  it("accepts a leader's report that it has recovered", () => {
     const before = partition({ isr: [1], leaderRecoveryState: leaderRecovering });
     const after = change(before, { isr: [1, 2], leaderRecoveryState: 0 });
     assert.deepEqual([after?.isr, after?.leaderRecoveryState], [[1, 2], 0]);
@@ -110,49 +110,49 @@ describe('changePartition: elections', () => {
 });
 
 describe('changePartition: eligible leader replicas', () => {
-  it('nobody is eligible while enough are in sync', () => {
+  it('keeps the ELR empty while the ISR has the minimum size', () => {
     assert.deepEqual(change(partition({}), { isr: [1, 2], minIsr: 2 })?.elr, []);
   });
 
-  it('who leaves when too few are left is eligible, and stays so while others leave', () => {
+  it('adds replicas to the ELR when the ISR falls below the minimum, and keeps them there', () => {
     const oneInSync = change(partition({}), { isr: [1], minIsr: 2, alive: [1] });
     assert.deepEqual(roles(oneInSync), [1, [1], [2, 3], []]);
     const noneInSync = change(oneInSync ?? partition({}), { isr: [], minIsr: 2, alive: [] });
     assert.deepEqual(roles(noneInSync), [-1, [], [1, 2, 3], [1]]);
   });
 
-  it('keeps the last in-sync replica as an eligible one, and remembers who led', () => {
+  it('moves the last in-sync replica to the ELR and records the last known leader', () => {
     const after = change(partition({ isr: [1] }), { isr: [], alive: [2, 3] });
     assert.deepEqual(roles(after), [-1, [], [1], [1]]);
     assert.equal(after?.leaderEpoch, 5);
   });
 
-  it('an eligible one that returns leads, alone in sync; the others stay eligible', () => {
+  it('elects a returning ELR member as the only ISR member, and keeps the others eligible', () => {
     const offline = partition({ isr: [], elr: [1, 2], lastKnownElr: [1], leader: -1 });
     const after = change(offline, { alive: [2, 3], minIsr: 2 });
     assert.deepEqual(roles(after), [2, [2], [1], []]);
     assert.equal(after?.leaderRecoveryState, 0, 'nothing is lost');
   });
 
-  it('while somebody is in sync, who is only eligible does not lead', () => {
+  it('does not elect an ELR member while the ISR is not empty', () => {
     const before = partition({ isr: [1], elr: [2], leader: -1 });
     assert.equal(change(before, { alive: [2], minIsr: 2 }), undefined);
   });
 
-  it('as soon as enough are in sync nobody else is eligible', () => {
+  it('clears the ELR when the ISR reaches the minimum size', () => {
     const before = partition({ isr: [1], elr: [2, 3] });
     assert.deepEqual(change(before, { isr: [1, 2], minIsr: 2 })?.elr, []);
     assert.deepEqual(change(before, { isr: [1, 2], minIsr: 3 })?.elr, [3]);
   });
 
-  it('a replica whose shutdown was unclean is neither in sync nor eligible', () => {
+  it('removes a replica from the ISR and ELR after an unclean shutdown', () => {
     const inSync = change(partition({ isr: [1] }), { isr: [], uncleanShutdown: 1, alive: [2, 3] });
     assert.deepEqual(roles(inSync), [-1, [], [], [1]]);
     const eligible = partition({ isr: [1], elr: [2, 3] });
     assert.deepEqual(change(eligible, { uncleanShutdown: 2, minIsr: 2 })?.elr, [3]);
   });
 
-  it('when nobody is eligible any more the last known leader leads, with no claim to have everything', () => {
+  it('elects the last known leader uncleanly if the ELR is empty', () => {
     const offline = partition({ isr: [], lastKnownElr: [2], leader: -1 });
     assert.equal(change(offline, { alive: [1, 3] }), undefined, 'other replicas are not elected');
     const after = change(offline, { alive: [1, 2, 3] });
@@ -160,18 +160,18 @@ describe('changePartition: eligible leader replicas', () => {
     assert.equal(after?.leaderRecoveryState, leaderRecovering);
   });
 
-  it('the last known leader waits for those that are eligible', () => {
+  it('does not elect the last known leader while the ELR is not empty', () => {
     const offline = partition({ isr: [], elr: [3], lastKnownElr: [2], leader: -1 });
     assert.equal(change(offline, { alive: [1, 2] }), undefined);
   });
 
-  it('an unclean election forgets who was eligible', () => {
+  it('clears the ELR in an unclean election', () => {
     const offline = partition({ isr: [], elr: [1], lastKnownElr: [1], leader: -1 });
     const after = change(offline, { alive: [2, 3], election: 'unclean', minIsr: 2 });
     assert.deepEqual(roles(after), [2, [2], [], []]);
   });
 
-  it('never loses what is committed: whoever leads without loss was in sync or eligible', () => {
+  it('never loses committed records, because a cleanly elected leader comes from the ISR or ELR', () => {
     const brokers = fc.subarray([1, 2, 3, 4, 5]);
     fc.assert(
       fc.property(brokers, brokers, brokers, fc.nat(4), fc.integer({ min: 1, max: 3 }), (...drawn) => {
@@ -201,30 +201,30 @@ describe('changePartition: reassignment', () => {
   });
   const alive = [1, 2, 3, 4];
 
-  it('goes on while those that are added are not in sync', () => {
+  it('continues while the added replicas are out of sync', () => {
     assert.deepEqual(change(moving, { isr: [1], alive, minIsr: 1 })?.replicas, [4, 1, 2]);
   });
 
-  it('is complete once they are: the others leave, and one that stays leads', () => {
+  it('completes when the added replicas are in sync, and elects a remaining replica', () => {
     const after = change(moving, { isr: [1, 2, 4], alive });
     assert.deepEqual([after?.replicas, after?.removingReplicas, after?.addingReplicas], [[4], [], []]);
     assert.deepEqual([after?.leader, after?.isr, after?.leaderEpoch], [4, [4], 5]);
   });
 
-  it('leaves nobody eligible who has left', () => {
+  it('excludes removed replicas from the ELR', () => {
     const revert = { isr: [1], replicas: [1, 2], removingReplicas: [], addingReplicas: [], minIsr: 2 };
     assert.deepEqual(change({ ...moving, isr: [1, 4] }, revert)?.elr, []);
     assert.deepEqual(change({ ...moving, isr: [1, 2, 4] }, revert)?.elr, [2]);
   });
 
-  it('names the leader again when a replica leaves, so that it is fenced', () => {
+  it('bumps the leader epoch to fence a removed replica', () => {
     const after = change(partition({ isr: [1, 2] }), { replicas: [1, 2], alive });
     assert.deepEqual([after?.leader, after?.leaderEpoch, after?.replicas], [1, 5, [1, 2]]);
   });
 });
 
 describe('newPartition', () => {
-  it('is led by the first replica, and all are in sync', () => {
+  it('makes the first replica the leader, with all replicas in sync', () => {
     const { leader, isr, leaderEpoch, partitionEpoch } = newPartition(id, [2, 3, 1], () => true);
     assert.deepEqual(
       { leader, isr, leaderEpoch, partitionEpoch },
@@ -232,7 +232,7 @@ describe('newPartition', () => {
     );
   });
 
-  it('starts with the replicas that live', () => {
+  it('includes only live replicas in the ISR', () => {
     const { leader, isr, replicas } = newPartition(id, [2, 3, 1], (broker) => broker !== 2);
     assert.deepEqual({ leader, isr, replicas }, { leader: 3, isr: [3, 1], replicas: [2, 3, 1] });
   });

@@ -1,10 +1,10 @@
-/** Where new replicas go: leaders and followers spread, and the dead come last. */
+/** Tests that replica placement spreads leaders and followers evenly and uses fenced brokers last. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { placeReplicas } from '../../../../src/broker/controller/placement.ts';
 
 describe('placeReplicas', () => {
-  it('lets the brokers take turns in leading, from the given one on', () => {
+  it('assigns leaders round-robin from the start index', () => {
     const placed = placeReplicas({ alive: [1, 2, 3], fenced: [] }, 0, 6, 3, 1);
     assert.deepEqual(
       placed.map(([leader]) => leader),
@@ -12,19 +12,19 @@ describe('placeReplicas', () => {
     );
   });
 
-  it('shifts the followers with each round, so that not one broker inherits all of a lost one', () => {
+  it('shifts followers in each round, so that no single broker takes over from a failed one', () => {
     const placed = placeReplicas({ alive: [1, 2, 3], fenced: [] }, 0, 6, 2, 0);
     const successors = placed.filter(([leader]) => leader === 1).map(([, follower]) => follower);
     assert.deepEqual(successors, [2, 3]);
   });
 
-  it('goes on where the partitions that exist have ended', () => {
+  it('continues the pattern of the existing partitions', () => {
     const brokers = { alive: [1, 2, 3], fenced: [] };
     const all = placeReplicas(brokers, 0, 9, 3, 2);
     assert.deepEqual(placeReplicas(brokers, 4, 5, 3, 2), all.slice(4));
   });
 
-  it('gives the dead what the living cannot take, never the leadership, as Kafka does', () => {
+  it('uses fenced brokers only when needed and never as leaders, as in Kafka', () => {
     const placed = placeReplicas({ alive: [1, 3], fenced: [2, 4] }, 0, 4, 3, 0);
     for (const replicas of placed) {
       assert.deepEqual([...replicas.slice(0, 2)].sort(), [1, 3]);
@@ -33,7 +33,7 @@ describe('placeReplicas', () => {
     assert.deepEqual([...new Set(placed.map(([, , third]) => third))].sort(), [2, 4]);
   });
 
-  it('names each broker once, leads evenly and spreads evenly', () => {
+  it('uses each broker at most once per partition, and spreads leaders and replicas evenly', () => {
     const counts = fc.record({
       brokers: fc.integer({ min: 1, max: 9 }),
       fenced: fc.integer({ min: 0, max: 3 }),
@@ -57,7 +57,7 @@ describe('placeReplicas', () => {
           placed.flatMap(([leader]) => leader ?? []),
           alive,
         );
-        // Followers shift by whole rounds over the brokers: after whole rounds they are even, too.
+        // Followers shift once per round, so they are even only after a full cycle of shifts.
         if (partitions % (brokers * Math.max(1, brokers - 1)) === 0) assertEvenSpread(placed.flat(), alive);
       }),
     );

@@ -1,9 +1,9 @@
-/** What changed lately is told by offset, and what was too long ago is not guessed. */
+/** Tests the bounded history of topic changes by metadata offset. */
 import assert from 'node:assert/strict';
 import { TopicChangeHistory } from '../../../../src/broker/controller/topicChangeHistory.ts';
 
-describe('RecentTopics', () => {
-  it('tells those that changed behind an offset, each once, the first to change first', () => {
+describe('TopicChangeHistory', () => {
+  it('returns each topic that changed after an offset once, in order of first change', () => {
     const history = new TopicChangeHistory(4);
     for (const [offset, topicId] of [
       [5, 'a'],
@@ -19,7 +19,7 @@ describe('RecentTopics', () => {
     assert.equal(history.since(3), undefined);
   });
 
-  it('forgets the oldest, and says so', () => {
+  it('returns undefined for an offset whose entries were evicted', () => {
     const history = new TopicChangeHistory(-1);
     for (let offset = 0; offset < 10_000; offset += 1) history.record(`topic-${offset}`, offset);
     assert.equal(history.since(10), undefined);

@@ -1,4 +1,4 @@
-/** CreateTopics, CreatePartitions and DeleteTopics: what is written down, and what is refused and why. */
+/** Tests the records and errors of CreateTopics, CreatePartitions and DeleteTopics. */
 import assert from 'node:assert/strict';
 import { fenceBroker } from '../../../../src/broker/controller/brokerChanges.ts';
 import { createTopics } from '../../../../src/broker/controller/createTopics.ts';
@@ -35,7 +35,7 @@ const getPartitions = (state: TestState, name: string) =>
   state.image.topicsByName.get(name)?.partitions ?? [];
 
 describe('CreateTopics', () => {
-  it('makes topic, configs and partitions, and answers with the id and the counts', () => {
+  it('creates the topic, configs and partitions, and returns the ID and counts', () => {
     const state = new TestState().brokers(1, 2, 3);
     const configs = { 'min.insync.replicas': '2' };
     const [topic] = create(state, [{ partitions: 4, factor: 3, configs }]).topics;
@@ -49,7 +49,7 @@ describe('CreateTopics', () => {
     );
   });
 
-  it('takes the counts of the broker for -1', () => {
+  it('uses the broker defaults for -1', () => {
     const state = new TestState({ 'num.partitions': '5', 'default.replication.factor': '2' }).brokers(
       1,
       2,
@@ -62,7 +62,7 @@ describe('CreateTopics', () => {
     );
   });
 
-  it('places replicas as the client says', () => {
+  it('uses a manual assignment', () => {
     const state = new TestState().brokers(1, 2, 3);
     create(state, [
       {
@@ -81,7 +81,7 @@ describe('CreateTopics', () => {
     );
   });
 
-  it('may be asked for as many replicas as are registered, one of them down', () => {
+  it('counts a fenced broker towards the replication factor', () => {
     const state = new TestState().brokers(1, 2, 3);
     state.replay(...fenceBroker(state, 2));
     create(state, [{ factor: 3 }]);
@@ -89,13 +89,13 @@ describe('CreateTopics', () => {
     assert.deepEqual([partition?.replicas.length, [...(partition?.isr ?? [])].sort()], [3, [1, 3]]);
   });
 
-  it('writes nothing when it only validates', () => {
+  it('writes no records with validateOnly', () => {
     const { records, topics } = create(new TestState().brokers(1), [{}], true);
     assertError(topics[0]?.errorCode, 'NONE');
     assert.deepEqual(records, []);
   });
 
-  it('makes the good ones of a request, and says what is wrong with the others', () => {
+  it('creates the valid topics and returns errors for the others', () => {
     const state = new TestState().brokers(1);
     const { topics } = create(state, [{ name: 'good' }, { name: 'not good' }]);
     assertError(topics[0]?.errorCode, 'NONE');
@@ -119,7 +119,7 @@ describe('CreateTopics', () => {
     ['a broker that does not exist', { assignments: [[1, 9]] }, 'INVALID_REPLICA_ASSIGNMENT'],
   ];
   for (const [what, topic, error] of rejections) {
-    it(`refuses ${what}: ${error}`, () => {
+    it(`rejects ${what}: ${error}`, () => {
       const state = new TestState().brokers(1, 2, 3);
       state.topic('taken.topic', []);
       const { records, topics } = create(state, [topic]);
@@ -129,7 +129,7 @@ describe('CreateTopics', () => {
     });
   }
 
-  it('refuses a name that is asked for twice, and answers it once', () => {
+  it('rejects a duplicate name with a single result', () => {
     const { records, topics } = create(new TestState().brokers(1), [{}, {}]);
     assert.deepEqual([topics.length, records.length], [1, 0]);
     assertError(topics[0]?.errorCode, 'INVALID_REQUEST');
@@ -142,7 +142,7 @@ describe('CreateTopics', () => {
     };
     const bad = (topic: NewTopic = {}) => ({ name: 'bad', ...topic });
 
-    it('refuses what the policy refuses, in its words, and makes the rest of the request', () => {
+    it("returns the policy's message for a violation and creates the other topics", () => {
       const state = createStateWithPolicy();
       const { topics } = create(state, [bad(), { name: 'good' }, bad({ name: 'bad2', assignments: [[1]] })]);
       assertError(topics[0]?.errorCode, 'POLICY_VIOLATION');
@@ -152,11 +152,11 @@ describe('CreateTopics', () => {
       assert.deepEqual([...state.image.topicsByName.keys()], ['good']);
     });
 
-    it('refuses it as well when it only validates', () => {
+    it('applies the policy with validateOnly', () => {
       assertError(create(createStateWithPolicy(), [bad()], true).topics[0]?.errorCode, 'POLICY_VIOLATION');
     });
 
-    it('asks the policy last: everything else that is wrong is said first, as in Kafka', () => {
+    it('applies the policy after all other validation, as in Kafka', () => {
       const invalidTopics: readonly (readonly [NewTopic, Parameters<typeof assertError>[1]])[] = [
         [{ name: 'bad name' }, 'INVALID_TOPIC_EXCEPTION'],
         [{ name: 'bad_old' }, 'INVALID_TOPIC_EXCEPTION'],
@@ -173,7 +173,7 @@ describe('CreateTopics', () => {
       }
     });
 
-    it('lets a name that was refused be asked for again under another that collides with it', () => {
+    it('does not treat a rejected name as a collision', () => {
       const { topics } = create(createStateWithPolicy(), [
         bad({ name: 'bad.twin' }),
         bad({ name: 'bad_twin' }),
@@ -182,7 +182,7 @@ describe('CreateTopics', () => {
     });
   });
 
-  it('refuses everything while no broker may lead', () => {
+  it('rejects all topics while no broker can lead', () => {
     const state = new TestState().brokers(1);
     state.replay(...fenceBroker(state, 1));
     assertError(create(state, [{ factor: 1 }]).topics[0]?.errorCode, 'INVALID_REPLICATION_FACTOR');
@@ -209,7 +209,7 @@ describe('CreatePartitions', () => {
     return state;
   };
 
-  it('adds partitions with as many replicas as there are, and leaves the others', () => {
+  it('adds partitions with the current replication factor and keeps the existing ones', () => {
     const state = createStateWithTwoPartitions();
     const before = [...getPartitions(state, 'orders')];
     assertError(grow(state, 5), 'NONE');
@@ -221,13 +221,13 @@ describe('CreatePartitions', () => {
     );
   });
 
-  it('places them as the client says', () => {
+  it('uses a manual assignment', () => {
     const state = createStateWithTwoPartitions();
     assertError(grow(state, 3, [[3, 1]]), 'NONE');
     assert.deepEqual(getPartitions(state, 'orders')[2]?.replicas, [3, 1]);
   });
 
-  it('refuses to shrink, to stay, and assignments of another number', () => {
+  it('rejects a count that does not increase, a wrong number of assignments and an unknown topic', () => {
     const state = createStateWithTwoPartitions();
     assertError(grow(state, 1), 'INVALID_PARTITIONS');
     assertError(grow(state, 2), 'INVALID_PARTITIONS');
@@ -243,7 +243,7 @@ describe('DeleteTopics', () => {
     return response.responses.map(({ errorCode }) => errorCode);
   };
 
-  it('removes by name and by id, configs included', () => {
+  it('deletes topics and their configs by name or ID', () => {
     const state = new TestState().brokers(1);
     create(state, [{ name: 'a', configs: { 'retention.ms': '5' } }, { name: 'b' }]);
     const id = state.image.topicsByName.get('b')?.id ?? '';
@@ -258,7 +258,7 @@ describe('DeleteTopics', () => {
     assert.equal(state.image.getConfigs(2, 'a').size, 0);
   });
 
-  it('says what it does not know, what is ambiguous and what is said twice', () => {
+  it('rejects unknown, ambiguous and duplicate topics', () => {
     const state = new TestState().brokers(1);
     create(state, [{ name: 'a' }]);
     const id = state.image.topicsByName.get('a')?.id ?? '';

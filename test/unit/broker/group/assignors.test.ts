@@ -1,4 +1,4 @@
-/** The assignors of the new protocol: everything is assigned, evenly, and little moves. */
+/** Tests that the KIP-848 assignors produce complete, balanced and sticky assignments. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import type { Assignor, Subscriber } from '../../../../src/broker/group/consumer/assignor.ts';
@@ -18,7 +18,7 @@ function subscribers(...subscriptions: readonly string[]): Subscriber[] {
   }));
 }
 
-/** The next round, with what the first one gave. */
+/** Assigns twice, passing the first result as the previous target of the second round. */
 function reassign(assign: Assignor, before: readonly Subscriber[], subscriptions: readonly string[]) {
   const previous = assign(before);
   return assign(
@@ -37,7 +37,7 @@ const formatAssignment = (assigned: ReadonlyMap<string, ReadonlySet<string>>): s
   );
 
 describe('range', () => {
-  it('gives each member partitions of the same numbers', () => {
+  it('gives each member the same partition numbers of every topic', () => {
     assert.deepEqual(formatAssignment(assignRanges(subscribers('ab', 'ab'))), ['a01 b01', 'a23 b23']);
     assert.deepEqual(formatAssignment(assignRanges(subscribers('abc', 'ab', 'a'))), [
       'a01 b01 c012',
@@ -46,7 +46,7 @@ describe('range', () => {
     ]);
   });
 
-  it('leaves what it can where it is', () => {
+  it('keeps existing assignments where possible', () => {
     assert.deepEqual(formatAssignment(reassign(assignRanges, subscribers('a'), ['a', 'a'])), ['a01', 'a23']);
     assert.deepEqual(formatAssignment(reassign(assignRanges, subscribers('a', 'a'), ['a', 'a', 'a'])), [
       'a01',
@@ -57,12 +57,12 @@ describe('range', () => {
 });
 
 describe('uniform', () => {
-  it('shares out all topics together', () => {
+  it('balances partitions across all topics', () => {
     const sizes = [...assignUniformly(subscribers('abc', 'abc', 'abc')).values()].map(({ size }) => size);
     assert.deepEqual(sizes.sort(), [3, 4, 4]);
   });
 
-  it('moves no more than it must', () => {
+  it('moves as few partitions as possible', () => {
     const before = subscribers('abc', 'abc', 'abc');
     const first = assignUniformly(before);
     const second = reassign(assignUniformly, before, ['abc', 'abc', 'abc', 'abc']);
@@ -72,14 +72,14 @@ describe('uniform', () => {
     assert.equal(stayed.length, 11 - (second.get('m3')?.size ?? 0));
   });
 
-  it('evens out what members have who do not read the same', () => {
+  it('balances members with different subscriptions', () => {
     const sizes = Array.from(assignUniformly(subscribers('a', 'ab', 'b')).values(), ({ size }) => size);
     assert.deepEqual(sizes.sort(), [2, 3, 3]);
   });
 });
 
 for (const [name, assign] of Object.entries({ range: assignRanges, uniform: assignUniformly })) {
-  it(`${name} gives every partition to one member who reads it, whatever was before`, () => {
+  it(`${name} assigns every partition to exactly one subscriber, for any previous assignment`, () => {
     const subscriptions = fc.array(fc.subarray(['a', 'b', 'c']), { minLength: 1, maxLength: 6 });
     fc.assert(
       fc.property(subscriptions, subscriptions, (before, after) => {

@@ -1,4 +1,6 @@
-/** Which topics a topology needs, with how many partitions, and what is wrong when it cannot have them. */
+/**
+ * Tests how the internal topics and partition counts of a Kafka Streams topology are derived and validated.
+ */
 import assert from 'node:assert/strict';
 import { configureTopology } from '../../../../src/broker/group/streams/configuredTopology.ts';
 import type { Topology } from '../../../../src/broker/group/streams/records.ts';
@@ -20,12 +22,12 @@ function configure(topics: Readonly<Record<string, number>>, ...subtopologies: S
   };
 }
 
-/** Reads `from`, and writes into the repartition topic `into`. */
+/** Creates a subtopology that reads `from` and writes to the repartition topic `into`. */
 const repartitioning = (id: string, from: string, into: string) =>
   subtopology(id, { repartitionSourceTopics: [internal(from)], repartitionSinkTopics: [into] });
 
-describe('a topology of Kafka Streams', () => {
-  it('has as many partitions behind a subtopology as before it, however long the chain', () => {
+describe('configureTopology', () => {
+  it('propagates the partition count through a chain of subtopologies', () => {
     const last = subtopology('3', {
       repartitionSourceTopics: [internal('c')],
       stateChangelogTopics: [internal('log')],
@@ -42,7 +44,7 @@ describe('a topology of Kafka Streams', () => {
     assert.deepEqual(tasks, [5, 5, 5, 5]);
   });
 
-  it('leaves the application its own number of partitions', () => {
+  it('keeps a partition count that the application specifies', () => {
     const first = subtopology('0', { sourceTopics: ['in'], repartitionSinkTopics: ['a'] });
     const second = subtopology('1', { repartitionSourceTopics: [internal('a', 7)] });
     assert.deepEqual(configure({ in: 2 }, first, second), {
@@ -52,7 +54,7 @@ describe('a topology of Kafka Streams', () => {
     });
   });
 
-  it('gives a repartition topic as many partitions as the topic that it is joined with', () => {
+  it('gives a repartition topic the partition count of its copartitioned topic', () => {
     const first = subtopology('0', { sourceTopics: ['in'], repartitionSinkTopics: ['a'] });
     const join = (partitions: number) =>
       subtopology('1', {
@@ -67,7 +69,7 @@ describe('a topology of Kafka Streams', () => {
     );
   });
 
-  it('says what is missing, and what has another number of partitions than it needs', () => {
+  it('reports missing topics and wrong partition counts', () => {
     const reading = subtopology('0', {
       sourceTopics: ['d', 'c', 'b', 'a'],
       stateChangelogTopics: [internal('log')],
@@ -98,7 +100,7 @@ describe('a topology of Kafka Streams', () => {
     ],
   ];
   for (const [what, subtopologies] of invalidTopologies) {
-    it(`is refused when it ${what}`, () => {
+    it(`rejects a topology that ${what}`, () => {
       assert.throws(() => configure({ in: 1 }, ...subtopologies), {
         name: 'ApiError',
         code: errorCodes.STREAMS_INVALID_TOPOLOGY,
