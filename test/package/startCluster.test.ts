@@ -232,6 +232,6 @@ describe('startCluster', () => {
     copyFileSync(entry, alone);
     await assert.rejects(entryOf(alone).startCluster(), /worker\.cjs/);
     await assert.rejects(open({ startTimeoutMs: 1 }), /did not start within 1 ms/);
-    await assert.rejects(open({ sasl: { mechanisms: ['PLAIN'] } }), /nobody can log in/);
+    await assert.rejects(open({ sasl: { mechanisms: ['PLAIN'] } }), /sasl\.users is empty/);
   });
 });

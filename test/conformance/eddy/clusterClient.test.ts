@@ -232,7 +232,7 @@ describe("Eddy's client", () => {
     );
     // With acks=0 there is no error response. The broker closes the connection, and the next send opens a new
     // one.
-    captureLog(clean, /closed the connection .*: the request failed/);
+    captureLog(clean, /closed the connection .*: a request that expects no response failed/);
     await client.produce(large, { acks: '0' });
     assert.equal((await client.produce([{ topic, value: bytes('three') }]))[0]?.offset, 2);
   });

@@ -161,10 +161,7 @@ describe('the command line', () => {
 
   it('prints an error, and exits with 2 for invalid input and with 3 for an unreachable cluster', async () => {
     const missingTopic = await run(['read', 'no-such-topic']);
-    assert.deepEqual(
-      [missingTopic.code, missingTopic.stderr],
-      [2, 'eddy: there is no topic no-such-topic\n'],
-    );
+    assert.deepEqual([missingTopic.code, missingTopic.stderr], [2, 'eddy: topic not found: no-such-topic\n']);
     const server = createServer().listen(0, '127.0.0.1');
     await once(server, 'listening');
     const closedAddress = `127.0.0.1:${(server.address() as AddressInfo).port}`;
@@ -173,7 +170,7 @@ describe('the command line', () => {
     assert.deepEqual([unreachable.code, unreachable.stdout], [3, '']);
     assert.match(unreachable.stderr, new RegExp(`^eddy: ${closedAddress}: Connection refused`));
     const invalidCases: readonly (readonly [readonly string[], RegExp])[] = [
-      [['read', 'a', 'b'], /^eddy: read takes one topic, and b is more\nTry --help\.\n$/],
+      [['read', 'a', 'b'], /^eddy: read takes one topic; unexpected: b\nTry --help\.\n$/],
       [['read', 'a', '--where', 'value.id =='], /^eddy: --where value\.id ==: .+\nTry --help\.\n$/],
       [['groups', 'no-such-group'], /^eddy: consumer group not found: no-such-group\n$/],
       [['publish', 'no/topic'], /^eddy: "no\/topic" is not a valid topic name\.\n$/],

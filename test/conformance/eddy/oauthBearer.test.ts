@@ -80,6 +80,9 @@ describe('a cluster with OAUTHBEARER authentication', () => {
       [unsecuredToken('anna'), 'invalid_token'],
       [signToken({ ...times, others }, privateKey), 'insufficient_scope'],
     ] as const)
-      await assert.rejects(createClient(cluster, bad).metadata(), new RegExp(`refuses the token: ${status}`));
+      await assert.rejects(
+        createClient(cluster, bad).metadata(),
+        new RegExp(`rejected the token: ${status}`),
+      );
   });
 });

@@ -25,7 +25,7 @@ describe('Produce: acks', () => {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
     const missing = { name: unique('conformance.missing'), id: topic.id };
-    const log = captureLog(clean, /closed the connection .*: the request failed/);
+    const log = captureLog(clean, /closed the connection .*: a request that expects no response failed/);
     leader.send(produceApi, 9, toFirstPartition(missing, batchOf(['lost']), 0));
     await leader.closed;
     if (isEddy()) await eventually('the reason in the log', () => log[0]);

@@ -90,8 +90,8 @@ describe('publish with a schema', () => {
   });
 
   it('refuses options that it could not follow', async () => {
-    await assert.rejects(loadLineEncoders(values, 'orders', undefined), /needs --schema-registry/);
-    await assert.rejects(read({ ...values, 'no-schema-id': true }), /needs a file/);
-    assert.match((await read(both, '{"id":1}')).lineError?.reason ?? '', /needs lines with a key/);
+    await assert.rejects(loadLineEncoders(values, 'orders', undefined), /requires --schema-registry/);
+    await assert.rejects(read({ ...values, 'no-schema-id': true }), /requires a schema file/);
+    assert.match((await read(both, '{"id":1}')).lineError?.reason ?? '', /requires lines with a key/);
   });
 });

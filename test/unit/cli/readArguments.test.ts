@@ -63,6 +63,6 @@ describe('the arguments of read', () => {
       const isSaid = (error: unknown): boolean => error instanceof UsageError && why.test(error.message);
       assert.throws(() => parse(...args), isSaid, args.join(' '));
     }
-    assert.throws(() => parseReadArguments([], now), /wants a topic/);
+    assert.throws(() => parseReadArguments([], now), /requires a topic/);
   });
 });

@@ -72,7 +72,7 @@ describe('the ranges of the read command', () => {
     await assert.rejects(plan({ topic: 'missing' }), /there is no topic missing/);
     await assert.rejects(
       plan({ partitions: new Set([1, 7]) }),
-      /orders has 2 partitions, and no partition 7/,
+      /orders has no partition 7 \(partition count: 2\)/,
     );
   });
 });

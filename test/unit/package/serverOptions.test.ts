@@ -47,7 +47,7 @@ describe('the options of startCluster', () => {
     [{ defaultPartitions: 1.5 }, /defaultPartitions must be a whole number of 1 or more/],
     [{ memoryLimit: 15 }, /memoryLimit .* 16 or more/],
     [{ brokers: 2, defaultReplicationFactor: 3 }, /defaultReplicationFactor .* from 1 to 2/],
-    [{ flush: 'always' }, /flush needs dataDirectory/],
+    [{ flush: 'always' }, /flush requires dataDirectory/],
     [{ sasl: { mechanisms: [] } }, /sasl.mechanisms is empty/],
     [{ sasl: { mechanisms: ['OAUTHBEARER', 'PLAIN'] } }, /sasl.users is empty/],
   ];

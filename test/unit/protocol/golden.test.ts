@@ -185,7 +185,7 @@ describe('the traps of ApiVersions', () => {
   it('Produce is advertised from version 0 and served from version 3', () => {
     assert.equal(produceApi.advertisedMinVersion, 0);
     assert.equal(produceApi.minVersion, 3);
-    assert.throws(() => decodeRequest(produceApi, 2, Buffer.alloc(20)), /not a version/);
+    assert.throws(() => decodeRequest(produceApi, 2, Buffer.alloc(20)), /unsupported message version/);
   });
 
   it('a client of any age reads the answer to a version nobody knows', () => {

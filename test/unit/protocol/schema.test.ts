@@ -64,7 +64,7 @@ describe('fields of several versions', () => {
 
   it('refuse versions that the message does not have', () => {
     for (const version of [-1, 4, Number.NaN]) {
-      refuses(() => decodeMessage(example, version, unhex('050001')), /not a version/);
+      refuses(() => decodeMessage(example, version, unhex('050001')), /unsupported message version/);
     }
   });
 });
@@ -124,7 +124,7 @@ describe('tagged fields', () => {
 
   it('are errors when they are not as long as they say', () => {
     refuses(() => decodeMessage(example, 3, unhex('01 01 05030003')), /left|long/);
-    refuses(() => decodeMessage(example, 3, unhex('01 01 0503000300')), /not as long/);
+    refuses(() => decodeMessage(example, 3, unhex('01 01 0503000300')), /does not match its declared size/);
     refuses(() => decodeMessage(example, 3, unhex('01 01 630500')), /5 bytes/);
   });
 });

@@ -169,7 +169,7 @@ describe('Avro', () => {
     const schema = readAvro(JSON.stringify(order), [customer]);
     assert.deepEqual(problemsOf(schema, schema.example()), []);
     const endless = schemaOf({ type: 'record', name: 'A', fields: [{ name: 'a', type: 'A' }] });
-    assert.throws(() => endless.example(), /contain itself without end/);
+    assert.throws(() => endless.example(), /would be infinitely recursive/);
     fc.assert(
       fc.property(fc.gen(), (random) => {
         const any = readAvro(randomAvro(random).schema, []);
@@ -287,7 +287,7 @@ describe('Avro', () => {
     assert.throws(() => nulls.decode(hex('feffffff1f 00')), /more than 1000000 items/);
     const endless = schemaOf({ type: 'record', name: 'A', fields: [{ name: 'a', type: 'A', default: {} }] });
     assert.throws(() => endless.decode(hex('')), /more than 100 levels/);
-    assert.match(problemsOf(endless, '{}').join(), /defaults that contain too many others/);
+    assert.match(problemsOf(endless, '{}').join(), /too many nested defaults/);
     assert.throws(() => endless.example(), SchemaError);
 
     // Each record holds the one before twice: two to the power of 90 values from no bytes at all.

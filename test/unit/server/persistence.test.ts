@@ -112,7 +112,10 @@ describe('Persistence', () => {
     const before = await open();
     for (const node of nodes) before.disk(node).saveQuorumState({ epoch: 1, votedId: 1, leaderId: 1 });
     await before.close();
-    await assert.rejects(open([1]), /^StorageError: The stored cluster has 3 brokers: start it with 3/);
+    await assert.rejects(
+      open([1]),
+      /^StorageError: The stored cluster has a broker count of 3\. Start it with the same count/,
+    );
     await rm(join(directory(), 'node-2'), { recursive: true });
     await mkdir(join(directory(), 'node-2'));
     await writeFile(join(directory(), 'node-2/notes.txt'), 'of somebody else');

@@ -62,8 +62,8 @@ describe('tokens without a signature', () => {
       `${header}.${header}.`,
       '..',
     ])
-      if (text !== `${header}.${claims}`) assert.match(reasonOf(text), /^the token was refused/, text);
-    assert.match(reasonOf(tokenOf({}, createSecretKey(Buffer.from('x')))), /is signed, and.*no key/);
+      if (text !== `${header}.${claims}`) assert.match(reasonOf(text), /^the token was rejected/, text);
+    assert.match(reasonOf(tokenOf({}, createSecretKey(Buffer.from('x')))), /is signed, but.*no key/);
   });
 });
 
@@ -98,13 +98,13 @@ describe('signed tokens', () => {
 
   it('are refused when another one has, or nobody', () => {
     const other = generateKeyPairSync('ec', { namedCurve: 'P-256' }).privateKey;
-    assert.match(reasonOf(tokenOf({}, other)), /signature is wrong/);
+    assert.match(reasonOf(tokenOf({}, other)), /signature is invalid/);
     assert.match(reasonOf(tokenOf({}, pairs.ES256.privateKey, 'x')), /no trusted key/);
     assert.match(reasonOf(tokenOf({}, pairs.ES256.privateKey, 'RS256')), /no trusted key/);
     assert.match(reasonOf(tokenOf({})), /not signed/);
     const [header, , signature] = tokenOf({}, secret).split('.');
     const claims = tokenOf({ sub: 'root' }, secret).split('.')[1];
-    assert.match(reasonOf(`${header}.${claims}.${signature}`), /signature is wrong/);
+    assert.match(reasonOf(`${header}.${claims}.${signature}`), /signature is invalid/);
   });
 
   it('are never checked with a public key as if it were a secret', () => {

@@ -144,7 +144,7 @@ describe('a client with few rights', () => {
     );
     const silent = test.client(1, 'CN=anna');
     silent.begin(produceApi, { ...body, acks: 0 }, 12);
-    assert.match(silent.closed ?? '', /wants no answer/);
+    assert.match(silent.closed ?? '', /expects no response/);
     assert.equal(test.replica(1, 'open').log.logEndOffset, 2);
     assert.equal(test.replica(1, 'secret').log.logEndOffset, 0);
   });

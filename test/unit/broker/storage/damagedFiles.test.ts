@@ -141,7 +141,7 @@ for (const end of ['a clean stop', 'a crash'] as const) {
         for (const told of [1, 0]) {
           const reports: string[] = [];
           const disks = disksOf(storage, storage.files(), reports);
-          const lines = reports.filter((line) => line.includes('damaged on every broker'));
+          const lines = reports.filter((line) => line.includes('damaged on all brokers'));
           assert.equal(lines.length, told, `${lost}: ${reports}`);
           if (told === 1) assert.match(lines.join(), new RegExp(`from offset ${from} on`));
           if (told === 0)

@@ -59,7 +59,7 @@ describe('The end of a log that is gone from every broker', () => {
         expected.push(next);
         files = storage.files();
       }
-      const told = reports.filter((line) => line.includes('gone from every broker'));
+      const told = reports.filter((line) => line.includes('lost on all brokers'));
       assert.deepEqual(told, [
         '1: orders-0: the last 1 message was gone from every broker',
         '2: single-0: the last 1 message was gone from every broker',

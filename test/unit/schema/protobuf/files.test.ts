@@ -188,7 +188,7 @@ describe('problems of a .proto file', () => {
       { name: 'a.proto', text: 'import "b.proto";' },
       { name: 'b.proto', text: 'import "a.proto";' },
     ];
-    assert.match(problemsOf('import "a.proto";', references).join(), /imports itself/);
+    assert.match(problemsOf('import "a.proto";', references).join(), /is part of an import cycle/);
     assert.match(problemsOf('message A { '.repeat(100_000)).join(), /at most 100 levels/);
     assert.match(problemsOf(`option (a) = ${'{'.repeat(100_000)}`).join(), /at most 100 levels/);
   });
@@ -229,7 +229,7 @@ describe('hostile schemas of Protobuf', () => {
     const schema = readProtobuf(`${proto3}${chain(900)}message M900 {}`);
     assert.ok('bytes' in schema.encode(schema.example()));
     const endless = `${proto3}${chain(5_000)}message M5000 {}`;
-    assert.throws(() => readProtobuf(endless), /leads to more than 1000 other messages/);
+    assert.throws(() => readProtobuf(endless), /chain of more than 1000 message references/);
     const linked = readLinkedFile(endless, []);
     assert.deepEqual(findProtobufIncompatibilities(linked, linked), []);
   });

@@ -201,7 +201,7 @@ describe('the message that a frame names', () => {
     assert.equal(text.forIndexes([1, 0], line).name, 'shop.Order.Line');
     // Python counts the entries of the map first.
     assert.equal(text.forIndexes([1, 1], line).name, 'shop.Order.Line');
-    assert.throws(() => text.forIndexes([5], line), /no message at the place .* 5\.$/);
+    assert.throws(() => text.forIndexes([5], line), /message index in the value does not exist .* 5\.$/);
   });
 
   it('is written as the schema is registered', () => {
