@@ -30,7 +30,7 @@ describe('a cluster with OAUTHBEARER authentication', () => {
   it('responds as Kafka does, and logs why it rejects a token', async () => {
     const cluster = await start();
     await checkBearerLogin(clean, cluster.servers[0] ?? '');
-    assert.match(cluster.stderr, /refused: it expired at/);
+    assert.match(cluster.stderr, /rejected: it expired at/);
   });
 
   it('authenticates KafkaJS, and re-authenticates it when its token expires', async () => {

@@ -150,7 +150,7 @@ export const tieredStorage: readonly ConfigDefinition[] = [
     'remote.log.storage.manager.impl.prefix',
     'STRING',
     'rsm.config.',
-    'Prefix of the configs that are passed to the remote log metadata manager.',
+    'Prefix of the configs that are passed to the remote storage manager.',
   ),
   config('remote.log.storage.system.enable', 'BOOLEAN', 'false', 'Enable tiered storage.'),
 ];

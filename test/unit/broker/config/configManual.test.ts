@@ -61,9 +61,9 @@ function renderImplementedConfigs(): string {
       return `| \`${name}\` | ${defaultValue || '-'} | ${dynamic} | ${documentation} |`;
     });
   return [
-    '## Configs of brokers that take effect',
+    '## Broker configs that have an effect',
     '',
-    '| config | default in Kafka | change | |',
+    '| config | default in Kafka | update mode | description |',
     '|---|---|---|---|',
     ...rows,
     '',
@@ -82,19 +82,19 @@ async function renderIgnoredConfigs(): Promise<string> {
   }
   const defaultsOfTopics = [...topicConfigs.values()].map(({ brokerConfig = '' }) => brokerConfig);
   subjects.set(
-    'defaults of topics',
+    'topic defaults',
     defaultsOfTopics.flatMap((name) => brokerConfigs.get(name) ?? []),
   );
-  subjects.set('configs of a topic', topicConfigs.values());
-  subjects.set('configs of a group', groupConfigs.values());
-  subjects.set('configs of a metrics subscription', clientMetricsConfigs.values());
+  subjects.set('topic configs', topicConfigs.values());
+  subjects.set('group configs', groupConfigs.values());
+  subjects.set('client metrics configs', clientMetricsConfigs.values());
   const rows = [...subjects].flatMap(([subject, configs]) => {
     const names = sortByName(configs).filter(({ implemented }) => implemented !== true);
     return names.length === 0
       ? []
       : [`| ${subject} | ${names.map(({ name }) => `\`${name}\``).join(', ')} |`];
   });
-  return ['## Configs without effect', '', '| subject | |', '|---|---|', ...rows, ''].join('\n');
+  return ['## Configs that have no effect', '', '| area | configs |', '|---|---|', ...rows, ''].join('\n');
 }
 
 function sortByName(configs: Iterable<ConfigDefinition>): readonly ConfigDefinition[] {

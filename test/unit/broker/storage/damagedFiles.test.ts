@@ -143,7 +143,7 @@ for (const end of ['a clean stop', 'a crash'] as const) {
           const disks = disksOf(storage, storage.files(), reports);
           const lines = reports.filter((line) => line.includes('damaged on all brokers'));
           assert.equal(lines.length, told, `${lost}: ${reports}`);
-          if (told === 1) assert.match(lines.join(), new RegExp(`from offset ${from} on`));
+          if (told === 1) assert.match(lines.join(), new RegExp(`starting at offset ${from}\\.`));
           if (told === 0)
             assert.deepEqual(valuesOf(clusterOn(disks, 2), 'single'), [
               ...written.slice(0, from),
