@@ -183,7 +183,7 @@ describe('when the last replica goes', function () {
 
   async function becomesOf(topic: string, isReached: (roles: Roles) => boolean): Promise<void> {
     const ask = async () => (isReached(rolesOf(await partitionOf(topic))) ? true : undefined);
-    await eventually(`what becomes of ${topic}`, ask, 60_000);
+    await eventually(`the expected state of ${topic}`, ask, 60_000);
   }
 
   async function partitionOf(topic: string) {
@@ -242,7 +242,7 @@ describe('when the last replica goes', function () {
       const connection = await connectTo(clean, address).catch(() => undefined);
       if (connection !== undefined) return connection;
     }
-    throw new Error('no broker answers');
+    throw new Error('no broker is reachable');
   }
 });
 

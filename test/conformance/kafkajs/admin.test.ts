@@ -26,7 +26,7 @@ describe('KafkaJS admin: topics', () => {
     for (const partition of partitions) {
       assert.equal(partition.replicas.length, 2);
       assert.deepEqual([...partition.isr].sort(), [...partition.replicas].sort());
-      assert.equal(partition.leader, partition.replicas[0], 'the first replica leads at first');
+      assert.equal(partition.leader, partition.replicas[0], 'the first replica is the initial leader');
     }
     assert.ok((await admin.listTopics()).includes(topic));
   });

@@ -114,7 +114,7 @@ describe('KafkaJS admin: offsets of a topic', () => {
     assert.equal(await offsetAt(2000), '2');
     assert.equal(await offsetAt(2001), '3', 'inside a batch');
     assert.equal(await offsetAt(4500), '7');
-    assert.equal(await offsetAt(4501), '8', 'later than all: KafkaJS then gives the end');
+    assert.equal(await offsetAt(4501), '8', 'after the last record, KafkaJS returns the end offset');
   });
 });
 

@@ -85,7 +85,7 @@ describe('A compacted topic', () => {
     const horizon = batches.map((batch) => readDeleteHorizon(batch, 0));
     assert.ok(
       horizon[1] !== undefined && horizon[1] > Date.now(),
-      'the tombstone has a time to go (KIP-534)',
+      'the tombstone has a delete horizon (KIP-534)',
     );
     assert.deepEqual([horizon[0], horizon[2], horizon[3]], [undefined, undefined, undefined]);
     const times = batches.map((batch) => Array.from(decodeRecords(batch), ({ timestamp }) => timestamp));
@@ -98,7 +98,7 @@ describe('A compacted topic', () => {
     const [offsets] = await admin.fetchTopicOffsets(topic.name);
     assert.deepEqual([offsets?.low, offsets?.high], ['0', '8']);
     const [byTime] = await admin.fetchTopicOffsetsByTimestamp(topic.name, firstTimestamp);
-    assert.equal(byTime?.offset, '3', 'first record of that time that is left');
+    assert.equal(byTime?.offset, '3', 'the first remaining record with that timestamp');
   });
 
   it('is read by consumers over its gaps', async () => {

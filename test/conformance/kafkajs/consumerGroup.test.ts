@@ -28,7 +28,7 @@ describe('KafkaJS consumer group', () => {
       const assignments = await stableGroup(admin, groupId, topic, members);
       assert.deepEqual(shares(assignments), expected);
       assert.deepEqual(owned(assignments), [0, 1, 2]);
-      await eventually('the members know it too', () => {
+      await eventually('the members to receive their assignments', () => {
         const known = tracked.map((latest) => latest()?.length ?? -1).sort((left, right) => right - left);
         return String(known) === String(expected) ? true : undefined;
       });

@@ -112,7 +112,7 @@ describe('KafkaJS producer', () => {
     const received = await readAll(clean, topic, 2);
     assert.deepEqual(received[0]?.value, large);
     assert.equal(received[1]?.value?.toString(), 'after');
-    assert.equal(received[1]?.offset, '1', 'the refused batch took no offset');
+    assert.equal(received[1]?.offset, '1', 'the rejected batch used no offset');
   });
 
   it('records of one key share a partition and keep their order', async () => {

@@ -22,7 +22,7 @@ describe('@platformatic/kafka consumer group', () => {
       assert.deepEqual(owned(group, topic), [0, 1, 2]);
       const producer = openProducer(clean);
       // A member may still wait for records of a partition that it has handed over: then a later round tells.
-      await eventually('a round of records that is shared likewise', async () => {
+      await eventually('records distributed according to the assignment', async () => {
         const before = streams.map(({ received }) => received.length);
         const counts = () => streams.map(({ received }, index) => received.length - (before[index] ?? 0));
         await producer.send({

@@ -103,17 +103,17 @@ describe('ApiVersions', () => {
       const connection = await connectRaw(clean);
       connection.write(rawRequest(version, 7, Buffer.from([0, 3, 0x61, 0x62, 3, 0x63, 0x64, 0])));
       const frame = await connection.nextFrame();
-      assert.equal(frame.readInt32BE(0), 7, 'correlation id, and no tagged fields behind it');
+      assert.equal(frame.readInt32BE(0), 7, 'correlation id, and no tagged fields after it');
       assert.equal(frame.readInt16BE(4), 35, 'UNSUPPORTED_VERSION');
       const count = frame.readInt32BE(6);
       assert.equal(frame.length, 10 + 6 * count, 'an array with a length of four bytes, and nothing else');
       const entries = Array.from({ length: count }, (_, index) => 10 + 6 * index);
       const own = entries.find((at) => frame.readInt16BE(at) === 18);
-      assert.ok(own !== undefined, 'the client learns which versions of ApiVersions it may ask');
+      assert.ok(own !== undefined, 'the client learns which versions of ApiVersions are supported');
       assert.equal(frame.readInt16BE(own + 2), 0);
       assert.equal(frame.readInt16BE(own + 4), apiVersionsApi.maxVersion);
       const again = await connection.request(apiVersionsApi, 0, software);
-      assert.equal(again.errorCode, 0, 'the connection goes on');
+      assert.equal(again.errorCode, 0, 'the connection stays open');
     });
   }
 
@@ -123,7 +123,7 @@ describe('ApiVersions', () => {
     connection.write(rawRequest(3, 0x01020304, body));
     const frame = await connection.nextFrame();
     assert.equal(frame.readInt32BE(0), 0x01020304);
-    assert.equal(frame.readInt16BE(4), 0, 'the error code follows at once');
+    assert.equal(frame.readInt16BE(4), 0, 'the error code follows immediately');
     assert.ok(frame.readUInt8(6) > 1, 'and then the compact length of the array');
   });
 

@@ -36,15 +36,15 @@ describe('bad input', () => {
     ['a negative length', () => framed(Buffer.alloc(16), -1)],
     ['random bytes in a frame', () => framed(Buffer.concat([Buffer.from([0x7f]), randomBytes(63)]))],
     ['an empty frame', () => framed(Buffer.alloc(0))],
-    ['a header cut short', () => framed(Buffer.from([0, 3, 0, 9, 0]))],
+    ['a truncated header', () => framed(Buffer.from([0, 3, 0, 9, 0]))],
     ['an unknown API', () => framed(Buffer.from([3, 0xe7, 0, 0, 0, 0, 0, 1, 0xff, 0xff]))],
-    ['an API only controllers have', () => framed(Buffer.from([0, 52, 0, 0, 0, 0, 0, 1, 0xff, 0xff, 0]))],
-    ['a version of Metadata that is not there yet', () => versioned(3, 99)],
-    ['a version of Fetch that is no longer there', () => versioned(1, 2)],
-    ['a version of Produce that is advertised and not served', () => versioned(0, 2)],
+    ['a controller-only API', () => framed(Buffer.from([0, 52, 0, 0, 0, 0, 0, 1, 0xff, 0xff, 0]))],
+    ['a version of Metadata that is too new', () => versioned(3, 99)],
+    ['a version of Fetch that was removed', () => versioned(1, 2)],
+    ['a version of Produce that is advertised but not supported', () => versioned(0, 2)],
     ['a negative version', () => versioned(3, -1)],
-    ['a body cut short', () => metadataRequest((frame) => frame.subarray(0, -3))],
-    ['an array of two thousand million topics', () => metadataRequest((frame) => lengthened(frame))],
+    ['a truncated body', () => metadataRequest((frame) => frame.subarray(0, -3))],
+    ['an array of two billion topics', () => metadataRequest((frame) => lengthened(frame))],
     [
       'a client id longer than its frame',
       () => framed(Buffer.from([0, 3, 0, 1, 0, 0, 0, 1, 0x7f, 0xff, 0x61])),
@@ -55,7 +55,7 @@ describe('bad input', () => {
       const connection = await connectRaw(clean);
       connection.write(bytes());
       await connection.closed;
-      assert.equal(connection.waiting, 0, 'without an answer');
+      assert.equal(connection.waiting, 0, 'without a response');
       await expectLogLine();
       await serves(clean);
     });

@@ -40,7 +40,7 @@ describe('metrics of clients', () => {
     }
     const ask = async (clientInstanceId: string) =>
       connection.request(getTelemetrySubscriptionsApi, 0, { clientInstanceId });
-    const asked = await eventually('metrics that are asked for', async () => {
+    const asked = await eventually('the requested metrics', async () => {
       const answer = await ask(zeroUuid);
       return answer.requestedMetrics.length > 0 ? answer : undefined;
     });
@@ -60,7 +60,7 @@ describe('metrics of clients', () => {
       await push({ terminating: true, subscriptionId: subscriptionId ^ 1 }),
       UNKNOWN_SUBSCRIPTION_ID,
     );
-    assert.equal(await push(), INVALID_REQUEST, 'after its last');
+    assert.equal(await push(), INVALID_REQUEST, 'after the terminating push');
     assert.equal(await push({ clientInstanceId: zeroUuid }), INVALID_REQUEST);
   });
 });

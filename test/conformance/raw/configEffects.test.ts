@@ -29,7 +29,7 @@ describe('altered configs take effect', () => {
     const { topic, leader, resource } = await fresh();
     assert.equal((await produce(leader, topic, batchOf(['a']))).logAppendTimeMs, -1);
     await alter(leader, resource, [['message.timestamp.type', set, 'LogAppendTime']]);
-    await eventually('the time of the broker', async () => {
+    await eventually('a log append time', async () => {
       const { logAppendTimeMs } = await produce(leader, topic, batchOf(['a']));
       return logAppendTimeMs > 0 ? true : undefined;
     });
@@ -50,7 +50,7 @@ describe('altered configs take effect', () => {
     await produceAnswers(leader, topic, encodeBatch({ records }), 0);
     assert.equal(await start(leader, topic), 0);
     await alter(leader, resource, [['retention.ms', set, '5000']]);
-    await eventually('nothing is left', async () => ((await start(leader, topic)) === 1 ? true : undefined));
+    await eventually('an empty log', async () => ((await start(leader, topic)) === 1 ? true : undefined));
   });
 
   it('log.message.timestamp.after.max.ms, set on all brokers', async () => {

@@ -101,7 +101,7 @@ export class RawConnection {
       if (frame !== undefined) return frame;
       if (this.#ended) throw new Error(`the connection was closed before ${what} came`);
       const left = deadline - Date.now();
-      if (left <= 0) throw new Error(`no answer to ${what} within ${answerTimeoutMs} ms`);
+      if (left <= 0) throw new Error(`no response to ${what} within ${answerTimeoutMs} ms`);
       await this.#arrival(left);
     }
   }

@@ -24,7 +24,7 @@ describe('Fetch: what comes back', () => {
     assert.deepEqual(
       partition.records?.subarray(16),
       batch.subarray(16),
-      'nothing behind the epoch was touched',
+      'the bytes after the leader epoch are unchanged',
     );
     assert.equal(partition.records?.readBigInt64BE(0), 0n);
   });
@@ -130,7 +130,7 @@ describe('Fetch: waiting', () => {
     const fetched = consumer.send(fetchApi, fetchVersion, fetchOf(topic, { maxWaitMs: 1500, minBytes: 1 }));
     const behind = consumer.send(apiVersionsApi, 0, software);
     assert.equal((await other.request(apiVersionsApi, 0, software)).errorCode, 0);
-    assert.equal(consumer.waiting, 0, 'the answer behind the fetch has not overtaken it');
+    assert.equal(consumer.waiting, 0, 'the later response has not overtaken the fetch');
     assert.equal((await fetched()).errorCode, 0);
     assert.equal((await behind()).errorCode, 0);
   });

@@ -38,7 +38,7 @@ export async function fetchOne(
   const response = await connection.request(fetchApi, fetchVersion, fetchOf(topic, options));
   assert.equal(response.errorCode, 0);
   const partition = response.responses[0]?.partitions[0];
-  assert.ok(partition !== undefined, 'the partition was not answered');
+  assert.ok(partition !== undefined, 'the response does not contain the partition');
   return partition;
 }
 

@@ -23,7 +23,7 @@ describe('classic group: rebalances', () => {
     second.keep(follower);
     assert.deepEqual([leader.generationId, follower.generationId], [2, 2]);
     assert.deepEqual([leader.leader, follower.leader], [first.memberId, first.memberId]);
-    assert.deepEqual(follower.members, [], 'only the leader learns who is there');
+    assert.deepEqual(follower.members, [], 'only the leader receives the member list');
     assert.deepEqual(
       new Map(leader.members.map(({ memberId, metadata }) => [memberId, metadata.toString()])),
       new Map([
@@ -174,7 +174,7 @@ describe('classic group: refusals', () => {
       const other = await RawMember.connect(clean, member.groupId, options);
       assert.equal((await other.join()).errorCode, 23, JSON.stringify(options));
     }
-    assert.equal(await member.heartbeat(), 0, 'the group has not noticed');
+    assert.equal(await member.heartbeat(), 0, 'the group has not rebalanced');
   });
 });
 

@@ -104,7 +104,7 @@ describe('configs of groups, client metrics and loggers', () => {
     const removals = changes.map(([config]): Change => [config, remove, null]);
     assert.deepEqual(await alter(connection, subscription, removals), [0, null]);
     await shows(connection, subscription, 'interval.ms', '300000', byDefault);
-    await eventually('nothing is left', async () =>
+    await eventually('the removal of the subscription', async () =>
       (await list(connection, metricsResource)).includes(name) ? undefined : true,
     );
   });

@@ -116,7 +116,7 @@ describe('Produce: whom and what', () => {
       () => changed(batchOf(['a']), (batch) => batch.writeUInt8(0x7f, batch.length - 2)),
       2,
     ],
-    ['a batch cut short', () => batchOf(['abcdef']).subarray(0, 70), 87],
+    ['a truncated batch', () => batchOf(['abcdef']).subarray(0, 70), 87],
     [
       'a batch longer than its bytes',
       () => changed(batchOf(['a']), (batch) => batch.writeInt32BE(5000, 8)),

@@ -56,7 +56,7 @@ describe('quotas', () => {
       if (errorCode === 0) names.push(name);
       return { errorCode, throttleTimeMs: answer.throttleTimeMs };
     };
-    const refused = await eventually('a refusal', async () => {
+    const refused = await eventually('a rejection', async () => {
       const answer = await create(7);
       return answer.errorCode === 0 ? undefined : answer;
     });
@@ -77,7 +77,7 @@ describe('quotas', () => {
       const request = fetchOf(topic, { maxBytes: 100_000, minBytes: 1, maxWaitMs: 1_000 });
       return connection.request(fetchApi, fetchVersion, request);
     };
-    const throttled = await eventually('a wait', async () => {
+    const throttled = await eventually('a throttled response', async () => {
       const answer = await fetch();
       return answer.throttleTimeMs > 0 ? answer : undefined;
     });
@@ -91,7 +91,7 @@ describe('quotas', () => {
     const leader = await connectLeader(clean, topic);
     const member = await ShareMember.join(clean, await shareGroup(leader), topic);
     await limit(thisClient, 'consumer_byte_rate', 20_000);
-    await eventually('a wait', async () => {
+    await eventually('a throttled response', async () => {
       await produce(leader, topic, batchOf(['x'.repeat(70_000)]));
       const { errorCode, throttleTimeMs, values } = await member.fetch();
       assert.equal(errorCode, 0);
@@ -106,7 +106,7 @@ describe('quotas', () => {
   it('requests wait when they keep the broker busy for too long, at most a second each', async () => {
     const connection = await connectRaw(clean);
     await limit(thisClient, 'request_percentage', 0.001);
-    const { throttleTimeMs } = await eventually('a wait', async () => {
+    const { throttleTimeMs } = await eventually('a throttled response', async () => {
       const answer = await connection.request(metadataApi, 12, { topics: [] });
       return answer.throttleTimeMs > 0 ? answer : undefined;
     });

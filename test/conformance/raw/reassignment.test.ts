@@ -80,7 +80,7 @@ describe('every version: ElectLeaders, AlterPartitionReassignments, ListPartitio
       assert.equal((await move(topic, null, version))[0], 85, 'NO_REASSIGNMENT_IN_PROGRESS');
       assert.equal((await move(topic, [1, 2], version, 7))[0], 3, 'UNKNOWN_TOPIC_OR_PARTITION');
       assert.equal((await move(unique('conformance.missing'), [1], version))[0], 3);
-      assert.deepEqual(await move(topic, [1, 2], version), [0, null], 'where it is already');
+      assert.deepEqual(await move(topic, [1, 2], version), [0, null], 'the current assignment');
     });
   }
 
