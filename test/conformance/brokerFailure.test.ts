@@ -14,7 +14,7 @@ import {
   texts,
 } from './kafkajs/clients.ts';
 import { openAdmin } from './platformatic/clients.ts';
-import { alter, set, topicResource } from './raw/configs.ts';
+import { alterConfigs, set, topicResource } from './raw/configs.ts';
 import { connectRaw, connectTo } from './raw/connection.ts';
 import { stubbornProducer } from './raw/stubbornProducer.ts';
 import { batchOf, describeTopic, produce } from './raw/topics.ts';
@@ -104,7 +104,7 @@ describe('when brokers fail', function () {
     const leader = await connectTo(clean, found.partitions[0]?.leader ?? '');
     assert.equal((await produce(leader, found, batchOf(['a']))).errorCode, 19, 'NOT_ENOUGH_REPLICAS');
     assert.equal((await produce(leader, found, batchOf(['b']), 1)).errorCode, 0);
-    await alter(leader, [topicResource, topic], [['min.insync.replicas', set, '2']]);
+    await alterConfigs(leader, [topicResource, topic], [['min.insync.replicas', set, '2']]);
     const accepted = await eventually('two are enough', async () => {
       const response = await produce(leader, found, batchOf(['c']));
       return response.errorCode === 0 ? response : undefined;

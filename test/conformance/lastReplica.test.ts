@@ -24,7 +24,7 @@ import { cleanUp, eventually, unique } from './support.ts';
 import { putBackTimeoutMs, putBackTogether } from './wholeCluster.ts';
 
 /** What KIP-966 is about, of one partition. */
-interface Roles {
+interface LeadershipState {
   readonly leader: number;
   readonly isr: readonly number[];
   readonly elr: readonly number[];
@@ -34,13 +34,13 @@ interface Roles {
 describe('when the last replica goes', function () {
   this.timeout(300_000);
   const clean = cleanUp();
-  const made: string[] = [];
+  const createdTopics: string[] = [];
 
-  before(function onlyWhereAllowed() {
+  before(function skipUnlessBrokersCanBeStopped() {
     if (!canStopBrokers()) this.skip();
   });
 
-  afterEach(async function wholeAgain() {
+  afterEach(async function restoreAfterTest() {
     this.timeout(putBackTimeoutMs);
     await putBackTogether();
     await removeTopics();
@@ -51,90 +51,97 @@ describe('when the last replica goes', function () {
     ['is stopped', stopBroker],
   ] as const) {
     it(`that ${how}, nobody leads; it stays eligible, and leads again with all it had`, async () => {
-      const topic = await topicOn([2]);
+      const topic = await createAssignedTopic([2]);
       await write(topic, 'a');
       await takeDown(2);
-      await becomes(topic, { leader: -1, isr: [], elr: [2], lastKnown: [2] });
+      await waitForState(topic, { leader: -1, isr: [], elr: [2], lastKnown: [2] });
       await startBroker(2);
-      await becomes(topic, { leader: 2, isr: [2], elr: [], lastKnown: [] });
+      await waitForState(topic, { leader: 2, isr: [2], elr: [], lastKnown: [] });
       await write(topic, 'b');
-      await holds(topic, ['a', 'b']);
-      assert.equal((await partitionOf(topic)).leaderEpoch, 2, 'an epoch without a leader, and one with');
+      await assertValues(topic, ['a', 'b']);
+      assert.equal(
+        (await describePartition(topic)).leaderEpoch,
+        2,
+        'an epoch without a leader, and one with',
+      );
     });
   }
 
   it('who leaves when too few are in sync stays eligible, until enough are in sync again', async () => {
-    const topic = await topicOn([1, 2], { 'min.insync.replicas': '2' });
+    const topic = await createAssignedTopic([1, 2], { 'min.insync.replicas': '2' });
     await stopBroker(2);
-    await becomes(topic, { leader: 1, isr: [1], elr: [2], lastKnown: [] });
+    await waitForState(topic, { leader: 1, isr: [1], elr: [2], lastKnown: [] });
     await startBroker(2);
-    await becomes(topic, { leader: 1, isr: [1, 2], elr: [], lastKnown: [] });
+    await waitForState(topic, { leader: 1, isr: [1, 2], elr: [], lastKnown: [] });
   });
 
   it('an eligible one that was stopped leads when the last one in sync crashes, and nothing committed is lost', async () => {
-    const topic = await topicOn([2, 3], { 'min.insync.replicas': '2' });
+    const topic = await createAssignedTopic([2, 3], { 'min.insync.replicas': '2' });
     await write(topic, 'committed');
     await stopBroker(3);
-    await becomes(topic, { leader: 2, isr: [2], elr: [3], lastKnown: [] });
+    await waitForState(topic, { leader: 2, isr: [2], elr: [3], lastKnown: [] });
     await write(topic, 'only here', 1);
     await crashBrokers(2);
     await startBroker(3);
-    await becomes(topic, { leader: 3, isr: [3], elr: [2], lastKnown: [] });
+    await waitForState(topic, { leader: 3, isr: [3], elr: [2], lastKnown: [] });
     await startBroker(2);
-    await bothInSync(topic);
-    await holds(topic, ['committed']);
+    await waitForBothInSync(topic);
+    await assertValues(topic, ['committed']);
   });
 
   it('one that crashed is not eligible when it comes back: the partition waits for who led last', async () => {
-    const topic = await topicOn([2, 3], { 'min.insync.replicas': '2' });
+    const topic = await createAssignedTopic([2, 3], { 'min.insync.replicas': '2' });
     await write(topic, 'committed');
     await killBroker(3);
-    await becomes(topic, { leader: 2, isr: [2], elr: [3], lastKnown: [] });
+    await waitForState(topic, { leader: 2, isr: [2], elr: [3], lastKnown: [] });
     await write(topic, 'only here', 1);
     await crashBrokers(2);
     await startBroker(3);
-    await becomes(topic, { leader: -1, isr: [], elr: [2], lastKnown: [2] });
+    await waitForState(topic, { leader: -1, isr: [], elr: [2], lastKnown: [2] });
     await startBroker(2);
-    await becomes(topic, { leader: 2, isr: [2, 3], elr: [], lastKnown: [] });
-    await holds(topic, ['committed', 'only here']);
+    await waitForState(topic, { leader: 2, isr: [2, 3], elr: [], lastKnown: [] });
+    await assertValues(topic, ['committed', 'only here']);
   });
 
   it('a crash of all brokers at once is survived', async () => {
-    const topic = await topicOn([1, 2, 3]);
+    const topic = await createAssignedTopic([1, 2, 3]);
     await write(topic, 'a');
     await crashBrokers(1, 2, 3);
     await startBrokers(1, 2, 3);
-    await becomesOf(topic, ({ leader, isr, elr }) => leader !== -1 && isr.length === 3 && elr.length === 0);
+    await waitUntil(topic, ({ leader, isr, elr }) => leader !== -1 && isr.length === 3 && elr.length === 0);
     await write(topic, 'b');
-    await holds(topic, ['a', 'b']);
+    await assertValues(topic, ['a', 'b']);
   });
 
   it('an unclean election loses what only the others had, and they cut it off', async () => {
-    const topic = await topicOn([2, 3], { 'unclean.leader.election.enable': 'true' });
+    const topic = await createAssignedTopic([2, 3], { 'unclean.leader.election.enable': 'true' });
     await write(topic, 'on both');
     // One that is stopped is out of the ISR before its last fetch is, and might take along what is to be
     // lost.
     await killBroker(3);
-    await becomes(topic, { leader: 2, isr: [2], elr: [], lastKnown: [] });
+    await waitForState(topic, { leader: 2, isr: [2], elr: [], lastKnown: [] });
     await write(topic, 'lost');
     await write(topic, 'lost too');
     await crashBrokers(2);
     await startBroker(3);
-    await becomes(topic, { leader: 3, isr: [3], elr: [], lastKnown: [] });
-    const unclean = await partitionOf(topic);
+    await waitForState(topic, { leader: 3, isr: [3], elr: [], lastKnown: [] });
+    const unclean = await describePartition(topic);
     await write(topic, 'since');
-    assert.deepEqual(await endOf(topic, unclean.leaderEpoch - 1), [0, 1]);
+    assert.deepEqual(await fetchEpochEnd(topic, unclean.leaderEpoch - 1), [0, 1]);
     await startBroker(2);
-    await bothInSync(topic);
-    await holds(topic, ['on both', 'since']);
+    await waitForBothInSync(topic);
+    await assertValues(topic, ['on both', 'since']);
     await killBroker(3);
-    await becomes(topic, { leader: 2, isr: [2], elr: [], lastKnown: [] });
-    await holds(topic, ['on both', 'since']);
-    assert.deepEqual(await endOf(topic, 0), [0, 1]);
-    assert.deepEqual(await endOf(topic, unclean.leaderEpoch), [unclean.leaderEpoch, 2]);
+    await waitForState(topic, { leader: 2, isr: [2], elr: [], lastKnown: [] });
+    await assertValues(topic, ['on both', 'since']);
+    assert.deepEqual(await fetchEpochEnd(topic, 0), [0, 1]);
+    assert.deepEqual(await fetchEpochEnd(topic, unclean.leaderEpoch), [unclean.leaderEpoch, 2]);
   });
 
-  async function topicOn(replicas: readonly number[], configs: Record<string, string> = {}): Promise<string> {
+  async function createAssignedTopic(
+    replicas: readonly number[],
+    configs: Record<string, string> = {},
+  ): Promise<string> {
     const name = unique('conformance.last');
     const connection = await connectRaw(clean);
     const { topics } = await connection.request(createTopicsApi, 7, {
@@ -149,44 +156,45 @@ describe('when the last replica goes', function () {
       ],
     });
     assert.equal(topics[0]?.errorCode, 0);
-    made.push(name);
+    createdTopics.push(name);
     return name;
   }
 
   /** A partition that only one broker has would be in the way of whoever takes that broker down next. */
   async function removeTopics(): Promise<void> {
     const connection = await connectAny();
-    const topics = made.splice(0).map((name) => ({ name, topicId: zeroUuid }));
+    const topics = createdTopics.splice(0).map((name) => ({ name, topicId: zeroUuid }));
     await connection.request(deleteTopicsApi, 6, { topics, timeoutMs: 10_000 });
     connection.socket.destroy();
   }
 
-  async function becomes(topic: string, roles: Roles): Promise<void> {
+  async function waitForState(topic: string, expected: LeadershipState): Promise<void> {
     let last: unknown;
-    await becomesOf(topic, (found) => {
-      last = found;
-      return JSON.stringify(found) === JSON.stringify(roles);
-    }).catch((error: unknown) => assert.deepEqual(last, roles, String(error)));
+    await waitUntil(topic, (state) => {
+      last = state;
+      return JSON.stringify(state) === JSON.stringify(expected);
+    }).catch((error: unknown) => assert.deepEqual(last, expected, String(error)));
   }
 
   /**
    * Either broker may lead: once broker 2 is in sync, the periodic preferred election can give it the
    * partition.
    */
-  async function bothInSync(topic: string): Promise<void> {
-    await becomesOf(
+  async function waitForBothInSync(topic: string): Promise<void> {
+    await waitUntil(
       topic,
       ({ leader, isr, elr, lastKnown }) =>
         isr.includes(leader) && isr.join() === '2,3' && elr.length + lastKnown.length === 0,
     );
   }
 
-  async function becomesOf(topic: string, isReached: (roles: Roles) => boolean): Promise<void> {
-    const ask = async () => (isReached(rolesOf(await partitionOf(topic))) ? true : undefined);
-    await eventually(`the expected state of ${topic}`, ask, 60_000);
+  async function waitUntil(topic: string, isReached: (expected: LeadershipState) => boolean): Promise<void> {
+    const check = async () =>
+      isReached(toLeadershipState(await describePartition(topic))) ? true : undefined;
+    await eventually(`the expected state of ${topic}`, check, 60_000);
   }
 
-  async function partitionOf(topic: string) {
+  async function describePartition(topic: string) {
     const connection = await connectAny();
     const topics = [{ name: topic }];
     const described = await connection.request(describeTopicPartitionsApi, 0, { topics });
@@ -198,7 +206,7 @@ describe('when the last replica goes', function () {
 
   async function write(topic: string, value: string, acks = -1): Promise<void> {
     await eventually(`${value} in ${topic}`, async () => {
-      const { connection, found } = await leaderOf(topic);
+      const { connection, found } = await connectToLeader(topic);
       const { errorCode } = await produce(connection, found, batchOf([value]), acks);
       connection.socket.destroy();
       return errorCode === 0 ? true : undefined;
@@ -206,27 +214,27 @@ describe('when the last replica goes', function () {
   }
 
   /** Everything that the leader shows, once it shows as much. */
-  async function holds(topic: string, values: readonly string[]): Promise<void> {
-    const shown = await eventually(`${values.length} records`, async () => {
+  async function assertValues(topic: string, values: readonly string[]): Promise<void> {
+    const fetched = await eventually(`${values.length} records`, async () => {
       // The preferred replica may take over at any time, so each attempt looks the leader up.
-      const { connection, found } = await leaderOf(topic);
+      const { connection, found } = await connectToLeader(topic);
       const all = valuesIn(await fetchAll(connection, found));
       connection.socket.destroy();
       return all.length >= values.length ? all : undefined;
     });
-    assert.deepEqual(shown, values);
+    assert.deepEqual(fetched, values);
   }
 
   /** Leader epoch and end offset that the leader gives for an epoch. */
-  async function endOf(topic: string, leaderEpoch: number) {
-    const { connection } = await leaderOf(topic);
+  async function fetchEpochEnd(topic: string, leaderEpoch: number) {
+    const { connection } = await connectToLeader(topic);
     const topics = [{ topic, partitions: [{ partition: 0, leaderEpoch, currentLeaderEpoch: -1 }] }];
     const response = await connection.request(offsetForLeaderEpochApi, 4, { replicaId: -1, topics });
     const [partition] = response.topics[0]?.partitions ?? [];
     return [partition?.leaderEpoch, partition?.endOffset];
   }
 
-  async function leaderOf(topic: string) {
+  async function connectToLeader(topic: string) {
     const found = await eventually(`a leader of ${topic}`, async (): Promise<RawTopic | undefined> => {
       const connection = await connectAny();
       const described = await describeTopic(connection, topic, 1);
@@ -246,12 +254,12 @@ describe('when the last replica goes', function () {
   }
 });
 
-function rolesOf(partition: {
+function toLeadershipState(partition: {
   readonly leaderId: number;
   readonly isrNodes: readonly number[];
   readonly eligibleLeaderReplicas: readonly number[] | null;
   readonly lastKnownElr: readonly number[] | null;
-}): Roles {
+}): LeadershipState {
   return {
     leader: partition.leaderId,
     isr: [...partition.isrNodes].sort(),

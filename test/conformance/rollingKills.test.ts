@@ -10,7 +10,13 @@ import { zeroUuid } from '../../src/protocol/bytes.ts';
 import { describeQuorumApi } from '../../src/protocol/messages/describeQuorum.ts';
 import { metadataApi } from '../../src/protocol/messages/metadata.ts';
 import { bootstrapServers, canStopBrokers, killBroker, startBroker } from './cluster.ts';
-import { connectAdmin, connectConsumer, connectProducer, type Received, readAll } from './kafkajs/clients.ts';
+import {
+  connectAdmin,
+  connectConsumer,
+  connectProducer,
+  type KafkaJsRecord,
+  readAll,
+} from './kafkajs/clients.ts';
 import { connectRaw } from './raw/connection.ts';
 import { type CleanUp, cleanUp, eventually, unique } from './support.ts';
 import { putBackTimeoutMs, putBackTogether } from './wholeCluster.ts';
@@ -170,7 +176,7 @@ async function controllerId(clean: CleanUp): Promise<number> {
   });
 }
 
-function numbersByKey(log: readonly Received[]): Record<string, readonly number[]> {
+function numbersByKey(log: readonly KafkaJsRecord[]): Record<string, readonly number[]> {
   const keys = new Set(log.map(({ key }) => `${key}`));
   const own = (wanted: string) => log.filter(({ key }) => `${key}` === wanted);
   return Object.fromEntries([...keys].map((key) => [key, own(key).map(({ value }) => Number(value))]));

@@ -63,7 +63,11 @@ describe('KafkaJS admin: topics', () => {
     assert.ok(!(await admin.listTopics()).includes(topic));
   });
 
-  const refused: readonly (readonly [string, Omit<ITopicConfig, 'topic'> & { topic?: string }, string])[] = [
+  const invalidTopics: readonly (readonly [
+    string,
+    Omit<ITopicConfig, 'topic'> & { topic?: string },
+    string,
+  ])[] = [
     ['more replicas than brokers', { numPartitions: 1, replicationFactor: 4 }, 'INVALID_REPLICATION_FACTOR'],
     ['no replica', { numPartitions: 1, replicationFactor: 0 }, 'INVALID_REPLICATION_FACTOR'],
     ['no partition', { numPartitions: 0, replicationFactor: 1 }, 'INVALID_PARTITIONS'],
@@ -79,8 +83,8 @@ describe('KafkaJS admin: topics', () => {
     ['a partition with one broker twice', assignment([[1, 1]]), 'INVALID_REPLICA_ASSIGNMENT'],
     ['a broker that is not there', assignment([[1, 9]]), 'INVALID_REPLICA_ASSIGNMENT'],
   ];
-  for (const [what, config, name] of refused) {
-    it(`${what} is refused with ${name}`, async () => {
+  for (const [description, config, name] of invalidTopics) {
+    it(`${description} is refused with ${name}`, async () => {
       const admin = await connectAdmin(clean);
       const topics = [{ topic: unique('conformance.refused'), ...config }];
       assert.deepEqual(errorNames(await failureOf(admin.createTopics({ topics }))), [name]);
@@ -92,13 +96,13 @@ describe('KafkaJS admin: topics', () => {
     const topic = await createTopic(clean);
     await admin.deleteTopics({ topics: [topic] });
     await eventually('gone', async () => (!(await admin.listTopics()).includes(topic) ? true : undefined));
-    const impatient = new kafkajs.Kafka({
+    const adminWithoutRetries = new kafkajs.Kafka({
       brokers: [...bootstrapServers()],
       logLevel: kafkajs.logLevel.NOTHING,
       retry: { retries: 0 },
     }).admin();
-    clean.defer(() => impatient.disconnect());
-    const failure = await failureOf(impatient.deleteTopics({ topics: [topic] }));
+    clean.defer(() => adminWithoutRetries.disconnect());
+    const failure = await failureOf(adminWithoutRetries.deleteTopics({ topics: [topic] }));
     assert.ok(errorNames(failure).includes('UNKNOWN_TOPIC_OR_PARTITION'), String(errorNames(failure)));
   });
 
@@ -106,7 +110,7 @@ describe('KafkaJS admin: topics', () => {
     const admin = await connectAdmin(clean);
     const topic = await createTopic(clean, 1);
     await admin.createPartitions({ topicPartitions: [{ topic, count: 3 }] });
-    assert.equal((await partitionsOf(admin, topic, 3)).length, 3);
+    assert.equal((await waitForPartitions(admin, topic, 3)).length, 3);
     for (const count of [3, 2]) {
       const failure = await failureOf(admin.createPartitions({ topicPartitions: [{ topic, count }] }));
       assert.ok(errorNames(failure).includes('INVALID_PARTITIONS'), String(errorNames(failure)));
@@ -121,7 +125,7 @@ describe('KafkaJS admin: topics', () => {
       [2, 3, 1],
     ];
     await admin.createPartitions({ topicPartitions: [{ topic, count: 3, assignments }] });
-    const partitions = await partitionsOf(admin, topic, 3);
+    const partitions = await waitForPartitions(admin, topic, 3);
     assert.deepEqual(
       partitions.slice(1).map(({ replicas }) => replicas),
       assignments,
@@ -153,16 +157,16 @@ describe('KafkaJS admin: cluster and configurations', () => {
     ];
     await admin.createTopics({ topics: [{ topic, configEntries }] });
     const entries = await describe(admin, topic);
-    const shown = Object.fromEntries(entries.map((entry) => [entry.configName, entry]));
-    assert.equal(shown['retention.ms']?.configValue, '60000');
-    assert.equal(shown['retention.ms']?.configSource, 1, 'set on the topic');
-    assert.equal(shown['cleanup.policy']?.configValue, 'compact');
-    assert.equal(shown['max.message.bytes']?.configValue, '1048588');
-    assert.equal(shown['max.message.bytes']?.configSource, 5, 'a default');
-    assert.equal(shown['min.insync.replicas']?.configValue, '1');
-    assert.equal(shown['delete.retention.ms']?.configValue, '86400000');
-    assert.equal(shown['compression.type']?.configValue, 'producer');
-    assert.equal(shown['message.timestamp.type']?.configValue, 'CreateTime');
+    const byName = Object.fromEntries(entries.map((entry) => [entry.configName, entry]));
+    assert.equal(byName['retention.ms']?.configValue, '60000');
+    assert.equal(byName['retention.ms']?.configSource, 1, 'set on the topic');
+    assert.equal(byName['cleanup.policy']?.configValue, 'compact');
+    assert.equal(byName['max.message.bytes']?.configValue, '1048588');
+    assert.equal(byName['max.message.bytes']?.configSource, 5, 'a default');
+    assert.equal(byName['min.insync.replicas']?.configValue, '1');
+    assert.equal(byName['delete.retention.ms']?.configValue, '86400000');
+    assert.equal(byName['compression.type']?.configValue, 'producer');
+    assert.equal(byName['message.timestamp.type']?.configValue, 'CreateTime');
   });
 
   it('one setting can be asked for by name', async () => {
@@ -184,20 +188,20 @@ describe('KafkaJS admin: cluster and configurations', () => {
       const resources = [{ type: topicResource, name: topic, configEntries: [{ name, value }] }];
       return admin.alterConfigs({ validateOnly: false, resources });
     };
-    const set = async (): Promise<readonly (readonly [string, string])[]> =>
+    const listOverrides = async (): Promise<readonly (readonly [string, string])[]> =>
       (await describe(admin, topic))
         .filter(({ configSource }) => Number(configSource) === 1)
         .map(({ configName, configValue }) => [configName, configValue]);
-    const becomes = (name: string, value: string): Promise<unknown> =>
+    const waitForConfig = (name: string, value: string): Promise<unknown> =>
       eventually(`${name}=${value}`, async () =>
-        (await set())[0]?.join('=') === `${name}=${value}` ? true : undefined,
+        (await listOverrides())[0]?.join('=') === `${name}=${value}` ? true : undefined,
       );
     await alter('retention.ms', '60000');
-    await becomes('retention.ms', '60000');
+    await waitForConfig('retention.ms', '60000');
     await alter('segment.ms', '70000');
-    await becomes('segment.ms', '70000');
+    await waitForConfig('segment.ms', '70000');
     assert.deepEqual(errorNames(await failureOf(alter('segment.ms', 'soon'))), ['INVALID_CONFIG']);
-    assert.deepEqual(await set(), [['segment.ms', '70000']]);
+    assert.deepEqual(await listOverrides(), [['segment.ms', '70000']]);
   });
 
   async function describe(admin: Admin, topic: string) {
@@ -211,7 +215,7 @@ function assignment(replicas: readonly number[][]): Pick<ITopicConfig, 'replicaA
   return { replicaAssignment: replicas.map((brokers, partition) => ({ partition, replicas: brokers })) };
 }
 
-async function partitionsOf(admin: Admin, topic: string, count: number) {
+async function waitForPartitions(admin: Admin, topic: string, count: number) {
   return eventually(`${count} partitions`, async () => {
     const { topics } = await admin.fetchTopicMetadata({ topics: [topic] });
     const partitions = [...(topics[0]?.partitions ?? [])].sort((a, b) => a.partitionId - b.partitionId);

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { cleanUp, errorNames, eventually, failureOf, unique } from '../support.ts';
 import { collect, connectAdmin, connectConsumer, connectProducer, createTopic } from './clients.ts';
-import { stableGroup } from './groups.ts';
+import { waitForStableGroup } from './groups.ts';
 
 describe('KafkaJS admin: groups', () => {
   const clean = cleanUp();
@@ -13,7 +13,7 @@ describe('KafkaJS admin: groups', () => {
     const admin = await connectAdmin(clean);
     const consumer = await connectConsumer(clean, { groupId });
     await collect(consumer, topic);
-    await stableGroup(admin, groupId, topic, 1);
+    await waitForStableGroup(admin, groupId, topic, 1);
     const listed = (await admin.listGroups()).groups.find((group) => group.groupId === groupId);
     assert.deepEqual(listed, { groupId, protocolType: 'consumer' });
     const [described] = (await admin.describeGroups([groupId])).groups;
@@ -73,7 +73,7 @@ describe('KafkaJS admin: groups', () => {
     const groupId = unique('conformance.group');
     const admin = await connectAdmin(clean);
     await collect(await connectConsumer(clean, { groupId }), topic);
-    await stableGroup(admin, groupId, topic, 1);
+    await waitForStableGroup(admin, groupId, topic, 1);
     const partitions = [{ partition: 0, offset: '0' }];
     await failureOf(admin.setOffsets({ groupId, topic, partitions }));
   });
@@ -88,8 +88,8 @@ describe('KafkaJS admin: offsets of a topic', () => {
     const producer = await connectProducer(clean);
     await producer.send({ topic, messages: [...'abc'].map((value) => ({ value, partition: 1 })) });
     const offsets = await eventually('offsets', async () => {
-      const answer = await admin.fetchTopicOffsets(topic);
-      return answer.length === 2 ? answer : undefined;
+      const response = await admin.fetchTopicOffsets(topic);
+      return response.length === 2 ? response : undefined;
     });
     assert.deepEqual(
       [...offsets].sort((a, b) => a.partition - b.partition).map(({ low, high }) => ({ low, high })),

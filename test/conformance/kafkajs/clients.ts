@@ -16,7 +16,7 @@ import { bootstrapServers } from '../cluster.ts';
 import { type CleanUp, eventually, unique } from '../support.ts';
 import './disconnectFix.ts';
 
-plugCodecs();
+registerCodecs();
 
 export function kafka(): kafkajs.Kafka {
   return new kafkajs.Kafka({
@@ -68,13 +68,17 @@ export async function createTopic(clean: CleanUp, partitions = 1): Promise<strin
   return topic;
 }
 
-export interface Received extends Pick<KafkaMessage, 'key' | 'value' | 'offset' | 'timestamp'> {
+export interface KafkaJsRecord extends Pick<KafkaMessage, 'key' | 'value' | 'offset' | 'timestamp'> {
   readonly partition: number;
   readonly headers: KafkaMessage['headers'];
 }
 
 /** Reads a topic from its beginning in a group of its own until `count` records have arrived. */
-export async function readAll(clean: CleanUp, topic: string, count: number): Promise<readonly Received[]> {
+export async function readAll(
+  clean: CleanUp,
+  topic: string,
+  count: number,
+): Promise<readonly KafkaJsRecord[]> {
   const consumer = await connectConsumer(clean, { groupId: unique('conformance.reader') });
   const received = await collect(consumer, topic);
   await eventually(
@@ -86,8 +90,8 @@ export async function readAll(clean: CleanUp, topic: string, count: number): Pro
 }
 
 /** Subscribes from the beginning and runs; the array grows while records arrive. */
-export async function collect(consumer: Consumer, topic: string): Promise<readonly Received[]> {
-  const received: Received[] = [];
+export async function collect(consumer: Consumer, topic: string): Promise<readonly KafkaJsRecord[]> {
+  const received: KafkaJsRecord[] = [];
   await consumer.subscribe({ topics: [topic], fromBeginning: true });
   await consumer.run({
     eachMessage: async ({ partition, message }) => {
@@ -98,19 +102,19 @@ export async function collect(consumer: Consumer, topic: string): Promise<readon
   return received;
 }
 
-export function texts(received: readonly Received[]): readonly (string | undefined)[] {
+export function texts(received: readonly KafkaJsRecord[]): readonly (string | undefined)[] {
   return received.map((record) => record.value?.toString());
 }
 
 /** KafkaJS brings gzip only; the other three come from the second client's codecs. */
-function plugCodecs(): void {
+function registerCodecs(): void {
   const { CompressionTypes, CompressionCodecs } = kafkajs;
-  const plug = (algorithm: 'snappy' | 'lz4' | 'zstd') => () => ({
+  const createCodec = (algorithm: 'snappy' | 'lz4' | 'zstd') => () => ({
     compress: async (encoder: { readonly buffer: Buffer }) =>
       compressionsAlgorithms[algorithm].compressSync(encoder.buffer),
     decompress: async (bytes: Buffer) => compressionsAlgorithms[algorithm].decompressSync(bytes),
   });
-  CompressionCodecs[CompressionTypes.Snappy] = plug('snappy');
-  CompressionCodecs[CompressionTypes.LZ4] = plug('lz4');
-  CompressionCodecs[CompressionTypes.ZSTD] = plug('zstd');
+  CompressionCodecs[CompressionTypes.Snappy] = createCodec('snappy');
+  CompressionCodecs[CompressionTypes.LZ4] = createCodec('lz4');
+  CompressionCodecs[CompressionTypes.ZSTD] = createCodec('zstd');
 }

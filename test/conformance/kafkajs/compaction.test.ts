@@ -22,14 +22,14 @@ import { cleanUp, eventually, unique } from '../support.ts';
 import { connectAdmin, readAll } from './clients.ts';
 
 /** Cleaners look around every second or sooner; three replicas clean one after the other. */
-const patienceMs = 40_000;
+const cleanerTimeoutMs = 40_000;
 const hourMs = 3_600_000;
 
 describe('A compacted topic', () => {
   const clean = cleanUp();
 
   /** Each batch is a second newer than the one before, which closes the segment. */
-  async function compactedTopic(configs: Readonly<Record<string, string>> = {}) {
+  async function createCompactedTopic(configs: Readonly<Record<string, string>> = {}) {
     const name = unique('conformance.compacted');
     const admin = await connectAdmin(clean);
     const all = {
@@ -43,8 +43,8 @@ describe('A compacted topic', () => {
     await admin.createTopics({
       topics: [{ topic: name, numPartitions: 1, replicationFactor: 3, configEntries }],
     });
-    const any = await connectRaw(clean);
-    const topic = await eventually(`the leader of ${name}`, () => describeTopic(any, name, 1));
+    const bootstrap = await connectRaw(clean);
+    const topic = await eventually(`the leader of ${name}`, () => describeTopic(bootstrap, name, 1));
     const leader = await eventually(`${name} on its leader`, async () => {
       const connection = await connectLeader(clean, topic);
       return (await fetchOne(connection, topic)).errorCode === 0 ? connection : undefined;
@@ -52,27 +52,27 @@ describe('A compacted topic', () => {
     let timestamp = Date.now() - hourMs;
     const send = async (pairs: string, batch: Omit<NewBatch, 'records'> = {}): Promise<void> => {
       timestamp += 1000;
-      await produce(leader, topic, encodeBatch({ ...batch, records: recordsOf(pairs, timestamp) }));
+      await produce(leader, topic, encodeBatch({ ...batch, records: parseRecords(pairs, timestamp) }));
     };
     return { topic, leader, send, admin, firstTimestamp: timestamp + 1000 };
   }
 
   it('keeps the last record of each key at its offset, and batches keep their bounds', async () => {
-    const { topic, leader, send, admin, firstTimestamp } = await compactedTopic();
+    const { topic, leader, send, admin, firstTimestamp } = await createCompactedTopic();
     await send('a:1 b:1 c:1 d:1');
     await send('a:2 b:');
     await send('c:2');
     await send('e:1');
-    const left = await eventually(
+    const remaining = await eventually(
       'the cleaned log',
       async () => {
-        const records = await recordsLeft(leader, topic);
+        const records = await fetchRemainingRecords(leader, topic);
         return records.length === 5 ? records : undefined;
       },
-      patienceMs,
+      cleanerTimeoutMs,
     );
-    assert.deepEqual(left, ['3 d:1', '4 a:2', '5 b:', '6 c:2', '7 e:1']);
-    const batches = await batchesLeft(leader, topic);
+    assert.deepEqual(remaining, ['3 d:1', '4 a:2', '5 b:', '6 c:2', '7 e:1']);
+    const batches = await fetchRemainingBatches(leader, topic);
     assert.deepEqual(
       batches.map((batch) => [readBaseOffset(batch, 0), readLastOffset(batch, 0), readRecordCount(batch, 0)]),
       [
@@ -102,13 +102,13 @@ describe('A compacted topic', () => {
   });
 
   it('is read by consumers over its gaps', async () => {
-    const { topic, leader, send } = await compactedTopic();
+    const { topic, leader, send } = await createCompactedTopic();
     for (let round = 1; round <= 5; round++) await send(`a:${round} b:${round}`);
     await send('c:1');
     await eventually(
       'the cleaned log',
-      async () => ((await recordsLeft(leader, topic)).length === 3 ? true : undefined),
-      patienceMs,
+      async () => ((await fetchRemainingRecords(leader, topic)).length === 3 ? true : undefined),
+      cleanerTimeoutMs,
     );
     const received = await readAll(clean, topic.name, 3);
     assert.deepEqual(
@@ -118,7 +118,7 @@ describe('A compacted topic', () => {
   });
 
   it('loses a tombstone once delete.retention.ms is over', async () => {
-    const { topic, leader, send } = await compactedTopic({ 'delete.retention.ms': '0' });
+    const { topic, leader, send } = await createCompactedTopic({ 'delete.retention.ms': '0' });
     await send('a:1 b:1');
     await send('a:');
     let rounds = 0;
@@ -127,17 +127,17 @@ describe('A compacted topic', () => {
       async () => {
         // The first cleaning sets its time, and the next one, for which something must be new, takes it.
         await send(`tick:${rounds++}`);
-        const left = await recordsLeft(leader, topic);
-        return left.some((record) => / a:/.test(record)) ? undefined : true;
+        const remaining = await fetchRemainingRecords(leader, topic);
+        return remaining.some((record) => / a:/.test(record)) ? undefined : true;
       },
-      patienceMs,
+      cleanerTimeoutMs,
     );
-    const left = await recordsLeft(leader, topic);
-    assert.equal(left[0], '1 b:1');
+    const remaining = await fetchRemainingRecords(leader, topic);
+    assert.equal(remaining[0], '1 b:1');
   });
 
   it('remembers the sequence of a producer whose records are all gone', async () => {
-    const { topic, leader, send } = await compactedTopic();
+    const { topic, leader, send } = await createCompactedTopic();
     const body = { transactionalId: null, transactionTimeoutMs: 60_000, producerId: -1, producerEpoch: -1 };
     const producerId = await eventually('a producer id', async () => {
       const response = await leader.request(initProducerIdApi, 4, body);
@@ -149,10 +149,12 @@ describe('A compacted topic', () => {
     await send('b:1');
     await eventually(
       'the cleaned log',
-      async () => ((await recordsLeft(leader, topic)).length === 2 ? true : undefined),
-      patienceMs,
+      async () => ((await fetchRemainingRecords(leader, topic)).length === 2 ? true : undefined),
+      cleanerTimeoutMs,
     );
-    const empty = (await batchesLeft(leader, topic)).filter((batch) => readRecordCount(batch, 0) === 0);
+    const empty = (await fetchRemainingBatches(leader, topic)).filter(
+      (batch) => readRecordCount(batch, 0) === 0,
+    );
     assert.deepEqual(
       empty.map((batch) => [readBaseOffset(batch, 0), readProducerId(batch, 0), readBaseSequence(batch, 0)]),
       [[1, producerId, 1]],
@@ -161,19 +163,19 @@ describe('A compacted topic', () => {
   });
 
   it('is left alone while min.compaction.lag.ms lasts', async () => {
-    const young = await compactedTopic({ 'min.compaction.lag.ms': String(2 * hourMs) });
-    const old = await compactedTopic();
+    const young = await createCompactedTopic({ 'min.compaction.lag.ms': String(2 * hourMs) });
+    const old = await createCompactedTopic();
     for (const { send } of [young, old]) for (const pair of ['a:1', 'a:2', 'b:1']) await send(pair);
     await eventually(
       'the cleaned log of the other topic',
-      async () => ((await recordsLeft(old.leader, old.topic)).length === 2 ? true : undefined),
-      patienceMs,
+      async () => ((await fetchRemainingRecords(old.leader, old.topic)).length === 2 ? true : undefined),
+      cleanerTimeoutMs,
     );
-    assert.equal((await recordsLeft(young.leader, young.topic)).length, 3);
+    assert.equal((await fetchRemainingRecords(young.leader, young.topic)).length, 3);
   });
 });
 
-function recordsOf(pairs: string, timestamp: number) {
+function parseRecords(pairs: string, timestamp: number) {
   return pairs.split(' ').map((pair) => {
     const [key = '', value = ''] = pair.split(':');
     return { key: Buffer.from(key), value: value === '' ? null : Buffer.from(value), timestamp };
@@ -181,22 +183,22 @@ function recordsOf(pairs: string, timestamp: number) {
 }
 
 /** All batches that a consumer gets, from the log's start to its end. */
-async function batchesLeft(leader: RawConnection, topic: RawTopic): Promise<readonly Buffer[]> {
+async function fetchRemainingBatches(leader: RawConnection, topic: RawTopic): Promise<readonly Buffer[]> {
   const batches: Buffer[] = [];
   for (let offset = 0; ; ) {
     const { records, highWatermark } = await fetchOne(leader, topic, { offset });
     const bytes = records ?? Buffer.alloc(0);
-    const found = Array.from(batchPositions(bytes), (position) => batchView(bytes, position));
-    const last = found.at(-1);
-    batches.push(...found);
+    const fetched = Array.from(batchPositions(bytes), (position) => batchView(bytes, position));
+    const last = fetched.at(-1);
+    batches.push(...fetched);
     if (last === undefined || readLastOffset(last, 0) + 1 >= highWatermark) return batches;
     offset = readLastOffset(last, 0) + 1;
   }
 }
 
 /** Records as `offset key:value`. */
-async function recordsLeft(leader: RawConnection, topic: RawTopic): Promise<readonly string[]> {
-  const batches = await batchesLeft(leader, topic);
+async function fetchRemainingRecords(leader: RawConnection, topic: RawTopic): Promise<readonly string[]> {
+  const batches = await fetchRemainingBatches(leader, topic);
   return batches.flatMap((batch) =>
     Array.from(decodeRecords(batch), ({ offset, key, value }) => `${offset} ${key}:${value ?? ''}`),
   );

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { bootstrapServers } from '../cluster.ts';
 import { type CleanUp, cleanUp, errorNames, eventually, failureOf, unique } from '../support.ts';
 import { collect, connectAdmin, connectConsumer, connectProducer, createTopic, texts } from './clients.ts';
-import { owned, shares, stableGroup, trackAssignment } from './groups.ts';
+import { assignedPartitions, partitionCounts, trackAssignment, waitForStableGroup } from './groups.ts';
 
 describe('KafkaJS consumer group', () => {
   const clean = cleanUp();
@@ -25,9 +25,9 @@ describe('KafkaJS consumer group', () => {
       const tracked = consumers.map((consumer) => trackAssignment(consumer, topic));
       const received = await Promise.all(consumers.map((consumer) => collect(consumer, topic)));
       const admin = await connectAdmin(clean);
-      const assignments = await stableGroup(admin, groupId, topic, members);
-      assert.deepEqual(shares(assignments), expected);
-      assert.deepEqual(owned(assignments), [0, 1, 2]);
+      const assignments = await waitForStableGroup(admin, groupId, topic, members);
+      assert.deepEqual(partitionCounts(assignments), expected);
+      assert.deepEqual(assignedPartitions(assignments), [0, 1, 2]);
       await eventually('the members to receive their assignments', () => {
         const known = tracked.map((latest) => latest()?.length ?? -1).sort((left, right) => right - left);
         return String(known) === String(expected) ? true : undefined;
@@ -48,14 +48,14 @@ describe('KafkaJS consumer group', () => {
     const groupId = unique('conformance.group');
     const admin = await connectAdmin(clean);
     await collect(await connectConsumer(clean, { groupId }), topic);
-    assert.deepEqual(shares(await stableGroup(admin, groupId, topic, 1)), [3]);
+    assert.deepEqual(partitionCounts(await waitForStableGroup(admin, groupId, topic, 1)), [3]);
     const second = await connectConsumer(clean, { groupId });
     await collect(second, topic);
-    const both = await stableGroup(admin, groupId, topic, 2);
-    assert.deepEqual(shares(both), [2, 1]);
-    assert.deepEqual(owned(both), [0, 1, 2]);
+    const both = await waitForStableGroup(admin, groupId, topic, 2);
+    assert.deepEqual(partitionCounts(both), [2, 1]);
+    assert.deepEqual(assignedPartitions(both), [0, 1, 2]);
     await second.disconnect();
-    assert.deepEqual(shares(await stableGroup(admin, groupId, topic, 1)), [3]);
+    assert.deepEqual(partitionCounts(await waitForStableGroup(admin, groupId, topic, 1)), [3]);
   });
 
   it('the partitions of a killed member are reassigned after its session timeout', async () => {
@@ -63,18 +63,18 @@ describe('KafkaJS consumer group', () => {
     const groupId = unique('conformance.group');
     const admin = await connectAdmin(clean);
     const received = await collect(await connectConsumer(clean, { groupId, sessionTimeout: 6000 }), topic);
-    await stableGroup(admin, groupId, topic, 1);
+    await waitForStableGroup(admin, groupId, topic, 1);
     const kill = startMember(clean, groupId, topic);
-    const before = await stableGroup(admin, groupId, topic, 2);
+    const before = await waitForStableGroup(admin, groupId, topic, 2);
     const victim = before.find((member) => member.clientId === 'victim');
     assert.ok(victim !== undefined && victim.partitions.length > 0);
     await kill();
     const killedAt = Date.now();
     const { groups } = await admin.describeGroups([groupId]);
     assert.equal(groups[0]?.members.length, 2, 'a closed connection alone does not end a membership');
-    const after = await stableGroup(admin, groupId, topic, 1);
+    const after = await waitForStableGroup(admin, groupId, topic, 1);
     const tookMs = Date.now() - killedAt;
-    assert.deepEqual(owned(after), [0, 1, 2]);
+    assert.deepEqual(assignedPartitions(after), [0, 1, 2]);
     assert.ok(tookMs > 3000, `session timeout is 6000 ms, but the member was gone after ${tookMs} ms`);
     const producer = await connectProducer(clean);
     const messages = [0, 1, 2].map((partition) => ({ value: String(partition), partition }));

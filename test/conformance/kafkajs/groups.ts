@@ -12,7 +12,7 @@ export interface MemberAssignment {
 }
 
 /** Resolves once the group is Stable with `members` members; each with its partitions of `topic`, sorted. */
-export async function stableGroup(
+export async function waitForStableGroup(
   admin: Admin,
   groupId: string,
   topic: string,
@@ -29,7 +29,7 @@ export async function stableGroup(
       return group.members.map((member) => ({
         memberId: member.memberId,
         clientId: member.clientId,
-        partitions: assigned(member.memberAssignment, topic),
+        partitions: decodeAssignment(member.memberAssignment, topic),
       }));
     },
     45_000,
@@ -37,12 +37,12 @@ export async function stableGroup(
 }
 
 /** How many partitions each member has, largest first. */
-export function shares(assignments: readonly MemberAssignment[]): readonly number[] {
+export function partitionCounts(assignments: readonly MemberAssignment[]): readonly number[] {
   return assignments.map(({ partitions }) => partitions.length).sort((left, right) => right - left);
 }
 
 /** Every partition that some member has, sorted: a partition with two owners stands there twice. */
-export function owned(assignments: readonly MemberAssignment[]): readonly number[] {
+export function assignedPartitions(assignments: readonly MemberAssignment[]): readonly number[] {
   return assignments.flatMap(({ partitions }) => partitions).sort((left, right) => left - right);
 }
 
@@ -55,7 +55,7 @@ export function trackAssignment(consumer: Consumer, topic: string): () => readon
   return () => latest;
 }
 
-function assigned(bytes: Buffer, topic: string): readonly number[] {
+function decodeAssignment(bytes: Buffer, topic: string): readonly number[] {
   const decoded = kafkajs.AssignerProtocol.MemberAssignment.decode(bytes);
   return [...(decoded?.assignment[topic] ?? [])].sort((left, right) => left - right);
 }

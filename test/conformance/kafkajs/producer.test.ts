@@ -36,8 +36,8 @@ describe('KafkaJS producer', () => {
     const topic = await createTopic(clean);
     const producer = await connectProducer(clean);
     await producer.send({ topic, acks: 0, messages: [{ value: 'a' }, { value: 'b' }] });
-    const answered = await producer.send({ topic, acks: 1, messages: [{ value: 'c' }] });
-    assert.equal(answered[0]?.baseOffset, '2', 'requests of one connection take effect in order');
+    const response = await producer.send({ topic, acks: 1, messages: [{ value: 'c' }] });
+    assert.equal(response[0]?.baseOffset, '2', 'requests of one connection take effect in order');
     assert.deepEqual(texts(await readAll(clean, topic, 3)), ['a', 'b', 'c']);
   });
 
@@ -45,8 +45,10 @@ describe('KafkaJS producer', () => {
     const topic = await createTopic(clean, 3);
     const producer = await connectProducer(clean, { idempotent: true, maxInFlightRequests: 1 });
     const values = Array.from({ length: 60 }, (_, index) => String(index));
-    for (let at = 0; at < values.length; at += 6) {
-      const messages = values.slice(at, at + 6).map((value, index) => ({ value, partition: index % 3 }));
+    for (let position = 0; position < values.length; position += 6) {
+      const messages = values
+        .slice(position, position + 6)
+        .map((value, index) => ({ value, partition: index % 3 }));
       await producer.send({ topic, acks: -1, messages });
     }
     const received = await readAll(clean, topic, values.length);
@@ -124,10 +126,10 @@ describe('KafkaJS producer', () => {
     }
     const received = await readAll(clean, topic, keys.length * 5);
     for (const key of keys) {
-      const ofKey = received.filter((record) => record.key?.toString() === key);
-      assert.equal(new Set(ofKey.map((record) => record.partition)).size, 1);
+      const keyRecords = received.filter((record) => record.key?.toString() === key);
+      assert.equal(new Set(keyRecords.map((record) => record.partition)).size, 1);
       assert.deepEqual(
-        texts(ofKey),
+        texts(keyRecords),
         [0, 1, 2, 3, 4].map((round) => `${key}/${round}`),
       );
     }
@@ -137,8 +139,11 @@ describe('KafkaJS producer', () => {
   it('offsets of a partition are dense and start at 0', async () => {
     const topic = await createTopic(clean, 3);
     const producer = await connectProducer(clean);
-    for (let at = 0; at < 10; at += 1) {
-      await producer.send({ topic, messages: [0, 1, 2].map((partition) => ({ value: `${at}`, partition })) });
+    for (let position = 0; position < 10; position += 1) {
+      await producer.send({
+        topic,
+        messages: [0, 1, 2].map((partition) => ({ value: `${position}`, partition })),
+      });
     }
     const received = await readAll(clean, topic, 30);
     for (const partition of [0, 1, 2]) {

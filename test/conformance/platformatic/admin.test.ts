@@ -30,8 +30,8 @@ describe('@platformatic/kafka admin', () => {
     assert.ok(errorNames(await failureOf(create())).includes('TOPIC_ALREADY_EXISTS'));
     await admin.deleteTopics({ topics: [topic] });
     await eventually('gone', async () => (!(await admin.listTopics()).includes(topic) ? true : undefined));
-    const [again] = await eventually('created again', create);
-    assert.notEqual(again?.id, created?.id);
+    const [recreated] = await eventually('created again', create);
+    assert.notEqual(recreated?.id, created?.id);
   });
 
   it('deleting a topic that is not there fails', async () => {
@@ -96,7 +96,7 @@ describe('@platformatic/kafka admin', () => {
       const resources = [{ resourceType: ConfigResourceTypes.TOPIC, resourceName: topic, configs }];
       return admin.incrementalAlterConfigs({ resources });
     };
-    const becomes = (expected: Readonly<Record<string, string>>): Promise<unknown> =>
+    const waitForConfigs = (expected: Readonly<Record<string, string>>): Promise<unknown> =>
       eventually(JSON.stringify(expected), async () => {
         const resources = [{ resourceType: ConfigResourceTypes.TOPIC, resourceName: topic }];
         const [described] = await admin.describeConfigs({ resources });
@@ -109,12 +109,16 @@ describe('@platformatic/kafka admin', () => {
       { name: 'retention.ms', configOperation: operations.SET, value: '60000' },
       { name: 'segment.ms', configOperation: operations.SET, value: '70000' },
     );
-    await becomes({ 'retention.ms': '60000', 'segment.ms': '70000' });
+    await waitForConfigs({ 'retention.ms': '60000', 'segment.ms': '70000' });
     await alter(
       { name: 'cleanup.policy', configOperation: operations.APPEND, value: 'compact' },
       { name: 'segment.ms', configOperation: operations.DELETE },
     );
-    await becomes({ 'retention.ms': '60000', 'segment.ms': '604800000', 'cleanup.policy': 'delete,compact' });
+    await waitForConfigs({
+      'retention.ms': '60000',
+      'segment.ms': '604800000',
+      'cleanup.policy': 'delete,compact',
+    });
     const failure = await failureOf(
       alter({ name: 'no.such.setting', configOperation: operations.SET, value: '1' }),
     );
@@ -136,9 +140,9 @@ describe('@platformatic/kafka admin: groups', () => {
   it('finds coordinators among the brokers', async () => {
     const admin = openAdmin(clean);
     const keys = [unique('a'), unique('b')];
-    const found = await admin.findCoordinator({ keyType: 0, keys });
-    assert.deepEqual(found.map(({ key }) => key).sort(), [...keys].sort());
-    for (const { host, port } of found) {
+    const coordinators = await admin.findCoordinator({ keyType: 0, keys });
+    assert.deepEqual(coordinators.map(({ key }) => key).sort(), [...keys].sort());
+    for (const { host, port } of coordinators) {
       assert.ok(bootstrapServers().includes(`${host}:${port}`));
     }
   });

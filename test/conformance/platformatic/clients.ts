@@ -17,19 +17,19 @@ import { type CleanUp, eventually, unique } from '../support.ts';
 
 type BytesProducer = Producer<Buffer, Buffer, Buffer, Buffer>;
 type BytesConsumer = Consumer<Buffer, Buffer, Buffer, Buffer>;
-export type Received = Message<Buffer, Buffer, Buffer, Buffer>;
+export type PlatformaticRecord = Message<Buffer, Buffer, Buffer, Buffer>;
 
 export function openProducer(
   clean: CleanUp,
   options: Partial<ProducerOptions<Buffer, Buffer, Buffer, Buffer>> = {},
 ): BytesProducer {
-  const producer: BytesProducer = new Producer({ ...base(), ...options });
+  const producer: BytesProducer = new Producer({ ...baseOptions(), ...options });
   clean.defer(() => producer.close());
   return producer;
 }
 
 export function openAdmin(clean: CleanUp): Admin {
-  const admin = new Admin(base());
+  const admin = new Admin(baseOptions());
   clean.defer(() => admin.close());
   return admin;
 }
@@ -44,7 +44,7 @@ export function openConsumer(clean: CleanUp, groupId: string, options: ReaderOpt
     heartbeatInterval: 500,
     maxWaitTime: 300,
   };
-  const consumer: BytesConsumer = new Consumer({ ...base(), ...timing, groupId, ...options });
+  const consumer: BytesConsumer = new Consumer({ ...baseOptions(), ...timing, groupId, ...options });
   clean.defer(() => {
     // Closing aborts a JoinGroup that is in flight, for example because another member has just left. The
     // client emits that as an error event, which would be an uncaught exception without a listener.
@@ -62,10 +62,10 @@ export async function collect(
   topic: string,
   options: Partial<StreamOptions> = {},
 ): Promise<{
-  readonly received: readonly Received[];
+  readonly received: readonly PlatformaticRecord[];
   readonly stream: MessagesStream<Buffer, Buffer, Buffer, Buffer>;
 }> {
-  const received: Received[] = [];
+  const received: PlatformaticRecord[] = [];
   const stream = await consumer.consume({ topics: [topic], mode: 'earliest', ...options });
   stream.on('data', (message) => {
     received.push(message);
@@ -75,7 +75,11 @@ export async function collect(
   return { received, stream };
 }
 
-export async function readAll(clean: CleanUp, topic: string, count: number): Promise<readonly Received[]> {
+export async function readAll(
+  clean: CleanUp,
+  topic: string,
+  count: number,
+): Promise<readonly PlatformaticRecord[]> {
   const consumer = openConsumer(clean, unique('conformance.reader'));
   const { received } = await collect(consumer, topic);
   await eventually(
@@ -93,8 +97,8 @@ export async function createTopic(clean: CleanUp, partitions = 1): Promise<strin
   await admin.createTopics({ topics: [topic], partitions, replicas: 3 });
   await eventually(`leaders of ${topic}`, async () => {
     const metadata = await admin.metadata({ topics: [topic], forceUpdate: true });
-    const led = metadata.topics.get(topic)?.partitions.filter(({ leader }) => leader >= 0);
-    return led?.length === partitions ? true : undefined;
+    const withLeader = metadata.topics.get(topic)?.partitions.filter(({ leader }) => leader >= 0);
+    return withLeader?.length === partitions ? true : undefined;
   });
   return topic;
 }
@@ -103,11 +107,11 @@ export function bytes(text: string): Buffer {
   return Buffer.from(text);
 }
 
-export function texts(received: readonly Received[]): readonly string[] {
+export function texts(received: readonly PlatformaticRecord[]): readonly string[] {
   return received.map((message) => message.value.toString());
 }
 
-function base() {
+function baseOptions() {
   return {
     clientId: 'conformance',
     bootstrapBrokers: [...bootstrapServers()],

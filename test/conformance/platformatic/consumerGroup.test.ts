@@ -17,9 +17,9 @@ describe('@platformatic/kafka consumer group', () => {
       const groupId = unique('conformance.group');
       const consumers = Array.from({ length: members }, () => openConsumer(clean, groupId));
       const streams = await Promise.all(consumers.map((consumer) => collect(consumer, topic)));
-      const group = await stableGroup(openAdmin(clean), groupId, members);
-      assert.deepEqual(shares(group, topic), expected);
-      assert.deepEqual(owned(group, topic), [0, 1, 2]);
+      const group = await waitForStableGroup(openAdmin(clean), groupId, members);
+      assert.deepEqual(partitionCounts(group, topic), expected);
+      assert.deepEqual(assignedPartitions(group, topic), [0, 1, 2]);
       const producer = openProducer(clean);
       // A member may still wait for records of a partition that it has handed over: then a later round tells.
       await eventually('records distributed according to the assignment', async () => {
@@ -40,13 +40,13 @@ describe('@platformatic/kafka consumer group', () => {
     const groupId = unique('conformance.group');
     const admin = openAdmin(clean);
     await collect(openConsumer(clean, groupId), topic);
-    await stableGroup(admin, groupId, 1);
+    await waitForStableGroup(admin, groupId, 1);
     const second = openConsumer(clean, groupId);
     await collect(second, topic);
-    const both = await stableGroup(admin, groupId, 2);
-    assert.deepEqual(shares(both, topic), [2, 1]);
+    const both = await waitForStableGroup(admin, groupId, 2);
+    assert.deepEqual(partitionCounts(both, topic), [2, 1]);
     await second.close(true);
-    assert.deepEqual(shares(await stableGroup(admin, groupId, 1), topic), [3]);
+    assert.deepEqual(partitionCounts(await waitForStableGroup(admin, groupId, 1), topic), [3]);
   });
 
   it('a restarted consumer goes on behind its last commit', async () => {
@@ -103,12 +103,12 @@ describe('@platformatic/kafka consumer group', () => {
       await producer.send({ acks: ProduceAcks.ALL, messages });
     }
     const consumer = openConsumer(clean, unique('conformance.group'));
-    const at = async (timestamp: bigint) =>
+    const offsetAt = async (timestamp: bigint) =>
       (await consumer.listOffsetsWithTimestamps({ topics: [topic], timestamp })).get(topic)?.get(0);
-    assert.deepEqual(await at(1500n), { offset: 1n, timestamp: 2000n });
-    assert.deepEqual(await at(3001n), { offset: -1n, timestamp: -1n });
+    assert.deepEqual(await offsetAt(1500n), { offset: 1n, timestamp: 2000n });
+    assert.deepEqual(await offsetAt(3001n), { offset: -1n, timestamp: -1n });
     assert.deepEqual(
-      await at(-3n),
+      await offsetAt(-3n),
       { offset: 2n, timestamp: 3000n },
       'the record with the largest timestamp',
     );
@@ -123,7 +123,7 @@ describe('@platformatic/kafka static member', () => {
     const groupId = unique('conformance.group');
     const admin = openAdmin(clean);
     await collect(openConsumer(clean, groupId, { groupInstanceId: 'instance-1' }), topic);
-    const group = await stableGroup(admin, groupId, 1);
+    const group = await waitForStableGroup(admin, groupId, 1);
     const [member] = group.members.values();
     assert.equal(member?.groupInstanceId, 'instance-1');
     assert.match(
@@ -138,7 +138,7 @@ function sum(counts: readonly number[]): number {
   return counts.reduce((total, count) => total + count, 0);
 }
 
-async function stableGroup(admin: Admin, groupId: string, members: number): Promise<Group> {
+async function waitForStableGroup(admin: Admin, groupId: string, members: number): Promise<Group> {
   return eventually(
     `${groupId} stable with ${members} members`,
     async () => {
@@ -153,13 +153,13 @@ function partitionsByMember(group: Group, topic: string): readonly (readonly num
   return [...group.members.values()].map((member) => member.assignments?.get(topic)?.partitions ?? []);
 }
 
-function shares(group: Group, topic: string): readonly number[] {
+function partitionCounts(group: Group, topic: string): readonly number[] {
   return partitionsByMember(group, topic)
     .map((partitions) => partitions.length)
     .sort((left, right) => right - left);
 }
 
-function owned(group: Group, topic: string): readonly number[] {
+function assignedPartitions(group: Group, topic: string): readonly number[] {
   return partitionsByMember(group, topic)
     .flat()
     .sort((left, right) => left - right);

@@ -38,11 +38,11 @@ describe('@platformatic/kafka admin: logs', () => {
     const sizes = await eventually('three equal logs', async () => {
       const topics = [{ name: topic, partitions: [0] }];
       const described = await openAdmin(clean).describeLogDirs({ topics });
-      const found = described.flatMap(({ results }) =>
+      const replicas = described.flatMap(({ results }) =>
         results.flatMap((result) => result.topics.flatMap(({ partitions }) => partitions)),
       );
-      const known = found.map(({ partitionSize }) => partitionSize);
-      return known.length === 3 && new Set(known).size === 1 ? known : undefined;
+      const replicaSizes = replicas.map(({ partitionSize }) => partitionSize);
+      return replicaSizes.length === 3 && new Set(replicaSizes).size === 1 ? replicaSizes : undefined;
     });
     assert.ok((sizes[0] ?? 0n) > 60n);
   });

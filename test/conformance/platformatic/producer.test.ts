@@ -42,9 +42,9 @@ describe('@platformatic/kafka producer', () => {
     const topic = await createTopic(clean);
     const producer = openProducer(clean, { idempotent: true });
     const values = Array.from({ length: 40 }, (_, index) => String(index));
-    for (let at = 0; at < values.length; at += 4) {
+    for (let position = 0; position < values.length; position += 4) {
       const messages = values
-        .slice(at, at + 4)
+        .slice(position, position + 4)
         .map((value) => ({ topic, partition: 0, value: bytes(value) }));
       await producer.send({ messages });
     }
@@ -122,9 +122,9 @@ describe('@platformatic/kafka producer', () => {
     }
     const received = await readAll(clean, topic, keys.length * 3);
     for (const key of keys) {
-      const ofKey = received.filter((message) => message.key.toString() === key);
-      assert.equal(new Set(ofKey.map(({ partition }) => partition)).size, 1);
-      assert.deepEqual(texts(ofKey), ['0', '1', '2']);
+      const keyRecords = received.filter((message) => message.key.toString() === key);
+      assert.equal(new Set(keyRecords.map(({ partition }) => partition)).size, 1);
+      assert.deepEqual(texts(keyRecords), ['0', '1', '2']);
     }
     assert.ok(new Set(received.map(({ partition }) => partition)).size > 1);
   });

@@ -7,45 +7,48 @@ import { alterConfigsApi } from '../../../src/protocol/messages/alterConfigs.ts'
 import { incrementalAlterConfigsApi } from '../../../src/protocol/messages/incrementalAlterConfigs.ts';
 import { cleanUp, unique } from '../support.ts';
 import {
-  alter,
+  alterConfigs,
   append,
   brokerResource,
-  type Change,
+  type ConfigChange,
+  type ConfigResource,
   describeResource,
-  type Resource,
   remove,
   set,
-  shows,
   subtract,
   topicResource,
+  waitForConfig,
 } from './configs.ts';
 import { connectRaw } from './connection.ts';
 import { createRawTopic } from './topics.ts';
 
-const done = [0, null];
+const success = [0, null];
 const [INVALID_CONFIG, INVALID_REQUEST, UNKNOWN_TOPIC] = [40, 42, 3];
-const [fromTopic, fromBroker, fromAllBrokers, byDefault] = [1, 2, 3, 5];
+const [fromTopic, fromBroker, fromAllBrokers, fromDefault] = [1, 2, 3, 5];
 
 describe('altering the configs of a topic', () => {
   const clean = cleanUp();
 
   it('a value is set, shown with what it hides, and taken back', async () => {
-    const { connection, topic } = await fresh();
-    assert.deepEqual(await alter(connection, topic, [['retention.bytes', set, ' 77 ']]), done);
-    const config = await shows(connection, topic, 'retention.bytes', '77', fromTopic);
+    const { connection, topic } = await setUp();
+    assert.deepEqual(await alterConfigs(connection, topic, [['retention.bytes', set, ' 77 ']]), success);
+    const config = await waitForConfig(connection, topic, 'retention.bytes', '77', fromTopic);
     assert.deepEqual(config.synonyms, [
       { name: 'retention.bytes', value: '77', source: fromTopic },
-      { name: 'log.retention.bytes', value: '-1', source: byDefault },
+      { name: 'log.retention.bytes', value: '-1', source: fromDefault },
     ]);
-    assert.deepEqual(await alter(connection, topic, [['retention.bytes', remove, null]]), done);
-    await shows(connection, topic, 'retention.bytes', '-1', byDefault);
+    assert.deepEqual(await alterConfigs(connection, topic, [['retention.bytes', remove, null]]), success);
+    await waitForConfig(connection, topic, 'retention.bytes', '-1', fromDefault);
   });
 
   it('items are added to a list and taken from it, beginning with the default', async () => {
-    const { connection, topic } = await fresh();
-    const step = async (operation: number, value: string, becomes: string): Promise<void> => {
-      assert.deepEqual(await alter(connection, topic, [['cleanup.policy', operation, value]]), done);
-      await shows(connection, topic, 'cleanup.policy', becomes, fromTopic);
+    const { connection, topic } = await setUp();
+    const step = async (operation: number, value: string, expected: string): Promise<void> => {
+      assert.deepEqual(
+        await alterConfigs(connection, topic, [['cleanup.policy', operation, value]]),
+        success,
+      );
+      await waitForConfig(connection, topic, 'cleanup.policy', expected, fromTopic);
     };
     await step(append, 'compact', 'delete,compact');
     await step(append, 'compact', 'delete,compact');
@@ -55,29 +58,29 @@ describe('altering the configs of a topic', () => {
   });
 
   it('AlterConfigs takes back what it does not name', async () => {
-    const { connection, topic } = await fresh();
-    await alter(connection, topic, [
+    const { connection, topic } = await setUp();
+    await alterConfigs(connection, topic, [
       ['retention.ms', set, '1000000'],
       ['retention.bytes', set, '5'],
     ]);
-    await shows(connection, topic, 'retention.ms', '1000000', fromTopic);
+    await waitForConfig(connection, topic, 'retention.ms', '1000000', fromTopic);
     const [resourceType, resourceName] = topic;
     const replace = async (configs: readonly { name: string; value: string | null }[]) => {
       const resources = [{ resourceType, resourceName, configs }];
       const { responses } = await connection.request(alterConfigsApi, 2, { resources });
       return [responses[0]?.errorCode, responses[0]?.errorMessage];
     };
-    assert.deepEqual(await replace([{ name: 'segment.ms', value: '12345' }]), done);
-    await shows(connection, topic, 'segment.ms', '12345', fromTopic);
-    await shows(connection, topic, 'retention.ms', '604800000', byDefault);
-    await shows(connection, topic, 'retention.bytes', '-1', byDefault);
+    assert.deepEqual(await replace([{ name: 'segment.ms', value: '12345' }]), success);
+    await waitForConfig(connection, topic, 'segment.ms', '12345', fromTopic);
+    await waitForConfig(connection, topic, 'retention.ms', '604800000', fromDefault);
+    await waitForConfig(connection, topic, 'retention.bytes', '-1', fromDefault);
     const withoutValue = await replace([{ name: 'segment.ms', value: null }]);
     assert.deepEqual(withoutValue, [INVALID_REQUEST, 'Null value not supported for : segment.ms']);
-    assert.deepEqual(await replace([]), done);
-    await shows(connection, topic, 'segment.ms', '604800000', byDefault);
+    assert.deepEqual(await replace([]), success);
+    await waitForConfig(connection, topic, 'segment.ms', '604800000', fromDefault);
   });
 
-  const refused: readonly (readonly [readonly Change[], number, string])[] = [
+  const invalidChanges: readonly (readonly [readonly ConfigChange[], number, string])[] = [
     [[['no.such', set, '1']], INVALID_CONFIG, 'Unknown topic config name: no.such'],
     [
       [['retention.ms', set, 'soon']],
@@ -157,26 +160,30 @@ describe('altering the configs of a topic', () => {
         'Topic cannot be configured with remote log storage.',
     ],
   ];
-  for (const [changes, code, message] of refused) {
+  for (const [changes, code, message] of invalidChanges) {
     it(`refused, and with it what is well: ${message}`, async () => {
-      const { connection, topic } = await fresh();
-      const asked: readonly Change[] = [['file.delete.delay.ms', set, '7'], ...changes];
-      assert.deepEqual(await alter(connection, topic, asked), [code, message]);
-      assert.deepEqual(await alter(connection, topic, asked, true), [code, message], 'validated only');
-      await shows(connection, topic, 'file.delete.delay.ms', '60000', byDefault);
+      const { connection, topic } = await setUp();
+      const requested: readonly ConfigChange[] = [['file.delete.delay.ms', set, '7'], ...changes];
+      assert.deepEqual(await alterConfigs(connection, topic, requested), [code, message]);
+      assert.deepEqual(
+        await alterConfigs(connection, topic, requested, true),
+        [code, message],
+        'validated only',
+      );
+      await waitForConfig(connection, topic, 'file.delete.delay.ms', '60000', fromDefault);
     });
   }
 
   it('a dry run changes nothing', async () => {
-    const { connection, topic } = await fresh();
-    assert.deepEqual(await alter(connection, topic, [['retention.ms', set, '5000']], true), done);
-    assert.deepEqual(await alter(connection, topic, [['segment.ms', set, '5000']]), done);
-    await shows(connection, topic, 'segment.ms', '5000', fromTopic);
-    await shows(connection, topic, 'retention.ms', '604800000', byDefault);
+    const { connection, topic } = await setUp();
+    assert.deepEqual(await alterConfigs(connection, topic, [['retention.ms', set, '5000']], true), success);
+    assert.deepEqual(await alterConfigs(connection, topic, [['segment.ms', set, '5000']]), success);
+    await waitForConfig(connection, topic, 'segment.ms', '5000', fromTopic);
+    await waitForConfig(connection, topic, 'retention.ms', '604800000', fromDefault);
   });
 
   it('each resource is decided for itself; one that is named twice is refused twice', async () => {
-    const { connection, topic } = await fresh();
+    const { connection, topic } = await setUp();
     const missing = unique('conformance.missing');
     const change = { name: 'segment.ms', configOperation: set, value: '4000' };
     const resource = (resourceName: string) => ({
@@ -184,83 +191,85 @@ describe('altering the configs of a topic', () => {
       resourceName,
       configs: [change],
     });
-    const ask = async (names: readonly string[]) => {
+    const alterTopics = async (names: readonly string[]) => {
       const request = { resources: names.map(resource) };
       const { responses } = await connection.request(incrementalAlterConfigsApi, 1, request);
       return responses.map(({ errorCode, errorMessage }) => [errorCode, errorMessage]);
     };
-    const gone = [UNKNOWN_TOPIC, `The topic '${missing}' does not exist.`];
-    assert.deepEqual(await ask([missing, topic[1]]), [gone, done]);
-    const twice = [INVALID_REQUEST, 'Each resource must appear at most once.'];
-    assert.deepEqual(await ask([topic[1], missing, topic[1]]), [twice, gone, twice]);
-    assert.deepEqual(await ask(['']), [[INVALID_REQUEST, 'Default topic resources are not allowed.']]);
+    const unknownTopic = [UNKNOWN_TOPIC, `The topic '${missing}' does not exist.`];
+    assert.deepEqual(await alterTopics([missing, topic[1]]), [unknownTopic, success]);
+    const duplicate = [INVALID_REQUEST, 'Each resource must appear at most once.'];
+    assert.deepEqual(await alterTopics([topic[1], missing, topic[1]]), [duplicate, unknownTopic, duplicate]);
+    assert.deepEqual(await alterTopics(['']), [
+      [INVALID_REQUEST, 'Default topic resources are not allowed.'],
+    ]);
   });
 
-  async function fresh() {
+  async function setUp() {
     const { name } = await createRawTopic(clean);
-    const topic: Resource = [topicResource, name];
+    const topic: ConfigResource = [topicResource, name];
     return { connection: await connectRaw(clean), topic };
   }
 });
 
 describe('altering the configs of brokers', () => {
   const clean = cleanUp();
-  const [all, first]: [Resource, Resource] = [
+  const [all, first]: [ConfigResource, ConfigResource] = [
     [brokerResource, ''],
     [brokerResource, '1'],
   ];
 
   it('topics take what they do not set from their broker, it from what is set on all, that from its own', async () => {
     const name = 'log.segment.delete.delay.ms';
-    const topic: Resource = [topicResource, (await createRawTopic(clean)).name];
+    const topic: ConfigResource = [topicResource, (await createRawTopic(clean)).name];
     const connection = await connectRaw(clean);
     clean.defer(async () => {
       const other = await connectRaw(clean);
-      await alter(other, all, [[name, remove, null]]);
-      await alter(other, first, [[name, remove, null]]);
+      await alterConfigs(other, all, [[name, remove, null]]);
+      await alterConfigs(other, first, [[name, remove, null]]);
     });
-    assert.deepEqual(await alter(connection, all, [[name, set, '111']]), done);
-    await shows(connection, all, name, '111', fromAllBrokers);
-    await shows(connection, topic, 'file.delete.delay.ms', '111', fromAllBrokers);
-    assert.deepEqual(await alter(connection, first, [[name, set, '222']]), done);
-    const config = await shows(connection, topic, 'file.delete.delay.ms', '222', fromBroker);
+    assert.deepEqual(await alterConfigs(connection, all, [[name, set, '111']]), success);
+    await waitForConfig(connection, all, name, '111', fromAllBrokers);
+    await waitForConfig(connection, topic, 'file.delete.delay.ms', '111', fromAllBrokers);
+    assert.deepEqual(await alterConfigs(connection, first, [[name, set, '222']]), success);
+    const config = await waitForConfig(connection, topic, 'file.delete.delay.ms', '222', fromBroker);
     const layers = [
       { name, value: '222', source: fromBroker },
       { name, value: '111', source: fromAllBrokers },
-      { name, value: '60000', source: byDefault },
+      { name, value: '60000', source: fromDefault },
     ];
     assert.deepEqual(config.synonyms, layers);
-    assert.deepEqual((await shows(connection, first, name, '222', fromBroker)).synonyms, layers);
-    await shows(await connectRaw(clean, 1), topic, 'file.delete.delay.ms', '111', fromAllBrokers);
-    await alter(connection, topic, [['file.delete.delay.ms', set, '333']]);
-    await shows(connection, topic, 'file.delete.delay.ms', '333', fromTopic);
-    await alter(connection, topic, [['file.delete.delay.ms', remove, null]]);
-    await alter(connection, first, [[name, remove, null]]);
-    await shows(connection, topic, 'file.delete.delay.ms', '111', fromAllBrokers);
-    await alter(connection, all, [[name, remove, null]]);
-    await shows(connection, topic, 'file.delete.delay.ms', '60000', byDefault);
+    assert.deepEqual((await waitForConfig(connection, first, name, '222', fromBroker)).synonyms, layers);
+    await waitForConfig(await connectRaw(clean, 1), topic, 'file.delete.delay.ms', '111', fromAllBrokers);
+    await alterConfigs(connection, topic, [['file.delete.delay.ms', set, '333']]);
+    await waitForConfig(connection, topic, 'file.delete.delay.ms', '333', fromTopic);
+    await alterConfigs(connection, topic, [['file.delete.delay.ms', remove, null]]);
+    await alterConfigs(connection, first, [[name, remove, null]]);
+    await waitForConfig(connection, topic, 'file.delete.delay.ms', '111', fromAllBrokers);
+    await alterConfigs(connection, all, [[name, remove, null]]);
+    await waitForConfig(connection, topic, 'file.delete.delay.ms', '60000', fromDefault);
   });
 
   it('a time in milliseconds hides the hours below it', async () => {
-    const topic: Resource = [topicResource, (await createRawTopic(clean)).name];
+    const topic: ConfigResource = [topicResource, (await createRawTopic(clean)).name];
     const connection = await connectRaw(clean);
-    const undo = async () => alter(await connectRaw(clean), all, [['log.roll.ms', remove, null]]);
+    const undo = async () => alterConfigs(await connectRaw(clean), all, [['log.roll.ms', remove, null]]);
     clean.defer(undo);
-    assert.deepEqual((await shows(connection, first, 'log.roll.ms', null, byDefault)).synonyms, []);
-    assert.deepEqual(await alter(connection, all, [['log.roll.ms', set, '7200000']]), done);
-    const config = await shows(connection, topic, 'segment.ms', '7200000', fromAllBrokers);
+    assert.deepEqual((await waitForConfig(connection, first, 'log.roll.ms', null, fromDefault)).synonyms, []);
+    assert.deepEqual(await alterConfigs(connection, all, [['log.roll.ms', set, '7200000']]), success);
+    const config = await waitForConfig(connection, topic, 'segment.ms', '7200000', fromAllBrokers);
     assert.deepEqual(config.synonyms, [
       { name: 'log.roll.ms', value: '7200000', source: fromAllBrokers },
-      { name: 'log.roll.hours', value: '168', source: byDefault },
+      { name: 'log.roll.hours', value: '168', source: fromDefault },
     ]);
   });
 
   it('what nobody knows is taken, and its value shown to nobody', async () => {
     const connection = await connectRaw(clean);
     const name = unique('conformance.plug.in');
-    assert.deepEqual(await alter(connection, first, [[name, set, 'secret']]), done);
-    clean.defer(async () => alter(await connectRaw(clean), first, [[name, remove, null]]));
-    const config = await shows(connection, first, name, null, fromBroker);
+    assert.deepEqual(await alterConfigs(connection, first, [[name, set, 'secret']]), success);
+    clean.defer(async () => alterConfigs(await connectRaw(clean), first, [[name, remove, null]]));
+    const config = await waitForConfig(connection, first, name, null, fromBroker);
     assert.deepEqual([config.isSensitive, config.readOnly, config.configType], [true, true, 0]);
     assert.deepEqual(config.synonyms, [{ name, value: null, source: fromBroker }]);
   });
@@ -268,29 +277,33 @@ describe('altering the configs of brokers', () => {
   it('what is set for one listener has the type of the config that it stands for', async () => {
     const connection = await connectRaw(clean);
     const name = 'listener.name.plaintext.max.connections';
-    const wrong = 'Invalid value many for configuration max.connections: Not a number of type INT';
-    assert.deepEqual(await alter(connection, first, [[name, set, 'many']]), [INVALID_REQUEST, wrong]);
-    assert.deepEqual(await alter(connection, first, [[name, set, '1000000']]), done);
-    clean.defer(async () => alter(await connectRaw(clean), first, [[name, remove, null]]));
-    const config = await shows(connection, first, name, '1000000', fromBroker);
+    const expectedMessage = 'Invalid value many for configuration max.connections: Not a number of type INT';
+    assert.deepEqual(await alterConfigs(connection, first, [[name, set, 'many']]), [
+      INVALID_REQUEST,
+      expectedMessage,
+    ]);
+    assert.deepEqual(await alterConfigs(connection, first, [[name, set, '1000000']]), success);
+    clean.defer(async () => alterConfigs(await connectRaw(clean), first, [[name, remove, null]]));
+    const config = await waitForConfig(connection, first, name, '1000000', fromBroker);
     const { isSensitive, readOnly, configType, synonyms } = config;
     assert.deepEqual([isSensitive, readOnly, configType], [false, true, 3]);
     assert.deepEqual(synonyms, [
       { name, value: '1000000', source: fromBroker },
-      { name: 'max.connections', value: '2147483647', source: byDefault },
+      { name: 'max.connections', value: '2147483647', source: fromDefault },
     ]);
   });
 
   it('a thread pool at most doubles in one step', async () => {
     const connection = await connectRaw(clean);
-    const sizes = async (size: string) => alter(connection, first, [['background.threads', set, size]], true);
-    assert.deepEqual(await sizes('20'), done);
+    const sizes = async (size: string) =>
+      alterConfigs(connection, first, [['background.threads', set, size]], true);
+    assert.deepEqual(await sizes('20'), success);
     const [code, message] = await sizes('21');
     assert.equal(code, INVALID_REQUEST);
     assert.match(`${message}`, /background\.threads=21, value should not be greater than double .* 10/);
   });
 
-  const refused: readonly (readonly [string, Change, number, string])[] = [
+  const invalidChanges: readonly (readonly [string, ConfigChange, number, string])[] = [
     [
       '1',
       ['ssl.keystore.location', set, '/key'],
@@ -337,18 +350,18 @@ describe('altering the configs of brokers', () => {
     ['1', ['no.such', append, '5'], INVALID_CONFIG, 'Unknown config name: no.such'],
     ['1', ['log.retention.ms', 7, '5'], INVALID_REQUEST, 'Unknown operations type 7'],
   ];
-  for (const [name, change, code, message] of refused) {
+  for (const [name, change, code, message] of invalidChanges) {
     it(`refused: ${message}`, async () => {
       const connection = await connectRaw(clean);
-      assert.deepEqual(await alter(connection, [brokerResource, name], [change]), [code, message]);
+      assert.deepEqual(await alterConfigs(connection, [brokerResource, name], [change]), [code, message]);
     });
   }
 
   it('resources that are not there, or of no known type', async () => {
     const connection = await connectRaw(clean);
-    const unknown = await alter(connection, [5, 'x'], []);
+    const unknown = await alterConfigs(connection, [5, 'x'], []);
     assert.deepEqual(unknown, [INVALID_REQUEST, 'Unknown resource type 5']);
-    const errorOf = async (resource: Resource) => {
+    const errorOf = async (resource: ConfigResource) => {
       const described = await describeResource(connection, resource);
       return [described?.errorCode, described?.errorMessage];
     };

@@ -33,7 +33,7 @@ import type { Api } from '../../../src/protocol/schema.ts';
 import { cleanUp } from '../support.ts';
 import { connectRaw, software } from './connection.ts';
 
-const served: readonly Api[] = [
+const supportedApis: readonly Api[] = [
   produceApi,
   fetchApi,
   listOffsetsApi,
@@ -83,7 +83,7 @@ describe('ApiVersions', () => {
       const response = await connection.request(apiVersionsApi, version, software);
       assert.equal(response.errorCode, 0);
       const listed = new Map(response.apiKeys.map((entry) => [entry.apiKey, entry]));
-      for (const api of served) {
+      for (const api of supportedApis) {
         const { apiKey, minVersion, maxVersion } = listed.get(api.key) ?? {};
         assert.deepEqual(
           { name: api.name, apiKey, minVersion, maxVersion },
@@ -108,10 +108,13 @@ describe('ApiVersions', () => {
       const count = frame.readInt32BE(6);
       assert.equal(frame.length, 10 + 6 * count, 'an array with a length of four bytes, and nothing else');
       const entries = Array.from({ length: count }, (_, index) => 10 + 6 * index);
-      const own = entries.find((at) => frame.readInt16BE(at) === 18);
-      assert.ok(own !== undefined, 'the client learns which versions of ApiVersions are supported');
-      assert.equal(frame.readInt16BE(own + 2), 0);
-      assert.equal(frame.readInt16BE(own + 4), apiVersionsApi.maxVersion);
+      const apiVersionsEntry = entries.find((at) => frame.readInt16BE(at) === 18);
+      assert.ok(
+        apiVersionsEntry !== undefined,
+        'the client learns which versions of ApiVersions are supported',
+      );
+      assert.equal(frame.readInt16BE(apiVersionsEntry + 2), 0);
+      assert.equal(frame.readInt16BE(apiVersionsEntry + 4), apiVersionsApi.maxVersion);
       const again = await connection.request(apiVersionsApi, 0, software);
       assert.equal(again.errorCode, 0, 'the connection stays open');
     });

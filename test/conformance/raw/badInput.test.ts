@@ -29,42 +29,42 @@ describe('bad input', () => {
     if (isEddy()) await eventually('the reason in the log', () => log[0]);
   }
 
-  const closed: readonly (readonly [string, () => Buffer])[] = [
+  const invalidInputs: readonly (readonly [string, () => Buffer])[] = [
     ['an HTTP request', () => Buffer.from('GET / HTTP/1.1\r\nHost: localhost\r\n\r\n')],
     ['a TLS hello', () => Buffer.concat([Buffer.from([0x16, 3, 1, 2, 0, 1]), randomBytes(512)])],
-    ['a frame one byte longer than allowed', () => framed(Buffer.alloc(16), maxRequestBytes + 1)],
-    ['a negative length', () => framed(Buffer.alloc(16), -1)],
-    ['random bytes in a frame', () => framed(Buffer.concat([Buffer.from([0x7f]), randomBytes(63)]))],
-    ['an empty frame', () => framed(Buffer.alloc(0))],
-    ['a truncated header', () => framed(Buffer.from([0, 3, 0, 9, 0]))],
-    ['an unknown API', () => framed(Buffer.from([3, 0xe7, 0, 0, 0, 0, 0, 1, 0xff, 0xff]))],
-    ['a controller-only API', () => framed(Buffer.from([0, 52, 0, 0, 0, 0, 0, 1, 0xff, 0xff, 0]))],
-    ['a version of Metadata that is too new', () => versioned(3, 99)],
-    ['a version of Fetch that was removed', () => versioned(1, 2)],
-    ['a version of Produce that is advertised but not supported', () => versioned(0, 2)],
-    ['a negative version', () => versioned(3, -1)],
+    ['a frame one byte longer than allowed', () => toFrame(Buffer.alloc(16), maxRequestBytes + 1)],
+    ['a negative length', () => toFrame(Buffer.alloc(16), -1)],
+    ['random bytes in a frame', () => toFrame(Buffer.concat([Buffer.from([0x7f]), randomBytes(63)]))],
+    ['an empty frame', () => toFrame(Buffer.alloc(0))],
+    ['a truncated header', () => toFrame(Buffer.from([0, 3, 0, 9, 0]))],
+    ['an unknown API', () => toFrame(Buffer.from([3, 0xe7, 0, 0, 0, 0, 0, 1, 0xff, 0xff]))],
+    ['a controller-only API', () => toFrame(Buffer.from([0, 52, 0, 0, 0, 0, 0, 1, 0xff, 0xff, 0]))],
+    ['a version of Metadata that is too new', () => frameWithVersion(3, 99)],
+    ['a version of Fetch that was removed', () => frameWithVersion(1, 2)],
+    ['a version of Produce that is advertised but not supported', () => frameWithVersion(0, 2)],
+    ['a negative version', () => frameWithVersion(3, -1)],
     ['a truncated body', () => metadataRequest((frame) => frame.subarray(0, -3))],
-    ['an array of two billion topics', () => metadataRequest((frame) => lengthened(frame))],
+    ['an array of two billion topics', () => metadataRequest((frame) => withHugeArrayLength(frame))],
     [
       'a client id longer than its frame',
-      () => framed(Buffer.from([0, 3, 0, 1, 0, 0, 0, 1, 0x7f, 0xff, 0x61])),
+      () => toFrame(Buffer.from([0, 3, 0, 1, 0, 0, 0, 1, 0x7f, 0xff, 0x61])),
     ],
   ];
-  for (const [what, bytes] of closed) {
-    it(`${what} closes the connection`, async () => {
+  for (const [description, bytes] of invalidInputs) {
+    it(`${description} closes the connection`, async () => {
       const connection = await connectRaw(clean);
       connection.write(bytes());
       await connection.closed;
-      assert.equal(connection.waiting, 0, 'without a response');
+      assert.equal(connection.unreadFrameCount, 0, 'without a response');
       await expectLogLine();
-      await serves(clean);
+      await assertClusterWorks(clean);
     });
   }
 
   it('requests before the bad one are answered', async () => {
     const connection = await connectRaw(clean);
     const good = connection.send(apiVersionsApi, 0, software);
-    connection.write(framed(Buffer.from([3, 0xe7, 0, 0, 0, 0, 0, 1, 0xff, 0xff])));
+    connection.write(toFrame(Buffer.from([3, 0xe7, 0, 0, 0, 0, 0, 1, 0xff, 0xff])));
     assert.equal((await good()).errorCode, 0);
     await connection.closed;
     await expectLogLine();
@@ -76,11 +76,11 @@ describe('bad input', () => {
         Array.from({ length: 20 }, (_, index) => connectRaw(clean, index % 3)),
       );
       for (const connection of connections)
-        connection.write(framed(randomBytes(1 + Math.floor(Math.random() * 300))));
+        connection.write(toFrame(randomBytes(1 + Math.floor(Math.random() * 300))));
       for (const connection of connections) connection.socket.end();
       await Promise.all(connections.map((connection) => connection.closed));
     }
-    await serves(clean);
+    await assertClusterWorks(clean);
   });
 
   it('a request that comes byte by byte is answered', async () => {
@@ -99,27 +99,27 @@ describe('connections that do nothing', () => {
 
   it('begun frames that never end', async () => {
     const connections = await openMany(clean, 100);
-    for (const connection of connections) connection.write(framed(Buffer.from([0, 3, 0]), 1000));
-    await serves(clean);
+    for (const connection of connections) connection.write(toFrame(Buffer.from([0, 3, 0]), 1000));
+    await assertClusterWorks(clean);
   });
 
   it('half-closed sockets: what was asked is answered, then they are closed', async () => {
     const connections = await openMany(clean, 50);
-    const answers = connections.map((connection) => connection.send(apiVersionsApi, 0, software));
-    for (const answer of answers) assert.equal((await answer()).errorCode, 0);
+    const responses = connections.map((connection) => connection.send(apiVersionsApi, 0, software));
+    for (const response of responses) assert.equal((await response()).errorCode, 0);
     for (const connection of connections) connection.socket.end();
     await Promise.all(connections.map((connection) => connection.closed));
-    await serves(clean);
+    await assertClusterWorks(clean);
   });
 
   it('1,000 idle connections', async () => {
     const connections = await openMany(clean, 1000);
-    await serves(clean);
+    await assertClusterWorks(clean);
     const [first, last] = [connections[0], connections[999]];
     assert.equal((await first?.request(apiVersionsApi, 0, software))?.errorCode, 0);
     assert.equal((await last?.request(apiVersionsApi, 0, software))?.errorCode, 0);
     for (const connection of connections) connection.socket.destroy();
-    await serves(clean);
+    await assertClusterWorks(clean);
   });
 
   it('a client that asks and asks and never reads', async () => {
@@ -127,9 +127,9 @@ describe('connections that do nothing', () => {
     connection.socket.pause();
     const request = Buffer.concat(encodeRequestFrame(metadataApi, 1, header, { topics: null }));
     for (let round = 0; round < 2000; round += 1) connection.write(request);
-    await serves(clean);
+    await assertClusterWorks(clean);
     connection.socket.destroy();
-    await serves(clean);
+    await assertClusterWorks(clean);
   });
 
   /**
@@ -139,15 +139,15 @@ describe('connections that do nothing', () => {
     if (!isEddy()) this.skip();
     const before = residentBytes();
     const connections = await openMany(clean, 200);
-    for (const connection of connections) connection.write(framed(randomBytes(100), maxRequestBytes));
-    await serves(clean);
+    for (const connection of connections) connection.write(toFrame(randomBytes(100), maxRequestBytes));
+    await assertClusterWorks(clean);
     const grown = residentBytes() - before;
     assert.ok(grown < 200 * 1024 * 1024, `resident memory grew by ${grown} bytes`);
   });
 });
 
 /** A new client produces and fetches on this cluster, and every broker answers. */
-async function serves(clean: CleanUp): Promise<void> {
+async function assertClusterWorks(clean: CleanUp): Promise<void> {
   for (const broker of bootstrapServers().keys()) {
     const connection = await connectRaw(clean, broker);
     assert.equal((await connection.request(apiVersionsApi, 0, software)).errorCode, 0);
@@ -162,36 +162,36 @@ async function serves(clean: CleanUp): Promise<void> {
 async function openMany(clean: CleanUp, count: number): Promise<readonly RawConnection[]> {
   const connections: RawConnection[] = [];
   while (connections.length < count) {
-    const some = Array.from({ length: Math.min(50, count - connections.length) }, () => connectRaw(clean));
-    connections.push(...(await Promise.all(some)));
+    const batch = Array.from({ length: Math.min(50, count - connections.length) }, () => connectRaw(clean));
+    connections.push(...(await Promise.all(batch)));
   }
   return connections;
 }
 
 /** @param length what the frame announces; its true length when left out */
-function framed(body: Buffer, length = body.length): Buffer {
+function toFrame(body: Buffer, length = body.length): Buffer {
   const prefix = Buffer.alloc(4);
   prefix.writeInt32BE(length);
   return Buffer.concat([prefix, body]);
 }
 
-function versioned(apiKey: number, version: number): Buffer {
+function frameWithVersion(apiKey: number, version: number): Buffer {
   const body = Buffer.alloc(20);
   body.writeInt16BE(apiKey, 0);
   body.writeInt16BE(version, 2);
   body.writeInt32BE(1, 4);
   body.writeInt16BE(-1, 8);
-  return framed(body);
+  return toFrame(body);
 }
 
 /** Metadata v1 of one topic, changed between its header and its end; the length is made to fit. */
 function metadataRequest(change: (body: Buffer) => Buffer): Buffer {
   const topics = [{ name: 'some-topic', topicId: '' }];
   const frame = Buffer.concat(encodeRequestFrame(metadataApi, 1, header, { topics }));
-  return framed(change(frame.subarray(4)));
+  return toFrame(change(frame.subarray(4)));
 }
 
-function lengthened(body: Buffer): Buffer {
+function withHugeArrayLength(body: Buffer): Buffer {
   const copy = Buffer.from(body);
   copy.writeInt32BE(0x7fffffff, 10 + header.clientId.length);
   return copy;

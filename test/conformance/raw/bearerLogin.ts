@@ -11,57 +11,63 @@ import { saslHandshakeApi } from '../../../src/protocol/messages/saslHandshake.t
 import type { CleanUp } from '../support.ts';
 import { connectTo, type RawConnection, software } from './connection.ts';
 
-const refused = 58;
+const saslAuthenticationFailed = 58;
 const malformed =
   'Authentication failed during authentication due to invalid credentials with SASL mechanism OAUTHBEARER';
 const invalid = '{"status":"invalid_token"}';
 
-/** @param lifetime in milliseconds */
-export function unsecuredToken(user: string, lifetime = 60_000): string {
+/** @param lifetimeMs in milliseconds */
+export function unsecuredToken(user: string, lifetimeMs = 60_000): string {
   const now = Date.now();
-  const issuedAt = now + Math.min(0, lifetime) - 1_000;
-  return signToken({ issuedAt, expiresAt: now + lifetime, others: { sub: user } });
+  const issuedAt = now + Math.min(0, lifetimeMs) - 1_000;
+  return signToken({ issuedAt, expiresAt: now + lifetimeMs, others: { sub: user } });
 }
 
 /** @param address of a broker that takes tokens without a signature, on a plain socket */
 export async function checkBearerLogin(clean: CleanUp, address: string): Promise<void> {
-  const begin = async (): Promise<RawConnection> => {
+  const handshake = async (): Promise<RawConnection> => {
     const connection = await connectTo(clean, address);
     const { errorCode } = await connection.request(saslHandshakeApi, 1, { mechanism: 'OAUTHBEARER' });
     assert.equal(errorCode, 0);
     return connection;
   };
-  const say = (connection: RawConnection, text: string) =>
+  const authenticate = (connection: RawConnection, text: string) =>
     connection.request(saslAuthenticateApi, 2, { authBytes: Buffer.from(text) });
 
-  const good = await begin();
-  const welcome = await say(good, `n,,\x01auth=Bearer ${unsecuredToken('anna')}\x01trace=1\x01\x01`);
-  assert.deepEqual([welcome.errorCode, welcome.authBytes.length], [0, 0]);
-  assert.ok(welcome.sessionLifetimeMs > 0 && welcome.sessionLifetimeMs <= 61_000);
-  const everything = {
+  const good = await handshake();
+  const accepted = await authenticate(
+    good,
+    `n,,\x01auth=Bearer ${unsecuredToken('anna')}\x01trace=1\x01\x01`,
+  );
+  assert.deepEqual([accepted.errorCode, accepted.authBytes.length], [0, 0]);
+  assert.ok(accepted.sessionLifetimeMs > 0 && accepted.sessionLifetimeMs <= 61_000);
+  const allTopics = {
     topics: null,
     allowAutoTopicCreation: false,
     includeClusterAuthorizedOperations: false,
     includeTopicAuthorizedOperations: false,
   };
-  assert.ok((await good.request(metadataApi, 9, everything)).brokers.length > 0);
+  assert.ok((await good.request(metadataApi, 9, allTopics)).brokers.length > 0);
   assert.equal((await good.request(apiVersionsApi, 3, software)).errorCode, 0);
 
   for (const token of [unsecuredToken('anna', -5_000), 'a.b.c', `${unsecuredToken('anna')}signed`]) {
-    const bad = await begin();
-    const { errorCode, authBytes } = await say(bad, `n,,\x01auth=Bearer ${token}\x01\x01`);
+    const bad = await handshake();
+    const { errorCode, authBytes } = await authenticate(bad, `n,,\x01auth=Bearer ${token}\x01\x01`);
     assert.deepEqual([errorCode, authBytes.toString()], [0, invalid]);
-    const end = await say(bad, '\x01');
-    assert.deepEqual([end.errorCode, end.errorMessage], [refused, invalid]);
+    const end = await authenticate(bad, '\x01');
+    assert.deepEqual([end.errorCode, end.errorMessage], [saslAuthenticationFailed, invalid]);
     await bad.closed;
   }
   for (const text of ['\x01', `n,,\x01auth=Bearer ${unsecuredToken('a')}\x01`]) {
-    const bad = await begin();
-    const { errorCode, errorMessage } = await say(bad, text);
-    assert.deepEqual([errorCode, errorMessage], [refused, malformed]);
+    const bad = await handshake();
+    const { errorCode, errorMessage } = await authenticate(bad, text);
+    assert.deepEqual([errorCode, errorMessage], [saslAuthenticationFailed, malformed]);
     await bad.closed;
   }
-  const other = await begin();
-  const { errorMessage } = await say(other, `n,a=you,\x01auth=Bearer ${unsecuredToken('anna')}\x01\x01`);
+  const other = await handshake();
+  const { errorMessage } = await authenticate(
+    other,
+    `n,a=you,\x01auth=Bearer ${unsecuredToken('anna')}\x01\x01`,
+  );
   assert.match(errorMessage ?? '', /^Authentication failed: .*\(you\).*principal name \(anna\)$/);
 }

@@ -8,7 +8,7 @@ import { getTelemetrySubscriptionsApi } from '../../../src/protocol/messages/get
 import { pushTelemetryApi } from '../../../src/protocol/messages/pushTelemetry.ts';
 import { zeroUuid } from '../../../src/protocol/schema.ts';
 import { cleanUp, eventually, unique } from '../support.ts';
-import { alter, remove, set } from './configs.ts';
+import { alterConfigs, remove, set } from './configs.ts';
 import { connectRaw, software } from './connection.ts';
 
 const [INVALID_REQUEST, THROTTLING_QUOTA_EXCEEDED, UNKNOWN_SUBSCRIPTION_ID] = [42, 89, 117];
@@ -32,22 +32,22 @@ describe('metrics of clients', () => {
       const resource = [metricsResource, unique('conformance.metrics')] as const;
       const changes = { 'interval.ms': '60000', metrics, match: condition };
       const sets = Object.entries(changes).map(([name, value]) => [name, set, value] as const);
-      assert.deepEqual(await alter(connection, resource, sets), [0, null]);
+      assert.deepEqual(await alterConfigs(connection, resource, sets), [0, null]);
       clean.defer(async () => {
         const removals = Object.keys(changes).map((name) => [name, remove, null] as const);
-        await alter(await connectRaw(clean), resource, removals);
+        await alterConfigs(await connectRaw(clean), resource, removals);
       });
     }
-    const ask = async (clientInstanceId: string) =>
+    const getSubscription = async (clientInstanceId: string) =>
       connection.request(getTelemetrySubscriptionsApi, 0, { clientInstanceId });
-    const asked = await eventually('the requested metrics', async () => {
-      const answer = await ask(zeroUuid);
-      return answer.requestedMetrics.length > 0 ? answer : undefined;
+    const subscription = await eventually('the requested metrics', async () => {
+      const response = await getSubscription(zeroUuid);
+      return response.requestedMetrics.length > 0 ? response : undefined;
     });
-    assert.deepEqual(asked.requestedMetrics.toSorted(), ['org.apache.kafka.a', 'org.apache.kafka.b']);
-    const { clientInstanceId, subscriptionId, pushIntervalMs, acceptedCompressionTypes } = asked;
+    assert.deepEqual(subscription.requestedMetrics.toSorted(), ['org.apache.kafka.a', 'org.apache.kafka.b']);
+    const { clientInstanceId, subscriptionId, pushIntervalMs, acceptedCompressionTypes } = subscription;
     assert.deepEqual([pushIntervalMs, acceptedCompressionTypes], [60_000, [4, 3, 1, 2]]);
-    assert.equal((await ask(clientInstanceId)).errorCode, THROTTLING_QUOTA_EXCEEDED);
+    assert.equal((await getSubscription(clientInstanceId)).errorCode, THROTTLING_QUOTA_EXCEEDED);
 
     const push = async (changes: object = {}) => {
       const metrics = Buffer.from('metrics');

@@ -8,27 +8,27 @@ export const topicResource = 2;
 export const brokerResource = 4;
 export const [set, remove, append, subtract] = [0, 1, 2, 3] as const;
 
-export type Resource = readonly [resourceType: number, resourceName: string];
-export type Change = readonly [name: string, operation: number, value: string | null];
+export type ConfigResource = readonly [resourceType: number, resourceName: string];
+export type ConfigChange = readonly [name: string, operation: number, value: string | null];
 
 /** Changes one resource; gives its line of the answer. */
-export async function alter(
+export async function alterConfigs(
   connection: RawConnection,
-  [resourceType, resourceName]: Resource,
-  changes: readonly Change[],
+  [resourceType, resourceName]: ConfigResource,
+  changes: readonly ConfigChange[],
   validateOnly = false,
 ) {
   const configs = changes.map(([name, configOperation, value]) => ({ name, configOperation, value }));
   const resources = [{ resourceType, resourceName, configs }];
   const { responses } = await connection.request(incrementalAlterConfigsApi, 1, { resources, validateOnly });
-  const [answer] = responses;
-  return [answer?.errorCode, answer?.errorMessage];
+  const [response] = responses;
+  return [response?.errorCode, response?.errorMessage];
 }
 
 /** The configs of one resource, all of them unless names are given. */
 export async function describeResource(
   connection: RawConnection,
-  [resourceType, resourceName]: Resource,
+  [resourceType, resourceName]: ConfigResource,
   configurationKeys: readonly string[] | null = null,
 ) {
   const resources = [{ resourceType, resourceName, configurationKeys }];
@@ -40,9 +40,9 @@ export async function describeResource(
 /**
  * Waits until the broker that is asked shows a config as expected: what is decided reaches it a moment later.
  */
-export async function shows(
+export async function waitForConfig(
   connection: RawConnection,
-  resource: Resource,
+  resource: ConfigResource,
   name: string,
   value: string | null,
   source: number,

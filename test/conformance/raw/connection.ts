@@ -13,7 +13,7 @@ import { bootstrapServers } from '../cluster.ts';
 import type { CleanUp } from '../support.ts';
 
 const maxFrameBytes = 100 * 1024 * 1024;
-const answerTimeoutMs = 15_000;
+const responseTimeoutMs = 15_000;
 
 /** What ApiVersions asks of a client from version 3 on. */
 export const software = { clientSoftwareName: 'conformance', clientSoftwareVersion: '1.0' };
@@ -35,7 +35,7 @@ export async function connectTo(clean: CleanUp, address: string): Promise<RawCon
 }
 
 /** A request that has been sent; its response is awaited in the order of sending. */
-export type Sent<A extends Api> = () => Promise<Decoded<A['response']>>;
+export type PendingResponse<A extends Api> = () => Promise<Decoded<A['response']>>;
 
 export class RawConnection {
   readonly socket: Socket;
@@ -73,7 +73,7 @@ export class RawConnection {
   }
 
   /** Sends a request without waiting; call what is given back to take the next response. */
-  send<A extends Api>(api: A, version: number, body: Encodable<A['request']>): Sent<A> {
+  send<A extends Api>(api: A, version: number, body: Encodable<A['request']>): PendingResponse<A> {
     this.#correlationId += 1;
     const correlationId = this.#correlationId;
     const header = { correlationId, clientId: 'conformance' };
@@ -94,24 +94,24 @@ export class RawConnection {
   }
 
   /** The next frame, without its length. @throws when the connection closes or nothing comes in time */
-  async nextFrame(what = 'a frame'): Promise<Buffer> {
-    const deadline = Date.now() + answerTimeoutMs;
+  async nextFrame(description = 'a frame'): Promise<Buffer> {
+    const deadline = Date.now() + responseTimeoutMs;
     for (;;) {
       const frame = this.#frames.shift();
       if (frame !== undefined) return frame;
-      if (this.#ended) throw new Error(`the connection was closed before ${what} came`);
-      const left = deadline - Date.now();
-      if (left <= 0) throw new Error(`no response to ${what} within ${answerTimeoutMs} ms`);
-      await this.#arrival(left);
+      if (this.#ended) throw new Error(`the connection was closed before ${description} came`);
+      const remainingMs = deadline - Date.now();
+      if (remainingMs <= 0) throw new Error(`no response to ${description} within ${responseTimeoutMs} ms`);
+      await this.#waitForData(remainingMs);
     }
   }
 
   /** How many frames have arrived that nobody has taken. */
-  get waiting(): number {
+  get unreadFrameCount(): number {
     return this.#frames.length;
   }
 
-  async #arrival(timeoutMs: number): Promise<void> {
+  async #waitForData(timeoutMs: number): Promise<void> {
     await new Promise<void>((resolve) => {
       const timer = setTimeout(resolve, timeoutMs);
       this.#wake = () => {

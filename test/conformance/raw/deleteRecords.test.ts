@@ -23,19 +23,19 @@ describe('DeleteRecords', () => {
   async function topicWithRecords(configs: Readonly<Record<string, string>> = {}) {
     const topic = await createRawTopic(clean, 1, configs);
     const leader = await connectLeader(clean, topic);
-    for (const values of [['a', 'b', 'c'], ['d']]) await produce(leader, topic, keyed(values));
+    for (const values of [['a', 'b', 'c'], ['d']]) await produce(leader, topic, keyedBatch(values));
     return { topic, leader };
   }
 
   it('makes an offset inside a batch the first one; the batch still comes whole', async () => {
     const { topic, leader } = await topicWithRecords();
     assert.deepEqual(await deleteBefore(leader, topic, 2), { errorCode: 0, lowWatermark: 2 });
-    assert.equal(await offsetOf(leader, topic, -2), 2);
-    assert.equal(await offsetOf(leader, topic, -1), 4);
-    assert.equal(await offsetOf(leader, topic, 0), 2, 'records before the start are not found by time');
-    const gone = await fetchOne(leader, topic, { offset: 1 });
+    assert.equal(await listOffset(leader, topic, -2), 2);
+    assert.equal(await listOffset(leader, topic, -1), 4);
+    assert.equal(await listOffset(leader, topic, 0), 2, 'records before the start are not found by time');
+    const deleted = await fetchOne(leader, topic, { offset: 1 });
     assert.deepEqual(
-      [gone.errorCode, gone.highWatermark, gone.lastStableOffset, gone.logStartOffset],
+      [deleted.errorCode, deleted.highWatermark, deleted.lastStableOffset, deleted.logStartOffset],
       [1, -1, -1, -1],
     );
     const fetched = await fetchOne(leader, topic, { offset: 2 });
@@ -46,9 +46,9 @@ describe('DeleteRecords', () => {
   it('-1 stands for the high watermark, and the log goes on from there', async () => {
     const { topic, leader } = await topicWithRecords();
     assert.deepEqual(await deleteBefore(leader, topic, highWatermark), { errorCode: 0, lowWatermark: 4 });
-    assert.equal(await offsetOf(leader, topic, -2), 4);
-    const answered = await produce(leader, topic, keyed(['e']));
-    assert.deepEqual([answered.errorCode, answered.baseOffset, answered.logStartOffset], [0, 4, 4]);
+    assert.equal(await listOffset(leader, topic, -2), 4);
+    const result = await produce(leader, topic, keyedBatch(['e']));
+    assert.deepEqual([result.errorCode, result.baseOffset, result.logStartOffset], [0, 4, 4]);
     assert.deepEqual(valuesIn((await fetchOne(leader, topic, { offset: 4 })).records), ['e']);
   });
 
@@ -56,7 +56,7 @@ describe('DeleteRecords', () => {
     const { topic, leader } = await topicWithRecords();
     await deleteBefore(leader, topic, 3);
     assert.deepEqual(await deleteBefore(leader, topic, 1), { errorCode: 0, lowWatermark: 3 });
-    assert.equal(await offsetOf(leader, topic, -2), 3);
+    assert.equal(await listOffset(leader, topic, -2), 3);
   });
 
   it('beyond the high watermark, or below 0, is OFFSET_OUT_OF_RANGE', async () => {
@@ -64,7 +64,7 @@ describe('DeleteRecords', () => {
     for (const offset of [5, -2]) {
       assert.deepEqual(await deleteBefore(leader, topic, offset), { errorCode: 1, lowWatermark: -1 });
     }
-    assert.equal(await offsetOf(leader, topic, -2), 0);
+    assert.equal(await listOffset(leader, topic, -2), 0);
   });
 
   it('of a compacted topic is POLICY_VIOLATION, unless it is deleted from as well', async () => {
@@ -88,8 +88,8 @@ describe('DeleteRecords', () => {
 
   it('of what the brokers keep for themselves is INVALID_TOPIC_EXCEPTION', async () => {
     const coordinator = await connectCoordinator(clean, unique('conformance.group'));
-    const answered = await deleteBefore(coordinator, { name: '__consumer_offsets' }, highWatermark);
-    assert.deepEqual(answered, { errorCode: 17, lowWatermark: -1 });
+    const result = await deleteBefore(coordinator, { name: '__consumer_offsets' }, highWatermark);
+    assert.deepEqual(result, { errorCode: 17, lowWatermark: -1 });
   });
 
   it('answers one partition whatever becomes of another', async () => {
@@ -102,8 +102,11 @@ describe('DeleteRecords', () => {
     ];
     const request = { topics: [{ name: topic.name, partitions }], timeoutMs: 10_000 };
     const response = await leader.request(deleteRecordsApi, 2, request);
-    const answered = response.topics[0]?.partitions.map((each) => [each.partitionIndex, each.errorCode]);
-    assert.deepEqual(answered?.sort(), [
+    const result = response.topics[0]?.partitions.map((partition) => [
+      partition.partitionIndex,
+      partition.errorCode,
+    ]);
+    assert.deepEqual(result?.sort(), [
       [0, 0],
       [7, 3],
     ]);
@@ -117,7 +120,7 @@ describe('DeleteRecords', () => {
 });
 
 /** A compacted topic takes only records with keys. */
-function keyed(values: readonly string[]): Buffer {
+function keyedBatch(values: readonly string[]): Buffer {
   return batchOf(values, {}, 'key');
 }
 
@@ -135,7 +138,7 @@ async function deleteBefore(
   return { errorCode: partition?.errorCode, lowWatermark: partition?.lowWatermark };
 }
 
-async function offsetOf(leader: RawConnection, topic: RawTopic, timestamp: number) {
+async function listOffset(leader: RawConnection, topic: RawTopic, timestamp: number) {
   const topics = [{ name: topic.name, partitions: [{ partitionIndex: 0, timestamp }] }];
   const response = await leader.request(listOffsetsApi, 9, { replicaId: -1, topics });
   return response.topics[0]?.partitions[0]?.offset;

@@ -6,20 +6,20 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { cleanUp } from '../support.ts';
-import { alter, brokerResource, describeResource, set, topicResource } from './configs.ts';
+import { alterConfigs, brokerResource, describeResource, set, topicResource } from './configs.ts';
 import { connectRaw } from './connection.ts';
 import { createRawTopic } from './topics.ts';
 
-type Fact = readonly [type: string, byDefault: string | null, change?: Change];
+type ConfigDefinition = readonly [type: string, byDefault: string | null, change?: UpdateMode];
 /** Kafka's words for how a config may be changed while brokers run. */
-type Change = 'read-only' | 'per-broker' | 'cluster-wide';
+type UpdateMode = 'read-only' | 'per-broker' | 'cluster-wide';
 
 const file = join(import.meta.dirname, 'kafkaConfigs.json');
-const kafka: Readonly<Record<'topic' | 'broker', Readonly<Record<string, Fact>>>> = JSON.parse(
+const kafka: Readonly<Record<'topic' | 'broker', Readonly<Record<string, ConfigDefinition>>>> = JSON.parse(
   readFileSync(file, 'utf8'),
 );
 
-const ofBroker = Object.entries(kafka.broker);
+const brokerConfigs = Object.entries(kafka.broker);
 
 /** DescribeConfigsResponse.ConfigType, by code. */
 const types = ['UNKNOWN', 'BOOLEAN', 'STRING', 'INT', 'SHORT', 'LONG', 'DOUBLE', 'LIST', 'CLASS', 'PASSWORD'];
@@ -31,43 +31,45 @@ describe('the configs there are', () => {
   it('a topic has those of Kafka 4.4, each with its type and default, and may set every one', async () => {
     const topic = await createRawTopic(clean);
     const described = await describeResource(await connectRaw(clean), [topicResource, topic.name]);
-    const shown = (described?.configs ?? []).map((config): [string, Fact] => {
+    const actual = (described?.configs ?? []).map((config): [string, ConfigDefinition] => {
       assert.equal(config.readOnly, false, config.name);
       return [config.name, [types[config.configType] ?? '', inheritedDefault(config) ?? config.value]];
     });
-    assert.deepEqual(Object.fromEntries(shown), kafka.topic);
+    assert.deepEqual(Object.fromEntries(actual), kafka.topic);
   });
 
   it("a broker's are those of Kafka 4.4, with type and default, and whether they may change while it runs", async () => {
     const described = await describeResource(await connectRaw(clean), [brokerResource, '1']);
-    const shown = (described?.configs ?? [])
+    const actual = (described?.configs ?? [])
       .filter(({ name }) => !name.startsWith('eddy.'))
       .map((config) => {
         const type = types[config.configType] ?? '';
         assert.equal(config.isSensitive, type === 'PASSWORD', config.name);
         return [config.name, [type, defaultOf(config), config.readOnly]];
       });
-    const expected = ofBroker.map(([name, [type, value, change]]) => [
+    const expected = brokerConfigs.map(([name, [type, value, change]]) => [
       name,
       [type, value, change === 'read-only'],
     ]);
-    assert.deepEqual(Object.fromEntries(shown), Object.fromEntries(expected));
+    assert.deepEqual(Object.fromEntries(actual), Object.fromEntries(expected));
   });
 
   it('what may not change while brokers run is refused, and what holds for one broker only is not set on all', async () => {
     const connection = await connectRaw(clean);
-    const refusal = async (names: readonly (readonly [string, Fact])[]): Promise<string> => {
-      const changes = names.map(([name, fact]) => [name, set, legalValue(name, fact)] as const);
-      const [, message] = await alter(connection, [brokerResource, ''], changes, true);
+    const errorMessageFor = async (
+      names: readonly (readonly [string, ConfigDefinition])[],
+    ): Promise<string> => {
+      const changes = names.map(([name, definition]) => [name, set, validValue(name, definition)] as const);
+      const [, message] = await alterConfigs(connection, [brokerResource, ''], changes, true);
       return String(message ?? '');
     };
-    const readOnly = ofBroker.filter(([, [, , change]]) => change === 'read-only');
+    const readOnly = brokerConfigs.filter(([, [, , change]]) => change === 'read-only');
     const [, listed = ''] =
-      /^Cannot update these configs dynamically: \[(.*)\]$/.exec(await refusal(readOnly)) ?? [];
+      /^Cannot update these configs dynamically: \[(.*)\]$/.exec(await errorMessageFor(readOnly)) ?? [];
     assert.deepEqual(listed.split(', ').sort(), readOnly.map(([name]) => name).sort());
-    for (const one of ofBroker.filter((each) => !readOnly.includes(each))) {
-      const [name, [, , change]] = one;
-      const isPerBroker = /at default cluster level|only per-listener/.test(await refusal([one]));
+    for (const entry of brokerConfigs.filter((candidate) => !readOnly.includes(candidate))) {
+      const [name, [, , change]] = entry;
+      const isPerBroker = /at default cluster level|only per-listener/.test(await errorMessageFor([entry]));
       assert.equal(isPerBroker ? 'per-broker' : 'cluster-wide', change, name);
     }
   });
@@ -75,10 +77,10 @@ describe('the configs there are', () => {
   it('every broker config that gives topics a default is there', async () => {
     const topic = await createRawTopic(clean);
     const connection = await connectRaw(clean);
-    const ofTopic = (await describeResource(connection, [topicResource, topic.name]))?.configs ?? [];
-    const ofBroker = (await describeResource(connection, [brokerResource, '1']))?.configs ?? [];
-    const names = new Set(ofBroker.map(({ name }) => name));
-    const inherited = ofTopic.flatMap(({ synonyms }) => synonyms.map(({ name }) => name));
+    const topicConfigs = (await describeResource(connection, [topicResource, topic.name]))?.configs ?? [];
+    const brokerConfigs = (await describeResource(connection, [brokerResource, '1']))?.configs ?? [];
+    const names = new Set(brokerConfigs.map(({ name }) => name));
+    const inherited = topicConfigs.flatMap(({ synonyms }) => synonyms.map(({ name }) => name));
     assert.ok(inherited.length > 25);
     assert.deepEqual(
       inherited.filter((name) => !names.has(name)),
@@ -91,9 +93,11 @@ describe('the configs there are', () => {
     const connection = await connectRaw(clean);
     for (const resource of [[topicResource, topic.name] as const, [brokerResource, '1'] as const]) {
       const described = await describeResource(connection, resource);
-      const silent = described?.configs.filter(({ documentation }) => (documentation ?? '').length < 10);
+      const undocumented = described?.configs.filter(
+        ({ documentation }) => (documentation ?? '').length < 10,
+      );
       assert.deepEqual(
-        silent?.map(({ name }) => name).filter((name) => !name.startsWith('ssl.')),
+        undocumented?.map(({ name }) => name).filter((name) => !name.startsWith('ssl.')),
         [],
       );
     }
@@ -111,7 +115,7 @@ function defaultOf({ name, synonyms }: { name: string; synonyms: readonly Synony
 }
 
 /** The default, or anything else that its type takes. */
-function legalValue(name: string, [type, byDefault]: Fact): string {
+function validValue(name: string, [type, byDefault]: ConfigDefinition): string {
   if (name === 'ssl.engine.factory.class')
     return 'org.apache.kafka.common.security.ssl.DefaultSslEngineFactory';
   return byDefault ?? (type === 'STRING' || type === 'PASSWORD' ? 'x' : '1');

@@ -18,7 +18,7 @@ describe('every version: DescribeTopicPartitions', () => {
 
   it('DescribeTopicPartitions v0', async () => {
     const topic = await createRawTopic(clean);
-    const { topics, nextCursor } = await ask([topic.name]);
+    const { topics, nextCursor } = await describePartitions([topic.name]);
     assert.equal(nextCursor, null);
     const [described] = topics;
     const [partition] = described?.partitions ?? [];
@@ -47,11 +47,11 @@ describe('every version: DescribeTopicPartitions', () => {
   });
 
   it('goes page by page, topics by name, and says where the next page begins', async () => {
-    const made = [await createRawTopic(clean, 3), await createRawTopic(clean, 2)];
-    const [first = '', second = ''] = made.map(({ name }) => name).sort();
-    const count = made.find(({ name }) => name === first)?.partitions.length ?? 0;
-    const pages = async (page: Page) => {
-      const { topics, nextCursor } = await ask([second, first], page);
+    const created = [await createRawTopic(clean, 3), await createRawTopic(clean, 2)];
+    const [first = '', second = ''] = created.map(({ name }) => name).sort();
+    const count = created.find(({ name }) => name === first)?.partitions.length ?? 0;
+    const fetchPage = async (page: Page) => {
+      const { topics, nextCursor } = await describePartitions([second, first], page);
       return {
         listed: topics.map(({ name, partitions }) => [
           name,
@@ -60,23 +60,26 @@ describe('every version: DescribeTopicPartitions', () => {
         nextCursor,
       };
     };
-    assert.deepEqual(await pages({ limit: 1 }), {
+    assert.deepEqual(await fetchPage({ limit: 1 }), {
       listed: [[first, [0]]],
       nextCursor: { topicName: first, partitionIndex: 1 },
     });
-    assert.deepEqual(await pages({ limit: 1, from: { topicName: first, partitionIndex: count - 1 } }), {
+    assert.deepEqual(await fetchPage({ limit: 1, from: { topicName: first, partitionIndex: count - 1 } }), {
       listed: [[first, [count - 1]]],
       nextCursor: { topicName: second, partitionIndex: 0 },
     });
-    const rest = await pages({ from: { topicName: second, partitionIndex: 1 } });
+    const rest = await fetchPage({ from: { topicName: second, partitionIndex: 1 } });
     assert.deepEqual(rest.listed[0], [second, count === 3 ? [1] : [1, 2]]);
     assert.equal(rest.nextCursor, null);
-    assert.equal((await pages({ limit: 0 })).listed.length, 1, 'at least one partition');
+    assert.equal((await fetchPage({ limit: 0 })).listed.length, 1, 'at least one partition');
   });
 
   it('without names it describes every topic from the cursor on', async () => {
     const topic = await createRawTopic(clean);
-    const { topics } = await ask([], { limit: 1, from: { topicName: topic.name, partitionIndex: 0 } });
+    const { topics } = await describePartitions([], {
+      limit: 1,
+      from: { topicName: topic.name, partitionIndex: 0 },
+    });
     assert.deepEqual(
       topics.map(({ name }) => name),
       [topic.name],
@@ -85,7 +88,7 @@ describe('every version: DescribeTopicPartitions', () => {
 
   it('names what it does not know', async () => {
     const missing = unique('conformance.missing');
-    const { topics } = await ask([missing, '! illegal']);
+    const { topics } = await describePartitions([missing, '! illegal']);
     assert.deepEqual(
       topics.map(({ name, errorCode, topicId, topicAuthorizedOperations }) => [
         name,
@@ -106,7 +109,7 @@ describe('every version: DescribeTopicPartitions', () => {
       { topicName: 'another', partitionIndex: 0 },
       { topicName: topic.name, partitionIndex: -1 },
     ]) {
-      const { topics } = await ask([topic.name], { from });
+      const { topics } = await describePartitions([topic.name], { from });
       assert.deepEqual(
         topics.map(({ name, errorCode, partitions }) => [name, errorCode, partitions]),
         [[topic.name, 42, []]],
@@ -114,7 +117,7 @@ describe('every version: DescribeTopicPartitions', () => {
     }
   });
 
-  async function ask(names: readonly string[], { limit = 2000, from }: Page = {}) {
+  async function describePartitions(names: readonly string[], { limit = 2000, from }: Page = {}) {
     const connection = await connectRaw(clean);
     return connection.request(describeTopicPartitionsApi, 0, {
       topics: names.map((name) => ({ name })),

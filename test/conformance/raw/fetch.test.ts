@@ -5,7 +5,7 @@ import { fetchApi } from '../../../src/protocol/messages/fetch.ts';
 import { listOffsetsApi } from '../../../src/protocol/messages/listOffsets.ts';
 import { cleanUp, unique } from '../support.ts';
 import { connectRaw, connectTo, software } from './connection.ts';
-import { fetchOf, fetchOne, fetchVersion } from './fetching.ts';
+import { fetchOne, fetchRequest, fetchVersion } from './fetching.ts';
 import { batchOf, connectLeader, createRawTopic, produce, valuesIn } from './topics.ts';
 
 /** A fetch with this wait makes the test time out, unless the broker responds early. */
@@ -65,11 +65,11 @@ describe('Fetch: what comes back', () => {
     const missing = { name: unique('conformance.missing'), id: Buffer.alloc(16, 9).toString('base64url') };
     assert.equal((await fetchOne(leader, missing)).errorCode, 3);
     assert.equal((await fetchOne(leader, topic, { partition: 5 })).errorCode, 3);
-    const byId = await leader.request(fetchApi, 13, fetchOf(missing));
+    const byId = await leader.request(fetchApi, 13, fetchRequest(missing));
     assert.equal(byId.responses[0]?.partitions[0]?.errorCode, 100, 'UNKNOWN_TOPIC_ID');
     const follower = await connectTo(clean, topic.partitions[0]?.follower ?? '');
-    const refused = await follower.request(fetchApi, 10, fetchOf(topic));
-    assert.equal(refused.responses[0]?.partitions[0]?.errorCode, 6);
+    const rejected = await follower.request(fetchApi, 10, fetchRequest(topic));
+    assert.equal(rejected.responses[0]?.partitions[0]?.errorCode, 6);
   });
 
   it('a leader epoch that has not come yet is UNKNOWN_LEADER_EPOCH', async () => {
@@ -95,7 +95,7 @@ describe('Fetch: waiting', () => {
     const waiting = consumer.send(
       fetchApi,
       fetchVersion,
-      fetchOf(topic, { offset: 1, maxWaitMs: longerThanTheTestMs, minBytes: 1 }),
+      fetchRequest(topic, { offset: 1, maxWaitMs: longerThanTheTestMs, minBytes: 1 }),
     );
     await produce(producer, topic, batchOf(['new']));
     const response = await waiting();
@@ -106,8 +106,8 @@ describe('Fetch: waiting', () => {
     const topic = await createRawTopic(clean);
     const consumer = await connectLeader(clean, topic);
     const producer = await connectLeader(clean, topic);
-    const wanted = { maxWaitMs: 10_000, minBytes: 2500 };
-    const waiting = consumer.send(fetchApi, fetchVersion, fetchOf(topic, wanted));
+    const options = { maxWaitMs: 10_000, minBytes: 2500 };
+    const waiting = consumer.send(fetchApi, fetchVersion, fetchRequest(topic, options));
     for (const value of ['a', 'b', 'c']) await produce(producer, topic, batchOf([value.repeat(1000)]));
     const response = await waiting();
     assert.equal(valuesIn(response.responses[0]?.partitions[0]?.records).length, 3);
@@ -127,12 +127,16 @@ describe('Fetch: waiting', () => {
     const topic = await createRawTopic(clean);
     const consumer = await connectLeader(clean, topic);
     const other = await connectRaw(clean);
-    const fetched = consumer.send(fetchApi, fetchVersion, fetchOf(topic, { maxWaitMs: 1500, minBytes: 1 }));
-    const behind = consumer.send(apiVersionsApi, 0, software);
+    const fetched = consumer.send(
+      fetchApi,
+      fetchVersion,
+      fetchRequest(topic, { maxWaitMs: 1500, minBytes: 1 }),
+    );
+    const queued = consumer.send(apiVersionsApi, 0, software);
     assert.equal((await other.request(apiVersionsApi, 0, software)).errorCode, 0);
-    assert.equal(consumer.waiting, 0, 'the later response has not overtaken the fetch');
+    assert.equal(consumer.unreadFrameCount, 0, 'the later response has not overtaken the fetch');
     assert.equal((await fetched()).errorCode, 0);
-    assert.equal((await behind()).errorCode, 0);
+    assert.equal((await queued()).errorCode, 0);
   });
 
   it('an error in one partition answers at once', async () => {
@@ -154,17 +158,17 @@ describe('Fetch: sessions', () => {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
     await produce(leader, topic, batchOf(['a']));
-    const opened = await leader.request(fetchApi, fetchVersion, fetchOf(topic, { sessionEpoch: 0 }));
+    const opened = await leader.request(fetchApi, fetchVersion, fetchRequest(topic, { sessionEpoch: 0 }));
     assert.equal(opened.errorCode, 0);
     assert.ok(opened.sessionId > 0);
     assert.equal(opened.responses.length, 1);
     const { sessionId } = opened;
-    const advance = fetchOf(topic, { offset: 1, sessionId, sessionEpoch: 1 });
+    const advance = fetchRequest(topic, { offset: 1, sessionId, sessionEpoch: 1 });
     const unchanged = await leader.request(fetchApi, fetchVersion, advance);
     assert.deepEqual([unchanged.errorCode, unchanged.sessionId, unchanged.responses], [0, sessionId, []]);
     await produce(leader, topic, batchOf(['b']));
     const request = {
-      ...fetchOf(topic, { sessionId, sessionEpoch: 2, maxWaitMs: 2000, minBytes: 1 }),
+      ...fetchRequest(topic, { sessionId, sessionEpoch: 2, maxWaitMs: 2000, minBytes: 1 }),
       topics: [],
     };
     const changed = await leader.request(fetchApi, fetchVersion, request);
@@ -175,9 +179,13 @@ describe('Fetch: sessions', () => {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
     await produce(leader, topic, batchOf(['a']));
-    const { sessionId } = await leader.request(fetchApi, fetchVersion, fetchOf(topic, { sessionEpoch: 0 }));
+    const { sessionId } = await leader.request(
+      fetchApi,
+      fetchVersion,
+      fetchRequest(topic, { sessionEpoch: 0 }),
+    );
     const forget = {
-      ...fetchOf(topic, { sessionId, sessionEpoch: 1 }),
+      ...fetchRequest(topic, { sessionId, sessionEpoch: 1 }),
       topics: [],
       forgottenTopicsData: [{ topic: topic.name, topicId: topic.id, partitions: [0] }],
     };
@@ -188,22 +196,30 @@ describe('Fetch: sessions', () => {
   it('a session nobody opened, and an epoch out of turn', async () => {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
-    const unknown = fetchOf(topic, { sessionId: 123_456_789, sessionEpoch: 1 });
+    const unknown = fetchRequest(topic, { sessionId: 123_456_789, sessionEpoch: 1 });
     assert.equal((await leader.request(fetchApi, fetchVersion, unknown)).errorCode, 70);
-    const { sessionId } = await leader.request(fetchApi, fetchVersion, fetchOf(topic, { sessionEpoch: 0 }));
-    const outOfTurn = fetchOf(topic, { sessionId, sessionEpoch: 5 });
-    assert.equal((await leader.request(fetchApi, fetchVersion, outOfTurn)).errorCode, 71);
+    const { sessionId } = await leader.request(
+      fetchApi,
+      fetchVersion,
+      fetchRequest(topic, { sessionEpoch: 0 }),
+    );
+    const wrongEpoch = fetchRequest(topic, { sessionId, sessionEpoch: 5 });
+    assert.equal((await leader.request(fetchApi, fetchVersion, wrongEpoch)).errorCode, 71);
   });
 
   it('epoch -1 closes the session and answers in full', async () => {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
     await produce(leader, topic, batchOf(['a']));
-    const { sessionId } = await leader.request(fetchApi, fetchVersion, fetchOf(topic, { sessionEpoch: 0 }));
-    const closing = fetchOf(topic, { sessionId, sessionEpoch: -1 });
+    const { sessionId } = await leader.request(
+      fetchApi,
+      fetchVersion,
+      fetchRequest(topic, { sessionEpoch: 0 }),
+    );
+    const closing = fetchRequest(topic, { sessionId, sessionEpoch: -1 });
     const last = await leader.request(fetchApi, fetchVersion, closing);
     assert.deepEqual([last.errorCode, last.sessionId, last.responses.length], [0, 0, 1]);
-    const after = fetchOf(topic, { sessionId, sessionEpoch: 1 });
+    const after = fetchRequest(topic, { sessionId, sessionEpoch: 1 });
     assert.equal((await leader.request(fetchApi, fetchVersion, after)).errorCode, 70);
   });
 });

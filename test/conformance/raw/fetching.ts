@@ -20,11 +20,11 @@ export interface FetchOptions {
 }
 
 /** A request for one partition; by default everything from offset 0, at once. */
-export function fetchOf(topic: Pick<RawTopic, 'name' | 'id'>, options: FetchOptions = {}) {
+export function fetchRequest(topic: Pick<RawTopic, 'name' | 'id'>, options: FetchOptions = {}) {
   const { offset = 0, partition = 0, maxWaitMs = 0, minBytes = 0, maxBytes = 10_000_000 } = options;
   const { partitionMaxBytes = maxBytes, currentLeaderEpoch = -1, sessionId = 0, sessionEpoch = -1 } = options;
-  const wanted = { partition, fetchOffset: offset, partitionMaxBytes, currentLeaderEpoch };
-  const partitions = [{ ...wanted, replicaDirectoryId: zeroUuid }];
+  const requested = { partition, fetchOffset: offset, partitionMaxBytes, currentLeaderEpoch };
+  const partitions = [{ ...requested, replicaDirectoryId: zeroUuid }];
   const topics = [{ topic: topic.name, topicId: topic.id, partitions }];
   return { maxWaitMs, minBytes, maxBytes, sessionId, sessionEpoch, topics, forgottenTopicsData: [] };
 }
@@ -35,7 +35,7 @@ export async function fetchOne(
   topic: Pick<RawTopic, 'name' | 'id'>,
   options: FetchOptions = {},
 ) {
-  const response = await connection.request(fetchApi, fetchVersion, fetchOf(topic, options));
+  const response = await connection.request(fetchApi, fetchVersion, fetchRequest(topic, options));
   assert.equal(response.errorCode, 0);
   const partition = response.responses[0]?.partitions[0];
   assert.ok(partition !== undefined, 'the response does not contain the partition');

@@ -5,14 +5,14 @@ import { describeGroupsApi } from '../../../src/protocol/messages/describeGroups
 import { joinGroupApi } from '../../../src/protocol/messages/joinGroup.ts';
 import { offsetCommitApi } from '../../../src/protocol/messages/offsetCommit.ts';
 import { cleanUp, eventually, unique } from '../support.ts';
-import { RawMember, stableMember } from './members.ts';
+import { createStableMember, RawMember } from './members.ts';
 import { createRawTopic } from './topics.ts';
 
 describe('classic group: rebalances', () => {
   const clean = cleanUp();
 
   it('a second member makes a new generation; the leader gets everyone, followers wait for its assignment', async () => {
-    const first = await stableMember(clean, { metadata: 'first' });
+    const first = await createStableMember(clean, { metadata: 'first' });
     assert.equal(first.generationId, 1);
     const second = await RawMember.connect(clean, first.groupId, { metadata: 'second' });
     second.memberId = (await second.sendJoin()()).memberId;
@@ -20,7 +20,7 @@ describe('classic group: rebalances', () => {
     await eventually('a rebalance', async () => ((await first.heartbeat()) === 27 ? true : undefined));
     const leader = await first.join();
     const follower = await joining();
-    second.keep(follower);
+    second.applyJoinResponse(follower);
     assert.deepEqual([leader.generationId, follower.generationId], [2, 2]);
     assert.deepEqual([leader.leader, follower.leader], [first.memberId, first.memberId]);
     assert.deepEqual(follower.members, [], 'only the leader receives the member list');
@@ -39,13 +39,13 @@ describe('classic group: rebalances', () => {
   });
 
   it('a member that leaves makes the others join again', async () => {
-    const first = await stableMember(clean);
+    const first = await createStableMember(clean);
     const second = await RawMember.connect(clean, first.groupId);
     second.memberId = (await second.sendJoin()()).memberId;
     const joining = second.sendJoin();
     await eventually('a rebalance', async () => ((await first.heartbeat()) === 27 ? true : undefined));
     await first.join();
-    second.keep(await joining());
+    second.applyJoinResponse(await joining());
     await first.sync({});
     assert.equal(await second.leave(), 0);
     assert.equal(await first.heartbeat(), 27, 'REBALANCE_IN_PROGRESS');
@@ -55,7 +55,7 @@ describe('classic group: rebalances', () => {
   });
 
   it('a member that does not come back in time is left out', async () => {
-    const absent = await stableMember(clean, { rebalanceTimeoutMs: 2000, sessionTimeoutMs: 30_000 });
+    const absent = await createStableMember(clean, { rebalanceTimeoutMs: 2000, sessionTimeoutMs: 30_000 });
     const present = await RawMember.connect(clean, absent.groupId, { rebalanceTimeoutMs: 2000 });
     const joined = await present.join();
     assert.equal(joined.errorCode, 0);
@@ -65,7 +65,7 @@ describe('classic group: rebalances', () => {
   });
 
   it('a member without heartbeats is gone after its session timeout', async () => {
-    const member = await stableMember(clean, { sessionTimeoutMs: 6000 });
+    const member = await createStableMember(clean, { sessionTimeoutMs: 6000 });
     const state = async () => {
       const request = { groups: [member.groupId] };
       const { groups } = await member.connection.request(describeGroupsApi, 5, request);
@@ -82,7 +82,7 @@ describe('classic group: rebalances', () => {
   });
 
   it('the protocol is one that all members know, by their votes', async () => {
-    const first = await stableMember(clean, { protocols: ['sticky', 'range'] });
+    const first = await createStableMember(clean, { protocols: ['sticky', 'range'] });
     const second = await RawMember.connect(clean, first.groupId, { protocols: ['roundrobin', 'range'] });
     second.memberId = (await second.sendJoin()()).memberId;
     const joining = second.sendJoin();
@@ -92,7 +92,7 @@ describe('classic group: rebalances', () => {
   });
 
   it('a member that joins again with other metadata makes a rebalance; the same is answered at once', async () => {
-    const member = await stableMember(clean);
+    const member = await createStableMember(clean);
     const unchanged = await member.join();
     assert.equal(unchanged.errorCode, 0);
     const changed = await member.join({ metadata: 'another subscription' });
@@ -106,21 +106,21 @@ describe('classic group: refusals', () => {
 
   it('what a member says of another generation, or as a stranger', async () => {
     const topic = await createRawTopic(clean);
-    const member = await stableMember(clean);
+    const member = await createStableMember(clean);
     assert.equal(await member.heartbeat(7), 22, 'ILLEGAL_GENERATION');
     assert.equal((await member.sync({}, 7)).errorCode, 22);
     assert.equal(await member.commit(topic, 7), 22);
-    const stranger = await RawMember.connect(clean, member.groupId, { memberId: 'stranger' });
-    assert.equal(await stranger.heartbeat(1), 25, 'UNKNOWN_MEMBER_ID');
-    assert.equal((await stranger.sync({}, 1)).errorCode, 25);
-    assert.equal(await stranger.commit(topic, 1), 25);
-    assert.equal(await stranger.leave(), 25);
-    assert.equal((await stranger.sendJoin()()).errorCode, 25);
+    const unknownMember = await RawMember.connect(clean, member.groupId, { memberId: 'stranger' });
+    assert.equal(await unknownMember.heartbeat(1), 25, 'UNKNOWN_MEMBER_ID');
+    assert.equal((await unknownMember.sync({}, 1)).errorCode, 25);
+    assert.equal(await unknownMember.commit(topic, 1), 25);
+    assert.equal(await unknownMember.leave(), 25);
+    assert.equal((await unknownMember.sendJoin()()).errorCode, 25);
   });
 
   it('commits of a group with members come from its members', async () => {
     const topic = await createRawTopic(clean);
-    const member = await stableMember(clean);
+    const member = await createStableMember(clean);
     assert.equal(await member.commit(topic), 0);
     const partitions = [{ partitionIndex: 0, committedOffset: 9, committedMetadata: null }];
     const request = {
@@ -169,7 +169,7 @@ describe('classic group: refusals', () => {
   });
 
   it('protocols that no other member shares are INCONSISTENT_GROUP_PROTOCOL', async () => {
-    const member = await stableMember(clean);
+    const member = await createStableMember(clean);
     for (const options of [{ protocols: ['other'] }, { protocolType: 'connect' }, { protocols: [] }]) {
       const other = await RawMember.connect(clean, member.groupId, options);
       assert.equal((await other.join()).errorCode, 23, JSON.stringify(options));
@@ -182,10 +182,10 @@ describe('classic group: static members (KIP-345)', () => {
   const clean = cleanUp();
 
   it('a new process takes over the instance and its assignment without a rebalance', async () => {
-    const old = await stableMember(clean, { instanceId: 'one' });
+    const old = await createStableMember(clean, { instanceId: 'one' });
     const restarted = await RawMember.connect(clean, old.groupId, { instanceId: 'one' });
     const joined = await restarted.sendJoin()();
-    restarted.keep(joined);
+    restarted.applyJoinResponse(joined);
     assert.equal(joined.errorCode, 0);
     assert.equal(joined.generationId, old.generationId);
     assert.notEqual(joined.memberId, old.memberId);
@@ -197,14 +197,14 @@ describe('classic group: static members (KIP-345)', () => {
   });
 
   it('a static member is removed by its instance id alone', async () => {
-    const member = await stableMember(clean, { instanceId: 'one' });
+    const member = await createStableMember(clean, { instanceId: 'one' });
     const admin = await RawMember.connect(clean, member.groupId, { instanceId: 'one' });
     assert.equal(await admin.leave(), 0);
     assert.equal(await member.heartbeat(), 25);
   });
 
   it('an instance id nobody has is UNKNOWN_MEMBER_ID', async () => {
-    const member = await stableMember(clean, { instanceId: 'one' });
+    const member = await createStableMember(clean, { instanceId: 'one' });
     const other = await RawMember.connect(clean, member.groupId, { instanceId: 'two' });
     assert.equal(await other.leave(), 25);
   });

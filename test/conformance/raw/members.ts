@@ -6,7 +6,7 @@ import { offsetCommitApi } from '../../../src/protocol/messages/offsetCommit.ts'
 import { syncGroupApi } from '../../../src/protocol/messages/syncGroup.ts';
 import type { Decoded } from '../../../src/protocol/schema.ts';
 import { type CleanUp, unique } from '../support.ts';
-import type { Sent } from './connection.ts';
+import type { PendingResponse } from './connection.ts';
 import { connectCoordinator, type RawTopic } from './topics.ts';
 
 type JoinResponse = Decoded<(typeof joinGroupApi)['response']>;
@@ -44,15 +44,15 @@ export class RawMember {
   }
 
   /** Sends one JoinGroup v8 with whatever member id it has; the answer may wait for the others. */
-  sendJoin(more: JoinOptions = {}): Sent<typeof joinGroupApi> {
-    const options = { ...this.#options, ...more };
+  sendJoin(overrides: JoinOptions = {}): PendingResponse<typeof joinGroupApi> {
+    const options = { ...this.#options, ...overrides };
     const { sessionTimeoutMs = 10_000, rebalanceTimeoutMs = 10_000, protocols = ['range'] } = options;
     const metadata = Buffer.from(options.metadata ?? 'subscription');
     return this.#connection.send(joinGroupApi, 8, {
       groupId: this.groupId,
       sessionTimeoutMs,
       rebalanceTimeoutMs,
-      memberId: more.memberId ?? this.memberId,
+      memberId: overrides.memberId ?? this.memberId,
       groupInstanceId: options.instanceId ?? null,
       protocolType: options.protocolType ?? 'consumer',
       protocols: protocols.map((name) => ({ name, metadata })),
@@ -60,34 +60,34 @@ export class RawMember {
   }
 
   /** Joins, in two rounds where a member id has to be given first (KIP-394), and keeps what it was told. */
-  async join(more: JoinOptions = {}): Promise<JoinResponse> {
-    let joined = await this.sendJoin(more)();
+  async join(overrides: JoinOptions = {}): Promise<JoinResponse> {
+    let joined = await this.sendJoin(overrides)();
     if (joined.errorCode === 79) {
       this.memberId = joined.memberId;
-      joined = await this.sendJoin(more)();
+      joined = await this.sendJoin(overrides)();
     }
-    this.keep(joined);
+    this.applyJoinResponse(joined);
     return joined;
   }
 
-  keep(joined: JoinResponse): void {
+  applyJoinResponse(joined: JoinResponse): void {
     if (joined.errorCode !== 0) return;
     this.memberId = joined.memberId;
     this.generationId = joined.generationId;
   }
 
-  /** @param shares by member id; only the leader has any */
-  async sync(shares: Readonly<Record<string, string>> = {}, generationId = this.generationId) {
-    return this.sendSync(shares, generationId)();
+  /** @param assignmentsByMember by member id; only the leader has any */
+  async sync(assignmentsByMember: Readonly<Record<string, string>> = {}, generationId = this.generationId) {
+    return this.sendSync(assignmentsByMember, generationId)();
   }
 
   sendSync(
-    shares: Readonly<Record<string, string>> = {},
+    assignmentsByMember: Readonly<Record<string, string>> = {},
     generationId = this.generationId,
-  ): Sent<typeof syncGroupApi> {
-    const assignments = Object.entries(shares).map(([memberId, share]) => ({
+  ): PendingResponse<typeof syncGroupApi> {
+    const assignments = Object.entries(assignmentsByMember).map(([memberId, assignment]) => ({
       memberId,
-      assignment: Buffer.from(share),
+      assignment: Buffer.from(assignment),
     }));
     const { groupId, memberId } = this;
     const groupInstanceId = this.#options.instanceId ?? null;
@@ -130,7 +130,7 @@ export class RawMember {
 }
 
 /** A group of one member that has its assignment. */
-export async function stableMember(clean: CleanUp, options: JoinOptions = {}): Promise<RawMember> {
+export async function createStableMember(clean: CleanUp, options: JoinOptions = {}): Promise<RawMember> {
   const member = await RawMember.connect(clean, unique('conformance.group'), options);
   await member.join();
   await member.sync({ [member.memberId]: 'everything' });

@@ -7,25 +7,25 @@ import { consumerGroupHeartbeatApi } from '../../../src/protocol/messages/consum
 import { listConfigResourcesApi } from '../../../src/protocol/messages/listConfigResources.ts';
 import { cleanUp, eventually, unique } from '../support.ts';
 import {
-  alter,
+  alterConfigs,
   append,
   brokerResource,
-  type Change,
+  type ConfigChange,
+  type ConfigResource,
   describeResource,
-  type Resource,
   remove,
   set,
-  shows,
+  waitForConfig,
 } from './configs.ts';
 import { connectRaw, type RawConnection } from './connection.ts';
 import { connectCoordinator } from './topics.ts';
 
 const [loggerResource, metricsResource, groupResource] = [8, 16, 32] as const;
-const [byDefault, ofLogger, ofMetrics, ofGroup] = [5, 6, 7, 8] as const;
+const [fromDefault, fromLogger, fromMetrics, fromGroup] = [5, 6, 7, 8] as const;
 const [INVALID_CONFIG, INVALID_REQUEST] = [40, 42] as const;
 
 /** Name and default, as Kafka 4.4 has them. */
-const ofEveryGroup = {
+const groupDefaults = {
   'consumer.assignment.interval.ms': '1000',
   'consumer.heartbeat.interval.ms': '5000',
   'consumer.session.timeout.ms': '45000',
@@ -57,23 +57,23 @@ describe('configs of groups, client metrics and loggers', () => {
     assert.equal(described?.errorCode, 0);
     const defaults = described.configs.map(({ name, synonyms }) => [
       name,
-      synonyms.find(({ source }) => source === byDefault)?.value,
+      synonyms.find(({ source }) => source === fromDefault)?.value,
     ]);
-    assert.deepEqual(Object.fromEntries(defaults), ofEveryGroup);
+    assert.deepEqual(Object.fromEntries(defaults), groupDefaults);
   });
 
   it('what is set on a group is told to its members', async () => {
     const groupId = unique('conformance.group');
-    const group: Resource = [groupResource, groupId];
+    const group: ConfigResource = [groupResource, groupId];
     const coordinator = await connectCoordinator(clean, groupId);
     const name = 'consumer.heartbeat.interval.ms';
-    assert.deepEqual(await alter(coordinator, group, [[name, set, '7000']]), [0, null]);
-    const shown = await shows(coordinator, group, name, '7000', ofGroup);
-    assert.deepEqual(shown.synonyms, [
-      { name, value: '7000', source: ofGroup },
-      { name: `group.${name}`, value: '5000', source: byDefault },
+    assert.deepEqual(await alterConfigs(coordinator, group, [[name, set, '7000']]), [0, null]);
+    const config = await waitForConfig(coordinator, group, name, '7000', fromGroup);
+    assert.deepEqual(config.synonyms, [
+      { name, value: '7000', source: fromGroup },
+      { name: `group.${name}`, value: '5000', source: fromDefault },
     ]);
-    assert.ok((await list(coordinator, groupResource)).includes(groupId));
+    assert.ok((await listResources(coordinator, groupResource)).includes(groupId));
     const joined = await coordinator.request(consumerGroupHeartbeatApi, 1, {
       groupId,
       memberId: unique('member'),
@@ -83,44 +83,47 @@ describe('configs of groups, client metrics and loggers', () => {
       topicPartitions: [],
     });
     assert.deepEqual([joined.errorCode, joined.heartbeatIntervalMs], [0, 7000]);
-    assert.deepEqual(await alter(coordinator, group, [[name, remove, null]]), [0, null]);
-    await shows(coordinator, group, name, '5000', byDefault);
+    assert.deepEqual(await alterConfigs(coordinator, group, [[name, remove, null]]), [0, null]);
+    await waitForConfig(coordinator, group, name, '5000', fromDefault);
   });
 
   it('a subscription to metrics is there while something is set on it', async () => {
     const connection = await connectRaw(clean);
     const name = unique('metrics');
-    const subscription: Resource = [metricsResource, name];
+    const subscription: ConfigResource = [metricsResource, name];
     const match = 'client_id=a.*,client_software_name=b';
-    const changes: readonly Change[] = [
+    const changes: readonly ConfigChange[] = [
       ['interval.ms', set, '1000'],
       ['match', set, match],
     ];
-    assert.deepEqual(await alter(connection, subscription, changes), [0, null]);
-    await shows(connection, subscription, 'match', match, ofMetrics);
-    assert.ok((await list(connection, metricsResource)).includes(name));
+    assert.deepEqual(await alterConfigs(connection, subscription, changes), [0, null]);
+    await waitForConfig(connection, subscription, 'match', match, fromMetrics);
+    assert.ok((await listResources(connection, metricsResource)).includes(name));
     const { configResources } = await connection.request(listConfigResourcesApi, 0, {});
     assert.ok(configResources.some(({ resourceName }) => resourceName === name));
-    const removals = changes.map(([config]): Change => [config, remove, null]);
-    assert.deepEqual(await alter(connection, subscription, removals), [0, null]);
-    await shows(connection, subscription, 'interval.ms', '300000', byDefault);
+    const removals = changes.map(([config]): ConfigChange => [config, remove, null]);
+    assert.deepEqual(await alterConfigs(connection, subscription, removals), [0, null]);
+    await waitForConfig(connection, subscription, 'interval.ms', '300000', fromDefault);
     await eventually('the removal of the subscription', async () =>
-      (await list(connection, metricsResource)).includes(name) ? undefined : true,
+      (await listResources(connection, metricsResource)).includes(name) ? undefined : true,
     );
   });
 
   it('a level of the root logger is kept by the broker that is asked', async () => {
     const connection = await connectRaw(clean);
-    const logger: Resource = [loggerResource, '1'];
-    assert.deepEqual(await alter(connection, logger, [['root', set, 'ERROR']]), [0, null]);
-    await shows(connection, logger, 'root', 'ERROR', ofLogger);
-    assert.deepEqual(await alter(connection, logger, [['root', set, 'WARN']], true), [0, null]);
-    await shows(connection, logger, 'root', 'ERROR', ofLogger);
-    assert.deepEqual(await alter(connection, logger, [['root', set, 'INFO']]), [0, null]);
-    assert.deepEqual(await list(connection, loggerResource), await list(connection, brokerResource));
+    const logger: ConfigResource = [loggerResource, '1'];
+    assert.deepEqual(await alterConfigs(connection, logger, [['root', set, 'ERROR']]), [0, null]);
+    await waitForConfig(connection, logger, 'root', 'ERROR', fromLogger);
+    assert.deepEqual(await alterConfigs(connection, logger, [['root', set, 'WARN']], true), [0, null]);
+    await waitForConfig(connection, logger, 'root', 'ERROR', fromLogger);
+    assert.deepEqual(await alterConfigs(connection, logger, [['root', set, 'INFO']]), [0, null]);
+    assert.deepEqual(
+      await listResources(connection, loggerResource),
+      await listResources(connection, brokerResource),
+    );
   });
 
-  const refused: readonly (readonly [Resource, Change, code: number])[] = [
+  const invalidChanges: readonly (readonly [ConfigResource, ConfigChange, code: number])[] = [
     [[groupResource, ''], ['consumer.session.timeout.ms', set, '50000'], INVALID_REQUEST],
     [[groupResource, 'g'], ['nope', set, '1'], INVALID_CONFIG],
     [[groupResource, 'g'], ['consumer.session.timeout.ms', set, 'soon'], INVALID_CONFIG],
@@ -143,9 +146,9 @@ describe('configs of groups, client metrics and loggers', () => {
     [[loggerResource, '77'], ['root', set, 'INFO'], INVALID_REQUEST],
     [[loggerResource, ''], ['root', set, 'INFO'], INVALID_REQUEST],
   ];
-  for (const [resource, change, code] of refused) {
+  for (const [resource, change, code] of invalidChanges) {
     it(`${change.join(' ')} is refused on '${resource.join(' ')}'`, async () => {
-      assert.equal((await alter(await connectRaw(clean), resource, [change]))[0], code);
+      assert.equal((await alterConfigs(await connectRaw(clean), resource, [change]))[0], code);
     });
   }
 
@@ -157,7 +160,7 @@ describe('configs of groups, client metrics and loggers', () => {
   }
 });
 
-async function list(connection: RawConnection, resourceType: number): Promise<readonly string[]> {
+async function listResources(connection: RawConnection, resourceType: number): Promise<readonly string[]> {
   const request = { resourceTypes: [resourceType] };
   const { configResources } = await connection.request(listConfigResourcesApi, 1, request);
   return configResources.map(({ resourceName }) => resourceName).sort();

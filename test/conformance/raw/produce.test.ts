@@ -15,9 +15,9 @@ describe('Produce: acks', () => {
   it('acks=0 has no response: the next one on the connection belongs to the next request', async () => {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
-    leader.send(produceApi, 9, toFirstPartition(topic, batchOf(['silent']), 0));
-    const answered = await produce(leader, topic, batchOf(['loud']));
-    assert.equal(answered.baseOffset, 1);
+    leader.send(produceApi, 9, produceRequest(topic, batchOf(['silent']), 0));
+    const result = await produce(leader, topic, batchOf(['loud']));
+    assert.equal(result.baseOffset, 1);
     assert.deepEqual(valuesIn(await fetchAll(leader, topic)), ['silent', 'loud']);
   });
 
@@ -26,7 +26,7 @@ describe('Produce: acks', () => {
     const leader = await connectLeader(clean, topic);
     const missing = { name: unique('conformance.missing'), id: topic.id };
     const log = captureLog(clean, /closed the connection .*: a request that expects no response failed/);
-    leader.send(produceApi, 9, toFirstPartition(missing, batchOf(['lost']), 0));
+    leader.send(produceApi, 9, produceRequest(missing, batchOf(['lost']), 0));
     await leader.closed;
     if (isEddy()) await eventually('the reason in the log', () => log[0]);
   });
@@ -42,10 +42,10 @@ describe('Produce: acks', () => {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
     const waiting = Array.from({ length: 20 }, (_, index) =>
-      leader.send(produceApi, 9, toFirstPartition(topic, batchOf([`${index}`]), index % 2 === 0 ? -1 : 1)),
+      leader.send(produceApi, 9, produceRequest(topic, batchOf([`${index}`]), index % 2 === 0 ? -1 : 1)),
     );
-    for (const [index, answer] of waiting.entries()) {
-      const { responses } = await answer();
+    for (const [index, response] of waiting.entries()) {
+      const { responses } = await response();
       assert.equal(responses[0]?.partitionResponses[0]?.baseOffset, index);
     }
   });
@@ -57,12 +57,12 @@ describe('Produce: whom and what', () => {
   it('zstd needs version 7: before it, UNSUPPORTED_COMPRESSION_TYPE', async () => {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
-    const asItIs = {
+    const identityCodec = {
       compress: (_codec: number, bytes: Buffer) => bytes,
       decompress: (_codec: number, bytes: Buffer) => bytes,
     };
-    const batch = batchOf(['a'], { codec: 4, compression: asItIs });
-    const { responses } = await leader.request(produceApi, 6, toFirstPartition(topic, batch, -1));
+    const batch = batchOf(['a'], { codec: 4, compression: identityCodec });
+    const { responses } = await leader.request(produceApi, 6, produceRequest(topic, batch, -1));
     assert.equal(responses[0]?.partitionResponses[0]?.errorCode, 76);
   });
 
@@ -71,15 +71,15 @@ describe('Produce: whom and what', () => {
     const [partition] = topic.partitions;
     assert.ok(partition !== undefined);
     const follower = await connectTo(clean, partition.follower);
-    const request = toFirstPartition(topic, batchOf(['a']), -1);
+    const request = produceRequest(topic, batchOf(['a']), -1);
     const old = await follower.request(produceApi, 9, request);
     assert.equal(old.responses[0]?.partitionResponses[0]?.errorCode, 6);
-    const told = await follower.request(produceApi, 10, request);
-    const [answered] = told.responses[0]?.partitionResponses ?? [];
-    assert.equal(answered?.errorCode, 6);
-    assert.deepEqual(answered?.currentLeader, { leaderId: partition.leaderId, leaderEpoch: 0 });
+    const withLeaderHint = await follower.request(produceApi, 10, request);
+    const [result] = withLeaderHint.responses[0]?.partitionResponses ?? [];
+    assert.equal(result?.errorCode, 6);
+    assert.deepEqual(result?.currentLeader, { leaderId: partition.leaderId, leaderEpoch: 0 });
     assert.deepEqual(
-      told.nodeEndpoints.map(({ nodeId, host, port }) => [nodeId, `${host}:${port}`]),
+      withLeaderHint.nodeEndpoints.map(({ nodeId, host, port }) => [nodeId, `${host}:${port}`]),
       [[partition.leaderId, partition.leader]],
     );
   });
@@ -89,7 +89,7 @@ describe('Produce: whom and what', () => {
     const leader = await connectLeader(clean, topic);
     const missing = { name: unique('conformance.missing'), id: Buffer.alloc(16, 9).toString('base64url') };
     assert.equal((await produce(leader, missing, batchOf(['a']))).errorCode, 3);
-    const byId = await leader.request(produceApi, 13, toFirstPartition(missing, batchOf(['a']), -1));
+    const byId = await leader.request(produceApi, 13, produceRequest(missing, batchOf(['a']), -1));
     assert.equal(byId.responses[0]?.partitionResponses[0]?.errorCode, 100, 'UNKNOWN_TOPIC_ID');
     const partitionData = [{ index: 7, records: batchOf(['a']) }];
     const topicData = [{ name: topic.name, topicId: topic.id, partitionData }];
@@ -103,37 +103,39 @@ describe('Produce: whom and what', () => {
     const partitionData = [0, 1, 2].map((index) => ({ index, records: batchOf([`${index}`]) }));
     const topicData = [{ name: topic.name, topicId: topic.id, partitionData }];
     const response = await leader.request(produceApi, 9, { acks: 1, timeoutMs: 5000, topicData });
-    const codes = new Map(response.responses[0]?.partitionResponses.map((one) => [one.index, one.errorCode]));
+    const codes = new Map(
+      response.responses[0]?.partitionResponses.map((result) => [result.index, result.errorCode]),
+    );
     for (const partition of topic.partitions) {
-      const leads = partition.leaderId === topic.partitions[0]?.leaderId;
-      assert.equal(codes.get(partition.index), leads ? 0 : 6);
+      const isLeader = partition.leaderId === topic.partitions[0]?.leaderId;
+      assert.equal(codes.get(partition.index), isLeader ? 0 : 6);
     }
   });
 
-  const damaged: readonly (readonly [string, () => Buffer, number])[] = [
+  const invalidBatches: readonly (readonly [string, () => Buffer, number])[] = [
     [
       'a wrong checksum',
-      () => changed(batchOf(['a']), (batch) => batch.writeUInt8(0x7f, batch.length - 2)),
+      () => mutate(batchOf(['a']), (batch) => batch.writeUInt8(0x7f, batch.length - 2)),
       2,
     ],
     ['a truncated batch', () => batchOf(['abcdef']).subarray(0, 70), 87],
     [
       'a batch longer than its bytes',
-      () => changed(batchOf(['a']), (batch) => batch.writeInt32BE(5000, 8)),
+      () => mutate(batchOf(['a']), (batch) => batch.writeInt32BE(5000, 8)),
       87,
     ],
     ['two batches', () => Buffer.concat([batchOf(['a']), batchOf(['b'])]), 87],
     ['no batch at all', () => Buffer.alloc(0), 87],
-    ['magic 1', () => changed(batchOf(['a']), (batch) => batch.writeUInt8(1, 16)), 87],
+    ['magic 1', () => mutate(batchOf(['a']), (batch) => batch.writeUInt8(1, 16)), 87],
     [
       'a control batch',
       () => encodeBatch({ control: true, records: [{ key: Buffer.alloc(4), value: null }] }),
       87,
     ],
-    ['offset deltas that skip', () => skipping(), 87],
+    ['offset deltas that skip', () => batchWithOffsetGap(), 87],
   ];
-  for (const [what, records, errorCode] of damaged) {
-    it(`${what} is refused with error ${errorCode}, and the partition goes on`, async () => {
+  for (const [description, records, errorCode] of invalidBatches) {
+    it(`${description} is refused with error ${errorCode}, and the partition goes on`, async () => {
       const topic = await createRawTopic(clean);
       const leader = await connectLeader(clean, topic);
       assert.equal((await produce(leader, topic, records())).errorCode, errorCode);
@@ -147,7 +149,7 @@ describe('Produce: idempotence', () => {
   const clean = cleanUp();
 
   it('the same batch again gets the offset it already has, for the last five batches', async () => {
-    const { topic, leader, batch } = await idempotent(clean);
+    const { topic, leader, batch } = await setUpIdempotentProducer(clean);
     for (let sequence = 0; sequence < 6; sequence += 1) {
       const appended = await produce(leader, topic, batch(sequence));
       assert.deepEqual([appended.errorCode, appended.baseOffset], [0, sequence]);
@@ -160,20 +162,20 @@ describe('Produce: idempotence', () => {
   });
 
   it('a batch too old to be remembered is refused', async () => {
-    const { topic, leader, batch } = await idempotent(clean);
+    const { topic, leader, batch } = await setUpIdempotentProducer(clean);
     for (let sequence = 0; sequence < 6; sequence += 1) await produce(leader, topic, batch(sequence));
     assert.equal((await produce(leader, topic, batch(0))).errorCode, 45, 'OUT_OF_ORDER_SEQUENCE_NUMBER');
   });
 
   it('a gap in the sequence is OUT_OF_ORDER_SEQUENCE_NUMBER', async () => {
-    const { topic, leader, batch } = await idempotent(clean);
+    const { topic, leader, batch } = await setUpIdempotentProducer(clean);
     await produce(leader, topic, batch(0));
     assert.equal((await produce(leader, topic, batch(2))).errorCode, 45);
     assert.equal((await produce(leader, topic, batch(1))).baseOffset, 1);
   });
 
   it('a newer epoch starts at sequence 0 and fences the older one', async () => {
-    const { topic, leader, batch } = await idempotent(clean);
+    const { topic, leader, batch } = await setUpIdempotentProducer(clean);
     await produce(leader, topic, batch(0));
     assert.equal((await produce(leader, topic, batch(1, 1))).errorCode, 45, 'not at sequence 0');
     assert.equal((await produce(leader, topic, batch(0, 1))).errorCode, 0);
@@ -181,20 +183,20 @@ describe('Produce: idempotence', () => {
   });
 
   it('a producer the partition has not seen may start at any sequence', async () => {
-    const { topic, leader, batch } = await idempotent(clean);
+    const { topic, leader, batch } = await setUpIdempotentProducer(clean);
     assert.equal((await produce(leader, topic, batch(17))).errorCode, 0);
     assert.equal((await produce(leader, topic, batch(18))).errorCode, 0);
   });
 });
 
-interface Idempotent {
+interface IdempotentSetup {
   readonly topic: RawTopic;
   readonly leader: RawConnection;
   /** A batch of one record whose value is its sequence. */
   batch(sequence: number, producerEpoch?: number): Buffer;
 }
 
-async function idempotent(clean: CleanUp): Promise<Idempotent> {
+async function setUpIdempotentProducer(clean: CleanUp): Promise<IdempotentSetup> {
   const topic = await createRawTopic(clean);
   const connection = await connectRaw(clean);
   const request = { transactionalId: null, transactionTimeoutMs: 60_000 };
@@ -210,17 +212,17 @@ async function idempotent(clean: CleanUp): Promise<Idempotent> {
   };
 }
 
-function toFirstPartition(topic: Pick<RawTopic, 'name' | 'id'>, records: Buffer, acks: number) {
+function produceRequest(topic: Pick<RawTopic, 'name' | 'id'>, records: Buffer, acks: number) {
   const topicData = [{ name: topic.name, topicId: topic.id, partitionData: [{ index: 0, records }] }];
   return { acks, timeoutMs: 5000, topicData };
 }
 
-function changed(batch: Buffer, change: (batch: Buffer) => void): Buffer {
+function mutate(batch: Buffer, change: (batch: Buffer) => void): Buffer {
   change(batch);
   return batch;
 }
 
-function skipping(): Buffer {
+function batchWithOffsetGap(): Buffer {
   const record = { key: null, value: Buffer.from('x') };
   return encodeBatch({ records: [record, { ...record, offsetDelta: 3 }] });
 }

@@ -11,7 +11,7 @@ import { fetchApi } from '../../../src/protocol/messages/fetch.ts';
 import { metadataApi } from '../../../src/protocol/messages/metadata.ts';
 import { cleanUp, eventually, unique } from '../support.ts';
 import { connectRaw, type RawConnection } from './connection.ts';
-import { fetchOf, fetchVersion } from './fetching.ts';
+import { fetchRequest, fetchVersion } from './fetching.ts';
 import { ShareMember, shareGroup } from './shareMember.ts';
 import { batchOf, connectLeader, createRawTopic, produce } from './topics.ts';
 
@@ -22,13 +22,13 @@ const thisClient = ['client-id', 'conformance'] as const;
 describe('quotas', () => {
   const clean = cleanUp();
 
-  async function limit(entity: readonly [string, string], key: string, value: number): Promise<void> {
+  async function setQuota(entity: readonly [string, string], key: string, value: number): Promise<void> {
     const connection = await connectRaw(clean);
     const alter = async (remove: boolean): Promise<void> => {
       const [entityType, entityName] = entity;
       const entries = [{ entity: [{ entityType, entityName }], ops: [{ key, value, remove }] }];
-      const answer = await connection.request(alterClientQuotasApi, 1, { entries, validateOnly: false });
-      assert.equal(answer.entries[0]?.errorCode, 0);
+      const response = await connection.request(alterClientQuotasApi, 1, { entries, validateOnly: false });
+      assert.equal(response.entries[0]?.errorCode, 0);
     };
     await alter(false);
     clean.defer(() => alter(true));
@@ -47,21 +47,21 @@ describe('quotas', () => {
         return names.length === 0 ? true : undefined;
       }),
     );
-    await limit(thisClient, 'controller_mutation_rate', 10);
+    await setQuota(thisClient, 'controller_mutation_rate', 10);
     const create = async (version: number) => {
       const name = unique('conformance.quota');
       const topics = [{ name, numPartitions: 60, replicationFactor: 1, assignments: [], configs: [] }];
-      const answer = await connection.request(createTopicsApi, version, { topics, timeoutMs: 10_000 });
-      const { errorCode } = answer.topics[0] ?? {};
+      const response = await connection.request(createTopicsApi, version, { topics, timeoutMs: 10_000 });
+      const { errorCode } = response.topics[0] ?? {};
       if (errorCode === 0) names.push(name);
-      return { errorCode, throttleTimeMs: answer.throttleTimeMs };
+      return { errorCode, throttleTimeMs: response.throttleTimeMs };
     };
-    const refused = await eventually('a rejection', async () => {
-      const answer = await create(7);
-      return answer.errorCode === 0 ? undefined : answer;
+    const rejected = await eventually('a rejection', async () => {
+      const response = await create(7);
+      return response.errorCode === 0 ? undefined : response;
     });
-    assert.equal(refused.errorCode, quotaExceeded);
-    assert.ok(refused.throttleTimeMs > 0);
+    assert.equal(rejected.errorCode, quotaExceeded);
+    assert.ok(rejected.throttleTimeMs > 0);
     const older = await create(5);
     assert.equal(older.errorCode, 0);
     assert.ok(older.throttleTimeMs > 0);
@@ -72,17 +72,17 @@ describe('quotas', () => {
     const connection = await connectLeader(clean, topic);
     for (let batch = 0; batch < 3; batch += 1)
       await produce(connection, topic, batchOf(['x'.repeat(70_000)]));
-    await limit(thisClient, 'consumer_byte_rate', 20_000);
+    await setQuota(thisClient, 'consumer_byte_rate', 20_000);
     const fetch = async () => {
-      const request = fetchOf(topic, { maxBytes: 100_000, minBytes: 1, maxWaitMs: 1_000 });
+      const request = fetchRequest(topic, { maxBytes: 100_000, minBytes: 1, maxWaitMs: 1_000 });
       return connection.request(fetchApi, fetchVersion, request);
     };
     const throttled = await eventually('a throttled response', async () => {
-      const answer = await fetch();
-      return answer.throttleTimeMs > 0 ? answer : undefined;
+      const response = await fetch();
+      return response.throttleTimeMs > 0 ? response : undefined;
     });
     assert.deepEqual([throttled.errorCode, throttled.responses], [0, []]);
-    await limit(thisClient, 'consumer_byte_rate', 1e9);
+    await setQuota(thisClient, 'consumer_byte_rate', 1e9);
     await eventually('messages', async () => ((await fetch()).responses.length > 0 ? true : undefined));
   });
 
@@ -90,7 +90,7 @@ describe('quotas', () => {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
     const member = await ShareMember.join(clean, await shareGroup(leader), topic);
-    await limit(thisClient, 'consumer_byte_rate', 20_000);
+    await setQuota(thisClient, 'consumer_byte_rate', 20_000);
     await eventually('a throttled response', async () => {
       await produce(leader, topic, batchOf(['x'.repeat(70_000)]));
       const { errorCode, throttleTimeMs, values } = await member.fetch();
@@ -99,23 +99,23 @@ describe('quotas', () => {
       assert.deepEqual(values, []);
       return true;
     });
-    await limit(thisClient, 'consumer_byte_rate', 1e9);
+    await setQuota(thisClient, 'consumer_byte_rate', 1e9);
     await member.leave();
   });
 
   it('requests wait when they keep the broker busy for too long, at most a second each', async () => {
     const connection = await connectRaw(clean);
-    await limit(thisClient, 'request_percentage', 0.001);
+    await setQuota(thisClient, 'request_percentage', 0.001);
     const { throttleTimeMs } = await eventually('a throttled response', async () => {
-      const answer = await connection.request(metadataApi, 12, { topics: [] });
-      return answer.throttleTimeMs > 0 ? answer : undefined;
+      const response = await connection.request(metadataApi, 12, { topics: [] });
+      return response.throttleTimeMs > 0 ? response : undefined;
     });
     assert.ok(throttleTimeMs <= 1_000, `${throttleTimeMs} ms`);
   });
 
   it('connections that are too many from an address are closed (KIP-612)', async () => {
     const first = await connectRaw(clean);
-    await limit(['ip', '127.0.0.1'], 'connection_creation_rate', 1);
+    await setQuota(['ip', '127.0.0.1'], 'connection_creation_rate', 1);
     const opened: RawConnection[] = [];
     await eventually('a connection that is closed', async () => {
       const connection = await connectRaw(clean);

@@ -14,9 +14,9 @@ import { fetchAll, fetchOne } from './fetching.ts';
 import { batchOf, describeTopic, produce, valuesIn } from './topics.ts';
 import { versionsOf } from './versions.ts';
 
-interface Elected {
+interface ElectionResult {
   readonly topic: string;
-  readonly answer: readonly [number, string | null];
+  readonly result: readonly [number, string | null];
 }
 
 const latest = alterPartitionReassignmentsApi.maxVersion;
@@ -26,9 +26,9 @@ describe('every version: ElectLeaders, AlterPartitionReassignments, ListPartitio
 
   for (const version of versionsOf(electLeadersApi)) {
     it(`ElectLeaders v${version} gives the preferred leader its partition back`, async () => {
-      const { topic, answer } = await electPreferred(version);
-      assert.deepEqual(answer, [0, null]);
-      await becomes(topic, { replicas: [2, 1, 3], leader: 2, isr: [1, 2, 3] });
+      const { topic, result } = await electPreferred(version);
+      assert.deepEqual(result, [0, null]);
+      await waitForState(topic, { replicas: [2, 1, 3], leader: 2, isr: [1, 2, 3] });
       assert.equal((await elect(version, topic))[0], 84, 'ELECTION_NOT_NEEDED');
       assert.equal((await elect(version, topic, 7))[0], 3, 'UNKNOWN_TOPIC_OR_PARTITION');
       assert.equal((await elect(version, unique('conformance.missing')))[0], 3);
@@ -36,7 +36,7 @@ describe('every version: ElectLeaders, AlterPartitionReassignments, ListPartitio
   }
 
   it('ElectLeaders v1 and v2: an unclean election is not needed where somebody leads', async () => {
-    const topic = await topicOn([1, 2, 3]);
+    const topic = await createAssignedTopic([1, 2, 3]);
     for (const version of versionsOf(electLeadersApi, 1)) {
       const [errorCode, message] = await elect(version, topic, 0, 1);
       assert.equal(errorCode, 84);
@@ -45,66 +45,66 @@ describe('every version: ElectLeaders, AlterPartitionReassignments, ListPartitio
   });
 
   it('ElectLeaders of an unknown type is INVALID_REQUEST', async () => {
-    assert.equal((await elect(2, await topicOn([1, 2, 3]), 0, 7))[0], 42);
+    assert.equal((await elect(2, await createAssignedTopic([1, 2, 3]), 0, 7))[0], 42);
   });
 
   it('ElectLeaders of everything names no partition that is as it should be', async () => {
-    const topic = await topicOn([1, 2, 3]);
+    const topic = await createAssignedTopic([1, 2, 3]);
     const connection = await connectRaw(clean);
     const request = { electionType: 1, topicPartitions: null };
     const { errorCode, replicaElectionResults } = await connection.request(electLeadersApi, 2, request);
     assert.equal(errorCode, 0);
-    const own = replicaElectionResults.find((result) => result.topic === topic);
-    assert.deepEqual(own, { topic, partitionResult: [] });
+    const topicResult = replicaElectionResults.find((result) => result.topic === topic);
+    assert.deepEqual(topicResult, { topic, partitionResult: [] });
   });
 
   for (const version of versionsOf(alterPartitionReassignmentsApi)) {
     it(`AlterPartitionReassignments v${version} moves a partition with its records`, async () => {
-      const topic = await topicOn([1, 2]);
+      const topic = await createAssignedTopic([1, 2]);
       await write(topic, ['a', 'b']);
-      assert.deepEqual(await move(topic, [3], version), [0, null]);
-      await becomes(topic, { replicas: [3], leader: 3, isr: [3] });
+      assert.deepEqual(await reassign(topic, [3], version), [0, null]);
+      await waitForState(topic, { replicas: [3], leader: 3, isr: [3] });
       await write(topic, ['c']);
-      await holds(topic, ['a', 'b', 'c']);
+      await assertValues(topic, ['a', 'b', 'c']);
       const former = await connectRaw(clean, 0);
-      const found = await described(topic);
+      const found = await waitForLeader(topic);
       const { errorCode } = await fetchOne(former, found);
       assert.equal(errorCode, 6, 'NOT_LEADER_OR_FOLLOWER');
     });
 
     it(`AlterPartitionReassignments v${version} refuses what cannot be`, async () => {
-      const topic = await topicOn([1, 2]);
-      assert.equal((await move(topic, [], version))[0], 39, 'INVALID_REPLICA_ASSIGNMENT');
-      assert.equal((await move(topic, [1, 1], version))[0], 39);
-      assert.equal((await move(topic, [1, 9], version))[0], 39);
-      assert.equal((await move(topic, null, version))[0], 85, 'NO_REASSIGNMENT_IN_PROGRESS');
-      assert.equal((await move(topic, [1, 2], version, 7))[0], 3, 'UNKNOWN_TOPIC_OR_PARTITION');
-      assert.equal((await move(unique('conformance.missing'), [1], version))[0], 3);
-      assert.deepEqual(await move(topic, [1, 2], version), [0, null], 'the current assignment');
+      const topic = await createAssignedTopic([1, 2]);
+      assert.equal((await reassign(topic, [], version))[0], 39, 'INVALID_REPLICA_ASSIGNMENT');
+      assert.equal((await reassign(topic, [1, 1], version))[0], 39);
+      assert.equal((await reassign(topic, [1, 9], version))[0], 39);
+      assert.equal((await reassign(topic, null, version))[0], 85, 'NO_REASSIGNMENT_IN_PROGRESS');
+      assert.equal((await reassign(topic, [1, 2], version, 7))[0], 3, 'UNKNOWN_TOPIC_OR_PARTITION');
+      assert.equal((await reassign(unique('conformance.missing'), [1], version))[0], 3);
+      assert.deepEqual(await reassign(topic, [1, 2], version), [0, null], 'the current assignment');
     });
   }
 
   it('AlterPartitionReassignments v1 keeps the replication factor where it should', async () => {
-    const topic = await topicOn([1, 2]);
+    const topic = await createAssignedTopic([1, 2]);
     const factor = { allowReplicationFactorChange: false };
-    assert.equal((await move(topic, [1], 1, 0, factor))[0], 38, 'INVALID_REPLICATION_FACTOR');
-    assert.deepEqual(await move(topic, [1, 3], 1, 0, factor), [0, null]);
-    await becomes(topic, { replicas: [1, 3], leader: 1, isr: [1, 3] });
+    assert.equal((await reassign(topic, [1], 1, 0, factor))[0], 38, 'INVALID_REPLICATION_FACTOR');
+    assert.deepEqual(await reassign(topic, [1, 3], 1, 0, factor), [0, null]);
+    await waitForState(topic, { replicas: [1, 3], leader: 1, isr: [1, 3] });
   });
 
   it('a partition that gets one replica more keeps its leader epoch; one less begins a new one', async () => {
-    const topic = await topicOn([1, 2]);
-    await move(topic, [1, 2, 3]);
-    await becomes(topic, { replicas: [1, 2, 3], leader: 1, isr: [1, 2, 3] });
-    assert.equal((await partitionOf(topic))?.leaderEpoch, 0);
-    await move(topic, [1, 3]);
-    await becomes(topic, { replicas: [1, 3], leader: 1, isr: [1, 3] });
-    assert.equal((await partitionOf(topic))?.leaderEpoch, 1);
+    const topic = await createAssignedTopic([1, 2]);
+    await reassign(topic, [1, 2, 3]);
+    await waitForState(topic, { replicas: [1, 2, 3], leader: 1, isr: [1, 2, 3] });
+    assert.equal((await describePartition(topic))?.leaderEpoch, 0);
+    await reassign(topic, [1, 3]);
+    await waitForState(topic, { replicas: [1, 3], leader: 1, isr: [1, 3] });
+    assert.equal((await describePartition(topic))?.leaderEpoch, 1);
   });
 
   for (const version of versionsOf(listPartitionReassignmentsApi)) {
     it(`ListPartitionReassignments v${version}`, async () => {
-      const topic = await topicOn([1, 2]);
+      const topic = await createAssignedTopic([1, 2]);
       const connection = await connectRaw(clean);
       const list = async (topics: { name: string; partitionIndexes: number[] }[] | null) => {
         const response = await connection.request(listPartitionReassignmentsApi, version, { topics });
@@ -117,27 +117,30 @@ describe('every version: ElectLeaders, AlterPartitionReassignments, ListPartitio
     });
   }
 
-  async function topicOn(brokerIds: readonly number[]): Promise<string> {
+  async function createAssignedTopic(brokerIds: readonly number[]): Promise<string> {
     const name = unique('conformance.moved');
     const connection = await connectRaw(clean);
     const assignments = [{ partitionIndex: 0, brokerIds }];
-    const asked = { name, numPartitions: -1, replicationFactor: -1, assignments };
-    const { topics } = await connection.request(createTopicsApi, 7, { topics: [asked] });
+    const request = { name, numPartitions: -1, replicationFactor: -1, assignments };
+    const { topics } = await connection.request(createTopicsApi, 7, { topics: [request] });
     assert.equal(topics[0]?.errorCode, 0);
     return name;
   }
 
   /** Error code and message. */
-  async function move(
+  async function reassign(
     name: string,
     replicas: readonly number[] | null,
     version = latest,
     partitionIndex = 0,
-    more: { readonly allowReplicationFactorChange?: boolean } = {},
+    overrides: { readonly allowReplicationFactorChange?: boolean } = {},
   ): Promise<readonly [number | undefined, string | null | undefined]> {
     const connection = await connectRaw(clean);
     const topics = [{ name, partitions: [{ partitionIndex, replicas }] }];
-    const response = await connection.request(alterPartitionReassignmentsApi, version, { topics, ...more });
+    const response = await connection.request(alterPartitionReassignmentsApi, version, {
+      topics,
+      ...overrides,
+    });
     assert.deepEqual([response.errorCode, response.errorMessage], [0, null]);
     const result = response.responses[0]?.partitions[0];
     return [result?.errorCode, result?.errorMessage];
@@ -150,8 +153,8 @@ describe('every version: ElectLeaders, AlterPartitionReassignments, ListPartitio
     electionType = 0,
   ): Promise<readonly [number, string | null]> {
     const connection = await connectRaw(clean);
-    const asked = { electionType, topicPartitions: [{ topic, partitions: [partition] }] };
-    const response = await connection.request(electLeadersApi, version, asked);
+    const request = { electionType, topicPartitions: [{ topic, partitions: [partition] }] };
+    const response = await connection.request(electLeadersApi, version, request);
     const [result] = response.replicaElectionResults[0]?.partitionResult ?? [];
     assert.ok(result !== undefined);
     return [result.errorCode, result.errorMessage];
@@ -160,61 +163,63 @@ describe('every version: ElectLeaders, AlterPartitionReassignments, ListPartitio
   /**
    * Now and then the controller is first, since it looks for such partitions itself: then with another topic.
    */
-  async function electPreferred(version: number, attempts = 3): Promise<Elected> {
-    const topic = await topicOn([1, 2, 3]);
-    await move(topic, [2, 1, 3]);
-    const answer = await elect(version, topic);
-    return answer[0] === 84 && attempts > 1 ? await electPreferred(version, attempts - 1) : { topic, answer };
+  async function electPreferred(version: number, attempts = 3): Promise<ElectionResult> {
+    const topic = await createAssignedTopic([1, 2, 3]);
+    await reassign(topic, [2, 1, 3]);
+    const electionResult = await elect(version, topic);
+    return electionResult[0] === 84 && attempts > 1
+      ? await electPreferred(version, attempts - 1)
+      : { topic, result: electionResult };
   }
 
-  async function partitionOf(name: string) {
+  async function describePartition(name: string) {
     const connection = await connectRaw(clean);
     const { topics } = await connection.request(describeTopicPartitionsApi, 0, { topics: [{ name }] });
     return topics[0]?.partitions[0];
   }
 
-  async function becomes(
+  async function waitForState(
     topic: string,
-    wanted: {
+    expected: {
       readonly replicas: readonly number[];
       readonly leader: number;
       readonly isr: readonly number[];
     },
   ): Promise<void> {
-    await eventually(`${topic} on ${wanted.replicas}, led by ${wanted.leader}`, async () => {
-      const partition = await partitionOf(topic);
+    await eventually(`${topic} on ${expected.replicas}, led by ${expected.leader}`, async () => {
+      const partition = await describePartition(topic);
       const found = {
         replicas: partition?.replicaNodes,
         leader: partition?.leaderId,
         isr: [...(partition?.isrNodes ?? [])].sort(),
       };
-      return JSON.stringify(found) === JSON.stringify(wanted) ? true : undefined;
+      return JSON.stringify(found) === JSON.stringify(expected) ? true : undefined;
     });
   }
 
-  async function described(topic: string) {
+  async function waitForLeader(topic: string) {
     const connection = await connectRaw(clean);
     return eventually(`a leader of ${topic}`, () => describeTopic(connection, topic, 1));
   }
 
-  async function leaderOf(topic: string) {
-    const found = await described(topic);
+  async function connectToLeader(topic: string) {
+    const found = await waitForLeader(topic);
     return { found, connection: await connectTo(clean, found.partitions[0]?.leader ?? '') };
   }
 
   async function write(topic: string, values: readonly string[]): Promise<void> {
     await eventually(`${values} in ${topic}`, async () => {
-      const { found, connection } = await leaderOf(topic);
+      const { found, connection } = await connectToLeader(topic);
       return (await produce(connection, found, batchOf(values))).errorCode === 0 ? true : undefined;
     });
   }
 
-  async function holds(topic: string, values: readonly string[]): Promise<void> {
-    const { found, connection } = await leaderOf(topic);
-    const shown = await eventually(`${values.length} records`, async () => {
+  async function assertValues(topic: string, values: readonly string[]): Promise<void> {
+    const { found, connection } = await connectToLeader(topic);
+    const fetched = await eventually(`${values.length} records`, async () => {
       const all = valuesIn(await fetchAll(connection, found));
       return all.length >= values.length ? all : undefined;
     });
-    assert.deepEqual(shown, values);
+    assert.deepEqual(fetched, values);
   }
 });

@@ -9,7 +9,7 @@ import { shareAcknowledgeApi } from '../../../src/protocol/messages/shareAcknowl
 import { shareFetchApi } from '../../../src/protocol/messages/shareFetch.ts';
 import { shareGroupHeartbeatApi } from '../../../src/protocol/messages/shareGroupHeartbeat.ts';
 import { type CleanUp, eventually, unique } from '../support.ts';
-import { alter, set } from './configs.ts';
+import { alterConfigs, set } from './configs.ts';
 import type { RawConnection } from './connection.ts';
 import { connectCoordinator, connectLeader, type RawTopic, valuesIn } from './topics.ts';
 
@@ -26,7 +26,7 @@ export async function shareGroup(
   const groupId = unique('conformance.share');
   const all = { 'share.auto.offset.reset': 'earliest', ...configs };
   const changes = Object.entries(all).map(([name, value]) => [name, set, value] as const);
-  assert.equal((await alter(connection, [groupResource, groupId], changes))[0], 0);
+  assert.equal((await alterConfigs(connection, [groupResource, groupId], changes))[0], 0);
   return groupId;
 }
 

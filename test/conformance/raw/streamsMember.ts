@@ -6,7 +6,7 @@ import { randomUUID } from 'node:crypto';
 import { streamsGroupHeartbeatApi } from '../../../src/protocol/messages/streamsGroupHeartbeat.ts';
 import type { Decoded, Encodable } from '../../../src/protocol/schema.ts';
 import { type CleanUp, eventually, unique } from '../support.ts';
-import { alter, set } from './configs.ts';
+import { alterConfigs, set } from './configs.ts';
 import { connectRaw, type RawConnection } from './connection.ts';
 import { connectCoordinator, createRawTopic, type RawTopic } from './topics.ts';
 
@@ -135,7 +135,7 @@ export async function wordCount(
   };
   const connection = await connectRaw(clean);
   const changes = Object.entries(all).map(([name, value]) => [name, set, value] as const);
-  const [error, why] = await alter(connection, [groupResource, groupId], changes);
+  const [error, why] = await alterConfigs(connection, [groupResource, groupId], changes);
   assert.equal(error, 0, String(why));
   return { groupId, words, topology: countWords(words.name, groupId) };
 }

@@ -4,7 +4,7 @@ import { alterConfigsApi } from '../../../src/protocol/messages/alterConfigs.ts'
 import { incrementalAlterConfigsApi } from '../../../src/protocol/messages/incrementalAlterConfigs.ts';
 import { listConfigResourcesApi } from '../../../src/protocol/messages/listConfigResources.ts';
 import { cleanUp, unique } from '../support.ts';
-import { brokerResource, set, shows, topicResource } from './configs.ts';
+import { brokerResource, set, topicResource, waitForConfig } from './configs.ts';
 import { connectRaw } from './connection.ts';
 import { createRawTopic } from './topics.ts';
 import { versionsOf } from './versions.ts';
@@ -30,7 +30,7 @@ describe('every version: AlterConfigs, IncrementalAlterConfigs, ListConfigResour
         };
         assert.equal(await ask(topic.name, '70000', false), 0);
         assert.equal(await ask(topic.name, '80000', true), 0);
-        await shows(connection, [topicResource, topic.name], 'retention.ms', '70000', fromTopic);
+        await waitForConfig(connection, [topicResource, topic.name], 'retention.ms', '70000', fromTopic);
         assert.equal(await ask(topic.name, 'soon', false), 40, 'INVALID_CONFIG');
         assert.equal(await ask(unique('conformance.missing'), '70000', false), 3);
       });

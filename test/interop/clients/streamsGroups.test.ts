@@ -8,7 +8,7 @@ import {
   connectConsumer,
   connectProducer,
   createTopic,
-  type Received,
+  type KafkaJsRecord,
 } from '../../conformance/kafkajs/clients.ts';
 import { cleanUp, eventually, unique } from '../../conformance/support.ts';
 import { compileJava, versionOf } from '../javaPrograms.ts';
@@ -96,11 +96,15 @@ describe('Kafka Streams', function () {
   });
 });
 
-function countsOf(received: readonly Received[], word: string): readonly (string | undefined)[] {
+function countsOf(received: readonly KafkaJsRecord[], word: string): readonly (string | undefined)[] {
   return received.filter(({ key }) => key?.toString() === word).map(({ value }) => value?.toString());
 }
 
-async function reaches(received: readonly Received[], count: number, timeoutMs = 120_000): Promise<void> {
+async function reaches(
+  received: readonly KafkaJsRecord[],
+  count: number,
+  timeoutMs = 120_000,
+): Promise<void> {
   const isThere = (word: string): boolean => Number(countsOf(received, word).at(-1) ?? 0) >= count;
   await eventually(`${count} of each word`, () => words.every(isThere) || undefined, timeoutMs);
 }
