@@ -1,6 +1,7 @@
 /**
- * The last replica goes: who may lead then, and what is lost (KIP-966). Only where this run may stop brokers.
- * Two of three down is no majority, so that nobody is fenced until one is back: the tests rely on it.
+ * Leader election and data loss when the last in-sync replica fails (KIP-966). These tests only run if the
+ * test run controls the brokers. They rely on the fact that no broker is fenced while two of three are down,
+ * because there is no majority.
  */
 import assert from 'node:assert/strict';
 import { zeroUuid } from '../../src/protocol/bytes.ts';
@@ -23,7 +24,7 @@ import { batchOf, describeTopic, produce, type RawTopic, valuesIn } from './raw/
 import { cleanUp, eventually, unique } from './support.ts';
 import { putBackTimeoutMs, putBackTogether } from './wholeCluster.ts';
 
-/** What KIP-966 is about, of one partition. */
+/** The leader, ISR, eligible leader replicas (ELR) and last known ELR of a partition. */
 interface LeadershipState {
   readonly leader: number;
   readonly isr: readonly number[];
@@ -31,7 +32,7 @@ interface LeadershipState {
   readonly lastKnown: readonly number[];
 }
 
-describe('when the last replica goes', function () {
+describe('when the last in-sync replica fails', function () {
   this.timeout(300_000);
   const clean = cleanUp();
   const createdTopics: string[] = [];
@@ -50,7 +51,7 @@ describe('when the last replica goes', function () {
     ['is killed', killBroker],
     ['is stopped', stopBroker],
   ] as const) {
-    it(`that ${how}, nobody leads; it stays eligible, and leads again with all it had`, async () => {
+    it(`has no leader while the only replica ${how}, and elects it again without data loss`, async () => {
       const topic = await createAssignedTopic([2]);
       await write(topic, 'a');
       await takeDown(2);
@@ -67,7 +68,7 @@ describe('when the last replica goes', function () {
     });
   }
 
-  it('who leaves when too few are in sync stays eligible, until enough are in sync again', async () => {
+  it('keeps a replica in the ELR while the ISR is below min.insync.replicas', async () => {
     const topic = await createAssignedTopic([1, 2], { 'min.insync.replicas': '2' });
     await stopBroker(2);
     await waitForState(topic, { leader: 1, isr: [1], elr: [2], lastKnown: [] });
@@ -75,7 +76,7 @@ describe('when the last replica goes', function () {
     await waitForState(topic, { leader: 1, isr: [1, 2], elr: [], lastKnown: [] });
   });
 
-  it('an eligible one that was stopped leads when the last one in sync crashes, and nothing committed is lost', async () => {
+  it('elects a cleanly stopped ELR member when the last ISR member crashes, and loses no committed record', async () => {
     const topic = await createAssignedTopic([2, 3], { 'min.insync.replicas': '2' });
     await write(topic, 'committed');
     await stopBroker(3);
@@ -89,7 +90,7 @@ describe('when the last replica goes', function () {
     await assertValues(topic, ['committed']);
   });
 
-  it('one that crashed is not eligible when it comes back: the partition waits for who led last', async () => {
+  it('removes a crashed replica from the ELR when it restarts, and waits for the last leader', async () => {
     const topic = await createAssignedTopic([2, 3], { 'min.insync.replicas': '2' });
     await write(topic, 'committed');
     await killBroker(3);
@@ -103,7 +104,7 @@ describe('when the last replica goes', function () {
     await assertValues(topic, ['committed', 'only here']);
   });
 
-  it('a crash of all brokers at once is survived', async () => {
+  it('survives a simultaneous crash of all brokers', async () => {
     const topic = await createAssignedTopic([1, 2, 3]);
     await write(topic, 'a');
     await crashBrokers(1, 2, 3);
@@ -113,11 +114,11 @@ describe('when the last replica goes', function () {
     await assertValues(topic, ['a', 'b']);
   });
 
-  it('an unclean election loses what only the others had, and they cut it off', async () => {
+  it('loses unreplicated records in an unclean election, and truncates them on the former leader', async () => {
     const topic = await createAssignedTopic([2, 3], { 'unclean.leader.election.enable': 'true' });
     await write(topic, 'on both');
-    // One that is stopped is out of the ISR before its last fetch is, and might take along what is to be
-    // lost.
+    // A stopped broker leaves the ISR before its last fetch completes, and could replicate the records that
+    // the test must lose.
     await killBroker(3);
     await waitForState(topic, { leader: 2, isr: [2], elr: [], lastKnown: [] });
     await write(topic, 'lost');
@@ -160,7 +161,10 @@ describe('when the last replica goes', function () {
     return name;
   }
 
-  /** A partition that only one broker has would be in the way of whoever takes that broker down next. */
+  /**
+   * Deletes the test's topics. A partition with a single replica would disturb the next test that stops its
+   * broker.
+   */
   async function removeTopics(): Promise<void> {
     const connection = await connectAny();
     const topics = createdTopics.splice(0).map((name) => ({ name, topicId: zeroUuid }));
@@ -177,8 +181,8 @@ describe('when the last replica goes', function () {
   }
 
   /**
-   * Either broker may lead: once broker 2 is in sync, the periodic preferred election can give it the
-   * partition.
+   * Either broker may be the leader. Once broker 2 is in sync, the periodic preferred leader election can
+   * choose it.
    */
   async function waitForBothInSync(topic: string): Promise<void> {
     await waitUntil(
@@ -213,7 +217,7 @@ describe('when the last replica goes', function () {
     });
   }
 
-  /** Everything that the leader shows, once it shows as much. */
+  /** Waits until the leader returns enough records, and asserts their values. */
   async function assertValues(topic: string, values: readonly string[]): Promise<void> {
     const fetched = await eventually(`${values.length} records`, async () => {
       // The preferred replica may take over at any time, so each attempt looks the leader up.
@@ -225,7 +229,7 @@ describe('when the last replica goes', function () {
     assert.deepEqual(fetched, values);
   }
 
-  /** Leader epoch and end offset that the leader gives for an epoch. */
+  /** Returns the leader epoch and end offset from OffsetForLeaderEpoch. */
   async function fetchEpochEnd(topic: string, leaderEpoch: number) {
     const { connection } = await connectToLeader(topic);
     const topics = [{ topic, partitions: [{ partition: 0, leaderEpoch, currentLeaderEpoch: -1 }] }];
@@ -244,7 +248,7 @@ describe('when the last replica goes', function () {
     return { connection: await connectTo(clean, found.partitions[0]?.leader ?? ''), found };
   }
 
-  /** To whichever broker lives. */
+  /** Connects to the first broker that is reachable. */
   async function connectAny() {
     for (const address of bootstrapServers()) {
       const connection = await connectTo(clean, address).catch(() => undefined);

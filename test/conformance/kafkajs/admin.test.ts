@@ -1,4 +1,4 @@
-/** KafkaJS administers topics, partitions and configurations, right and wrong. */
+/** Administration of topics, partitions and configs with KafkaJS, with valid and invalid requests. */
 import assert from 'node:assert/strict';
 import kafkajs, { type Admin, type ITopicConfig } from 'kafkajs';
 import { bootstrapServers } from '../cluster.ts';
@@ -10,7 +10,7 @@ const topicResource = 2;
 describe('KafkaJS admin: topics', () => {
   const clean = cleanUp();
 
-  it('a created topic has the partitions, replicas and leaders that were asked for', async () => {
+  it('creates a topic with the requested partitions and replicas', async () => {
     const admin = await connectAdmin(clean);
     const topic = unique('conformance.topic');
     assert.equal(
@@ -31,13 +31,13 @@ describe('KafkaJS admin: topics', () => {
     assert.ok((await admin.listTopics()).includes(topic));
   });
 
-  it('creating it again says that it is there', async () => {
+  it('reports that a topic already exists', async () => {
     const admin = await connectAdmin(clean);
     const topic = await createTopic(clean);
     assert.equal(await admin.createTopics({ topics: [{ topic }] }), false);
   });
 
-  it('an explicit assignment is kept as it is', async () => {
+  it('applies an explicit replica assignment', async () => {
     const admin = await connectAdmin(clean);
     const topic = unique('conformance.topic');
     const replicaAssignment = [
@@ -56,7 +56,7 @@ describe('KafkaJS admin: topics', () => {
     );
   });
 
-  it('a dry run creates nothing', async () => {
+  it('creates nothing with validateOnly', async () => {
     const admin = await connectAdmin(clean);
     const topic = unique('conformance.topic');
     await admin.createTopics({ validateOnly: true, waitForLeaders: false, topics: [{ topic }] });
@@ -84,14 +84,14 @@ describe('KafkaJS admin: topics', () => {
     ['a broker that is not there', assignment([[1, 9]]), 'INVALID_REPLICA_ASSIGNMENT'],
   ];
   for (const [description, config, name] of invalidTopics) {
-    it(`${description} is refused with ${name}`, async () => {
+    it(`rejects ${description} with ${name}`, async () => {
       const admin = await connectAdmin(clean);
       const topics = [{ topic: unique('conformance.refused'), ...config }];
       assert.deepEqual(errorNames(await failureOf(admin.createTopics({ topics }))), [name]);
     });
   }
 
-  it('a deleted topic is gone, and deleting it again fails', async () => {
+  it('deletes a topic, and fails to delete it again', async () => {
     const admin = await connectAdmin(clean);
     const topic = await createTopic(clean);
     await admin.deleteTopics({ topics: [topic] });
@@ -106,7 +106,7 @@ describe('KafkaJS admin: topics', () => {
     assert.ok(errorNames(failure).includes('UNKNOWN_TOPIC_OR_PARTITION'), String(errorNames(failure)));
   });
 
-  it('partitions can be added but not taken away', async () => {
+  it('increases the partition count, but does not decrease it', async () => {
     const admin = await connectAdmin(clean);
     const topic = await createTopic(clean, 1);
     await admin.createPartitions({ topicPartitions: [{ topic, count: 3 }] });
@@ -117,7 +117,7 @@ describe('KafkaJS admin: topics', () => {
     }
   });
 
-  it('added partitions may bring their assignment', async () => {
+  it('adds partitions with an explicit assignment', async () => {
     const admin = await connectAdmin(clean);
     const topic = await createTopic(clean, 1);
     const assignments = [
@@ -136,7 +136,7 @@ describe('KafkaJS admin: topics', () => {
 describe('KafkaJS admin: cluster and configurations', () => {
   const clean = cleanUp();
 
-  it('the cluster is described with every broker at its own port, and a controller', async () => {
+  it('describes every broker with its own port, and the controller', async () => {
     const admin = await connectAdmin(clean);
     const cluster = await admin.describeCluster();
     const brokers = [...cluster.brokers].sort((a, b) => a.nodeId - b.nodeId);
@@ -148,7 +148,7 @@ describe('KafkaJS admin: cluster and configurations', () => {
     assert.match(cluster.clusterId, /^[A-Za-z0-9_-]{22}$/);
   });
 
-  it('a topic shows what was set and, marked as such, the defaults', async () => {
+  it('describes the overrides and defaults of a topic with their sources', async () => {
     const admin = await connectAdmin(clean);
     const topic = unique('conformance.topic');
     const configEntries = [
@@ -169,7 +169,7 @@ describe('KafkaJS admin: cluster and configurations', () => {
     assert.equal(byName['message.timestamp.type']?.configValue, 'CreateTime');
   });
 
-  it('one setting can be asked for by name', async () => {
+  it('describes a single config by name', async () => {
     const admin = await connectAdmin(clean);
     const topic = await createTopic(clean);
     const resources = [{ type: topicResource, name: topic, configNames: ['retention.ms'] }];
@@ -181,7 +181,7 @@ describe('KafkaJS admin: cluster and configurations', () => {
     );
   });
 
-  it('what is set replaces what was set before, and an illegal value changes nothing', async () => {
+  it('replaces all overrides with AlterConfigs, and changes nothing if a value is invalid', async () => {
     const admin = await connectAdmin(clean);
     const topic = await createTopic(clean);
     const alter = (name: string, value: string): Promise<unknown> => {

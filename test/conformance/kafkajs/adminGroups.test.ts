@@ -1,4 +1,4 @@
-/** KafkaJS administers groups and reads offsets: by position, by time, by group. */
+/** Group administration and offset lookups with KafkaJS. */
 import assert from 'node:assert/strict';
 import { cleanUp, errorNames, eventually, failureOf, unique } from '../support.ts';
 import { collect, connectAdmin, connectConsumer, connectProducer, createTopic } from './clients.ts';
@@ -7,7 +7,7 @@ import { waitForStableGroup } from './groups.ts';
 describe('KafkaJS admin: groups', () => {
   const clean = cleanUp();
 
-  it('a live group is listed and described, cannot be deleted, and can once it is empty', async () => {
+  it('lists and describes an active group, and deletes it only when it is empty', async () => {
     const topic = await createTopic(clean, 3);
     const groupId = unique('conformance.group');
     const admin = await connectAdmin(clean);
@@ -30,7 +30,7 @@ describe('KafkaJS admin: groups', () => {
     assert.deepEqual(groupErrors(await failureOf(admin.deleteGroups([groupId]))), ['GROUP_ID_NOT_FOUND']);
   });
 
-  it('a group nobody has seen is described as Dead', async () => {
+  it('describes an unknown group as Dead', async () => {
     const admin = await connectAdmin(clean);
     const groupId = unique('conformance.group');
     const [described] = (await admin.describeGroups([groupId])).groups;
@@ -38,7 +38,7 @@ describe('KafkaJS admin: groups', () => {
     assert.deepEqual(described?.members, []);
   });
 
-  it('offsets of an empty group can be set, read, and reset to the end', async () => {
+  it('sets, fetches and resets the offsets of an empty group', async () => {
     const topic = await createTopic(clean, 2);
     const groupId = unique('conformance.group');
     const admin = await connectAdmin(clean);
@@ -68,7 +68,7 @@ describe('KafkaJS admin: groups', () => {
     );
   });
 
-  it('offsets of a group with members cannot be set from outside', async () => {
+  it('fails to set the offsets of a group with members', async () => {
     const topic = await createTopic(clean);
     const groupId = unique('conformance.group');
     const admin = await connectAdmin(clean);
@@ -82,7 +82,7 @@ describe('KafkaJS admin: groups', () => {
 describe('KafkaJS admin: offsets of a topic', () => {
   const clean = cleanUp();
 
-  it('both ends of every partition', async () => {
+  it('returns the start and end offset of every partition', async () => {
     const topic = await createTopic(clean, 2);
     const admin = await connectAdmin(clean);
     const producer = await connectProducer(clean);
@@ -100,7 +100,7 @@ describe('KafkaJS admin: offsets of a topic', () => {
     );
   });
 
-  it('by timestamp: the first record at that time or later, else the end', async () => {
+  it('returns the first offset at or after a timestamp, or else the end offset', async () => {
     const topic = await createTopic(clean);
     const admin = await connectAdmin(clean);
     const producer = await connectProducer(clean);
@@ -118,7 +118,7 @@ describe('KafkaJS admin: offsets of a topic', () => {
   });
 });
 
-/** DeleteGroups answers per group, and KafkaJS keeps that shape. */
+/** Returns the error names of a failed DeleteGroups request, which KafkaJS reports per group. */
 function groupErrors(failure: Error): readonly string[] {
   const { groups } = failure as Error & { readonly groups?: readonly { readonly error?: unknown }[] };
   return (groups ?? []).flatMap((group) => errorNames(group.error));

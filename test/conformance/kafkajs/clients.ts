@@ -1,6 +1,6 @@
 /**
- * KafkaJS 2.2.4 as the tests use it: quiet, impatient, closed after the test, and with the codecs it
- * leaves to plug-ins. It knows no flexible version of the protocol, so it proves the older encodings.
+ * Helpers for KafkaJS 2.2.4. Its clients log nothing, retry quickly, support all codecs and are closed after
+ * the test. KafkaJS uses no flexible protocol versions, so it covers the older encodings.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { compressionsAlgorithms } from '@platformatic/kafka';
@@ -44,23 +44,23 @@ export async function connectAdmin(clean: CleanUp): Promise<Admin> {
   return admin;
 }
 
-/** Heartbeats and fetches are frequent, so that a rebalance is noticed soon. */
+/** Connects a consumer with frequent heartbeats and fetches, so that it notices a rebalance quickly. */
 export async function connectConsumer(clean: CleanUp, config: ConsumerConfig): Promise<Consumer> {
   const consumer = kafka().consumer({ heartbeatInterval: 500, maxWaitTimeInMs: 300, ...config });
   await consumer.connect();
-  // KafkaJS leaves when a rebalance that is under way has ended, which after the test is nobody's concern.
+  // KafkaJS waits for a running rebalance before it disconnects. The test does not need to wait that long.
   clean.defer(() => Promise.race([consumer.disconnect(), sleep(8_000, undefined, { ref: false })]));
   return consumer;
 }
 
-/** A fresh topic of `partitions` partitions on three replicas; resolves once every partition has a leader. */
+/** Creates a topic with three replicas. Resolves when every partition has a leader. */
 export async function createTopic(clean: CleanUp, partitions = 1): Promise<string> {
   const topic = unique('conformance.topic');
   const admin = await connectAdmin(clean);
   const topics = [{ topic, numPartitions: partitions, replicationFactor: 3 }];
   await admin.createTopics({ topics, waitForLeaders: false });
-  // Apache Kafka's brokers learn of it one by one: KafkaJS gives up when it asks one that has not heard of it
-  // yet.
+  // Apache Kafka's brokers receive the new metadata one by one, and KafkaJS fails if it queries one that does
+  // not have it yet.
   await eventually(`the leaders of ${topic}`, async () => {
     const described = await admin.fetchTopicMetadata({ topics: [topic] });
     return described.topics[0]?.partitions.every(({ leader }) => leader >= 0) || undefined;
@@ -73,7 +73,7 @@ export interface KafkaJsRecord extends Pick<KafkaMessage, 'key' | 'value' | 'off
   readonly headers: KafkaMessage['headers'];
 }
 
-/** Reads a topic from its beginning in a group of its own until `count` records have arrived. */
+/** Consumes a topic from the beginning in a new group until `count` records have arrived. */
 export async function readAll(
   clean: CleanUp,
   topic: string,
@@ -89,7 +89,7 @@ export async function readAll(
   return received;
 }
 
-/** Subscribes from the beginning and runs; the array grows while records arrive. */
+/** Starts consuming from the beginning. The returned array grows as records arrive. */
 export async function collect(consumer: Consumer, topic: string): Promise<readonly KafkaJsRecord[]> {
   const received: KafkaJsRecord[] = [];
   await consumer.subscribe({ topics: [topic], fromBeginning: true });
@@ -106,7 +106,7 @@ export function texts(received: readonly KafkaJsRecord[]): readonly (string | un
   return received.map((record) => record.value?.toString());
 }
 
-/** KafkaJS brings gzip only; the other three come from the second client's codecs. */
+/** KafkaJS includes only gzip. The other three codecs come from `@platformatic/kafka`. */
 function registerCodecs(): void {
   const { CompressionTypes, CompressionCodecs } = kafkajs;
   const createCodec = (algorithm: 'snappy' | 'lz4' | 'zstd') => () => ({

@@ -1,6 +1,6 @@
 /**
- * Compacted topics: what is left of them, where it stands, when tombstones go, and what readers and producers
- * notice.
+ * Log compaction: which records remain at which offsets, when tombstones are removed, and the effect on
+ * consumers and producers.
  */
 import assert from 'node:assert/strict';
 import { initProducerIdApi } from '../../../src/protocol/messages/initProducerId.ts';
@@ -21,14 +21,14 @@ import { connectLeader, describeTopic, produce, type RawTopic } from '../raw/top
 import { cleanUp, eventually, unique } from '../support.ts';
 import { connectAdmin, readAll } from './clients.ts';
 
-/** Cleaners look around every second or sooner; three replicas clean one after the other. */
+/** The cleaners run at least once per second, and the three replicas are cleaned one after another. */
 const cleanerTimeoutMs = 40_000;
 const hourMs = 3_600_000;
 
-describe('A compacted topic', () => {
+describe('a compacted topic', () => {
   const clean = cleanUp();
 
-  /** Each batch is a second newer than the one before, which closes the segment. */
+  /** Each batch is one second newer than the previous one, which rolls the segment. */
   async function createCompactedTopic(configs: Readonly<Record<string, string>> = {}) {
     const name = unique('conformance.compacted');
     const admin = await connectAdmin(clean);
@@ -57,7 +57,7 @@ describe('A compacted topic', () => {
     return { topic, leader, send, admin, firstTimestamp: timestamp + 1000 };
   }
 
-  it('keeps the last record of each key at its offset, and batches keep their bounds', async () => {
+  it('retains the last record of each key at its offset, and preserves the offset ranges of batches', async () => {
     const { topic, leader, send, admin, firstTimestamp } = await createCompactedTopic();
     await send('a:1 b:1 c:1 d:1');
     await send('a:2 b:');
@@ -101,7 +101,7 @@ describe('A compacted topic', () => {
     assert.equal(byTime?.offset, '3', 'the first remaining record with that timestamp');
   });
 
-  it('is read by consumers over its gaps', async () => {
+  it('can be consumed across offset gaps', async () => {
     const { topic, leader, send } = await createCompactedTopic();
     for (let round = 1; round <= 5; round++) await send(`a:${round} b:${round}`);
     await send('c:1');
@@ -117,7 +117,7 @@ describe('A compacted topic', () => {
     );
   });
 
-  it('loses a tombstone once delete.retention.ms is over', async () => {
+  it('removes a tombstone after delete.retention.ms', async () => {
     const { topic, leader, send } = await createCompactedTopic({ 'delete.retention.ms': '0' });
     await send('a:1 b:1');
     await send('a:');
@@ -125,7 +125,8 @@ describe('A compacted topic', () => {
     await eventually(
       'the log without its tombstone',
       async () => {
-        // The first cleaning sets its time, and the next one, for which something must be new, takes it.
+        // The first cleaning sets the delete horizon. The next one removes the tombstone, but only runs if
+        // there are new records.
         await send(`tick:${rounds++}`);
         const remaining = await fetchRemainingRecords(leader, topic);
         return remaining.some((record) => / a:/.test(record)) ? undefined : true;
@@ -136,7 +137,7 @@ describe('A compacted topic', () => {
     assert.equal(remaining[0], '1 b:1');
   });
 
-  it('remembers the sequence of a producer whose records are all gone', async () => {
+  it('retains the sequence of a producer whose records were all removed', async () => {
     const { topic, leader, send } = await createCompactedTopic();
     const body = { transactionalId: null, transactionTimeoutMs: 60_000, producerId: -1, producerEpoch: -1 };
     const producerId = await eventually('a producer id', async () => {
@@ -162,7 +163,7 @@ describe('A compacted topic', () => {
     await send('a:4', { producerId, producerEpoch: 0, baseSequence: 2 });
   });
 
-  it('is left alone while min.compaction.lag.ms lasts', async () => {
+  it('is not compacted before min.compaction.lag.ms has passed', async () => {
     const young = await createCompactedTopic({ 'min.compaction.lag.ms': String(2 * hourMs) });
     const old = await createCompactedTopic();
     for (const { send } of [young, old]) for (const pair of ['a:1', 'a:2', 'b:1']) await send(pair);
@@ -182,7 +183,7 @@ function parseRecords(pairs: string, timestamp: number) {
   });
 }
 
-/** All batches that a consumer gets, from the log's start to its end. */
+/** Fetches all batches from the start of the log to its end. */
 async function fetchRemainingBatches(leader: RawConnection, topic: RawTopic): Promise<readonly Buffer[]> {
   const batches: Buffer[] = [];
   for (let offset = 0; ; ) {
@@ -196,7 +197,7 @@ async function fetchRemainingBatches(leader: RawConnection, topic: RawTopic): Pr
   }
 }
 
-/** Records as `offset key:value`. */
+/** Fetches all records, formatted as `offset key:value`. */
 async function fetchRemainingRecords(leader: RawConnection, topic: RawTopic): Promise<readonly string[]> {
   const batches = await fetchRemainingBatches(leader, topic);
   return batches.flatMap((batch) =>

@@ -1,4 +1,4 @@
-/** KafkaJS consumer groups: who gets which partition, and what happens when members come, go and die. */
+/** KafkaJS consumer groups: partition assignment, and rebalances when members join, leave or crash. */
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -16,7 +16,7 @@ describe('KafkaJS consumer group', () => {
     [3, [1, 1, 1]],
     [5, [1, 1, 1, 0, 0]],
   ] as const) {
-    it(`${members} members share 3 partitions as ${expected.join('+')}`, async () => {
+    it(`assigns 3 partitions to ${members} members as ${expected.join('+')}`, async () => {
       const topic = await createTopic(clean, 3);
       const groupId = unique('conformance.group');
       const consumers = await Promise.all(
@@ -43,7 +43,7 @@ describe('KafkaJS consumer group', () => {
     });
   }
 
-  it('a second member takes a share when it joins and gives it back when it leaves', async () => {
+  it('rebalances when a second member joins and when it leaves', async () => {
     const topic = await createTopic(clean, 3);
     const groupId = unique('conformance.group');
     const admin = await connectAdmin(clean);
@@ -58,7 +58,7 @@ describe('KafkaJS consumer group', () => {
     assert.deepEqual(partitionCounts(await waitForStableGroup(admin, groupId, topic, 1)), [3]);
   });
 
-  it('the partitions of a killed member are reassigned after its session timeout', async () => {
+  it('reassigns the partitions of a killed member after its session timeout', async () => {
     const topic = await createTopic(clean, 3);
     const groupId = unique('conformance.group');
     const admin = await connectAdmin(clean);
@@ -83,7 +83,7 @@ describe('KafkaJS consumer group', () => {
     assert.deepEqual([...texts(received)].sort(), ['0', '1', '2']);
   });
 
-  it('a restarted consumer goes on behind its last commit', async () => {
+  it('resumes a restarted consumer from its last commit', async () => {
     const topic = await createTopic(clean, 3);
     const groupId = unique('conformance.group');
     const producer = await connectProducer(clean);
@@ -115,7 +115,7 @@ describe('KafkaJS consumer group', () => {
 describe('KafkaJS commits', () => {
   const clean = cleanUp();
 
-  it('manual commits move the group exactly there, with their metadata', async () => {
+  it('stores a manual commit with its metadata, and resumes from it', async () => {
     const topic = await createTopic(clean);
     const groupId = unique('conformance.group');
     const producer = await connectProducer(clean);
@@ -140,7 +140,7 @@ describe('KafkaJS commits', () => {
     assert.deepEqual(texts(again), ['e', 'f']);
   });
 
-  it('without a commit a new group starts at the end unless told to start at the beginning', async () => {
+  it('starts a new group at the end without fromBeginning', async () => {
     const topic = await createTopic(clean);
     const producer = await connectProducer(clean);
     await producer.send({ topic, messages: [{ value: 'old' }] });
@@ -162,7 +162,7 @@ describe('KafkaJS commits', () => {
     assert.deepEqual(seen, ['new']);
   });
 
-  it('subscribing to a topic that does not exist fails, but creates it', async () => {
+  it('fails to subscribe to a missing topic, but auto-creates it', async () => {
     const topic = unique('conformance.missing');
     const consumer = await connectConsumer(clean, { groupId: unique('conformance.group') });
     const failure = await failureOf(consumer.subscribe({ topics: [topic] }));
@@ -174,7 +174,7 @@ describe('KafkaJS commits', () => {
   });
 });
 
-/** Resolves at the consumer's first answered fetch: by then it has resolved where to start. */
+/** Resolves when the consumer's first fetch completes. By then it has determined its start offsets. */
 function firstFetch(consumer: Awaited<ReturnType<typeof connectConsumer>>): Promise<void> {
   return new Promise((resolve) => {
     const off = consumer.on(consumer.events.FETCH, () => {
@@ -184,7 +184,7 @@ function firstFetch(consumer: Awaited<ReturnType<typeof connectConsumer>>): Prom
   });
 }
 
-/** Gives back how to kill it. */
+/** Starts a member in a child process, and returns a function that kills it. */
 function startMember(clean: CleanUp, groupId: string, topic: string): () => Promise<void> {
   const file = join(import.meta.dirname, 'memberProcess.ts');
   const member = spawn(process.execPath, [file, bootstrapServers().join(','), groupId, topic], {

@@ -1,4 +1,6 @@
-/** KafkaJS deletes records: a consumer from the beginning begins after them. */
+/**
+ * Deleting records with KafkaJS. A consumer that reads from the beginning starts after the deleted records.
+ */
 import assert from 'node:assert/strict';
 import type { KafkaJSDeleteTopicRecordsErrorTopic } from 'kafkajs';
 import { cleanUp, errorNames, failureOf } from '../support.ts';
@@ -13,12 +15,12 @@ describe('KafkaJS admin: records', () => {
     const values = ['a', 'b', 'c', 'd'];
     await producer.send({ topic, messages: values.map((value) => ({ value })) });
     const admin = await connectAdmin(clean);
-    // The client looks for leaders in what it knows already.
+    // Loads the metadata, because the client looks up leaders only in its cache.
     await admin.fetchTopicOffsets(topic);
     return { topic, admin };
   }
 
-  it('those before an offset are gone', async () => {
+  it('deletes the records before an offset', async () => {
     const { topic, admin } = await topicWithRecords();
     await admin.deleteTopicRecords({ topic, partitions: [{ partition: 0, offset: '3' }] });
     const [offsets] = await admin.fetchTopicOffsets(topic);
@@ -26,18 +28,18 @@ describe('KafkaJS admin: records', () => {
     assert.deepEqual(texts(await readAll(clean, topic, 1)), ['d']);
   });
 
-  it('all are gone with -1', async () => {
+  it('deletes all records with offset -1', async () => {
     const { topic, admin } = await topicWithRecords();
     await admin.deleteTopicRecords({ topic, partitions: [{ partition: 0, offset: '-1' }] });
     const [offsets] = await admin.fetchTopicOffsets(topic);
     assert.deepEqual([offsets?.low, offsets?.high], ['4', '4']);
   });
 
-  it('an offset beyond the end is refused', async () => {
+  it('rejects an offset beyond the end', async () => {
     const { topic, admin } = await topicWithRecords();
     const deletion = admin.deleteTopicRecords({ topic, partitions: [{ partition: 0, offset: '9' }] });
     const failure = await failureOf(deletion);
-    // The client tries again before it gives up, and then wraps the error.
+    // The client retries before it fails, and then wraps the error.
     const { partitions = [] } = (failure.cause ?? failure) as Partial<KafkaJSDeleteTopicRecordsErrorTopic>;
     assert.ok(errorNames(partitions[0]?.error).includes('OFFSET_OUT_OF_RANGE'), String(failure));
   });

@@ -1,6 +1,5 @@
 /**
- * What the group tests ask about a group: its state as the coordinator describes it, and its assignment
- * decoded from the members' own bytes.
+ * Helpers that return the state of a group from its coordinator, and decode the assignments of its members.
  */
 import kafkajs, { type Admin, type Consumer } from 'kafkajs';
 import { eventually } from '../support.ts';
@@ -11,7 +10,10 @@ export interface MemberAssignment {
   readonly partitions: readonly number[];
 }
 
-/** Resolves once the group is Stable with `members` members; each with its partitions of `topic`, sorted. */
+/**
+ * Waits until the group is Stable with the given number of members. Returns each member with its sorted
+ * partitions of `topic`.
+ */
 export async function waitForStableGroup(
   admin: Admin,
   groupId: string,
@@ -36,17 +38,20 @@ export async function waitForStableGroup(
   );
 }
 
-/** How many partitions each member has, largest first. */
+/** Returns the number of partitions of each member, largest first. */
 export function partitionCounts(assignments: readonly MemberAssignment[]): readonly number[] {
   return assignments.map(({ partitions }) => partitions.length).sort((left, right) => right - left);
 }
 
-/** Every partition that some member has, sorted: a partition with two owners stands there twice. */
+/** Returns all assigned partitions, sorted. A partition with two owners appears twice. */
 export function assignedPartitions(assignments: readonly MemberAssignment[]): readonly number[] {
   return assignments.flatMap(({ partitions }) => partitions).sort((left, right) => left - right);
 }
 
-/** The partitions each consumer was told it has at its latest join; undefined before the first. */
+/**
+ * Returns a getter for the partitions that the consumer was assigned at its latest join. It returns undefined
+ * before the first join.
+ */
 export function trackAssignment(consumer: Consumer, topic: string): () => readonly number[] | undefined {
   let latest: readonly number[] | undefined;
   consumer.on(consumer.events.GROUP_JOIN, ({ payload }) => {

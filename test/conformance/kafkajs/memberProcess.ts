@@ -1,6 +1,7 @@
 /**
- * A group member in a process of its own, so that a test can kill it as a crash would: its sockets close
- * and it never says goodbye. Arguments: bootstrap servers, group, topic. Prints one JSON line per record.
+ * A group member in its own process, so that a test can simulate a crash: its sockets close without a
+ * LeaveGroup request. The arguments are the bootstrap servers, the group and the topic. Prints one JSON line
+ * per record.
  */
 import kafkajs from 'kafkajs';
 

@@ -1,18 +1,18 @@
-/** KafkaJS produces: acks, idempotence, codecs, headers, nulls, sizes, keys and order. */
+/** Producing with KafkaJS: acks, idempotence, codecs, headers, nulls, sizes, keys and order. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import kafkajs from 'kafkajs';
 import { cleanUp, eventually, failureOf, unique } from '../support.ts';
 import { connectAdmin, connectProducer, createTopic, readAll, texts } from './clients.ts';
 
-/** Kafka's default `message.max.bytes`: the largest batch a broker takes. */
+/** Kafka's default `message.max.bytes`, the largest batch that a broker accepts. */
 const maxBatchBytes = 1_048_588;
 
 describe('KafkaJS producer', () => {
   const clean = cleanUp();
 
   for (const acks of [-1, 1]) {
-    it(`acks=${acks} is answered with the offset of the first record of each batch`, async () => {
+    it(`receives the base offset of each batch with acks=${acks}`, async () => {
       const topic = await createTopic(clean);
       const producer = await connectProducer(clean);
       const first = await producer.send({ topic, acks, messages: [{ value: 'a' }, { value: 'b' }] });
@@ -32,7 +32,7 @@ describe('KafkaJS producer', () => {
     });
   }
 
-  it('acks=0 is not answered, and the records are there all the same', async () => {
+  it('writes records without a response with acks=0', async () => {
     const topic = await createTopic(clean);
     const producer = await connectProducer(clean);
     await producer.send({ topic, acks: 0, messages: [{ value: 'a' }, { value: 'b' }] });
@@ -41,7 +41,7 @@ describe('KafkaJS producer', () => {
     assert.deepEqual(texts(await readAll(clean, topic, 3)), ['a', 'b', 'c']);
   });
 
-  it('an idempotent producer writes every record once and in order', async () => {
+  it('writes every record once and in order when it is idempotent', async () => {
     const topic = await createTopic(clean, 3);
     const producer = await connectProducer(clean, { idempotent: true, maxInFlightRequests: 1 });
     const values = Array.from({ length: 60 }, (_, index) => String(index));
@@ -60,7 +60,7 @@ describe('KafkaJS producer', () => {
   });
 
   for (const name of ['None', 'GZIP', 'Snappy', 'LZ4', 'ZSTD'] as const) {
-    it(`records compressed with ${name} come back as they were`, async () => {
+    it(`round-trips records compressed with ${name}`, async () => {
       const topic = await createTopic(clean);
       const producer = await connectProducer(clean);
       const values = Array.from({ length: 50 }, (_, index) => `${index} ${'compressible '.repeat(20)}`);
@@ -70,7 +70,7 @@ describe('KafkaJS producer', () => {
     });
   }
 
-  it('keys, values, headers and timestamps come back byte for byte, null and empty told apart', async () => {
+  it('round-trips keys, values, headers and timestamps, and distinguishes null from empty', async () => {
     const topic = await createTopic(clean);
     const producer = await connectProducer(clean);
     const bytes = randomBytes(64);
@@ -101,7 +101,7 @@ describe('KafkaJS producer', () => {
     assert.equal(empty?.value?.length, 0);
   });
 
-  it('a batch just below message.max.bytes is taken and one above it is refused', async () => {
+  it('writes a batch just below message.max.bytes, and fails for one above it', async () => {
     const topic = await createTopic(clean);
     const producer = await connectProducer(clean);
     const large = randomBytes(maxBatchBytes - 200);
@@ -117,7 +117,7 @@ describe('KafkaJS producer', () => {
     assert.equal(received[1]?.offset, '1', 'the rejected batch used no offset');
   });
 
-  it('records of one key share a partition and keep their order', async () => {
+  it('writes records with the same key to one partition, in order', async () => {
     const topic = await createTopic(clean, 3);
     const producer = await connectProducer(clean);
     const keys = ['order-1', 'order-2', 'order-3', 'order-4', 'order-5', 'order-6', 'order-7'];
@@ -136,7 +136,7 @@ describe('KafkaJS producer', () => {
     assert.ok(new Set(received.map((record) => record.partition)).size > 1);
   });
 
-  it('offsets of a partition are dense and start at 0', async () => {
+  it('gets consecutive offsets from 0 in each partition', async () => {
     const topic = await createTopic(clean, 3);
     const producer = await connectProducer(clean);
     for (let position = 0; position < 10; position += 1) {
@@ -155,7 +155,7 @@ describe('KafkaJS producer', () => {
     }
   });
 
-  it('producing to a topic that is not there creates it with the default partitions', async () => {
+  it('auto-creates a missing topic with the default partition count', async () => {
     const topic = unique('conformance.auto');
     const producer = await connectProducer(clean);
     await producer.send({ topic, messages: [{ value: 'first' }] });

@@ -1,6 +1,6 @@
 /**
- * KafkaJS in transactions: all of one is seen or nothing, offsets count with it, and a new producer ends what
- * the old one has left.
+ * KafkaJS transactions: atomic visibility, transactional offset commits, and fencing of the previous
+ * producer.
  */
 import assert from 'node:assert/strict';
 import type { Producer } from 'kafkajs';
@@ -13,7 +13,7 @@ describe('KafkaJS transactions', () => {
   const connect = (transactionalId: string): Promise<Producer> =>
     connectProducer(clean, { transactionalId, idempotent: true, maxInFlightRequests: 1 });
 
-  it('are read whole once they are committed, and not at all when they are aborted', async () => {
+  it('are visible in full after a commit, and not at all after an abort', async () => {
     const [orders, payments] = [await createTopic(clean, 2), await createTopic(clean)];
     const producer = await connect(unique('t'));
     const aborted = await producer.transaction();
@@ -33,7 +33,7 @@ describe('KafkaJS transactions', () => {
     assert.deepEqual(texts(await readAll(clean, payments, 1)), ['c']);
   });
 
-  it('commit offsets of a group with them', async () => {
+  it('commit group offsets atomically', async () => {
     const topic = await createTopic(clean);
     const groupId = unique('g');
     const admin = await connectAdmin(clean);
@@ -49,7 +49,8 @@ describe('KafkaJS transactions', () => {
     await aborted.abort();
     assert.equal(await offset(), '-1');
     const committed = await producer.transaction();
-    // Kafka refuses while it still writes the end of the transaction before, and KafkaJS does not ask again.
+    // Kafka rejects the request while it is still completing the previous transaction, and KafkaJS does not
+    // retry.
     await eventually('the next transaction', () =>
       committed.sendOffsets(offsets('5')).then(
         () => true,
@@ -61,7 +62,7 @@ describe('KafkaJS transactions', () => {
     await eventually('the committed offset', async () => ((await offset()) === '5' ? true : undefined));
   });
 
-  it('end when another producer takes their id over', async () => {
+  it('are aborted when another producer takes over the transactional ID', async () => {
     const topic = await createTopic(clean);
     const id = unique('t');
     const old = await connect(id);

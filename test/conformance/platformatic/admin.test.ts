@@ -1,4 +1,4 @@
-/** @platformatic/kafka administers topics, configurations and groups: the calls the explorer is made of. */
+/** Administration of topics, configs and groups with @platformatic/kafka. */
 import assert from 'node:assert/strict';
 import {
   type Admin,
@@ -15,7 +15,7 @@ type Changes = Resources[number]['configs'];
 describe('@platformatic/kafka admin', () => {
   const clean = cleanUp();
 
-  it('creates, lists and deletes a topic, with a new id each time', async () => {
+  it('creates, lists and deletes a topic, and assigns a new ID when it is recreated', async () => {
     const admin = openAdmin(clean);
     const topic = unique('conformance.topic');
     const configs = [{ name: 'retention.ms', value: '60000' }];
@@ -34,14 +34,14 @@ describe('@platformatic/kafka admin', () => {
     assert.notEqual(recreated?.id, created?.id);
   });
 
-  it('deleting a topic that is not there fails', async () => {
+  it('fails to delete an unknown topic', async () => {
     const failure = await failureOf(
       openAdmin(clean).deleteTopics({ topics: [unique('conformance.missing')] }),
     );
     assert.ok(errorNames(failure).includes('UNKNOWN_TOPIC_OR_PARTITION'));
   });
 
-  it('internal topics are hidden until asked for', async () => {
+  it('lists internal topics only on request', async () => {
     const admin = openAdmin(clean);
     const groupId = unique('conformance.group');
     await collect(openConsumer(clean, groupId), await createTopic(clean));
@@ -49,7 +49,7 @@ describe('@platformatic/kafka admin', () => {
     assert.ok((await admin.listTopics({ includeInternals: true })).includes('__consumer_offsets'));
   });
 
-  it('metadata has every broker at its own address, and leaders with their epochs', async () => {
+  it('returns the address of every broker, and leaders with their epochs', async () => {
     const admin = openAdmin(clean);
     const topic = await createTopic(clean, 3);
     const metadata = await admin.metadata({ topics: [topic], forceUpdate: true });
@@ -89,7 +89,7 @@ describe('@platformatic/kafka admin', () => {
     assert.equal(byName.get('min.insync.replicas')?.value, '1');
   });
 
-  it('changes some settings of a topic and leaves the others', async () => {
+  it('alters some configs of a topic and leaves the others unchanged', async () => {
     const admin = openAdmin(clean);
     const topic = await createTopic(clean);
     const alter = (...configs: Changes): Promise<void> => {
@@ -125,7 +125,7 @@ describe('@platformatic/kafka admin', () => {
     assert.ok(errorNames(failure).includes('INVALID_CONFIG'), String(errorNames(failure)));
   });
 
-  it('describing a topic that is not there fails', async () => {
+  it('fails to describe the configs of an unknown topic', async () => {
     const resources = [
       { resourceType: ConfigResourceTypes.TOPIC, resourceName: unique('conformance.missing') },
     ];

@@ -1,6 +1,6 @@
 /**
- * `@platformatic/kafka` 2.12.1 as the tests use it. It speaks flexible versions only and fetches by topic id,
- * so it proves what KafkaJS cannot; it is also the client the extension itself uses.
+ * Helpers for `@platformatic/kafka` 2.12.1. It uses only flexible versions and fetches by topic ID, so it
+ * covers what KafkaJS cannot.
  */
 import {
   Admin,
@@ -36,7 +36,7 @@ export function openAdmin(clean: CleanUp): Admin {
 
 type ReaderOptions = Partial<ConsumerOptions<Buffer, Buffer, Buffer, Buffer>>;
 
-/** Heartbeats and fetches are frequent, so that a rebalance is noticed soon. */
+/** Creates a consumer with frequent heartbeats and fetches, so that it notices a rebalance quickly. */
 export function openConsumer(clean: CleanUp, groupId: string, options: ReaderOptions = {}): BytesConsumer {
   const timing = {
     sessionTimeout: 10_000,
@@ -55,7 +55,7 @@ export function openConsumer(clean: CleanUp, groupId: string, options: ReaderOpt
 }
 
 /**
- * Reads from the beginning, or from the commits when `mode` says so; the array grows while records arrive.
+ * Starts consuming from the beginning, unless `mode` is set. The `received` array grows as records arrive.
  */
 export async function collect(
   consumer: BytesConsumer,
@@ -70,7 +70,7 @@ export async function collect(
   stream.on('data', (message) => {
     received.push(message);
   });
-  // Print the error: a test that then waits for records in vain would not show its cause.
+  // Print the error. Otherwise the test would time out waiting for records without showing the cause.
   stream.on('error', (error) => process.stderr.write(`The stream of ${topic} failed: ${error.message}\n`));
   return { received, stream };
 }
@@ -90,7 +90,7 @@ export async function readAll(
   return received;
 }
 
-/** A fresh topic on three replicas; resolves once every partition has a leader. */
+/** Creates a topic with three replicas. Resolves when every partition has a leader. */
 export async function createTopic(clean: CleanUp, partitions = 1): Promise<string> {
   const topic = unique('conformance.topic');
   const admin = openAdmin(clean);

@@ -1,4 +1,4 @@
-/** @platformatic/kafka consumer groups: shares, rebalances, commits and static members. */
+/** @platformatic/kafka consumer groups: assignments, rebalances, commits and static members. */
 import assert from 'node:assert/strict';
 import { type Admin, type Group, ProduceAcks } from '@platformatic/kafka';
 import { cleanUp, eventually, unique } from '../support.ts';
@@ -12,7 +12,7 @@ describe('@platformatic/kafka consumer group', () => {
     [3, [1, 1, 1]],
     [5, [1, 1, 1, 0, 0]],
   ] as const) {
-    it(`${members} members share 3 partitions as ${expected.join('+')}`, async () => {
+    it(`assigns 3 partitions to ${members} members as ${expected.join('+')}`, async () => {
       const topic = await createTopic(clean, 3);
       const groupId = unique('conformance.group');
       const consumers = Array.from({ length: members }, () => openConsumer(clean, groupId));
@@ -21,7 +21,8 @@ describe('@platformatic/kafka consumer group', () => {
       assert.deepEqual(partitionCounts(group, topic), expected);
       assert.deepEqual(assignedPartitions(group, topic), [0, 1, 2]);
       const producer = openProducer(clean);
-      // A member may still wait for records of a partition that it has handed over: then a later round tells.
+      // A member may still have a pending fetch for a partition that it has given up, so the check is
+      // repeated.
       await eventually('records distributed according to the assignment', async () => {
         const before = streams.map(({ received }) => received.length);
         const counts = () => streams.map(({ received }, index) => received.length - (before[index] ?? 0));
@@ -35,7 +36,7 @@ describe('@platformatic/kafka consumer group', () => {
     });
   }
 
-  it('a second member takes a share when it joins and gives it back when it leaves', async () => {
+  it('rebalances when a second member joins and when it leaves', async () => {
     const topic = await createTopic(clean, 3);
     const groupId = unique('conformance.group');
     const admin = openAdmin(clean);
@@ -49,7 +50,7 @@ describe('@platformatic/kafka consumer group', () => {
     assert.deepEqual(partitionCounts(await waitForStableGroup(admin, groupId, 1), topic), [3]);
   });
 
-  it('a restarted consumer goes on behind its last commit', async () => {
+  it('resumes a restarted consumer from its last commit', async () => {
     const topic = await createTopic(clean, 3);
     const groupId = unique('conformance.group');
     const producer = openProducer(clean);
@@ -81,7 +82,7 @@ describe('@platformatic/kafka consumer group', () => {
     );
   });
 
-  it('commits, lag and both ends of the log agree', async () => {
+  it('lists the committed, earliest and latest offsets', async () => {
     const topic = await createTopic(clean, 2);
     const groupId = unique('conformance.group');
     const messages = [...'abcde'].map((value) => ({ topic, partition: 1, value: bytes(value) }));
@@ -95,7 +96,7 @@ describe('@platformatic/kafka consumer group', () => {
     assert.deepEqual((await consumer.listOffsets({ topics: [topic], timestamp: -2n })).get(topic), [0n, 0n]);
   });
 
-  it('offsets by timestamp come with the record that was found', async () => {
+  it('returns the offset and timestamp of the record found by timestamp', async () => {
     const topic = await createTopic(clean);
     const producer = openProducer(clean);
     for (const timestamp of [1000n, 2000n, 3000n]) {
@@ -118,7 +119,7 @@ describe('@platformatic/kafka consumer group', () => {
 describe('@platformatic/kafka static member', () => {
   const clean = cleanUp();
 
-  it('is known by its instance id', async () => {
+  it('is described with its instance ID', async () => {
     const topic = await createTopic(clean, 3);
     const groupId = unique('conformance.group');
     const admin = openAdmin(clean);

@@ -1,4 +1,4 @@
-/** @platformatic/kafka looks into logs and cuts them. */
+/** Describing logs and deleting records with @platformatic/kafka. */
 import assert from 'node:assert/strict';
 import { cleanUp, errorNames, eventually, failureOf } from '../support.ts';
 import { bytes, createTopic, openAdmin, openProducer, readAll, texts } from './clients.ts';
@@ -14,11 +14,11 @@ describe('@platformatic/kafka admin: logs', () => {
     return topic;
   }
 
-  it('deletes the records before an offset, and tells where the log begins', async () => {
+  it('deletes the records before an offset, and returns the new low watermark', async () => {
     const topic = await topicWithRecords();
     const partitions = [{ partition: 0, offset: 3n }];
     const admin = openAdmin(clean);
-    // A leader may have been found before it knew that it leads.
+    // The metadata may name a leader before that broker has become the leader.
     const deleted = await eventually('the records are deleted', () =>
       admin.deleteRecords({ topics: [{ name: topic, partitions }] }),
     );
@@ -26,7 +26,7 @@ describe('@platformatic/kafka admin: logs', () => {
     assert.deepEqual(texts(await readAll(clean, topic, 1)), ['d']);
   });
 
-  it('is refused beyond the end', async () => {
+  it('fails to delete records beyond the end', async () => {
     const topic = await topicWithRecords();
     const partitions = [{ partition: 0, offset: 9n }];
     const deletion = openAdmin(clean).deleteRecords({ topics: [{ name: topic, partitions }] });

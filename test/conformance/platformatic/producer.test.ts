@@ -1,4 +1,4 @@
-/** @platformatic/kafka produces: acks, idempotence, codecs, headers, nulls, sizes and keys. */
+/** Producing with @platformatic/kafka: acks, idempotence, codecs, headers, nulls, sizes and keys. */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { ProduceAcks } from '@platformatic/kafka';
@@ -11,7 +11,7 @@ describe('@platformatic/kafka producer', () => {
   const clean = cleanUp();
 
   for (const acks of [ProduceAcks.ALL, ProduceAcks.LEADER]) {
-    it(`acks=${acks} is answered with offsets`, async () => {
+    it(`receives offsets with acks=${acks}`, async () => {
       const topic = await createTopic(clean);
       const producer = openProducer(clean);
       const message = { topic, partition: 0 };
@@ -29,7 +29,7 @@ describe('@platformatic/kafka producer', () => {
     });
   }
 
-  it('acks=0 is not answered, and the records are there all the same', async () => {
+  it('writes records without a response with acks=0', async () => {
     const topic = await createTopic(clean);
     const producer = openProducer(clean);
     const message = { topic, partition: 0 };
@@ -38,7 +38,7 @@ describe('@platformatic/kafka producer', () => {
     assert.deepEqual(texts(await readAll(clean, topic, 2)), ['a', 'b']);
   });
 
-  it('an idempotent producer gets an id and writes every record once and in order', async () => {
+  it('gets a producer ID and writes every record once and in order when it is idempotent', async () => {
     const topic = await createTopic(clean);
     const producer = openProducer(clean, { idempotent: true });
     const values = Array.from({ length: 40 }, (_, index) => String(index));
@@ -53,14 +53,14 @@ describe('@platformatic/kafka producer', () => {
     assert.deepEqual(texts(await readAll(clean, topic, values.length)), values);
   });
 
-  it('two idempotent producers never get the same id', async () => {
+  it('gets a different producer ID than another idempotent producer', async () => {
     const first = await openProducer(clean, { idempotent: true }).initIdempotentProducer({});
     const second = await openProducer(clean, { idempotent: true }).initIdempotentProducer({});
     assert.notEqual(first.producerId, second.producerId);
   });
 
   for (const compression of ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const) {
-    it(`records compressed with ${compression} come back as they were`, async () => {
+    it(`round-trips records compressed with ${compression}`, async () => {
       const topic = await createTopic(clean);
       const producer = openProducer(clean);
       const values = Array.from({ length: 50 }, (_, index) => `${index} ${'compressible '.repeat(20)}`);
@@ -70,7 +70,7 @@ describe('@platformatic/kafka producer', () => {
     });
   }
 
-  it('keys, values, headers and timestamps come back byte for byte', async () => {
+  it('round-trips keys, values, headers and timestamps', async () => {
     const topic = await createTopic(clean);
     const producer = openProducer(clean);
     const random = randomBytes(64);
@@ -100,7 +100,7 @@ describe('@platformatic/kafka producer', () => {
     assert.equal(second?.value.length, 0);
   });
 
-  it('a batch above message.max.bytes is refused and takes no offset', async () => {
+  it('fails for a batch above message.max.bytes, which uses no offset', async () => {
     const topic = await createTopic(clean);
     const producer = openProducer(clean);
     const message = { topic, partition: 0 };
@@ -111,7 +111,7 @@ describe('@platformatic/kafka producer', () => {
     assert.equal(after.offsets?.[0]?.offset, 1n);
   });
 
-  it('records of one key share a partition', async () => {
+  it('writes records with the same key to one partition', async () => {
     const topic = await createTopic(clean, 3);
     const producer = openProducer(clean);
     const keys = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'];
@@ -129,7 +129,7 @@ describe('@platformatic/kafka producer', () => {
     assert.ok(new Set(received.map(({ partition }) => partition)).size > 1);
   });
 
-  it('producing to a topic that is not there creates it when the client asks for that', async () => {
+  it('auto-creates a missing topic with autocreateTopics', async () => {
     const topic = unique('conformance.auto');
     const producer = openProducer(clean, { autocreateTopics: true });
     await producer.send({ messages: [{ topic, partition: 0, value: bytes('first') }] });
@@ -138,7 +138,7 @@ describe('@platformatic/kafka producer', () => {
     assert.deepEqual(texts(await readAll(clean, topic, 1)), ['first']);
   });
 
-  it('producing to a topic that is not there fails when the client does not', async () => {
+  it('fails for a missing topic without autocreateTopics', async () => {
     const topic = unique('conformance.missing');
     const producer = openProducer(clean, { autocreateTopics: false, retries: 1 });
     const messages = [{ topic, partition: 0, value: bytes('lost') }];

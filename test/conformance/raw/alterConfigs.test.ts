@@ -1,6 +1,6 @@
 /**
- * Configs are altered: what each operation comes to, where values come from then, what is refused and with
- * which words.
+ * Altering configs: the result of each operation, the precedence of config sources, and validation errors
+ * with their messages.
  */
 import assert from 'node:assert/strict';
 import { alterConfigsApi } from '../../../src/protocol/messages/alterConfigs.ts';
@@ -29,7 +29,7 @@ const [fromTopic, fromBroker, fromAllBrokers, fromDefault] = [1, 2, 3, 5];
 describe('altering the configs of a topic', () => {
   const clean = cleanUp();
 
-  it('a value is set, shown with what it hides, and taken back', async () => {
+  it('sets a value, lists the default as a synonym, and deletes the value', async () => {
     const { connection, topic } = await setUp();
     assert.deepEqual(await alterConfigs(connection, topic, [['retention.bytes', set, ' 77 ']]), success);
     const config = await waitForConfig(connection, topic, 'retention.bytes', '77', fromTopic);
@@ -41,7 +41,7 @@ describe('altering the configs of a topic', () => {
     await waitForConfig(connection, topic, 'retention.bytes', '-1', fromDefault);
   });
 
-  it('items are added to a list and taken from it, beginning with the default', async () => {
+  it('appends to and subtracts from a list, starting with its default', async () => {
     const { connection, topic } = await setUp();
     const step = async (operation: number, value: string, expected: string): Promise<void> => {
       assert.deepEqual(
@@ -57,7 +57,7 @@ describe('altering the configs of a topic', () => {
     await step(set, 'compact, delete', 'compact,delete');
   });
 
-  it('AlterConfigs takes back what it does not name', async () => {
+  it('resets the configs that AlterConfigs omits', async () => {
     const { connection, topic } = await setUp();
     await alterConfigs(connection, topic, [
       ['retention.ms', set, '1000000'],
@@ -161,7 +161,7 @@ describe('altering the configs of a topic', () => {
     ],
   ];
   for (const [changes, code, message] of invalidChanges) {
-    it(`refused, and with it what is well: ${message}`, async () => {
+    it(`rejects all changes if one is invalid: ${message}`, async () => {
       const { connection, topic } = await setUp();
       const requested: readonly ConfigChange[] = [['file.delete.delay.ms', set, '7'], ...changes];
       assert.deepEqual(await alterConfigs(connection, topic, requested), [code, message]);
@@ -174,7 +174,7 @@ describe('altering the configs of a topic', () => {
     });
   }
 
-  it('a dry run changes nothing', async () => {
+  it('changes nothing with validateOnly', async () => {
     const { connection, topic } = await setUp();
     assert.deepEqual(await alterConfigs(connection, topic, [['retention.ms', set, '5000']], true), success);
     assert.deepEqual(await alterConfigs(connection, topic, [['segment.ms', set, '5000']]), success);
@@ -182,7 +182,7 @@ describe('altering the configs of a topic', () => {
     await waitForConfig(connection, topic, 'retention.ms', '604800000', fromDefault);
   });
 
-  it('each resource is decided for itself; one that is named twice is refused twice', async () => {
+  it('handles each resource separately, and rejects both occurrences of a duplicate', async () => {
     const { connection, topic } = await setUp();
     const missing = unique('conformance.missing');
     const change = { name: 'segment.ms', configOperation: set, value: '4000' };
@@ -219,7 +219,7 @@ describe('altering the configs of brokers', () => {
     [brokerResource, '1'],
   ];
 
-  it('topics take what they do not set from their broker, it from what is set on all, that from its own', async () => {
+  it('prefers the topic config, then the per-broker config, then the cluster-wide config, then the default', async () => {
     const name = 'log.segment.delete.delay.ms';
     const topic: ConfigResource = [topicResource, (await createRawTopic(clean)).name];
     const connection = await connectRaw(clean);
@@ -250,7 +250,7 @@ describe('altering the configs of brokers', () => {
     await waitForConfig(connection, topic, 'file.delete.delay.ms', '60000', fromDefault);
   });
 
-  it('a time in milliseconds hides the hours below it', async () => {
+  it('prefers a config in milliseconds to its synonym in hours', async () => {
     const topic: ConfigResource = [topicResource, (await createRawTopic(clean)).name];
     const connection = await connectRaw(clean);
     const undo = async () => alterConfigs(await connectRaw(clean), all, [['log.roll.ms', remove, null]]);
@@ -264,7 +264,7 @@ describe('altering the configs of brokers', () => {
     ]);
   });
 
-  it('what nobody knows is taken, and its value shown to nobody', async () => {
+  it('accepts an unknown config and treats it as sensitive', async () => {
     const connection = await connectRaw(clean);
     const name = unique('conformance.plug.in');
     assert.deepEqual(await alterConfigs(connection, first, [[name, set, 'secret']]), success);
@@ -274,7 +274,7 @@ describe('altering the configs of brokers', () => {
     assert.deepEqual(config.synonyms, [{ name, value: null, source: fromBroker }]);
   });
 
-  it('what is set for one listener has the type of the config that it stands for', async () => {
+  it('gives a per-listener config the type of its base config', async () => {
     const connection = await connectRaw(clean);
     const name = 'listener.name.plaintext.max.connections';
     const expectedMessage = 'Invalid value many for configuration max.connections: Not a number of type INT';
@@ -293,7 +293,7 @@ describe('altering the configs of brokers', () => {
     ]);
   });
 
-  it('a thread pool at most doubles in one step', async () => {
+  it('allows a thread pool to at most double in one change', async () => {
     const connection = await connectRaw(clean);
     const sizes = async (size: string) =>
       alterConfigs(connection, first, [['background.threads', set, size]], true);
@@ -351,13 +351,13 @@ describe('altering the configs of brokers', () => {
     ['1', ['log.retention.ms', 7, '5'], INVALID_REQUEST, 'Unknown operations type 7'],
   ];
   for (const [name, change, code, message] of invalidChanges) {
-    it(`refused: ${message}`, async () => {
+    it(`rejects an invalid change: ${message}`, async () => {
       const connection = await connectRaw(clean);
       assert.deepEqual(await alterConfigs(connection, [brokerResource, name], [change]), [code, message]);
     });
   }
 
-  it('resources that are not there, or of no known type', async () => {
+  it('rejects unknown resources and resource types', async () => {
     const connection = await connectRaw(clean);
     const unknown = await alterConfigs(connection, [5, 'x'], []);
     assert.deepEqual(unknown, [INVALID_REQUEST, 'Unknown resource type 5']);

@@ -1,6 +1,6 @@
 /**
- * ApiVersions and its traps: the first thing every client says, before anything is known about the other
- * side.
+ * ApiVersions and its special cases. It is a client's first request, sent before the client knows which
+ * versions the broker supports.
  */
 import assert from 'node:assert/strict';
 import { alterPartitionReassignmentsApi } from '../../../src/protocol/messages/alterPartitionReassignments.ts';
@@ -62,7 +62,7 @@ const supportedApis: readonly Api[] = [
   unregisterBrokerApi,
 ];
 
-/** ApiVersions with a header of version 1, at whatever version. */
+/** Encodes an ApiVersions request of any version with a version 1 header. */
 function rawRequest(version: number, correlationId: number, body = Buffer.alloc(0)): Buffer {
   const clientId = Buffer.from('raw');
   const header = Buffer.alloc(14);
@@ -78,7 +78,7 @@ describe('ApiVersions', () => {
   const clean = cleanUp();
 
   for (let version = apiVersionsApi.minVersion; version <= apiVersionsApi.maxVersion; version += 1) {
-    it(`v${version} lists what is served, in the ranges of Kafka 4.4`, async () => {
+    it(`lists the supported APIs with the version ranges of Kafka 4.4 in v${version}`, async () => {
       const connection = await connectRaw(clean);
       const response = await connection.request(apiVersionsApi, version, software);
       assert.equal(response.errorCode, 0);
@@ -99,7 +99,7 @@ describe('ApiVersions', () => {
   }
 
   for (const version of [6, 99, 32_767]) {
-    it(`unknown v${version} is answered with error 35 in the body and header of v0`, async () => {
+    it(`responds to the unknown v${version} with UNSUPPORTED_VERSION in the v0 format`, async () => {
       const connection = await connectRaw(clean);
       connection.write(rawRequest(version, 7, Buffer.from([0, 3, 0x61, 0x62, 3, 0x63, 0x64, 0])));
       const frame = await connection.nextFrame();
@@ -120,7 +120,7 @@ describe('ApiVersions', () => {
     });
   }
 
-  it('flexible versions have a response header of v0 all the same', async () => {
+  it('uses a v0 response header for flexible versions too', async () => {
     const connection = await connectRaw(clean);
     const body = Buffer.from([0, 2, 0x61, 2, 0x31, 0]);
     connection.write(rawRequest(3, 0x01020304, body));
@@ -130,13 +130,13 @@ describe('ApiVersions', () => {
     assert.ok(frame.readUInt8(6) > 1, 'and then the compact length of the array');
   });
 
-  it('an illegal client software name is INVALID_REQUEST', async () => {
+  it('rejects an invalid client software name with INVALID_REQUEST', async () => {
     const connection = await connectRaw(clean);
     const illegal = { ...software, clientSoftwareName: '-not legal-' };
     assert.equal((await connection.request(apiVersionsApi, 3, illegal)).errorCode, 42);
   });
 
-  it('Metadata v0 pipelined behind ApiVersions v0 is answered behind it', async () => {
+  it('responds in order when Metadata v0 is pipelined after it', async () => {
     const connection = await connectRaw(clean);
     const first = connection.send(apiVersionsApi, 0, software);
     const second = connection.send(metadataApi, 0, { topics: [] });
@@ -144,13 +144,13 @@ describe('ApiVersions', () => {
     assert.equal((await second()).brokers.length, 3);
   });
 
-  it('any request may come without ApiVersions before it', async () => {
+  it('is not required before other requests', async () => {
     const connection = await connectRaw(clean);
     const metadata = await connection.request(metadataApi, 9, { topics: [] });
     assert.equal(metadata.brokers.length, 3);
   });
 
-  it('a null client id is fine', async () => {
+  it('accepts a null client ID', async () => {
     const connection = await connectRaw(clean);
     connection.write(Buffer.from([0, 0, 0, 10, 0, 18, 0, 0, 0, 0, 0, 9, 0xff, 0xff]));
     const frame = await connection.nextFrame();
@@ -158,7 +158,7 @@ describe('ApiVersions', () => {
     assert.equal(frame.readInt16BE(4), 0);
   });
 
-  it('features are told from v3 on', async () => {
+  it('reports the finalized features from v3 on', async () => {
     const connection = await connectRaw(clean);
     const response = await connection.request(apiVersionsApi, 4, software);
     const finalized = new Map(

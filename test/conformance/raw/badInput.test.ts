@@ -1,6 +1,6 @@
 /**
- * What no client should send: the connection is closed or answered as Kafka would, and the cluster goes on
- * serving everybody else.
+ * Malformed input and misbehaving clients. The broker responds or closes the connection as Kafka does, and
+ * continues to serve other clients.
  */
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
@@ -51,7 +51,7 @@ describe('bad input', () => {
     ],
   ];
   for (const [description, bytes] of invalidInputs) {
-    it(`${description} closes the connection`, async () => {
+    it(`closes the connection after ${description}`, async () => {
       const connection = await connectRaw(clean);
       connection.write(bytes());
       await connection.closed;
@@ -61,7 +61,7 @@ describe('bad input', () => {
     });
   }
 
-  it('requests before the bad one are answered', async () => {
+  it('responds to the requests before the malformed one', async () => {
     const connection = await connectRaw(clean);
     const good = connection.send(apiVersionsApi, 0, software);
     connection.write(toFrame(Buffer.from([3, 0xe7, 0, 0, 0, 0, 0, 1, 0xff, 0xff])));
@@ -70,7 +70,7 @@ describe('bad input', () => {
     await expectLogLine();
   });
 
-  it('a thousand frames of random bytes', async () => {
+  it('survives a thousand frames of random bytes', async () => {
     for (let round = 0; round < 50; round += 1) {
       const connections = await Promise.all(
         Array.from({ length: 20 }, (_, index) => connectRaw(clean, index % 3)),
@@ -83,7 +83,7 @@ describe('bad input', () => {
     await assertClusterWorks(clean);
   });
 
-  it('a request that comes byte by byte is answered', async () => {
+  it('responds to a request that arrives byte by byte', async () => {
     const connection = await connectRaw(clean);
     for (const byte of Buffer.concat(encodeRequestFrame(apiVersionsApi, 0, header, software))) {
       connection.write(Buffer.from([byte]));
@@ -94,16 +94,16 @@ describe('bad input', () => {
   });
 });
 
-describe('connections that do nothing', () => {
+describe('idle and stalled connections', () => {
   const clean = cleanUp();
 
-  it('begun frames that never end', async () => {
+  it('do not block the cluster with incomplete frames', async () => {
     const connections = await openMany(clean, 100);
     for (const connection of connections) connection.write(toFrame(Buffer.from([0, 3, 0]), 1000));
     await assertClusterWorks(clean);
   });
 
-  it('half-closed sockets: what was asked is answered, then they are closed', async () => {
+  it('are closed after the client half-closes them', async () => {
     const connections = await openMany(clean, 50);
     const responses = connections.map((connection) => connection.send(apiVersionsApi, 0, software));
     for (const response of responses) assert.equal((await response()).errorCode, 0);
@@ -112,7 +112,7 @@ describe('connections that do nothing', () => {
     await assertClusterWorks(clean);
   });
 
-  it('1,000 idle connections', async () => {
+  it('do not block the cluster when there are 1,000 of them', async () => {
     const connections = await openMany(clean, 1000);
     await assertClusterWorks(clean);
     const [first, last] = [connections[0], connections[999]];
@@ -122,7 +122,7 @@ describe('connections that do nothing', () => {
     await assertClusterWorks(clean);
   });
 
-  it('a client that asks and asks and never reads', async () => {
+  it('do not block the cluster when a client never reads its responses', async () => {
     const connection = await connectRaw(clean);
     connection.socket.pause();
     const request = Buffer.concat(encodeRequestFrame(metadataApi, 1, header, { topics: null }));
@@ -133,9 +133,10 @@ describe('connections that do nothing', () => {
   });
 
   /**
-   * Apache Kafka makes room for a whole frame when it is announced: with its small heap here it would die.
+   * Apache Kafka allocates the whole frame when it reads the length, and would run out of its small test
+   * heap.
    */
-  it('announced sizes cost nothing until the bytes come', async function () {
+  it('use no memory for a declared frame size until the bytes arrive', async function () {
     if (!isEddy()) this.skip();
     const before = residentBytes();
     const connections = await openMany(clean, 200);
@@ -146,7 +147,7 @@ describe('connections that do nothing', () => {
   });
 });
 
-/** A new client produces and fetches on this cluster, and every broker answers. */
+/** Asserts that every broker responds, and that a new client can produce and fetch. */
 async function assertClusterWorks(clean: CleanUp): Promise<void> {
   for (const broker of bootstrapServers().keys()) {
     const connection = await connectRaw(clean, broker);
@@ -168,7 +169,10 @@ async function openMany(clean: CleanUp, count: number): Promise<readonly RawConn
   return connections;
 }
 
-/** @param length what the frame announces; its true length when left out */
+/**
+ * Adds the length prefix to a body.
+ * @param length the declared length, by default the actual one
+ */
 function toFrame(body: Buffer, length = body.length): Buffer {
   const prefix = Buffer.alloc(4);
   prefix.writeInt32BE(length);
@@ -184,7 +188,7 @@ function frameWithVersion(apiKey: number, version: number): Buffer {
   return toFrame(body);
 }
 
-/** Metadata v1 of one topic, changed between its header and its end; the length is made to fit. */
+/** Encodes a Metadata v1 request for one topic, applies `change` to it, and corrects the length prefix. */
 function metadataRequest(change: (body: Buffer) => Buffer): Buffer {
   const topics = [{ name: 'some-topic', topicId: '' }];
   const frame = Buffer.concat(encodeRequestFrame(metadataApi, 1, header, { topics }));

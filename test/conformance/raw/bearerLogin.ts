@@ -1,5 +1,5 @@
 /**
- * OAUTHBEARER frame by frame: what a broker answers to good and bad tokens. The same against Eddy and Apache
+ * Checks a broker's raw OAUTHBEARER responses to valid and invalid tokens. Runs against both Eddy and Apache
  * Kafka.
  */
 import assert from 'node:assert/strict';
@@ -16,14 +16,14 @@ const malformed =
   'Authentication failed during authentication due to invalid credentials with SASL mechanism OAUTHBEARER';
 const invalid = '{"status":"invalid_token"}';
 
-/** @param lifetimeMs in milliseconds */
+/** Creates an unsigned token. A negative lifetime creates an expired one. */
 export function unsecuredToken(user: string, lifetimeMs = 60_000): string {
   const now = Date.now();
   const issuedAt = now + Math.min(0, lifetimeMs) - 1_000;
   return signToken({ issuedAt, expiresAt: now + lifetimeMs, others: { sub: user } });
 }
 
-/** @param address of a broker that takes tokens without a signature, on a plain socket */
+/** @param address a broker that accepts unsigned tokens without TLS */
 export async function checkBearerLogin(clean: CleanUp, address: string): Promise<void> {
   const handshake = async (): Promise<RawConnection> => {
     const connection = await connectTo(clean, address);

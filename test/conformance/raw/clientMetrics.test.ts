@@ -1,6 +1,6 @@
 /**
- * Metrics of clients (KIP-714) where no broker has a plug-in that takes them: ApiVersions does not name these
- * APIs, and who uses them all the same is told what the subscriptions say.
+ * Client metrics (KIP-714) on brokers without a metrics plug-in. ApiVersions does not list these APIs, but a
+ * client that uses them still receives its subscriptions.
  */
 import assert from 'node:assert/strict';
 import { apiVersionsApi } from '../../../src/protocol/messages/apiVersions.ts';
@@ -14,10 +14,10 @@ import { connectRaw, software } from './connection.ts';
 const [INVALID_REQUEST, THROTTLING_QUOTA_EXCEEDED, UNKNOWN_SUBSCRIPTION_ID] = [42, 89, 117];
 const metricsResource = 16;
 
-describe('metrics of clients', () => {
+describe('client metrics', () => {
   const clean = cleanUp();
 
-  it('are asked for by the subscriptions that match the client', async () => {
+  it('are requested according to the subscriptions that match the client', async () => {
     const connection = await connectRaw(clean);
     const listed = await connection.request(apiVersionsApi, 4, software);
     assert.deepEqual(

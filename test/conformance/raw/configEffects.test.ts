@@ -1,4 +1,4 @@
-/** What is altered takes effect while clients work, without a restart. */
+/** Config changes take effect without a restart, while clients are connected. */
 import assert from 'node:assert/strict';
 import { listOffsetsApi } from '../../../src/protocol/messages/listOffsets.ts';
 import { encodeBatch } from '../../../src/protocol/records.ts';
@@ -11,10 +11,10 @@ import { batchOf, connectLeader, createRawTopic, produce, type RawTopic } from '
 const earliest = -2;
 const [MESSAGE_TOO_LARGE, INVALID_TIMESTAMP, INVALID_RECORD] = [10, 32, 87];
 
-describe('altered configs take effect', () => {
+describe('dynamic config changes', () => {
   const clean = cleanUp();
 
-  it('max.message.bytes, set and taken back', async () => {
+  it('apply and revert max.message.bytes', async () => {
     const { topic, leader, resource } = await setUp();
     const large = batchOf(['x'.repeat(2_000)]);
     const expectCode = (code: number) => waitForProduceCode(leader, topic, large, code);
@@ -25,7 +25,7 @@ describe('altered configs take effect', () => {
     await expectCode(0);
   });
 
-  it('message.timestamp.type', async () => {
+  it('apply message.timestamp.type', async () => {
     const { topic, leader, resource } = await setUp();
     assert.equal((await produce(leader, topic, batchOf(['a']))).logAppendTimeMs, -1);
     await alterConfigs(leader, resource, [['message.timestamp.type', set, 'LogAppendTime']]);
@@ -35,15 +35,15 @@ describe('altered configs take effect', () => {
     });
   });
 
-  it('cleanup.policy: a topic that becomes compacted demands keys', async () => {
+  it('require keys after cleanup.policy changes to compact', async () => {
     const { topic, leader, resource } = await setUp();
     await waitForProduceCode(leader, topic, batchOf(['a']), 0);
     await alterConfigs(leader, resource, [['cleanup.policy', set, 'compact']]);
     await waitForProduceCode(leader, topic, batchOf(['a']), INVALID_RECORD);
   });
 
-  /** Apache Kafka does it, too, the next time that it looks: every five minutes. */
-  it('retention.ms: old records go at once', async function () {
+  /** Apache Kafka also deletes them, but only at its next retention check, which runs every five minutes. */
+  it('delete old records immediately after retention.ms is lowered', async function () {
     if (!isEddy()) this.skip();
     const { topic, leader, resource } = await setUp();
     const records = [{ key: null, value: Buffer.from('a'), timestamp: Date.now() - 10_000 }];
@@ -55,7 +55,7 @@ describe('altered configs take effect', () => {
     );
   });
 
-  it('log.message.timestamp.after.max.ms, set on all brokers', async () => {
+  it('apply a cluster-wide log.message.timestamp.after.max.ms', async () => {
     const { topic, leader } = await setUp();
     const all: ConfigResource = [brokerResource, ''];
     const records = [{ key: null, value: Buffer.from('a'), timestamp: Date.now() + 1_000_000 }];

@@ -1,4 +1,4 @@
-/** Requests about configs, as short as the tests want them. */
+/** Helpers for config requests. */
 import { describeConfigsApi } from '../../../src/protocol/messages/describeConfigs.ts';
 import { incrementalAlterConfigsApi } from '../../../src/protocol/messages/incrementalAlterConfigs.ts';
 import { eventually } from '../support.ts';
@@ -11,7 +11,7 @@ export const [set, remove, append, subtract] = [0, 1, 2, 3] as const;
 export type ConfigResource = readonly [resourceType: number, resourceName: string];
 export type ConfigChange = readonly [name: string, operation: number, value: string | null];
 
-/** Changes one resource; gives its line of the answer. */
+/** Alters one resource. Returns its error code and error message. */
 export async function alterConfigs(
   connection: RawConnection,
   [resourceType, resourceName]: ConfigResource,
@@ -25,7 +25,7 @@ export async function alterConfigs(
   return [response?.errorCode, response?.errorMessage];
 }
 
-/** The configs of one resource, all of them unless names are given. */
+/** Describes the named configs of one resource, by default all of them. */
 export async function describeResource(
   connection: RawConnection,
   [resourceType, resourceName]: ConfigResource,
@@ -38,7 +38,8 @@ export async function describeResource(
 }
 
 /**
- * Waits until the broker that is asked shows a config as expected: what is decided reaches it a moment later.
+ * Waits until the broker describes a config with the expected value and source. Changes reach the brokers
+ * asynchronously.
  */
 export async function waitForConfig(
   connection: RawConnection,

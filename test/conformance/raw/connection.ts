@@ -1,7 +1,7 @@
 /**
- * One TCP connection that speaks in frames, so that a test sees what a client library would hide: versions,
- * order, silence and closing. It checks what holds for every response: the correlation id, and that nothing
- * follows the message.
+ * A TCP connection that sends and receives raw frames, so that a test can observe what a client library would
+ * hide: versions, order, missing responses and disconnects. For every response, it checks the correlation ID
+ * and that there are no trailing bytes.
  */
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
@@ -15,10 +15,10 @@ import type { CleanUp } from '../support.ts';
 const maxFrameBytes = 100 * 1024 * 1024;
 const responseTimeoutMs = 15_000;
 
-/** What ApiVersions asks of a client from version 3 on. */
+/** The fields that ApiVersions requires from version 3 on. */
 export const software = { clientSoftwareName: 'conformance', clientSoftwareVersion: '1.0' };
 
-/** To the broker at this place in the bootstrap list, which is in order of node id. */
+/** Connects to the broker at the given index of the bootstrap list, which is sorted by node ID. */
 export async function connectRaw(clean: CleanUp, broker = 0): Promise<RawConnection> {
   const address = bootstrapServers()[broker];
   assert.ok(address !== undefined, `no broker ${broker}`);
@@ -34,12 +34,12 @@ export async function connectTo(clean: CleanUp, address: string): Promise<RawCon
   return new RawConnection(socket);
 }
 
-/** A request that has been sent; its response is awaited in the order of sending. */
+/** Awaits the response to a request that has been sent. Responses must be awaited in request order. */
 export type PendingResponse<A extends Api> = () => Promise<Decoded<A['response']>>;
 
 export class RawConnection {
   readonly socket: Socket;
-  /** Resolves when the other side has closed or reset the connection. */
+  /** Resolves when the broker has closed or reset the connection. */
   readonly closed: Promise<void>;
   readonly #frames: Buffer[] = [];
   #wake: (() => void) | undefined;
@@ -72,7 +72,7 @@ export class RawConnection {
     return this.send(api, version, body)();
   }
 
-  /** Sends a request without waiting; call what is given back to take the next response. */
+  /** Sends a request without waiting. Call the returned function to read the next response. */
   send<A extends Api>(api: A, version: number, body: Encodable<A['request']>): PendingResponse<A> {
     this.#correlationId += 1;
     const correlationId = this.#correlationId;
@@ -88,12 +88,15 @@ export class RawConnection {
     };
   }
 
-  /** Bytes as they are. */
+  /** Writes raw bytes. */
   write(bytes: Buffer): void {
     this.socket.write(bytes);
   }
 
-  /** The next frame, without its length. @throws when the connection closes or nothing comes in time */
+  /**
+   * Returns the next frame without its length prefix.
+   * @throws if the connection closes or no frame arrives in time
+   */
   async nextFrame(description = 'a frame'): Promise<Buffer> {
     const deadline = Date.now() + responseTimeoutMs;
     for (;;) {
@@ -106,7 +109,7 @@ export class RawConnection {
     }
   }
 
-  /** How many frames have arrived that nobody has taken. */
+  /** The number of frames that have been received but not read. */
   get unreadFrameCount(): number {
     return this.#frames.length;
   }

@@ -1,4 +1,4 @@
-/** DeleteRecords by raw frames: what is gone, who may ask, what it may not touch (KIP-107). */
+/** DeleteRecords with raw requests (KIP-107): the new log start offset, and the cases that are rejected. */
 import assert from 'node:assert/strict';
 import { deleteRecordsApi } from '../../../src/protocol/messages/deleteRecords.ts';
 import { listOffsetsApi } from '../../../src/protocol/messages/listOffsets.ts';
@@ -27,7 +27,7 @@ describe('DeleteRecords', () => {
     return { topic, leader };
   }
 
-  it('makes an offset inside a batch the first one; the batch still comes whole', async () => {
+  it('moves the log start offset into a batch, which is still fetched whole', async () => {
     const { topic, leader } = await topicWithRecords();
     assert.deepEqual(await deleteBefore(leader, topic, 2), { errorCode: 0, lowWatermark: 2 });
     assert.equal(await listOffset(leader, topic, -2), 2);
@@ -43,7 +43,7 @@ describe('DeleteRecords', () => {
     assert.deepEqual(valuesIn(fetched.records), ['a', 'b', 'c', 'd']);
   });
 
-  it('-1 stands for the high watermark, and the log goes on from there', async () => {
+  it('treats -1 as the high watermark, and the log continues from there', async () => {
     const { topic, leader } = await topicWithRecords();
     assert.deepEqual(await deleteBefore(leader, topic, highWatermark), { errorCode: 0, lowWatermark: 4 });
     assert.equal(await listOffset(leader, topic, -2), 4);
@@ -52,14 +52,14 @@ describe('DeleteRecords', () => {
     assert.deepEqual(valuesIn((await fetchOne(leader, topic, { offset: 4 })).records), ['e']);
   });
 
-  it('never moves the start back', async () => {
+  it('never moves the log start offset back', async () => {
     const { topic, leader } = await topicWithRecords();
     await deleteBefore(leader, topic, 3);
     assert.deepEqual(await deleteBefore(leader, topic, 1), { errorCode: 0, lowWatermark: 3 });
     assert.equal(await listOffset(leader, topic, -2), 3);
   });
 
-  it('beyond the high watermark, or below 0, is OFFSET_OUT_OF_RANGE', async () => {
+  it('returns OFFSET_OUT_OF_RANGE for an offset above the high watermark or below -1', async () => {
     const { topic, leader } = await topicWithRecords();
     for (const offset of [5, -2]) {
       assert.deepEqual(await deleteBefore(leader, topic, offset), { errorCode: 1, lowWatermark: -1 });
@@ -67,7 +67,7 @@ describe('DeleteRecords', () => {
     assert.equal(await listOffset(leader, topic, -2), 0);
   });
 
-  it('of a compacted topic is POLICY_VIOLATION, unless it is deleted from as well', async () => {
+  it('returns POLICY_VIOLATION unless cleanup.policy includes delete', async () => {
     const compacted = await topicWithRecords({ 'cleanup.policy': 'compact' });
     assert.deepEqual(await deleteBefore(compacted.leader, compacted.topic, 2), {
       errorCode: 44,
@@ -77,7 +77,7 @@ describe('DeleteRecords', () => {
     assert.deepEqual(await deleteBefore(both.leader, both.topic, 2), { errorCode: 0, lowWatermark: 2 });
   });
 
-  it('is for the leader; unknown topics and partitions are not known', async () => {
+  it('returns errors on a follower and for unknown topics and partitions', async () => {
     const { topic, leader } = await topicWithRecords();
     const follower = await connectTo(clean, topic.partitions[0]?.follower ?? '');
     assert.deepEqual(await deleteBefore(follower, topic, 2), { errorCode: 6, lowWatermark: -1 });
@@ -86,13 +86,13 @@ describe('DeleteRecords', () => {
     assert.deepEqual(await deleteBefore(leader, topic, 2, 9), { errorCode: 3, lowWatermark: -1 });
   });
 
-  it('of what the brokers keep for themselves is INVALID_TOPIC_EXCEPTION', async () => {
+  it('returns INVALID_TOPIC_EXCEPTION for an internal topic', async () => {
     const coordinator = await connectCoordinator(clean, unique('conformance.group'));
     const result = await deleteBefore(coordinator, { name: '__consumer_offsets' }, highWatermark);
     assert.deepEqual(result, { errorCode: 17, lowWatermark: -1 });
   });
 
-  it('answers one partition whatever becomes of another', async () => {
+  it('returns a separate result for each partition', async () => {
     const topic = await createRawTopic(clean, 2);
     const leader = await connectLeader(clean, topic);
     await produce(leader, topic, batchOf(['a']));
@@ -112,14 +112,14 @@ describe('DeleteRecords', () => {
     ]);
   });
 
-  it('of nothing is nothing', async () => {
+  it('returns an empty response for an empty request', async () => {
     const connection = await connectRaw(clean);
     const response = await connection.request(deleteRecordsApi, 2, { topics: [], timeoutMs: 1000 });
     assert.deepEqual(response.topics, []);
   });
 });
 
-/** A compacted topic takes only records with keys. */
+/** Creates a batch whose records have keys, as a compacted topic requires. */
 function keyedBatch(values: readonly string[]): Buffer {
   return batchOf(values, {}, 'key');
 }

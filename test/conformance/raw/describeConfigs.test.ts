@@ -1,6 +1,6 @@
 /**
- * Which configs there are, with type, default, and whether they may change: what Apache Kafka 4.4 shows
- * stands in kafkaConfigs.json, and is compared with the cluster in both directions.
+ * Compares the cluster's configs, with their types, defaults and update modes, to those of Apache Kafka 4.4
+ * in kafkaConfigs.json. Both missing and extra configs fail.
  */
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
@@ -11,7 +11,7 @@ import { connectRaw } from './connection.ts';
 import { createRawTopic } from './topics.ts';
 
 type ConfigDefinition = readonly [type: string, byDefault: string | null, change?: UpdateMode];
-/** Kafka's words for how a config may be changed while brokers run. */
+/** Kafka's dynamic update modes. */
 type UpdateMode = 'read-only' | 'per-broker' | 'cluster-wide';
 
 const file = join(import.meta.dirname, 'kafkaConfigs.json');
@@ -25,10 +25,10 @@ const brokerConfigs = Object.entries(kafka.broker);
 const types = ['UNKNOWN', 'BOOLEAN', 'STRING', 'INT', 'SHORT', 'LONG', 'DOUBLE', 'LIST', 'CLASS', 'PASSWORD'];
 const byDefault = 5;
 
-describe('the configs there are', () => {
+describe('config definitions', () => {
   const clean = cleanUp();
 
-  it('a topic has those of Kafka 4.4, each with its type and default, and may set every one', async () => {
+  it('match the topic configs of Kafka 4.4 in type and default, and none is read-only', async () => {
     const topic = await createRawTopic(clean);
     const described = await describeResource(await connectRaw(clean), [topicResource, topic.name]);
     const actual = (described?.configs ?? []).map((config): [string, ConfigDefinition] => {
@@ -38,7 +38,7 @@ describe('the configs there are', () => {
     assert.deepEqual(Object.fromEntries(actual), kafka.topic);
   });
 
-  it("a broker's are those of Kafka 4.4, with type and default, and whether they may change while it runs", async () => {
+  it('match the broker configs of Kafka 4.4 in type, default and read-only flag', async () => {
     const described = await describeResource(await connectRaw(clean), [brokerResource, '1']);
     const actual = (described?.configs ?? [])
       .filter(({ name }) => !name.startsWith('eddy.'))
@@ -54,7 +54,7 @@ describe('the configs there are', () => {
     assert.deepEqual(Object.fromEntries(actual), Object.fromEntries(expected));
   });
 
-  it('what may not change while brokers run is refused, and what holds for one broker only is not set on all', async () => {
+  it('reject updates of read-only configs, and cluster-wide updates of per-broker configs', async () => {
     const connection = await connectRaw(clean);
     const errorMessageFor = async (
       names: readonly (readonly [string, ConfigDefinition])[],
@@ -74,7 +74,7 @@ describe('the configs there are', () => {
     }
   });
 
-  it('every broker config that gives topics a default is there', async () => {
+  it('include every broker config that is a synonym of a topic config', async () => {
     const topic = await createRawTopic(clean);
     const connection = await connectRaw(clean);
     const topicConfigs = (await describeResource(connection, [topicResource, topic.name]))?.configs ?? [];
@@ -88,7 +88,7 @@ describe('the configs there are', () => {
     );
   });
 
-  it('all of them are documented', async () => {
+  it('all have documentation', async () => {
     const topic = await createRawTopic(clean);
     const connection = await connectRaw(clean);
     for (const resource of [[topicResource, topic.name] as const, [brokerResource, '1'] as const]) {
@@ -104,17 +104,17 @@ describe('the configs there are', () => {
   });
 });
 
-/** What a topic has where nothing at all is set. */
+/** Returns the value that a topic inherits if nothing is set. */
 function inheritedDefault({ synonyms }: { synonyms: readonly Synonym[] }): string | null {
   return synonyms.find(({ source }) => source === byDefault)?.value ?? null;
 }
 
-/** What Kafka states as the default of the config itself; null when it states none. */
+/** Returns the default of the config itself, or null if it has none. */
 function defaultOf({ name, synonyms }: { name: string; synonyms: readonly Synonym[] }): string | null {
   return synonyms.find((synonym) => synonym.source === byDefault && synonym.name === name)?.value ?? null;
 }
 
-/** The default, or anything else that its type takes. */
+/** Returns the default, or another value that is valid for the config's type. */
 function validValue(name: string, [type, byDefault]: ConfigDefinition): string {
   if (name === 'ssl.engine.factory.class')
     return 'org.apache.kafka.common.security.ssl.DefaultSslEngineFactory';

@@ -1,4 +1,4 @@
-/** DescribeTopicPartitions: topics in pages, and what a page says of a partition (KIP-966). */
+/** DescribeTopicPartitions: pagination and the partition fields (KIP-966). */
 import assert from 'node:assert/strict';
 import { zeroUuid } from '../../../src/protocol/bytes.ts';
 import { describeTopicPartitionsApi } from '../../../src/protocol/messages/describeTopicPartitions.ts';
@@ -16,7 +16,7 @@ interface Page {
 describe('every version: DescribeTopicPartitions', () => {
   const clean = cleanUp();
 
-  it('DescribeTopicPartitions v0', async () => {
+  it('describes a partition in v0', async () => {
     const topic = await createRawTopic(clean);
     const { topics, nextCursor } = await describePartitions([topic.name]);
     assert.equal(nextCursor, null);
@@ -46,7 +46,7 @@ describe('every version: DescribeTopicPartitions', () => {
     });
   });
 
-  it('goes page by page, topics by name, and says where the next page begins', async () => {
+  it('paginates in topic name order, and returns the next cursor', async () => {
     const created = [await createRawTopic(clean, 3), await createRawTopic(clean, 2)];
     const [first = '', second = ''] = created.map(({ name }) => name).sort();
     const count = created.find(({ name }) => name === first)?.partitions.length ?? 0;
@@ -74,7 +74,7 @@ describe('every version: DescribeTopicPartitions', () => {
     assert.equal((await fetchPage({ limit: 0 })).listed.length, 1, 'at least one partition');
   });
 
-  it('without names it describes every topic from the cursor on', async () => {
+  it('describes all topics from the cursor on if no names are given', async () => {
     const topic = await createRawTopic(clean);
     const { topics } = await describePartitions([], {
       limit: 1,
@@ -86,7 +86,7 @@ describe('every version: DescribeTopicPartitions', () => {
     );
   });
 
-  it('names what it does not know', async () => {
+  it('returns errors for unknown topics and invalid names', async () => {
     const missing = unique('conformance.missing');
     const { topics } = await describePartitions([missing, '! illegal']);
     assert.deepEqual(
@@ -103,7 +103,7 @@ describe('every version: DescribeTopicPartitions', () => {
     );
   });
 
-  it('a cursor outside the topics that are asked for, or before a partition, is INVALID_REQUEST', async () => {
+  it('returns INVALID_REQUEST for a cursor with an unrequested topic or a negative partition', async () => {
     const topic = await createRawTopic(clean);
     for (const from of [
       { topicName: 'another', partitionIndex: 0 },

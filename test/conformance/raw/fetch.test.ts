@@ -1,4 +1,7 @@
-/** Fetch by raw frames: limits, whole batches, waiting, order, epochs and sessions (KIP-227). */
+/**
+ * Fetch with raw requests: size limits, whole batches, delayed fetches, ordering, leader epochs and sessions
+ * (KIP-227).
+ */
 import assert from 'node:assert/strict';
 import { apiVersionsApi } from '../../../src/protocol/messages/apiVersions.ts';
 import { fetchApi } from '../../../src/protocol/messages/fetch.ts';
@@ -11,10 +14,10 @@ import { batchOf, connectLeader, createRawTopic, produce, valuesIn } from './top
 /** A fetch with this wait makes the test time out, unless the broker responds early. */
 const longerThanTheTestMs = 600_000;
 
-describe('Fetch: what comes back', () => {
+describe('Fetch: responses', () => {
   const clean = cleanUp();
 
-  it('batches come whole and as they were written, even when the offset is inside one', async () => {
+  it('returns a whole, unmodified batch even if the offset is inside it', async () => {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
     const batch = batchOf(['a', 'b', 'c']);
@@ -29,7 +32,7 @@ describe('Fetch: what comes back', () => {
     assert.equal(partition.records?.readBigInt64BE(0), 0n);
   });
 
-  it('the first batch comes even when it alone is larger than every limit (KIP-74)', async () => {
+  it('returns the first batch even if it exceeds all size limits (KIP-74)', async () => {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
     await produce(leader, topic, batchOf(['x'.repeat(5000)]));
@@ -38,7 +41,7 @@ describe('Fetch: what comes back', () => {
     assert.deepEqual(valuesIn(limited.records), ['x'.repeat(5000)]);
   });
 
-  it('a partition gives no more than its limit, in whole batches or with the last one cut', async () => {
+  it('returns no more than partitionMaxBytes', async () => {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
     for (const value of ['a', 'b', 'c', 'd']) await produce(leader, topic, batchOf([value.repeat(1000)]));
@@ -47,7 +50,7 @@ describe('Fetch: what comes back', () => {
     assert.equal(limited.records?.length, 2 * size);
   });
 
-  it('nothing is at the end, and an offset outside the log is OFFSET_OUT_OF_RANGE', async () => {
+  it('returns no records at the end, and OFFSET_OUT_OF_RANGE outside the log', async () => {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
     await produce(leader, topic, batchOf(['a', 'b']));
@@ -59,7 +62,7 @@ describe('Fetch: what comes back', () => {
     }
   });
 
-  it('unknown topics, partitions and topic ids, and brokers that do not lead', async () => {
+  it('returns errors for unknown topics, partitions and topic IDs, and on a follower', async () => {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
     const missing = { name: unique('conformance.missing'), id: Buffer.alloc(16, 9).toString('base64url') };
@@ -72,7 +75,7 @@ describe('Fetch: what comes back', () => {
     assert.equal(rejected.responses[0]?.partitions[0]?.errorCode, 6);
   });
 
-  it('a leader epoch that has not come yet is UNKNOWN_LEADER_EPOCH', async () => {
+  it('returns UNKNOWN_LEADER_EPOCH for a future leader epoch', async () => {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
     assert.equal((await fetchOne(leader, topic, { currentLeaderEpoch: 0 })).errorCode, 0);
@@ -87,7 +90,7 @@ describe('Fetch: what comes back', () => {
 describe('Fetch: waiting', () => {
   const clean = cleanUp();
 
-  it('waits for the first record, and is answered when it comes', async () => {
+  it('waits for the first record, and responds when it arrives', async () => {
     const topic = await createRawTopic(clean);
     const consumer = await connectLeader(clean, topic);
     const producer = await connectLeader(clean, topic);
@@ -102,7 +105,7 @@ describe('Fetch: waiting', () => {
     assert.deepEqual(valuesIn(response.responses[0]?.partitions[0]?.records), ['new']);
   });
 
-  it('waits until minBytes are there', async () => {
+  it('waits until minBytes are available', async () => {
     const topic = await createRawTopic(clean);
     const consumer = await connectLeader(clean, topic);
     const producer = await connectLeader(clean, topic);
@@ -113,7 +116,7 @@ describe('Fetch: waiting', () => {
     assert.equal(valuesIn(response.responses[0]?.partitions[0]?.records).length, 3);
   });
 
-  it('is answered empty when its time is up', async () => {
+  it('returns an empty response after maxWaitMs', async () => {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
     const started = Date.now();
@@ -123,7 +126,7 @@ describe('Fetch: waiting', () => {
     assert.ok(tookMs >= 350, `took ${tookMs} ms`);
   });
 
-  it('holds back what is behind it on its connection, and nothing on other connections', async () => {
+  it('delays later responses on the same connection, but not on other connections', async () => {
     const topic = await createRawTopic(clean);
     const consumer = await connectLeader(clean, topic);
     const other = await connectRaw(clean);
@@ -139,7 +142,7 @@ describe('Fetch: waiting', () => {
     assert.equal((await queued()).errorCode, 0);
   });
 
-  it('an error in one partition answers at once', async () => {
+  it('responds immediately if a partition has an error', async () => {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
     const partition = await fetchOne(leader, topic, {
@@ -154,7 +157,7 @@ describe('Fetch: waiting', () => {
 describe('Fetch: sessions', () => {
   const clean = cleanUp();
 
-  it('an incremental fetch leaves out what has not changed and brings what has', async () => {
+  it('returns only changed partitions in an incremental fetch', async () => {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
     await produce(leader, topic, batchOf(['a']));
@@ -175,7 +178,7 @@ describe('Fetch: sessions', () => {
     assert.deepEqual(valuesIn(changed.responses[0]?.partitions[0]?.records), ['b']);
   });
 
-  it('a forgotten partition is no longer answered', async () => {
+  it('omits a forgotten partition', async () => {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
     await produce(leader, topic, batchOf(['a']));
@@ -193,7 +196,7 @@ describe('Fetch: sessions', () => {
     assert.deepEqual([response.errorCode, response.responses], [0, []]);
   });
 
-  it('a session nobody opened, and an epoch out of turn', async () => {
+  it('rejects an unknown session ID and a wrong session epoch', async () => {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
     const unknown = fetchRequest(topic, { sessionId: 123_456_789, sessionEpoch: 1 });
@@ -207,7 +210,7 @@ describe('Fetch: sessions', () => {
     assert.equal((await leader.request(fetchApi, fetchVersion, wrongEpoch)).errorCode, 71);
   });
 
-  it('epoch -1 closes the session and answers in full', async () => {
+  it('closes the session and returns a full response for epoch -1', async () => {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
     await produce(leader, topic, batchOf(['a']));

@@ -1,4 +1,4 @@
-/** Fetch requests of the raw tests, in version 12, the last that names topics. */
+/** Fetch helpers for the raw tests. They use version 12, the last one with topic names. */
 import assert from 'node:assert/strict';
 import { zeroUuid } from '../../../src/protocol/bytes.ts';
 import { fetchApi } from '../../../src/protocol/messages/fetch.ts';
@@ -19,7 +19,7 @@ export interface FetchOptions {
   readonly sessionEpoch?: number;
 }
 
-/** A request for one partition; by default everything from offset 0, at once. */
+/** Builds a request for one partition. By default, it fetches from offset 0 without waiting. */
 export function fetchRequest(topic: Pick<RawTopic, 'name' | 'id'>, options: FetchOptions = {}) {
   const { offset = 0, partition = 0, maxWaitMs = 0, minBytes = 0, maxBytes = 10_000_000 } = options;
   const { partitionMaxBytes = maxBytes, currentLeaderEpoch = -1, sessionId = 0, sessionEpoch = -1 } = options;
@@ -29,7 +29,7 @@ export function fetchRequest(topic: Pick<RawTopic, 'name' | 'id'>, options: Fetc
   return { maxWaitMs, minBytes, maxBytes, sessionId, sessionEpoch, topics, forgottenTopicsData: [] };
 }
 
-/** The answer for that one partition. */
+/** Fetches one partition and returns its part of the response. */
 export async function fetchOne(
   connection: RawConnection,
   topic: Pick<RawTopic, 'name' | 'id'>,
@@ -42,7 +42,7 @@ export async function fetchOne(
   return partition;
 }
 
-/** The records of the first partition. */
+/** Fetches the records of the first partition. */
 export async function fetchAll(connection: RawConnection, topic: RawTopic): Promise<Buffer> {
   const partition = await fetchOne(connection, topic, { maxWaitMs: 2000, minBytes: 1 });
   return partition.records ?? Buffer.alloc(0);

@@ -1,4 +1,4 @@
-/** Classic groups by raw frames: generations, rebalances, timeouts, and every way to be wrong. */
+/** Classic groups with raw requests: generations, rebalances, timeouts and errors. */
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describeGroupsApi } from '../../../src/protocol/messages/describeGroups.ts';
@@ -11,7 +11,7 @@ import { createRawTopic } from './topics.ts';
 describe('classic group: rebalances', () => {
   const clean = cleanUp();
 
-  it('a second member makes a new generation; the leader gets everyone, followers wait for its assignment', async () => {
+  it("starts a new generation when a second member joins, and followers wait for the leader's assignment", async () => {
     const first = await createStableMember(clean, { metadata: 'first' });
     assert.equal(first.generationId, 1);
     const second = await RawMember.connect(clean, first.groupId, { metadata: 'second' });
@@ -38,7 +38,7 @@ describe('classic group: rebalances', () => {
     assert.deepEqual([await first.heartbeat(), await second.heartbeat()], [0, 0]);
   });
 
-  it('a member that leaves makes the others join again', async () => {
+  it('rebalances when a member leaves', async () => {
     const first = await createStableMember(clean);
     const second = await RawMember.connect(clean, first.groupId);
     second.memberId = (await second.sendJoin()()).memberId;
@@ -54,7 +54,7 @@ describe('classic group: rebalances', () => {
     assert.equal(again.members.length, 1);
   });
 
-  it('a member that does not come back in time is left out', async () => {
+  it('removes a member that does not rejoin within the rebalance timeout', async () => {
     const absent = await createStableMember(clean, { rebalanceTimeoutMs: 2000, sessionTimeoutMs: 30_000 });
     const present = await RawMember.connect(clean, absent.groupId, { rebalanceTimeoutMs: 2000 });
     const joined = await present.join();
@@ -64,7 +64,7 @@ describe('classic group: rebalances', () => {
     assert.equal(await absent.heartbeat(), 25, 'UNKNOWN_MEMBER_ID');
   });
 
-  it('a member without heartbeats is gone after its session timeout', async () => {
+  it('removes a member without heartbeats after its session timeout', async () => {
     const member = await createStableMember(clean, { sessionTimeoutMs: 6000 });
     const state = async () => {
       const request = { groups: [member.groupId] };
@@ -81,7 +81,7 @@ describe('classic group: rebalances', () => {
     assert.equal(await member.heartbeat(), 25);
   });
 
-  it('the protocol is one that all members know, by their votes', async () => {
+  it('selects a protocol that all members support', async () => {
     const first = await createStableMember(clean, { protocols: ['sticky', 'range'] });
     const second = await RawMember.connect(clean, first.groupId, { protocols: ['roundrobin', 'range'] });
     second.memberId = (await second.sendJoin()()).memberId;
@@ -91,7 +91,7 @@ describe('classic group: rebalances', () => {
     assert.equal((await joining()).protocolName, 'range');
   });
 
-  it('a member that joins again with other metadata makes a rebalance; the same is answered at once', async () => {
+  it('accepts a rejoin with unchanged or changed metadata, and returns the new metadata', async () => {
     const member = await createStableMember(clean);
     const unchanged = await member.join();
     assert.equal(unchanged.errorCode, 0);
@@ -101,10 +101,10 @@ describe('classic group: rebalances', () => {
   });
 });
 
-describe('classic group: refusals', () => {
+describe('classic group: errors', () => {
   const clean = cleanUp();
 
-  it('what a member says of another generation, or as a stranger', async () => {
+  it('rejects requests with a wrong generation or an unknown member ID', async () => {
     const topic = await createRawTopic(clean);
     const member = await createStableMember(clean);
     assert.equal(await member.heartbeat(7), 22, 'ILLEGAL_GENERATION');
@@ -118,7 +118,7 @@ describe('classic group: refusals', () => {
     assert.equal((await unknownMember.sendJoin()()).errorCode, 25);
   });
 
-  it('commits of a group with members come from its members', async () => {
+  it('accepts commits only from members while the group has members', async () => {
     const topic = await createRawTopic(clean);
     const member = await createStableMember(clean);
     assert.equal(await member.commit(topic), 0);
@@ -132,7 +132,7 @@ describe('classic group: refusals', () => {
     assert.equal(response.topics[0]?.partitions[0]?.errorCode, 25);
   });
 
-  it('commits of partitions that are not there, and with too much metadata', async () => {
+  it('rejects commits for unknown partitions and with oversized metadata', async () => {
     const topic = await createRawTopic(clean);
     const groupId = unique('conformance.group');
     const { connection } = await RawMember.connect(clean, groupId);
@@ -149,13 +149,13 @@ describe('classic group: refusals', () => {
   });
 
   for (const sessionTimeoutMs of [5999, 1_800_001]) {
-    it(`a session timeout of ${sessionTimeoutMs} ms is INVALID_SESSION_TIMEOUT`, async () => {
+    it(`rejects a session timeout of ${sessionTimeoutMs} ms with INVALID_SESSION_TIMEOUT`, async () => {
       const member = await RawMember.connect(clean, unique('conformance.group'), { sessionTimeoutMs });
       assert.equal((await member.join()).errorCode, 26);
     });
   }
 
-  it('an empty group id is INVALID_GROUP_ID', async () => {
+  it('rejects an empty group ID with INVALID_GROUP_ID', async () => {
     const { connection } = await RawMember.connect(clean, unique('conformance.group'));
     const joined = await connection.request(joinGroupApi, 8, {
       groupId: '',
@@ -168,7 +168,7 @@ describe('classic group: refusals', () => {
     assert.equal(joined.errorCode, 24);
   });
 
-  it('protocols that no other member shares are INCONSISTENT_GROUP_PROTOCOL', async () => {
+  it('rejects incompatible protocols with INCONSISTENT_GROUP_PROTOCOL', async () => {
     const member = await createStableMember(clean);
     for (const options of [{ protocols: ['other'] }, { protocolType: 'connect' }, { protocols: [] }]) {
       const other = await RawMember.connect(clean, member.groupId, options);
@@ -181,7 +181,7 @@ describe('classic group: refusals', () => {
 describe('classic group: static members (KIP-345)', () => {
   const clean = cleanUp();
 
-  it('a new process takes over the instance and its assignment without a rebalance', async () => {
+  it('lets a new process take over the instance and its assignment without a rebalance', async () => {
     const old = await createStableMember(clean, { instanceId: 'one' });
     const restarted = await RawMember.connect(clean, old.groupId, { instanceId: 'one' });
     const joined = await restarted.sendJoin()();
@@ -196,14 +196,14 @@ describe('classic group: static members (KIP-345)', () => {
     assert.equal(await restarted.heartbeat(), 0);
   });
 
-  it('a static member is removed by its instance id alone', async () => {
+  it('removes a static member by its instance ID alone', async () => {
     const member = await createStableMember(clean, { instanceId: 'one' });
     const admin = await RawMember.connect(clean, member.groupId, { instanceId: 'one' });
     assert.equal(await admin.leave(), 0);
     assert.equal(await member.heartbeat(), 25);
   });
 
-  it('an instance id nobody has is UNKNOWN_MEMBER_ID', async () => {
+  it('rejects an unknown instance ID with UNKNOWN_MEMBER_ID', async () => {
     const member = await createStableMember(clean, { instanceId: 'one' });
     const other = await RawMember.connect(clean, member.groupId, { instanceId: 'two' });
     assert.equal(await other.leave(), 25);

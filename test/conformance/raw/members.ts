@@ -1,4 +1,4 @@
-/** Members of a classic group, each on a connection of its own, by raw frames. */
+/** Members of a classic group that send raw requests, each on its own connection. */
 import { heartbeatApi } from '../../../src/protocol/messages/heartbeat.ts';
 import { joinGroupApi } from '../../../src/protocol/messages/joinGroup.ts';
 import { leaveGroupApi } from '../../../src/protocol/messages/leaveGroup.ts';
@@ -43,7 +43,10 @@ export class RawMember {
     return this.#connection;
   }
 
-  /** Sends one JoinGroup v8 with whatever member id it has; the answer may wait for the others. */
+  /**
+   * Sends one JoinGroup v8 request with the current member ID. The response may be delayed until the other
+   * members join.
+   */
   sendJoin(overrides: JoinOptions = {}): PendingResponse<typeof joinGroupApi> {
     const options = { ...this.#options, ...overrides };
     const { sessionTimeoutMs = 10_000, rebalanceTimeoutMs = 10_000, protocols = ['range'] } = options;
@@ -59,7 +62,10 @@ export class RawMember {
     });
   }
 
-  /** Joins, in two rounds where a member id has to be given first (KIP-394), and keeps what it was told. */
+  /**
+   * Joins the group, with a second request if a member ID is required (KIP-394). Stores the member ID and
+   * generation.
+   */
   async join(overrides: JoinOptions = {}): Promise<JoinResponse> {
     let joined = await this.sendJoin(overrides)();
     if (joined.errorCode === 79) {
@@ -76,7 +82,7 @@ export class RawMember {
     this.generationId = joined.generationId;
   }
 
-  /** @param assignmentsByMember by member id; only the leader has any */
+  /** @param assignmentsByMember the assignments by member ID, which only the leader sends */
   async sync(assignmentsByMember: Readonly<Record<string, string>> = {}, generationId = this.generationId) {
     return this.sendSync(assignmentsByMember, generationId)();
   }
@@ -100,7 +106,7 @@ export class RawMember {
     });
   }
 
-  /** The error code. */
+  /** Sends a heartbeat and returns the error code. */
   async heartbeat(generationId = this.generationId): Promise<number> {
     const { groupId, memberId } = this;
     const groupInstanceId = this.#options.instanceId ?? null;
@@ -108,14 +114,14 @@ export class RawMember {
     return (await this.#connection.request(heartbeatApi, 4, request)).errorCode;
   }
 
-  /** The error code of the member. */
+  /** Leaves the group and returns the member's error code. */
   async leave(): Promise<number | undefined> {
     const members = [{ memberId: this.memberId, groupInstanceId: this.#options.instanceId ?? null }];
     const response = await this.#connection.request(leaveGroupApi, 4, { groupId: this.groupId, members });
     return response.members[0]?.errorCode;
   }
 
-  /** Commits offset 1 of the topic's first partition; the error code. */
+  /** Commits offset 1 for the topic's first partition and returns the error code. */
   async commit(topic: RawTopic, generationId = this.generationId): Promise<number | undefined> {
     const partitions = [{ partitionIndex: 0, committedOffset: 1, committedMetadata: null }];
     const response = await this.#connection.request(offsetCommitApi, 8, {
@@ -129,7 +135,7 @@ export class RawMember {
   }
 }
 
-/** A group of one member that has its assignment. */
+/** Creates a group with one member that has received its assignment. */
 export async function createStableMember(clean: CleanUp, options: JoinOptions = {}): Promise<RawMember> {
   const member = await RawMember.connect(clean, unique('conformance.group'), options);
   await member.join();

@@ -1,7 +1,4 @@
-/**
- * Configs of what is neither a topic nor a broker: groups, subscriptions to the metrics of clients, and a
- * broker's loggers.
- */
+/** Configs of groups, client metrics subscriptions and broker loggers. */
 import assert from 'node:assert/strict';
 import { consumerGroupHeartbeatApi } from '../../../src/protocol/messages/consumerGroupHeartbeat.ts';
 import { listConfigResourcesApi } from '../../../src/protocol/messages/listConfigResources.ts';
@@ -24,7 +21,7 @@ const [loggerResource, metricsResource, groupResource] = [8, 16, 32] as const;
 const [fromDefault, fromLogger, fromMetrics, fromGroup] = [5, 6, 7, 8] as const;
 const [INVALID_CONFIG, INVALID_REQUEST] = [40, 42] as const;
 
-/** Name and default, as Kafka 4.4 has them. */
+/** The group configs of Kafka 4.4 with their defaults. */
 const groupDefaults = {
   'consumer.assignment.interval.ms': '1000',
   'consumer.heartbeat.interval.ms': '5000',
@@ -52,7 +49,7 @@ const groupDefaults = {
 describe('configs of groups, client metrics and loggers', () => {
   const clean = cleanUp();
 
-  it('a group has those of Kafka 4.4, also before there is such a group', async () => {
+  it('describes the group configs of Kafka 4.4, even for a group that does not exist', async () => {
     const described = await describeResource(await connectRaw(clean), [groupResource, unique('group')]);
     assert.equal(described?.errorCode, 0);
     const defaults = described.configs.map(({ name, synonyms }) => [
@@ -62,7 +59,7 @@ describe('configs of groups, client metrics and loggers', () => {
     assert.deepEqual(Object.fromEntries(defaults), groupDefaults);
   });
 
-  it('what is set on a group is told to its members', async () => {
+  it('applies a group config to the heartbeat responses of its members', async () => {
     const groupId = unique('conformance.group');
     const group: ConfigResource = [groupResource, groupId];
     const coordinator = await connectCoordinator(clean, groupId);
@@ -87,7 +84,7 @@ describe('configs of groups, client metrics and loggers', () => {
     await waitForConfig(coordinator, group, name, '5000', fromDefault);
   });
 
-  it('a subscription to metrics is there while something is set on it', async () => {
+  it('lists a metrics subscription only while it has configs', async () => {
     const connection = await connectRaw(clean);
     const name = unique('metrics');
     const subscription: ConfigResource = [metricsResource, name];
@@ -109,7 +106,7 @@ describe('configs of groups, client metrics and loggers', () => {
     );
   });
 
-  it('a level of the root logger is kept by the broker that is asked', async () => {
+  it('stores the root logger level on the broker that receives the request', async () => {
     const connection = await connectRaw(clean);
     const logger: ConfigResource = [loggerResource, '1'];
     assert.deepEqual(await alterConfigs(connection, logger, [['root', set, 'ERROR']]), [0, null]);
@@ -147,13 +144,13 @@ describe('configs of groups, client metrics and loggers', () => {
     [[loggerResource, ''], ['root', set, 'INFO'], INVALID_REQUEST],
   ];
   for (const [resource, change, code] of invalidChanges) {
-    it(`${change.join(' ')} is refused on '${resource.join(' ')}'`, async () => {
+    it(`rejects ${change.join(' ')} on '${resource.join(' ')}'`, async () => {
       assert.equal((await alterConfigs(await connectRaw(clean), resource, [change]))[0], code);
     });
   }
 
   for (const resource of [groupResource, metricsResource, loggerResource]) {
-    it(`resource ${resource} without a name has no configs`, async () => {
+    it(`rejects an empty name for resource type ${resource}`, async () => {
       const described = await describeResource(await connectRaw(clean), [resource, '']);
       assert.deepEqual([described?.errorCode, described?.configs], [INVALID_REQUEST, []]);
     });

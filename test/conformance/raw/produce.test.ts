@@ -1,4 +1,4 @@
-/** Produce, right and wrong, by raw frames: acks, silence, leaders, damaged batches, idempotence. */
+/** Produce with raw requests: acks, leaders, corrupt batches and idempotence. */
 import assert from 'node:assert/strict';
 import { initProducerIdApi } from '../../../src/protocol/messages/initProducerId.ts';
 import { produceApi } from '../../../src/protocol/messages/produce.ts';
@@ -12,7 +12,7 @@ import { batchOf, connectLeader, createRawTopic, produce, type RawTopic, valuesI
 describe('Produce: acks', () => {
   const clean = cleanUp();
 
-  it('acks=0 has no response: the next one on the connection belongs to the next request', async () => {
+  it('sends no response with acks=0', async () => {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
     leader.send(produceApi, 9, produceRequest(topic, batchOf(['silent']), 0));
@@ -21,7 +21,7 @@ describe('Produce: acks', () => {
     assert.deepEqual(valuesIn(await fetchAll(leader, topic)), ['silent', 'loud']);
   });
 
-  it('acks=0 that fails closes the connection, the only way to say so', async () => {
+  it('closes the connection when a request with acks=0 fails', async () => {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
     const missing = { name: unique('conformance.missing'), id: topic.id };
@@ -31,14 +31,14 @@ describe('Produce: acks', () => {
     if (isEddy()) await eventually('the reason in the log', () => log[0]);
   });
 
-  it('acks=2 is INVALID_REQUIRED_ACKS', async () => {
+  it('rejects acks=2 with INVALID_REQUIRED_ACKS', async () => {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
     const partition = await produce(leader, topic, batchOf(['a']), 2);
     assert.deepEqual([partition.errorCode, partition.baseOffset], [21, -1]);
   });
 
-  it('responses come in the order of the requests, whatever they wait for', async () => {
+  it('responds in request order regardless of acks', async () => {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
     const waiting = Array.from({ length: 20 }, (_, index) =>
@@ -51,10 +51,10 @@ describe('Produce: acks', () => {
   });
 });
 
-describe('Produce: whom and what', () => {
+describe('Produce: validation', () => {
   const clean = cleanUp();
 
-  it('zstd needs version 7: before it, UNSUPPORTED_COMPRESSION_TYPE', async () => {
+  it('rejects zstd before v7 with UNSUPPORTED_COMPRESSION_TYPE', async () => {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
     const identityCodec = {
@@ -66,7 +66,7 @@ describe('Produce: whom and what', () => {
     assert.equal(responses[0]?.partitionResponses[0]?.errorCode, 76);
   });
 
-  it('a broker that does not lead says NOT_LEADER_OR_FOLLOWER, and from v10 on who does', async () => {
+  it('returns NOT_LEADER_OR_FOLLOWER on a follower, with the current leader from v10 on', async () => {
     const topic = await createRawTopic(clean);
     const [partition] = topic.partitions;
     assert.ok(partition !== undefined);
@@ -84,7 +84,7 @@ describe('Produce: whom and what', () => {
     );
   });
 
-  it('an unknown topic, partition or topic id', async () => {
+  it('returns errors for an unknown topic, partition or topic ID', async () => {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
     const missing = { name: unique('conformance.missing'), id: Buffer.alloc(16, 9).toString('base64url') };
@@ -97,7 +97,7 @@ describe('Produce: whom and what', () => {
     assert.equal(other.responses[0]?.partitionResponses[0]?.errorCode, 3);
   });
 
-  it('one request to several partitions is answered for each', async () => {
+  it('returns a separate result for each partition', async () => {
     const topic = await createRawTopic(clean, 3);
     const leader = await connectLeader(clean, topic);
     const partitionData = [0, 1, 2].map((index) => ({ index, records: batchOf([`${index}`]) }));
@@ -135,7 +135,7 @@ describe('Produce: whom and what', () => {
     ['offset deltas that skip', () => batchWithOffsetGap(), 87],
   ];
   for (const [description, records, errorCode] of invalidBatches) {
-    it(`${description} is refused with error ${errorCode}, and the partition goes on`, async () => {
+    it(`rejects ${description} with error ${errorCode}, and accepts the next batch`, async () => {
       const topic = await createRawTopic(clean);
       const leader = await connectLeader(clean, topic);
       assert.equal((await produce(leader, topic, records())).errorCode, errorCode);
@@ -148,7 +148,7 @@ describe('Produce: whom and what', () => {
 describe('Produce: idempotence', () => {
   const clean = cleanUp();
 
-  it('the same batch again gets the offset it already has, for the last five batches', async () => {
+  it('returns the original offset for a duplicate of one of the last five batches', async () => {
     const { topic, leader, batch } = await setUpIdempotentProducer(clean);
     for (let sequence = 0; sequence < 6; sequence += 1) {
       const appended = await produce(leader, topic, batch(sequence));
@@ -161,20 +161,20 @@ describe('Produce: idempotence', () => {
     assert.deepEqual(valuesIn(await fetchAll(leader, topic)), ['0', '1', '2', '3', '4', '5']);
   });
 
-  it('a batch too old to be remembered is refused', async () => {
+  it('rejects a duplicate of an older batch', async () => {
     const { topic, leader, batch } = await setUpIdempotentProducer(clean);
     for (let sequence = 0; sequence < 6; sequence += 1) await produce(leader, topic, batch(sequence));
     assert.equal((await produce(leader, topic, batch(0))).errorCode, 45, 'OUT_OF_ORDER_SEQUENCE_NUMBER');
   });
 
-  it('a gap in the sequence is OUT_OF_ORDER_SEQUENCE_NUMBER', async () => {
+  it('rejects a sequence gap with OUT_OF_ORDER_SEQUENCE_NUMBER', async () => {
     const { topic, leader, batch } = await setUpIdempotentProducer(clean);
     await produce(leader, topic, batch(0));
     assert.equal((await produce(leader, topic, batch(2))).errorCode, 45);
     assert.equal((await produce(leader, topic, batch(1))).baseOffset, 1);
   });
 
-  it('a newer epoch starts at sequence 0 and fences the older one', async () => {
+  it('requires a new epoch to start at sequence 0, and fences the old epoch', async () => {
     const { topic, leader, batch } = await setUpIdempotentProducer(clean);
     await produce(leader, topic, batch(0));
     assert.equal((await produce(leader, topic, batch(1, 1))).errorCode, 45, 'not at sequence 0');
@@ -182,7 +182,7 @@ describe('Produce: idempotence', () => {
     assert.equal((await produce(leader, topic, batch(1, 0))).errorCode, 47, 'INVALID_PRODUCER_EPOCH');
   });
 
-  it('a producer the partition has not seen may start at any sequence', async () => {
+  it('accepts any first sequence from an unknown producer', async () => {
     const { topic, leader, batch } = await setUpIdempotentProducer(clean);
     assert.equal((await produce(leader, topic, batch(17))).errorCode, 0);
     assert.equal((await produce(leader, topic, batch(18))).errorCode, 0);
@@ -192,7 +192,7 @@ describe('Produce: idempotence', () => {
 interface IdempotentSetup {
   readonly topic: RawTopic;
   readonly leader: RawConnection;
-  /** A batch of one record whose value is its sequence. */
+  /** Creates a batch with one record whose value is the sequence number. */
   batch(sequence: number, producerEpoch?: number): Buffer;
 }
 

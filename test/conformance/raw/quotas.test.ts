@@ -1,7 +1,4 @@
-/**
- * Quotas are obeyed: how long a client waits stands in the answers, and what it may not have yet it does not
- * get.
- */
+/** Quota enforcement. Responses contain the throttle time, and throttled fetches return no records. */
 import assert from 'node:assert/strict';
 import { zeroUuid } from '../../../src/protocol/bytes.ts';
 import { alterClientQuotasApi } from '../../../src/protocol/messages/alterClientQuotas.ts';
@@ -16,7 +13,7 @@ import { ShareMember, shareGroup } from './shareMember.ts';
 import { batchOf, connectLeader, createRawTopic, produce } from './topics.ts';
 
 const quotaExceeded = 89;
-/** What every connection of these tests calls itself. */
+/** The quota entity that matches the client ID of all raw connections. */
 const thisClient = ['client-id', 'conformance'] as const;
 
 describe('quotas', () => {
@@ -34,10 +31,10 @@ describe('quotas', () => {
     clean.defer(() => alter(true));
   }
 
-  it('a client that has used up its changes of topics is told so; an older one waits afterwards (KIP-599)', async () => {
+  it('reject topic creation above the mutation quota, and only throttle it in older versions (KIP-599)', async () => {
     const connection = await connectRaw(clean);
     const names: string[] = [];
-    // Once all are deleted, the controller has heard that there is no quota any more.
+    // When all topics are deleted, the controller has applied the removal of the quota.
     clean.defer(() =>
       eventually('topics are deleted', async () => {
         const topics = names.map((name) => ({ name, topicId: zeroUuid }));
@@ -67,7 +64,7 @@ describe('quotas', () => {
     assert.ok(older.throttleTimeMs > 0);
   });
 
-  it('a fetch beyond its quota brings nothing before its wait is over', async () => {
+  it('return an empty fetch response while the consumer is throttled', async () => {
     const topic = await createRawTopic(clean);
     const connection = await connectLeader(clean, topic);
     for (let batch = 0; batch < 3; batch += 1)
@@ -86,7 +83,7 @@ describe('quotas', () => {
     await eventually('messages', async () => ((await fetch()).responses.length > 0 ? true : undefined));
   });
 
-  it('what a share group takes beyond its quota waits as well', async () => {
+  it('throttle share fetches too', async () => {
     const topic = await createRawTopic(clean);
     const leader = await connectLeader(clean, topic);
     const member = await ShareMember.join(clean, await shareGroup(leader), topic);
@@ -103,7 +100,7 @@ describe('quotas', () => {
     await member.leave();
   });
 
-  it('requests wait when they keep the broker busy for too long, at most a second each', async () => {
+  it('throttle requests above request_percentage by at most one second each', async () => {
     const connection = await connectRaw(clean);
     await setQuota(thisClient, 'request_percentage', 0.001);
     const { throttleTimeMs } = await eventually('a throttled response', async () => {
@@ -113,7 +110,7 @@ describe('quotas', () => {
     assert.ok(throttleTimeMs <= 1_000, `${throttleTimeMs} ms`);
   });
 
-  it('connections that are too many from an address are closed (KIP-612)', async () => {
+  it('close connections above the creation rate of an IP address (KIP-612)', async () => {
     const first = await connectRaw(clean);
     await setQuota(['ip', '127.0.0.1'], 'connection_creation_rate', 1);
     const opened: RawConnection[] = [];

@@ -1,7 +1,4 @@
-/**
- * Partitions move between brokers and leaders are elected on request, in every version of these APIs
- * (KIP-455, KIP-460).
- */
+/** Partition reassignment and leader election in every version of their APIs (KIP-455, KIP-460). */
 import assert from 'node:assert/strict';
 import { alterPartitionReassignmentsApi } from '../../../src/protocol/messages/alterPartitionReassignments.ts';
 import { createTopicsApi } from '../../../src/protocol/messages/createTopics.ts';
@@ -25,7 +22,7 @@ describe('every version: ElectLeaders, AlterPartitionReassignments, ListPartitio
   const clean = cleanUp();
 
   for (const version of versionsOf(electLeadersApi)) {
-    it(`ElectLeaders v${version} gives the preferred leader its partition back`, async () => {
+    it(`ElectLeaders v${version} elects the preferred leader`, async () => {
       const { topic, result } = await electPreferred(version);
       assert.deepEqual(result, [0, null]);
       await waitForState(topic, { replicas: [2, 1, 3], leader: 2, isr: [1, 2, 3] });
@@ -35,7 +32,7 @@ describe('every version: ElectLeaders, AlterPartitionReassignments, ListPartitio
     });
   }
 
-  it('ElectLeaders v1 and v2: an unclean election is not needed where somebody leads', async () => {
+  it('ElectLeaders v1 and v2 return ELECTION_NOT_NEEDED for an unclean election if there is a leader', async () => {
     const topic = await createAssignedTopic([1, 2, 3]);
     for (const version of versionsOf(electLeadersApi, 1)) {
       const [errorCode, message] = await elect(version, topic, 0, 1);
@@ -44,11 +41,11 @@ describe('every version: ElectLeaders, AlterPartitionReassignments, ListPartitio
     }
   });
 
-  it('ElectLeaders of an unknown type is INVALID_REQUEST', async () => {
+  it('ElectLeaders rejects an unknown election type with INVALID_REQUEST', async () => {
     assert.equal((await elect(2, await createAssignedTopic([1, 2, 3]), 0, 7))[0], 42);
   });
 
-  it('ElectLeaders of everything names no partition that is as it should be', async () => {
+  it('ElectLeaders for all partitions omits those that need no election', async () => {
     const topic = await createAssignedTopic([1, 2, 3]);
     const connection = await connectRaw(clean);
     const request = { electionType: 1, topicPartitions: null };
@@ -72,7 +69,7 @@ describe('every version: ElectLeaders, AlterPartitionReassignments, ListPartitio
       assert.equal(errorCode, 6, 'NOT_LEADER_OR_FOLLOWER');
     });
 
-    it(`AlterPartitionReassignments v${version} refuses what cannot be`, async () => {
+    it(`AlterPartitionReassignments v${version} rejects invalid reassignments`, async () => {
       const topic = await createAssignedTopic([1, 2]);
       assert.equal((await reassign(topic, [], version))[0], 39, 'INVALID_REPLICA_ASSIGNMENT');
       assert.equal((await reassign(topic, [1, 1], version))[0], 39);
@@ -84,7 +81,7 @@ describe('every version: ElectLeaders, AlterPartitionReassignments, ListPartitio
     });
   }
 
-  it('AlterPartitionReassignments v1 keeps the replication factor where it should', async () => {
+  it('AlterPartitionReassignments v1 enforces allowReplicationFactorChange=false', async () => {
     const topic = await createAssignedTopic([1, 2]);
     const factor = { allowReplicationFactorChange: false };
     assert.equal((await reassign(topic, [1], 1, 0, factor))[0], 38, 'INVALID_REPLICATION_FACTOR');
@@ -92,7 +89,7 @@ describe('every version: ElectLeaders, AlterPartitionReassignments, ListPartitio
     await waitForState(topic, { replicas: [1, 3], leader: 1, isr: [1, 3] });
   });
 
-  it('a partition that gets one replica more keeps its leader epoch; one less begins a new one', async () => {
+  it('AlterPartitionReassignments bumps the leader epoch when it removes a replica, but not when it adds one', async () => {
     const topic = await createAssignedTopic([1, 2]);
     await reassign(topic, [1, 2, 3]);
     await waitForState(topic, { replicas: [1, 2, 3], leader: 1, isr: [1, 2, 3] });
@@ -103,7 +100,7 @@ describe('every version: ElectLeaders, AlterPartitionReassignments, ListPartitio
   });
 
   for (const version of versionsOf(listPartitionReassignmentsApi)) {
-    it(`ListPartitionReassignments v${version}`, async () => {
+    it(`ListPartitionReassignments v${version} omits partitions that are not being reassigned`, async () => {
       const topic = await createAssignedTopic([1, 2]);
       const connection = await connectRaw(clean);
       const list = async (topics: { name: string; partitionIndexes: number[] }[] | null) => {
@@ -127,7 +124,7 @@ describe('every version: ElectLeaders, AlterPartitionReassignments, ListPartitio
     return name;
   }
 
-  /** Error code and message. */
+  /** Reassigns a partition. Returns the error code and error message. */
   async function reassign(
     name: string,
     replicas: readonly number[] | null,
@@ -160,9 +157,7 @@ describe('every version: ElectLeaders, AlterPartitionReassignments, ListPartitio
     return [result.errorCode, result.errorMessage];
   }
 
-  /**
-   * Now and then the controller is first, since it looks for such partitions itself: then with another topic.
-   */
+  /** Retries with a new topic if the controller's periodic preferred leader election ran first. */
   async function electPreferred(version: number, attempts = 3): Promise<ElectionResult> {
     const topic = await createAssignedTopic([1, 2, 3]);
     await reassign(topic, [2, 1, 3]);
