@@ -56,8 +56,8 @@ async function openInBrowser(): Promise<void> {
   const payload = encodeURIComponent(JSON.stringify([['openFile', file]]));
   const page = `${host.url}/?folder=${workspace}&payload=${payload}`;
   log(`\nVS Code runs in your browser. Open this page:\n\n  ${page}\n`);
-  log('The cluster starts with it, answers on 127.0.0.1:9092, 9093 and 9094, and stops when you close it.');
-  log('Press Ctrl+C to end.');
+  log('The cluster starts with it, listens on 127.0.0.1:9092, 9093 and 9094, and stops when you close it.');
+  log('Press Ctrl+C to stop.');
   for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => void shutDown(host, root));
 }
 

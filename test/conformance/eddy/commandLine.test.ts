@@ -48,7 +48,7 @@ describe('the command line', () => {
     assert.deepEqual(idsOf(offsets), [22, 23, 28, 29]);
     assert.equal(
       (await read('--where', 'value.id == 1')).stderr,
-      'eddy: 1 message could not be evaluated: value is a text\n',
+      'eddy: 1 message could not be evaluated: value is a string\n',
     );
   });
 
