@@ -36,21 +36,21 @@ describe('the ranges of the read command', () => {
   }
 
   const cases: readonly (readonly [string, Partial<ReadArguments>, string])[] = [
-    ['cover every partition by default', {}, '0: 0-10, 1: 0-2'],
-    ['are empty from the latest offset', { from: { kind: 'latest' } }, '0: 10-10, 1: 2-2'],
-    ['do not start beyond the end', { from: { kind: 'offset', offset: 5 } }, '0: 5-10, 1: 2-2'],
-    ['do not stop beyond the end', { to: { kind: 'offset', offset: 5 } }, '0: 0-5, 1: 0-2'],
+    ['covers every partition by default', {}, '0: 0-10, 1: 0-2'],
+    ['plans empty ranges from the latest offset', { from: { kind: 'latest' } }, '0: 10-10, 1: 2-2'],
+    ['does not start beyond the end', { from: { kind: 'offset', offset: 5 } }, '0: 5-10, 1: 2-2'],
+    ['does not stop beyond the end', { to: { kind: 'offset', offset: 5 } }, '0: 0-5, 1: 0-2'],
     [
-      'skip a partition without a message after the time',
+      'skips a partition without a message after the time',
       { from: { kind: 'time', time: 45 } },
       '0: 9-10, 1: 2-2',
     ],
     [
-      'count the newest messages, not their offsets',
+      'counts the newest messages, not their offsets',
       { from: { kind: 'newest', count: 3 } },
       '0: 5-10, 1: 1-2',
     ],
-    ['cover only the selected partitions', { partitions: new Set([1]) }, '1: 0-2'],
+    ['covers only the selected partitions', { partitions: new Set([1]) }, '1: 0-2'],
   ];
   for (const [title, change, expected] of cases) {
     it(title, async () => {

@@ -53,7 +53,7 @@ describe('a client', () => {
 
   it('knows brokers and topics while the quorum keeps silent, and says so once no election takes that long', async () => {
     await connect(answers(describeQuorumApi, 0, () => undefined));
-    const asked = client.admin.describeQuorum().catch(() => undefined);
+    const quorumRequest = client.admin.describeQuorum().catch(() => undefined);
     assert.equal((await client.metadata()).isQuorumSilent, undefined);
     const { now } = Date;
     Date.now = () => now() + 6_000;
@@ -64,7 +64,7 @@ describe('a client', () => {
       Date.now = now;
     }
     await client.close();
-    await asked;
+    await quorumRequest;
   });
 
   it('has deleted a topic, although another client has it created again at once', async () => {

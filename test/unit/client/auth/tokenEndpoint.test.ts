@@ -68,7 +68,7 @@ describe('a token endpoint', () => {
     assert.equal(
       await fetchToken(login),
       '%C3%A9%2F1:s%2B%25',
-      'as clusters were saved before there was a choice',
+      'the default for clusters saved before the option existed',
     );
   });
 

@@ -66,6 +66,10 @@ describe('groupsByTopic', () => {
       groupsByTopic([group('billing', [partition('orders', 0, {})], of)]).get('orders')?.[0]?.members;
     assert.equal(members(member('a', [0], ['orders']), member('idle', [], ['orders'])), 2);
     assert.equal(members(member('a', [0], ['orders']), member('b', [], ['refunds'])), 1);
-    assert.equal(members(member('a', []), member('b', [])), 2, 'a rebalance tells nothing of them');
+    assert.equal(
+      members(member('a', []), member('b', [])),
+      2,
+      'subscriptions are unknown during a rebalance',
+    );
   });
 });

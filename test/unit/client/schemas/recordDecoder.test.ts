@@ -111,17 +111,17 @@ describe('the decoder of records', () => {
   });
 
   it('takes the schema that an id has after a restart', async () => {
-    const one = decoder();
-    assert.equal(await shown(message(framedAvro), one), orderJson);
+    const instance = decoder();
+    assert.equal(await shown(message(framedAvro), instance), orderJson);
     registry.findSchema = () => registry.version('nulls');
-    one.forgetSchemas();
-    assert.equal(await shown(message('00 00000001 0200'), one), '[null]');
+    instance.forgetSchemas();
+    assert.equal(await shown(message('00 00000001 0200'), instance), '[null]');
   });
 
   it('tells of a chosen file that is missing, though the registry has the schema', async () => {
-    const one = byFile('gone.avsc');
-    assert.equal(await shown(message(framedAvro), one), orderJson);
-    assert.match(one.schemaProblem ?? '', /gone\.avsc/);
+    const instance = byFile('gone.avsc');
+    assert.equal(await shown(message(framedAvro), instance), orderJson);
+    assert.match(instance.schemaProblem ?? '', /gone\.avsc/);
   });
 
   it('reads framed JSON without its schema', async () => {
@@ -140,12 +140,12 @@ describe('the decoder of records', () => {
   });
 
   it('asks once for a schema, and again later for one that was missing', async () => {
-    const one = decoder();
+    const instance = decoder();
     const records = [framedAvro, '00 00000009', framedAvro, '00 00000009'].map((hex) => message(hex));
-    await one.decode(records);
+    await instance.decode(records);
     assert.equal(registry.requests, 2);
     now += 30_000;
-    await one.decode(records);
+    await instance.decode(records);
     assert.equal(registry.requests, 3);
   });
 
@@ -166,13 +166,13 @@ describe('the decoder of records', () => {
     ['unauthorized', 'unauthorized'],
   ] as const) {
     it(`leaves a registry alone after the failure "${failure}"`, async () => {
-      const one = decoder();
+      const instance = decoder();
       registry.failure = failure;
-      await one.decode([message(framedAvro), message(framedProto)]);
-      assert.deepEqual([registry.requests, one.schemaProblem], [1, failure]);
+      await instance.decode([message(framedAvro), message(framedProto)]);
+      assert.deepEqual([registry.requests, instance.schemaProblem], [1, failure]);
       registry.failure = undefined;
       now += 30_000;
-      assert.equal(await shown(message(framedAvro), one), later);
+      assert.equal(await shown(message(framedAvro), instance), later);
     });
   }
 
@@ -191,7 +191,7 @@ describe('the decoder of records', () => {
     });
     const origins = [avroOrder, framedAvro].map((hex) => byFile('order.avsc').inspect(message(hex), 'value'));
     assert.deepEqual(
-      (await Promise.all(origins)).map((one) => one?.origin?.type),
+      (await Promise.all(origins)).map((inspection) => inspection?.origin?.type),
       ['file', 'subject'],
     );
     const newer = await inspect(message(`${framedProto} 1801`));
