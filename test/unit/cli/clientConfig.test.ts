@@ -16,7 +16,7 @@ describe('a client.properties on the command line', () => {
     const path = join(directory(), 'client.properties');
     writeFileSync(path, lines.join('\n'));
     warnings.length = 0;
-    return readClientConfig(path, servers, (sentence) => warnings.push(sentence));
+    return readClientConfig(path, servers, (warning) => warnings.push(warning));
   }
 
   const login = [
@@ -49,19 +49,20 @@ describe('a client.properties on the command line', () => {
 
   it('never becomes another connection than it describes', async () => {
     const servers = 'bootstrap.servers=a:9092';
-    const unknown = ['$', '{NOWHERE_TO_BE_FOUND}'].join('');
-    const refused: readonly (readonly [readonly string[], RegExp])[] = [
+    const unsetVariable = ['$', '{NOWHERE_TO_BE_FOUND}'].join('');
+    const invalidConfigs: readonly (readonly [readonly string[], RegExp])[] = [
       [[], /no bootstrap.servers/],
       [[servers, 'security.protocol=SLL'], /client.properties:2: Unknown security protocol SLL/],
       [[servers, 'security.protocol=SASL_SSL'], /GSSAPI/],
       [[servers, 'security.protocol=SASL_SSL', 'sasl.mechanism=PLAIN'], /no user name/],
       [[servers, 'security.protocol=SSL', 'ssl.truststore.location=x.jks'], /keytool/],
       [[servers, 'security.protocol=SSL', 'ssl.truststore.location=x.pem'], /x.pem/],
-      [[`bootstrap.servers=${unknown}`], /NOWHERE_TO_BE_FOUND/],
+      [[`bootstrap.servers=${unsetVariable}`], /NOWHERE_TO_BE_FOUND/],
     ];
-    for (const [lines, why] of refused) {
-      const isSaid = (error: unknown): boolean => error instanceof UsageError && why.test(error.message);
-      await assert.rejects(read(lines), isSaid, lines.join('\n'));
+    for (const [lines, expectedMessage] of invalidConfigs) {
+      const isExpectedError = (error: unknown): boolean =>
+        error instanceof UsageError && expectedMessage.test(error.message);
+      await assert.rejects(read(lines), isExpectedError, lines.join('\n'));
     }
     await assert.rejects(
       readClientConfig('/no/such/file', undefined, () => {}),

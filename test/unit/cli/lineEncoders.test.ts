@@ -3,10 +3,10 @@ import { loadLineEncoders } from '../../../src/cli/lineEncoders.ts';
 import { LineReader, type ParsedLines } from '../../../src/cli/lineReader.ts';
 import { listedRegistry } from '../client/schemas/listedRegistry.ts';
 
-const values = { 'no-schema-id': false, 'value-schema': 'orders-value' };
-const both = { ...values, 'key-schema': 'orders-key' };
+const valueOptions = { 'no-schema-id': false, 'value-schema': 'orders-value' };
+const keyAndValueOptions = { ...valueOptions, 'key-schema': 'orders-key' };
 
-async function read(options: typeof values, ...lines: readonly string[]): Promise<ParsedLines> {
+async function read(options: typeof valueOptions, ...lines: readonly string[]): Promise<ParsedLines> {
   const encoders = await loadLineEncoders(options, 'orders', listedRegistry);
   return new LineReader(undefined, encoders).read(Buffer.from(`${lines.join('\n')}\n`));
 }
@@ -16,7 +16,7 @@ const hex = (bytes: Uint8Array | null | undefined) => bytes && Buffer.from(bytes
 describe('publish with a schema', () => {
   it('encodes each line with every digit, and ends at the first that does not match', async () => {
     const { messages, lineError } = await read(
-      values,
+      valueOptions,
       '{"id":9223372036854775807}',
       '',
       '{"id":true}',
@@ -31,7 +31,7 @@ describe('publish with a schema', () => {
 
   it('takes JSON, JSON in a string, and null from the lines of read', async () => {
     const { messages } = await read(
-      both,
+      keyAndValueOptions,
       '{"key":"a","value":{"id":1}}',
       '{"value":"{\\"id\\":2}"}',
       '{"key":"[","value":null}',
@@ -51,8 +51,9 @@ describe('publish with a schema', () => {
       ['__value_schema_id', { base64: 'AAAAAAE=' }],
       ['source', 'web'],
     ];
-    const [message] = (await read(values, JSON.stringify({ value: { id: 1 }, exactValue: 'old', headers })))
-      .messages;
+    const [message] = (
+      await read(valueOptions, JSON.stringify({ value: { id: 1 }, exactValue: 'old', headers }))
+    ).messages;
     assert.equal(hex(message?.value), '000000000702');
     assert.deepEqual(
       message?.headers?.map(({ key }) => key),
@@ -62,7 +63,7 @@ describe('publish with a schema', () => {
 
   it('does not take bytes that were not decoded for an object that fits', async () => {
     const loadSource = async () => ({ kind: 'JSON', text: '{}', references: [] }) as const;
-    const encoders = await loadLineEncoders(values, 'orders', { ...listedRegistry, loadSource });
+    const encoders = await loadLineEncoders(valueOptions, 'orders', { ...listedRegistry, loadSource });
     const lines = [
       '{"value":{"base64":"AA=="},"exactValue":"old"}',
       '{"value":"[1]","exactValue":"old"}',
@@ -80,18 +81,21 @@ describe('publish with a schema', () => {
 
   it('says how to send a value that looks like a line of read', async () => {
     assert.match(
-      (await read(values, '{"timestamp":1,"value":21.5}')).lineError?.reason ?? '',
+      (await read(valueOptions, '{"timestamp":1,"value":21.5}')).lineError?.reason ?? '',
       /--format text/,
     );
     assert.doesNotMatch(
-      (await read(values, '{"offset":1,"value":21.5}')).lineError?.reason ?? '',
+      (await read(valueOptions, '{"offset":1,"value":21.5}')).lineError?.reason ?? '',
       /--format/,
     );
   });
 
   it('refuses options that it could not follow', async () => {
-    await assert.rejects(loadLineEncoders(values, 'orders', undefined), /requires --schema-registry/);
-    await assert.rejects(read({ ...values, 'no-schema-id': true }), /requires a schema file/);
-    assert.match((await read(both, '{"id":1}')).lineError?.reason ?? '', /requires lines with a key/);
+    await assert.rejects(loadLineEncoders(valueOptions, 'orders', undefined), /requires --schema-registry/);
+    await assert.rejects(read({ ...valueOptions, 'no-schema-id': true }), /requires a schema file/);
+    assert.match(
+      (await read(keyAndValueOptions, '{"id":1}')).lineError?.reason ?? '',
+      /requires lines with a key/,
+    );
   });
 });

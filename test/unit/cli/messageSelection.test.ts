@@ -22,8 +22,8 @@ function records(timestampType: 'CreateTime' | 'LogAppendTime', ...times: readon
   });
 }
 
-const timesOf = (found: readonly StoredRecord[]): readonly number[] =>
-  found.map(({ timestamp }) => timestamp);
+const timestamps = (selected: readonly StoredRecord[]): readonly number[] =>
+  selected.map(({ timestamp }) => timestamp);
 
 describe('the selection of read', () => {
   const range = ['--from', '1790000000010', '--to', '1790000000020'];
@@ -31,7 +31,7 @@ describe('the selection of read', () => {
 
   it('finds what was written late, where producers set the timestamps', () => {
     const selection = select(...range);
-    assert.deepEqual(timesOf(selection.select(records('CreateTime', before, inside, after, inside))), [
+    assert.deepEqual(timestamps(selection.select(records('CreateTime', before, inside, after, inside))), [
       inside,
       inside,
     ]);
@@ -40,7 +40,7 @@ describe('the selection of read', () => {
 
   it('ends behind a range where brokers set them', () => {
     const selection = select(...range);
-    assert.deepEqual(timesOf(selection.select(records('LogAppendTime', before, inside))), [inside]);
+    assert.deepEqual(timestamps(selection.select(records('LogAppendTime', before, inside))), [inside]);
     assert.equal(selection.isFull, false);
     selection.select(records('LogAppendTime', after));
     assert.equal(selection.isFull, true);
@@ -48,9 +48,9 @@ describe('the selection of read', () => {
 
   it('has every new message, whatever its timestamp says', () => {
     const selection = select('--from', '1790000000010', '--follow');
-    assert.deepEqual(timesOf(selection.select(records('CreateTime', before, inside))), [inside]);
+    assert.deepEqual(timestamps(selection.select(records('CreateTime', before, inside))), [inside]);
     selection.follow();
-    assert.deepEqual(timesOf(selection.select(records('CreateTime', before, inside))), [before, inside]);
+    assert.deepEqual(timestamps(selection.select(records('CreateTime', before, inside))), [before, inside]);
   });
 
   it('ends with the last that is wanted', () => {
@@ -62,7 +62,7 @@ describe('the selection of read', () => {
 
   it('counts what could not be evaluated, by reason', () => {
     const selection = select('--where', 'value.at > 1');
-    assert.deepEqual(timesOf(selection.select(records('CreateTime', 1, 2, 3, 4, 5))), [3, 5]);
+    assert.deepEqual(timestamps(selection.select(records('CreateTime', 1, 2, 3, 4, 5))), [3, 5]);
     assert.deepEqual(selection.filterWarnings(), ['2 messages could not be evaluated: value is a string']);
   });
 });

@@ -5,7 +5,7 @@ import { UsageError } from '../../../src/server/usageError.ts';
 
 const now = new Date(2026, 10, 22, 14, 7).getTime();
 const parse = (...args: readonly string[]) => parseReadArguments(['orders', ...args], now);
-const at = (...parts: [number, number, number, number?, number?]): object => ({
+const localTime = (...parts: [number, number, number, number?, number?]): object => ({
   kind: 'time',
   time: new Date(parts[0], parts[1] - 1, parts[2], parts[3] ?? 0, parts[4] ?? 0).getTime(),
 });
@@ -20,23 +20,23 @@ describe('the arguments of read', () => {
   });
 
   it('say where to begin: an offset, a time, or the newest messages', () => {
-    const places: readonly (readonly [string, object])[] = [
+    const positions: readonly (readonly [string, object])[] = [
       ['latest', { kind: 'latest' }],
       ['7', { kind: 'offset', offset: 7 }],
       ['-100', { kind: 'newest', count: 100 }],
       ['-10m', { kind: 'time', time: now - 600_000 }],
       ['-2d', { kind: 'time', time: now - 172_800_000 }],
       ['1790000000000', { kind: 'time', time: 1_790_000_000_000 }],
-      ['2026-11-02', at(2026, 11, 2)],
-      ['2026-11-02 09:30', at(2026, 11, 2, 9, 30)],
-      ['2026-11-02T09:30', at(2026, 11, 2, 9, 30)],
-      ['09:30', at(2026, 11, 22, 9, 30)],
+      ['2026-11-02', localTime(2026, 11, 2)],
+      ['2026-11-02 09:30', localTime(2026, 11, 2, 9, 30)],
+      ['2026-11-02T09:30', localTime(2026, 11, 2, 9, 30)],
+      ['09:30', localTime(2026, 11, 22, 9, 30)],
       ['2026-11-02T09:30:15.5Z', { kind: 'time', time: Date.UTC(2026, 10, 2, 9, 30, 15, 500) }],
       ['2026-11-02T09:30+09:00', { kind: 'time', time: Date.UTC(2026, 10, 2, 0, 30) }],
     ];
-    for (const [text, place] of places) {
-      assert.deepEqual(parse('--from', text).from, place, text);
-      assert.deepEqual(parse(`--from=${text}`).from, place, text);
+    for (const [text, position] of positions) {
+      assert.deepEqual(parse('--from', text).from, position, text);
+      assert.deepEqual(parse(`--from=${text}`).from, position, text);
     }
   });
 
@@ -45,7 +45,7 @@ describe('the arguments of read', () => {
   });
 
   it('are refused with a reason', () => {
-    const refused: readonly (readonly [readonly string[], RegExp])[] = [
+    const invalidArguments: readonly (readonly [readonly string[], RegExp])[] = [
       [['more'], /one topic/],
       [['--from', 'yesterday'], /--from yesterday: expected/],
       [['--from', '2026-13-40'], /expected/],
@@ -59,9 +59,10 @@ describe('the arguments of read', () => {
       [['--where', '1 + 1'], /true or false/],
       [['--nope'], /--nope/],
     ];
-    for (const [args, why] of refused) {
-      const isSaid = (error: unknown): boolean => error instanceof UsageError && why.test(error.message);
-      assert.throws(() => parse(...args), isSaid, args.join(' '));
+    for (const [args, expectedMessage] of invalidArguments) {
+      const isExpectedError = (error: unknown): boolean =>
+        error instanceof UsageError && expectedMessage.test(error.message);
+      assert.throws(() => parse(...args), isExpectedError, args.join(' '));
     }
     assert.throws(() => parseReadArguments([], now), /requires a topic/);
   });

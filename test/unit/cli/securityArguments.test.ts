@@ -8,30 +8,41 @@ import { parseSecurity } from '../../../src/cli/securityArguments.ts';
 
 describe('--tls', () => {
   let directory: string;
-  const at = (name: string): string => join(directory, name);
+  const tempPath = (name: string): string => join(directory, name);
 
   before(() => {
     directory = mkdtempSync(join(tmpdir(), 'eddy-pem-'));
-    const files = ['-keyout', at('key.pem'), '-out', at('cert.pem')];
-    const make = ['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes'];
-    execFileSync('openssl', [...make, ...files, '-subj', '/CN=localhost'], { stdio: 'ignore' });
+    const files = ['-keyout', tempPath('key.pem'), '-out', tempPath('cert.pem')];
+    const requestArgs = ['req', '-x509', '-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:P-256', '-nodes'];
+    execFileSync('openssl', [...requestArgs, ...files, '-subj', '/CN=localhost'], { stdio: 'ignore' });
   });
 
   after(() => rmSync(directory, { recursive: true, force: true }));
 
   it('reads PEM files that PowerShell and Notepad have written', () => {
-    const [cert, key] = [readFileSync(at('cert.pem'), 'utf8'), readFileSync(at('key.pem'), 'utf8')];
-    writeFileSync(at('utf16.pem'), `\uFEFF${cert.replaceAll('\n', '\r\n')}`, 'utf16le');
-    writeFileSync(at('mark.pem'), `\uFEFF${key}`);
-    assert.deepEqual(parseSecurity({ tls: `${at('utf16.pem')},${at('mark.pem')}` }), {
+    const [cert, key] = [
+      readFileSync(tempPath('cert.pem'), 'utf8'),
+      readFileSync(tempPath('key.pem'), 'utf8'),
+    ];
+    writeFileSync(tempPath('utf16.pem'), `\uFEFF${cert.replaceAll('\n', '\r\n')}`, 'utf16le');
+    writeFileSync(tempPath('mark.pem'), `\uFEFF${key}`);
+    assert.deepEqual(parseSecurity({ tls: `${tempPath('utf16.pem')},${tempPath('mark.pem')}` }), {
       tls: { cert: cert.replaceAll('\n', '\r\n'), key },
     });
   });
 
   it('says that a certificate in DER is not what it needs', () => {
-    execFileSync('openssl', ['x509', '-in', at('cert.pem'), '-outform', 'DER', '-out', at('cert.der')]);
+    execFileSync('openssl', [
+      'x509',
+      '-in',
+      tempPath('cert.pem'),
+      '-outform',
+      'DER',
+      '-out',
+      tempPath('cert.der'),
+    ]);
     assert.throws(
-      () => parseSecurity({ tls: `${at('cert.der')},${at('key.pem')}` }),
+      () => parseSecurity({ tls: `${tempPath('cert.der')},${tempPath('key.pem')}` }),
       /--tls: .*cert\.der is not in PEM format/,
     );
   });

@@ -13,7 +13,7 @@ async function* chunks(...texts: readonly string[]): AsyncGenerator<Buffer> {
   for (const text of texts) yield Buffer.from(text);
 }
 
-async function linesOf(...texts: readonly string[]): Promise<readonly string[]> {
+async function readLines(...texts: readonly string[]): Promise<readonly string[]> {
   const lines: string[] = [];
   for await (const block of readLineBlocks(chunks(...texts)))
     for (const line of splitLines(block)) lines.push(`${line}`);
@@ -27,8 +27,8 @@ function read(text: string, format?: 'json' | 'text') {
 
 describe('lines to publish', () => {
   it('are whole, wherever the stream was cut, and without their ends', async () => {
-    assert.deepEqual(await linesOf('a\nb', 'c', 'd\r', '\n\n', 'e'), ['a', 'bcd', '', 'e']);
-    assert.deepEqual(await linesOf(), []);
+    assert.deepEqual(await readLines('a\nb', 'c', 'd\r', '\n\n', 'e'), ['a', 'bcd', '', 'e']);
+    assert.deepEqual(await readLines(), []);
   });
 
   it('are values as they stand, unless the first is a message', () => {
@@ -42,19 +42,21 @@ describe('lines to publish', () => {
   });
 
   it('are counted, blank ones and those that are no text as well', () => {
-    const odd = Buffer.from([0x7b, 0xff, 0x7d]);
+    const invalidUtf8 = Buffer.from([0x7b, 0xff, 0x7d]);
     const reader = new LineReader('json');
     assert.equal(reader.read(Buffer.from('{"value":"\uFFFD"}\r\n\r\n')).messages.length, 1);
-    const { messages, lineError } = reader.read(Buffer.concat([Buffer.from('{"value":"\uFFFD"}\n'), odd]));
+    const { messages, lineError } = reader.read(
+      Buffer.concat([Buffer.from('{"value":"\uFFFD"}\n'), invalidUtf8]),
+    );
     assert.deepEqual([messages.length, lineError], [1, { line: 4, reason: 'This is not valid UTF-8.' }]);
   });
 
   it('begin behind the mark of their encoding, and are never UTF-16', () => {
     assert.deepEqual(read('\uFEFF{"value":"a"}').values, ['1 a']);
     assert.deepEqual(read('\uFEFFa\n\uFEFFb').values, ['1 a', '2 \uFEFFb']);
-    const wide = Buffer.from('\uFEFF{"value":"a"}\n', 'utf16le');
-    assert.match(new LineReader(undefined).read(wide).lineError?.reason ?? '', /UTF-16/);
-    assert.equal(new LineReader('text').read(wide).lineError, undefined);
+    const utf16 = Buffer.from('\uFEFF{"value":"a"}\n', 'utf16le');
+    assert.match(new LineReader(undefined).read(utf16).lineError?.reason ?? '', /UTF-16/);
+    assert.equal(new LineReader('text').read(utf16).lineError, undefined);
   });
 
   it('end with the first that is no message', () => {
@@ -68,18 +70,18 @@ describe('publishing', () => {
 
   it('sends one after the other, and lets the input wait when much has gathered', async () => {
     const calls: number[] = [];
-    let underWay = 0;
+    let inFlight = 0;
     const produce = async (records: readonly RecordToSend[]) => {
-      assert.equal(++underWay, 1);
+      assert.equal(++inFlight, 1);
       await sleep(5);
-      underWay -= 1;
+      inFlight -= 1;
       calls.push(records.length);
       return [];
     };
-    const publishing = new StreamPublisher({ produce }, { topic: 'orders', keepsPartition: false });
-    for (let line = 1; line <= 50; line++) await publishing.add([message(line, 200_000)]);
-    await publishing.end();
-    assert.equal(publishing.sent, 50);
+    const publisher = new StreamPublisher({ produce }, { topic: 'orders', keepsPartition: false });
+    for (let line = 1; line <= 50; line++) await publisher.add([message(line, 200_000)]);
+    await publisher.end();
+    assert.equal(publisher.sent, 50);
     assert.ok(Math.max(...calls) <= 12 && calls.length < 50, `${calls}`);
   });
 
@@ -89,12 +91,12 @@ describe('publishing', () => {
       const first = { topic: 't', partition: 0, offset: 0, inSync: 1, replicas: 1 };
       throw new SendError(reason, 1, [first]);
     };
-    const publishing = new StreamPublisher({ produce }, { topic: 'orders', keepsPartition: false });
-    await publishing.add([message(3), message(5), message(6)]);
-    await publishing.end();
-    await publishing.add([message(7)]);
-    await publishing.end();
-    const { line, first, last, sent } = publishing.failure ?? {};
-    assert.deepEqual([publishing.sent, line, first, last, sent], [1, 5, 3, 6, 1]);
+    const publisher = new StreamPublisher({ produce }, { topic: 'orders', keepsPartition: false });
+    await publisher.add([message(3), message(5), message(6)]);
+    await publisher.end();
+    await publisher.add([message(7)]);
+    await publisher.end();
+    const { line, first, last, sent } = publisher.failure ?? {};
+    assert.deepEqual([publisher.sent, line, first, last, sent], [1, 5, 3, 6, 1]);
   });
 });

@@ -11,14 +11,14 @@ const screen = { columns: 60, isColoured: false };
 function record(key: string | null, value: Uint8Array | string | null): StoredRecord {
   const bytes = typeof value === 'string' ? Buffer.from(value) : value;
   const time = new Date(2026, 10, 22, 14, 7, 21, 47).getTime();
-  const made = {
+  const fields = {
     partition: 1,
     offset: 7,
     timestamp: time,
     key: key === null ? null : Buffer.from(key),
     value: bytes,
   };
-  return made as unknown as StoredRecord;
+  return fields as unknown as StoredRecord;
 }
 
 describe('text on a terminal', () => {
@@ -55,20 +55,23 @@ describe('text on a terminal', () => {
 
   it('fits terminals of any width, and the width as it is now', () => {
     const resized = { ...screen, columns: 200 };
-    const lineOf = createTextFormatter(resized);
+    const format = createTextFormatter(resized);
     for (const columns of [200, 60, 59, 40, 20, 5]) {
       resized.columns = columns;
-      const [line = ''] = lineOf([record('key', '가나다'.repeat(100))]).split('\n');
+      const [line = ''] = format([record('key', '가나다'.repeat(100))]).split('\n');
       assert.ok(displayWidth(line) <= columns && displayWidth(line) >= columns - 2, `${columns}: ${line}`);
     }
     resized.columns = 40;
-    assert.equal(lineOf([record('key', 'value')]), '14:07:21  1:7  key  value\n');
+    assert.equal(format([record('key', 'value')]), '14:07:21  1:7  key  value\n');
   });
 
   it('says nothing of a time that a message does not have', () => {
-    const timeless = { ...record('k', 'v'), timestamp: -1 };
-    assert.match(createTextFormatter(screen)([timeless]), /^- {24}1:7 {2}k {2}v\n$/);
-    assert.match(createTextFormatter({ ...screen, columns: 40 })([timeless]), /^- {9}1:7 {2}k {2}v\n$/);
+    const withoutTimestamp = { ...record('k', 'v'), timestamp: -1 };
+    assert.match(createTextFormatter(screen)([withoutTimestamp]), /^- {24}1:7 {2}k {2}v\n$/);
+    assert.match(
+      createTextFormatter({ ...screen, columns: 40 })([withoutTimestamp]),
+      /^- {9}1:7 {2}k {2}v\n$/,
+    );
   });
 
   it('is coloured without being longer', () => {

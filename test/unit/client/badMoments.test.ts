@@ -35,13 +35,13 @@ import { syncGroupApi } from '../../../src/protocol/messages/syncGroup.ts';
 import { readBaseSequence, readProducerId } from '../../../src/protocol/recordBatch.ts';
 import { encodeBatch } from '../../../src/protocol/records.ts';
 import type { Api, Encodable } from '../../../src/protocol/schema.ts';
-import { type Answering, answers, FakeBroker } from './fakeBroker.ts';
+import { type ApiHandler, FakeBroker, handleApi } from './fakeBroker.ts';
 
 describe('a client', () => {
   let broker: FakeBroker;
   let client: ClusterClient;
 
-  async function connect(...apis: readonly Answering[]): Promise<void> {
+  async function connect(...apis: readonly ApiHandler[]): Promise<void> {
     broker = await FakeBroker.start(...apis);
     client = new ClusterClient({ profile: { id: 'x', name: 'x', bootstrapServers: [broker.address] } });
   }
@@ -52,7 +52,7 @@ describe('a client', () => {
   });
 
   it('knows brokers and topics while the quorum keeps silent, and says so once no election takes that long', async () => {
-    await connect(answers(describeQuorumApi, 0, () => undefined));
+    await connect(handleApi(describeQuorumApi, 0, () => undefined));
     const quorumRequest = client.admin.describeQuorum().catch(() => undefined);
     assert.equal((await client.metadata()).isQuorumSilent, undefined);
     const { now } = Date;
@@ -72,12 +72,12 @@ describe('a client', () => {
     let topicId = before;
     let pollsAfterDeletion = 0;
     await connect(
-      answers(metadataApi, 12, () => {
+      handleApi(metadataApi, 12, () => {
         if (topicId === after) pollsAfterDeletion++;
         const metadata = broker.metadata('t');
         return { ...metadata, topics: metadata.topics.map((topic) => ({ ...topic, topicId })) };
       }),
-      answers(deleteTopicsApi, 5, () => {
+      handleApi(deleteTopicsApi, 5, () => {
         topicId = after;
         return { responses: [{ name: 't', topicId: zeroUuid, errorCode: 0, errorMessage: null }] };
       }),
@@ -87,7 +87,7 @@ describe('a client', () => {
   });
 
   it('goes on when the clock is set back', async () => {
-    await connect(answers(listGroupsApi, 2, () => ({ errorCode: 0, groups: [] })));
+    await connect(handleApi(listGroupsApi, 2, () => ({ errorCode: 0, groups: [] })));
     await client.groups();
     const { now } = Date;
     Date.now = () => now() - 3_600_000;
@@ -121,9 +121,9 @@ describe('a client', () => {
       members: [],
     };
     await connect(
-      answers(listGroupsApi, 5, () => ({ errorCode: 0, groups: listed })),
-      answers(offsetFetchApi, 9, () => ({ groups: [] })),
-      answers(describeGroupsApi, 5, () => ({
+      handleApi(listGroupsApi, 5, () => ({ errorCode: 0, groups: listed })),
+      handleApi(offsetFetchApi, 9, () => ({ groups: [] })),
+      handleApi(describeGroupsApi, 5, () => ({
         groups: [
           { ...group, groupId: 'classic' },
           { ...group, groupId: 'secret', errorCode: errorCodes.GROUP_AUTHORIZATION_FAILED, groupState: '' },
@@ -144,31 +144,35 @@ describe('a client', () => {
   it('reads every partition although an answer is full after the first', async () => {
     const record = { key: null, value: Buffer.from('v') };
     await connect(
-      answers(metadataApi, 7, () => broker.metadata('t', 3)),
-      answers(fetchApi, 11, ({ topics }) => {
+      handleApi(metadataApi, 7, () => broker.metadata('t', 3)),
+      handleApi(fetchApi, 11, ({ topics }) => {
         const [first, ...others] = topics[0]?.partitions ?? [];
-        const about = { errorCode: 0, highWatermark: 99, abortedTransactions: null };
+        const partitionDefaults = { errorCode: 0, highWatermark: 99, abortedTransactions: null };
         const full = encodeBatch({ baseOffset: first?.fetchOffset ?? 0, records: [record] });
         const partitions = [
-          { ...about, partitionIndex: first?.partition ?? 0, records: full },
-          ...others.map(({ partition }) => ({ ...about, partitionIndex: partition, records: null })),
+          { ...partitionDefaults, partitionIndex: first?.partition ?? 0, records: full },
+          ...others.map(({ partition }) => ({
+            ...partitionDefaults,
+            partitionIndex: partition,
+            records: null,
+          })),
         ];
         return { errorCode: 0, responses: [{ topic: 't', topicId: zeroUuid, partitions }] };
       }),
     );
     const read = new Set<number>();
     const ranges = [0, 1, 2].map((partition) => ({ topic: 't', partition, offset: 0, until: 5 }));
-    const reading = await client.read(
+    const reader = await client.read(
       { ranges },
       {
         onRecords: async (records) => {
           for (const { partition } of records) read.add(partition);
-          if (read.size === 3 || records.some(({ offset }) => offset === 4)) void reading.close();
+          if (read.size === 3 || records.some(({ offset }) => offset === 4)) void reader.close();
         },
         onError: () => undefined,
       },
     );
-    await reading.done;
+    await reader.done;
     assert.deepEqual([...read].sort(), [0, 1, 2]);
   });
 
@@ -177,11 +181,11 @@ describe('a client', () => {
     const partition = { partitionIndex: 0, highWatermark: 10, abortedTransactions: null, records: null };
     const timestamps: Readonly<Record<string, number>> = { '-2': 0, '-1': 10 };
     await connect(
-      answers(listOffsetsApi, 5, ({ topics }) => {
+      handleApi(listOffsetsApi, 5, ({ topics }) => {
         const offset = timestamps[`${topics[0]?.partitions[0]?.timestamp}`] as number;
         return { topics: [{ name: 't', partitions: [{ partitionIndex: 0, errorCode: 0, offset }] }] };
       }),
-      answers(fetchApi, 11, ({ topics }) => {
+      handleApi(fetchApi, 11, ({ topics }) => {
         asked.push(topics[0]?.partitions[0]?.fetchOffset ?? -1);
         const errorCode = asked.length === 1 ? errorCodes.OFFSET_OUT_OF_RANGE : 0;
         return {
@@ -190,20 +194,20 @@ describe('a client', () => {
         };
       }),
     );
-    const reading = await client.read(
+    const reader = await client.read(
       { ranges: [{ topic: 't', partition: 0, offset: 7 }] },
       { onRecords: () => undefined, onError: () => undefined },
     );
     while (asked.length < 2) await new Promise(setImmediate);
-    await reading.close();
+    await reader.close();
     assert.deepEqual(asked.slice(0, 2), [7, 7]);
   });
 
   it('tells which records were written when others of the same call were refused', async () => {
     await connect(
-      answers(metadataApi, 7, () => broker.metadata('t', 2)),
-      answers(initProducerIdApi, 1, () => ({ errorCode: 0, producerId: 1, producerEpoch: 0 })),
-      answers(produceApi, 8, ({ topicData }) => {
+      handleApi(metadataApi, 7, () => broker.metadata('t', 2)),
+      handleApi(initProducerIdApi, 1, () => ({ errorCode: 0, producerId: 1, producerEpoch: 0 })),
+      handleApi(produceApi, 8, ({ topicData }) => {
         const partitionResponses = (topicData[0]?.partitionData ?? []).map(({ index }) => {
           return { index, errorCode: index === 0 ? 0 : errorCodes.TOPIC_AUTHORIZATION_FAILED, baseOffset: 5 };
         });
@@ -223,16 +227,19 @@ describe('a client', () => {
     const written: string[] = [];
     let ids = 0;
     await connect(
-      answers(metadataApi, 7, () => broker.metadata('t', 2)),
-      answers(initProducerIdApi, 1, () => ({ errorCode: 0, producerId: ++ids, producerEpoch: 0 })),
-      answers(produceApi, 8, ({ topicData }) => {
+      handleApi(metadataApi, 7, () => broker.metadata('t', 2)),
+      handleApi(initProducerIdApi, 1, () => ({ errorCode: 0, producerId: ++ids, producerEpoch: 0 })),
+      handleApi(produceApi, 8, ({ topicData }) => {
         const isFirst = written.length === 0;
         const partitionResponses = (topicData[0]?.partitionData ?? []).map(({ index, records }) => {
           const batch = records as Buffer;
           written.push(`${index}: producer ${readProducerId(batch, 0)}, ${readBaseSequence(batch, 0)}`);
           // Partition 0 has written it and cannot say so yet.
-          const trouble = [errorCodes.NOT_ENOUGH_REPLICAS_AFTER_APPEND, errorCodes.UNKNOWN_PRODUCER_ID];
-          return { index, errorCode: isFirst ? (trouble[index] as number) : 0, baseOffset: 0 };
+          const errorsByPartition = [
+            errorCodes.NOT_ENOUGH_REPLICAS_AFTER_APPEND,
+            errorCodes.UNKNOWN_PRODUCER_ID,
+          ];
+          return { index, errorCode: isFirst ? (errorsByPartition[index] as number) : 0, baseOffset: 0 };
         });
         return { responses: [{ name: 't', topicId: '', partitionResponses }] };
       }),
@@ -249,54 +256,56 @@ describe('a client', () => {
   it('describes a group where no group has been before, once there is a coordinator', async () => {
     let asked = 0;
     await connect(
-      answers(findCoordinatorApi, 2, () => {
+      handleApi(findCoordinatorApi, 2, () => {
         asked++;
         return asked === 1
           ? { errorCode: errorCodes.COORDINATOR_NOT_AVAILABLE, nodeId: -1, host: '', port: -1 }
           : coordinator();
       }),
-      answers(listGroupsApi, 5, () => ({ errorCode: 0, groups: [] })),
-      answers(describeGroupsApi, 5, () => ({ groups: [] })),
-      answers(offsetFetchApi, 9, () => ({ groups: [] })),
+      handleApi(listGroupsApi, 5, () => ({ errorCode: 0, groups: [] })),
+      handleApi(describeGroupsApi, 5, () => ({ groups: [] })),
+      handleApi(offsetFetchApi, 9, () => ({ groups: [] })),
     );
     assert.deepEqual([(await client.describeGroup('g')).state, asked], ['Dead', 2]);
   });
 
   it('looks for the coordinator again when it has moved away from under a reset of offsets', async () => {
-    let found = 0;
+    let lookups = 0;
     await connect(
-      answers(findCoordinatorApi, 2, () => {
-        found++;
+      handleApi(findCoordinatorApi, 2, () => {
+        lookups++;
         return coordinator();
       }),
-      answers(offsetCommitApi, 6, () => {
-        const errorCode = found === 1 ? errorCodes.NOT_COORDINATOR : 0;
+      handleApi(offsetCommitApi, 6, () => {
+        const errorCode = lookups === 1 ? errorCodes.NOT_COORDINATOR : 0;
         return { topics: [{ name: 't', topicId: zeroUuid, partitions: [{ partitionIndex: 0, errorCode }] }] };
       }),
     );
     const { failures } = await client.admin.alterGroupOffsets('g', [{ topic: 't', partition: 0, offset: 1 }]);
-    assert.deepEqual([found, failures], [2, []]);
+    assert.deepEqual([lookups, failures], [2, []]);
   });
 
   describe('whose broker does what it is asked and hangs up before it says so', () => {
     /** Only the first time. */
-    function hangUpAfter<Answer>(answer: () => Answer): () => Answer {
-      let asked = 0;
+    function disconnectOnce<Response>(respond: () => Response): () => Response {
+      let calls = 0;
       return () => {
-        asked++;
-        if (asked === 1) throw new Error('hangs up');
-        return answer();
+        calls++;
+        if (calls === 1) throw new Error('hangs up');
+        return respond();
       };
     }
 
     it('has added the partitions', async () => {
       const errorCode = errorCodes.INVALID_PARTITIONS;
       await connect(
-        answers(metadataApi, 7, () => broker.metadata('t', 3)),
-        answers(
+        handleApi(metadataApi, 7, () => broker.metadata('t', 3)),
+        handleApi(
           createPartitionsApi,
           1,
-          hangUpAfter(() => ({ results: [{ name: 't', errorCode, errorMessage: 'Topic already has 3.' }] })),
+          disconnectOnce(() => ({
+            results: [{ name: 't', errorCode, errorMessage: 'Topic already has 3.' }],
+          })),
         ),
       );
       await client.admin.createPartitions('t', 3);
@@ -307,10 +316,14 @@ describe('a client', () => {
         { partitionIndex: 0, errorCode: errorCodes.NO_REASSIGNMENT_IN_PROGRESS, errorMessage: null },
       ];
       await connect(
-        answers(
+        handleApi(
           alterPartitionReassignmentsApi,
           0,
-          hangUpAfter(() => ({ errorCode: 0, errorMessage: null, responses: [{ name: 't', partitions }] })),
+          disconnectOnce(() => ({
+            errorCode: 0,
+            errorMessage: null,
+            responses: [{ name: 't', partitions }],
+          })),
         ),
       );
       const { failures } = await client.admin.cancelReassignments([{ topic: 't', partition: 0 }]);
@@ -318,15 +331,15 @@ describe('a client', () => {
     });
 
     it('has removed the member', async () => {
-      const who = { memberId: 'm', groupInstanceId: null };
+      const member = { memberId: 'm', groupInstanceId: null };
       await connect(
-        answers(findCoordinatorApi, 2, () => coordinator()),
-        answers(
+        handleApi(findCoordinatorApi, 2, () => coordinator()),
+        handleApi(
           leaveGroupApi,
           4,
-          hangUpAfter(() => ({
+          disconnectOnce(() => ({
             errorCode: 0,
-            members: [{ ...who, errorCode: errorCodes.UNKNOWN_MEMBER_ID }],
+            members: [{ ...member, errorCode: errorCodes.UNKNOWN_MEMBER_ID }],
           })),
         ),
       );
@@ -336,11 +349,11 @@ describe('a client', () => {
     it('has deleted the group', async () => {
       const errorCode = errorCodes.GROUP_ID_NOT_FOUND;
       await connect(
-        answers(findCoordinatorApi, 2, () => coordinator()),
-        answers(
+        handleApi(findCoordinatorApi, 2, () => coordinator()),
+        handleApi(
           deleteGroupsApi,
           1,
-          hangUpAfter(() => ({ results: [{ groupId: 'g', errorCode }] })),
+          disconnectOnce(() => ({ results: [{ groupId: 'g', errorCode }] })),
         ),
       );
       assert.deepEqual([...(await client.admin.deleteGroups(['g']))], []);
@@ -348,10 +361,10 @@ describe('a client', () => {
 
     it('has created the topic, also when nobody can look at it at once', async () => {
       let name = 't';
-      const look = hangUpAfter(() => broker.metadata('new'));
+      const describeNewTopic = disconnectOnce(() => broker.metadata('new'));
       await connect(
-        answers(metadataApi, 7, () => (name === 'new' ? look() : broker.metadata(name))),
-        answers(createTopicsApi, 4, () => {
+        handleApi(metadataApi, 7, () => (name === 'new' ? describeNewTopic() : broker.metadata(name))),
+        handleApi(createTopicsApi, 4, () => {
           name = 'new';
           return { topics: [{ name, topicId: zeroUuid, errorCode: 0, errorMessage: null }] };
         }),
@@ -372,40 +385,40 @@ describe('a member of a group whose coordinator falls silent', () => {
   let reader: GroupReader;
 
   /** Answers everything but one API, which is never answered. */
-  async function join(silent: Api, sessionTimeoutMs: number): Promise<void> {
+  async function join(silentApi: Api, sessionTimeoutMs: number): Promise<void> {
     asked.length = 0;
-    const silence = <A extends Api>(
+    const serveUnlessSilent = <A extends Api>(
       api: A,
-      highest: number,
-      answer: () => Encodable<A['response']>,
-    ): Answering =>
-      answers(api, highest, () => {
+      maxVersion: number,
+      respond: () => Encodable<A['response']>,
+    ): ApiHandler =>
+      handleApi(api, maxVersion, () => {
         asked.push(api.name);
-        return api === silent ? undefined : answer();
+        return api === silentApi ? undefined : respond();
       });
     const assignment = encodeAssignment([{ topic: 't', partitions: [0] }]);
     const member = { memberId: 'm', leader: '', protocolName: 'range', members: [] };
-    const place = { partitionIndex: 0, errorCode: 0 };
+    const partitionResult = { partitionIndex: 0, errorCode: 0 };
     const batch = encodeBatch({ records: [{ timestamp: 0, key: null, value: null, headers: [] }] });
     broker = await FakeBroker.start(
-      silence(findCoordinatorApi, 2, () => {
+      serveUnlessSilent(findCoordinatorApi, 2, () => {
         const [host = '', port = ''] = broker.address.split(':');
         return { errorCode: 0, nodeId: 1, host, port: Number(port) };
       }),
-      silence(joinGroupApi, 5, () => ({ errorCode: 0, generationId: 1, ...member })),
-      silence(syncGroupApi, 3, () => ({ errorCode: 0, assignment })),
-      silence(heartbeatApi, 3, () => ({ errorCode: 0 })),
-      silence(leaveGroupApi, 2, () => ({ errorCode: 0, members: [] })),
-      silence(offsetCommitApi, 7, () => ({
-        topics: [{ name: 't', topicId: zeroUuid, partitions: [place] }],
+      serveUnlessSilent(joinGroupApi, 5, () => ({ errorCode: 0, generationId: 1, ...member })),
+      serveUnlessSilent(syncGroupApi, 3, () => ({ errorCode: 0, assignment })),
+      serveUnlessSilent(heartbeatApi, 3, () => ({ errorCode: 0 })),
+      serveUnlessSilent(leaveGroupApi, 2, () => ({ errorCode: 0, members: [] })),
+      serveUnlessSilent(offsetCommitApi, 7, () => ({
+        topics: [{ name: 't', topicId: zeroUuid, partitions: [partitionResult] }],
       })),
-      answers(offsetFetchApi, 5, () => ({
+      handleApi(offsetFetchApi, 5, () => ({
         errorCode: 0,
-        topics: [{ name: 't', partitions: [{ ...place, committedOffset: 0, metadata: null }] }],
+        topics: [{ name: 't', partitions: [{ ...partitionResult, committedOffset: 0, metadata: null }] }],
       })),
-      answers(fetchApi, 11, ({ topics }) => {
+      handleApi(fetchApi, 11, ({ topics }) => {
         const records = topics[0]?.partitions[0]?.fetchOffset === 0 ? batch : null;
-        const partitions = [{ ...place, highWatermark: 1, abortedTransactions: null, records }];
+        const partitions = [{ ...partitionResult, highWatermark: 1, abortedTransactions: null, records }];
         return { errorCode: 0, responses: [{ topic: 't', topicId: zeroUuid, partitions }] };
       }),
     );
@@ -417,9 +430,13 @@ describe('a member of a group whose coordinator falls silent', () => {
   }
 
   async function until(name: string, count: number): Promise<void> {
-    for (let look = 0; look < 500 && asked.filter((one) => one === name).length < count; look++)
+    for (
+      let attempt = 0;
+      attempt < 500 && asked.filter((apiName) => apiName === name).length < count;
+      attempt++
+    )
       await sleep(10);
-    assert.equal(asked.filter((one) => one === name).length, count);
+    assert.equal(asked.filter((apiName) => apiName === name).length, count);
   }
 
   afterEach(async () => {
@@ -475,8 +492,8 @@ describe('a client of a broker that takes connections and says nothing', () => {
       const options = { clientId: 'c', security: undefined, requestTimeoutMs: 60_000 };
       const { opened } = new BrokerConnection({ host, port: Number(port) }, options);
       await once(server, 'connection');
-      const greeting = await once(sockets.at(-1) as Socket, 'data');
-      assert.equal(greeting.length, 1);
+      const firstRequest = await once(sockets.at(-1) as Socket, 'data');
+      assert.equal(firstRequest.length, 1);
       mock.timers.tick(10_000);
       const waiting = new Promise((resolve) => setImmediate(resolve, 'still waits'));
       await assert.rejects(Promise.race([opened, waiting]), {

@@ -56,29 +56,32 @@ describe('the connection doctor', () => {
     return `127.0.0.1:${(server.address() as AddressInfo).port}`;
   }
 
-  const onData = (answer: (socket: Socket) => void) => (socket: Socket) => {
+  const onData = (response: (socket: Socket) => void) => (socket: Socket) => {
     socket.on('error', () => undefined);
-    socket.on('data', () => answer(socket));
+    socket.on('data', () => response(socket));
   };
 
-  async function kindOf(server: string, security: ClusterSecurity = {}): Promise<string> {
+  async function diagnoseKind(server: string, security: ClusterSecurity = {}): Promise<string> {
     const [finding] = await diagnose({ id: 'x', name: 'x', bootstrapServers: [server], security });
     return finding?.kind ?? 'nothing';
   }
 
   it('knows a host that does not exist', async () => {
-    assert.equal(await kindOf('no-such-host.invalid:9092'), 'noSuchHost');
+    assert.equal(await diagnoseKind('no-such-host.invalid:9092'), 'noSuchHost');
   });
 
   it('tells a name that does not exist from a DNS server that does not answer', async () => {
-    const ask = (lookup: () => Promise<unknown>) =>
+    const diagnoseWith = (lookup: () => Promise<unknown>) =>
       diagnose({ id: 'x', name: 'x', bootstrapServers: ['kafka.internal:9092'] }, { lookup, timeoutMs: 50 });
-    const fails = (code: string) => () => Promise.reject(Object.assign(new Error(`${code} here`), { code }));
+    const failingLookup = (code: string) => () =>
+      Promise.reject(Object.assign(new Error(`${code} here`), { code }));
     const server = 'kafka.internal:9092';
-    assert.deepEqual(await ask(fails('ENOTFOUND')), [{ kind: 'noSuchHost', server }]);
-    assert.deepEqual(await ask(fails('EAI_AGAIN')), [{ kind: 'dnsTimeout', server }]);
-    assert.deepEqual(await ask(() => new Promise(() => undefined)), [{ kind: 'dnsTimeout', server }]);
-    assert.deepEqual(await ask(fails('EMFILE')), [
+    assert.deepEqual(await diagnoseWith(failingLookup('ENOTFOUND')), [{ kind: 'noSuchHost', server }]);
+    assert.deepEqual(await diagnoseWith(failingLookup('EAI_AGAIN')), [{ kind: 'dnsTimeout', server }]);
+    assert.deepEqual(await diagnoseWith(() => new Promise(() => undefined)), [
+      { kind: 'dnsTimeout', server },
+    ]);
+    assert.deepEqual(await diagnoseWith(failingLookup('EMFILE')), [
       { kind: 'unreachable', server, reason: 'EMFILE: EMFILE here' },
     ]);
   });
@@ -87,7 +90,7 @@ describe('the connection doctor', () => {
     const server = createServer();
     const address = await listen(server);
     await new Promise((resolve) => server.close(resolve));
-    assert.equal(await kindOf(address), 'refused');
+    assert.equal(await diagnoseKind(address), 'refused');
   });
 
   it('knows a web server', async () => {
@@ -98,16 +101,16 @@ describe('the connection doctor', () => {
 
   it('knows a server that hangs up', async () => {
     assert.equal(
-      await kindOf(await listen(createServer(onData((socket) => socket.end())))),
+      await diagnoseKind(await listen(createServer(onData((socket) => socket.end())))),
       'connectionClosed',
     );
   });
 
   it('knows TLS where plain text was tried, and plain text where TLS was tried', async () => {
     const secure = await listen(createTlsServer({ cert, key }, () => undefined));
-    assert.equal(await kindOf(secure), 'tlsRequired');
+    assert.equal(await diagnoseKind(secure), 'tlsRequired');
     const plain = await listen(createServer(onData((socket) => socket.end('no TLS here'))));
-    assert.equal(await kindOf(plain, { tls: {} }), 'plaintextRequired');
+    assert.equal(await diagnoseKind(plain, { tls: {} }), 'plaintextRequired');
   });
 
   /** A broker that answers both probes, and hangs up on what is no request. */
@@ -133,30 +136,30 @@ describe('the connection doctor', () => {
   });
 
   it('knows a broker without TLS that hangs up on it', async () => {
-    assert.equal(await kindOf(await listen(broker('')), { tls: {} }), 'plaintextRequired');
+    assert.equal(await diagnoseKind(await listen(broker('')), { tls: {} }), 'plaintextRequired');
   });
 
   it('knows a certificate that nobody trusts, and one for another name', async () => {
     const address = await listen(createTlsServer({ cert, key }, () => undefined));
-    assert.equal(await kindOf(address, { tls: {} }), 'unknownAuthority');
-    assert.equal(await kindOf(address, { tls: { ca: cert } }), 'hostnameMismatch');
+    assert.equal(await diagnoseKind(address, { tls: {} }), 'unknownAuthority');
+    assert.equal(await diagnoseKind(address, { tls: { ca: cert } }), 'hostnameMismatch');
     // It is no broker, but the handshake is over.
     const named = { tls: { ca: cert, serverName: 'localhost' } };
-    const silent = await listen(
+    const nonKafkaServer = await listen(
       createTlsServer(
         { cert, key },
         onData((socket) => socket.end('hello')),
       ),
     );
-    assert.equal(await kindOf(silent, named), 'notKafka');
-    assert.equal(await kindOf(silent, { tls: { ca: cert, anyName: true } }), 'notKafka');
-    assert.equal(await kindOf(silent, { tls: { anyName: true } }), 'unknownAuthority');
+    assert.equal(await diagnoseKind(nonKafkaServer, named), 'notKafka');
+    assert.equal(await diagnoseKind(nonKafkaServer, { tls: { ca: cert, anyName: true } }), 'notKafka');
+    assert.equal(await diagnoseKind(nonKafkaServer, { tls: { anyName: true } }), 'unknownAuthority');
   });
 
   it('knows files that are no certificates', async () => {
     const address = await listen(createTlsServer({ cert, key }, () => undefined));
     assert.equal(
-      await kindOf(address, { tls: { ca: cert, cert: 'nonsense', key: 'nonsense' } }),
+      await diagnoseKind(address, { tls: { ca: cert, cert: 'nonsense', key: 'nonsense' } }),
       'badCertificate',
     );
   });
@@ -165,7 +168,7 @@ describe('the connection doctor', () => {
     const options = { cert, key, ca: cert, requestCert: true, rejectUnauthorized: true };
     const address = await listen(createTlsServer(options, () => undefined));
     const tls = { ca: cert, serverName: 'localhost' };
-    assert.equal(await kindOf(address, { tls }), 'clientCertificateRequired');
+    assert.equal(await diagnoseKind(address, { tls }), 'clientCertificateRequired');
   });
 });
 
@@ -179,12 +182,12 @@ describe('the frames of the doctor', () => {
 
   it('ask for a mechanism and read the offered ones', () => {
     assert.match(saslHandshakeRequest('PLAIN').toString('latin1'), /eddy.*PLAIN$/s);
-    const answer = Buffer.concat([
+    const response = Buffer.concat([
       Buffer.from([0, 0, 0, 0, 0, 33, 0, 0, 0, 2, 0, 5]),
       Buffer.from('PLAIN'),
       Buffer.from([0, 13]),
       Buffer.from('SCRAM-SHA-256'),
     ]);
-    assert.deepEqual(readOfferedMechanisms(answer), ['PLAIN', 'SCRAM-SHA-256']);
+    assert.deepEqual(readOfferedMechanisms(response), ['PLAIN', 'SCRAM-SHA-256']);
   });
 });

@@ -5,11 +5,11 @@ import { zeroUuid } from '../../../src/protocol/bytes.ts';
 import { fetchApi } from '../../../src/protocol/messages/fetch.ts';
 import { metadataApi } from '../../../src/protocol/messages/metadata.ts';
 import { encodeBatch } from '../../../src/protocol/records.ts';
-import { answers, FakeBroker } from './fakeBroker.ts';
+import { FakeBroker, handleApi } from './fakeBroker.ts';
 
 const partitions = 40;
 /** Partitions that fill an answer. */
-const room = 4;
+const partitionsPerResponse = 4;
 
 function batch(baseOffset: number): Buffer {
   return encodeBatch({ baseOffset, records: [{ key: null, value: Buffer.from('v'), timestamp: 1 }] });
@@ -27,26 +27,26 @@ describe('reading many partitions', () => {
   it('lets all of them advance in turn', async () => {
     const served: number[] = [];
     broker = await FakeBroker.start(
-      answers(metadataApi, 7, () => broker.metadata('t', partitions)),
+      handleApi(metadataApi, 7, () => broker.metadata('t', partitions)),
       // As Kafka does (KIP-74): in the order of the request, until the answer is full.
-      answers(fetchApi, 4, ({ topics }) => {
-        const asked = topics.flatMap((topic) => topic.partitions);
-        const answered = asked.map(({ partition, fetchOffset }, index) => {
-          if (index < room) served.push(partition);
+      handleApi(fetchApi, 4, ({ topics }) => {
+        const requested = topics.flatMap((topic) => topic.partitions);
+        const responses = requested.map(({ partition, fetchOffset }, index) => {
+          if (index < partitionsPerResponse) served.push(partition);
           return {
             partitionIndex: partition,
             errorCode: 0,
             highWatermark: 1_000_000,
             lastStableOffset: 1_000_000,
             abortedTransactions: null,
-            records: index < room ? batch(fetchOffset) : Buffer.alloc(0),
+            records: index < partitionsPerResponse ? batch(fetchOffset) : Buffer.alloc(0),
           };
         });
-        return { errorCode: 0, responses: [{ topic: 't', topicId: zeroUuid, partitions: answered }] };
+        return { errorCode: 0, responses: [{ topic: 't', topicId: zeroUuid, partitions: responses }] };
       }),
     );
     client = new ClusterClient({ profile: { id: 'x', name: 'x', bootstrapServers: [broker.address] } });
-    const wanted = 2 * partitions;
+    const targetCount = 2 * partitions;
     await new Promise<void>((resolve, reject) => {
       const ranges = Array.from({ length: partitions }, (_, partition) => ({
         topic: 't',
@@ -54,12 +54,12 @@ describe('reading many partitions', () => {
         offset: 0,
       }));
       const onRecords = (): void => {
-        if (served.length >= wanted) resolve();
+        if (served.length >= targetCount) resolve();
       };
       client.read({ ranges }, { onRecords, onError: reject }).catch(reject);
     });
     const counts = new Map<number, number>();
-    for (const partition of served.slice(0, wanted)) {
+    for (const partition of served.slice(0, targetCount)) {
       counts.set(partition, (counts.get(partition) ?? 0) + 1);
     }
     assert.deepEqual([counts.size, new Set(counts.values())], [partitions, new Set([2])]);

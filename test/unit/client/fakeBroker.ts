@@ -6,46 +6,46 @@ import { apiVersionsApi } from '../../../src/protocol/messages/apiVersions.ts';
 import { metadataApi } from '../../../src/protocol/messages/metadata.ts';
 import type { Api, Decoded, Encodable } from '../../../src/protocol/schema.ts';
 
-export interface Answering {
+export interface ApiHandler {
   readonly api: Api;
-  readonly highest: number;
-  answer(body: never, version: number): unknown;
+  readonly maxVersion: number;
+  respond(body: never, version: number): unknown;
 }
 
 /**
- * @param highest the newest version that this broker serves
- * @param answer undefined = it never answers; an error ends the connection
+ * @param maxVersion the newest version that this broker serves
+ * @param respond undefined = it never answers; an error ends the connection
  */
-export function answers<A extends Api>(
+export function handleApi<A extends Api>(
   api: A,
-  highest: number,
-  answer: (body: Decoded<A['request']>, version: number) => Encodable<A['response']> | undefined,
-): Answering {
-  return { api, highest, answer };
+  maxVersion: number,
+  respond: (body: Decoded<A['request']>, version: number) => Encodable<A['response']> | undefined,
+): ApiHandler {
+  return { api, maxVersion, respond };
 }
 
 export class FakeBroker {
   readonly #server: Server;
-  readonly #apis: readonly Answering[];
+  readonly #apis: readonly ApiHandler[];
   readonly #sockets = new Set<Socket>();
 
   /** With a topic `t` of one partition, which it leads. */
-  static async start(...apis: readonly Answering[]): Promise<FakeBroker> {
+  static async start(...apis: readonly ApiHandler[]): Promise<FakeBroker> {
     return await FakeBroker.startAt(0, ...apis);
   }
 
   /** @param port of a broker that was closed, to take its place */
-  static async startAt(port: number, ...apis: readonly Answering[]): Promise<FakeBroker> {
+  static async startAt(port: number, ...apis: readonly ApiHandler[]): Promise<FakeBroker> {
     const broker = new FakeBroker(apis);
     await new Promise<void>((resolve) => broker.#server.listen(port, '127.0.0.1', resolve));
     return broker;
   }
 
-  private constructor(apis: readonly Answering[]) {
+  private constructor(apis: readonly ApiHandler[]) {
     this.#apis = [
       ...apis,
-      answers(apiVersionsApi, 0, () => ({ errorCode: 0, apiKeys: this.#versions() })),
-      answers(metadataApi, 7, () => this.metadata('t')),
+      handleApi(apiVersionsApi, 0, () => ({ errorCode: 0, apiKeys: this.#versions() })),
+      handleApi(metadataApi, 7, () => this.metadata('t')),
     ];
     this.#server = createServer((socket) => {
       const frames = new FrameReader(1024 * 1024);
@@ -55,7 +55,7 @@ export class FakeBroker {
       socket.on('data', (chunk: Buffer) =>
         frames.feed(chunk, (frame) => {
           try {
-            socket.write(Buffer.concat(this.#answer(frame)));
+            socket.write(Buffer.concat(this.#handleRequest(frame)));
           } catch {
             socket.destroy();
           }
@@ -74,22 +74,24 @@ export class FakeBroker {
     for (const socket of this.#sockets) socket.destroy();
   }
 
-  #answer(frame: Buffer): readonly Buffer[] {
+  #handleRequest(frame: Buffer): readonly Buffer[] {
     const reader = new Reader(frame);
     const find = (key: number) => this.#apis.find(({ api }) => api.key === key);
     const { apiKey, apiVersion, correlationId } = decodeRequestHeader(reader, (key) => find(key)?.api);
-    const { api, answer } = find(apiKey) as Answering;
-    const response = answer(api.request.read(apiVersion, reader) as never, apiVersion);
+    const { api, respond } = find(apiKey) as ApiHandler;
+    const response = respond(api.request.read(apiVersion, reader) as never, apiVersion);
     if (response === undefined) return [];
     return encodeResponseFrame(api, apiVersion, correlationId, response as never);
   }
 
   #versions() {
-    const own = this.#apis.filter(({ api }, at) => this.#apis.findIndex((one) => one.api === api) === at);
-    return own.map(({ api, highest }) => ({
+    const uniqueHandlers = this.#apis.filter(
+      ({ api }, index) => this.#apis.findIndex((handler) => handler.api === api) === index,
+    );
+    return uniqueHandlers.map(({ api, maxVersion }) => ({
       apiKey: api.key,
       minVersion: api.minVersion,
-      maxVersion: highest,
+      maxVersion,
     }));
   }
 

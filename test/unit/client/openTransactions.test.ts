@@ -6,13 +6,13 @@ import assert from 'node:assert/strict';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import { describeTransactionsApi } from '../../../src/protocol/messages/describeTransactions.ts';
 import { listTransactionsApi } from '../../../src/protocol/messages/listTransactions.ts';
-import { type Answering, answers, FakeBroker } from './fakeBroker.ts';
+import { type ApiHandler, FakeBroker, handleApi } from './fakeBroker.ts';
 
 describe('open transactions of older brokers', () => {
   let broker: FakeBroker;
   let client: ClusterClient;
 
-  async function connect(...apis: readonly Answering[]): Promise<void> {
+  async function connect(...apis: readonly ApiHandler[]): Promise<void> {
     broker = await FakeBroker.start(...apis);
     client = new ClusterClient({ profile: { id: 'x', name: 'x', bootstrapServers: [broker.address] } });
   }
@@ -25,7 +25,7 @@ describe('open transactions of older brokers', () => {
   it('are told but for those that have just begun', async () => {
     const startedAt = { old: Date.now() - 60_000, new: Date.now() };
     await connect(
-      answers(listTransactionsApi, 0, () => ({
+      handleApi(listTransactionsApi, 0, () => ({
         errorCode: 0,
         unknownStateFilters: [],
         transactionStates: Object.keys(startedAt).map((transactionalId) => ({
@@ -34,7 +34,7 @@ describe('open transactions of older brokers', () => {
           transactionState: 'Ongoing',
         })),
       })),
-      answers(describeTransactionsApi, 0, () => ({
+      handleApi(describeTransactionsApi, 0, () => ({
         transactionStates: Object.entries(startedAt).map(([transactionalId, transactionStartTimeMs]) => ({
           errorCode: 0,
           transactionalId,

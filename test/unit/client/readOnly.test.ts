@@ -4,15 +4,18 @@ import type { ClusterService } from '../../../src/client/clusterService.ts';
 import { readOnlyService } from '../../../src/client/readOnly.ts';
 
 /** Answers every call with its name. */
-function echo(prefix: string): unknown {
+function createEchoService(prefix: string): unknown {
   return new Proxy(
     {},
-    { get: (_, name) => (name === 'admin' ? echo('admin.') : async () => `${prefix}${String(name)}`) },
+    {
+      get: (_, name) =>
+        name === 'admin' ? createEchoService('admin.') : async () => `${prefix}${String(name)}`,
+    },
   );
 }
 
 describe('a read-only cluster', () => {
-  const inner = echo('') as ClusterService;
+  const inner = createEchoService('') as ClusterService;
   const service = readOnlyService(inner, 'why');
   const call = (path: string): Promise<unknown> => {
     const [first = '', second] = path.split('.');

@@ -14,7 +14,7 @@ import { produceApi } from '../../../src/protocol/messages/produce.ts';
 import type { KafkaServer } from '../../../src/server/server.ts';
 import { startCluster } from '../../../src/server/startCluster.ts';
 import { useFakeClock } from '../fakeClock.ts';
-import { answers, FakeBroker } from './fakeBroker.ts';
+import { FakeBroker, handleApi } from './fakeBroker.ts';
 
 const value = Buffer.from('x');
 const acknowledged = { index: 0, errorCode: 0, baseOffset: 5, logAppendTimeMs: -1, logStartOffset: 0 };
@@ -121,8 +121,8 @@ describe('a send that is cancelled', () => {
   beforeEach(async () => {
     isSilent = true;
     broker = await FakeBroker.start(
-      answers(initProducerIdApi, 1, () => ({ errorCode: 0, producerId: 7, producerEpoch: 0 })),
-      answers(produceApi, 7, () => {
+      handleApi(initProducerIdApi, 1, () => ({ errorCode: 0, producerId: 7, producerEpoch: 0 })),
+      handleApi(produceApi, 7, () => {
         requests.emit('produce');
         return isSilent
           ? undefined

@@ -3,24 +3,24 @@ import assert from 'node:assert/strict';
 import { splitIntoChunks } from '../../../../src/client/admin/cloneTopic.ts';
 import type { StoredRecord } from '../../../../src/messages/message.ts';
 
-function sizes(records: readonly number[], limit: number): readonly (readonly number[])[] {
+function chunkSizes(records: readonly number[], limit: number): readonly (readonly number[])[] {
   const stored = records.map((size) => ({ size }) as StoredRecord);
   return [...splitIntoChunks(stored, limit)].map((chunk) => chunk.map(({ size }) => size));
 }
 
 describe('chunksOf', () => {
   it('keeps the order and fills each chunk up to its limit, with 70 bytes for each record', () => {
-    assert.deepEqual(sizes([30, 30, 31, 10], 200), [
+    assert.deepEqual(chunkSizes([30, 30, 31, 10], 200), [
       [30, 30],
       [31, 10],
     ]);
   });
 
   it('sends a record that is larger than the limit alone', () => {
-    assert.deepEqual(sizes([10, 500, 10], 200), [[10], [500], [10]]);
+    assert.deepEqual(chunkSizes([10, 500, 10], 200), [[10], [500], [10]]);
   });
 
   it('makes nothing of nothing', () => {
-    assert.deepEqual(sizes([], 200), []);
+    assert.deepEqual(chunkSizes([], 200), []);
   });
 });

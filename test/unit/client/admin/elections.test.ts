@@ -4,19 +4,19 @@ import { ClusterClient } from '../../../../src/client/clusterClient.ts';
 import { errorCodes } from '../../../../src/protocol/errors.ts';
 import { electLeadersApi } from '../../../../src/protocol/messages/electLeaders.ts';
 import { metadataApi } from '../../../../src/protocol/messages/metadata.ts';
-import { answers, FakeBroker } from '../fakeBroker.ts';
+import { FakeBroker, handleApi } from '../fakeBroker.ts';
 
 describe('electPreferredLeaders', () => {
-  const asked: unknown[] = [];
+  const requests: unknown[] = [];
   let broker: FakeBroker;
   let client: ClusterClient;
 
-  async function connect(highest: number, ...codes: readonly number[]): Promise<void> {
-    asked.length = 0;
+  async function connect(maxVersion: number, ...codes: readonly number[]): Promise<void> {
+    requests.length = 0;
     broker = await FakeBroker.start(
-      answers(metadataApi, 7, () => broker.metadata('t', 3)),
-      answers(electLeadersApi, highest, ({ topicPartitions }) => {
-        asked.push(topicPartitions);
+      handleApi(metadataApi, 7, () => broker.metadata('t', 3)),
+      handleApi(electLeadersApi, maxVersion, ({ topicPartitions }) => {
+        requests.push(topicPartitions);
         const partitionResult = codes.map((errorCode, partitionId) => ({
           partitionId,
           errorCode,
@@ -43,14 +43,14 @@ describe('electPreferredLeaders', () => {
         failures.map(({ partition, error }) => [partition, error.name]),
         [[2, 'PREFERRED_LEADER_NOT_AVAILABLE']],
       );
-      assert.deepEqual(asked, [[{ topic: 't', partitions: [0, 1, 2] }]]);
+      assert.deepEqual(requests, [[{ topic: 't', partitions: [0, 1, 2] }]]);
     });
   }
 
   it('asks for all topics at once when none is named', async () => {
     await connect(2);
     assert.deepEqual(await client.admin.electPreferredLeaders(), { items: [], failures: [] });
-    assert.deepEqual(asked, [null]);
+    assert.deepEqual(requests, [null]);
   });
 
   it('fails for a topic that is gone', async () => {

@@ -8,13 +8,13 @@ import {
   terraformTopic,
 } from '../../../../src/client/admin/topicAsCode.ts';
 
-const plain = {
+const plainTopic = {
   name: 'ecommerce.order.event.created.v1',
   partitions: 3,
   replicationFactor: 2,
   configs: { 'retention.ms': '86400000', 'cleanup.policy': 'compact,delete' },
 };
-const odd = {
+const specialCharacterTopic = {
   name: '_Orders__2',
   partitions: 1,
   replicationFactor: 1,
@@ -24,7 +24,7 @@ const odd = {
 describe('a topic as code', () => {
   it('is a command', () => {
     assert.equal(
-      kafkaTopicsCommand(plain, { bootstrapServers: ['a:1', 'b:2'] }),
+      kafkaTopicsCommand(plainTopic, { bootstrapServers: ['a:1', 'b:2'] }),
       `kafka-topics.sh \\
   --bootstrap-server a:1,b:2 \\
   --create --topic ecommerce.order.event.created.v1 \\
@@ -35,13 +35,13 @@ describe('a topic as code', () => {
 `,
     );
     assert.match(
-      kafkaTopicsCommand(odd, { bootstrapServers: ['a:1'] }),
+      kafkaTopicsCommand(specialCharacterTopic, { bootstrapServers: ['a:1'] }),
       /--config 'x\.y=it'\\''s \$\{a\} %\{b\}'/,
     );
   });
 
   it('is a command without empty configs, which kafka-topics.sh refuses', () => {
-    const topic = { ...plain, configs: { 'cleanup.policy': '', 'retention.ms': '1' } };
+    const topic = { ...plainTopic, configs: { 'cleanup.policy': '', 'retention.ms': '1' } };
     const command = kafkaTopicsCommand(topic, { bootstrapServers: ['a:1'], security: {} });
     assert.match(command, /--replication-factor 2 \\\n {2}--config retention\.ms=1\n$/);
     assert.doesNotMatch(command, /command-config/);
@@ -49,7 +49,10 @@ describe('a topic as code', () => {
 
   it('is a command that needs a file on clusters with TLS or a login', () => {
     const password = { mechanism: 'SCRAM-SHA-512', username: 'me', password: 'hidden' } as const;
-    const command = kafkaTopicsCommand(plain, { bootstrapServers: ['a:1'], security: { sasl: password } });
+    const command = kafkaTopicsCommand(plainTopic, {
+      bootstrapServers: ['a:1'],
+      security: { sasl: password },
+    });
     assert.match(
       command,
       /--bootstrap-server a:1 \\\n {2}--command-config client\.properties \\\n {2}--create/,
@@ -95,14 +98,14 @@ describe('a topic as code', () => {
 
   it('is a Strimzi resource whose names stay texts', () => {
     for (const name of ['42', 'yes', 'n', 'null', '1e3', '0x1f', '2026-01-01', '1.5', 'off', 'orders']) {
-      const { metadata } = parse(strimziTopic({ ...plain, name }, name), { version: '1.1' });
+      const { metadata } = parse(strimziTopic({ ...plainTopic, name }, name), { version: '1.1' });
       assert.deepEqual(metadata, { name, labels: { 'strimzi.io/cluster': name } });
     }
   });
 
   it('is a Strimzi resource, with a name that Kubernetes takes', () => {
     assert.equal(
-      strimziTopic(plain, 'My Cluster'),
+      strimziTopic(plainTopic, 'My Cluster'),
       `apiVersion: kafka.strimzi.io/v1
 kind: KafkaTopic
 metadata:
@@ -117,13 +120,13 @@ spec:
     retention.ms: 86400000
 `,
     );
-    assert.match(strimziTopic(odd, 'c'), /name: orders--2\n[\s\S]*topicName: "_Orders__2"/);
-    assert.match(strimziTopic({ ...odd, name: '___' }, 'c'), /name: topic\n/);
+    assert.match(strimziTopic(specialCharacterTopic, 'c'), /name: orders--2\n[\s\S]*topicName: "_Orders__2"/);
+    assert.match(strimziTopic({ ...specialCharacterTopic, name: '___' }, 'c'), /name: topic\n/);
   });
 
   it('is a Terraform resource, in which nothing is a template', () => {
     assert.equal(
-      terraformTopic(odd),
+      terraformTopic(specialCharacterTopic),
       `resource "kafka_topic" "_Orders__2" {
   name               = "_Orders__2"
   partitions         = 1
@@ -135,6 +138,6 @@ spec:
 }
 `,
     );
-    assert.doesNotMatch(terraformTopic({ ...plain, configs: {} }), /config/);
+    assert.doesNotMatch(terraformTopic({ ...plainTopic, configs: {} }), /config/);
   });
 });

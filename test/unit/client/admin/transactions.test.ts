@@ -11,14 +11,14 @@ import { fetchApi } from '../../../../src/protocol/messages/fetch.ts';
 import { listOffsetsApi } from '../../../../src/protocol/messages/listOffsets.ts';
 import { writeBaseOffset } from '../../../../src/protocol/recordBatch.ts';
 import { encodeBatch } from '../../../../src/protocol/records.ts';
-import { answers, FakeBroker } from '../fakeBroker.ts';
+import { FakeBroker, handleApi } from '../fakeBroker.ts';
 
-const aborting = { id: 7, epoch: 0 };
-const pending = { id: 8, epoch: 0 };
+const abortedProducer = { id: 7, epoch: 0 };
+const openProducer = { id: 8, epoch: 0 };
 
 /** One batch at each offset. */
-const log = [batch(0), batch(1, aborting.id), marker(2), batch(3, pending.id), batch(4)];
-const stableEnd = 3;
+const log = [batch(0), batch(1, abortedProducer.id), marker(2), batch(3, openProducer.id), batch(4)];
+const stableOffset = 3;
 
 function batch(baseOffset: number, producerId?: number): Buffer {
   const records = [{ key: null, value: Buffer.from(`${baseOffset}`), timestamp: 1 }];
@@ -30,7 +30,7 @@ function batch(baseOffset: number, producerId?: number): Buffer {
 }
 
 function marker(offset: number): Buffer {
-  const bytes = encodeEndTransactionMarker({ type: 'abort', coordinatorEpoch: 0 }, aborting, 1);
+  const bytes = encodeEndTransactionMarker({ type: 'abort', coordinatorEpoch: 0 }, abortedProducer, 1);
   writeBaseOffset(bytes, 0, offset);
   return bytes;
 }
@@ -39,28 +39,29 @@ describe('a partition with transactions', () => {
   let broker: FakeBroker;
   let client: ClusterClient;
   /** All that was there has been read when the broker is asked for more. */
-  let askedAtEnd: Promise<void>;
+  let fetchedAtEnd: Promise<void>;
 
   beforeEach(async () => {
-    let tellEnd = (): void => undefined;
-    askedAtEnd = new Promise((resolve) => {
-      tellEnd = resolve;
+    let notifyEnd = (): void => undefined;
+    fetchedAtEnd = new Promise((resolve) => {
+      notifyEnd = resolve;
     });
-    const endFor = (isolationLevel: number): number => (isolationLevel === 1 ? stableEnd : log.length);
+    const endFor = (isolationLevel: number): number => (isolationLevel === 1 ? stableOffset : log.length);
     broker = await FakeBroker.start(
-      answers(listOffsetsApi, 2, ({ isolationLevel, topics }) => {
+      handleApi(listOffsetsApi, 2, ({ isolationLevel, topics }) => {
         const offset = topics[0]?.partitions[0]?.timestamp === -2 ? 0 : endFor(isolationLevel);
         return { topics: [{ name: 't', partitions: [{ partitionIndex: 0, errorCode: 0, offset }] }] };
       }),
-      answers(fetchApi, 4, ({ isolationLevel, topics }) => {
+      handleApi(fetchApi, 4, ({ isolationLevel, topics }) => {
         const from = topics[0]?.partitions[0]?.fetchOffset ?? 0;
-        if (from >= endFor(isolationLevel)) tellEnd();
+        if (from >= endFor(isolationLevel)) notifyEnd();
         const partition = {
           partitionIndex: 0,
           errorCode: 0,
           highWatermark: log.length,
-          lastStableOffset: stableEnd,
-          abortedTransactions: isolationLevel === 1 ? [{ producerId: aborting.id, firstOffset: 1 }] : null,
+          lastStableOffset: stableOffset,
+          abortedTransactions:
+            isolationLevel === 1 ? [{ producerId: abortedProducer.id, firstOffset: 1 }] : null,
           records: Buffer.concat(log.slice(from, endFor(isolationLevel))),
         };
         return { errorCode: 0, responses: [{ topic: 't', topicId: '', partitions: [partition] }] };
@@ -79,13 +80,13 @@ describe('a partition with transactions', () => {
     offset: number,
     until: number,
   ): Promise<readonly unknown[]> {
-    const taken: StoredRecord[] = [];
-    const reading = await client.read(
+    const received: StoredRecord[] = [];
+    const reader = await client.read(
       { ranges: [{ topic: 't', partition: 0, offset, until }], ...options },
-      { onRecords: (records) => void taken.push(...records), onError: (error) => assert.fail(error) },
+      { onRecords: (records) => void received.push(...records), onError: (error) => assert.fail(error) },
     );
-    await reading.done;
-    return taken.map((record) => [record.offset, record.transaction?.outcome]);
+    await reader.done;
+    return received.map((record) => [record.offset, record.transaction?.outcome]);
   }
 
   it('ends for committed records where the open transaction begins', async () => {
@@ -116,7 +117,7 @@ describe('a partition with transactions', () => {
       { topics: ['t'], from: 'earliest' },
       { onRecord: ({ offset }) => offsets.push(offset), onError: (error) => assert.fail(error) },
     );
-    await askedAtEnd;
+    await fetchedAtEnd;
     assert.deepEqual(offsets, [0]);
   });
 });

@@ -21,7 +21,7 @@ describe('AWS keys', () => {
 
   const write = (name: 'config' | 'credentials', text: string): Promise<void> =>
     writeFile(join(folder, name), text);
-  const idOf = async (profile?: string, environment: NodeJS.ProcessEnv = {}): Promise<string> => {
+  const describeKeys = async (profile?: string, environment: NodeJS.ProcessEnv = {}): Promise<string> => {
     const sasl = profile === undefined ? {} : { profile };
     return await resolveAwsKeys(sasl, { ...files, ...environment }).then(
       ({ keys, from }) => `${keys.accessKeyId} ${from}`,
@@ -30,18 +30,18 @@ describe('AWS keys', () => {
   };
 
   it('are those of the cluster, of a chosen profile, of the environment, of its profile, in this order', async () => {
-    const written = (id: string) => `aws_access_key_id = ${id}\naws_secret_access_key = s\n`;
-    await write('credentials', `[default]\n${written('A')}[dev]\n${written('B')}[ci]\n${written('C')}`);
+    const keyLines = (id: string) => `aws_access_key_id = ${id}\naws_secret_access_key = s\n`;
+    await write('credentials', `[default]\n${keyLines('A')}[dev]\n${keyLines('B')}[ci]\n${keyLines('C')}`);
     const keys = { accessKeyId: 'own', secretAccessKey: 's' };
     assert.deepEqual(await resolveAwsKeys({ keys, profile: 'dev' }, files), {
       keys,
       from: 'stored for this cluster',
     });
     const environment = { AWS_ACCESS_KEY_ID: 'E', AWS_SECRET_ACCESS_KEY: 's', AWS_PROFILE: 'ci' };
-    assert.equal(await idOf('dev', environment), 'B of the profile "dev"');
-    assert.equal(await idOf(undefined, environment), 'E in the environment');
-    assert.equal(await idOf(undefined, { AWS_PROFILE: 'ci' }), 'C of the profile "ci"');
-    assert.equal(await idOf(undefined, { AWS_PROFILE: '' }), 'A of the profile "default"');
+    assert.equal(await describeKeys('dev', environment), 'B of the profile "dev"');
+    assert.equal(await describeKeys(undefined, environment), 'E in the environment');
+    assert.equal(await describeKeys(undefined, { AWS_PROFILE: 'ci' }), 'C of the profile "ci"');
+    assert.equal(await describeKeys(undefined, { AWS_PROFILE: '' }), 'A of the profile "default"');
   });
 
   it('stand in two files, of which the credentials count more', async () => {
@@ -67,10 +67,13 @@ sso_region = eu-west-1
   });
 
   it('of a profile that does not exist: the names of those that do are told', async () => {
-    assert.match(await idOf(), /"default" does not exist\. There is none in ~\/\.aws\. Create it/);
+    assert.match(await describeKeys(), /"default" does not exist\. There is none in ~\/\.aws\. Create it/);
     await write('credentials', '[dev]\n[prod]\n');
-    assert.equal(await idOf('deb'), 'The AWS profile "deb" does not exist. Choose one of these: dev, prod.');
-    assert.match(await idOf('dev'), /"dev" has no access key\. Add one/);
+    assert.equal(
+      await describeKeys('deb'),
+      'The AWS profile "deb" does not exist. Choose one of these: dev, prod.',
+    );
+    assert.match(await describeKeys('dev'), /"dev" has no access key\. Add one/);
   });
 
   it('that the network would have to be asked for are left to a program of Amazon', async () => {
@@ -86,59 +89,59 @@ aws_secret_access_key = s
 `,
     );
     assert.match(
-      await idOf('sso'),
+      await describeKeys('sso'),
       /uses sso_session, which is not supported here.*export-credentials --profile sso$/,
     );
-    assert.match(await idOf('admin'), /uses role_arn, which is not supported here/);
+    assert.match(await describeKeys('admin'), /uses role_arn, which is not supported here/);
   });
 
   it('in the environment may say that they have expired', async () => {
     const keys = { AWS_ACCESS_KEY_ID: 'E', AWS_SECRET_ACCESS_KEY: 's' };
     const past = { ...keys, AWS_CREDENTIAL_EXPIRATION: '2020-01-01T00:00:00Z' };
-    assert.match(await idOf(undefined, past), /expired at 2020-01-01T00:00:00Z\. Restart the editor/);
+    assert.match(await describeKeys(undefined, past), /expired at 2020-01-01T00:00:00Z\. Restart the editor/);
     const future = { ...keys, AWS_CREDENTIAL_EXPIRATION: '2999-01-01T00:00:00Z' };
-    assert.equal(await idOf(undefined, future), 'E in the environment');
+    assert.equal(await describeKeys(undefined, future), 'E in the environment');
   });
 
   describe('from the program of a profile', () => {
     /** Prints what the test says, and leaves a mark for each time that it runs. */
-    const program = async (print: string): Promise<string> => {
+    const setUpProcess = async (print: string): Promise<string> => {
       const script = join(folder, 'issue.cjs');
-      const mark = join(folder, 'runs');
-      await writeFile(script, `require('fs').appendFileSync(${JSON.stringify(mark)}, 'x');\n${print}`);
+      const runLog = join(folder, 'runs');
+      await writeFile(script, `require('fs').appendFileSync(${JSON.stringify(runLog)}, 'x');\n${print}`);
       await write('config', `[profile dev]\ncredential_process = "${process.execPath}" "${script}"\n`);
-      return mark;
+      return runLog;
     };
-    const issuing = (expiration: string): string =>
+    const printCredentials = (expiration: string): string =>
       `console.log(JSON.stringify({ Version: 1, AccessKeyId: 'P', SecretAccessKey: 's', Expiration: '${expiration}' }))`;
 
     it('serve all connections until they are about to end', async () => {
-      const mark = await program(issuing('2999-01-01T00:00:00Z'));
+      const runLog = await setUpProcess(printCredentials('2999-01-01T00:00:00Z'));
       assert.deepEqual(
-        await Promise.all([idOf('dev'), idOf('dev')]),
+        await Promise.all([describeKeys('dev'), describeKeys('dev')]),
         Array(2).fill('P of the profile "dev"'),
       );
-      assert.equal(await idOf('dev'), 'P of the profile "dev"');
-      assert.equal(await readFile(mark, 'utf8'), 'x');
+      assert.equal(await describeKeys('dev'), 'P of the profile "dev"');
+      assert.equal(await readFile(runLog, 'utf8'), 'x');
     });
 
     it('are issued anew once they have ended', async () => {
-      const mark = await program(issuing('2020-01-01T00:00:00Z'));
-      await idOf('dev');
-      await idOf('dev');
-      assert.equal(await readFile(mark, 'utf8'), 'xx');
+      const runLog = await setUpProcess(printCredentials('2020-01-01T00:00:00Z'));
+      await describeKeys('dev');
+      await describeKeys('dev');
+      assert.equal(await readFile(runLog, 'utf8'), 'xx');
     });
 
     it('are missing with its reason, and without what it printed', async () => {
-      await program(
+      await setUpProcess(
         "console.log('hidden'); console.error('Traceback\\nToken has expired'); process.exitCode = 1",
       );
       assert.equal(
-        await idOf('dev'),
+        await describeKeys('dev'),
         'The credential_process of the AWS profile "dev" failed: Token has expired',
       );
-      await program("console.log('hidden')");
-      assert.match(await idOf('dev'), /failed: it did not print credentials in JSON\.$/);
+      await setUpProcess("console.log('hidden')");
+      assert.match(await describeKeys('dev'), /failed: it did not print credentials in JSON\.$/);
     });
   });
 });

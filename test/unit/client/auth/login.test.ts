@@ -3,16 +3,16 @@ import assert from 'node:assert/strict';
 import { logIn } from '../../../../src/client/auth/login.ts';
 import { localError } from '../../../../src/client/errors.ts';
 
-const refusal = '{"status":"invalid_token"}';
+const errorChallenge = '{"status":"invalid_token"}';
 
 describe('a login with a token', () => {
-  /** @param answers of the broker in turn; an Error is one with an error code */
-  const tryWith = async (...answers: readonly (string | Error)[]): Promise<string> => {
-    const left = [...answers];
+  /** @param responses of the broker in turn; an Error is one with an error code */
+  const tryLogin = async (...responses: readonly (string | Error)[]): Promise<string> => {
+    const remaining = [...responses];
     const exchange = async (): Promise<Buffer> => {
-      const answer = left.shift() ?? '';
-      if (answer instanceof Error) throw answer;
-      return Buffer.from(answer);
+      const response = remaining.shift() ?? '';
+      if (response instanceof Error) throw response;
+      return Buffer.from(response);
     };
     return await logIn({ mechanism: 'OAUTHBEARER', token: 'x' }, 'kafka', exchange).then(
       () => 'in',
@@ -21,7 +21,7 @@ describe('a login with a token', () => {
   };
 
   it('is done when the broker has nothing to say', async () => {
-    assert.equal(await tryWith(''), 'in');
+    assert.equal(await tryLogin(''), 'in');
   });
 
   it('begins with the token and its extensions', async () => {
@@ -44,13 +44,13 @@ describe('a login with a token', () => {
   });
 
   it('is refused by an answer without an error code, whatever follows', async () => {
-    const refused = 'The broker rejected the token: invalid_token.';
-    assert.equal(await tryWith(refusal, localError('AUTHENTICATION', refusal)), refused);
-    assert.equal(await tryWith(refusal, ''), refused);
+    const rejection = 'The broker rejected the token: invalid_token.';
+    assert.equal(await tryLogin(errorChallenge, localError('AUTHENTICATION', errorChallenge)), rejection);
+    assert.equal(await tryLogin(errorChallenge, ''), rejection);
   });
 
   it('tells what else the broker says of it', async () => {
-    const message = await tryWith(refusal, localError('AUTHENTICATION', 'The token has expired'));
+    const message = await tryLogin(errorChallenge, localError('AUTHENTICATION', 'The token has expired'));
     assert.equal(message, 'The broker rejected the token: invalid_token. The token has expired.');
   });
 });

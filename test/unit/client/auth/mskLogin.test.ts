@@ -13,7 +13,7 @@ import { metadataApi } from '../../../../src/protocol/messages/metadata.ts';
 import { saslAuthenticateApi } from '../../../../src/protocol/messages/saslAuthenticate.ts';
 import { saslHandshakeApi } from '../../../../src/protocol/messages/saslHandshake.ts';
 import { l10n } from '../../sidebar/support.ts';
-import { answers, FakeBroker } from '../fakeBroker.ts';
+import { FakeBroker, handleApi } from '../fakeBroker.ts';
 
 const keys = { accessKeyId: 'AKIDEXAMPLE', secretAccessKey: 'wJalrXUtnFEMI/K7MDENG+bPxRfiCYEXAMPLEKEY' };
 
@@ -72,17 +72,23 @@ describe('a broker of Amazon MSK', () => {
   let credentials: string;
   const logins: Record<string, string>[] = [];
   /** What the broker answers next. */
-  let verdict: { readonly errorCode: number; readonly errorMessage?: string; readonly lifetime?: number };
-  const usual = Object.fromEntries(Object.entries(process.env).filter(([name]) => name.startsWith('AWS_')));
+  let nextResponse: {
+    readonly errorCode: number;
+    readonly errorMessage?: string;
+    readonly lifetime?: number;
+  };
+  const originalEnv = Object.fromEntries(
+    Object.entries(process.env).filter(([name]) => name.startsWith('AWS_')),
+  );
 
   before(async () => {
     broker = await FakeBroker.start(
-      answers(saslHandshakeApi, 1, () => ({ errorCode: 0, mechanisms: ['AWS_MSK_IAM'] })),
-      answers(saslAuthenticateApi, 1, ({ authBytes }) => {
+      handleApi(saslHandshakeApi, 1, () => ({ errorCode: 0, mechanisms: ['AWS_MSK_IAM'] })),
+      handleApi(saslAuthenticateApi, 1, ({ authBytes }) => {
         logins.push(JSON.parse(authBytes.toString()));
-        const { errorCode, errorMessage = null, lifetime = 0 } = verdict;
-        const said = errorCode === 0 ? '{"version":"2020_10_22","request-id":"r1"}' : '';
-        return { errorCode, errorMessage, authBytes: Buffer.from(said), sessionLifetimeMs: lifetime };
+        const { errorCode, errorMessage = null, lifetime = 0 } = nextResponse;
+        const payload = errorCode === 0 ? '{"version":"2020_10_22","request-id":"r1"}' : '';
+        return { errorCode, errorMessage, authBytes: Buffer.from(payload), sessionLifetimeMs: lifetime };
       }),
     );
     folder = await mkdtemp(join(tmpdir(), 'eddy-aws-'));
@@ -93,7 +99,7 @@ describe('a broker of Amazon MSK', () => {
 
   beforeEach(() => {
     logins.length = 0;
-    verdict = { errorCode: 0 };
+    nextResponse = { errorCode: 0 };
   });
 
   after(async () => {
@@ -101,7 +107,7 @@ describe('a broker of Amazon MSK', () => {
     // An assigned undefined would be the text "undefined".
     delete process.env.AWS_SHARED_CREDENTIALS_FILE;
     delete process.env.AWS_CONFIG_FILE;
-    Object.assign(process.env, usual);
+    Object.assign(process.env, originalEnv);
     await rm(folder, { recursive: true });
   });
 
@@ -113,11 +119,11 @@ describe('a broker of Amazon MSK', () => {
     security: { sasl: { mechanism: 'AWS_MSK_IAM', ...login } },
   });
   const connect = (login: Login): Wire => new Wire(profileWith(login), { clientId: 'test' });
-  const ask = async (wire: Wire): Promise<unknown> =>
+  const requestMetadata = async (wire: Wire): Promise<unknown> =>
     await wire.request(metadataApi, 'any', { topics: null, allowAutoTopicCreation: false });
-  const failure = async (login: Login): Promise<string> => {
+  const loginError = async (login: Login): Promise<string> => {
     const wire = connect(login);
-    const error = await ask(wire).then(
+    const error = await requestMetadata(wire).then(
       () => assert.fail('it works'),
       (reason: Error) => reason,
     );
@@ -130,12 +136,12 @@ describe('a broker of Amazon MSK', () => {
     const write = (id: string): Promise<void> =>
       writeFile(credentials, `[dev]\naws_access_key_id=${id}\naws_secret_access_key=s\n`);
     await write('first');
-    verdict = { errorCode: 0, lifetime: 60_000 };
+    nextResponse = { errorCode: 0, lifetime: 60_000 };
     const wire = connect({ profile: 'dev', region: 'eu-west-1' });
-    await ask(wire);
+    await requestMetadata(wire);
     await write('second');
     mock.timers.enable({ apis: ['Date'], now: Date.now() + 60_000 });
-    await ask(wire).finally(() => mock.timers.reset());
+    await requestMetadata(wire).finally(() => mock.timers.reset());
     await wire.close();
     assert.deepEqual(
       logins.map((login) => login['x-amz-credential']?.split('/')[0]),
@@ -144,9 +150,9 @@ describe('a broker of Amazon MSK', () => {
   });
 
   it('that denies access does not say why: what to check is told', async () => {
-    verdict = { errorCode: 58, errorMessage: '[4f1c]: Access denied' };
+    nextResponse = { errorCode: 58, errorMessage: '[4f1c]: Access denied' };
     const login = { keys, region: 'eu-west-1' };
-    const message = await failure(login);
+    const message = await loginError(login);
     assert.match(
       message,
       /^The broker rejected the AWS credentials stored for this cluster: \[4f1c\]: Access denied\./,
@@ -161,8 +167,14 @@ describe('a broker of Amazon MSK', () => {
   });
 
   it('is sent nothing when its region or the keys are unknown', async () => {
-    assert.match(await failure({ keys }), /127\.0\.0\.1 does not contain its AWS region\. Edit the cluster/);
-    assert.match(await failure({ profile: 'prod', region: 'eu-west-1' }), /"prod" does not exist.*: dev\./);
+    assert.match(
+      await loginError({ keys }),
+      /127\.0\.0\.1 does not contain its AWS region\. Edit the cluster/,
+    );
+    assert.match(
+      await loginError({ profile: 'prod', region: 'eu-west-1' }),
+      /"prod" does not exist.*: dev\./,
+    );
     assert.deepEqual(logins, []);
   });
 });

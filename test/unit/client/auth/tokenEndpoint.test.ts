@@ -11,54 +11,54 @@ describe('a token endpoint', () => {
     for (const server of servers) server.close();
   });
 
-  async function answering(
-    answer: (response: ServerResponse, request: IncomingMessage) => void,
+  async function startEndpoint(
+    respond: (response: ServerResponse, request: IncomingMessage) => void,
   ): Promise<string> {
-    const server = createServer((request, response) => answer(response, request)).listen(0, '127.0.0.1');
+    const server = createServer((request, response) => respond(response, request)).listen(0, '127.0.0.1');
     servers.push(server);
     await once(server, 'listening');
     return `http://127.0.0.1:${(server.address() as AddressInfo).port}/token`;
   }
 
-  const ask = (tokenEndpoint: string): Promise<string> =>
+  const requestToken = (tokenEndpoint: string): Promise<string> =>
     fetchToken({ mechanism: 'OAUTHBEARER', tokenEndpoint, clientId: 'me', clientSecret: 's' });
 
   it('must have TLS, unless it is on this machine', () => {
-    for (const good of [
+    for (const url of [
       'https://login.example.com/token',
       'http://localhost:8080/token',
       'http://127.0.0.1/t',
       'http://[::1]:8080/t',
       'http://keycloak.localhost/t',
     ]) {
-      assert.equal(endpointProblem(good), undefined, good);
+      assert.equal(endpointProblem(url), undefined, url);
     }
-    for (const open of [
+    for (const url of [
       'http://login.example.com/token',
       'http://10.0.0.1/t',
       'http://localhost.evil.com/t',
     ]) {
-      assert.equal(endpointProblem(open), 'unencrypted', open);
+      assert.equal(endpointProblem(url), 'unencrypted', url);
     }
-    for (const wrong of ['', 'login.example.com/token', 'ftp://localhost/x']) {
-      assert.equal(endpointProblem(wrong), 'invalidUrl', wrong);
+    for (const url of ['', 'login.example.com/token', 'ftp://localhost/x']) {
+      assert.equal(endpointProblem(url), 'invalidUrl', url);
     }
   });
 
   it('without TLS is refused before anything is sent, and why', async () => {
-    await assert.rejects(ask('http://login.example.invalid/token'), {
+    await assert.rejects(requestToken('http://login.example.invalid/token'), {
       name: 'AUTHENTICATION',
       message: /The URL of the token endpoint/,
     });
   });
 
   it('gives a token', async () => {
-    const address = await answering((response) => response.end('{"access_token":"t"}'));
-    assert.equal(await ask(address), 't');
+    const address = await startEndpoint((response) => response.end('{"access_token":"t"}'));
+    assert.equal(await requestToken(address), 't');
   });
 
   it("gets client id and secret as they are or URL-encoded, as Kafka's header.urlencode says", async () => {
-    const tokenEndpoint = await answering((response, { headers }) => {
+    const tokenEndpoint = await startEndpoint((response, { headers }) => {
       const [, credentials = ''] = headers.authorization?.split(' ') ?? [];
       response.end(JSON.stringify({ access_token: Buffer.from(credentials, 'base64').toString() }));
     });
@@ -73,15 +73,15 @@ describe('a token endpoint', () => {
   });
 
   it('says why it gives none', async () => {
-    const address = await answering((response) => {
+    const address = await startEndpoint((response) => {
       response.writeHead(401).end('{"error":"invalid_client","error_description":"Who are you?"}');
     });
-    await assert.rejects(ask(address), { name: 'AUTHENTICATION', message: /Who are you\?/ });
+    await assert.rejects(requestToken(address), { name: 'AUTHENTICATION', message: /Who are you\?/ });
   });
 
   it('that is out of order is one that works again, and one that refuses is not', async () => {
-    const closed = await answering((response) => response.socket?.destroy());
-    await assert.rejects(ask(closed), {
+    const closed = await startEndpoint((response) => response.socket?.destroy());
+    await assert.rejects(requestToken(closed), {
       name: 'AUTHENTICATION',
       retriable: true,
       message: /Cannot reach the token endpoint/,
@@ -92,15 +92,15 @@ describe('a token endpoint', () => {
       [400, false],
       [401, false],
     ] as const) {
-      const address = await answering((response) => response.writeHead(status).end());
-      await assert.rejects(ask(address), { name: 'AUTHENTICATION', retriable }, `${status}`);
+      const address = await startEndpoint((response) => response.writeHead(status).end());
+      await assert.rejects(requestToken(address), { name: 'AUTHENTICATION', retriable }, `${status}`);
     }
   });
 
   it('is not followed to where nobody has looked', async () => {
-    const address = await answering((response) => {
+    const address = await startEndpoint((response) => {
       response.writeHead(307, { location: 'http://example.invalid/' }).end();
     });
-    await assert.rejects(ask(address), { name: 'AUTHENTICATION', message: /HTTP 307/ });
+    await assert.rejects(requestToken(address), { name: 'AUTHENTICATION', message: /HTTP 307/ });
   });
 });

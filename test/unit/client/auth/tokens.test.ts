@@ -8,40 +8,40 @@ import { fetchApi } from '../../../../src/protocol/messages/fetch.ts';
 import { saslAuthenticateApi } from '../../../../src/protocol/messages/saslAuthenticate.ts';
 import { saslHandshakeApi } from '../../../../src/protocol/messages/saslHandshake.ts';
 import { encodeBatch } from '../../../../src/protocol/records.ts';
-import { answers, FakeBroker } from '../fakeBroker.ts';
+import { FakeBroker, handleApi } from '../fakeBroker.ts';
 
 /** Over as soon as it is given, so that each connection needs another. */
-const overToken = `.${Buffer.from('{"exp":0}').toString('base64url')}.`;
+const expiredToken = `.${Buffer.from('{"exp":0}').toString('base64url')}.`;
 
 describe('a reading whose token endpoint', () => {
   /** HTTP statuses in turn; the last one stays. */
   let statuses: number[];
-  let asked: number;
+  let tokenRequests: number;
   let endpoint: Server;
-  let hangsUp: boolean;
+  let shouldDisconnect: boolean;
   let broker: FakeBroker;
   let client: ClusterClient;
 
   beforeEach(async () => {
-    asked = 0;
-    hangsUp = false;
+    tokenRequests = 0;
+    shouldDisconnect = false;
     endpoint = createServer((_, response) => {
-      asked++;
+      tokenRequests++;
       const status = (statuses.length > 1 ? statuses.shift() : statuses[0]) as number;
-      response.writeHead(status).end(status === 200 ? `{"access_token":"${overToken}"}` : '{}');
+      response.writeHead(status).end(status === 200 ? `{"access_token":"${expiredToken}"}` : '{}');
     });
     await new Promise<void>((resolve) => endpoint.listen(0, '127.0.0.1', resolve));
     const batch = encodeBatch({ records: [{ timestamp: 0, key: null, value: null, headers: [] }] });
     broker = await FakeBroker.start(
-      answers(saslHandshakeApi, 1, () => ({ errorCode: 0, mechanisms: ['OAUTHBEARER'] })),
-      answers(saslAuthenticateApi, 1, () => ({
+      handleApi(saslHandshakeApi, 1, () => ({ errorCode: 0, mechanisms: ['OAUTHBEARER'] })),
+      handleApi(saslAuthenticateApi, 1, () => ({
         errorCode: 0,
         errorMessage: null,
         authBytes: Buffer.alloc(0),
       })),
-      answers(fetchApi, 11, ({ topics }) => {
-        if (hangsUp) {
-          hangsUp = false;
+      handleApi(fetchApi, 11, ({ topics }) => {
+        if (shouldDisconnect) {
+          shouldDisconnect = false;
           throw new Error('hangs up');
         }
         const records = topics[0]?.partitions[0]?.fetchOffset === 0 ? batch : null;
@@ -70,53 +70,56 @@ describe('a reading whose token endpoint', () => {
 
   /** Until it ends by itself, or has read the record. */
   async function read(offset = 0): Promise<readonly string[]> {
-    const told: string[] = [];
-    const reading = await client.read(
+    const events: string[] = [];
+    const reader = await client.read(
       { ranges: [{ topic: 't', partition: 0, offset }] },
       {
         onRecords: () => {
-          told.push('a record');
-          void reading.close();
+          events.push('a record');
+          void reader.close();
         },
         onRecovered: () => {
-          told.push('recovered');
-          void reading.close();
+          events.push('recovered');
+          void reader.close();
         },
-        onError: ({ message }) => told.push(message),
+        onError: ({ message }) => events.push(message),
       },
     );
-    await reading.done;
-    return told;
+    await reader.done;
+    return events;
   }
 
   it('is out of order says so and goes on when it answers', async () => {
     statuses = [503, 200];
-    const told = await read();
-    assert.equal(told[0], 'The token endpoint returned no token: HTTP 503');
-    assert.equal(told.at(-1), 'a record');
+    const events = await read();
+    assert.equal(events[0], 'The token endpoint returned no token: HTTP 503');
+    assert.equal(events.at(-1), 'a record');
   });
 
   it('is out of order when a connection has broken goes on as well', async () => {
     statuses = [200, 503, 200];
-    hangsUp = true;
-    const told = await read();
-    assert.equal(told[1], 'The token endpoint returned no token: HTTP 503');
-    assert.equal(told.at(-1), 'a record');
+    shouldDisconnect = true;
+    const events = await read();
+    assert.equal(events[1], 'The token endpoint returned no token: HTTP 503');
+    assert.equal(events.at(-1), 'a record');
   });
 
   it('answers again tells so although there is nothing new to read', async () => {
     statuses = [200, 503, 200];
-    hangsUp = true;
-    const told = await read(1);
-    assert.deepEqual([told[1], told.at(-1)], ['The token endpoint returned no token: HTTP 503', 'recovered']);
+    shouldDisconnect = true;
+    const events = await read(1);
+    assert.deepEqual(
+      [events[1], events.at(-1)],
+      ['The token endpoint returned no token: HTTP 503', 'recovered'],
+    );
   });
 
   it('is out of order asks it once a second at most', async () => {
     statuses = [503, 503, 200];
-    const begun = Date.now();
+    const startMs = Date.now();
     await read();
-    assert.equal(asked, 3);
-    assert.ok(Date.now() - begun >= 1_900);
+    assert.equal(tokenRequests, 3);
+    assert.ok(Date.now() - startMs >= 1_900);
   });
 
   it('refuses the client ends', async () => {

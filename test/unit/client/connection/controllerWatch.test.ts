@@ -3,16 +3,16 @@ import assert from 'node:assert/strict';
 import { ClusterClient } from '../../../../src/client/clusterClient.ts';
 import { describeQuorumApi } from '../../../../src/protocol/messages/describeQuorum.ts';
 import { metadataApi } from '../../../../src/protocol/messages/metadata.ts';
-import { type Answering, answers, FakeBroker } from '../fakeBroker.ts';
+import { type ApiHandler, FakeBroker, handleApi } from '../fakeBroker.ts';
 
 describe('the controller of a cluster', () => {
   const brokers: FakeBroker[] = [];
   let client: ClusterClient;
 
   /** Two brokers, of which the client is given the first. */
-  async function connect(...apis: readonly Answering[]): Promise<void> {
+  async function connect(...apis: readonly ApiHandler[]): Promise<void> {
     let listed: readonly { nodeId: number; host: string; port: number }[] = [];
-    const metadata = answers(
+    const metadata = handleApi(
       metadataApi,
       7,
       () => ({ ...brokers[1]?.metadata('t'), brokers: listed }) as never,
@@ -41,7 +41,7 @@ describe('the controller of a cluster', () => {
       highWatermark: 0,
     };
     const topics = [{ topicName: '', partitions: [{ ...partition, currentVoters: [], observers: [] }] }];
-    await connect(answers(describeQuorumApi, 0, () => ({ errorCode: 0, errorMessage: null, topics })));
+    await connect(handleApi(describeQuorumApi, 0, () => ({ errorCode: 0, errorMessage: null, topics })));
     assert.equal((await client.metadata()).controllerId, 2);
     brokers[0]?.close();
     await client.metadata();
@@ -57,13 +57,13 @@ describe('the controller of a cluster', () => {
 
   it('is told by Metadata where there is no quorum, also when the only server that was given is gone', async () => {
     await connect();
-    const told = async () => {
+    const controllerState = async () => {
       const { controllerId, hasQuorum } = await client.metadata();
       return [controllerId, hasQuorum];
     };
-    assert.deepEqual(await told(), [1, false]);
+    assert.deepEqual(await controllerState(), [1, false]);
     brokers[0]?.close();
     await client.metadata();
-    assert.deepEqual(await told(), [1, false]);
+    assert.deepEqual(await controllerState(), [1, false]);
   });
 });

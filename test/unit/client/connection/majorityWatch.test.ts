@@ -6,9 +6,9 @@ import { describeCluster } from '../../../../src/client/connection/metadata.ts';
 import { Wire } from '../../../../src/client/connection/wire.ts';
 import { describeQuorumApi } from '../../../../src/protocol/messages/describeQuorum.ts';
 import { metadataApi } from '../../../../src/protocol/messages/metadata.ts';
-import { answers, FakeBroker } from '../fakeBroker.ts';
+import { FakeBroker, handleApi } from '../fakeBroker.ts';
 
-const eddy = 'EddyOEVBNTcwNTJENDM2Qg';
+const eddyClusterId = 'EddyOEVBNTcwNTJENDM2Qg';
 const quorum = { errorCode: 0, errorMessage: null, leaderId: 1, leaderEpoch: 3, highWatermark: 0 };
 
 describe('a majority, as a cluster tells of it', () => {
@@ -24,41 +24,41 @@ describe('a majority, as a cluster tells of it', () => {
    * Polls until the majority is reported missing, at most `maxPolls` times. Returns whether there is a
    * majority.
    */
-  async function found(
+  async function pollMajority(
     clusterId: string,
-    tells: { leader?: boolean; anything?: boolean },
+    reports: { leader?: boolean; anything?: boolean },
     maxPolls = 10,
   ): Promise<boolean> {
     let isSilent = false;
     const partition = { ...quorum, partitionIndex: 0, currentVoters: [], observers: [] };
     const leader = { errorCode: 0, errorMessage: null, topics: [{ topicName: '', partitions: [partition] }] };
     broker = await FakeBroker.start(
-      answers(metadataApi, 7, () => (isSilent ? undefined : { ...broker.metadata('t'), clusterId })),
-      answers(describeQuorumApi, 0, () => (tells.leader === true ? leader : undefined)),
+      handleApi(metadataApi, 7, () => (isSilent ? undefined : { ...broker.metadata('t'), clusterId })),
+      handleApi(describeQuorumApi, 0, () => (reports.leader === true ? leader : undefined)),
     );
     const profile = { id: 'x', name: 'x', bootstrapServers: [broker.address] };
     const [wire, quorumWire] = [new Wire(profile, { clientId: 'x' }), new Wire(profile, { clientId: 'x' })];
     wires = [wire, quorumWire];
     await describeCluster(wire, []);
-    isSilent = tells.anything === false;
+    isSilent = reports.anything === false;
     const watch = new MajorityWatch(wire, quorumWire);
     for (let polls = 0; polls < maxPolls && watch.hasMajority(); polls++) await sleep(100);
     return watch.hasMajority();
   }
 
   it('is missing when brokers answer, and do not say who leads', async () => {
-    assert.equal(await found(eddy, {}, 300), false);
+    assert.equal(await pollMajority(eddyClusterId, {}, 300), false);
   });
 
   it('is there when one of them says who leads', async () => {
-    assert.equal(await found(eddy, { leader: true }), true);
+    assert.equal(await pollMajority(eddyClusterId, { leader: true }), true);
   });
 
   it('is not missed while a busy cluster answers nothing at all', async () => {
-    assert.equal(await found(eddy, { anything: false }), true);
+    assert.equal(await pollMajority(eddyClusterId, { anything: false }), true);
   });
 
   it('is not missed elsewhere, where elections may take longer', async () => {
-    assert.equal(await found('MkU3OEVBNTcwNTJENDM2Qg', {}), true);
+    assert.equal(await pollMajority('MkU3OEVBNTcwNTJENDM2Qg', {}), true);
   });
 });

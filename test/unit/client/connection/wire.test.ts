@@ -13,7 +13,7 @@ import { produceApi } from '../../../../src/protocol/messages/produce.ts';
 import { shareGroupDescribeApi } from '../../../../src/protocol/messages/shareGroupDescribe.ts';
 import { streamsGroupDescribeApi } from '../../../../src/protocol/messages/streamsGroupDescribe.ts';
 import { decodeRecords } from '../../../../src/protocol/records.ts';
-import { type Answering, answers, FakeBroker } from '../fakeBroker.ts';
+import { type ApiHandler, FakeBroker, handleApi } from '../fakeBroker.ts';
 
 describe('a connection to a broker', () => {
   it('that is reset in the middle of a login is one failed request', async () => {
@@ -40,7 +40,7 @@ describe('a client among brokers of any age', () => {
   let broker: FakeBroker;
   let client: ClusterClient;
 
-  async function connect(...apis: readonly Answering[]): Promise<void> {
+  async function connect(...apis: readonly ApiHandler[]): Promise<void> {
     broker = await FakeBroker.start(...apis);
     client = new ClusterClient({ profile: { id: 'x', name: 'x', bootstrapServers: [broker.address] } });
   }
@@ -53,7 +53,7 @@ describe('a client among brokers of any age', () => {
   it('asks in the highest version that both know', async () => {
     const versions: number[] = [];
     await connect(
-      answers(listGroupsApi, 2, (_, version) => {
+      handleApi(listGroupsApi, 2, (_, version) => {
         versions.push(version);
         return {
           errorCode: 0,
@@ -69,67 +69,67 @@ describe('a client among brokers of any age', () => {
   });
 
   it('marks a broker that is listed and cannot be reached, until it can', async () => {
-    const lone = await FakeBroker.start();
-    const groups = answers(listGroupsApi, 2, () => ({ errorCode: 0, groups: [] }));
-    const port = Number(lone.address.split(':')[1]);
-    lone.close();
+    const stoppedBroker = await FakeBroker.start();
+    const groups = handleApi(listGroupsApi, 2, () => ({ errorCode: 0, groups: [] }));
+    const port = Number(stoppedBroker.address.split(':')[1]);
+    stoppedBroker.close();
     await connect(
       groups,
-      answers(metadataApi, 7, () => {
-        const answer = broker.metadata('t');
-        return { ...answer, brokers: [...answer.brokers, { nodeId: 2, host: '127.0.0.1', port }] };
+      handleApi(metadataApi, 7, () => {
+        const response = broker.metadata('t');
+        return { ...response, brokers: [...response.brokers, { nodeId: 2, host: '127.0.0.1', port }] };
       }),
     );
-    const marks = async () => {
+    const reachability = async () => {
       await client.groups();
       return (await client.metadata()).brokers.map(({ id, unreachable }) => [id, unreachable]);
     };
-    assert.deepEqual(await marks(), [
+    assert.deepEqual(await reachability(), [
       [1, undefined],
       [2, true],
     ]);
-    const back = await FakeBroker.startAt(port, groups);
+    const restartedBroker = await FakeBroker.startAt(port, groups);
     try {
-      assert.deepEqual(await marks(), [
+      assert.deepEqual(await reachability(), [
         [1, undefined],
         [2, undefined],
       ]);
     } finally {
-      back.close();
+      restartedBroker.close();
     }
   });
 
-  for (const [what, before, then] of [
+  for (const [age, oldVersion, newVersion] of [
     ['a newer', 2, 5],
     ['an older', 5, 2],
   ] as const) {
-    it(`goes on with the next look where ${what} broker has started at the same address`, async () => {
+    it(`goes on with the next look where ${age} broker has started at the same address`, async () => {
       const versions: number[] = [];
-      const knowsUpTo = (highest: number): Answering =>
-        answers(listGroupsApi, highest, (_, version) => {
+      const listGroupsUpTo = (maxVersion: number): ApiHandler =>
+        handleApi(listGroupsApi, maxVersion, (_, version) => {
           versions.push(version);
           return { errorCode: 0, groups: [] };
         });
-      await connect(knowsUpTo(before));
+      await connect(listGroupsUpTo(oldVersion));
       await client.groups();
       const port = Number(broker.address.split(':')[1]);
       broker.close();
       await assert.rejects(client.metadata(), { name: 'NETWORK' });
-      broker = await FakeBroker.startAt(port, knowsUpTo(then));
+      broker = await FakeBroker.startAt(port, listGroupsUpTo(newVersion));
       assert.equal((await client.metadata()).topics.length, 1);
       await client.groups();
-      assert.deepEqual(versions, [before, then]);
+      assert.deepEqual(versions, [oldVersion, newVersion]);
     });
   }
 
   it('learns the controller from the quorum as soon as there is one', async () => {
-    const well = { errorCode: 0, errorMessage: null };
+    const noError = { errorCode: 0, errorMessage: null };
     const leader = { leaderId: 7, leaderEpoch: 3, highWatermark: 0, currentVoters: [], observers: [] };
     const topic = {
       topicName: '__cluster_metadata',
-      partitions: [{ ...well, ...leader, partitionIndex: 0 }],
+      partitions: [{ ...noError, ...leader, partitionIndex: 0 }],
     };
-    const quorum = answers(describeQuorumApi, 0, () => ({ ...well, topics: [topic] }));
+    const quorum = handleApi(describeQuorumApi, 0, () => ({ ...noError, topics: [topic] }));
     await connect();
     const seen = [(await client.metadata()).controllerId];
     const port = Number(broker.address.split(':')[1]);
@@ -145,7 +145,7 @@ describe('a client among brokers of any age', () => {
   it('waits as long as a quota asks it to', async () => {
     const times: number[] = [];
     await connect(
-      answers(listGroupsApi, 2, () => {
+      handleApi(listGroupsApi, 2, () => {
         times.push(Date.now());
         return { throttleTimeMs: 120, errorCode: 0, groups: [] };
       }),
@@ -156,16 +156,16 @@ describe('a client among brokers of any age', () => {
   });
 
   it('sends a batch that is too large in halves, in order', async () => {
-    const taken: string[] = [];
+    const appended: string[] = [];
     await connect(
-      answers(produceApi, 8, ({ topicData }) => {
+      handleApi(produceApi, 8, ({ topicData }) => {
         const [partition] = topicData[0]?.partitionData ?? [];
         const values = Array.from(
           decodeRecords(partition?.records ?? Buffer.alloc(0)),
           ({ value }) => `${value}`,
         );
         const errorCode = values.length > 2 ? errorCodes.MESSAGE_TOO_LARGE : 0;
-        const baseOffset = errorCode === 0 ? taken.push(...values) - values.length : -1;
+        const baseOffset = errorCode === 0 ? appended.push(...values) - values.length : -1;
         return {
           responses: [{ name: 't', topicId: '', partitionResponses: [{ index: 0, errorCode, baseOffset }] }],
         };
@@ -173,18 +173,18 @@ describe('a client among brokers of any age', () => {
     );
     const records = ['a', 'b', 'c', 'd', 'e'].map((value) => ({ topic: 't', value: Buffer.from(value) }));
     const sent = await client.produce(records, { acks: '1' });
-    assert.deepEqual([taken.join(''), sent.map(({ offset }) => offset)], ['abcde', [0, 1, 2, 3, 4]]);
+    assert.deepEqual([appended.join(''), sent.map(({ offset }) => offset)], ['abcde', [0, 1, 2, 3, 4]]);
   });
 
   it('tells once that a broker cannot be read, and ends', async () => {
     await connect();
-    const told: string[] = [];
-    const reading = await client.read(
+    const errorNames: string[] = [];
+    const reader = await client.read(
       { ranges: [{ topic: 't', partition: 0, offset: 0 }] },
-      { onRecords: async () => undefined, onError: ({ name }) => told.push(name) },
+      { onRecords: async () => undefined, onError: ({ name }) => errorNames.push(name) },
     );
-    await reading.done;
-    assert.deepEqual(told, ['UNSUPPORTED']);
+    await reader.done;
+    assert.deepEqual(errorNames, ['UNSUPPORTED']);
   });
 
   it('describes groups of every protocol, each by its own question', async () => {
@@ -194,35 +194,51 @@ describe('a client among brokers of any age', () => {
       groupState: 'Stable',
       groupType,
     }));
-    const about = { errorCode: 0, groupState: 'Stable', groupEpoch: 3, assignmentEpoch: 3 };
-    const who = { memberId: 'm', memberEpoch: 3, clientId: 'c', clientHost: '/127.0.0.1' };
+    const groupDefaults = { errorCode: 0, groupState: 'Stable', groupEpoch: 3, assignmentEpoch: 3 };
+    const memberDefaults = { memberId: 'm', memberEpoch: 3, clientId: 'c', clientHost: '/127.0.0.1' };
     const tasks = (activeTasks: readonly { subtopologyId: string; partitions: readonly number[] }[]) => ({
       activeTasks,
       standbyTasks: [],
       warmupTasks: [],
     });
-    const part = { repartitionSinkTopics: [], stateChangelogTopics: [], repartitionSourceTopics: [] };
+    const subtopologyDefaults = {
+      repartitionSinkTopics: [],
+      stateChangelogTopics: [],
+      repartitionSourceTopics: [],
+    };
     await connect(
-      answers(listGroupsApi, 5, () => ({ errorCode: 0, groups: listed })),
-      answers(offsetFetchApi, 9, () => ({ groups: [] })),
-      answers(shareGroupDescribeApi, 1, () => {
+      handleApi(listGroupsApi, 5, () => ({ errorCode: 0, groups: listed })),
+      handleApi(offsetFetchApi, 9, () => ({ groups: [] })),
+      handleApi(shareGroupDescribeApi, 1, () => {
         const topicPartitions = [{ topicId: zeroUuid, topicName: 't', partitions: [0] }];
-        const member = { ...who, subscribedTopicNames: ['t'], assignment: { topicPartitions } };
-        const group = { ...about, groupId: 'share', assignorName: 'simple', members: [member] };
+        const member = { ...memberDefaults, subscribedTopicNames: ['t'], assignment: { topicPartitions } };
+        const group = { ...groupDefaults, groupId: 'share', assignorName: 'simple', members: [member] };
         return { throttleTimeMs: 0, groups: [group] };
       }),
-      answers(streamsGroupDescribeApi, 0, () => {
-        const topology = { epoch: 1, subtopologies: [{ ...part, subtopologyId: '0', sourceTopics: ['t'] }] };
+      handleApi(streamsGroupDescribeApi, 0, () => {
+        const topology = {
+          epoch: 1,
+          subtopologies: [{ ...subtopologyDefaults, subtopologyId: '0', sourceTopics: ['t'] }],
+        };
         const assignment = tasks([{ subtopologyId: '0', partitions: [0] }]);
-        const more = {
+        const streamsFields = {
           topologyEpoch: 1,
           processId: 'p',
           clientTags: [],
           taskOffsets: [],
           taskEndOffsets: [],
         };
-        const member = { ...who, ...more, assignment, targetAssignment: assignment, isClassic: false };
-        return { throttleTimeMs: 0, groups: [{ ...about, groupId: 'streams', topology, members: [member] }] };
+        const member = {
+          ...memberDefaults,
+          ...streamsFields,
+          assignment,
+          targetAssignment: assignment,
+          isClassic: false,
+        };
+        return {
+          throttleTimeMs: 0,
+          groups: [{ ...groupDefaults, groupId: 'streams', topology, members: [member] }],
+        };
       }),
     );
     const groups = await client.describeGroups();

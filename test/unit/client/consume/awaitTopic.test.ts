@@ -19,9 +19,9 @@ describe('waiting for a topic', () => {
   });
 
   it('ends when nobody wants it any more', async () => {
-    let isWanted = true;
-    const waiting = awaitTopic(new FakeCluster().connection.service, 'orders', () => isWanted, 5);
-    isWanted = false;
+    let isActive = true;
+    const waiting = awaitTopic(new FakeCluster().connection.service, 'orders', () => isActive, 5);
+    isActive = false;
     await clock.advance(5);
     assert.equal(await waiting, undefined);
   });

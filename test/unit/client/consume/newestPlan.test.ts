@@ -27,57 +27,57 @@ function log(
   };
 }
 
-const every = (count: number, from = 0): number[] =>
+const sequence = (count: number, from = 0): number[] =>
   Array.from({ length: count }, (_, index) => from + index);
 
 /** Follows a plan to its end. */
-function newest(wanted: number, logs: readonly Log[], stable?: number) {
+function runPlan(count: number, logs: readonly Log[], stable?: number) {
   const partitions = logs.map(({ end }, partition) => ({ partition, low: 0, end, stable: stable ?? end }));
-  const plan = new NewestPlan(wanted, partitions);
+  const plan = new NewestPlan(count, partitions);
   const read: StoredRecord[] = [];
   const rounds: number[] = [];
-  for (let stretches = plan.next(); stretches.length > 0; stretches = plan.next()) {
-    const found = stretches.flatMap(({ partition, offset, until }) =>
-      (logs[partition]?.records ?? []).filter((one) => one.offset >= offset && one.offset < until),
+  for (let ranges = plan.next(); ranges.length > 0; ranges = plan.next()) {
+    const fetched = ranges.flatMap(({ partition, offset, until }) =>
+      (logs[partition]?.records ?? []).filter((stored) => stored.offset >= offset && stored.offset < until),
     );
-    read.push(...found);
-    rounds.push(found.length);
-    plan.addResults(found);
+    read.push(...fetched);
+    rounds.push(fetched.length);
+    plan.addResults(fetched);
   }
-  return { read, rounds, kept: byAge(read).slice(-wanted) };
+  return { read, rounds, selected: byAge(read).slice(-count) };
 }
 
 describe('the newest records', () => {
   it('of one partition are its last ones, read at once', () => {
-    const { kept, rounds } = newest(100, [log(0, every(1_000), 1_000, () => 7)]);
-    assert.deepEqual([rounds, kept[0]?.offset, kept.length], [[100], 900, 100]);
+    const { selected, rounds } = runPlan(100, [log(0, sequence(1_000), 1_000, () => 7)]);
+    assert.deepEqual([rounds, selected[0]?.offset, selected.length], [[100], 900, 100]);
   });
 
   it('are all there are where one of fifty partitions has them all', () => {
-    const logs = every(50).map((partition) =>
-      log(partition, partition === 7 ? every(1_000) : [], partition === 7 ? 1_000 : 0),
+    const logs = sequence(50).map((partition) =>
+      log(partition, partition === 7 ? sequence(1_000) : [], partition === 7 ? 1_000 : 0),
     );
-    assert.deepEqual(newest(5_000, logs).rounds, [1_000]);
+    assert.deepEqual(runPlan(5_000, logs).rounds, [1_000]);
   });
 
   it('are those of the busy partition where the others have had nothing new for long', () => {
-    const logs = every(50).map((partition) =>
+    const logs = sequence(50).map((partition) =>
       partition === 7
-        ? log(7, every(20_000), 20_000, (offset) => 1e9 + offset)
-        : log(partition, every(500), 500),
+        ? log(7, sequence(20_000), 20_000, (offset) => 1e9 + offset)
+        : log(partition, sequence(500), 500),
     );
-    const { kept, read, rounds } = newest(5_000, logs);
-    assert.ok(kept.every(({ partition }) => partition === 7));
+    const { selected, read, rounds } = runPlan(5_000, logs);
+    assert.ok(selected.every(({ partition }) => partition === 7));
     assert.ok(read.length < 13_000 && rounds.length <= 3, `${read.length} in ${rounds.length} rounds`);
   });
 
   it('are found behind long gaps, without reading anything twice', () => {
-    const offsets = [...every(100), ...every(3, 999_000)];
-    const { kept, read, rounds } = newest(50, [log(0, offsets, 1_000_000)]);
-    assert.equal(kept.length, 50);
+    const offsets = [...sequence(100), ...sequence(3, 999_000)];
+    const { selected, read, rounds } = runPlan(50, [log(0, offsets, 1_000_000)]);
+    assert.equal(selected.length, 50);
     assert.equal(new Set(read).size, read.length);
     assert.ok(rounds.length < 10, `${rounds.length} rounds`);
-    assert.equal(newest(500, [log(0, offsets, 1_000_000)]).kept.length, 103);
+    assert.equal(runPlan(500, [log(0, offsets, 1_000_000)]).selected.length, 103);
   });
 
   it('begin at the oldest open transaction, and reach behind it', () => {
@@ -110,17 +110,22 @@ describe('the newest records', () => {
       fc.property(
         fc.array(partition, { minLength: 1, maxLength: 6 }),
         fc.integer({ min: 1, max: 80 }),
-        (made, wanted) => {
-          const logs = made.map(({ gaps, pace }, index) => {
+        (specs, count) => {
+          const logs = specs.map(({ gaps, pace }, index) => {
             let offset = -1;
             const offsets = gaps.map((gap) => (offset += gap));
-            return log(index, offsets, offset + 1, (one) => 1_000_000 - (offset - one) * pace);
+            return log(
+              index,
+              offsets,
+              offset + 1,
+              (recordOffset) => 1_000_000 - (offset - recordOffset) * pace,
+            );
           });
           const all = byAge(logs.flatMap(({ records }) => records));
-          const { kept } = newest(wanted, logs);
-          assert.equal(kept.length, Math.min(wanted, all.length));
+          const { selected } = runPlan(count, logs);
+          assert.equal(selected.length, Math.min(count, all.length));
           const times = (records: readonly StoredRecord[]) => records.map(({ timestamp }) => timestamp);
-          assert.deepEqual(times(kept), times(all.slice(-wanted)));
+          assert.deepEqual(times(selected), times(all.slice(-count)));
         },
       ),
       { numRuns: 500 },

@@ -29,13 +29,13 @@ class TestClock implements PacerClock {
 }
 
 /** Works without pause whenever it may; counts. */
-function worker(pacer: Pacer): { done: number } {
+function startWorker(pacer: Pacer): { done: number } {
   const work = { done: 0 };
   const run = (): void => {
     for (;;) {
-      const turn = pacer.acquire();
-      if (turn !== undefined) {
-        void turn.then(() => {
+      const permit = pacer.acquire();
+      if (permit !== undefined) {
+        void permit.then(() => {
           work.done++;
           run();
         });
@@ -59,7 +59,7 @@ async function advance(clock: TestClock, milliseconds: number): Promise<void> {
 describe('pacer', () => {
   it('lets through as many a second as it was told', async () => {
     const clock = new TestClock();
-    const work = worker(new Pacer(20, clock));
+    const work = startWorker(new Pacer(20, clock));
     await advance(clock, 10_000);
     assert.ok(Math.abs(work.done - 200) <= 3, `${work.done} in ten seconds`);
   });
@@ -67,16 +67,16 @@ describe('pacer', () => {
   it('shares the rate among all who wait', async () => {
     const clock = new TestClock();
     const pacer = new Pacer(20, clock);
-    const [one, two] = [worker(pacer), worker(pacer)];
+    const [first, second] = [startWorker(pacer), startWorker(pacer)];
     await advance(clock, 10_000);
-    assert.ok(Math.abs(one.done + two.done - 200) <= 4, `${one.done} and ${two.done}`);
-    assert.ok(Math.abs(one.done - two.done) <= 2, `${one.done} and ${two.done}`);
+    assert.ok(Math.abs(first.done + second.done - 200) <= 4, `${first.done} and ${second.done}`);
+    assert.ok(Math.abs(first.done - second.done) <= 2, `${first.done} and ${second.done}`);
   });
 
   it('lets nothing through at rate 0 until the rate is set', async () => {
     const clock = new TestClock();
     const pacer = new Pacer(0, clock);
-    const work = worker(pacer);
+    const work = startWorker(pacer);
     await advance(clock, 5_000);
     assert.equal(work.done, 0);
     pacer.setRate(10);

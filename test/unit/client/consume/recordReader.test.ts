@@ -6,7 +6,7 @@ import type { StoredRecord } from '../../../../src/messages/message.ts';
 import { controlRecordType, encodeControlKey } from '../../../../src/protocol/controlRecords.ts';
 import { encodeBatch, type NewBatch } from '../../../../src/protocol/records.ts';
 
-const all = [0, 1, 2, 3, 4];
+const allDeltas = [0, 1, 2, 3, 4];
 
 /** Offsets 10 to 14, of which some are there. */
 function batch(change: Partial<NewBatch>, deltas: readonly number[]): Buffer {
@@ -28,15 +28,15 @@ function read(
   batches: readonly Buffer[],
   transactions: Parameters<typeof readFetchedRecords>[2] = {},
 ): { records: readonly StoredRecord[]; offsets: readonly number[]; next: number } {
-  const place = { topic: 't', partition: 0, ...position };
-  const found = readFetchedRecords(place, Buffer.concat(batches), transactions);
-  const records = [...{ [Symbol.iterator]: () => found }];
-  return { records, offsets: records.map(({ offset }) => offset), next: place.offset };
+  const cursor = { topic: 't', partition: 0, ...position };
+  const iterator = readFetchedRecords(cursor, Buffer.concat(batches), transactions);
+  const records = [...{ [Symbol.iterator]: () => iterator }];
+  return { records, offsets: records.map(({ offset }) => offset), next: cursor.offset };
 }
 
 describe('readableRecords', () => {
   it('skips what lies before the asked offset in the first batch', () => {
-    assert.deepEqual(read({ offset: 12 }, [batch({}, all)]).offsets, [12, 13, 14]);
+    assert.deepEqual(read({ offset: 12 }, [batch({}, allDeltas)]).offsets, [12, 13, 14]);
   });
 
   it('moves behind offsets that compaction took away', () => {
@@ -66,19 +66,19 @@ describe('readableRecords', () => {
   });
 
   it('leaves alone the batch that an answer cuts off', () => {
-    const cut = batch({ baseOffset: 15 }, all).subarray(0, 80);
-    const { offsets, next } = read({ offset: 10 }, [batch({}, all), cut]);
+    const truncated = batch({ baseOffset: 15 }, allDeltas).subarray(0, 80);
+    const { offsets, next } = read({ offset: 10 }, [batch({}, allDeltas), truncated]);
     assert.deepEqual([offsets, next], [[10, 11, 12, 13, 14], 15]);
   });
 
   it('ends before its until, and is then behind it', () => {
-    const { offsets, next } = read({ offset: 11, until: 13 }, [batch({}, all)]);
+    const { offsets, next } = read({ offset: 11, until: 13 }, [batch({}, allDeltas)]);
     assert.deepEqual([offsets, next], [[11, 12], 15]);
   });
 
   it('stands behind a batch that cannot be read', () => {
     const position = { topic: 't', partition: 0, offset: 10 };
-    const broken = batch({ codec: 1, compression: codecs }, all);
+    const broken = batch({ codec: 1, compression: codecs }, allDeltas);
     broken.fill(0xff, 70);
     assert.throws(() => readFetchedRecords(position, broken).next(), /cannot be decompressed/);
     assert.equal(position.offset, 15);
@@ -86,19 +86,19 @@ describe('readableRecords', () => {
 });
 
 describe('readableRecords of transactions', () => {
-  const one = (baseOffset: number, change: Partial<NewBatch> = {}): Buffer =>
+  const singleRecordBatch = (baseOffset: number, change: Partial<NewBatch> = {}): Buffer =>
     batch({ baseOffset, lastOffsetDelta: 0, producerId: 7, transactional: true, ...change }, [0]);
   const marker = (baseOffset: number, type: 'abort' | 'commit', producerId = 7): Buffer => {
     const record = { key: encodeControlKey(controlRecordType[type]), value: Buffer.alloc(6) };
-    return one(baseOffset, { producerId, control: true, records: [record] });
+    return singleRecordBatch(baseOffset, { producerId, control: true, records: [record] });
   };
   const batches = [
-    one(10),
-    one(11),
-    one(12, { producerId: 8 }),
-    one(13, { transactional: false }),
+    singleRecordBatch(10),
+    singleRecordBatch(11),
+    singleRecordBatch(12, { producerId: 8 }),
+    singleRecordBatch(13, { transactional: false }),
     marker(14, 'abort'),
-    one(15),
+    singleRecordBatch(15),
   ];
   const aborted = [{ producerId: 7, firstOffset: 11 }];
   const outcomes = (records: readonly StoredRecord[]) =>
@@ -126,12 +126,19 @@ describe('readableRecords of transactions', () => {
 
   it('marks open ones until they end, also in a later answer', () => {
     const open = new Map();
-    const first = read({ offset: 10 }, [one(10), one(11, { producerId: 8 })], { open }).records;
+    const first = read({ offset: 10 }, [singleRecordBatch(10), singleRecordBatch(11, { producerId: 8 })], {
+      open,
+    }).records;
     assert.deepEqual(outcomes(first), [
       [10, 'open'],
       [11, 'open'],
     ]);
-    const later = [one(12), marker(13, 'commit'), marker(14, 'abort', 8), one(15)];
+    const later = [
+      singleRecordBatch(12),
+      marker(13, 'commit'),
+      marker(14, 'abort', 8),
+      singleRecordBatch(15),
+    ];
     const second = read({ offset: 12 }, later, { open }).records;
     assert.deepEqual(outcomes([...first, ...second]), [
       [10, 'committed'],

@@ -21,8 +21,8 @@ function group(
 
 function partition(topic: string, index: number, change: Partial<GroupPartition>): GroupPartition {
   const offsets = { start: undefined, end: undefined, committed: undefined };
-  const nothing = { ...offsets, lag: undefined, removed: 0, memberId: undefined };
-  return { topic, partition: index, ...nothing, ...change };
+  const defaults = { ...offsets, lag: undefined, removed: 0, memberId: undefined };
+  return { topic, partition: index, ...defaults, ...change };
 }
 
 describe('groupsByTopic', () => {
@@ -50,9 +50,9 @@ describe('groupsByTopic', () => {
   const audit = group('audit', [partition('orders', 0, { lag: 0 })]);
 
   it('lists the groups of each topic with lag and owners', () => {
-    const found = groupsByTopic([billing, audit]);
+    const byTopic = groupsByTopic([billing, audit]);
     const rows = (topic: string) =>
-      found.get(topic)?.map((item) => [item.group.groupId, item.partitions.length, item.lag, item.members]);
+      byTopic.get(topic)?.map((item) => [item.group.groupId, item.partitions.length, item.lag, item.members]);
     assert.deepEqual(rows('orders'), [
       ['billing', 3, 7, 2],
       ['audit', 1, 0, 0],
@@ -62,8 +62,9 @@ describe('groupsByTopic', () => {
   });
 
   it('counts who waits for a partition as the tree does in the group itself, and nobody who reads other topics', () => {
-    const members = (...of: readonly GroupMember[]) =>
-      groupsByTopic([group('billing', [partition('orders', 0, {})], of)]).get('orders')?.[0]?.members;
+    const members = (...groupMembers: readonly GroupMember[]) =>
+      groupsByTopic([group('billing', [partition('orders', 0, {})], groupMembers)]).get('orders')?.[0]
+        ?.members;
     assert.equal(members(member('a', [0], ['orders']), member('idle', [], ['orders'])), 2);
     assert.equal(members(member('a', [0], ['orders']), member('b', [], ['refunds'])), 1);
     assert.equal(

@@ -9,7 +9,7 @@ import { describeGroupsApi } from '../../../../src/protocol/messages/describeGro
 import { listGroupsApi } from '../../../../src/protocol/messages/listGroups.ts';
 import { listOffsetsApi } from '../../../../src/protocol/messages/listOffsets.ts';
 import { offsetFetchApi } from '../../../../src/protocol/messages/offsetFetch.ts';
-import { answers, FakeBroker } from '../fakeBroker.ts';
+import { FakeBroker, handleApi } from '../fakeBroker.ts';
 
 const earliest = -2;
 
@@ -17,7 +17,7 @@ describe('the lag of a group', () => {
   let requests: string[] = [];
 
   /** Of group `billing` on topic `t`, in its only partition. */
-  async function progress(committedOffset: number, low: number, high: number) {
+  async function measureLag(committedOffset: number, low: number, high: number) {
     requests = [];
     const listed = {
       groupId: 'billing',
@@ -28,16 +28,16 @@ describe('the lag of a group', () => {
     const described = { ...listed, errorCode: 0, protocolData: '', members: [] };
     const partition = { partitionIndex: 0, errorCode: 0 };
     const broker = await FakeBroker.start(
-      answers(listGroupsApi, 4, () => ({ errorCode: 0, groups: [listed] })),
-      answers(describeGroupsApi, 5, () => ({ groups: [described] })),
-      answers(offsetFetchApi, 8, () => {
+      handleApi(listGroupsApi, 4, () => ({ errorCode: 0, groups: [listed] })),
+      handleApi(describeGroupsApi, 5, () => ({ groups: [described] })),
+      handleApi(offsetFetchApi, 8, () => {
         requests.push('commits');
         const topics = [
           { name: 't', topicId: '', partitions: [{ ...partition, committedOffset, metadata: '' }] },
         ];
         return { groups: [{ groupId: 'billing', errorCode: 0, topics }] };
       }),
-      answers(listOffsetsApi, 5, ({ topics }) => {
+      handleApi(listOffsetsApi, 5, ({ topics }) => {
         const timestamp = topics[0]?.partitions[0]?.timestamp;
         requests.push('offsets');
         const offset = timestamp === earliest ? low : high;
@@ -58,18 +58,18 @@ describe('the lag of a group', () => {
   }
 
   it('is what can still be read, and what was removed before is a number of its own', async () => {
-    assert.deepEqual(await progress(0, 50, 100), [50, 50, 0]);
-    assert.deepEqual(await progress(5, 100, 100), [0, 95, 0]);
-    assert.deepEqual(await progress(60, 50, 100), [40, 0, 0]);
+    assert.deepEqual(await measureLag(0, 50, 100), [50, 50, 0]);
+    assert.deepEqual(await measureLag(5, 100, 100), [0, 95, 0]);
+    assert.deepEqual(await measureLag(60, 50, 100), [40, 0, 0]);
   });
 
   it('is not known while the committed offset is beyond the end', async () => {
-    assert.deepEqual(await progress(500, 0, 10), [undefined, 0, 1]);
-    assert.deepEqual(await progress(10, 0, 10), [0, 0, 0]);
+    assert.deepEqual(await measureLag(500, 0, 10), [undefined, 0, 1]);
+    assert.deepEqual(await measureLag(10, 0, 10), [0, 0, 0]);
   });
 
   it('takes the same few requests, and offsets after commits: a group that reads is not beyond the end', async () => {
-    await progress(0, 0, 10);
+    await measureLag(0, 0, 10);
     assert.deepEqual(requests, ['commits', 'offsets', 'offsets']);
   });
 });

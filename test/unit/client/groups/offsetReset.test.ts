@@ -8,22 +8,22 @@ import {
 } from '../../../../src/client/groups/offsetReset.ts';
 
 const partition: ResetPartition = { topic: 'a', partition: 0, low: 10, high: 100, committed: 40, atTime: 70 };
-const to = (target: ResetTarget, change: Partial<ResetPartition> = {}) =>
+const planFor = (target: ResetTarget, change: Partial<ResetPartition> = {}) =>
   planReset([{ ...partition, ...change }], target)[0];
 
 describe('a reset of offsets', () => {
   it('goes to the ends, to a time, to an offset, or so far from where the group is', () => {
-    assert.equal(to({ kind: 'earliest' })?.to, 10);
-    assert.equal(to({ kind: 'latest' })?.to, 100);
-    assert.equal(to({ kind: 'time', timestamp: 1 })?.to, 70);
-    assert.equal(to({ kind: 'time', timestamp: 1 }, { atTime: undefined })?.to, 100);
-    assert.equal(to({ kind: 'offset', offset: 55 })?.to, 55);
-    assert.equal(to({ kind: 'shift', by: -5 })?.to, 35);
-    assert.equal(to({ kind: 'shift', by: -5 }, { committed: undefined })?.to, 95);
+    assert.equal(planFor({ kind: 'earliest' })?.to, 10);
+    assert.equal(planFor({ kind: 'latest' })?.to, 100);
+    assert.equal(planFor({ kind: 'time', timestamp: 1 })?.to, 70);
+    assert.equal(planFor({ kind: 'time', timestamp: 1 }, { atTime: undefined })?.to, 100);
+    assert.equal(planFor({ kind: 'offset', offset: 55 })?.to, 55);
+    assert.equal(planFor({ kind: 'shift', by: -5 })?.to, 35);
+    assert.equal(planFor({ kind: 'shift', by: -5 }, { committed: undefined })?.to, 95);
   });
 
   it('says where it cannot go as far as asked', () => {
-    assert.deepEqual(to({ kind: 'offset', offset: 5 }), {
+    assert.deepEqual(planFor({ kind: 'offset', offset: 5 }), {
       topic: 'a',
       partition: 0,
       from: 40,
@@ -31,8 +31,8 @@ describe('a reset of offsets', () => {
       lag: 90,
       clamped: true,
     });
-    assert.equal(to({ kind: 'shift', by: 1_000 })?.clamped, true);
-    assert.equal(to({ kind: 'latest' })?.clamped, false);
+    assert.equal(planFor({ kind: 'shift', by: 1_000 })?.clamped, true);
+    assert.equal(planFor({ kind: 'latest' })?.clamped, false);
   });
 
   it('stays within the partition, in order of topic and partition', () => {

@@ -25,12 +25,12 @@ const failed = (retriable: boolean): PublishResult => ({
 });
 const settle = () => new Promise((resolve) => setImmediate(resolve));
 
-class Run {
-  totals: PublishResult[] = [];
+class ScheduleHarness {
+  results: PublishResult[] = [];
   ended = 0;
   isTimerOn = false;
   next: () => Promise<PublishResult | undefined> = async () => sent;
-  asked = 0;
+  sendCount = 0;
   tick: () => void = () => assert.fail('it has not started');
   readonly schedule: PublishSchedule;
 
@@ -39,9 +39,9 @@ class Run {
       intervalMs: 3_000,
       stopAfter,
       send: async () => {
-        this.asked += 1;
+        this.sendCount += 1;
         const result = await this.next();
-        if (result !== undefined) this.totals.push(result);
+        if (result !== undefined) this.results.push(result);
         return result;
       },
       ended: () => {
@@ -61,60 +61,60 @@ class Run {
 
 describe('a schedule', () => {
   it('sends at once, then at each interval', async () => {
-    const run = new Run();
+    const run = new ScheduleHarness();
     run.schedule.start();
     await settle();
     run.tick();
     await settle();
     assert.deepEqual(
-      run.totals.map(({ copies }) => copies),
+      run.results.map(({ copies }) => copies),
       [1, 1],
     );
     run.schedule.stop();
     run.tick();
     await settle();
-    assert.deepEqual([run.asked, run.isTimerOn, run.ended], [2, false, 1]);
+    assert.deepEqual([run.sendCount, run.isTimerOn, run.ended], [2, false, 1]);
   });
 
   it('finishes a send that waits when it is stopped, and is over then', async () => {
-    const run = new Run();
-    let answer: (send: PublishResult) => void = () => undefined;
+    const run = new ScheduleHarness();
+    let resolveSend: (send: PublishResult) => void = () => undefined;
     run.next = () =>
       new Promise((resolve) => {
-        answer = resolve;
+        resolveSend = resolve;
       });
     run.schedule.start();
     run.schedule.stop();
     run.schedule.stop();
     assert.deepEqual([run.isTimerOn, run.ended], [false, 0]);
-    answer(sent);
+    resolveSend(sent);
     await settle();
-    assert.deepEqual([run.totals.length, run.ended], [1, 1]);
+    assert.deepEqual([run.results.length, run.ended], [1, 1]);
   });
 
   it('does not overtake a send that takes its time', async () => {
-    const run = new Run();
-    let answer: (send: PublishResult) => void = () => undefined;
+    const run = new ScheduleHarness();
+    let resolveSend: (send: PublishResult) => void = () => undefined;
     run.next = () =>
       new Promise((resolve) => {
-        answer = resolve;
+        resolveSend = resolve;
       });
     run.schedule.start();
     run.tick();
     run.tick();
-    assert.equal(run.asked, 1);
-    answer(sent);
+    assert.equal(run.sendCount, 1);
+    resolveSend(sent);
     await settle();
     run.tick();
-    assert.equal(run.asked, 2);
+    assert.equal(run.sendCount, 2);
   });
 
   it('goes on over failures that may pass, and ends after five in a row', async () => {
-    const run = new Run();
+    const run = new ScheduleHarness();
     run.next = async () => failed(true);
     run.schedule.start();
     await settle();
-    for (let more = 0; more < 3; more++) {
+    for (let attempt = 0; attempt < 3; attempt++) {
       run.tick();
       await settle();
     }
@@ -122,7 +122,7 @@ describe('a schedule', () => {
     run.tick();
     await settle();
     run.next = async () => failed(true);
-    for (let more = 0; more < 5; more++) {
+    for (let attempt = 0; attempt < 5; attempt++) {
       assert.equal(run.ended, 0);
       run.tick();
       await settle();
@@ -132,7 +132,7 @@ describe('a schedule', () => {
 
   it('ends at a failure that does not pass, and when there is nothing to send to', async () => {
     for (const outcome of [failed(false), undefined]) {
-      const run = new Run();
+      const run = new ScheduleHarness();
       run.next = async () => outcome;
       run.schedule.start();
       await settle();
@@ -141,7 +141,7 @@ describe('a schedule', () => {
   });
 
   it('ends by itself when it has sent as often as it was to; what failed does not count', async () => {
-    const run = new Run(2);
+    const run = new ScheduleHarness(2);
     run.next = async () => failed(true);
     run.schedule.start();
     await settle();
@@ -153,6 +153,6 @@ describe('a schedule', () => {
     await settle();
     run.tick();
     await settle();
-    assert.deepEqual([run.asked, run.ended, run.isTimerOn], [3, 1, false]);
+    assert.deepEqual([run.sendCount, run.ended, run.isTimerOn], [3, 1, false]);
   });
 });

@@ -23,54 +23,54 @@ describe('the encoder of a topic', () => {
   after(() => rmSync(folder, { recursive: true }));
 
   function load(format: string, schema = '', context: Partial<EncoderContext> = {}, topic = 'orders') {
-    const wanted = parseSchemaFormat(format, schema);
-    assert.ok(wanted);
+    const schemaFormat = parseSchemaFormat(format, schema);
+    assert.ok(schemaFormat);
     return loadEncoder(
-      { ...wanted, topic, side: 'value' },
+      { ...schemaFormat, topic, side: 'value' },
       { registry: listedRegistry, choices: noChoices, folder, l10n: englishLocalizer, ...context },
     );
   }
 
   /** `{"id":1}` in hex, or why there is no encoder. */
-  async function written(...asked: Parameters<typeof load>): Promise<string> {
-    const loaded = await load(...asked);
+  async function encodeSample(...args: Parameters<typeof load>): Promise<string> {
+    const loaded = await load(...args);
     if (loaded.failure !== undefined) return `${loaded.failure.cause}: ${loaded.failure.message}`;
     const encoded = loaded.encoder.encode('{"id":1}');
     assert.ok(encoded.problems === undefined);
     return Buffer.from(encoded.bytes).toString('hex');
   }
 
-  const team = (value: unknown) => ({
+  const teamChoices = (value: unknown) => ({
     choices: parseTopicChoices(JSON.stringify({ topics: [{ topic: '*', value }] }), folder),
   });
 
   it('frames with the id of the latest version, of a named one, or of a registered file', async () => {
-    assert.equal(await written('avro'), '000000000702');
-    assert.equal(await written('avro', 'orders-value 1'), '000000000602');
-    assert.equal(await written('avro', 'order.avsc'), '000000000702');
+    assert.equal(await encodeSample('avro'), '000000000702');
+    assert.equal(await encodeSample('avro', 'orders-value 1'), '000000000602');
+    assert.equal(await encodeSample('avro', 'order.avsc'), '000000000702');
     assert.equal(
-      await written('avro', '', { registry: { ...listedRegistry, idBytes: 8 } }),
+      await encodeSample('avro', '', { registry: { ...listedRegistry, idBytes: 8 } }),
       '00000000000000000702',
     );
   });
 
   it('names the message of a .proto in the frame', async () => {
-    assert.equal(await written('protobuf', 'shop'), '0000000009000801');
-    assert.equal(await written('protobuf(Refund)', 'shop'), '000000000902021001');
-    assert.match(await written('protobuf(Other)', 'shop'), /It has Order, Refund/);
+    assert.equal(await encodeSample('protobuf', 'shop'), '0000000009000801');
+    assert.equal(await encodeSample('protobuf(Refund)', 'shop'), '000000000902021001');
+    assert.match(await encodeSample('protobuf(Other)', 'shop'), /It has Order, Refund/);
   });
 
   it('writes the message that the team reads the topic as', async () => {
     const registry = { ...listedRegistry, version: () => listedRegistry.version('shop', 1) };
     assert.equal(
-      await written('protobuf', '', { registry, ...team({ message: 'Refund' }) }),
+      await encodeSample('protobuf', '', { registry, ...teamChoices({ message: 'Refund' }) }),
       '000000000902021001',
     );
   });
 
   it('writes no frame with a file in the format', async () => {
-    assert.equal(await written('avro(order.avsc)'), '02');
-    assert.equal(await written('json-schema(order.json)'), Buffer.from('{"id":1}').toString('hex'));
+    assert.equal(await encodeSample('avro(order.avsc)'), '02');
+    assert.equal(await encodeSample('json-schema(order.json)'), Buffer.from('{"id":1}').toString('hex'));
   });
 
   it('registers nothing, says what could be, and still checks values', async () => {
@@ -81,22 +81,31 @@ describe('the encoder of a topic', () => {
   });
 
   it('says why there is none', async () => {
-    assert.match(await written('avro', 'other'), /^schema: Subject "other" does not exist/);
-    assert.match(await written('avro', 'orders-value 3'), /no version 3. The latest version is 2/);
-    assert.match(await written('protobuf'), /Change the format to avro/);
-    assert.match(await written('avro(none.avsc)'), /does not exist/);
-    assert.match(await written('avro(order.avsc)', '', { root: join(folder, 'inner') }), /outside/);
-    assert.match(await written('avro', '', { registry: undefined }), /^noRegistry/);
+    assert.match(await encodeSample('avro', 'other'), /^schema: Subject "other" does not exist/);
+    assert.match(await encodeSample('avro', 'orders-value 3'), /no version 3. The latest version is 2/);
+    assert.match(await encodeSample('protobuf'), /Change the format to avro/);
+    assert.match(await encodeSample('avro(none.avsc)'), /does not exist/);
+    assert.match(await encodeSample('avro(order.avsc)', '', { root: join(folder, 'inner') }), /outside/);
+    assert.match(await encodeSample('avro', '', { registry: undefined }), /^noRegistry/);
     const version = () => Promise.reject(new RegistryError('unreachable', 'away'));
-    assert.equal(await written('avro', '', { registry: { ...listedRegistry, version } }), 'registry: away');
+    assert.equal(
+      await encodeSample('avro', '', { registry: { ...listedRegistry, version } }),
+      'registry: away',
+    );
   });
 
   it('follows the choice of the team where no schema is named', async () => {
-    assert.equal(await written('avro', '', team('order.avsc')), '000000000702');
-    assert.equal(await written('avro', '', team('order.avsc'), 'without-subject'), '02');
-    assert.equal(await written('avro', '', team({ subject: 'orders-value', frame: 'none' })), '02');
-    assert.equal(await written('avro', 'orders-value 1', team('next.avsc')), '000000000602');
-    assert.match(await written('avro', '', team({ file: 'order.avsc', frame: 'glue' })), /not write/);
-    assert.match(await written('avro', '', team({ fiel: 'order.avsc' })), /schemas.json:1/);
+    assert.equal(await encodeSample('avro', '', teamChoices('order.avsc')), '000000000702');
+    assert.equal(await encodeSample('avro', '', teamChoices('order.avsc'), 'without-subject'), '02');
+    assert.equal(
+      await encodeSample('avro', '', teamChoices({ subject: 'orders-value', frame: 'none' })),
+      '02',
+    );
+    assert.equal(await encodeSample('avro', 'orders-value 1', teamChoices('next.avsc')), '000000000602');
+    assert.match(
+      await encodeSample('avro', '', teamChoices({ file: 'order.avsc', frame: 'glue' })),
+      /not write/,
+    );
+    assert.match(await encodeSample('avro', '', teamChoices({ fiel: 'order.avsc' })), /schemas.json:1/);
   });
 });

@@ -20,15 +20,16 @@ const listed: readonly SubjectVersion[] = [
   },
 ];
 
-const of = (subject: string): readonly SubjectVersion[] => listed.filter((one) => one.subject === subject);
+const versionsOf = (subject: string): readonly SubjectVersion[] =>
+  listed.filter((schema) => schema.subject === subject);
 
 export const listedRegistry: RegistryService = {
   url: 'listed',
   idBytes: 4,
-  versions: async (subject) => of(subject).map(({ version }) => version),
+  versions: async (subject) => versionsOf(subject).map(({ version }) => version),
   version: async (subject, version) =>
-    of(subject).findLast((one) => version === 'latest' || one.version === version),
-  lookUp: async (subject, { text }) => of(subject).find((one) => one.text === text),
+    versionsOf(subject).findLast((schema) => version === 'latest' || schema.version === version),
+  lookUp: async (subject, { text }) => versionsOf(subject).find((schema) => schema.text === text),
   loadSource: async ({ kind, text }) => ({ kind, text, references: [] }),
   subjects: () => assert.fail('subjects'),
   findSchema: () => assert.fail('named'),

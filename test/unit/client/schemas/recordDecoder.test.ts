@@ -37,7 +37,7 @@ describe('the decoder of records', () => {
     now = 0;
   });
 
-  const decoder = (value?: SchemaChoice): RecordDecoder =>
+  const createDecoder = (value?: SchemaChoice): RecordDecoder =>
     new RecordDecoder({
       registry,
       choices: { value },
@@ -45,28 +45,31 @@ describe('the decoder of records', () => {
       now: () => now,
       skipsLarge: true,
     });
-  const byFile = (name: string, more?: SchemaChoice): RecordDecoder =>
-    decoder({ file: join(root, name), root, ...more });
+  const createFileDecoder = (name: string, overrides?: SchemaChoice): RecordDecoder =>
+    createDecoder({ file: join(root, name), root, ...overrides });
 
-  async function shown(one: StoredRecord, by = decoder()): Promise<string> {
-    const value = (await by.decode([one]))[0]?.decoded?.value;
+  async function decodeValue(stored: StoredRecord, recordDecoder = createDecoder()): Promise<string> {
+    const value = (await recordDecoder.decode([stored]))[0]?.decoded?.value;
     return value?.json ?? value?.reason ?? '';
   }
 
   it('takes the schema that bytes or headers name', async () => {
-    assert.equal(await shown(message(framedAvro)), orderJson);
-    assert.equal(await shown(message(avroOrder, { __value_schema_id: `01${uuid}` })), orderJson);
+    assert.equal(await decodeValue(message(framedAvro)), orderJson);
+    assert.equal(await decodeValue(message(avroOrder, { __value_schema_id: `01${uuid}` })), orderJson);
     assert.equal(
-      await shown(message(avroOrder, { 'apicurio.value.contentId': '00000000 00000001' })),
+      await decodeValue(message(avroOrder, { 'apicurio.value.contentId': '00000000 00000001' })),
       orderJson,
     );
-    assert.equal(await shown(message(framedProto)), protoJson);
-    assert.equal(await shown(message(`00 00000002 070a05 4f72646572 ${protoOrder}`)), protoJson);
+    assert.equal(await decodeValue(message(framedProto)), protoJson);
+    assert.equal(await decodeValue(message(`00 00000002 070a05 4f72646572 ${protoOrder}`)), protoJson);
   });
 
   it('decodes a key by itself, and leaves plain messages as they are', async () => {
     const plain = record(1);
-    const [keyed, same] = await decoder().decode([record(0, { key: bytes(framedAvro), value: null }), plain]);
+    const [keyed, same] = await createDecoder().decode([
+      record(0, { key: bytes(framedAvro), value: null }),
+      plain,
+    ]);
     const schema = { kind: 'AVRO', name: 'shop.Order', id: 1, subject: 'orders-value', version: 1 };
     assert.deepEqual(keyed?.decoded, { key: { json: orderJson, schema }, value: undefined });
     assert.equal(same, plain);
@@ -80,67 +83,90 @@ describe('the decoder of records', () => {
       `0305${uuid}${zipped}`,
       `00000000${'61'.repeat(32)}${avroOrder}`,
     ]) {
-      assert.equal(await shown(message(hex), byFile('order.avsc')), orderJson);
+      assert.equal(await decodeValue(message(hex), createFileDecoder('order.avsc')), orderJson);
     }
-    assert.equal(await shown(message('00 064b696d'), byFile('order.avsc')), '{"id":0,"name":"Kim"}');
     assert.equal(
-      await shown(message(protoOrder), byFile('order.proto', { message: 'shop.Order' })),
+      await decodeValue(message('00 064b696d'), createFileDecoder('order.avsc')),
+      '{"id":0,"name":"Kim"}',
+    );
+    assert.equal(
+      await decodeValue(message(protoOrder), createFileDecoder('order.proto', { message: 'shop.Order' })),
       protoJson,
     );
-    assert.equal(await shown(message(`0300${uuid} 00 ${protoOrder}`), byFile('order.proto')), protoJson);
+    assert.equal(
+      await decodeValue(message(`0300${uuid} 00 ${protoOrder}`), createFileDecoder('order.proto')),
+      protoJson,
+    );
     assert.equal(registry.requests, 0);
   });
 
   it('prefers a choice, and takes the named schema where that does not fit', async () => {
-    assert.equal(await shown(message(avroOrder), decoder({ subject: 'orders-value' })), orderJson);
-    assert.equal(await shown(message(framedProto), decoder({ message: 'shop.Refund' })), '{"full":false}');
-    assert.equal(await shown(message(framedProto), byFile('order.avsc')), protoJson);
-    assert.equal(await shown(message(framedAvro), decoder(noDecodingChoice)), '');
+    assert.equal(
+      await decodeValue(message(avroOrder), createDecoder({ subject: 'orders-value' })),
+      orderJson,
+    );
+    assert.equal(
+      await decodeValue(message(framedProto), createDecoder({ message: 'shop.Refund' })),
+      '{"full":false}',
+    );
+    assert.equal(await decodeValue(message(framedProto), createFileDecoder('order.avsc')), protoJson);
+    assert.equal(await decodeValue(message(framedAvro), createDecoder(noDecodingChoice)), '');
   });
 
   it("reads Avro with the version that wrote it, though the team's file fits the bytes", async () => {
     const next = avroText.replace('"id"', '"total"');
     writeFileSync(join(root, 'next.avsc'), next);
     writeFileSync(join(root, 'refund.avsc'), next.replace('Order', 'Refund'));
-    const team: TopicChoice = { topic: '*', side: 'value' };
-    assert.equal(await shown(message(framedAvro), byFile('next.avsc', team)), orderJson);
-    assert.match(await shown(message(framedAvro), byFile('next.avsc')), /total/);
-    assert.match(await shown(message(framedAvro), byFile('refund.avsc', team)), /total/);
+    const teamChoice: TopicChoice = { topic: '*', side: 'value' };
+    assert.equal(
+      await decodeValue(message(framedAvro), createFileDecoder('next.avsc', teamChoice)),
+      orderJson,
+    );
+    assert.match(await decodeValue(message(framedAvro), createFileDecoder('next.avsc')), /total/);
+    assert.match(
+      await decodeValue(message(framedAvro), createFileDecoder('refund.avsc', teamChoice)),
+      /total/,
+    );
     registry.failure = 'unreachable';
-    assert.match(await shown(message(framedAvro), byFile('next.avsc', team)), /total/);
+    assert.match(await decodeValue(message(framedAvro), createFileDecoder('next.avsc', teamChoice)), /total/);
   });
 
   it('takes the schema that an id has after a restart', async () => {
-    const instance = decoder();
-    assert.equal(await shown(message(framedAvro), instance), orderJson);
+    const instance = createDecoder();
+    assert.equal(await decodeValue(message(framedAvro), instance), orderJson);
     registry.findSchema = () => registry.version('nulls');
     instance.forgetSchemas();
-    assert.equal(await shown(message('00 00000001 0200'), instance), '[null]');
+    assert.equal(await decodeValue(message('00 00000001 0200'), instance), '[null]');
   });
 
   it('tells of a chosen file that is missing, though the registry has the schema', async () => {
-    const instance = byFile('gone.avsc');
-    assert.equal(await shown(message(framedAvro), instance), orderJson);
+    const instance = createFileDecoder('gone.avsc');
+    assert.equal(await decodeValue(message(framedAvro), instance), orderJson);
     assert.match(instance.schemaProblem ?? '', /gone\.avsc/);
   });
 
   it('reads framed JSON without its schema', async () => {
-    assert.equal(await shown(message('00 00000009 7b207d')), '{}');
+    assert.equal(await decodeValue(message('00 00000009 7b207d')), '{}');
   });
 
   it('says why it cannot', async () => {
-    assert.equal(await shown(message('00 00000009 02')), 'Schema 9 is not in the registry.');
-    assert.match(await shown(message(`0300${uuid}02`)), /AWS Glue/);
-    assert.match(await shown(message(avroOrder), byFile('gone.avsc')), /gone\.avsc/);
-    assert.match(await shown(message(avroOrder), byFile('order.avsc', { frame: 'glue' })), /frame "glue"/);
+    assert.equal(await decodeValue(message('00 00000009 02')), 'Schema 9 is not in the registry.');
+    assert.match(await decodeValue(message(`0300${uuid}02`)), /AWS Glue/);
+    assert.match(await decodeValue(message(avroOrder), createFileDecoder('gone.avsc')), /gone\.avsc/);
+    assert.match(
+      await decodeValue(message(avroOrder), createFileDecoder('order.avsc', { frame: 'glue' })),
+      /frame "glue"/,
+    );
     for (let length = 5; length < bytes(framedAvro).length; length++) {
-      const [cut] = await decoder().decode([record(0, { value: bytes(framedAvro).subarray(0, length) })]);
-      assert.ok(cut?.decoded?.value?.reason, `cut at ${length}`);
+      const [truncated] = await createDecoder().decode([
+        record(0, { value: bytes(framedAvro).subarray(0, length) }),
+      ]);
+      assert.ok(truncated?.decoded?.value?.reason, `cut at ${length}`);
     }
   });
 
   it('asks once for a schema, and again later for one that was missing', async () => {
-    const instance = decoder();
+    const instance = createDecoder();
     const records = [framedAvro, '00 00000009', framedAvro, '00 00000009'].map((hex) => message(hex));
     await instance.decode(records);
     assert.equal(registry.requests, 2);
@@ -153,7 +179,7 @@ describe('the decoder of records', () => {
     const longs = Array.from({ length: 100 }, (_, index) =>
       record(index, { key: bytes(`000001${1000 + index}000000`) }),
     );
-    const all = await decoder().decode([...longs, message(framedAvro)]);
+    const all = await createDecoder().decode([...longs, message(framedAvro)]);
     assert.deepEqual(
       all.flatMap(({ decoded }) => (decoded ? [decoded.value?.json] : [])),
       [orderJson],
@@ -161,35 +187,40 @@ describe('the decoder of records', () => {
     assert.equal(registry.requests, 21);
   });
 
-  for (const [failure, later] of [
+  for (const [failure, expectedAfterRetry] of [
     ['unreachable', orderJson],
     ['unauthorized', 'unauthorized'],
   ] as const) {
     it(`leaves a registry alone after the failure "${failure}"`, async () => {
-      const instance = decoder();
+      const instance = createDecoder();
       registry.failure = failure;
       await instance.decode([message(framedAvro), message(framedProto)]);
       assert.deepEqual([registry.requests, instance.schemaProblem], [1, failure]);
       registry.failure = undefined;
       now += 30_000;
-      assert.equal(await shown(message(framedAvro), instance), later);
+      assert.equal(await decodeValue(message(framedAvro), instance), expectedAfterRetry);
     });
   }
 
   it('leaves a few bytes that stand for much to the detail', async () => {
     const nulls = message('00 00000003 808001 00');
-    assert.match(await shown(nulls), /^Too large/);
-    assert.equal(JSON.parse((await decoder().inspect(nulls, 'value'))?.decoded.json ?? '').length, 8_192);
+    assert.match(await decodeValue(nulls), /^Too large/);
+    assert.equal(
+      JSON.parse((await createDecoder().inspect(nulls, 'value'))?.decoded.json ?? '').length,
+      8_192,
+    );
   });
 
   it('offers JSON for editing only where nothing is lost by it', async () => {
-    const inspect = (one: StoredRecord) => decoder().inspect(one, 'value');
+    const inspect = (stored: StoredRecord) => createDecoder().inspect(stored, 'value');
     assert.deepEqual((await inspect(message(framedProto)))?.origin, {
       type: 'subject',
       subject: 'proto',
       version: 1,
     });
-    const origins = [avroOrder, framedAvro].map((hex) => byFile('order.avsc').inspect(message(hex), 'value'));
+    const origins = [avroOrder, framedAvro].map((hex) =>
+      createFileDecoder('order.avsc').inspect(message(hex), 'value'),
+    );
     assert.deepEqual(
       (await Promise.all(origins)).map((inspection) => inspection?.origin?.type),
       ['file', 'subject'],

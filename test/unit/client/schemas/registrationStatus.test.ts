@@ -34,7 +34,7 @@ function record(
 
 describe('a local schema and its subject', () => {
   const subject = 'orders-value';
-  const tools = { kinds, digest: (of: string) => hash('sha256', of) };
+  const tools = { kinds, digest: (content: string) => hash('sha256', content) };
   let store: RegistryStore;
   let registry: RegistryClient;
   const server = createServer(async (incoming, outgoing) => {
@@ -47,7 +47,7 @@ describe('a local schema and its subject', () => {
     };
     try {
       const { response, records = [] } = handleRegistryRequest(request, store, tools);
-      for (const one of records) store.replay(one);
+      for (const stored of records) store.replay(stored);
       outgoing.end(JSON.stringify(response));
     } catch (error) {
       const { code, status, message } = error as RegistryApiError;
@@ -62,16 +62,16 @@ describe('a local schema and its subject', () => {
   });
 
   it('is new, compatible, registered or incompatible', async () => {
-    const standing = (type: string) => getRegistrationStatus(registry, subject, record('Order', type));
-    assert.equal((await standing('int')).state, 'new');
+    const statusFor = (type: string) => getRegistrationStatus(registry, subject, record('Order', type));
+    assert.equal((await statusFor('int')).state, 'new');
     await registerSource(registry, subject, record('Order', 'int'));
-    assert.equal((await standing('long')).state, 'compatible');
+    assert.equal((await statusFor('long')).state, 'compatible');
     await registerSource(registry, subject, record('Order', 'long'));
-    assert.deepEqual(await standing('int'), { subject, state: 'registered', version: 1, latest: 2 });
-    const refused = await standing('string');
-    assert.ok(refused.state === 'incompatible');
+    assert.deepEqual(await statusFor('int'), { subject, state: 'registered', version: 1, latest: 2 });
+    const rejected = await statusFor('string');
+    assert.ok(rejected.state === 'incompatible');
     assert.deepEqual(
-      refused.reasons.map(({ range }) => record('Order', 'string').text.slice(range?.start, range?.end)),
+      rejected.reasons.map(({ range }) => record('Order', 'string').text.slice(range?.start, range?.end)),
       ['"total"'],
     );
   });
