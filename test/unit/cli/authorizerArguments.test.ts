@@ -1,9 +1,9 @@
-/** Whose rights are looked at, as the command line says it. */
+/** Tests the command-line options that configure the authorizer. */
 import assert from 'node:assert/strict';
 import { parseAuthorizer } from '../../../src/cli/authorizerArguments.ts';
 
-describe('the arguments about rights', () => {
-  it('name super users as Kafka does, or plainly', () => {
+describe('parseAuthorizer', () => {
+  it('accepts super users with or without the User: prefix', () => {
     const options = { authorizer: true, 'super-user': ['admin', 'User:CN=anna,O=Acme'] };
     assert.deepEqual(parseAuthorizer(options), {
       superUsers: ['User:admin', 'User:CN=anna,O=Acme'],
@@ -18,7 +18,7 @@ describe('the arguments about rights', () => {
     [{ 'super-user': ['admin'] }, /--super-user requires --authorizer/],
     [{ 'allow-everyone-if-no-acl-found': true }, /requires --authorizer/],
   ] as const) {
-    it(`are refused when they say ${JSON.stringify(options)}`, () => {
+    it(`rejects ${JSON.stringify(texts)}`, () => {
       assert.throws(() => parseAuthorizer(options), expectedMessage);
     });
   }

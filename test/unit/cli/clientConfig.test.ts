@@ -1,6 +1,4 @@
-/**
- * `--config`: what a Java client's settings make of a connection, and what is said when they do not suffice.
- */
+/** Tests `--config`, which reads the connection settings from the properties file of a Java client. */
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,7 +6,7 @@ import { readClientConfig } from '../../../src/cli/clientConfig.ts';
 import { UsageError } from '../../../src/server/usageError.ts';
 import { temporaryDirectory } from '../server/temporaryDirectory.ts';
 
-describe('a client.properties on the command line', () => {
+describe('readClientConfig', () => {
   const directory = temporaryDirectory();
   const warnings: string[] = [];
 
@@ -25,7 +23,7 @@ describe('a client.properties on the command line', () => {
     'sasl.jaas.config=org.apache.kafka.common.security.scram.ScramLoginModule required username="me" password="a=b";',
   ];
 
-  it('says where the cluster is, whom to trust and who logs in', async () => {
+  it('reads the bootstrap servers, the truststore and the SASL credentials', async () => {
     writeFileSync(join(directory(), 'ca.pem'), 'PEM');
     const lines = [
       'bootstrap.servers=a:9092,b:9092',
@@ -42,12 +40,12 @@ describe('a client.properties on the command line', () => {
     assert.deepEqual(warnings, []);
   });
 
-  it('may leave the servers to --bootstrap-servers, which also goes before its own', async () => {
+  it('prefers --bootstrap-servers to the servers in the file', async () => {
     assert.deepEqual((await read(login, ['c:9092'])).bootstrapServers, ['c:9092']);
     assert.deepEqual((await read(['bootstrap.servers=a:1'], ['c:9092'])).bootstrapServers, ['c:9092']);
   });
 
-  it('never becomes another connection than it describes', async () => {
+  it('rejects a missing, incomplete or unsupported configuration', async () => {
     const servers = 'bootstrap.servers=a:9092';
     const unsetVariable = ['$', '{NOWHERE_TO_BE_FOUND}'].join('');
     const invalidConfigs: readonly (readonly [readonly string[], RegExp])[] = [

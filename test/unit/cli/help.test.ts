@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { commandNames, helpText, suggestCommand } from '../../../src/cli/help.ts';
 
-describe('help of the command line', () => {
+describe('command-line help', () => {
   it('lists every command on one screen', () => {
     const lines = helpText().split('\n');
     assert.ok(lines.length <= 24 && lines.every((line) => line.length <= 80));

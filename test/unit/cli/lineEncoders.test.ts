@@ -13,8 +13,8 @@ async function read(options: typeof valueOptions, ...lines: readonly string[]): 
 
 const hex = (bytes: Uint8Array | null | undefined) => bytes && Buffer.from(bytes).toString('hex');
 
-describe('publish with a schema', () => {
-  it('encodes each line with every digit, and ends at the first that does not match', async () => {
+describe('eddy publish with a schema', () => {
+  it('encodes 64-bit integers exactly and stops at the first line that does not match', async () => {
     const { messages, lineError } = await read(
       valueOptions,
       '{"id":9223372036854775807}',
@@ -29,7 +29,7 @@ describe('publish with a schema', () => {
     assert.match(`${lineError?.line} ${lineError?.reason}`, /^3 Character 7: /);
   });
 
-  it('takes JSON, JSON in a string, and null from the lines of read', async () => {
+  it('accepts JSON, JSON in a string, and null in the output of eddy read', async () => {
     const { messages } = await read(
       keyAndValueOptions,
       '{"key":"a","value":{"id":1}}',
@@ -46,7 +46,7 @@ describe('publish with a schema', () => {
     );
   });
 
-  it('leaves out the old bytes, and the header that names their schema', async () => {
+  it('drops the original bytes and their schema ID header', async () => {
     const headers = [
       ['__value_schema_id', { base64: 'AAAAAAE=' }],
       ['source', 'web'],
@@ -61,7 +61,7 @@ describe('publish with a schema', () => {
     );
   });
 
-  it('does not take bytes that were not decoded for an object that fits', async () => {
+  it('rejects a line whose value eddy read could not decode', async () => {
     const loadSource = async () => ({ kind: 'JSON', text: '{}', references: [] }) as const;
     const encoders = await loadLineEncoders(valueOptions, 'orders', { ...listedRegistry, loadSource });
     const lines = [
@@ -79,7 +79,7 @@ describe('publish with a schema', () => {
     assert.match(lineError?.reason ?? '', /not decoded/);
   });
 
-  it('says how to send a value that looks like a line of read', async () => {
+  it('suggests --format text for a value that looks like the output of eddy read', async () => {
     assert.match(
       (await read(valueOptions, '{"timestamp":1,"value":21.5}')).lineError?.reason ?? '',
       /--format text/,
@@ -90,7 +90,7 @@ describe('publish with a schema', () => {
     );
   });
 
-  it('refuses options that it could not follow', async () => {
+  it('rejects schema options that cannot be applied', async () => {
     await assert.rejects(loadLineEncoders(valueOptions, 'orders', undefined), /requires --schema-registry/);
     await assert.rejects(read({ ...valueOptions, 'no-schema-id': true }), /requires a schema file/);
     assert.match(

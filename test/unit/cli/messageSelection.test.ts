@@ -1,4 +1,4 @@
-/** Which messages `read` prints, and when it has read enough. */
+/** Tests which messages `eddy read` prints and when it stops reading. */
 import assert from 'node:assert/strict';
 import { MessageSelection } from '../../../src/cli/messageSelection.ts';
 import { parseReadArguments } from '../../../src/cli/readArguments.ts';
@@ -25,11 +25,11 @@ function records(timestampType: 'CreateTime' | 'LogAppendTime', ...times: readon
 const timestamps = (selected: readonly StoredRecord[]): readonly number[] =>
   selected.map(({ timestamp }) => timestamp);
 
-describe('the selection of read', () => {
+describe('MessageSelection', () => {
   const range = ['--from', '1790000000010', '--to', '1790000000020'];
   const [before, inside, after] = [1_790_000_000_000, 1_790_000_000_015, 1_790_000_000_020];
 
-  it('finds what was written late, where producers set the timestamps', () => {
+  it('keeps reading past the end of a time range for CreateTime timestamps', () => {
     const selection = select(...range);
     assert.deepEqual(timestamps(selection.select(records('CreateTime', before, inside, after, inside))), [
       inside,
@@ -38,7 +38,7 @@ describe('the selection of read', () => {
     assert.equal(selection.isFull, false);
   });
 
-  it('ends behind a range where brokers set them', () => {
+  it('stops at the end of a time range for LogAppendTime timestamps', () => {
     const selection = select(...range);
     assert.deepEqual(timestamps(selection.select(records('LogAppendTime', before, inside))), [inside]);
     assert.equal(selection.isFull, false);
@@ -46,21 +46,21 @@ describe('the selection of read', () => {
     assert.equal(selection.isFull, true);
   });
 
-  it('has every new message, whatever its timestamp says', () => {
+  it('selects every new message while following, regardless of its timestamp', () => {
     const selection = select('--from', '1790000000010', '--follow');
     assert.deepEqual(timestamps(selection.select(records('CreateTime', before, inside))), [inside]);
     selection.follow();
     assert.deepEqual(timestamps(selection.select(records('CreateTime', before, inside))), [before, inside]);
   });
 
-  it('ends with the last that is wanted', () => {
+  it('stops after --max messages', () => {
     const selection = select('--max', '3');
     assert.equal(selection.select(records('CreateTime', 1, 2)).length, 2);
     assert.equal(selection.select(records('CreateTime', 3, 4)).length, 1);
     assert.equal(selection.isFull, true);
   });
 
-  it('counts what could not be evaluated, by reason', () => {
+  it('counts the messages that the filter could not evaluate, by reason', () => {
     const selection = select('--where', 'value.at > 1');
     assert.deepEqual(timestamps(selection.select(records('CreateTime', 1, 2, 3, 4, 5))), [3, 5]);
     assert.deepEqual(selection.filterWarnings(), ['2 messages could not be evaluated: value is a string']);

@@ -1,4 +1,4 @@
-/** What people type behind `read`. */
+/** Tests the parsing of the arguments of `eddy read`. */
 import assert from 'node:assert/strict';
 import { parseReadArguments } from '../../../src/cli/readArguments.ts';
 import { UsageError } from '../../../src/server/usageError.ts';
@@ -10,8 +10,8 @@ const localTime = (...parts: [number, number, number, number?, number?]): object
   time: new Date(parts[0], parts[1] - 1, parts[2], parts[3] ?? 0, parts[4] ?? 0).getTime(),
 });
 
-describe('the arguments of read', () => {
-  it('need no more than a topic', () => {
+describe('parseReadArguments', () => {
+  it('requires only a topic', () => {
     const { topic, from, to, partitions, tests, max, follow, format } = parse();
     assert.deepEqual(
       [topic, from.kind, to.kind, partitions, tests, max, follow, format],
@@ -19,7 +19,7 @@ describe('the arguments of read', () => {
     );
   });
 
-  it('say where to begin: an offset, a time, or the newest messages', () => {
+  it('parses --from as an offset, a time or a number of newest messages', () => {
     const positions: readonly (readonly [string, object])[] = [
       ['latest', { kind: 'latest' }],
       ['7', { kind: 'offset', offset: 7 }],
@@ -40,11 +40,11 @@ describe('the arguments of read', () => {
     }
   });
 
-  it('name partitions one by one and as ranges', () => {
+  it('parses single partitions and partition ranges', () => {
     assert.deepEqual([...(parse('--partition', '0,2-4').partitions ?? [])], [0, 2, 3, 4]);
   });
 
-  it('are refused with a reason', () => {
+  it('rejects invalid arguments with a reason', () => {
     const invalidArguments: readonly (readonly [readonly string[], RegExp])[] = [
       [['more'], /one topic/],
       [['--from', 'yesterday'], /--from yesterday: expected/],

@@ -6,7 +6,7 @@ import type { ClusterService } from '../../../src/client/clusterService.ts';
 import { FakeCluster } from '../dashboard/fakeCluster.ts';
 import { record } from '../dashboard/messages/recordFixtures.ts';
 
-describe('the ranges of the read command', () => {
+describe('planRead', () => {
   let cluster: FakeCluster;
 
   beforeEach(async () => {
@@ -62,13 +62,13 @@ describe('the ranges of the read command', () => {
     });
   }
 
-  it('list a partition without a leader separately', async () => {
+  it('lists a partition without a leader separately', async () => {
     cluster.leaderless.add(1);
     const { ranges, leaderless } = await plan({});
     assert.deepEqual([ranges.map(({ partition }) => partition), leaderless], [[0], [1]]);
   });
 
-  it('reject an unknown topic or partition', async () => {
+  it('rejects an unknown topic or partition', async () => {
     await assert.rejects(plan({ topic: 'missing' }), /there is no topic missing/);
     await assert.rejects(
       plan({ partitions: new Set([1, 7]) }),

@@ -1,4 +1,4 @@
-/** Certificates for the command line, as the tools of each system save them. */
+/** Tests that `--tls` handles the certificate file formats of different operating systems. */
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -19,7 +19,7 @@ describe('--tls', () => {
 
   after(() => rmSync(directory, { recursive: true, force: true }));
 
-  it('reads PEM files that PowerShell and Notepad have written', () => {
+  it('reads PEM files saved by PowerShell or Notepad', () => {
     const [cert, key] = [
       readFileSync(tempPath('cert.pem'), 'utf8'),
       readFileSync(tempPath('key.pem'), 'utf8'),
@@ -31,7 +31,7 @@ describe('--tls', () => {
     });
   });
 
-  it('says that a certificate in DER is not what it needs', () => {
+  it('rejects a certificate in DER format', () => {
     execFileSync('openssl', [
       'x509',
       '-in',

@@ -1,4 +1,4 @@
-/** Lines that are published: what they say, and how they are sent. */
+/** Tests how `eddy publish` parses input lines and sends them. */
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { LineReader } from '../../../src/cli/lineReader.ts';
@@ -25,23 +25,23 @@ function read(text: string, format?: 'json' | 'text') {
   return { values: messages.map(({ line, value }) => `${line} ${value}`), lineError };
 }
 
-describe('lines to publish', () => {
-  it('are whole, wherever the stream was cut, and without their ends', async () => {
+describe('line parsing', () => {
+  it('joins lines across chunks and strips line endings', async () => {
     assert.deepEqual(await readLines('a\nb', 'c', 'd\r', '\n\n', 'e'), ['a', 'bcd', '', 'e']);
     assert.deepEqual(await readLines(), []);
   });
 
-  it('are values as they stand, unless the first is a message', () => {
+  it('treats lines as raw values unless the first line is a JSON message', () => {
     assert.deepEqual(read('{"id":1}\n\n{"value":"a"}\n').values, ['1 {"id":1}', '2 ', '3 {"value":"a"}']);
     assert.deepEqual(read('{"value":"a"}\n\n{"value":"b"}').values, ['1 a', '3 b']);
   });
 
-  it('are read as --format says', () => {
+  it('uses the format given by --format', () => {
     assert.deepEqual(read('{"value":"a"}', 'text').values, ['1 {"value":"a"}']);
     assert.match(read('a', 'json').lineError?.reason ?? '', /not valid JSON/);
   });
 
-  it('are counted, blank ones and those that are no text as well', () => {
+  it('counts blank lines and invalid UTF-8 lines in line numbers', () => {
     const invalidUtf8 = Buffer.from([0x7b, 0xff, 0x7d]);
     const reader = new LineReader('json');
     assert.equal(reader.read(Buffer.from('{"value":"\uFFFD"}\r\n\r\n')).messages.length, 1);
@@ -51,7 +51,7 @@ describe('lines to publish', () => {
     assert.deepEqual([messages.length, lineError], [1, { line: 4, reason: 'This is not valid UTF-8.' }]);
   });
 
-  it('begin behind the mark of their encoding, and are never UTF-16', () => {
+  it('skips a leading byte order mark and rejects UTF-16 unless the format is text', () => {
     assert.deepEqual(read('\uFEFF{"value":"a"}').values, ['1 a']);
     assert.deepEqual(read('\uFEFFa\n\uFEFFb').values, ['1 a', '2 \uFEFFb']);
     const utf16 = Buffer.from('\uFEFF{"value":"a"}\n', 'utf16le');
@@ -59,16 +59,16 @@ describe('lines to publish', () => {
     assert.equal(new LineReader('text').read(utf16).lineError, undefined);
   });
 
-  it('end with the first that is no message', () => {
+  it('stops at the first invalid message', () => {
     const { values, lineError } = read('{"value":"a"}\n{"key":"b"}\n{"value":"c"}');
     assert.deepEqual([values, lineError?.line], [['1 a'], 2]);
   });
 });
 
-describe('publishing', () => {
+describe('StreamPublisher', () => {
   const message = (line: number, size = 1) => ({ line, value: Buffer.alloc(size) });
 
-  it('sends one after the other, and lets the input wait when much has gathered', async () => {
+  it('sends one request at a time and applies backpressure to the input', async () => {
     const calls: number[] = [];
     let inFlight = 0;
     const produce = async (records: readonly RecordToSend[]) => {
@@ -85,7 +85,7 @@ describe('publishing', () => {
     assert.ok(Math.max(...calls) <= 12 && calls.length < 50, `${calls}`);
   });
 
-  it('ends with what is refused, and knows its line and how many were sent', async () => {
+  it('stops at a rejected message and reports its line and the number of messages sent', async () => {
     const reason = localError('UNKNOWN', 'too large');
     const produce: ClusterService['produce'] = async () => {
       const first = { topic: 't', partition: 0, offset: 0, inSync: 1, replicas: 1 };

@@ -1,4 +1,4 @@
-/** Lists and messages on a terminal, and for any other reader. */
+/** Tests the formatting of tables and messages for terminals and pipes. */
 import assert from 'node:assert/strict';
 import { stripVTControlCharacters } from 'node:util';
 import { displayWidth, truncateToWidth } from '../../../src/base/textWidth.ts';
@@ -21,8 +21,8 @@ function record(key: string | null, value: Uint8Array | string | null): StoredRe
   return fields as unknown as StoredRecord;
 }
 
-describe('text on a terminal', () => {
-  it('is as wide as it is drawn: a Korean syllable takes two columns', () => {
+describe('terminal output', () => {
+  it('measures and truncates by display width, with two columns per Korean syllable', () => {
     assert.deepEqual(['ab', '주문', 'e\u0301', '🎉'].map(displayWidth), [2, 4, 1, 2]);
     assert.deepEqual(
       [truncateToWidth('주문 이벤트', 6), truncateToWidth('abc', 3), truncateToWidth('abcd', 3)],
@@ -30,7 +30,7 @@ describe('text on a terminal', () => {
     );
   });
 
-  it('has lists in columns that fit, numbers to the right', () => {
+  it('fits a table to the width and right-aligns numbers', () => {
     const rows = [
       ['orders', 3, undefined],
       ['a-topic-with-a-long-name', 12, 'x'],
@@ -47,13 +47,13 @@ describe('text on a terminal', () => {
     assert.equal(formatTable(['a', 'member'], [['x', undefined]], screen), 'a  member\nx  -\n');
   });
 
-  it('has a message on a line that fits', () => {
+  it('truncates a message to one line', () => {
     const [line = ''] = createTextFormatter(screen)([record('k', '가나다'.repeat(40))]).split('\n');
     assert.match(line, /^2026-11-22 14:07:21\.047 {2}1:7 {2}k {2}가나다가.*…$/);
     assert.ok(displayWidth(line) <= 60 && displayWidth(line) >= 58, line);
   });
 
-  it('fits terminals of any width, and the width as it is now', () => {
+  it('adapts to the current terminal width', () => {
     const resized = { ...screen, columns: 200 };
     const format = createTextFormatter(resized);
     for (const columns of [200, 60, 59, 40, 20, 5]) {
@@ -65,7 +65,7 @@ describe('text on a terminal', () => {
     assert.equal(format([record('key', 'value')]), '14:07:21  1:7  key  value\n');
   });
 
-  it('says nothing of a time that a message does not have', () => {
+  it('prints a dash for a missing timestamp', () => {
     const withoutTimestamp = { ...record('k', 'v'), timestamp: -1 };
     assert.match(createTextFormatter(screen)([withoutTimestamp]), /^- {24}1:7 {2}k {2}v\n$/);
     assert.match(
@@ -74,14 +74,14 @@ describe('text on a terminal', () => {
     );
   });
 
-  it('is coloured without being longer', () => {
+  it('prints the same visible text with and without colours', () => {
     const messages = [record('k', 'a'.repeat(100)), record(null, null)];
     const coloured = createTextFormatter({ ...screen, isColoured: true })(messages);
     assert.notEqual(coloured, createTextFormatter(screen)(messages));
     assert.equal(stripVTControlCharacters(coloured), createTextFormatter(screen)(messages));
   });
 
-  it('never gets commands out of a message', () => {
+  it('escapes control characters in a message', () => {
     const text = createTextFormatter(undefined)([record('a\tb', '\x1b]0;title\x07\n\u202edrawkcab')]);
     assert.equal(
       text.split('\t').slice(3).join(' '),
@@ -91,8 +91,8 @@ describe('text on a terminal', () => {
   });
 });
 
-describe('text for another program', () => {
-  it('has whole fields with tabs between them, and no heading', () => {
+describe('piped output', () => {
+  it('prints complete, tab-separated fields without a header', () => {
     const value = 'a'.repeat(500);
     assert.deepEqual(
       createTextFormatter(undefined)([record(null, value)])

@@ -1,4 +1,4 @@
-/** What goes wrong while a client is at work, and what it makes of it. */
+/** Tests how the client handles broker and network failures during an operation. */
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { type AddressInfo, createServer, type Socket } from 'node:net';
@@ -37,7 +37,7 @@ import { encodeBatch } from '../../../src/protocol/records.ts';
 import type { Api, Encodable } from '../../../src/protocol/schema.ts';
 import { type ApiHandler, FakeBroker, handleApi } from './fakeBroker.ts';
 
-describe('a client', () => {
+describe('ClusterClient failure handling', () => {
   let broker: FakeBroker;
   let client: ClusterClient;
 
@@ -51,7 +51,7 @@ describe('a client', () => {
     broker.close();
   });
 
-  it('knows brokers and topics while the quorum keeps silent, and says so once no election takes that long', async () => {
+  it('returns metadata while the quorum does not respond, and flags the quorum after the election timeout', async () => {
     await connect(handleApi(describeQuorumApi, 0, () => undefined));
     const quorumRequest = client.admin.describeQuorum().catch(() => undefined);
     assert.equal((await client.metadata()).isQuorumSilent, undefined);
@@ -67,7 +67,7 @@ describe('a client', () => {
     await quorumRequest;
   });
 
-  it('has deleted a topic, although another client has it created again at once', async () => {
+  it('completes a topic deletion even if another client recreates the topic immediately', async () => {
     const [before, after] = ['AAAAAAAAAAAAAAAAAAAABw', 'AAAAAAAAAAAAAAAAAAAACA'];
     let topicId = before;
     let pollsAfterDeletion = 0;
@@ -86,7 +86,7 @@ describe('a client', () => {
     assert.equal(pollsAfterDeletion, 1);
   });
 
-  it('goes on when the clock is set back', async () => {
+  it('keeps working when the clock is set back', async () => {
     await connect(handleApi(listGroupsApi, 2, () => ({ errorCode: 0, groups: [] })));
     await client.groups();
     const { now } = Date;
@@ -98,7 +98,7 @@ describe('a client', () => {
     }
   });
 
-  it('reads nothing once it is closed', async () => {
+  it('rejects reads after it is closed', async () => {
     await connect();
     await client.close();
     const handlers = { onRecords: () => undefined, onRecord: () => undefined, onError: () => undefined };
@@ -106,7 +106,7 @@ describe('a client', () => {
     await assert.rejects(client.consume({ topics: ['t'], from: 'latest' }, handlers), { name: 'CLOSED' });
   });
 
-  it('has groups as they are listed where a broker cannot describe them, or may not', async () => {
+  it('falls back to the listed state of a group that cannot be described', async () => {
     const listed = ['classic', 'secret', 'share', 'gone'].map((groupId) => ({
       groupId,
       protocolType: 'consumer',
@@ -141,7 +141,7 @@ describe('a client', () => {
     );
   });
 
-  it('reads every partition although an answer is full after the first', async () => {
+  it('reads every partition even if the first one fills the fetch response', async () => {
     const record = { key: null, value: Buffer.from('v') };
     await connect(
       handleApi(metadataApi, 7, () => broker.metadata('t', 3)),
@@ -176,7 +176,7 @@ describe('a client', () => {
     assert.deepEqual([...read].sort(), [0, 1, 2]);
   });
 
-  it('reads on where it was when a leader did not have that offset yet', async () => {
+  it('retries the same offset if the leader does not have it yet', async () => {
     const asked: number[] = [];
     const partition = { partitionIndex: 0, highWatermark: 10, abortedTransactions: null, records: null };
     const timestamps: Readonly<Record<string, number>> = { '-2': 0, '-1': 10 };
@@ -203,7 +203,7 @@ describe('a client', () => {
     assert.deepEqual(asked.slice(0, 2), [7, 7]);
   });
 
-  it('tells which records were written when others of the same call were refused', async () => {
+  it('reports which records were written when others in the same call were rejected', async () => {
     await connect(
       handleApi(metadataApi, 7, () => broker.metadata('t', 2)),
       handleApi(initProducerIdApi, 1, () => ({ errorCode: 0, producerId: 1, producerEpoch: 0 })),
@@ -223,7 +223,7 @@ describe('a client', () => {
     });
   });
 
-  it('does not write a record twice because another partition has forgotten the producer', async () => {
+  it('does not duplicate a record when another partition returns UNKNOWN_PRODUCER_ID', async () => {
     const written: string[] = [];
     let ids = 0;
     await connect(
@@ -234,7 +234,7 @@ describe('a client', () => {
         const partitionResponses = (topicData[0]?.partitionData ?? []).map(({ index, records }) => {
           const batch = records as Buffer;
           written.push(`${index}: producer ${readProducerId(batch, 0)}, ${readBaseSequence(batch, 0)}`);
-          // Partition 0 has written it and cannot say so yet.
+          // Partition 0 has appended the batch but cannot acknowledge it yet.
           const errorsByPartition = [
             errorCodes.NOT_ENOUGH_REPLICAS_AFTER_APPEND,
             errorCodes.UNKNOWN_PRODUCER_ID,
@@ -253,7 +253,7 @@ describe('a client', () => {
     ]);
   });
 
-  it('describes a group where no group has been before, once there is a coordinator', async () => {
+  it('retries describing a group until a coordinator is available', async () => {
     let asked = 0;
     await connect(
       handleApi(findCoordinatorApi, 2, () => {
@@ -269,7 +269,7 @@ describe('a client', () => {
     assert.deepEqual([(await client.describeGroup('g')).state, asked], ['Dead', 2]);
   });
 
-  it('looks for the coordinator again when it has moved away from under a reset of offsets', async () => {
+  it('finds the coordinator again if it moves during an offset reset', async () => {
     let lookups = 0;
     await connect(
       handleApi(findCoordinatorApi, 2, () => {
@@ -285,8 +285,8 @@ describe('a client', () => {
     assert.deepEqual([lookups, failures], [2, []]);
   });
 
-  describe('whose broker does what it is asked and hangs up before it says so', () => {
-    /** Only the first time. */
+  describe('when the broker applies a request but disconnects before responding', () => {
+    /** Returns a handler that closes the connection on the first call and responds to later calls. */
     function disconnectOnce<Response>(respond: () => Response): () => Response {
       let calls = 0;
       return () => {
@@ -296,7 +296,7 @@ describe('a client', () => {
       };
     }
 
-    it('has added the partitions', async () => {
+    it('completes createPartitions', async () => {
       const errorCode = errorCodes.INVALID_PARTITIONS;
       await connect(
         handleApi(metadataApi, 7, () => broker.metadata('t', 3)),
@@ -311,7 +311,7 @@ describe('a client', () => {
       await client.admin.createPartitions('t', 3);
     });
 
-    it('has called off the move', async () => {
+    it('completes cancelReassignments', async () => {
       const partitions = [
         { partitionIndex: 0, errorCode: errorCodes.NO_REASSIGNMENT_IN_PROGRESS, errorMessage: null },
       ];
@@ -330,7 +330,7 @@ describe('a client', () => {
       assert.deepEqual(failures, []);
     });
 
-    it('has removed the member', async () => {
+    it('completes removeMembers', async () => {
       const member = { memberId: 'm', groupInstanceId: null };
       await connect(
         handleApi(findCoordinatorApi, 2, () => coordinator()),
@@ -346,7 +346,7 @@ describe('a client', () => {
       assert.deepEqual(await client.admin.removeMembers('g', [{ memberId: 'm' }]), []);
     });
 
-    it('has deleted the group', async () => {
+    it('completes deleteGroups', async () => {
       const errorCode = errorCodes.GROUP_ID_NOT_FOUND;
       await connect(
         handleApi(findCoordinatorApi, 2, () => coordinator()),
@@ -359,7 +359,7 @@ describe('a client', () => {
       assert.deepEqual([...(await client.admin.deleteGroups(['g']))], []);
     });
 
-    it('has created the topic, also when nobody can look at it at once', async () => {
+    it('completes createTopic even if the next metadata request fails', async () => {
       let name = 't';
       const describeNewTopic = disconnectOnce(() => broker.metadata('new'));
       await connect(
@@ -379,12 +379,12 @@ describe('a client', () => {
   }
 });
 
-describe('a member of a group whose coordinator falls silent', () => {
+describe('GroupReader with an unresponsive coordinator', () => {
   const asked: string[] = [];
   let broker: FakeBroker;
   let reader: GroupReader;
 
-  /** Answers everything but one API, which is never answered. */
+  /** Joins a group on a broker that responds to every API except `silentApi`. */
   async function join(silentApi: Api, sessionTimeoutMs: number): Promise<void> {
     asked.length = 0;
     const serveUnlessSilent = <A extends Api>(
@@ -444,26 +444,26 @@ describe('a member of a group whose coordinator falls silent', () => {
     broker.close();
   });
 
-  it('joins again once its session must be over', async () => {
+  it('rejoins after the session timeout', async () => {
     await join(heartbeatApi, 300);
     await until('JoinGroup', 2);
   });
 
-  it('asks again soon where its coordinator is, although joining may take long', async () => {
+  it('retries FindCoordinator without waiting for the longer join timeout', async () => {
     await join(findCoordinatorApi, 300);
     await until('FindCoordinator', 2);
   });
 
-  it('does not put off its end by commits that have piled up', async () => {
+  it('does not delay closing with queued commits', async () => {
     await join(offsetCommitApi, 1_200);
     await until('OffsetCommit', 3);
     await reader.close();
-    // The one that is on its way, and the last.
+    // Only the commit in flight and the final commit are sent.
     assert.equal(asked.filter((name) => name === 'OffsetCommit').length, 4);
   });
 });
 
-describe('a client of a broker that takes connections and says nothing', () => {
+describe('ClusterClient with a broker that accepts connections but never responds', () => {
   const sockets: Socket[] = [];
   const server = createServer((socket) => {
     sockets.push(socket.on('error', () => undefined));
@@ -485,7 +485,7 @@ describe('a client of a broker that takes connections and says nothing', () => {
     server.close();
   });
 
-  it('gives a connection up soon, also one whose requests may take long', async () => {
+  it('times out the handshake after 10 s even if the request timeout is longer', async () => {
     const [host = '', port = ''] = client.profile.bootstrapServers[0]?.split(':') ?? [];
     mock.timers.enable({ apis: ['setTimeout'] });
     try {
@@ -518,14 +518,14 @@ describe('a client of a broker that takes connections and says nothing', () => {
   });
 });
 
-describe('an error of the network', () => {
-  it('may pass, whatever the system calls it', () => {
+describe('network errors', () => {
+  it('maps various system error codes to NETWORK', () => {
     for (const code of ['ENETDOWN', 'EHOSTDOWN', 'EADDRNOTAVAIL', 'EAI_FAIL']) {
       assert.equal(toKafkaError(Object.assign(new Error('x'), { code })).name, 'NETWORK', code);
     }
   });
 
-  it('says something where a name has several addresses', () => {
+  it('lists the error of each address if a host has several', () => {
     const reasons = ['::1', '127.0.0.1'].map((host) => new Error(`connect ECONNREFUSED ${host}:9092`));
     const error = Object.assign(new AggregateError(reasons), { code: 'ECONNREFUSED' });
     const { name, message } = toKafkaError(error);

@@ -1,4 +1,4 @@
-/** The doctor on real sockets: each way in which a connection fails is told by its own name. */
+/** Tests the connection diagnosis on real sockets. Each kind of failure has its own finding. */
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
@@ -14,13 +14,13 @@ import {
 import { diagnose } from '../../../src/client/doctor.ts';
 import type { ClusterSecurity } from '../../../src/client/model.ts';
 
-describe('the connection doctor', () => {
+describe('diagnose', () => {
   const servers: Server[] = [];
   let directory: string;
   let cert: string;
   let key: string;
 
-  before('make a certificate that nobody trusts', () => {
+  before('create a self-signed certificate', () => {
     directory = mkdtempSync(join(tmpdir(), 'eddy-doctor-'));
     const [keyFile, certFile] = [join(directory, 'key.pem'), join(directory, 'cert.pem')];
     const subject = ['-subj', '/CN=localhost', '-addext', 'subjectAltName=DNS:localhost'];
@@ -66,11 +66,11 @@ describe('the connection doctor', () => {
     return finding?.kind ?? 'nothing';
   }
 
-  it('knows a host that does not exist', async () => {
+  it('detects an unknown host', async () => {
     assert.equal(await diagnoseKind('no-such-host.invalid:9092'), 'noSuchHost');
   });
 
-  it('tells a name that does not exist from a DNS server that does not answer', async () => {
+  it('distinguishes an unknown host from a DNS timeout', async () => {
     const diagnoseWith = (lookup: () => Promise<unknown>) =>
       diagnose({ id: 'x', name: 'x', bootstrapServers: ['kafka.internal:9092'] }, { lookup, timeoutMs: 50 });
     const failingLookup = (code: string) => () =>
@@ -86,34 +86,36 @@ describe('the connection doctor', () => {
     ]);
   });
 
-  it('knows a port on which nothing listens', async () => {
+  it('detects a refused connection', async () => {
     const server = createServer();
     const address = await listen(server);
     await new Promise((resolve) => server.close(resolve));
     assert.equal(await diagnoseKind(address), 'refused');
   });
 
-  it('knows a web server', async () => {
+  it('detects an HTTP server', async () => {
     const address = await listen(createServer(onData((socket) => socket.end('HTTP/1.1 400 Bad Request'))));
     const [finding] = await diagnose({ id: 'x', name: 'x', bootstrapServers: [address] });
     assert.deepEqual(finding, { kind: 'notKafka', server: address, received: 'HTTP/1.1 400 Bad Request' });
   });
 
-  it('knows a server that hangs up', async () => {
+  it('detects a server that closes the connection', async () => {
     assert.equal(
       await diagnoseKind(await listen(createServer(onData((socket) => socket.end())))),
       'connectionClosed',
     );
   });
 
-  it('knows TLS where plain text was tried, and plain text where TLS was tried', async () => {
+  it('detects a mismatch between TLS and plaintext in both directions', async () => {
     const secure = await listen(createTlsServer({ cert, key }, () => undefined));
     assert.equal(await diagnoseKind(secure), 'tlsRequired');
     const plain = await listen(createServer(onData((socket) => socket.end('no TLS here'))));
     assert.equal(await diagnoseKind(plain, { tls: {} }), 'plaintextRequired');
   });
 
-  /** A broker that answers both probes, and hangs up on what is no request. */
+  /**
+   * Creates a broker that responds to both probes and resets the connection on anything but a Kafka request.
+   */
   const broker = (offered: string) =>
     createServer((socket) => {
       socket.on('error', () => undefined);
@@ -129,21 +131,21 @@ describe('the connection doctor', () => {
       });
     });
 
-  it('knows a broker that wants a login, and which', async () => {
+  it('detects that a login is required and lists the mechanisms', async () => {
     const server = await listen(broker('SCRAM-SHA-256'));
     const [finding] = await diagnose({ id: 'x', name: 'x', bootstrapServers: [server] });
     assert.deepEqual(finding, { kind: 'loginRequired', server, offered: ['SCRAM-SHA-256'] });
   });
 
-  it('knows a broker without TLS that hangs up on it', async () => {
+  it('detects a plaintext broker that resets a TLS connection', async () => {
     assert.equal(await diagnoseKind(await listen(broker('')), { tls: {} }), 'plaintextRequired');
   });
 
-  it('knows a certificate that nobody trusts, and one for another name', async () => {
+  it('detects an untrusted certificate and a host name mismatch', async () => {
     const address = await listen(createTlsServer({ cert, key }, () => undefined));
     assert.equal(await diagnoseKind(address, { tls: {} }), 'unknownAuthority');
     assert.equal(await diagnoseKind(address, { tls: { ca: cert } }), 'hostnameMismatch');
-    // It is no broker, but the handshake is over.
+    // The finding "notKafka" shows that the TLS handshake succeeded.
     const named = { tls: { ca: cert, serverName: 'localhost' } };
     const nonKafkaServer = await listen(
       createTlsServer(
@@ -156,7 +158,7 @@ describe('the connection doctor', () => {
     assert.equal(await diagnoseKind(nonKafkaServer, { tls: { anyName: true } }), 'unknownAuthority');
   });
 
-  it('knows files that are no certificates', async () => {
+  it('detects an invalid client certificate', async () => {
     const address = await listen(createTlsServer({ cert, key }, () => undefined));
     assert.equal(
       await diagnoseKind(address, { tls: { ca: cert, cert: 'nonsense', key: 'nonsense' } }),
@@ -164,7 +166,7 @@ describe('the connection doctor', () => {
     );
   });
 
-  it('knows a broker that wants a client certificate', async () => {
+  it('detects that a client certificate is required', async () => {
     const options = { cert, key, ca: cert, requestCert: true, rejectUnauthorized: true };
     const address = await listen(createTlsServer(options, () => undefined));
     const tls = { ca: cert, serverName: 'localhost' };
@@ -172,15 +174,15 @@ describe('the connection doctor', () => {
   });
 });
 
-describe('the frames of the doctor', () => {
-  it('are told from what is no frame', () => {
+describe('probe frames', () => {
+  it('distinguishes complete frames, partial frames and other data', () => {
     assert.equal(readProbeFrame(Buffer.from('HTTP/1.1')), 'none');
     assert.equal(readProbeFrame(Buffer.from([0, 0])), 'more');
     assert.equal(readProbeFrame(Buffer.from([0, 0, 0, 9, 1])), 'more');
     assert.deepEqual(readProbeFrame(Buffer.from([0, 0, 0, 4, 1, 2, 3, 4])), Buffer.from([1, 2, 3, 4]));
   });
 
-  it('ask for a mechanism and read the offered ones', () => {
+  it('encodes a SaslHandshake request and reads the offered mechanisms', () => {
     assert.match(saslHandshakeRequest('PLAIN').toString('latin1'), /eddy.*PLAIN$/s);
     const response = Buffer.concat([
       Buffer.from([0, 0, 0, 0, 0, 33, 0, 0, 0, 2, 0, 5]),

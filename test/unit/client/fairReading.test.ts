@@ -1,4 +1,4 @@
-/** Who reads many partitions of a broker, where an answer has room for a few of them. */
+/** Tests fetch fairness when a response has room for only a few of the requested partitions. */
 import assert from 'node:assert/strict';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import { zeroUuid } from '../../../src/protocol/bytes.ts';
@@ -8,7 +8,7 @@ import { encodeBatch } from '../../../src/protocol/records.ts';
 import { FakeBroker, handleApi } from './fakeBroker.ts';
 
 const partitions = 40;
-/** Partitions that fill an answer. */
+/** The number of partitions that fill a response. */
 const partitionsPerResponse = 4;
 
 function batch(baseOffset: number): Buffer {
@@ -24,11 +24,11 @@ describe('reading many partitions', () => {
     broker.close();
   });
 
-  it('lets all of them advance in turn', async () => {
+  it('rotates the partitions so that all advance equally', async () => {
     const served: number[] = [];
     broker = await FakeBroker.start(
       handleApi(metadataApi, 7, () => broker.metadata('t', partitions)),
-      // As Kafka does (KIP-74): in the order of the request, until the answer is full.
+      // As in Kafka (KIP-74), partitions are served in request order until the response is full.
       handleApi(fetchApi, 4, ({ topics }) => {
         const requested = topics.flatMap((topic) => topic.partitions);
         const responses = requested.map(({ partition, fetchOffset }, index) => {

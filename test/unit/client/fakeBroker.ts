@@ -1,4 +1,4 @@
-/** A broker that knows as much of the protocol as a test gives it, on a port of its own. */
+/** A fake broker on a local port that serves only the APIs that a test provides. */
 import { type AddressInfo, createServer, type Server, type Socket } from 'node:net';
 import { Reader } from '../../../src/protocol/bytes.ts';
 import { decodeRequestHeader, encodeResponseFrame, FrameReader } from '../../../src/protocol/frames.ts';
@@ -13,8 +13,8 @@ export interface ApiHandler {
 }
 
 /**
- * @param maxVersion the newest version that this broker serves
- * @param respond undefined = it never answers; an error ends the connection
+ * Creates a handler for an API up to `maxVersion`. If `respond` returns undefined, the broker sends no
+ * response. If it throws, the broker closes the connection.
  */
 export function handleApi<A extends Api>(
   api: A,
@@ -29,12 +29,12 @@ export class FakeBroker {
   readonly #apis: readonly ApiHandler[];
   readonly #sockets = new Set<Socket>();
 
-  /** With a topic `t` of one partition, which it leads. */
+  /** Starts a broker on a free port. By default, it leads the only partition of the topic `t`. */
   static async start(...apis: readonly ApiHandler[]): Promise<FakeBroker> {
     return await FakeBroker.startAt(0, ...apis);
   }
 
-  /** @param port of a broker that was closed, to take its place */
+  /** Starts a broker on the given port, for example to replace a closed broker. */
   static async startAt(port: number, ...apis: readonly ApiHandler[]): Promise<FakeBroker> {
     const broker = new FakeBroker(apis);
     await new Promise<void>((resolve) => broker.#server.listen(port, '127.0.0.1', resolve));
@@ -68,7 +68,7 @@ export class FakeBroker {
     return `127.0.0.1:${(this.#server.address() as AddressInfo).port}`;
   }
 
-  /** With its connections, as a process that ends. */
+  /** Closes the server and all its connections, as if the process had exited. */
   close(): void {
     this.#server.close();
     for (const socket of this.#sockets) socket.destroy();
@@ -95,7 +95,7 @@ export class FakeBroker {
     }));
   }
 
-  /** The answer about a topic whose partitions it leads. */
+  /** Returns a Metadata response with one topic whose partitions this broker leads. */
   metadata(name: string, partitions = 1): Encodable<typeof metadataApi.response> {
     const { port } = this.#server.address() as AddressInfo;
     const partition = { errorCode: 0, leaderId: 1, replicaNodes: [1], isrNodes: [1], offlineReplicas: [] };

@@ -1,14 +1,11 @@
-/**
- * Open transactions of brokers that cannot leave out those that have just begun, and of brokers that list
- * none.
- */
+/** Tests listing open transactions on brokers that have no duration filter or no ListTransactions API. */
 import assert from 'node:assert/strict';
 import { ClusterClient } from '../../../src/client/clusterClient.ts';
 import { describeTransactionsApi } from '../../../src/protocol/messages/describeTransactions.ts';
 import { listTransactionsApi } from '../../../src/protocol/messages/listTransactions.ts';
 import { type ApiHandler, FakeBroker, handleApi } from './fakeBroker.ts';
 
-describe('open transactions of older brokers', () => {
+describe('describeOpenTransactions on older brokers', () => {
   let broker: FakeBroker;
   let client: ClusterClient;
 
@@ -22,7 +19,7 @@ describe('open transactions of older brokers', () => {
     broker.close();
   });
 
-  it('are told but for those that have just begun', async () => {
+  it('filters out recently started transactions on the client', async () => {
     const startedAt = { old: Date.now() - 60_000, new: Date.now() };
     await connect(
       handleApi(listTransactionsApi, 0, () => ({
@@ -54,7 +51,7 @@ describe('open transactions of older brokers', () => {
     );
   });
 
-  it('are not known before Kafka 3.0', async () => {
+  it('is unsupported before Kafka 3.0', async () => {
     await connect();
     await assert.rejects(client.admin.describeOpenTransactions(0), { name: 'UNSUPPORTED' });
   });

@@ -1,9 +1,9 @@
-/** A read-only cluster: everything can be looked at, nothing can be changed. */
+/** Tests that a read-only cluster allows reads and rejects changes. */
 import assert from 'node:assert/strict';
 import type { ClusterService } from '../../../src/client/clusterService.ts';
 import { readOnlyService } from '../../../src/client/readOnly.ts';
 
-/** Answers every call with its name. */
+/** Creates a service whose methods return their own name. */
 function createEchoService(prefix: string): unknown {
   return new Proxy(
     {},
@@ -14,7 +14,7 @@ function createEchoService(prefix: string): unknown {
   );
 }
 
-describe('a read-only cluster', () => {
+describe('readOnlyService', () => {
   const inner = createEchoService('') as ClusterService;
   const service = readOnlyService(inner, 'why');
   const call = (path: string): Promise<unknown> => {
@@ -44,7 +44,7 @@ describe('a read-only cluster', () => {
     'admin.describeProducers',
     'admin.describeOpenTransactions',
   ]) {
-    it(`answers ${name}`, async () => assert.equal(await call(name), name));
+    it(`allows ${name}`, async () => assert.equal(await call(name), name));
   }
 
   for (const name of [
@@ -62,10 +62,10 @@ describe('a read-only cluster', () => {
     'admin.removeMembers',
     'admin.abortTransaction',
   ]) {
-    it(`refuses ${name}`, async () => assert.rejects(call(name), { name: 'READ_ONLY' }));
+    it(`rejects ${name}`, async () => assert.rejects(call(name), { name: 'READ_ONLY' }));
   }
 
-  it('refuses to join a group, which would commit', async () => {
+  it('rejects joining a group, because that would commit offsets', async () => {
     const joining = service.consume(
       { groupId: 'g', topics: ['t'], from: 'latest' },
       { onRecord: () => undefined, onError: () => undefined },

@@ -1,4 +1,4 @@
-/** What goes into one request of a copy. */
+/** Tests how the records of a cloned topic are split into produce requests. */
 import assert from 'node:assert/strict';
 import { splitIntoChunks } from '../../../../src/client/admin/cloneTopic.ts';
 import type { StoredRecord } from '../../../../src/messages/message.ts';
@@ -8,19 +8,19 @@ function chunkSizes(records: readonly number[], limit: number): readonly (readon
   return [...splitIntoChunks(stored, limit)].map((chunk) => chunk.map(({ size }) => size));
 }
 
-describe('chunksOf', () => {
-  it('keeps the order and fills each chunk up to its limit, with 70 bytes for each record', () => {
+describe('splitIntoChunks', () => {
+  it('keeps the order and fills each chunk up to the limit, counting 70 bytes of overhead per record', () => {
     assert.deepEqual(chunkSizes([30, 30, 31, 10], 200), [
       [30, 30],
       [31, 10],
     ]);
   });
 
-  it('sends a record that is larger than the limit alone', () => {
+  it('puts a record that exceeds the limit in its own chunk', () => {
     assert.deepEqual(chunkSizes([10, 500, 10], 200), [[10], [500], [10]]);
   });
 
-  it('makes nothing of nothing', () => {
+  it('returns no chunks for no records', () => {
     assert.deepEqual(chunkSizes([], 200), []);
   });
 });

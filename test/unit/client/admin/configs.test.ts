@@ -1,4 +1,4 @@
-/** Kafka's numbers for sources and types in words. */
+/** Tests the conversion of a DescribeConfigs response to config entries. */
 import assert from 'node:assert/strict';
 import { toConfigEntries } from '../../../../src/client/admin/configs.ts';
 
@@ -18,12 +18,12 @@ function config(change: Partial<Configs[number]>): Configs[number] {
   } as Configs[number];
 }
 
-describe('configEntries', () => {
-  it('have no documentation where the broker is too old to give any', () => {
+describe('toConfigEntries', () => {
+  it('omits the documentation if an older broker returns none', () => {
     assert.equal(toConfigEntries([config({ documentation: '' })])[0]?.documentation, undefined);
   });
 
-  it('names source, type and synonyms, and sorts by name', () => {
+  it('maps source and type codes to names and sorts the entries by name', () => {
     const synonyms = [
       { name: 'retention.ms', value: '1', source: 1 },
       { name: 'log.retention.ms', value: null, source: 4 },
@@ -40,7 +40,7 @@ describe('configEntries', () => {
     ]);
   });
 
-  it('hides what is not told, and knows what is new as unknown', () => {
+  it('omits sensitive values and maps unrecognized codes to "unknown"', () => {
     const secret = config({ value: null, isSensitive: true, configSource: 5 });
     const future = config({ name: 'z', configSource: 42 as never, configType: 42 as never });
     const [hidden, unknown] = toConfigEntries([secret, future]);

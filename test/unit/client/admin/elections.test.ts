@@ -1,4 +1,4 @@
-/** Preferred leaders on request, of every version of the API that clusters have. */
+/** Tests preferred leader election with every version of ElectLeaders. */
 import assert from 'node:assert/strict';
 import { ClusterClient } from '../../../../src/client/clusterClient.ts';
 import { errorCodes } from '../../../../src/protocol/errors.ts';
@@ -34,7 +34,7 @@ describe('electPreferredLeaders', () => {
   });
 
   for (const version of [0, 1, 2]) {
-    it(`v${version}: tells who leads again and who cannot, and nothing of those that led already`, async () => {
+    it(`v${version}: reports successful and failed elections and omits those that were not needed`, async () => {
       const { PREFERRED_LEADER_NOT_AVAILABLE, ELECTION_NOT_NEEDED } = errorCodes;
       await connect(version, 0, ELECTION_NOT_NEEDED, PREFERRED_LEADER_NOT_AVAILABLE);
       const { items, failures } = await client.admin.electPreferredLeaders('t');
@@ -47,13 +47,13 @@ describe('electPreferredLeaders', () => {
     });
   }
 
-  it('asks for all topics at once when none is named', async () => {
+  it('requests all topics if none is named', async () => {
     await connect(2);
     assert.deepEqual(await client.admin.electPreferredLeaders(), { items: [], failures: [] });
     assert.deepEqual(requests, [null]);
   });
 
-  it('fails for a topic that is gone', async () => {
+  it('fails for an unknown topic', async () => {
     await connect(2);
     await assert.rejects(client.admin.electPreferredLeaders('u'), { name: 'UNKNOWN_TOPIC_OR_PARTITION' });
   });

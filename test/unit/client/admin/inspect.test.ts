@@ -1,4 +1,4 @@
-/** The quorum in our words. */
+/** Tests the conversion of a DescribeQuorum response. */
 import assert from 'node:assert/strict';
 import { toQuorumInfo } from '../../../../src/client/admin/inspect.ts';
 
@@ -6,7 +6,7 @@ function replica(replicaId: number, logEndOffset: number, lastFetchTimestamp = 5
   return { replicaId, replicaDirectoryId: '', logEndOffset, lastFetchTimestamp, lastCaughtUpTimestamp: -1 };
 }
 
-describe('quorumInfo', () => {
+describe('toQuorumInfo', () => {
   const quorum = {
     partitionIndex: 0,
     errorCode: 0,
@@ -18,7 +18,7 @@ describe('quorumInfo', () => {
     observers: [replica(4, 100)],
   };
 
-  it('counts lag from the end of the leader, and says nothing of what it does not know', () => {
+  it('computes lag from the log end offset of the leader and leaves unknown values undefined', () => {
     const info = toQuorumInfo(quorum);
     assert.deepEqual([info.leader, info.epoch, info.highWatermark], [2, 7, 98]);
     assert.deepEqual(

@@ -1,4 +1,4 @@
-/** A topic as code: what is written is what those tools read. */
+/** Tests the export of a topic as a kafka-topics.sh command, a Strimzi resource and a Terraform resource. */
 import assert from 'node:assert/strict';
 import { parse } from 'yaml';
 import {
@@ -21,8 +21,8 @@ const specialCharacterTopic = {
   configs: { 'x.y': `it's \${a} %{b}` },
 };
 
-describe('a topic as code', () => {
-  it('is a command', () => {
+describe('topic as code', () => {
+  it('generates a kafka-topics.sh command with shell quoting', () => {
     assert.equal(
       kafkaTopicsCommand(plainTopic, { bootstrapServers: ['a:1', 'b:2'] }),
       `kafka-topics.sh \\
@@ -40,14 +40,14 @@ describe('a topic as code', () => {
     );
   });
 
-  it('is a command without empty configs, which kafka-topics.sh refuses', () => {
+  it('omits empty configs, which kafka-topics.sh rejects', () => {
     const topic = { ...plainTopic, configs: { 'cleanup.policy': '', 'retention.ms': '1' } };
     const command = kafkaTopicsCommand(topic, { bootstrapServers: ['a:1'], security: {} });
     assert.match(command, /--replication-factor 2 \\\n {2}--config retention\.ms=1\n$/);
     assert.doesNotMatch(command, /command-config/);
   });
 
-  it('is a command that needs a file on clusters with TLS or a login', () => {
+  it('adds --command-config and lists the client properties for TLS or SASL', () => {
     const password = { mechanism: 'SCRAM-SHA-512', username: 'me', password: 'hidden' } as const;
     const command = kafkaTopicsCommand(plainTopic, {
       bootstrapServers: ['a:1'],
@@ -87,7 +87,7 @@ describe('a topic as code', () => {
     ]);
   });
 
-  it('is a command that leaves the profile of Amazon MSK to the file', () => {
+  it('lists the client properties for Amazon MSK without the profile name', () => {
     assert.deepEqual(clientProperties({ tls: {}, sasl: { mechanism: 'AWS_MSK_IAM', profile: 'dev' } }), [
       'security.protocol=SASL_SSL',
       'sasl.mechanism=AWS_MSK_IAM',
@@ -96,14 +96,14 @@ describe('a topic as code', () => {
     ]);
   });
 
-  it('is a Strimzi resource whose names stay texts', () => {
+  it('quotes Strimzi names that YAML would not parse as strings', () => {
     for (const name of ['42', 'yes', 'n', 'null', '1e3', '0x1f', '2026-01-01', '1.5', 'off', 'orders']) {
       const { metadata } = parse(strimziTopic({ ...plainTopic, name }, name), { version: '1.1' });
       assert.deepEqual(metadata, { name, labels: { 'strimzi.io/cluster': name } });
     }
   });
 
-  it('is a Strimzi resource, with a name that Kubernetes takes', () => {
+  it('generates a Strimzi resource with a valid Kubernetes name', () => {
     assert.equal(
       strimziTopic(plainTopic, 'My Cluster'),
       `apiVersion: kafka.strimzi.io/v1
@@ -124,7 +124,7 @@ spec:
     assert.match(strimziTopic({ ...specialCharacterTopic, name: '___' }, 'c'), /name: topic\n/);
   });
 
-  it('is a Terraform resource, in which nothing is a template', () => {
+  it('generates a Terraform resource with escaped template sequences', () => {
     assert.equal(
       terraformTopic(specialCharacterTopic),
       `resource "kafka_topic" "_Orders__2" {

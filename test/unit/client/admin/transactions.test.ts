@@ -1,7 +1,4 @@
-/**
- * What the client reads of a partition with an aborted and an open transaction, and where the partition ends
- * for it.
- */
+/** Tests offsets and reads on a partition that has an aborted and an open transaction. */
 import assert from 'node:assert/strict';
 import { ClusterClient } from '../../../../src/client/clusterClient.ts';
 import type { ReadOptions } from '../../../../src/client/clusterService.ts';
@@ -16,7 +13,7 @@ import { FakeBroker, handleApi } from '../fakeBroker.ts';
 const abortedProducer = { id: 7, epoch: 0 };
 const openProducer = { id: 8, epoch: 0 };
 
-/** One batch at each offset. */
+/** The log has one batch at each offset. */
 const log = [batch(0), batch(1, abortedProducer.id), marker(2), batch(3, openProducer.id), batch(4)];
 const stableOffset = 3;
 
@@ -35,10 +32,10 @@ function marker(offset: number): Buffer {
   return bytes;
 }
 
-describe('a partition with transactions', () => {
+describe('reading a partition with transactions', () => {
   let broker: FakeBroker;
   let client: ClusterClient;
-  /** All that was there has been read when the broker is asked for more. */
+  /** Resolves when the client fetches at the end of the log, which means that it has read everything. */
   let fetchedAtEnd: Promise<void>;
 
   beforeEach(async () => {
@@ -89,17 +86,17 @@ describe('a partition with transactions', () => {
     return received.map((record) => [record.offset, record.transaction?.outcome]);
   }
 
-  it('ends for committed records where the open transaction begins', async () => {
+  it('returns the last stable offset as the end offset for read_committed', async () => {
     const [all] = await client.offsets(['t']);
     const [committed] = await client.offsets(['t'], { isolation: 'read_committed' });
     assert.deepEqual([all?.high, committed?.high, committed?.low], [5, 3, 0]);
   });
 
-  it('is read to that end without what was aborted', async () => {
+  it('skips aborted records for read_committed', async () => {
     assert.deepEqual(await readAll({ isolation: 'read_committed' }, 0, 3), [[0, undefined]]);
   });
 
-  it('tells of each record how its transaction stands, when asked to', async () => {
+  it('reports the transaction outcome of each record on request', async () => {
     const transactions = new Map();
     assert.deepEqual(await readAll({ isolation: 'read_committed', transactions }, 0, 3), [
       [0, undefined],
@@ -111,7 +108,7 @@ describe('a partition with transactions', () => {
     ]);
   });
 
-  it('shows committed records only to who browses', async () => {
+  it('delivers only committed records to a consumer without a group', async () => {
     const offsets: number[] = [];
     await client.consume(
       { topics: ['t'], from: 'earliest' },

@@ -1,4 +1,4 @@
-/** Where AWS keys are found, and what is said where there are none. */
+/** Tests where AWS credentials are looked up, and the errors when none are found. */
 import assert from 'node:assert/strict';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { resolveAwsKeys } from '../../../../src/client/auth/awsKeys.ts';
 import { readAwsProfiles } from '../../../../src/client/auth/awsProfiles.ts';
 
-describe('AWS keys', () => {
+describe('resolveAwsKeys', () => {
   let folder: string;
   let files: NodeJS.ProcessEnv;
 
@@ -29,7 +29,7 @@ describe('AWS keys', () => {
     );
   };
 
-  it('are those of the cluster, of a chosen profile, of the environment, of its profile, in this order', async () => {
+  it('tries the stored keys, the selected profile, the environment and the default profile, in that order', async () => {
     const keyLines = (id: string) => `aws_access_key_id = ${id}\naws_secret_access_key = s\n`;
     await write('credentials', `[default]\n${keyLines('A')}[dev]\n${keyLines('B')}[ci]\n${keyLines('C')}`);
     const keys = { accessKeyId: 'own', secretAccessKey: 's' };
@@ -44,7 +44,7 @@ describe('AWS keys', () => {
     assert.equal(await describeKeys(undefined, { AWS_PROFILE: '' }), 'A of the profile "default"');
   });
 
-  it('stand in two files, of which the credentials count more', async () => {
+  it('merges both AWS files and prefers the credentials file', async () => {
     await write(
       'config',
       `# mine
@@ -66,7 +66,7 @@ sso_region = eu-west-1
     assert.deepEqual([...(await readAwsProfiles(files)).keys()], ['default', 'dev', 'my own']);
   });
 
-  it('of a profile that does not exist: the names of those that do are told', async () => {
+  it('lists the existing profiles if the profile is not found', async () => {
     assert.match(await describeKeys(), /"default" does not exist\. There is none in ~\/\.aws\. Create it/);
     await write('credentials', '[dev]\n[prod]\n');
     assert.equal(
@@ -76,7 +76,7 @@ sso_region = eu-west-1
     assert.match(await describeKeys('dev'), /"dev" has no access key\. Add one/);
   });
 
-  it('that the network would have to be asked for are left to a program of Amazon', async () => {
+  it('rejects SSO and role profiles and suggests the AWS CLI', async () => {
     await write(
       'config',
       `[profile sso]
@@ -95,7 +95,7 @@ aws_secret_access_key = s
     assert.match(await describeKeys('admin'), /uses role_arn, which is not supported here/);
   });
 
-  it('in the environment may say that they have expired', async () => {
+  it('rejects expired credentials in the environment', async () => {
     const keys = { AWS_ACCESS_KEY_ID: 'E', AWS_SECRET_ACCESS_KEY: 's' };
     const past = { ...keys, AWS_CREDENTIAL_EXPIRATION: '2020-01-01T00:00:00Z' };
     assert.match(await describeKeys(undefined, past), /expired at 2020-01-01T00:00:00Z\. Restart the editor/);
@@ -103,8 +103,10 @@ aws_secret_access_key = s
     assert.equal(await describeKeys(undefined, future), 'E in the environment');
   });
 
-  describe('from the program of a profile', () => {
-    /** Prints what the test says, and leaves a mark for each time that it runs. */
+  describe('with credential_process', () => {
+    /**
+     * Configures a credential process that runs `print`. Returns the file to which each run appends an "x".
+     */
     const setUpProcess = async (print: string): Promise<string> => {
       const script = join(folder, 'issue.cjs');
       const runLog = join(folder, 'runs');
@@ -115,7 +117,7 @@ aws_secret_access_key = s
     const printCredentials = (expiration: string): string =>
       `console.log(JSON.stringify({ Version: 1, AccessKeyId: 'P', SecretAccessKey: 's', Expiration: '${expiration}' }))`;
 
-    it('serve all connections until they are about to end', async () => {
+    it('caches unexpired credentials for all connections', async () => {
       const runLog = await setUpProcess(printCredentials('2999-01-01T00:00:00Z'));
       assert.deepEqual(
         await Promise.all([describeKeys('dev'), describeKeys('dev')]),
@@ -125,14 +127,14 @@ aws_secret_access_key = s
       assert.equal(await readFile(runLog, 'utf8'), 'x');
     });
 
-    it('are issued anew once they have ended', async () => {
+    it('runs the process again after the credentials expire', async () => {
       const runLog = await setUpProcess(printCredentials('2020-01-01T00:00:00Z'));
       await describeKeys('dev');
       await describeKeys('dev');
       assert.equal(await readFile(runLog, 'utf8'), 'xx');
     });
 
-    it('are missing with its reason, and without what it printed', async () => {
+    it('reports the error of a failed process without its standard output', async () => {
       await setUpProcess(
         "console.log('hidden'); console.error('Traceback\\nToken has expired'); process.exitCode = 1",
       );

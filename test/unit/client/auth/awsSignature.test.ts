@@ -1,9 +1,9 @@
-/** Signatures against the worked examples in Amazon's documentation. */
+/** Checks Signature Version 4 against the examples in the AWS documentation. */
 import assert from 'node:assert/strict';
 import { signAwsRequest } from '../../../../src/client/auth/awsSignature.ts';
 
-describe("Amazon's signature", () => {
-  it('is that of the presigned URL in the documentation of S3', () => {
+describe('signAwsRequest', () => {
+  it('matches the presigned URL example in the S3 documentation', () => {
     const request = `GET
 /test.txt
 X-Amz-Algorithm=AWS4-HMAC-SHA256&X-Amz-Credential=AKIAIOSFODNN7EXAMPLE%2F20130524%2Fus-east-1%2Fs3%2Faws4_request&X-Amz-Date=20130524T000000Z&X-Amz-Expires=86400&X-Amz-SignedHeaders=host
@@ -18,7 +18,7 @@ UNSIGNED-PAYLOAD`;
     );
   });
 
-  it('is that of the request to IAM in the general reference', () => {
+  it('matches the IAM example in the AWS General Reference', () => {
     const request = `GET
 /
 Action=ListUsers&Version=2010-05-08

@@ -1,12 +1,14 @@
-/** What the client makes of a broker's answers to a token. */
+/** Tests the client side of the OAUTHBEARER exchange. */
 import assert from 'node:assert/strict';
 import { logIn } from '../../../../src/client/auth/login.ts';
 import { localError } from '../../../../src/client/errors.ts';
 
 const errorChallenge = '{"status":"invalid_token"}';
 
-describe('a login with a token', () => {
-  /** @param responses of the broker in turn; an Error is one with an error code */
+describe('logIn with OAUTHBEARER', () => {
+  /**
+   * Logs in against the given broker responses, in order. An Error stands for a response with an error code.
+   */
   const tryLogin = async (...responses: readonly (string | Error)[]): Promise<string> => {
     const remaining = [...responses];
     const exchange = async (): Promise<Buffer> => {
@@ -20,11 +22,11 @@ describe('a login with a token', () => {
     );
   };
 
-  it('is done when the broker has nothing to say', async () => {
+  it('succeeds on an empty response', async () => {
     assert.equal(await tryLogin(''), 'in');
   });
 
-  it('begins with the token and its extensions', async () => {
+  it('sends the token and its extensions in the first message', async () => {
     const sent: string[] = [];
     const exchange = async (bytes: Buffer): Promise<Buffer> => {
       sent.push(bytes.toString());
@@ -43,13 +45,13 @@ describe('a login with a token', () => {
     ]);
   });
 
-  it('is refused by an answer without an error code, whatever follows', async () => {
+  it('fails after an error challenge, regardless of the next response', async () => {
     const rejection = 'The broker rejected the token: invalid_token.';
     assert.equal(await tryLogin(errorChallenge, localError('AUTHENTICATION', errorChallenge)), rejection);
     assert.equal(await tryLogin(errorChallenge, ''), rejection);
   });
 
-  it('tells what else the broker says of it', async () => {
+  it('includes the error message of the broker', async () => {
     const message = await tryLogin(errorChallenge, localError('AUTHENTICATION', 'The token has expired'));
     assert.equal(message, 'The broker rejected the token: invalid_token. The token has expired.');
   });

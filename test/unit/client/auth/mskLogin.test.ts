@@ -1,4 +1,4 @@
-/** The login to Amazon MSK: what is signed, and what becomes of the broker's answer. */
+/** Tests IAM authentication with Amazon MSK: the signed payload and the handling of the response. */
 import assert from 'node:assert/strict';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -17,8 +17,8 @@ import { FakeBroker, handleApi } from '../fakeBroker.ts';
 
 const keys = { accessKeyId: 'AKIDEXAMPLE', secretAccessKey: 'wJalrXUtnFEMI/K7MDENG+bPxRfiCYEXAMPLEKEY' };
 
-describe('the login to Amazon MSK', () => {
-  it("is signed as by Amazon's login module for Java, aws-msk-iam-auth 2.3.2", () => {
+describe('MSK IAM payload', () => {
+  it('has the same signature as the Java module aws-msk-iam-auth 2.3.2', () => {
     const host = 'b-1.demo.abc123.c2.kafka.eu-west-1.amazonaws.com';
     assert.deepEqual(
       JSON.parse(createIamPayload(host, 'eu-west-1', keys, new Date('2026-12-24T05:45:58Z'))),
@@ -46,7 +46,7 @@ describe('the login to Amazon MSK', () => {
     );
   });
 
-  it('is for the region in the name of the broker', () => {
+  it('takes the region from the host name of the broker', () => {
     const regions = [
       'b-1.demo.abc123.c2.kafka.eu-west-1.amazonaws.com',
       'b-2-public.demo.abc123.c2.kafka.ap-southeast-2.amazonaws.com:9198',
@@ -66,12 +66,12 @@ describe('the login to Amazon MSK', () => {
   });
 });
 
-describe('a broker of Amazon MSK', () => {
+describe('MSK IAM authentication', () => {
   let broker: FakeBroker;
   let folder: string;
   let credentials: string;
   const logins: Record<string, string>[] = [];
-  /** What the broker answers next. */
+  /** The next SaslAuthenticate response of the broker. */
   let nextResponse: {
     readonly errorCode: number;
     readonly errorMessage?: string;
@@ -104,7 +104,7 @@ describe('a broker of Amazon MSK', () => {
 
   after(async () => {
     broker.close();
-    // An assigned undefined would be the text "undefined".
+    // Assigning undefined to an environment variable would store the string "undefined".
     delete process.env.AWS_SHARED_CREDENTIALS_FILE;
     delete process.env.AWS_CONFIG_FILE;
     Object.assign(process.env, originalEnv);
@@ -132,7 +132,7 @@ describe('a broker of Amazon MSK', () => {
     return error.message;
   };
 
-  it('is asked again with the keys that the profile has by then, when the session ends', async () => {
+  it('reauthenticates with the current keys of the profile when the session expires', async () => {
     const write = (id: string): Promise<void> =>
       writeFile(credentials, `[dev]\naws_access_key_id=${id}\naws_secret_access_key=s\n`);
     await write('first');
@@ -149,7 +149,7 @@ describe('a broker of Amazon MSK', () => {
     );
   });
 
-  it('that denies access does not say why: what to check is told', async () => {
+  it('lists what to check when the broker denies access without a reason', async () => {
     nextResponse = { errorCode: 58, errorMessage: '[4f1c]: Access denied' };
     const login = { keys, region: 'eu-west-1' };
     const message = await loginError(login);
@@ -166,7 +166,7 @@ describe('a broker of Amazon MSK', () => {
     assert.match(formatFinding(finding, l10n), /^The login failed: The broker rejected the AWS credentials/);
   });
 
-  it('is sent nothing when its region or the keys are unknown', async () => {
+  it('sends no credentials if the region or the keys are unknown', async () => {
     assert.match(
       await loginError({ keys }),
       /127\.0\.0\.1 does not contain its AWS region\. Edit the cluster/,

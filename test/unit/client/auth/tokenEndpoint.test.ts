@@ -1,11 +1,11 @@
-/** Tokens from an endpoint, and which endpoints are not asked. */
+/** Tests fetching OAuth tokens and validating the endpoint URL. */
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { endpointProblem, fetchToken } from '../../../../src/client/auth/tokenEndpoint.ts';
 
-describe('a token endpoint', () => {
+describe('OAuth token endpoint', () => {
   const servers: Server[] = [];
   after(() => {
     for (const server of servers) server.close();
@@ -23,7 +23,7 @@ describe('a token endpoint', () => {
   const requestToken = (tokenEndpoint: string): Promise<string> =>
     fetchToken({ mechanism: 'OAUTHBEARER', tokenEndpoint, clientId: 'me', clientSecret: 's' });
 
-  it('must have TLS, unless it is on this machine', () => {
+  it('requires TLS except on localhost', () => {
     for (const url of [
       'https://login.example.com/token',
       'http://localhost:8080/token',
@@ -45,19 +45,19 @@ describe('a token endpoint', () => {
     }
   });
 
-  it('without TLS is refused before anything is sent, and why', async () => {
+  it('rejects a remote endpoint without TLS before sending anything', async () => {
     await assert.rejects(requestToken('http://login.example.invalid/token'), {
       name: 'AUTHENTICATION',
       message: /The URL of the token endpoint/,
     });
   });
 
-  it('gives a token', async () => {
+  it('returns the access token', async () => {
     const address = await startEndpoint((response) => response.end('{"access_token":"t"}'));
     assert.equal(await requestToken(address), 't');
   });
 
-  it("gets client id and secret as they are or URL-encoded, as Kafka's header.urlencode says", async () => {
+  it("URL-encodes the client ID and secret according to Kafka's header.urlencode", async () => {
     const tokenEndpoint = await startEndpoint((response, { headers }) => {
       const [, credentials = ''] = headers.authorization?.split(' ') ?? [];
       response.end(JSON.stringify({ access_token: Buffer.from(credentials, 'base64').toString() }));
@@ -72,14 +72,14 @@ describe('a token endpoint', () => {
     );
   });
 
-  it('says why it gives none', async () => {
+  it('reports the error description of the endpoint', async () => {
     const address = await startEndpoint((response) => {
       response.writeHead(401).end('{"error":"invalid_client","error_description":"Who are you?"}');
     });
     await assert.rejects(requestToken(address), { name: 'AUTHENTICATION', message: /Who are you\?/ });
   });
 
-  it('that is out of order is one that works again, and one that refuses is not', async () => {
+  it('treats an outage as retriable and a rejection as fatal', async () => {
     const closed = await startEndpoint((response) => response.socket?.destroy());
     await assert.rejects(requestToken(closed), {
       name: 'AUTHENTICATION',
@@ -97,7 +97,7 @@ describe('a token endpoint', () => {
     }
   });
 
-  it('is not followed to where nobody has looked', async () => {
+  it('does not follow redirects', async () => {
     const address = await startEndpoint((response) => {
       response.writeHead(307, { location: 'http://example.invalid/' }).end();
     });

@@ -1,4 +1,4 @@
-/** What becomes of a reading when the token endpoint gives no token. */
+/** Tests how a reader behaves when the token endpoint returns no token. */
 import assert from 'node:assert/strict';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
@@ -10,11 +10,11 @@ import { saslHandshakeApi } from '../../../../src/protocol/messages/saslHandshak
 import { encodeBatch } from '../../../../src/protocol/records.ts';
 import { FakeBroker, handleApi } from '../fakeBroker.ts';
 
-/** Over as soon as it is given, so that each connection needs another. */
+/** A token that has already expired, so that each connection requests a new one. */
 const expiredToken = `.${Buffer.from('{"exp":0}').toString('base64url')}.`;
 
-describe('a reading whose token endpoint', () => {
-  /** HTTP statuses in turn; the last one stays. */
+describe('reading while the token endpoint fails', () => {
+  /** The HTTP statuses to return, in order. The last one repeats. */
   let statuses: number[];
   let tokenRequests: number;
   let endpoint: Server;
@@ -68,7 +68,7 @@ describe('a reading whose token endpoint', () => {
     endpoint.close();
   });
 
-  /** Until it ends by itself, or has read the record. */
+  /** Reads until the reader receives a record, recovers or stops. Returns the reported events. */
   async function read(offset = 0): Promise<readonly string[]> {
     const events: string[] = [];
     const reader = await client.read(
@@ -89,14 +89,14 @@ describe('a reading whose token endpoint', () => {
     return events;
   }
 
-  it('is out of order says so and goes on when it answers', async () => {
+  it('reports an outage and continues when the endpoint recovers', async () => {
     statuses = [503, 200];
     const events = await read();
     assert.equal(events[0], 'The token endpoint returned no token: HTTP 503');
     assert.equal(events.at(-1), 'a record');
   });
 
-  it('is out of order when a connection has broken goes on as well', async () => {
+  it('continues after an outage during a reconnect', async () => {
     statuses = [200, 503, 200];
     shouldDisconnect = true;
     const events = await read();
@@ -104,7 +104,7 @@ describe('a reading whose token endpoint', () => {
     assert.equal(events.at(-1), 'a record');
   });
 
-  it('answers again tells so although there is nothing new to read', async () => {
+  it('reports the recovery even if there are no new records', async () => {
     statuses = [200, 503, 200];
     shouldDisconnect = true;
     const events = await read(1);
@@ -114,7 +114,7 @@ describe('a reading whose token endpoint', () => {
     );
   });
 
-  it('is out of order asks it once a second at most', async () => {
+  it('retries at most once per second', async () => {
     statuses = [503, 503, 200];
     const startMs = Date.now();
     await read();
@@ -122,7 +122,7 @@ describe('a reading whose token endpoint', () => {
     assert.ok(Date.now() - startMs >= 1_900);
   });
 
-  it('refuses the client ends', async () => {
+  it('stops if the endpoint rejects the client', async () => {
     statuses = [401];
     assert.deepEqual(await read(), ['The token endpoint returned no token: HTTP 401']);
   });

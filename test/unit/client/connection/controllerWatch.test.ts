@@ -1,15 +1,15 @@
-/** Who leads the cluster, as the client hears it while brokers come and go. */
+/** Tests how the client tracks the controller when brokers stop. */
 import assert from 'node:assert/strict';
 import { ClusterClient } from '../../../../src/client/clusterClient.ts';
 import { describeQuorumApi } from '../../../../src/protocol/messages/describeQuorum.ts';
 import { metadataApi } from '../../../../src/protocol/messages/metadata.ts';
 import { type ApiHandler, FakeBroker, handleApi } from '../fakeBroker.ts';
 
-describe('the controller of a cluster', () => {
+describe('controller tracking', () => {
   const brokers: FakeBroker[] = [];
   let client: ClusterClient;
 
-  /** Two brokers, of which the client is given the first. */
+  /** Starts two brokers. Only the first one is a bootstrap server. */
   async function connect(...apis: readonly ApiHandler[]): Promise<void> {
     let listed: readonly { nodeId: number; host: string; port: number }[] = [];
     const metadata = handleApi(
@@ -31,7 +31,7 @@ describe('the controller of a cluster', () => {
     for (const broker of brokers.splice(0)) broker.close();
   });
 
-  it('is known after the only server that was given is gone', async () => {
+  it('knows the controller after the only bootstrap server stops', async () => {
     const partition = {
       partitionIndex: 0,
       errorCode: 0,
@@ -55,7 +55,7 @@ describe('the controller of a cluster', () => {
     }
   });
 
-  it('is told by Metadata where there is no quorum, also when the only server that was given is gone', async () => {
+  it('uses Metadata if the cluster has no quorum, even after the only bootstrap server stops', async () => {
     await connect();
     const controllerState = async () => {
       const { controllerId, hasQuorum } = await client.metadata();

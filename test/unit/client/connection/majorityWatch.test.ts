@@ -1,4 +1,4 @@
-/** What a client concludes from a cluster that does not say who leads its quorum. */
+/** Tests how the client detects that the quorum has lost its majority. */
 import assert from 'node:assert/strict';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { MajorityWatch } from '../../../../src/client/connection/majorityWatch.ts';
@@ -11,7 +11,7 @@ import { FakeBroker, handleApi } from '../fakeBroker.ts';
 const eddyClusterId = 'EddyOEVBNTcwNTJENDM2Qg';
 const quorum = { errorCode: 0, errorMessage: null, leaderId: 1, leaderEpoch: 3, highWatermark: 0 };
 
-describe('a majority, as a cluster tells of it', () => {
+describe('MajorityWatch', () => {
   let broker: FakeBroker;
   let wires: readonly Wire[];
 
@@ -46,19 +46,19 @@ describe('a majority, as a cluster tells of it', () => {
     return watch.hasMajority();
   }
 
-  it('is missing when brokers answer, and do not say who leads', async () => {
+  it('reports a lost majority if brokers respond but none reports a quorum leader', async () => {
     assert.equal(await pollMajority(eddyClusterId, {}, 300), false);
   });
 
-  it('is there when one of them says who leads', async () => {
+  it('reports a majority if a broker reports a quorum leader', async () => {
     assert.equal(await pollMajority(eddyClusterId, { leader: true }), true);
   });
 
-  it('is not missed while a busy cluster answers nothing at all', async () => {
+  it('assumes a majority while a busy cluster does not respond at all', async () => {
     assert.equal(await pollMajority(eddyClusterId, { anything: false }), true);
   });
 
-  it('is not missed elsewhere, where elections may take longer', async () => {
+  it('assumes a majority on clusters other than Eddy, where elections may take longer', async () => {
     assert.equal(await pollMajority('MkU3OEVBNTcwNTJENDM2Qg', {}), true);
   });
 });

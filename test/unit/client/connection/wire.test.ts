@@ -1,4 +1,4 @@
-/** Connections that break: what waits for them fails with words, and nothing else happens. */
+/** Tests broken connections, API version negotiation and throttling. */
 import assert from 'node:assert/strict';
 import { type AddressInfo, createServer } from 'node:net';
 import { ClusterClient } from '../../../../src/client/clusterClient.ts';
@@ -15,8 +15,8 @@ import { streamsGroupDescribeApi } from '../../../../src/protocol/messages/strea
 import { decodeRecords } from '../../../../src/protocol/records.ts';
 import { type ApiHandler, FakeBroker, handleApi } from '../fakeBroker.ts';
 
-describe('a connection to a broker', () => {
-  it('that is reset in the middle of a login is one failed request', async () => {
+describe('broker connection', () => {
+  it('fails only the request if the connection is reset during authentication', async () => {
     const server = createServer((socket) => {
       socket.on('error', () => undefined);
       socket.once('data', () => socket.resetAndDestroy());
@@ -26,7 +26,7 @@ describe('a connection to a broker', () => {
     const sasl = { mechanism: 'PLAIN', username: 'me', password: 'secret' } as const;
     const profile = { id: 'x', name: 'x', bootstrapServers: [`127.0.0.1:${port}`], security: { sasl } };
     const client = new ClusterClient({ profile });
-    // What nobody listens to would end the process: the runner makes a failed test of it.
+    // An unhandled socket error would crash the process. The test runner reports that as a failure.
     try {
       await assert.rejects(client.metadata(), KafkaError);
     } finally {
@@ -36,7 +36,7 @@ describe('a connection to a broker', () => {
   });
 });
 
-describe('a client among brokers of any age', () => {
+describe('ClusterClient with different broker versions', () => {
   let broker: FakeBroker;
   let client: ClusterClient;
 
@@ -50,7 +50,7 @@ describe('a client among brokers of any age', () => {
     broker.close();
   });
 
-  it('asks in the highest version that both know', async () => {
+  it('uses the highest API version that both sides support', async () => {
     const versions: number[] = [];
     await connect(
       handleApi(listGroupsApi, 2, (_, version) => {
@@ -68,7 +68,7 @@ describe('a client among brokers of any age', () => {
     assert.deepEqual(versions, [2]);
   });
 
-  it('marks a broker that is listed and cannot be reached, until it can', async () => {
+  it('marks a listed broker as unreachable until it responds again', async () => {
     const stoppedBroker = await FakeBroker.start();
     const groups = handleApi(listGroupsApi, 2, () => ({ errorCode: 0, groups: [] }));
     const port = Number(stoppedBroker.address.split(':')[1]);
@@ -103,7 +103,7 @@ describe('a client among brokers of any age', () => {
     ['a newer', 2, 5],
     ['an older', 5, 2],
   ] as const) {
-    it(`goes on with the next look where ${age} broker has started at the same address`, async () => {
+    it(`renegotiates versions when ${what} broker starts at the same address`, async () => {
       const versions: number[] = [];
       const listGroupsUpTo = (maxVersion: number): ApiHandler =>
         handleApi(listGroupsApi, maxVersion, (_, version) => {
@@ -122,7 +122,7 @@ describe('a client among brokers of any age', () => {
     });
   }
 
-  it('learns the controller from the quorum as soon as there is one', async () => {
+  it('takes the controller from DescribeQuorum whenever the broker supports it', async () => {
     const noError = { errorCode: 0, errorMessage: null };
     const leader = { leaderId: 7, leaderEpoch: 3, highWatermark: 0, currentVoters: [], observers: [] };
     const topic = {
@@ -142,7 +142,7 @@ describe('a client among brokers of any age', () => {
     assert.deepEqual(seen, [1, 7, 1]);
   });
 
-  it('waits as long as a quota asks it to', async () => {
+  it('waits for the throttle time before the next request', async () => {
     const times: number[] = [];
     await connect(
       handleApi(listGroupsApi, 2, () => {
@@ -155,7 +155,7 @@ describe('a client among brokers of any age', () => {
     assert.ok((times[1] ?? 0) - (times[0] ?? 0) >= 100);
   });
 
-  it('sends a batch that is too large in halves, in order', async () => {
+  it('splits a batch that is too large in half and keeps the order', async () => {
     const appended: string[] = [];
     await connect(
       handleApi(produceApi, 8, ({ topicData }) => {
@@ -176,7 +176,7 @@ describe('a client among brokers of any age', () => {
     assert.deepEqual([appended.join(''), sent.map(({ offset }) => offset)], ['abcde', [0, 1, 2, 3, 4]]);
   });
 
-  it('tells once that a broker cannot be read, and ends', async () => {
+  it('reports once that the broker does not support Fetch, and stops', async () => {
     await connect();
     const errorNames: string[] = [];
     const reader = await client.read(
@@ -187,7 +187,7 @@ describe('a client among brokers of any age', () => {
     assert.deepEqual(errorNames, ['UNSUPPORTED']);
   });
 
-  it('describes groups of every protocol, each by its own question', async () => {
+  it('describes share groups and streams groups with their own APIs', async () => {
     const listed = ['share', 'streams'].map((groupType) => ({
       groupId: groupType,
       protocolType: groupType,

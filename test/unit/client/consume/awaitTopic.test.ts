@@ -3,10 +3,10 @@ import { awaitTopic } from '../../../../src/client/consume/awaitTopic.ts';
 import { FakeCluster } from '../../dashboard/fakeCluster.ts';
 import { useFakeClock } from '../../fakeClock.ts';
 
-describe('waiting for a topic', () => {
+describe('awaitTopic', () => {
   const clock = useFakeClock();
 
-  it('ends when it is there, whatever the cluster answers before', async () => {
+  it('resolves when the topic exists, ignoring earlier errors', async () => {
     const cluster = new FakeCluster();
     cluster.isDown = true;
     const waiting = awaitTopic(cluster.connection.service, 'orders', () => true, 5);
@@ -18,7 +18,7 @@ describe('waiting for a topic', () => {
     assert.equal((await waiting)?.partitions.length, 2);
   });
 
-  it('ends when nobody wants it any more', async () => {
+  it('returns undefined when it is cancelled', async () => {
     let isActive = true;
     const waiting = awaitTopic(new FakeCluster().connection.service, 'orders', () => isActive, 5);
     isActive = false;

@@ -1,7 +1,4 @@
-/**
- * The newest records of partitions as they are: with gaps, with years between them, with clocks that are
- * wrong.
- */
+/** Tests finding the newest records in partitions with offset gaps and very different timestamps. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { NewestPlan } from '../../../../src/client/consume/newestPlan.ts';
@@ -14,7 +11,7 @@ interface Log {
   readonly end: number;
 }
 
-/** `offsets` with a record each; a millisecond an offset unless told. */
+/** Creates a log with a record at each of the `offsets`. By default, the timestamp equals the offset. */
 function log(
   partition: number,
   offsets: readonly number[],
@@ -30,7 +27,7 @@ function log(
 const sequence = (count: number, from = 0): number[] =>
   Array.from({ length: count }, (_, index) => from + index);
 
-/** Follows a plan to its end. */
+/** Runs a plan to completion. */
 function runPlan(count: number, logs: readonly Log[], stable?: number) {
   const partitions = logs.map(({ end }, partition) => ({ partition, low: 0, end, stable: stable ?? end }));
   const plan = new NewestPlan(count, partitions);
@@ -47,20 +44,20 @@ function runPlan(count: number, logs: readonly Log[], stable?: number) {
   return { read, rounds, selected: byAge(read).slice(-count) };
 }
 
-describe('the newest records', () => {
-  it('of one partition are its last ones, read at once', () => {
+describe('NewestPlan', () => {
+  it('reads the last records of a single partition in one round', () => {
     const { selected, rounds } = runPlan(100, [log(0, sequence(1_000), 1_000, () => 7)]);
     assert.deepEqual([rounds, selected[0]?.offset, selected.length], [[100], 900, 100]);
   });
 
-  it('are all there are where one of fifty partitions has them all', () => {
+  it('reads all records in one round if only one of fifty partitions has any', () => {
     const logs = sequence(50).map((partition) =>
       log(partition, partition === 7 ? sequence(1_000) : [], partition === 7 ? 1_000 : 0),
     );
     assert.deepEqual(runPlan(5_000, logs).rounds, [1_000]);
   });
 
-  it('are those of the busy partition where the others have had nothing new for long', () => {
+  it('selects the records of the busy partition if the others have long been idle', () => {
     const logs = sequence(50).map((partition) =>
       partition === 7
         ? log(7, sequence(20_000), 20_000, (offset) => 1e9 + offset)
@@ -71,7 +68,7 @@ describe('the newest records', () => {
     assert.ok(read.length < 13_000 && rounds.length <= 3, `${read.length} in ${rounds.length} rounds`);
   });
 
-  it('are found behind long gaps, without reading anything twice', () => {
+  it('finds records across long offset gaps without reading any twice', () => {
     const offsets = [...sequence(100), ...sequence(3, 999_000)];
     const { selected, read, rounds } = runPlan(50, [log(0, offsets, 1_000_000)]);
     assert.equal(selected.length, 50);
@@ -80,7 +77,7 @@ describe('the newest records', () => {
     assert.equal(runPlan(500, [log(0, offsets, 1_000_000)]).selected.length, 103);
   });
 
-  it('begin at the oldest open transaction, and reach behind it', () => {
+  it('reads past the last stable offset and stops after an empty result', () => {
     const plan = new NewestPlan(10, [{ partition: 0, low: 0, end: 100, stable: 95 }]);
     assert.deepEqual(plan.next(), [{ partition: 0, offset: 90, until: 100 }]);
     const long = new NewestPlan(10, [{ partition: 0, low: 0, end: 100, stable: 50 }]);
@@ -89,7 +86,7 @@ describe('the newest records', () => {
     assert.deepEqual(long.next(), []);
   });
 
-  it('are looked for in shorter stretches where there is too much', () => {
+  it('uses shorter ranges after shrink()', () => {
     const plan = new NewestPlan(100, [{ partition: 0, low: 0, end: 100_000, stable: 100_000 }]);
     plan.next();
     plan.addResults([]);
@@ -101,7 +98,7 @@ describe('the newest records', () => {
     assert.ok((short?.offset ?? 0) > 99_800);
   });
 
-  it('are as many as there are, up to those wanted, and no older one stands in for a newer one', () => {
+  it('returns exactly the newest records, up to the requested count', () => {
     const partition = fc.record({
       gaps: fc.array(fc.integer({ min: 1, max: 400 }), { maxLength: 60 }),
       pace: fc.integer({ min: 0, max: 1_000 }),

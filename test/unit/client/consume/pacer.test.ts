@@ -1,4 +1,4 @@
-/** A rate that is kept, and that can be changed while somebody waits. */
+/** Tests the rate limiter, including rate changes while callers wait. */
 import assert from 'node:assert/strict';
 import { Pacer, type PacerClock } from '../../../../src/client/consume/pacer.ts';
 
@@ -28,7 +28,7 @@ class TestClock implements PacerClock {
   }
 }
 
-/** Works without pause whenever it may; counts. */
+/** Starts a worker that acquires permits as fast as it can and counts them. */
 function startWorker(pacer: Pacer): { done: number } {
   const work = { done: 0 };
   const run = (): void => {
@@ -56,15 +56,15 @@ async function advance(clock: TestClock, milliseconds: number): Promise<void> {
   }
 }
 
-describe('pacer', () => {
-  it('lets through as many a second as it was told', async () => {
+describe('Pacer', () => {
+  it('grants permits at the configured rate', async () => {
     const clock = new TestClock();
     const work = startWorker(new Pacer(20, clock));
     await advance(clock, 10_000);
     assert.ok(Math.abs(work.done - 200) <= 3, `${work.done} in ten seconds`);
   });
 
-  it('shares the rate among all who wait', async () => {
+  it('shares the rate evenly among waiting callers', async () => {
     const clock = new TestClock();
     const pacer = new Pacer(20, clock);
     const [first, second] = [startWorker(pacer), startWorker(pacer)];
@@ -73,7 +73,7 @@ describe('pacer', () => {
     assert.ok(Math.abs(first.done - second.done) <= 2, `${first.done} and ${second.done}`);
   });
 
-  it('lets nothing through at rate 0 until the rate is set', async () => {
+  it('grants no permits at rate 0 until the rate is raised', async () => {
     const clock = new TestClock();
     const pacer = new Pacer(0, clock);
     const work = startWorker(pacer);
@@ -84,7 +84,7 @@ describe('pacer', () => {
     assert.ok(Math.abs(work.done - 10) <= 2, `${work.done}`);
   });
 
-  it('does not catch up for a long pause', async () => {
+  it('limits the burst after a long pause', async () => {
     const clock = new TestClock();
     const pacer = new Pacer(100, clock);
     pacer.acquire();
@@ -96,7 +96,7 @@ describe('pacer', () => {
     assert.ok(burst <= 12, `${burst} at once`);
   });
 
-  it('lets everybody go when it is stopped', async () => {
+  it('releases all waiting callers when it is stopped', async () => {
     const pacer = new Pacer(0, new TestClock());
     const waiting = Promise.all([pacer.acquire(), pacer.acquire()]);
     pacer.stop();

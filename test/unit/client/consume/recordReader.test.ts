@@ -1,4 +1,4 @@
-/** What a reader sees of a batch, and where it stands afterwards. */
+/** Tests which records are read from fetched batches, and how the position advances. */
 import assert from 'node:assert/strict';
 import { readFetchedRecords } from '../../../../src/client/consume/recordReader.ts';
 import { codecs } from '../../../../src/compression/codecs.ts';
@@ -8,7 +8,7 @@ import { encodeBatch, type NewBatch } from '../../../../src/protocol/records.ts'
 
 const allDeltas = [0, 1, 2, 3, 4];
 
-/** Offsets 10 to 14, of which some are there. */
+/** Creates a batch that spans offsets 10 to 14 and has records only at the given deltas. */
 function batch(change: Partial<NewBatch>, deltas: readonly number[]): Buffer {
   return encodeBatch({
     baseOffset: 10,
@@ -34,12 +34,12 @@ function read(
   return { records, offsets: records.map(({ offset }) => offset), next: cursor.offset };
 }
 
-describe('readableRecords', () => {
-  it('skips what lies before the asked offset in the first batch', () => {
+describe('readFetchedRecords', () => {
+  it('skips the records before the requested offset in the first batch', () => {
     assert.deepEqual(read({ offset: 12 }, [batch({}, allDeltas)]).offsets, [12, 13, 14]);
   });
 
-  it('moves behind offsets that compaction took away', () => {
+  it('advances past offsets that compaction removed', () => {
     const { records, next } = read({ offset: 10 }, [batch({}, [0, 2])]);
     assert.deepEqual(
       records.map(({ offset, timestamp }) => [offset, timestamp]),
@@ -51,32 +51,32 @@ describe('readableRecords', () => {
     assert.equal(next, 15);
   });
 
-  it('shows no control records, and moves behind them', () => {
+  it('skips control records and advances past them', () => {
     const { offsets, next } = read({ offset: 10 }, [batch({ control: true }, [0])]);
     assert.deepEqual([offsets, next], [[], 15]);
   });
 
-  it('uses the append time where the broker stamps', () => {
+  it('uses the log append time if the batch has one', () => {
     const [record] = read({ offset: 14 }, [batch({ logAppendTime: 2000 }, [4])]).records;
     assert.equal(record?.timestamp, 2000);
   });
 
-  it('never moves back', () => {
+  it('never moves the position backwards', () => {
     assert.equal(read({ offset: 99 }, [batch({}, [0])]).next, 99);
   });
 
-  it('leaves alone the batch that an answer cuts off', () => {
+  it('ignores a truncated batch at the end of a response', () => {
     const truncated = batch({ baseOffset: 15 }, allDeltas).subarray(0, 80);
     const { offsets, next } = read({ offset: 10 }, [batch({}, allDeltas), truncated]);
     assert.deepEqual([offsets, next], [[10, 11, 12, 13, 14], 15]);
   });
 
-  it('ends before its until, and is then behind it', () => {
+  it('stops before the `until` offset and advances past the batch', () => {
     const { offsets, next } = read({ offset: 11, until: 13 }, [batch({}, allDeltas)]);
     assert.deepEqual([offsets, next], [[11, 12], 15]);
   });
 
-  it('stands behind a batch that cannot be read', () => {
+  it('advances past a batch that cannot be decompressed', () => {
     const position = { topic: 't', partition: 0, offset: 10 };
     const broken = batch({ codec: 1, compression: codecs }, allDeltas);
     broken.fill(0xff, 70);
@@ -85,7 +85,7 @@ describe('readableRecords', () => {
   });
 });
 
-describe('readableRecords of transactions', () => {
+describe('readFetchedRecords with transactions', () => {
   const singleRecordBatch = (baseOffset: number, change: Partial<NewBatch> = {}): Buffer =>
     batch({ baseOffset, lastOffsetDelta: 0, producerId: 7, transactional: true, ...change }, [0]);
   const marker = (baseOffset: number, type: 'abort' | 'commit', producerId = 7): Buffer => {
@@ -104,12 +104,12 @@ describe('readableRecords of transactions', () => {
   const outcomes = (records: readonly StoredRecord[]) =>
     records.map(({ offset, transaction }) => [offset, transaction?.outcome]);
 
-  it('leaves out aborted ones until their marker, and no other producer', () => {
+  it('skips the records of an aborted producer up to its marker', () => {
     assert.deepEqual(read({ offset: 10 }, batches, { aborted }).offsets, [10, 12, 13, 15]);
     assert.deepEqual(read({ offset: 10 }, batches).offsets, [10, 11, 12, 13, 15]);
   });
 
-  it('marks aborted ones for who asks for all', () => {
+  it('marks aborted records instead of skipping them if transactions are tracked', () => {
     const { records } = read({ offset: 10 }, batches, {
       aborted,
       isolation: 'read_committed',
@@ -124,7 +124,7 @@ describe('readableRecords of transactions', () => {
     ]);
   });
 
-  it('marks open ones until they end, also in a later answer', () => {
+  it('marks records as open until their transaction ends, even in a later response', () => {
     const open = new Map();
     const first = read({ offset: 10 }, [singleRecordBatch(10), singleRecordBatch(11, { producerId: 8 })], {
       open,
@@ -150,8 +150,8 @@ describe('readableRecords of transactions', () => {
   });
 });
 
-describe('a record that was read', () => {
-  it('tells how it is stored; records of a batch share that', () => {
+describe('StoredRecord', () => {
+  it('has storage details, with one batch object shared by the records of a batch', () => {
     const record = { key: Buffer.from('key'), value: Buffer.from('v'), headers: [{ key: 'h', value: null }] };
     const stored = batch(
       { records: [record, record], codec: 4, compression: codecs, leaderEpoch: 3, producerId: 9 },
@@ -170,7 +170,7 @@ describe('a record that was read', () => {
       transactional: false,
     });
     assert.equal(second?.batch, first?.batch);
-    // Key, value and the header's key; and in its batch with lengths, deltas and counts.
+    // `size` counts the key, the value and the header key. `storedSize` adds lengths, deltas and counts.
     assert.deepEqual([first?.size, first?.storedSize], [5, 14]);
     assert.deepEqual(first?.headers, [{ key: 'h', value: null }]);
   });

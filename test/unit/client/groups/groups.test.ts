@@ -1,4 +1,4 @@
-/** What the coordinator knows of a group, joined with what the leaders know of its partitions. */
+/** Tests how the state of a group is combined with the end offsets of its partitions. */
 import assert from 'node:assert/strict';
 import { type GroupState, listGroupPartitions, withLag } from '../../../../src/client/groups/groups.ts';
 
@@ -22,14 +22,14 @@ const group: GroupState = {
 describe('group lag', () => {
   const ends = [0, 1, 2].map((partition) => ({ topic, partition, low: 0, high: 100 - partition }));
 
-  it('covers partitions that are owned or were committed, in order', () => {
+  it('lists the assigned and committed partitions in order', () => {
     assert.deepEqual(
       listGroupPartitions(group).map((item) => item.partition),
       [0, 1, 2],
     );
   });
 
-  it('joins end, commit and owner', () => {
+  it('combines the end offset, the committed offset and the owner', () => {
     assert.deepEqual(withLag(group, ends).partitions, [
       { topic, partition: 0, start: 0, end: 100, committed: 90, lag: 10, removed: 0, memberId: 'a' },
       {
@@ -46,7 +46,7 @@ describe('group lag', () => {
     ]);
   });
 
-  it('has a start offset in a share group, and the lag that the cluster counts', () => {
+  it('uses the start offset and the lag reported by the cluster for a share group', () => {
     const shared = [{ topic, partition: 0, offset: 40, lag: 7 }];
     const share = { ...group, type: 'share', committed: [], shared } as const;
     const [first, second] = withLag(share, ends).partitions;
@@ -54,7 +54,7 @@ describe('group lag', () => {
     assert.deepEqual([second?.startOffset, second?.lag], [undefined, undefined]);
   });
 
-  it('says nothing about lag while the end is unknown', () => {
+  it('leaves the lag undefined while the end offset is unknown', () => {
     const [first] = withLag(group, []).partitions;
     assert.deepEqual([first?.end, first?.lag, first?.committed], [undefined, undefined, 90]);
   });

@@ -1,4 +1,4 @@
-/** Groups beside topics, from what is known already. */
+/** Tests how already described groups are indexed by topic. */
 import assert from 'node:assert/strict';
 import { groupsByTopic } from '../../../../src/client/groups/groupsOfTopic.ts';
 import type { GroupDetail, GroupMember, GroupPartition } from '../../../../src/client/model.ts';
@@ -61,7 +61,7 @@ describe('groupsByTopic', () => {
     assert.equal(rows('unread'), undefined);
   });
 
-  it('counts who waits for a partition as the tree does in the group itself, and nobody who reads other topics', () => {
+  it('counts idle subscribers but not members that subscribe to other topics', () => {
     const members = (...groupMembers: readonly GroupMember[]) =>
       groupsByTopic([group('billing', [partition('orders', 0, {})], groupMembers)]).get('orders')?.[0]
         ?.members;

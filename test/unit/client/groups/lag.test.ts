@@ -1,7 +1,4 @@
-/**
- * Lag over the wire: what can still be read, what was removed before, and commits that the log has never
- * reached.
- */
+/** Tests group lag against a fake broker, including deleted records and commits beyond the log end. */
 import assert from 'node:assert/strict';
 import { ClusterClient } from '../../../../src/client/clusterClient.ts';
 import { totalLag } from '../../../../src/client/groups/lag.ts';
@@ -13,10 +10,10 @@ import { FakeBroker, handleApi } from '../fakeBroker.ts';
 
 const earliest = -2;
 
-describe('the lag of a group', () => {
+describe('consumer group lag', () => {
   let requests: string[] = [];
 
-  /** Of group `billing` on topic `t`, in its only partition. */
+  /** Returns `[lag, removed, beyondEnd]` for the group `billing` on the only partition of the topic `t`. */
   async function measureLag(committedOffset: number, low: number, high: number) {
     requests = [];
     const listed = {
@@ -57,18 +54,18 @@ describe('the lag of a group', () => {
     }
   }
 
-  it('is what can still be read, and what was removed before is a number of its own', async () => {
+  it('counts readable records as lag and deleted records separately', async () => {
     assert.deepEqual(await measureLag(0, 50, 100), [50, 50, 0]);
     assert.deepEqual(await measureLag(5, 100, 100), [0, 95, 0]);
     assert.deepEqual(await measureLag(60, 50, 100), [40, 0, 0]);
   });
 
-  it('is not known while the committed offset is beyond the end', async () => {
+  it('is unknown while the committed offset is beyond the log end', async () => {
     assert.deepEqual(await measureLag(500, 0, 10), [undefined, 0, 1]);
     assert.deepEqual(await measureLag(10, 0, 10), [0, 0, 0]);
   });
 
-  it('takes the same few requests, and offsets after commits: a group that reads is not beyond the end', async () => {
+  it('fetches the commits before the log offsets, so that an active group never appears beyond the end', async () => {
     await measureLag(0, 0, 10);
     assert.deepEqual(requests, ['commits', 'offsets', 'offsets']);
   });

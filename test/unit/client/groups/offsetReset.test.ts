@@ -1,4 +1,4 @@
-/** Where offsets would go: within what the partitions hold, whatever is asked for. */
+/** Tests the target offsets of a reset, which must stay within the log. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import {
@@ -11,8 +11,8 @@ const partition: ResetPartition = { topic: 'a', partition: 0, low: 10, high: 100
 const planFor = (target: ResetTarget, change: Partial<ResetPartition> = {}) =>
   planReset([{ ...partition, ...change }], target)[0];
 
-describe('a reset of offsets', () => {
-  it('goes to the ends, to a time, to an offset, or so far from where the group is', () => {
+describe('planReset', () => {
+  it('resets to the earliest or latest offset, a time, an offset or a shift', () => {
     assert.equal(planFor({ kind: 'earliest' })?.to, 10);
     assert.equal(planFor({ kind: 'latest' })?.to, 100);
     assert.equal(planFor({ kind: 'time', timestamp: 1 })?.to, 70);
@@ -22,7 +22,7 @@ describe('a reset of offsets', () => {
     assert.equal(planFor({ kind: 'shift', by: -5 }, { committed: undefined })?.to, 95);
   });
 
-  it('says where it cannot go as far as asked', () => {
+  it('flags a target that was clamped', () => {
     assert.deepEqual(planFor({ kind: 'offset', offset: 5 }), {
       topic: 'a',
       partition: 0,
@@ -35,7 +35,7 @@ describe('a reset of offsets', () => {
     assert.equal(planFor({ kind: 'latest' })?.clamped, false);
   });
 
-  it('stays within the partition, in order of topic and partition', () => {
+  it('keeps offsets in range and sorts by topic and partition', () => {
     const partitions = fc.array(
       fc.record({
         topic: fc.constantFrom('a', 'b'),

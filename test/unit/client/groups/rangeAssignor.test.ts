@@ -1,4 +1,4 @@
-/** The seed's three cases, and that no partition is ever lost or given twice. */
+/** Tests range assignment with fewer, as many and more consumers than partitions. */
 import assert from 'node:assert/strict';
 import fc from 'fast-check';
 import { rangeAssign } from '../../../../src/client/groups/rangeAssignor.ts';
@@ -14,12 +14,12 @@ function assigned(members: number, partitions: number): readonly (readonly numbe
   return subscriptions.map(({ memberId }) => (assignment.get(memberId) ?? []).map((item) => item.partition));
 }
 
-describe('range assignor', () => {
-  it('gives one consumer everything', () => {
+describe('rangeAssign', () => {
+  it('assigns all partitions to a single consumer', () => {
     assert.deepEqual(assigned(1, 3), [[0, 1, 2]]);
   });
 
-  it('gives as many consumers as partitions one each', () => {
+  it('assigns one partition each if the counts are equal', () => {
     assert.deepEqual(assigned(3, 3), [[0], [1], [2]]);
   });
 
@@ -27,14 +27,14 @@ describe('range assignor', () => {
     assert.deepEqual(assigned(5, 3), [[0], [1], [2], [], []]);
   });
 
-  it('gives the first members one more when it does not divide', () => {
+  it('assigns the remainder to the first members', () => {
     assert.deepEqual(assigned(2, 5), [
       [0, 1, 2],
       [3, 4],
     ]);
   });
 
-  it('assigns a topic only to those who subscribed to it, and nothing of a topic that does not exist', () => {
+  it('assigns a topic only to its subscribers and ignores unknown topics', () => {
     const members = [
       { memberId: 'a', topics: ['t', 'missing'] },
       { memberId: 'b', topics: ['u'] },
@@ -47,7 +47,7 @@ describe('range assignor', () => {
     assert.deepEqual(assignment.get('b'), [{ topic: 'u', partition: 0 }]);
   });
 
-  it('gives every partition to exactly one member', () => {
+  it('assigns every partition to exactly one member', () => {
     fc.assert(
       fc.property(fc.integer({ min: 1, max: 12 }), fc.integer({ min: 0, max: 30 }), (members, partitions) => {
         const shares = assigned(members, partitions);

@@ -1,4 +1,6 @@
-/** Messages of a file: read whole first, then sent in pieces that can be stopped. */
+/**
+ * Tests publishing a file of messages. The whole file is parsed first and then sent in cancellable batches.
+ */
 
 import assert from 'node:assert/strict';
 import { createFormattingLocalizer } from '../../../../src/base/formattingLocalizer.ts';
@@ -41,10 +43,10 @@ async function send(
   return { outcome, batches };
 }
 
-describe('messages of a file', () => {
+describe('publishing messages from a file', () => {
   const many = Array.from({ length: 1_200 }, (_, index) => message(String(index), { partition: index % 3 }));
 
-  it('are sent in their order, in pieces a broker takes, with their partitions only when asked', async () => {
+  it('sends bounded batches in order and keeps the partitions only on request', async () => {
     const { outcome, batches } = await send(many);
     assert.deepEqual(outcome, { sent: 1_200 });
     assert.deepEqual(
@@ -64,20 +66,20 @@ describe('messages of a file', () => {
     );
   });
 
-  it('end where it is cancelled or fails, and say how many were sent', async () => {
+  it('stops on cancellation or failure and reports how many messages were sent', async () => {
     assert.deepEqual((await send(many, { stopAt: 1 })).outcome, { sent: 500 });
     const { outcome } = await send(many, { failAt: 2 });
     assert.deepEqual([outcome.sent, outcome.failure?.unsure], [1_000, 200]);
   });
 
-  it('are read whole, or not at all', async () => {
+  it('rejects the whole file if one line is invalid', async () => {
     const { signal } = new AbortController();
     const read = await readMessages('{"value":"1"}\n{"value":"2"}\n{', signal);
     assert.ok(read !== undefined && 'parseError' in read);
     assert.equal(read.line, 3);
   });
 
-  it('show their first rows', () => {
+  it('previews the first rows', () => {
     const l10n = createFormattingLocalizer(englishLocalizer, 'en');
     const rows = formatPreviewRows(
       [message('a\n  b', { key: Buffer.from('k') }), message(null), ...many],

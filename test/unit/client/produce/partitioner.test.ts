@@ -1,11 +1,11 @@
-/** Keys must land where every Kafka client puts them. */
+/** Tests that keys map to the same partitions as in Kafka's clients, and sticky partitioning. */
 import assert from 'node:assert/strict';
 import { murmur2, partitionForKey, StickyPartition } from '../../../../src/client/produce/partitioner.ts';
 
 const bytes = (text: string): Uint8Array => new TextEncoder().encode(text);
 
 describe('partitioner', () => {
-  // The values Apache Kafka's own UtilsTest expects.
+  // The expected values come from UtilsTest in Apache Kafka.
   const expected: readonly (readonly [string, number])[] = [
     ['21', -973932308],
     ['foobar', -790332482],
@@ -20,11 +20,11 @@ describe('partitioner', () => {
     });
   }
 
-  it('hashes a view into a larger buffer by its own bytes only', () => {
+  it('hashes only the bytes of a view into a larger buffer', () => {
     assert.equal(murmur2(bytes('xxabcyy').subarray(2, 5)), 479470107);
   });
 
-  it('makes a partition of a negative hash', () => {
+  it('maps a negative hash to a valid partition', () => {
     assert.equal(partitionForKey(bytes('21'), 3), (-973932308 & 0x7fffffff) % 3);
   });
 
@@ -42,7 +42,7 @@ describe('partitioner', () => {
     assert.notEqual(second, first);
   });
 
-  it('stays where it is when there is one partition', () => {
+  it('stays on the only partition', () => {
     const sticky = new StickyPartition(() => 0.5);
     sticky.next(10, 1);
     sticky.endBatch();

@@ -1,4 +1,4 @@
-/** Publishing that repeats itself: when it sends, and what ends it. */
+/** Tests when repeated publishing sends and when it stops. */
 import assert from 'node:assert/strict';
 import { PublishSchedule } from '../../../../src/client/produce/publishSchedule.ts';
 import type { PublishResult } from '../../../../src/dashboard/dashboardProtocol.ts';
@@ -59,8 +59,8 @@ class ScheduleHarness {
   }
 }
 
-describe('a schedule', () => {
-  it('sends at once, then at each interval', async () => {
+describe('PublishSchedule', () => {
+  it('sends immediately and then at each interval', async () => {
     const run = new ScheduleHarness();
     run.schedule.start();
     await settle();
@@ -76,7 +76,7 @@ describe('a schedule', () => {
     assert.deepEqual([run.sendCount, run.isTimerOn, run.ended], [2, false, 1]);
   });
 
-  it('finishes a send that waits when it is stopped, and is over then', async () => {
+  it('waits for the pending send when it is stopped', async () => {
     const run = new ScheduleHarness();
     let resolveSend: (send: PublishResult) => void = () => undefined;
     run.next = () =>
@@ -92,7 +92,7 @@ describe('a schedule', () => {
     assert.deepEqual([run.results.length, run.ended], [1, 1]);
   });
 
-  it('does not overtake a send that takes its time', async () => {
+  it('skips ticks while a send is pending', async () => {
     const run = new ScheduleHarness();
     let resolveSend: (send: PublishResult) => void = () => undefined;
     run.next = () =>
@@ -109,7 +109,7 @@ describe('a schedule', () => {
     assert.equal(run.sendCount, 2);
   });
 
-  it('goes on over failures that may pass, and ends after five in a row', async () => {
+  it('continues after retriable failures and stops after five in a row', async () => {
     const run = new ScheduleHarness();
     run.next = async () => failed(true);
     run.schedule.start();
@@ -130,7 +130,7 @@ describe('a schedule', () => {
     assert.deepEqual([run.ended, run.isTimerOn], [1, false]);
   });
 
-  it('ends at a failure that does not pass, and when there is nothing to send to', async () => {
+  it('stops after a fatal failure or a send without a result', async () => {
     for (const outcome of [failed(false), undefined]) {
       const run = new ScheduleHarness();
       run.next = async () => outcome;
@@ -140,7 +140,7 @@ describe('a schedule', () => {
     }
   });
 
-  it('ends by itself when it has sent as often as it was to; what failed does not count', async () => {
+  it('stops after the configured number of successful sends', async () => {
     const run = new ScheduleHarness(2);
     run.next = async () => failed(true);
     run.schedule.start();

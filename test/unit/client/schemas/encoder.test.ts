@@ -9,7 +9,7 @@ import { noChoices, parseTopicChoices } from '../../../../src/client/schemas/top
 import { parseSchemaFormat } from '../../../../src/kafkaFile/schemaUses.ts';
 import { listedRegistry, orderSchema } from './listedRegistry.ts';
 
-describe('the encoder of a topic', () => {
+describe('loadEncoder', () => {
   let folder: string;
 
   before(() => {
@@ -31,7 +31,7 @@ describe('the encoder of a topic', () => {
     );
   }
 
-  /** `{"id":1}` in hex, or why there is no encoder. */
+  /** Returns `{"id":1}` encoded as hex, or the reason why the encoder could not be loaded. */
   async function encodeSample(...args: Parameters<typeof load>): Promise<string> {
     const loaded = await load(...args);
     if (loaded.failure !== undefined) return `${loaded.failure.cause}: ${loaded.failure.message}`;
@@ -44,7 +44,7 @@ describe('the encoder of a topic', () => {
     choices: parseTopicChoices(JSON.stringify({ topics: [{ topic: '*', value }] }), folder),
   });
 
-  it('frames with the id of the latest version, of a named one, or of a registered file', async () => {
+  it('writes the schema ID of the latest version, a given version or a registered file', async () => {
     assert.equal(await encodeSample('avro'), '000000000702');
     assert.equal(await encodeSample('avro', 'orders-value 1'), '000000000602');
     assert.equal(await encodeSample('avro', 'order.avsc'), '000000000702');
@@ -54,13 +54,13 @@ describe('the encoder of a topic', () => {
     );
   });
 
-  it('names the message of a .proto in the frame', async () => {
+  it('writes the Protobuf message index in the frame', async () => {
     assert.equal(await encodeSample('protobuf', 'shop'), '0000000009000801');
     assert.equal(await encodeSample('protobuf(Refund)', 'shop'), '000000000902021001');
     assert.match(await encodeSample('protobuf(Other)', 'shop'), /It has Order, Refund/);
   });
 
-  it('writes the message that the team reads the topic as', async () => {
+  it('uses the Protobuf message chosen in schemas.json', async () => {
     const registry = { ...listedRegistry, version: () => listedRegistry.version('shop', 1) };
     assert.equal(
       await encodeSample('protobuf', '', { registry, ...teamChoices({ message: 'Refund' }) }),
@@ -68,19 +68,19 @@ describe('the encoder of a topic', () => {
     );
   });
 
-  it('writes no frame with a file in the format', async () => {
+  it('writes no frame if the format names a file', async () => {
     assert.equal(await encodeSample('avro(order.avsc)'), '02');
     assert.equal(await encodeSample('json-schema(order.json)'), Buffer.from('{"id":1}').toString('hex'));
   });
 
-  it('registers nothing, says what could be, and still checks values', async () => {
+  it('suggests registering an unregistered file and still validates values', async () => {
     const loaded = await load('avro', 'next.avsc');
     assert.ok(loaded.failure);
     assert.deepEqual(loaded.failure.toRegister, { subject: 'orders-value', file: join(folder, 'next.avsc') });
     assert.equal(loaded.local?.encode('{}').problems?.length, 1);
   });
 
-  it('says why there is none', async () => {
+  it('reports why an encoder cannot be loaded', async () => {
     assert.match(await encodeSample('avro', 'other'), /^schema: Subject "other" does not exist/);
     assert.match(await encodeSample('avro', 'orders-value 3'), /no version 3. The latest version is 2/);
     assert.match(await encodeSample('protobuf'), /Change the format to avro/);
@@ -94,7 +94,7 @@ describe('the encoder of a topic', () => {
     );
   });
 
-  it('follows the choice of the team where no schema is named', async () => {
+  it('uses the choice in schemas.json if no schema is named', async () => {
     assert.equal(await encodeSample('avro', '', teamChoices('order.avsc')), '000000000702');
     assert.equal(await encodeSample('avro', '', teamChoices('order.avsc'), 'without-subject'), '02');
     assert.equal(

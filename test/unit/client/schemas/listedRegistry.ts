@@ -1,4 +1,4 @@
-/** A registry that has the listed schemas, and fails a test that tries to change it. */
+/** A fake registry with a fixed list of schemas. An attempt to change it fails the test. */
 import assert from 'node:assert/strict';
 import type { RegistryService, SubjectVersion } from '../../../../src/client/schemas/registryService.ts';
 

@@ -1,5 +1,5 @@
 /**
- * An order in Avro and Protobuf, in bytes worked out from the specifications, and a registry that has their
+ * A sample order in Avro and Protobuf, encoded by hand from the specifications, and a fake registry with its
  * schemas.
  */
 import { RegistryClient } from '../../../../src/client/schemas/registryClient.ts';
@@ -36,7 +36,7 @@ const schemas: readonly SubjectVersion[] = [
   },
 ];
 
-/** Answers all that a decoder asks, without a socket. Every GUID is that of schema 1. */
+/** Serves the requests of a decoder from memory. Every GUID resolves to schema 1. */
 export class FakeRegistry extends RegistryClient {
   requests = 0;
   failure: RegistryFailure | undefined;

@@ -1,4 +1,4 @@
-/** Which schema decodes a message, what is said when none does, and how often a registry is asked. */
+/** Tests which schema decodes a record, the errors when none does, and the caching of registry requests. */
 import assert from 'node:assert/strict';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -21,7 +21,7 @@ function message(value: string, headers: Readonly<Record<string, string>> = {}):
   return { ...record(0, { value: bytes(value) }), headers: all };
 }
 
-describe('the decoder of records', () => {
+describe('RecordDecoder', () => {
   let root: string;
   let registry: FakeRegistry;
   let now: number;
@@ -53,7 +53,7 @@ describe('the decoder of records', () => {
     return value?.json ?? value?.reason ?? '';
   }
 
-  it('takes the schema that bytes or headers name', async () => {
+  it('uses the schema identified by the frame or the headers', async () => {
     assert.equal(await decodeValue(message(framedAvro)), orderJson);
     assert.equal(await decodeValue(message(avroOrder, { __value_schema_id: `01${uuid}` })), orderJson);
     assert.equal(
@@ -64,7 +64,7 @@ describe('the decoder of records', () => {
     assert.equal(await decodeValue(message(`00 00000002 070a05 4f72646572 ${protoOrder}`)), protoJson);
   });
 
-  it('decodes a key by itself, and leaves plain messages as they are', async () => {
+  it('decodes a key independently and leaves plain records unchanged', async () => {
     const plain = record(1);
     const [keyed, same] = await createDecoder().decode([
       record(0, { key: bytes(framedAvro), value: null }),
@@ -75,7 +75,7 @@ describe('the decoder of records', () => {
     assert.equal(same, plain);
   });
 
-  it('decodes with a file behind any frame or none, and asks no registry', async () => {
+  it('decodes framed and unframed values with a schema file, without registry requests', async () => {
     const zipped = deflateSync(bytes(avroOrder)).toString('hex');
     for (const hex of [
       avroOrder,
@@ -100,7 +100,7 @@ describe('the decoder of records', () => {
     assert.equal(registry.requests, 0);
   });
 
-  it('prefers a choice, and takes the named schema where that does not fit', async () => {
+  it('prefers the chosen schema and falls back to the one in the frame', async () => {
     assert.equal(
       await decodeValue(message(avroOrder), createDecoder({ subject: 'orders-value' })),
       orderJson,
@@ -113,7 +113,7 @@ describe('the decoder of records', () => {
     assert.equal(await decodeValue(message(framedAvro), createDecoder(noDecodingChoice)), '');
   });
 
-  it("reads Avro with the version that wrote it, though the team's file fits the bytes", async () => {
+  it('prefers the Avro writer schema to a matching file from schemas.json', async () => {
     const next = avroText.replace('"id"', '"total"');
     writeFileSync(join(root, 'next.avsc'), next);
     writeFileSync(join(root, 'refund.avsc'), next.replace('Order', 'Refund'));
@@ -131,7 +131,7 @@ describe('the decoder of records', () => {
     assert.match(await decodeValue(message(framedAvro), createFileDecoder('next.avsc', teamChoice)), /total/);
   });
 
-  it('takes the schema that an id has after a restart', async () => {
+  it('looks up a schema ID again after forgetSchemas()', async () => {
     const instance = createDecoder();
     assert.equal(await decodeValue(message(framedAvro), instance), orderJson);
     registry.findSchema = () => registry.version('nulls');
@@ -139,17 +139,17 @@ describe('the decoder of records', () => {
     assert.equal(await decodeValue(message('00 00000001 0200'), instance), '[null]');
   });
 
-  it('tells of a chosen file that is missing, though the registry has the schema', async () => {
+  it('reports a missing schema file even if the registry has the schema', async () => {
     const instance = createFileDecoder('gone.avsc');
     assert.equal(await decodeValue(message(framedAvro), instance), orderJson);
     assert.match(instance.schemaProblem ?? '', /gone\.avsc/);
   });
 
-  it('reads framed JSON without its schema', async () => {
+  it('decodes framed JSON without its schema', async () => {
     assert.equal(await decodeValue(message('00 00000009 7b207d')), '{}');
   });
 
-  it('says why it cannot', async () => {
+  it('reports why a value cannot be decoded', async () => {
     assert.equal(await decodeValue(message('00 00000009 02')), 'Schema 9 is not in the registry.');
     assert.match(await decodeValue(message(`0300${uuid}02`)), /AWS Glue/);
     assert.match(await decodeValue(message(avroOrder), createFileDecoder('gone.avsc')), /gone\.avsc/);
@@ -165,7 +165,7 @@ describe('the decoder of records', () => {
     }
   });
 
-  it('asks once for a schema, and again later for one that was missing', async () => {
+  it('caches schemas and retries a missing schema later', async () => {
     const instance = createDecoder();
     const records = [framedAvro, '00 00000009', framedAvro, '00 00000009'].map((hex) => message(hex));
     await instance.decode(records);
@@ -175,7 +175,7 @@ describe('the decoder of records', () => {
     assert.equal(registry.requests, 3);
   });
 
-  it('neither floods the registry nor warns for keys that are longs', async () => {
+  it('limits registry requests and reports no errors for keys that are longs', async () => {
     const longs = Array.from({ length: 100 }, (_, index) =>
       record(index, { key: bytes(`000001${1000 + index}000000`) }),
     );
@@ -191,7 +191,7 @@ describe('the decoder of records', () => {
     ['unreachable', orderJson],
     ['unauthorized', 'unauthorized'],
   ] as const) {
-    it(`leaves a registry alone after the failure "${failure}"`, async () => {
+    it(`stops querying the registry after the failure "${failure}"`, async () => {
       const instance = createDecoder();
       registry.failure = failure;
       await instance.decode([message(framedAvro), message(framedProto)]);
@@ -202,7 +202,7 @@ describe('the decoder of records', () => {
     });
   }
 
-  it('leaves a few bytes that stand for much to the detail', async () => {
+  it('decodes a value that expands greatly only when it is inspected', async () => {
     const nulls = message('00 00000003 808001 00');
     assert.match(await decodeValue(nulls), /^Too large/);
     assert.equal(
@@ -211,7 +211,7 @@ describe('the decoder of records', () => {
     );
   });
 
-  it('offers JSON for editing only where nothing is lost by it', async () => {
+  it('offers JSON for editing only if re-encoding loses nothing', async () => {
     const inspect = (stored: StoredRecord) => createDecoder().inspect(stored, 'value');
     assert.deepEqual((await inspect(message(framedProto)))?.origin, {
       type: 'subject',

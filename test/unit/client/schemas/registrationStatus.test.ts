@@ -1,6 +1,6 @@
 /**
- * A local schema against the embedded registry's routes: finding its subject, comparing, and registering with
- * references.
+ * Tests subject lookup, comparison and registration of a local schema against the routes of the embedded
+ * registry.
  */
 import assert from 'node:assert/strict';
 import { hash } from 'node:crypto';
@@ -32,7 +32,7 @@ function record(
   };
 }
 
-describe('a local schema and its subject', () => {
+describe('registration status of a local schema', () => {
   const subject = 'orders-value';
   const tools = { kinds, digest: (content: string) => hash('sha256', content) };
   let store: RegistryStore;
@@ -61,7 +61,7 @@ describe('a local schema and its subject', () => {
     registry = new RegistryClient({ url: `http://127.0.0.1:${(server.address() as AddressInfo).port}` });
   });
 
-  it('is new, compatible, registered or incompatible', async () => {
+  it('reports a schema as new, compatible, registered or incompatible', async () => {
     const statusFor = (type: string) => getRegistrationStatus(registry, subject, record('Order', type));
     assert.equal((await statusFor('int')).state, 'new');
     await registerSource(registry, subject, record('Order', 'int'));
@@ -76,7 +76,7 @@ describe('a local schema and its subject', () => {
     );
   });
 
-  it('keeps the subject that a reference has, and registers nothing by looking', async () => {
+  it('keeps the subject of a reference and registers nothing during a status check', async () => {
     await registerSource(registry, 'money', record('Money', 'int'));
     await registry.register(subject, {
       ...record('Order', 'Money'),
@@ -96,7 +96,7 @@ describe('a local schema and its subject', () => {
     ]);
   });
 
-  it('refuses a cycle of references', async () => {
+  it('rejects a reference cycle', async () => {
     await assert.rejects(
       registerSource(registry, subject, record('A', 'B', record('B', 'A'), record('A', 'B'))),
       /cycle/,
@@ -104,14 +104,14 @@ describe('a local schema and its subject', () => {
     assert.deepEqual(await registry.subjects(), []);
   });
 
-  it('is found by the name of its type', async () => {
+  it('finds the subject by the type name', async () => {
     await registerSource(registry, 'sales-value', record('Order', 'Money', record('Money', 'int')));
     assert.deepEqual(await new SubjectSearch(registry).find(record('Order', 'long'), 'a.avsc'), [
       'sales-value',
     ]);
   });
 
-  it('is found by the choices of the team', () => {
+  it('finds the subjects chosen in schemas.json', () => {
     const topics = [
       { topic: 'a', key: 'a.avsc' },
       { topic: 'b*', value: 'a.avsc' },
