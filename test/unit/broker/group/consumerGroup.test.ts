@@ -29,7 +29,7 @@ describe('a group of the new protocol', () => {
       groupType: 'consumer',
     });
     assert.deepEqual(harness.shard.listGroups({ states: [], types: ['classic'] }), []);
-    assert.equal(harness.describe().groupState, 'Dead', 'it is no classic group');
+    assert.equal(harness.describe().groupState, 'Dead', 'it is not a classic group');
   });
 
   it('gives a partition to another member only when it was given up', () => {
@@ -40,7 +40,7 @@ describe('a group of the new protocol', () => {
     first.answersOnly = true;
     first.beat();
     second.beat();
-    assert.deepEqual(second.owned, [], 'the first has been told, and has not said that it did');
+    assert.deepEqual(second.owned, [], 'the first member has not acknowledged the revocation');
     assert.equal(harness.shard.describeConsumerGroup(groupId, false).groupState, 'Reconciling');
     first.answersOnly = false;
     settle(first, second);
@@ -133,7 +133,7 @@ describe('a group of the new protocol', () => {
     first.epoch = epoch - 1;
     first.owned = all('created');
     first.beat();
-    assert.equal(first.error, 'FENCED_MEMBER_EPOCH', 'it has what it should not have');
+    assert.equal(first.error, 'FENCED_MEMBER_EPOCH', 'it owns partitions outside its assignment');
   });
 
   it('keeps the partitions of a static member that will be back', () => {
@@ -196,10 +196,14 @@ describe('a group of the new protocol', () => {
     const other = new MemberOnDesk(harness, 'b', ['created']);
     settle(member, other);
     const results = [0, 1, 2].map((partition) => commit('a', 1, partition)).sort();
-    assert.deepEqual(results, ['NONE', 'NONE', 'STALE_MEMBER_EPOCH'], 'what it has had since then');
+    assert.deepEqual(
+      results,
+      ['NONE', 'NONE', 'STALE_MEMBER_EPOCH'],
+      'only partitions owned since that epoch are accepted',
+    );
     member.leave();
     other.leave();
-    assert.equal(commit('', -1), 'NONE', 'by an administrator');
+    assert.equal(commit('', -1), 'NONE', 'an admin client can commit');
   });
 
   it('gives way to a classic group when it is empty, and the other way round, with its offsets', () => {
@@ -227,7 +231,7 @@ describe('a group of the new protocol', () => {
     const assignments = [{ memberId, assignment: writeAssignment(all('created'), directory) }];
     harness.sync({ memberId, generationId: generation, assignments });
     const newer = new MemberOnDesk(harness, 'b', ['created']);
-    assert.deepEqual([newer.error, newer.owned], ['NONE', []], 'the other has everything');
+    assert.deepEqual([newer.error, newer.owned], ['NONE', []], 'the classic member owns all partitions');
     const beat = (generationId: number) => errorByCode(harness.heartbeat({ memberId, generationId })).name;
     assert.equal(beat(generation), 'REBALANCE_IN_PROGRESS');
     const { errorCode, generationId, leader } = harness.join({ memberId }).value;

@@ -57,13 +57,13 @@ describe('DescribeGroups', () => {
 
 describe('ListGroups', () => {
   const filters: readonly [what: string, filter: Partial<ListGroupsFilter>, listed: readonly string[]][] = [
-    ['everything', {}, ['orders', 'simple']],
-    ['one state', { states: ['Stable'] }, ['orders']],
-    ['states in any case', { states: [' sTaBlE', 'EMPTY'] }, ['orders', 'simple']],
-    ['an unknown state', { states: ['Asleep'] }, []],
+    ['all groups', {}, ['orders', 'simple']],
+    ['groups in one state', { states: ['Stable'] }, ['orders']],
+    ['groups by state, ignoring case', { states: [' sTaBlE', 'EMPTY'] }, ['orders', 'simple']],
+    ['nothing for an unknown state', { states: ['Asleep'] }, []],
     ['classic groups', { types: ['Classic'] }, ['orders', 'simple']],
     ['groups of another type', { types: ['consumer'] }, []],
-    ['a state and a type', { states: ['empty'], types: ['classic', 'share'] }, ['simple']],
+    ['groups by state and type', { states: ['empty'], types: ['classic', 'share'] }, ['simple']],
   ];
   for (const [what, filter, listed] of filters) {
     it(`lists ${what}`, () => {

@@ -126,7 +126,7 @@ class World {
   /** What must hold at any time. */
   check(): void {
     for (const { answer, since } of this.#waiting) {
-      assert.ok(answer.all.length <= 1, 'a request is answered once');
+      assert.ok(answer.all.length <= 1, 'a request gets one response');
       const limit = Math.max(rebalanceTimeoutMs, 3_000);
       assert.ok(
         answer.isThere || this.harness.now - since <= limit,
@@ -141,7 +141,7 @@ class World {
       assert.deepEqual(
         this.harness.restart().describe(),
         this.harness.describe(),
-        'the log says what the shard says',
+        'the log matches the shard',
       );
     }
   }
@@ -150,7 +150,8 @@ class World {
   end(): void {
     this.harness.shard.onUnloaded();
     this.harness.fail(errorCodes.NOT_COORDINATOR);
-    for (const { answer } of this.#waiting) assert.equal(answer.all.length, 1, 'nobody waits for ever');
+    for (const { answer } of this.#waiting)
+      assert.equal(answer.all.length, 1, 'every request has a response');
     assert.equal(this.harness.timers.nextDeadline(), undefined);
   }
 

@@ -7,7 +7,7 @@ const refusals: readonly [what: string, request: Partial<JoinGroupRequest>, erro
   ['an empty group id', { groupId: '' }, 'INVALID_GROUP_ID'],
   ['a session timeout below the minimum', { sessionTimeoutMs: 5_999 }, 'INVALID_SESSION_TIMEOUT'],
   ['a session timeout above the maximum', { sessionTimeoutMs: 1_800_001 }, 'INVALID_SESSION_TIMEOUT'],
-  ['a member id in a group that is not there', { memberId: 'ghost' }, 'UNKNOWN_MEMBER_ID'],
+  ['a member ID in an unknown group', { memberId: 'ghost' }, 'UNKNOWN_MEMBER_ID'],
   ['an empty protocol type', { protocolType: '' }, 'INCONSISTENT_GROUP_PROTOCOL'],
   ['no protocols', { protocols: [] }, 'INCONSISTENT_GROUP_PROTOCOL'],
 ];
@@ -176,8 +176,8 @@ describe('JoinGroup: a member that is back', () => {
   });
 
   for (const [what, changed] of [
-    ['other metadata', [{ name: 'range', metadata: Buffer.from([0, 0]) }]],
-    ['one protocol more', protocols('range', 'sticky')],
+    ['different metadata', [{ name: 'range', metadata: Buffer.from([0, 0]) }]],
+    ['an additional protocol', protocols('range', 'sticky')],
   ] as const) {
     it(`with ${what} begins a rebalance`, () => {
       const harness = new ShardHarness();
@@ -259,9 +259,9 @@ describe('JoinGroup: the answer', () => {
 
 describe('JoinGroup: the protocol of a generation', () => {
   const votes: readonly [what: string, members: readonly (readonly string[])[], chosen: string][] = [
-    ['the only one', [['range']], 'range'],
+    ['the only protocol', [['range']], 'range'],
     [
-      'the one most members like best',
+      'the protocol that most members prefer',
       [
         ['a', 'b'],
         ['b', 'a'],
@@ -270,7 +270,7 @@ describe('JoinGroup: the protocol of a generation', () => {
       'b',
     ],
     [
-      'the first voted for at a tie',
+      'the protocol with the first vote in a tie',
       [
         ['a', 'b'],
         ['b', 'a'],
@@ -278,7 +278,7 @@ describe('JoinGroup: the protocol of a generation', () => {
       'a',
     ],
     [
-      'one that all speak, even when nobody likes it best',
+      'a common protocol, even if no member prefers it',
       [
         ['a', 'c'],
         ['b', 'c'],

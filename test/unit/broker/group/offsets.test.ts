@@ -26,14 +26,19 @@ const member = (harness: ShardHarness, generation: number): Partial<OffsetCommit
 
 /** What Kafka's coordinator answers to a commit, by what the group is and who commits. */
 const rules: readonly [what: string, setup: Setup, apiVersion: number, error: ErrorName][] = [
-  ['without a generation to a group that is not there: a simple consumer', strangers, 9, 'NONE'],
+  ['without a generation to an unknown group (simple consumer)', strangers, 9, 'NONE'],
   [
-    'with a generation to a group that is not there',
+    'with a generation to an unknown group',
     () => ({ generationIdOrMemberEpoch: 1 }),
     9,
     'GROUP_ID_NOT_FOUND',
   ],
-  ['the same before v9', () => ({ generationIdOrMemberEpoch: 1 }), 8, 'ILLEGAL_GENERATION'],
+  [
+    'with a generation to an unknown group before v9',
+    () => ({ generationIdOrMemberEpoch: 1 }),
+    8,
+    'ILLEGAL_GENERATION',
+  ],
   ['to the empty group id', () => ({ groupId: '' }), 9, 'NONE'],
   [
     'without a generation to an empty group',
@@ -67,7 +72,7 @@ const rules: readonly [what: string, setup: Setup, apiVersion: number, error: Er
   ['by a member of a former generation', (harness) => member(harness, 0), 9, 'ILLEGAL_GENERATION'],
   ['by a member without a generation', (harness) => member(harness, -1), 9, 'ILLEGAL_GENERATION'],
   [
-    'by a stranger with a generation',
+    'by an unknown member with a generation',
     (harness) => ({ ...member(harness, 1), memberId: 'ghost' }),
     9,
     'UNKNOWN_MEMBER_ID',
@@ -79,7 +84,7 @@ const rules: readonly [what: string, setup: Setup, apiVersion: number, error: Er
     'UNKNOWN_MEMBER_ID',
   ],
   [
-    'by a member while it should join again: what it has done may still be stored',
+    'by a member during PreparingRebalance',
     (harness) => {
       const request = member(harness, 1);
       harness.joinNew();
@@ -218,7 +223,7 @@ describe('OffsetCommit', () => {
 });
 
 describe('OffsetFetch', () => {
-  it('answers -1 for partitions without a commit, and for a group that is not there', () => {
+  it('answers -1 for partitions without a commit, and for an unknown group', () => {
     const harness = new ShardHarness();
     harness.commitOffsets({ 0: 7 });
     const missing = {
@@ -329,7 +334,7 @@ describe('OffsetFetch', () => {
     try {
       const { topics } = harness.fetch({ created: [0] }, { apiVersion: 10 }).value;
       assert.equal(topics[0]?.partitions[0]?.committedOffset, -1);
-      assert.equal(harness.offset(0), 7, 'by name, as before there were ids');
+      assert.equal(harness.offset(0), 7, 'a fetch by name ignores the topic ID');
     } finally {
       topicIds.set('created', former);
     }

@@ -142,7 +142,7 @@ describe('a rebalance', () => {
     const harness = new ShardHarness();
     const { ids } = harness.stable(2);
     harness.leave(ids.map((memberId) => ({ memberId })));
-    assert.equal(harness.timers.nextDeadline(), 1_000_000 + 600_000, 'only the next check of the retention');
+    assert.equal(harness.timers.nextDeadline(), 1_000_000 + 600_000, 'only the retention check remains');
   });
 
   it('told as data has its reason', () => {
@@ -291,15 +291,15 @@ describe('SyncGroup', () => {
 
   const refusals = [
     ['an empty group id', { groupId: '' }, 5, 'INVALID_GROUP_ID'],
-    ['a group that is not there', { groupId: 'other' }, 5, 'UNKNOWN_MEMBER_ID'],
-    ['a stranger', { memberId: 'ghost' }, 5, 'UNKNOWN_MEMBER_ID'],
+    ['an unknown group', { groupId: 'other' }, 5, 'UNKNOWN_MEMBER_ID'],
+    ['an unknown member', { memberId: 'ghost' }, 5, 'UNKNOWN_MEMBER_ID'],
     ['an unknown instance id', { groupInstanceId: 'ghost' }, 5, 'UNKNOWN_MEMBER_ID'],
     ['another generation', { generationId: 2 }, 5, 'ILLEGAL_GENERATION'],
     ['another protocol type', { protocolType: 'connect' }, 5, 'INCONSISTENT_GROUP_PROTOCOL'],
     ['another protocol', { protocolName: 'sticky' }, 5, 'INCONSISTENT_GROUP_PROTOCOL'],
     ['no protocol, from v5 on', { protocolName: null }, 5, 'INCONSISTENT_GROUP_PROTOCOL'],
     ['no protocol type, from v5 on', { protocolType: null }, 5, 'INCONSISTENT_GROUP_PROTOCOL'],
-    ['nothing: no protocol before v5', { protocolName: null, protocolType: null }, 4, 'NONE'],
+    ['no protocol before v5', { protocolName: null, protocolType: null }, 4, 'NONE'],
   ] as const;
   for (const [what, request, version, error] of refusals) {
     it(`refuses ${what}`, () => {

@@ -4,10 +4,10 @@ import { assertError, context, ShardHarness } from './shardHarness.ts';
 describe('Heartbeat', () => {
   const refusals = [
     ['an empty group id', { groupId: '' }, 'INVALID_GROUP_ID'],
-    ['a group that is not there', { groupId: 'other' }, 'UNKNOWN_MEMBER_ID'],
-    ['a stranger', { memberId: 'ghost' }, 'UNKNOWN_MEMBER_ID'],
+    ['an unknown group', { groupId: 'other' }, 'UNKNOWN_MEMBER_ID'],
+    ['an unknown member', { memberId: 'ghost' }, 'UNKNOWN_MEMBER_ID'],
     ['another generation', { generationId: 0 }, 'ILLEGAL_GENERATION'],
-    ['nothing', {}, 'NONE'],
+    ['a valid request', {}, 'NONE'],
   ] as const;
   for (const [what, request, error] of refusals) {
     it(`refuses ${what}`, () => {
@@ -182,7 +182,7 @@ describe('LeaveGroup', () => {
     assert.equal(harness.describe().groupState, 'Empty');
   });
 
-  it('knows nobody in a group that is not there', () => {
+  it('knows nobody in an unknown group', () => {
     const harness = new ShardHarness();
     assertError(harness.leave([{ memberId: 'ghost' }]).members[0]?.errorCode ?? 0, 'UNKNOWN_MEMBER_ID');
     assertError(harness.leave([{ memberId: 'ghost' }], 1).errorCode, 'UNKNOWN_MEMBER_ID');

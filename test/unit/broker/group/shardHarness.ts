@@ -52,7 +52,7 @@ export class Answer<T> {
   }
 
   get value(): T {
-    assert.equal(this.all.length, 1, `${this.all.length} answers, one expected`);
+    assert.equal(this.all.length, 1, `${this.all.length} responses, one expected`);
     return this.all[0] as T;
   }
 }

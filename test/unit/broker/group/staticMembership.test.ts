@@ -148,7 +148,7 @@ describe('a static member that restarts', () => {
     harness.settle(joins.map((joined) => ({ id: joined.value.memberId, joined })));
     harness.leave([{ groupInstanceId: 'a' }]);
     harness.advance(20_000);
-    assert.equal(harness.describe().groupState, 'PreparingRebalance', 'nobody is there');
+    assert.equal(harness.describe().groupState, 'PreparingRebalance', 'no member has rejoined');
     const joined = harness.join({ groupInstanceId: 'b', ...request });
     harness.advance(19_999);
     assert.ok(!joined.isThere);

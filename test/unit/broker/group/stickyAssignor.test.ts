@@ -94,7 +94,7 @@ describe('the assignor of tasks', () => {
           const again = (given: ReadonlyMap<string, Tasks>) =>
             assignTasks(threads(rounds.at(-1)?.join(' ') ?? '', given), topology, replicas);
           const settled = again(again(again(before)));
-          assert.deepEqual(actives(again(settled)), actives(settled), 'nothing goes round in circles');
+          assert.deepEqual(actives(again(settled)), actives(settled), 'the assignment does not oscillate');
         },
       ),
     );

@@ -61,7 +61,7 @@ describe('a group of Kafka Streams', () => {
     const thread = new ThreadOnDesk(new ShardHarness(streamsOptions(topics)), 'a');
     topics.counts.set('words', 3);
     thread.beat();
-    assert.equal(thread.answer?.status?.[0]?.statusCode, 2, 'what lies behind it has too few');
+    assert.equal(thread.answer?.status?.[0]?.statusCode, 2, 'the internal topics have too few partitions');
     for (const name of ['by-word', 'counts']) topics.counts.set(name, 3);
     thread.beat();
     assert.deepEqual(thread.active, ['0_0', '0_1', '0_2', '1_0', '1_1', '1_2']);

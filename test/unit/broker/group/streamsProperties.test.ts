@@ -8,7 +8,7 @@ import { ShardHarness } from './shardHarness.ts';
 import { settle, streamsOptions, ThreadOnDesk, Topics } from './streamsOnDesk.ts';
 
 type Step = readonly [
-  what: 'comes' | 'beats' | 'loses' | 'leaves' | 'dies' | 'restart' | 'wait',
+  what: 'join' | 'heartbeat' | 'loseResponse' | 'leave' | 'crash' | 'restart' | 'wait',
   who: number,
 ];
 
@@ -27,7 +27,7 @@ class Application {
 
   do([what, who]: Step): void {
     const chosen = this.#threads[who % Math.max(1, this.#threads.length)];
-    if (what === 'comes' && this.#threads.length < mostThreads) this.#add(instances[who % 3] ?? '');
+    if (what === 'join' && this.#threads.length < mostThreads) this.#add(instances[who % 3] ?? '');
     else if (what === 'wait') this.#wait();
     else if (what === 'restart') {
       this.#harness = this.#harness.restart(this.#options);
@@ -73,12 +73,12 @@ class Application {
   }
 
   #concern(what: Step[0], thread: ThreadOnDesk): void {
-    if (what === 'leaves') thread.leave();
-    if (what === 'leaves' || what === 'dies') {
+    if (what === 'leave') thread.leave();
+    if (what === 'leave' || what === 'crash') {
       this.#threads = this.#threads.filter((each) => each.thread !== thread);
       return;
     }
-    thread.isDeaf = what === 'loses';
+    thread.isDeaf = what === 'loseResponse';
     this.#beat(thread);
     thread.isDeaf = false;
   }
@@ -93,14 +93,14 @@ class Application {
 describe('an application of Kafka Streams, whatever happens', () => {
   it('has one owner for each task, and comes to rest with all of them', () => {
     const what = fc.constantFrom<Step[0]>(
-      'comes',
-      'comes',
-      'beats',
-      'beats',
-      'beats',
-      'loses',
-      'leaves',
-      'dies',
+      'join',
+      'join',
+      'heartbeat',
+      'heartbeat',
+      'heartbeat',
+      'loseResponse',
+      'leave',
+      'crash',
       'restart',
       'wait',
     );
@@ -117,11 +117,11 @@ describe('an application of Kafka Streams, whatever happens', () => {
         examples: [
           [
             [
-              ['comes', 0],
-              ['comes', 0],
-              ['beats', 0],
-              ['beats', 0],
-              ['loses', 1],
+              ['join', 0],
+              ['join', 0],
+              ['heartbeat', 0],
+              ['heartbeat', 0],
+              ['loseResponse', 1],
             ],
           ],
         ],

@@ -17,14 +17,10 @@ const member = (harness: ShardHarness, generation: number): Partial<OffsetCommit
 });
 
 const rules: readonly [what: string, setup: Setup, error: ErrorName][] = [
-  ['without a member, to a group that is not there', () => ({}), 'NONE'],
+  ['without a member, to an unknown group', () => ({}), 'NONE'],
+  ['with a generation, to an unknown group', () => ({ generationIdOrMemberEpoch: 1 }), 'ILLEGAL_GENERATION'],
   [
-    'with a generation, to a group that is not there',
-    () => ({ generationIdOrMemberEpoch: 1 }),
-    'ILLEGAL_GENERATION',
-  ],
-  [
-    'without a member, to a group that has members: an older producer',
+    'without a member, to a group that has members (older producer)',
     (harness) => {
       harness.stable(1);
       return {};
@@ -33,11 +29,7 @@ const rules: readonly [what: string, setup: Setup, error: ErrorName][] = [
   ],
   ['for a member of this generation', (harness) => member(harness, 1), 'NONE'],
   ['for a member of a former generation', (harness) => member(harness, 0), 'ILLEGAL_GENERATION'],
-  [
-    'for a member that is gone',
-    (harness) => ({ ...member(harness, 1), memberId: 'ghost' }),
-    'UNKNOWN_MEMBER_ID',
-  ],
+  ['for an unknown member', (harness) => ({ ...member(harness, 1), memberId: 'ghost' }), 'UNKNOWN_MEMBER_ID'],
   [
     'for a member that waits for its assignment',
     (harness) => {

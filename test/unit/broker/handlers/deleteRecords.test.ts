@@ -42,7 +42,11 @@ describe('DeleteRecords', () => {
     test.until('an answer', () => pending.response !== undefined, 400);
     assertError(outcome(pending)?.errorCode, 'REQUEST_TIMED_OUT');
     assert.equal(outcome(pending)?.lowWatermark, 0);
-    assert.equal(test.replica(1, 'orders').log.logStartOffset, 3, 'the leader has deleted all the same');
+    assert.equal(
+      test.replica(1, 'orders').log.logStartOffset,
+      3,
+      'the leader has deleted the records anyway',
+    );
   });
 
   it('does not wait for a broker that is dead, which begins there when it returns', () => {
